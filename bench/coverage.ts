@@ -1,33 +1,39 @@
-import { clopperPearson } from "../src/kernel/statistics/shares/clopperPearson.js";
-import { type Cell, coverage, MODELS, type Sampling, truthOf } from "../test/study/method/coverage.js";
+import { clopperPearsonInterval } from "../src/kernel/statistics/shares/clopperPearson.js";
+import {
+  COVERAGE_MODELS,
+  type CoverageMethod,
+  computeReferenceValues,
+  type MetricCoverage,
+  measureIntervalCoverage,
+} from "../test/study/method/coverage.js";
 
 /*
  * Measures how often each metric's 95% confidence interval contains the true value, by model and method.
  * `npm run bench:coverage` prints a table. Arguments: number of runs, part of a model's name, method.
  */
 const [runs = "300", part = "", only = ""] = process.argv.slice(2);
-const METHODS: readonly Sampling[] = ["crude", "accelerated", "auto"];
+const METHODS: readonly CoverageMethod[] = ["crude", "accelerated", "auto"];
 /** The event limit of each run, and of the long run that serves as the true value. */
-const WORK = 300_000;
-const TRUTH = 20_000_000;
+const MAX_EVENTS = 300_000;
+const REFERENCE_EVENTS = 20_000_000;
 const [LOW, HIGH] = [0.926, 0.975];
 
 const percent = (share: number): string => (100 * share).toFixed(1);
 
 /** Returns whether a coverage is outside the band by more than chance explains. */
-function isOutside({ held, runs }: Cell): boolean {
-  const { low, high } = clopperPearson(held, runs, 0.998);
+function isOutside({ held, runs }: MetricCoverage): boolean {
+  const { low, high } = clopperPearsonInterval(held, runs, 0.998);
   return high < LOW || low > HIGH;
 }
 
 console.log("| model | method | figures | least | greatest | not used in | outside by more than chance |");
 console.log("|---|---|---|---|---|---|---|");
-for (const [name, text] of Object.entries(MODELS)) {
+for (const [name, text] of Object.entries(COVERAGE_MODELS)) {
   if (!name.includes(part)) continue;
-  const truth = truthOf(text, TRUTH);
+  const truth = computeReferenceValues(text, REFERENCE_EVENTS);
   for (const method of METHODS) {
     if (!method.includes(only)) continue;
-    const { cells, fellBack } = coverage(text, method, Number(runs), truth, { maxEvents: WORK });
+    const { cells, fellBack } = measureIntervalCoverage(text, method, Number(runs), truth, { maxEvents: MAX_EVENTS });
     const judged = cells.filter((cell) => cell.runs >= Number(runs) / 2);
     const shares = judged.map(({ held, runs }) => held / runs);
     const outside = judged

@@ -1,13 +1,13 @@
 import { resolve } from "node:path";
-import { enumerate } from "../src/solvers/markov/stateSpace/enumerate.js";
-import { steadyState } from "../src/solvers/markov/steadyState/steadyState.js";
-import { secondsOf } from "./measure.js";
+import { generateMarkovChain } from "../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState } from "../src/solvers/markov/steadyState/steadyState.js";
+import { measureCpuSeconds } from "./measure.js";
 
 /*
  * Measures how large a chain the exact solver handles: lumped states, transitions, user CPU seconds to generate the
  * chain and to solve its steady state, and the process's peak memory so far. Run with `npm run bench:exact`.
  */
-const { questionOf } = (await import(
+const { loadScenarioAndDesign } = (await import(
   resolve(import.meta.dirname, "../../../dist/cli/question.js")
 )) as typeof import("../src/cli/question.js");
 
@@ -20,16 +20,16 @@ const CASES = [
 
 console.log(["case".padEnd(28), "  states", "transitions", "   chain", "long run", "  memory"].join("  "));
 for (const { phases = {}, ...overrides } of CASES) {
-  const { design } = questionOf(undefined, overrides);
-  const [chain, finding] = secondsOf(() => enumerate(design.model, { phases }));
-  const [, solving] = secondsOf(() => steadyState(chain));
+  const { design } = loadScenarioAndDesign(undefined, overrides);
+  const [chain, generating] = measureCpuSeconds(() => generateMarkovChain(design.model, { phases }));
+  const [, solving] = measureCpuSeconds(() => solveSteadyState(chain));
   const name = `${overrides.architecture}, ${overrides.nodes} nodes${Object.entries(phases).map(([a, k]) => `, ${a}=${k}`)}`;
   const memory = `${Math.round(process.resourceUsage().maxRSS / 1024)} MB`;
   const columns = [
     name.padEnd(28),
     String(chain.states).padStart(8),
     String(chain.target.length).padStart(11),
-    `${finding.toFixed(2)} s`.padStart(8),
+    `${generating.toFixed(2)} s`.padStart(8),
     `${solving.toFixed(2)} s`.padStart(8),
     memory.padStart(8),
   ];

@@ -1,7 +1,7 @@
-import { Agenda } from "../src/kernel/agenda.js";
-import { Stream } from "../src/kernel/random/stream.js";
+import { PendingEventHeap } from "../src/kernel/agenda.js";
+import { RandomStream } from "../src/kernel/random/stream.js";
 
-export interface HoldResult {
+export interface HoldBenchmarkResult {
   /** CPU seconds for n steps, after a warm-up of n/5. */
   readonly cpuSeconds: number;
   /** The last event time divided by its expectation; near 1 if the queue works. */
@@ -12,9 +12,9 @@ export interface HoldResult {
  * The classic hold benchmark for event queues: with `pending` entries in the agenda, take the earliest and schedule one
  * at now + Exp(1), n times.
  */
-export function hold(pending: number, n: number): HoldResult {
-  const agenda = new Agenda(pending);
-  const stream = new Stream();
+export function runHoldBenchmark(pending: number, n: number): HoldBenchmarkResult {
+  const agenda = new PendingEventHeap(pending);
+  const stream = new RandomStream();
   stream.seed(1, 2, 3, 4);
   for (let i = 0; i < pending; i++) agenda.schedule(stream.exponential(), i, 0);
   const warmUp = Math.floor(n / 5);
@@ -25,7 +25,7 @@ export function hold(pending: number, n: number): HoldResult {
   return { cpuSeconds, check: (last * pending) / (n + warmUp) };
 }
 
-function step(agenda: Agenda, stream: Stream, times: number): number {
+function step(agenda: PendingEventHeap, stream: RandomStream, times: number): number {
   for (let i = 0; i < times; i++) {
     const id = agenda.take();
     agenda.schedule(agenda.takenTime + stream.exponential(), id, 0);

@@ -30,6 +30,6 @@ for (let visit = 0; visit < 5; visit++) {
 }
 await browser.close();
 for (const name of Object.keys(SIGNS)) {
-  const [least, , median, , most] = visits.map((times) => Math.round(times[name])).sort((a, b) => a - b);
-  console.log(`${name.padEnd(14)} ${median} ms (${least} to ${most})`);
+  const [min, , median, , max] = visits.map((times) => Math.round(times[name])).sort((a, b) => a - b);
+  console.log(`${name.padEnd(14)} ${median} ms (${min} to ${max})`);
 }

@@ -2,17 +2,21 @@ import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 
-import { type Candidate, candidatesFor } from "../src/planner/candidates/candidates.js";
-import { misfits, priceOf, type Terms } from "../src/planner/evaluation/judge.js";
-import { newGauge } from "../src/planner/evaluation/measure.js";
-import { termsOf } from "../src/planner/plan.js";
-import { readQuestion } from "../src/planner/question.js";
-import { contenderOf } from "../src/planner/selection/contender.js";
-import type { Contender, Race } from "../src/planner/selection/field.js";
-import { race, toAll } from "../src/planner/selection/race.js";
-import { raceOf } from "../src/planner/selection/shortlist.js";
-import { catalogue } from "../test/scenario/catalogue.js";
-import { timed } from "./measure.js";
+import { generateCandidates, type PlanCandidate } from "../src/planner/candidates/candidates.js";
+import {
+  computeCandidateCost,
+  listObjectivesMissedByDesign,
+  type PlanRequirements,
+} from "../src/planner/evaluation/judge.js";
+import { createCandidateEvaluator } from "../src/planner/evaluation/measure.js";
+import { extractPlanRequirements } from "../src/planner/plan.js";
+import { parsePlanRequest } from "../src/planner/question.js";
+import { createSelectionContender } from "../src/planner/selection/contender.js";
+import type { RankingAndSelectionOptions, SelectionContender } from "../src/planner/selection/field.js";
+import { allocateSamplesEqually, selectCheapestCandidate } from "../src/planner/selection/race.js";
+import { buildRankingAndSelectionOptions } from "../src/planner/selection/shortlist.js";
+import { shippedCatalog } from "../test/scenario/catalogue.js";
+import { timeProcess } from "./measure.js";
 
 /*
  * Measures how long a plan with more than 500 candidates takes, how many replications its race saves compared with
@@ -28,7 +32,7 @@ const TRIALS = Number(process.argv[2] ?? 200);
 /** Number of trials that are repeated with equal allocation. */
 const PAIRED = 10;
 /** The relative difference in total cost that does not matter. */
-const ZONE = 0.05;
+const INDIFFERENCE_ZONE = 0.05;
 
 /** More expensive servers have longer lifetimes. */
 const SERVERS = Array.from({ length: 12 }, (_, i) => ({ price: 6000 + 1000 * i, days: 180 + 90 * i }));
@@ -37,7 +41,7 @@ const SERVERS = Array.from({ length: 12 }, (_, i) => ({ price: 6000 + 1000 * i, 
  * A server or a pair in one or two of eight racks. Every distribution is exponential, so the Markov chain gives the
  * true value.
  */
-const solved = ({ price, days }: { readonly price: number; readonly days: number }): string => `
+const solvableScenario = ({ price, days }: { readonly price: number; readonly days: number }): string => `
 state: stateless
 node: {failures: {hardware: {life: {exponential: ${days}d}}}}
 detection: {exponential: 10s}
@@ -55,15 +59,20 @@ function rack(i: number): string {
   return `{name: rack ${i}, kind: rack, nodes: ${i === 1 ? 1 : 0}, life: {exponential: ${life}}, repair: {exponential: ${repair}}, detection: {exponential: 10s}, restart: {exponential: 3min}}`;
 }
 
-interface Set {
-  readonly candidates: readonly Candidate[];
-  readonly terms: Terms;
+interface CandidateGroup {
+  readonly candidates: readonly PlanCandidate[];
+  readonly terms: PlanRequirements;
 }
 
-function setOf(text: string): Set {
-  const asked = readQuestion({ text, fileName: "bench", catalogue, overrides: { environment: "none" } });
-  if ("problems" in asked) throw new Error(asked.problems[0]?.message);
-  return { candidates: candidatesFor(asked).candidates, terms: termsOf(asked) };
+function loadCandidates(text: string): CandidateGroup {
+  const request = parsePlanRequest({
+    text,
+    fileName: "bench",
+    catalog: shippedCatalog,
+    overrides: { environment: "none" },
+  });
+  if ("problems" in request) throw new Error(request.problems[0]?.message);
+  return { candidates: generateCandidates(request).candidates, terms: extractPlanRequirements(request) };
 }
 
 /** Compares the replications of races with those that equal allocation needs for the same candidates. */
@@ -73,13 +82,17 @@ class Savings {
   /** The replications of equal allocation among the candidates that their price alone does not exclude. */
   private equalStarted = 0;
 
-  add(contenders: () => readonly Contender[], asked: Race): void {
-    const { draws, each } = race(contenders(), asked);
-    const equally = race(contenders(), { ...asked, most: Number.POSITIVE_INFINITY }, toAll);
-    const longest = Math.max(...equally.each);
-    this.raced += draws;
-    this.equal += longest * each.length;
-    this.equalStarted += longest * each.filter((own) => own > 0).length;
+  add(contenders: () => readonly SelectionContender[], options: RankingAndSelectionOptions): void {
+    const { replications, perContender } = selectCheapestCandidate(contenders(), options);
+    const equally = selectCheapestCandidate(
+      contenders(),
+      { ...options, maxReplications: Number.POSITIVE_INFINITY },
+      allocateSamplesEqually,
+    );
+    const longest = Math.max(...equally.perContender);
+    this.raced += replications;
+    this.equal += longest * perContender.length;
+    this.equalStarted += longest * perContender.filter((own) => own > 0).length;
   }
 
   get text(): string {
@@ -89,44 +102,58 @@ class Savings {
 }
 
 const large = join(root, "scenarios/bench/six-data-centres.yaml");
-const { cpu, wall } = timed(process.execPath, [join(root, "dist/cli/hasim.js"), "plan", large]);
-const many = setOf(readFileSync(large, "utf8"));
-const fit = many.candidates.filter((one) => misfits(one, many.terms).length === 0);
+const { cpu, wall } = timeProcess(process.execPath, [join(root, "dist/cli/hasim.js"), "plan", large]);
+const many = loadCandidates(readFileSync(large, "utf8"));
+const fit = many.candidates.filter((candidate) => listObjectivesMissedByDesign(candidate, many.terms).length === 0);
 const savings = new Savings();
-savings.add(() => fit.map((one) => contenderOf(one, many.terms)), raceOf(fit, many.terms));
+savings.add(
+  () => fit.map((candidate) => createSelectionContender(candidate, many.terms)),
+  buildRankingAndSelectionOptions(fit, many.terms),
+);
 console.log(
   `${many.candidates.length} candidates: ${wall.toFixed(1)} s, ${cpu.toFixed(1)} s of one CPU of ${availableParallelism()}`,
 );
 console.log(`the race of ${fit.length} that fit: ${savings.text}`);
 
-const kinds = SERVERS.map((server) => setOf(solved(server)));
-const { terms } = kinds[0]!;
+const kinds = SERVERS.map((server) => loadCandidates(solvableScenario(server)));
+const { terms: requirements } = kinds[0]!;
 const candidates = kinds.flatMap((kind) => kind.candidates);
 const measured = kinds.flatMap((kind) => {
-  const gauge = newGauge();
-  return kind.candidates.map((one) => gauge.measure(one));
+  const evaluator = createCandidateEvaluator();
+  return kind.candidates.map((candidate) => evaluator.measure(candidate));
 });
-const exact = candidates.map((one, i) => priceOf(one, measured[i]!, terms).total.mean!);
+const exact = candidates.map((candidate, i) => computeCandidateCost(candidate, measured[i]!, requirements).total.mean!);
 const best = Math.min(...exact);
-const within = exact.filter((cost) => cost <= best * (1 + ZONE)).length;
+const within = exact.filter((cost) => cost <= best * (1 + INDIFFERENCE_ZONE)).length;
 const truth = measured.every(({ method, approximated }) => method === "exact" && !approximated);
 console.log(
-  `${candidates.length} candidates${truth ? ", all solved exactly" : ""}; the best costs ${best.toFixed(0)} a year, ${within} are within ${100 * ZONE} % of it`,
+  `${candidates.length} candidates${truth ? ", all solved exactly" : ""}; the best costs ${best.toFixed(0)} a year, ${within} are within ${100 * INDIFFERENCE_ZONE} % of it`,
 );
 
-const asked: Race = { alpha: 0.05, zones: [ZONE], most: 1_000 * candidates.length };
+const options: RankingAndSelectionOptions = {
+  alpha: 0.05,
+  indifferenceZones: [INDIFFERENCE_ZONE],
+  maxReplications: 1_000 * candidates.length,
+};
 const seeded = (trial: number) =>
-  candidates.map((one) => contenderOf({ ...one, scenario: { ...one.scenario, seed: `trial ${trial}` } }, terms));
+  candidates.map((candidate) =>
+    createSelectionContender(
+      { ...candidate, scenario: { ...candidate.scenario, seed: `trial ${trial}` } },
+      requirements,
+    ),
+  );
 let found = 0;
 const endings = new Map<string, number>();
 for (let trial = 1; trial <= TRIALS; trial++) {
-  const { left, ending } = race(seeded(trial), asked);
-  if (exact[left[0]!]! <= best * (1 + ZONE)) found++;
+  const { survivors, ending } = selectCheapestCandidate(seeded(trial), options);
+  if (exact[survivors[0]!]! <= best * (1 + INDIFFERENCE_ZONE)) found++;
   endings.set(ending, (endings.get(ending) ?? 0) + 1);
 }
 const ended = [...endings].map(([ending, times]) => `${times} ${ending}`).join(", ");
-console.log(`within ${100 * ZONE} % of the best in ${found} of ${TRIALS} trials (the target is 182 of 200); ${ended}`);
+console.log(
+  `within ${100 * INDIFFERENCE_ZONE} % of the best in ${found} of ${TRIALS} trials (the target is 182 of 200); ${ended}`,
+);
 
 const paired = new Savings();
-for (let trial = 1; trial <= Math.min(PAIRED, TRIALS); trial++) paired.add(() => seeded(trial), asked);
+for (let trial = 1; trial <= Math.min(PAIRED, TRIALS); trial++) paired.add(() => seeded(trial), options);
 console.log(`${Math.min(PAIRED, TRIALS)} of these races: ${paired.text}`);

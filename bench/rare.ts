@@ -1,10 +1,13 @@
 import { studentTQuantile } from "../src/kernel/math/special/distributions.js";
-import { masterKey } from "../src/kernel/random/streams.js";
-import { Column, type Observation } from "../src/solvers/simulation/observers/observation.js";
-import { handlersOf, Watch } from "../src/solvers/simulation/watch.js";
-import { AcceleratedRun, acceleratedUnavailability } from "../src/study/method/accelerated.js";
-import { ORACLES, type Oracle } from "../test/solvers/rareEvent/rareOracles.js";
-import { secondsOf } from "./measure.js";
+import { deriveRngKeyFromSeed } from "../src/kernel/random/streams.js";
+import {
+  ReplicationResultColumn,
+  type SimulationMeasurementSpec,
+} from "../src/solvers/simulation/observers/observation.js";
+import { createEngineToModelBridge, MonteCarloRunner } from "../src/solvers/simulation/watch.js";
+import { estimateRareUnavailability, ImportanceSamplingRun } from "../src/study/method/accelerated.js";
+import { RARE_EVENT_ORACLES, type RareEventOracle } from "../test/solvers/rareEvent/rareOracles.js";
+import { measureCpuSeconds } from "./measure.js";
 
 /*
  * Measures how fast rare-event simulation estimates rare downtime to ±5%, against known results, and how often its
@@ -13,9 +16,9 @@ import { secondsOf } from "./measure.js";
  */
 const LEVEL = 0.95;
 /** Number of replications on which the speedup is measured. */
-const MANY = 600;
+const GAIN_REPLICATIONS = 600;
 /** The configurations whose coverage is measured. */
-const COVERED = [
+const COVERAGE_CASES = [
   "L2",
   "2 of 3, 8760/1 h",
   "3 of 5, 8760/1 h",
@@ -29,43 +32,58 @@ const COVERED = [
 const sum = (values: Float64Array) => values.reduce((a, b) => a + b, 0);
 
 /** Runs a given number of replications, or until the precision is reached. */
-function run({ model, warmup }: Oracle, seed: string, replications: number | "auto", precision: number) {
-  const what: Observation = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" };
-  const sample = new AcceleratedRun(model, what, seed).until({
+function run({ model, warmup }: RareEventOracle, seed: string, replications: number | "auto", precision: number) {
+  const observation: SimulationMeasurementSpec = {
+    warmup,
+    horizon: 1,
+    rto: Number.POSITIVE_INFINITY,
+    rtoFrom: "disruption",
+  };
+  const sample = new ImportanceSamplingRun(model, observation, seed).runUntil({
     replications,
     precision,
     maxEvents: 20_000_000,
     level: LEVEL,
   });
   if ("refused" in sample) throw new Error(sample.refused);
-  const { mean, low, high } = acceleratedUnavailability(sample, LEVEL);
+  const { mean, low, high } = estimateRareUnavailability(sample, LEVEL);
   return { sample, mean: mean!, low, high, sigma: (high - mean!) / studentTQuantile(0.975, sample.replications - 1) };
 }
 
 /** Returns the CPU seconds that plain Monte Carlo needs per simulated second. */
-function crudeCost({ model }: Oracle, cycle: number): number {
-  const what: Observation = { warmup: 0, horizon: 2_000 * cycle, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" };
-  const watch = new Watch(handlersOf(model, masterKey("crude"), what), what);
-  for (let r = 0; r < 10; r++) watch.replicate(r);
-  const [, seconds] = secondsOf(() => {
-    for (let r = 10; r <= 40; r++) watch.replicate(r);
+function monteCarloCost({ model }: RareEventOracle, cycle: number): number {
+  const observation: SimulationMeasurementSpec = {
+    warmup: 0,
+    horizon: 2_000 * cycle,
+    rto: Number.POSITIVE_INFINITY,
+    rtoFrom: "disruption",
+  };
+  const runner = new MonteCarloRunner(
+    createEngineToModelBridge(model, deriveRngKeyFromSeed("crude"), observation),
+    observation,
+  );
+  for (let r = 0; r < 10; r++) runner.replicate(r);
+  const [, seconds] = measureCpuSeconds(() => {
+    for (let r = 10; r <= 40; r++) runner.replicate(r);
   });
-  return seconds / (31 * what.horizon);
+  return seconds / (31 * observation.horizon);
 }
 
 /**
  * Returns the work-normalized variance of plain Monte Carlo divided by ours, after JIT warm-up. Monte Carlo's variance
  * is that of a compound Poisson process with the outages found; its time per simulated year is measured.
  */
-function gain(oracle: Oracle): number {
-  const [{ sample, sigma }, seconds] = secondsOf(() => run(oracle, "gain", MANY, 1));
-  const spread = sum(sample.column(Column.OUTAGE_SQUARES)) / sum(sample.column(Column.OUTAGE_SECONDS));
-  return (oracle.exact * spread * crudeCost(oracle, sample.observation.horizon / 32)) / (sigma * sigma * seconds);
+function gain(oracle: RareEventOracle): number {
+  const [{ sample, sigma }, seconds] = measureCpuSeconds(() => run(oracle, "gain", GAIN_REPLICATIONS, 1));
+  const spread =
+    sum(sample.column(ReplicationResultColumn.OUTAGE_SQUARES)) /
+    sum(sample.column(ReplicationResultColumn.OUTAGE_SECONDS));
+  return (oracle.exact * spread * monteCarloCost(oracle, sample.observation.horizon / 32)) / (sigma * sigma * seconds);
 }
 
-function line(oracle: Oracle, seed: string, precision: number): { text: string; z: number; seconds: number } {
+function line(oracle: RareEventOracle, seed: string, precision: number): { text: string; z: number; seconds: number } {
   const { name, exact } = oracle;
-  const [{ sample, mean, high, sigma }, seconds] = secondsOf(() => run(oracle, seed, "auto", precision));
+  const [{ sample, mean, high, sigma }, seconds] = measureCpuSeconds(() => run(oracle, seed, "auto", precision));
   const z = (mean - exact) / sigma;
   const columns = [
     name.padEnd(42),
@@ -78,7 +96,7 @@ function line(oracle: Oracle, seed: string, precision: number): { text: string; 
     `${sample.events}`.padStart(9),
     sample.terms.effective.toFixed(0).padStart(7),
     gain(oracle).toPrecision(2).padStart(9),
-    sample.doubts.join("; "),
+    sample.diagnostics.join("; "),
   ];
   return { text: columns.join(" "), z, seconds };
 }
@@ -87,9 +105,9 @@ function line(oracle: Oracle, seed: string, precision: number): { text: string; 
  * Reports the percentage of runs whose interval contains the true value, and on which side of it the other intervals
  * and the means lie.
  */
-function coverage(oracle: Oracle, runs: number, precision: number): string {
+function coverage(oracle: RareEventOracle, runs: number, precision: number): string {
   let [held, above, high, squares] = [0, 0, 0, 0];
-  const [, seconds] = secondsOf(() => {
+  const [, seconds] = measureCpuSeconds(() => {
     for (let r = 0; r < runs; r++) {
       const { mean, low, high: upper, sigma } = run(oracle, `run ${r}`, "auto", precision);
       if (low <= oracle.exact && oracle.exact <= upper) held++;
@@ -103,7 +121,7 @@ function coverage(oracle: Oracle, runs: number, precision: number): string {
 }
 
 const [, , only = "", seed = "s", precision = "0.05", runs = "100"] = process.argv;
-const chosen = ORACLES.filter(({ name }) => name.includes(only));
+const chosen = RARE_EVENT_ORACLES.filter(({ name }) => name.includes(only));
 console.log(`${"case".padEnd(42)} exact      estimate        z     ±95 %     CPU  reps     events     ESS      gain`);
 const results = chosen.map((oracle) => {
   const result = line(oracle, seed, Number(precision));
@@ -118,5 +136,5 @@ console.log(
 console.log(
   `\nof ${runs} runs      intervals that hold the truth, lie below it, above it; means above it; mean z²; CPU a run`,
 );
-for (const oracle of ORACLES.filter(({ name }) => COVERED.includes(name) && name.includes(only)))
+for (const oracle of RARE_EVENT_ORACLES.filter(({ name }) => COVERAGE_CASES.includes(name) && name.includes(only)))
   console.log(coverage(oracle, Number(runs), Number(precision)));

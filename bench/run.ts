@@ -1,8 +1,8 @@
 import { cpus } from "node:os";
 import { resolve } from "node:path";
-import { hold } from "./hold.js";
-import { inRounds, median, type Side, timed } from "./measure.js";
-import { PEERS, type Peer } from "./peers/peers.js";
+import { runHoldBenchmark } from "./hold.js";
+import { measureInRounds, median, type TimedContender, timeProcess } from "./measure.js";
+import { PEER_SIMULATORS, type PeerSimulator } from "./peers/peers.js";
 
 // Measures hasim's speed against other simulators and bare Node on this machine. Run with `npm run bench`.
 
@@ -12,7 +12,7 @@ const ROUNDS = 3;
 const REPLICATIONS = 60_000;
 
 /** User CPU seconds, and the value computed in them. */
-interface Solved {
+interface Measurement {
   readonly cpu: number;
   readonly check: number;
 }
@@ -20,19 +20,19 @@ interface Solved {
 interface Problem {
   readonly name: string;
   /** The command-line arguments for peers. */
-  readonly words: readonly [problem: string, size: number, count: number];
-  own(): Solved;
+  readonly peerArgs: readonly [problem: string, size: number, count: number];
+  own(): Measurement;
   /** The value that every simulator must find. */
   readonly truth: number;
   /** The target ratio to C++. */
   readonly target: number;
 }
 
-const node = (...args: (string | number)[]) => timed(process.execPath, args.map(String));
+const node = (...args: (string | number)[]) => timeProcess(process.execPath, args.map(String));
 
-const holding = (held: number, operations: number, target: number): Problem => ({
+const holdProblem = (held: number, operations: number, target: number): Problem => ({
   name: `HOLD ${held}`,
-  words: ["hold", held, operations],
+  peerArgs: ["hold", held, operations],
   // Use a fresh process, so that one size does not affect the JIT-compiled code of the next.
   own: () => JSON.parse(node(import.meta.filename, "hold", held, operations).stdout),
   truth: 1,
@@ -40,12 +40,12 @@ const holding = (held: number, operations: number, target: number): Problem => (
 });
 
 const PROBLEMS: readonly Problem[] = [
-  holding(10, 10_000_000, 1.7),
-  holding(1_000, 5_000_000, 1.8),
-  holding(100_000, 2_000_000, 2),
+  holdProblem(10, 10_000_000, 1.7),
+  holdProblem(1_000, 5_000_000, 1.8),
+  holdProblem(100_000, 2_000_000, 2),
   {
     name: `B, ${REPLICATIONS} × 10 y`,
-    words: ["B", 10, REPLICATIONS],
+    peerArgs: ["B", 10, REPLICATIONS],
     own() {
       const how = ["--method", "crude", "--workers", 1, "--replications", REPLICATIONS, "--json"];
       const { cpu, stdout } = node(HASIM, "run", "scenarios/bench/problem-b.yaml", ...how);
@@ -60,15 +60,19 @@ const PROBLEMS: readonly Problem[] = [
  * Returns a simulator's time, after checking that its result is within 10%, which is about four standard errors of the
  * shortest run.
  */
-function checked(who: string, { name, truth }: Problem, { cpu, check }: Solved): number {
+function checkedSeconds(who: string, { name, truth }: Problem, { cpu, check }: Measurement): number {
   if (!(Math.abs(check / truth - 1) < 0.1)) throw new Error(`${who} finds ${check} in ${name}, and not ${truth}`);
   return cpu;
 }
 
-function sideOf({ name, oneIn }: Peer, [program, ...args]: readonly string[], problem: Problem): Side {
-  const [kind, size, count] = problem.words;
-  const words = [...args, kind, size, count / oneIn].map(String);
-  return () => oneIn * checked(name, problem, JSON.parse(timed(program, words).stdout));
+function peerContender(
+  { name, oneIn }: PeerSimulator,
+  [program, ...args]: readonly string[],
+  problem: Problem,
+): TimedContender {
+  const [kind, size, count] = problem.peerArgs;
+  const argv = [...args, kind, size, count / oneIn].map(String);
+  return () => oneIn * checkedSeconds(name, problem, JSON.parse(timeProcess(program, argv).stdout));
 }
 
 function print(name: string, ...cells: string[]): void {
@@ -87,28 +91,31 @@ function verdict(values: number[], target: number, unit: string): string {
   return `${target}${unit}: ${median(values) <= target ? "met" : "missed"} (${range})`;
 }
 
-function besidePeers(): void {
-  const commands = PEERS.map((peer) => peer.command());
-  print("user CPU (times C++)", "hasim", ...PEERS.map(({ name }) => name), "target (range of rounds)");
+function compareWithPeers(): void {
+  const commands = PEER_SIMULATORS.map((peer) => peer.command());
+  print("user CPU (times C++)", "hasim", ...PEER_SIMULATORS.map(({ name }) => name), "target (range of rounds)");
   for (const problem of PROBLEMS) {
-    const sides = commands.map((command, p) => command && sideOf(PEERS[p], command, problem));
-    const [own, reference, ...others] = inRounds([() => checked("hasim", problem, problem.own()), ...sides], ROUNDS);
+    const sides = commands.map((command, p) => command && peerContender(PEER_SIMULATORS[p], command, problem));
+    const [own, reference, ...others] = measureInRounds(
+      [() => checkedSeconds("hasim", problem, problem.own()), ...sides],
+      ROUNDS,
+    );
     const judged = reference ? verdict(ratios(own!, reference), problem.target, "×") : "";
     print(problem.name, cell(own, reference), cell(reference), ...others.map((one) => cell(one, reference)), judged);
   }
   console.log(
     "B of hasim is the whole command with all its figures; of the others it is the loop, for downtime alone.",
   );
-  for (const [p, { name, needs, oneIn }] of PEERS.entries()) {
+  for (const [p, { name, needs, oneIn }] of PEER_SIMULATORS.entries()) {
     if (!commands[p]) console.log(`${name} is missing: it needs ${needs}.`);
     else if (oneIn > 1) console.log(`${name} does 1/${oneIn} of the work, and its time is multiplied.`);
   }
 }
 
-function besideNode(): void {
+function compareWithNode(): void {
   const first = "run --arch n+1 --nodes 6";
-  const wall = (words: string) => () => node(...words.split(" ")).wall;
-  const [answer, version, bare] = inRounds([`${HASIM} ${first}`, `${HASIM} --version`, "-e 0"].map(wall), 11);
+  const wall = (argv: string) => () => node(...argv.split(" ")).wall;
+  const [answer, version, bare] = measureInRounds([`${HASIM} ${first}`, `${HASIM} --version`, "-e 0"].map(wall), 11);
   print("wall (times bare node)", "hasim", "node -e 0", "target (range of rounds)");
   print(first, cell(answer, bare), cell(bare), verdict(answer!, 0.8, " s"));
   print("--version", cell(version, bare), cell(bare), verdict(ratios(version!, bare!), 2, "×"));
@@ -116,14 +123,14 @@ function besideNode(): void {
 
 const [, , command, held, operations] = process.argv;
 if (command === "hold") {
-  const { cpuSeconds: cpu, check } = hold(Number(held), Number(operations));
+  const { cpuSeconds: cpu, check } = runHoldBenchmark(Number(held), Number(operations));
   console.log(JSON.stringify({ cpu, check }));
 } else {
   process.chdir(resolve(import.meta.dirname, "../../.."));
   console.log(
     `${cpus().length} × ${cpus()[0]?.model}, Node ${process.version}; medians of rounds in which all take turns\n`,
   );
-  besidePeers();
+  compareWithPeers();
   console.log();
-  besideNode();
+  compareWithNode();
 }

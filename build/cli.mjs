@@ -51,14 +51,14 @@ const escapeNonAscii = (code) =>
 
 const createLauncher = (file) => `#!/usr/bin/env node
 import { join } from "node:path";
-import { load } from "./compiled.js";
-load(join(import.meta.dirname, "${file}"));
+import { loadBundleFile } from "./compiled.js";
+loadBundleFile(join(import.meta.dirname, "${file}"));
 `;
 
 /** Runs one short simulation and saves V8's code cache. */
 const WARM_UP_SCRIPT = `
-  import { keepCompiled } from "./dist/bin/compiled.js";
-  process.on("exit", keepCompiled);
+  import { saveV8CodeCaches } from "./dist/bin/compiled.js";
+  process.on("exit", saveV8CodeCaches);
   process.argv.push(..."hasim run scenarios/five-services-one-spare.yaml --nodes 6 --max-events 50000 --workers 1".split(" "));
   await import("./${COMMAND}");`;
 

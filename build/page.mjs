@@ -22,11 +22,11 @@ async function bundleScript(input, packages, patches) {
   });
   const presetsModule = `
     const catalogue = { presets: new Map(${readFileSync("dist/presets.json", "utf8")}.map((one) => [one.id, one])) };
-    export const loadCatalogue = () => catalogue;`;
+    export const loadPresetCatalog = () => catalogue;`;
   const plugins = [
     replaceModule("presets", /api.catalogue\.js$/, presetsModule),
     // The page's Content Security Policy forbids compiling code.
-    replaceModule("no WebAssembly", /engine.compiled\.js$/, 'export const COMPILED = "";'),
+    replaceModule("no WebAssembly", /engine.compiled\.js$/, 'export const ENGINE_WASM_BASE64 = "";'),
     // Only `hasim schema` needs the descriptions of keys.
     {
       name: "no schema descriptions",

@@ -14,10 +14,10 @@ const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --
  * They are rarely called and would bloat the hot paths. Each pattern matches the end of a name, and `*` matches any text.
  */
 const NO_INLINE = `
-  __alloc __realloc #push #indexOf withRoom* maths/scaled Stream#*Outside KeyedStreams#reseed Agenda#grow Agenda#insertFront
-  Batch#counted Bins#open bins/refuse bins/addToLeast Timers#name Timers#leave Timers#endImmediate
-  Runner#reset Runner#learn Runner#measured Runner#sampled Runner#aged Sums#finish Sums#follow Sums#goesOn Sums#account Sums#chargeYears
-  Paths*#violated Paths*#yearViolated Paths*#dataLost Paths*#heardSeldom`
+  __alloc __realloc #push #indexOf withRoom* maths/ldexp RandomStream#*SlowPath KeyedRandomStreams#reseed PendingEventHeap#grow PendingEventHeap#insertFront
+  HistogramInsertBuffer#flush LogLinearHistogramBins#allocateOctave bins/rejectDuration bins/updateBinMin ActivityTimerSet#createTimer ActivityTimerSet#removeImmediate ActivityTimerSet#endImmediate
+  SimulationEventLoop#reset SimulationEventLoop#runHandler SimulationEventLoop#measureRewards SimulationEventLoop#drawByHost SimulationEventLoop#applyRandomAge RewardIntegrator#finish RewardIntegrator#advance RewardIntegrator#shouldOverrun RewardIntegrator#notifyAccounts RewardIntegrator#chargeYears
+  OutageTracker*#countViolation OutageTracker*#countViolatedYear OutageTracker*#onDataLost OutageTracker*#onRareMark`
   .trim()
   .split(/\s+/);
 
@@ -125,5 +125,5 @@ export async function buildEngineModule(file) {
     .digest("hex");
   if (existsSync(file) && readText(file).includes(hash)) return readText(file);
   const bytes = await optimize(await compile(sources));
-  return `// Source hash: ${hash}.\nexport const COMPILED = "${Buffer.from(bytes).toString("base64")}";\n`;
+  return `// Source hash: ${hash}.\nexport const ENGINE_WASM_BASE64 = "${Buffer.from(bytes).toString("base64")}";\n`;
 }

@@ -2,13 +2,13 @@
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { loadCatalogue } from "../dist/api/catalogue.js";
-import { FILE_FORMATS } from "../dist/importers/registry.js";
+import { loadPresetCatalog } from "../dist/api/catalogue.js";
+import { IMPORTERS } from "../dist/importers/registry.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
-import { quotingPresets } from "../dist/input/presets/presets.js";
-import { FIGURES } from "../dist/metrics/list.js";
-import { OWN } from "../dist/metrics/own.js";
-import { VARIED } from "../dist/planner/varied.js";
+import { expandPresetPlaceholders } from "../dist/input/presets/presets.js";
+import { METRIC_DEFINITIONS } from "../dist/metrics/list.js";
+import { DESIGN_SPECIFIC_METRICS } from "../dist/metrics/own.js";
+import { DESIGN_VARIABLE_DOC_ROWS } from "../dist/planner/varied.js";
 
 const here = new URL(".", import.meta.url);
 const hasim = (...args) =>
@@ -122,28 +122,32 @@ const tables = {
   figures: () =>
     table(
       ["key", "what it is"],
-      Object.entries(FIGURES).map(([key, { means }]) => [`\`${key}\``, means]),
+      Object.entries(METRIC_DEFINITIONS).map(([key, { description }]) => [`\`${key}\``, description]),
     ),
   own: () =>
     table(
       ["key", "what it is"],
-      Object.entries(OWN).map(([key, { means }]) => [`\`${key}\``, means]),
+      Object.entries(DESIGN_SPECIFIC_METRICS).map(([key, { description }]) => [`\`${key}\``, description]),
     ),
   varied: () =>
     table(
       ["what", "what that costs", "kept as it is by"],
-      VARIED.map(({ varies, costs, keptBy }) => [varies, quotingPresets(costs, loadCatalogue()), keptBy]),
+      DESIGN_VARIABLE_DOC_ROWS.map(({ varies, costs, fixedBy }) => [
+        varies,
+        expandPresetPlaceholders(costs, loadPresetCatalog()),
+        fixedBy,
+      ]),
     ),
   files: () =>
     table(
       ["of", "files", "what is read"],
-      FILE_FORMATS.map(({ name, files, reads }) => [name, files, reads]),
+      IMPORTERS.map(({ name, files, extracts }) => [name, files, extracts]),
     ),
   releases: () =>
     table(
       ["`--platform`", "defaults of", "checked against", "failovers measured"],
       Object.keys(PLATFORMS).map((name) => {
-        const release = loadCatalogue().presets.get(`platforms.${name}.release`);
+        const release = loadPresetCatalog().presets.get(`platforms.${name}.release`);
         if (!release) throw new Error(`models/platforms/: platforms.${name}.release is missing`);
         const { value, grade, source } = release;
         const [read, measured = ""] = grade === "measured" ? source.split("; ") : [source];

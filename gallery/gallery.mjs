@@ -1,14 +1,14 @@
 // Renders every kind of chart on one page, with light and dark themes: node gallery/gallery.mjs [FILE.html]
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { loadCatalogue } from "../dist/api/catalogue.js";
-import { questionFrom } from "../dist/api/given.js";
+import { loadPresetCatalog } from "../dist/api/catalogue.js";
+import { parseDesignScenario } from "../dist/api/given.js";
 import { compare, DEFAULT_ASK, drill, fit as fitOutages, plan, simulate, solve, stack } from "../dist/index.js";
-import { capacity } from "../dist/planner/capacity/capacity.js";
+import { planCapacity } from "../dist/planner/capacity/capacity.js";
 import * as charts from "../dist/report/charts/chartsOf.js";
-import { figures, page } from "../dist/report/charts/style/page.js";
-import { placesOf, sweep } from "../dist/study/compare/sweep.js";
-import { playExperiment } from "../dist/study/drill/experiment.js";
+import { renderChartFigures, renderHtmlPage } from "../dist/report/charts/style/page.js";
+import { listSweepPoints, runParameterSweep } from "../dist/study/compare/sweep.js";
+import { simulateChaosExperiment } from "../dist/study/drill/experiment.js";
 
 /** Enough replications for a chart. The commands use more. */
 const OPTIONS = { method: "crude", replications: 200, mttfEvents: 2_000 };
@@ -16,8 +16,8 @@ const QUICK_OPTIONS = { ...OPTIONS, replications: 20 };
 const readScenario = (name) => readFileSync(new URL(`../scenarios/${name}.yaml`, import.meta.url), "utf8");
 
 function runExperiment(name) {
-  const { scenario, design } = questionFrom(readScenario(name), {});
-  return playExperiment(scenario, design, scenario.experiment);
+  const { scenario, design } = parseDesignScenario(readScenario(name), {});
+  return simulateChaosExperiment(scenario, design, scenario.experiment);
 }
 
 /** Simulates ten architectures at two sizes each. */
@@ -45,60 +45,66 @@ function sweepRecovery() {
     { name: "coverage", values: ["90%", "95%", "99%"] },
     { name: "manualRecovery", values: ["30min", "2h"] },
   ];
-  const questions = placesOf(vary).map((place) => questionFrom({ architecture: "active-passive", ...place }, {}));
-  return sweep(vary, questions, { ...DEFAULT_ASK, ...OPTIONS });
+  const questions = listSweepPoints(vary).map((place) =>
+    parseDesignScenario({ architecture: "active-passive", ...place }, {}),
+  );
+  return runParameterSweep(vary, questions, { ...DEFAULT_ASK, ...OPTIONS });
 }
 
 /** Plans capacity for three years of growing demand. */
 function planGrowth() {
   const service = "{demand: 4000/s, capacityPerNode: 1500/s, growth: 40%}";
   const text = `title: Three years of growth\nneeds: {services: [${service}], objectives: {availability: 99.95%}, horizon: 3y}`;
-  return capacity({ text, fileName: "gallery", catalogue: loadCatalogue() }, { zones: 3 });
+  return planCapacity({ text, fileName: "gallery", catalog: loadPresetCatalog() }, { zones: 3 });
 }
 
 const file = resolve(process.argv[2] ?? ".cache/gallery.html");
 const sections = {
   "solve scenarios/postgres-two-node.yaml": () =>
-    charts.chartsOfResult(solve(readScenario("postgres-two-node"), {}, OPTIONS)),
+    charts.createResultCharts(solve(readScenario("postgres-two-node"), {}, OPTIONS)),
   "run scenarios/two-regions-pilot-light.yaml": () =>
-    charts.chartsOfResult(simulate(readScenario("two-regions-pilot-light"), {}, OPTIONS)),
+    charts.createResultCharts(simulate(readScenario("two-regions-pilot-light"), {}, OPTIONS)),
   "run scenarios/reference/Q1.yaml --draw layout": () =>
-    selectChart("layout", charts.chartsOfResult(simulate(readScenario("reference/Q1"), {}, OPTIONS))),
+    selectChart("layout", charts.createResultCharts(simulate(readScenario("reference/Q1"), {}, OPTIONS))),
   "run scenarios/training-on-16384-gpus.yaml --draw checkpoints": () =>
     selectChart(
       "checkpoints",
-      charts.chartsOfResult(simulate(readScenario("training-on-16384-gpus"), {}, QUICK_OPTIONS)),
+      charts.createResultCharts(simulate(readScenario("training-on-16384-gpus"), {}, QUICK_OPTIONS)),
     ),
   "run scenarios/stack/shop-in-three-zones.yaml": () =>
-    charts.chartsOfStack(stack(readScenario("stack/shop-in-three-zones"), {}, QUICK_OPTIONS)),
+    charts.createServiceStackCharts(stack(readScenario("stack/shop-in-three-zones"), {}, QUICK_OPTIONS)),
   "compare --arch active-passive,n+1,active-active": () =>
-    charts.chartsOfComparison(
+    charts.createComparisonCharts(
       compare(
         [{ architecture: "active-passive" }, { architecture: "n+1" }, { architecture: "active-active" }],
         {},
         OPTIONS,
       ),
     ),
-  "compare, with twenty designs": () => charts.chartsOfComparison(compareTwentyDesigns()),
+  "compare, with twenty designs": () => charts.createComparisonCharts(compareTwentyDesigns()),
   "sweep --arch active-passive --vary coverage=90%,95%,99% --vary manualRecovery=30min,2h": () =>
-    charts.chartsOfSweep(sweepRecovery()),
+    charts.createSweepCharts(sweepRecovery()),
   "capacity --demand 4000/s --capacity-per-node 1500/s --growth 40% --horizon 3y --availability 99.95% --zones 3": () =>
-    charts.chartsOfCapacity(planGrowth()),
+    charts.createCapacityCharts(planGrowth()),
   "fit scenarios/files/outages.csv": () =>
-    charts.chartsOfFit(fitOutages(readFileSync(new URL("../scenarios/files/outages.csv", import.meta.url), "utf8"))),
-  "plan scenarios/decisions/crm-rto-2d.yaml": () => charts.chartsOfPlan(plan(readScenario("decisions/crm-rto-2d"))),
+    charts.createOutageHistoryCharts(
+      fitOutages(readFileSync(new URL("../scenarios/files/outages.csv", import.meta.url), "utf8")),
+    ),
+  "plan scenarios/decisions/crm-rto-2d.yaml": () => charts.createPlanCharts(plan(readScenario("decisions/crm-rto-2d"))),
   "drill scenarios/drills/two-node-split-brain.yaml": () =>
-    charts.chartsOfDrill(runExperiment("drills/two-node-split-brain")),
-  "drill scenarios/drills/busy-hour.yaml": () => charts.chartsOfDrill(runExperiment("drills/busy-hour")),
+    charts.createDrillCharts(runExperiment("drills/two-node-split-brain")),
+  "drill scenarios/drills/busy-hour.yaml": () => charts.createDrillCharts(runExperiment("drills/busy-hour")),
   "drill scenarios/drills/etcd-leader-lost.yaml": () =>
-    charts.chartsOfDrill(drill(readScenario("drills/etcd-leader-lost"))),
+    charts.createDrillCharts(drill(readScenario("drills/etcd-leader-lost"))),
 };
 const selectChart = (name, all) => new Map([[name, all.get(name)]]);
 
 const htmlSections = [];
 for (const [command, draw] of Object.entries(sections)) {
-  htmlSections.push(`<section>\n<h2><code>hasim ${command}</code></h2>\n${await figures(draw())}\n</section>`);
+  htmlSections.push(
+    `<section>\n<h2><code>hasim ${command}</code></h2>\n${await renderChartFigures(draw())}\n</section>`,
+  );
 }
 mkdirSync(dirname(file), { recursive: true });
-writeFileSync(file, page("The charts of hasim", htmlSections.join("\n")));
+writeFileSync(file, renderHtmlPage("The charts of hasim", htmlSections.join("\n")));
 process.stdout.write(`${file}\n`);

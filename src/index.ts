@@ -3,65 +3,186 @@
 /** The functions that correspond to commands. */
 export { check, compare, drill, plan, simulate, solve, stack, verify } from "./api/answers.js";
 /** Charts, for notebooks and other programs that display results. */
-export { type Answer, charts, draw, type Picture } from "./api/charts.js";
+export {
+  type ChartableResult,
+  /** @deprecated Use `ChartableResult`. */
+  type ChartableResult as Answer,
+  charts,
+  draw,
+  type RenderedChart,
+  /** @deprecated Use `RenderedChart`. */
+  type RenderedChart as Picture,
+} from "./api/charts.js";
 /** Importing and reviewing a cluster's config files. */
-export { type Files, importFiles, reviewFiles } from "./api/files.js";
-export { type Given, ScenarioError } from "./api/given.js";
+export {
+  type FileTextsByName,
+  /** @deprecated Use `FileTextsByName`. */
+  type FileTextsByName as Files,
+  importFiles,
+  reviewFiles,
+} from "./api/files.js";
+export {
+  ScenarioError,
+  type ScenarioInput,
+  /** @deprecated Use `ScenarioInput`. */
+  type ScenarioInput as Given,
+} from "./api/given.js";
 /** Analysis of outage histories. */
 export { compareWithHistory, fit } from "./api/history.js";
-export { inWords, type Row, rows, table } from "./api/notebook.js";
-export { PLATFORMS, type Protocol } from "./api/platforms.js";
+export {
+  type DesignMetricsRow,
+  /** @deprecated Use `DesignMetricsRow`. */
+  type DesignMetricsRow as Row,
+  formatters,
+  /** @deprecated Use `formatters`. */
+  formatters as inWords,
+  rows,
+  table,
+} from "./api/notebook.js";
+export {
+  PLATFORMS,
+  type PlatformWithDefaults,
+  /** @deprecated Use `PlatformWithDefaults`. */
+  type PlatformWithDefaults as Protocol,
+} from "./api/platforms.js";
 /** Importing an SLO's target and window from Sloth, Pyrra and OpenSLO files. */
 export { importSlo } from "./api/slo.js";
-export type { Architecture, Complaint, Design } from "./architectures/architecture.js";
-export { ARCHITECTURES, architectureNamed } from "./architectures/registry.js";
+export type {
+  Architecture,
+  ClusterDesign,
+  /** @deprecated Use `ClusterDesign`. */
+  ClusterDesign as Design,
+  DesignValidationError,
+  /** @deprecated Use `DesignValidationError`. */
+  DesignValidationError as Complaint,
+} from "./architectures/architecture.js";
+export {
+  ARCHITECTURES,
+  findArchitecture,
+  /** @deprecated Use `findArchitecture`. */
+  findArchitecture as architectureNamed,
+} from "./architectures/registry.js";
 /**
  * Failure detection under random heartbeat loss: the time to detect a crash, and the time until a live node is falsely
  * declared dead.
  */
-export { crashDetection } from "./cluster/detectors/crashUnderLoss.js";
-export { falseSuspicionLaw, type LossSetting } from "./cluster/detectors/falseSuspicion.js";
-/** Bursty heartbeat loss (the Gilbert-Elliott model): the time until a live node is falsely declared dead. */
-export { burstySuspicionLaw, type GilbertElliott, meanLoss } from "./cluster/detectors/gilbertElliott.js";
-/** The phi accrual failure detector, as an equivalent timeout or number of missed heartbeats. */
-export { type PhiShape, phiMisses, phiTimeout } from "./cluster/detectors/phiAccrual.js";
-/** SWIM: the number of protocol periods until a crash is detected, and how often a live member is suspected. */
-export { swimDetectionPeriods, swimFalseSuspicion, swimRoundRobinBound } from "./cluster/detectors/swim.js";
-/** Corosync's votequorum: a node's window expires, daemons start, die or leave, and the network partitions. */
-export { windowEnds as votequorumWindowEnds } from "./cluster/quorum/corosync/votequorum.js";
 export {
-  kill as killVotequorumNode,
-  leave as leaveVotequorum,
-  regroup as regroupVotequorum,
-  start as startVotequorumNode,
+  crashDetectionUnderLoss,
+  /** @deprecated Use `crashDetectionUnderLoss`. */
+  crashDetectionUnderLoss as crashDetection,
+} from "./cluster/detectors/crashUnderLoss.js";
+export {
+  falseSuspicionDistribution,
+  /** @deprecated Use `falseSuspicionDistribution`. */
+  falseSuspicionDistribution as falseSuspicionLaw,
+  type HeartbeatLossSetting,
+  /** @deprecated Use `HeartbeatLossSetting`. */
+  type HeartbeatLossSetting as LossSetting,
+} from "./cluster/detectors/falseSuspicion.js";
+/** Bursty heartbeat loss (the Gilbert-Elliott model): the time until a live node is falsely declared dead. */
+export {
+  burstySuspicionDistribution,
+  /** @deprecated Use `burstySuspicionDistribution`. */
+  burstySuspicionDistribution as burstySuspicionLaw,
+  type GilbertElliottLink,
+  /** @deprecated Use `GilbertElliottLink`. */
+  type GilbertElliottLink as GilbertElliott,
+  meanHeartbeatLossRate,
+  /** @deprecated Use `meanHeartbeatLossRate`. */
+  meanHeartbeatLossRate as meanLoss,
+} from "./cluster/detectors/gilbertElliott.js";
+/** The phi accrual failure detector, as an equivalent timeout or number of missed heartbeats. */
+export {
+  missedBeatsUntilPhiTimeout,
+  /** @deprecated Use `missedBeatsUntilPhiTimeout`. */
+  missedBeatsUntilPhiTimeout as phiMisses,
+  type PhiAccrualShape,
+  /** @deprecated Use `PhiAccrualShape`. */
+  type PhiAccrualShape as PhiShape,
+  phiAccrualTimeout,
+  /** @deprecated Use `phiAccrualTimeout`. */
+  phiAccrualTimeout as phiTimeout,
+} from "./cluster/detectors/phiAccrual.js";
+/** SWIM: the number of protocol periods until a crash is detected, and how often a live member is suspected. */
+export {
+  swimDetectionPeriods,
+  swimFalseSuspicionProbability,
+  /** @deprecated Use `swimFalseSuspicionProbability`. */
+  swimFalseSuspicionProbability as swimFalseSuspicion,
+  swimWorstCaseDetectionPeriods,
+  /** @deprecated Use `swimWorstCaseDetectionPeriods`. */
+  swimWorstCaseDetectionPeriods as swimRoundRobinBound,
+} from "./cluster/detectors/swim.js";
+/** Corosync's votequorum: a node's window expires, daemons start, die or leave, and the network partitions. */
+export { onLastManStandingExpiry as votequorumWindowEnds } from "./cluster/quorum/corosync/votequorum.js";
+export {
+  formCorosyncMemberships as regroupVotequorum,
+  killCorosyncDaemon as killVotequorumNode,
+  startCorosyncDaemon as startVotequorumNode,
+  stopCorosyncDaemon as leaveVotequorum,
 } from "./cluster/quorum/corosync/votequorumCluster.js";
 /** The quorum section of corosync.conf as the daemon interprets it, and each node's view of the membership. */
 export {
-  type VotequorumRules,
-  type VotequorumSettings,
-  votequorumRules,
+  type CorosyncConfQuorumSettings as VotequorumSettings,
+  type EffectiveVotequorumSettings as VotequorumRules,
+  resolveVotequorumSettings,
+  /** @deprecated Use `resolveVotequorumSettings`. */
+  resolveVotequorumSettings as votequorumRules,
 } from "./cluster/quorum/corosync/votequorumRules.js";
-export { newVotequorumWorld, type VotequorumWorld } from "./cluster/quorum/corosync/votequorumWorld.js";
+export {
+  createVotequorumWorld,
+  /** @deprecated Use `createVotequorumWorld`. */
+  createVotequorumWorld as newVotequorumWorld,
+  type VotequorumWorld,
+} from "./cluster/quorum/corosync/votequorumWorld.js";
 /** The dynamic quorum of Windows failover clusters, whose votes follow the membership. */
 export {
-  balanceVotes,
+  balanceDynamicVotes,
+  /** @deprecated Use `balanceDynamicVotes`. */
+  balanceDynamicVotes as balanceVotes,
+  createDynamicQuorum,
+  /** @deprecated Use `createDynamicQuorum`. */
+  createDynamicQuorum as newDynamicQuorum,
   type DynamicQuorum,
-  newDynamicQuorum,
-  survives,
+  keepsDynamicQuorum,
+  /** @deprecated Use `keepsDynamicQuorum`. */
+  keepsDynamicQuorum as survives,
 } from "./cluster/quorum/dynamic/dynamicQuorum.js";
 /** Static majority quorum: the number of votes needed, and the probability that a majority is alive. */
-export { majority, majorityAlive } from "./cluster/quorum/majority.js";
+export {
+  majorityAliveProbability,
+  /** @deprecated Use `majorityAliveProbability`. */
+  majorityAliveProbability as majorityAlive,
+  majoritySize,
+  /** @deprecated Use `majoritySize`. */
+  majoritySize as majority,
+} from "./cluster/quorum/majority.js";
 export type { ClusterSpec } from "./cluster/spec.js";
-export type { HistoryOptions } from "./importers/outages/options.js";
+export type {
+  OutageHistoryOptions,
+  /** @deprecated Use `OutageHistoryOptions`. */
+  OutageHistoryOptions as HistoryOptions,
+} from "./importers/outages/options.js";
 export type { ImportedSlo } from "./importers/slo/select.js";
 export type { Problem } from "./input/diagnostics/problem.js";
-export type { Law } from "./kernel/distributions/law.js";
-export type { Declare, Model } from "./kernel/model.js";
+export type {
+  Distribution,
+  /** @deprecated Use `Distribution`. */
+  Distribution as Law,
+} from "./kernel/distributions/law.js";
+export type {
+  ActivityScheduler,
+  /** @deprecated Use `ActivityScheduler`. */
+  ActivityScheduler as Declare,
+  Model,
+} from "./kernel/model.js";
 /** Asynchronous versions of the commands, which use all cores. */
 export {
-  type Computing,
   compareAsync,
   drillAsync,
+  type ParallelExecutionOptions,
+  /** @deprecated Use `ParallelExecutionOptions`. */
+  type ParallelExecutionOptions as Computing,
   planAsync,
   simulateAsync,
   solveAsync,
@@ -70,18 +191,84 @@ export {
 } from "./parallel/twins.js";
 /** The names of platforms and of the faults that can be injected into them. */
 export type { FaultKind } from "./platforms/protocol.js";
-export type { Platform } from "./platforms/registry.js";
+export type {
+  PlatformName,
+  /** @deprecated Use `PlatformName`. */
+  PlatformName as Platform,
+} from "./platforms/registry.js";
 export type { Chart } from "./report/charts/chart.js";
-export type { Comparison, Difference } from "./results/comparison.js";
-export type { DrillResult } from "./results/drill.js";
-export type { AgainstHistory, Fit, HistoryForecast } from "./results/fit.js";
+export type {
+  ComparisonResult,
+  /** @deprecated Use `ComparisonResult`. */
+  ComparisonResult as Comparison,
+  PairwiseDowntimeDifference,
+  /** @deprecated Use `PairwiseDowntimeDifference`. */
+  PairwiseDowntimeDifference as Difference,
+} from "./results/comparison.js";
+export type {
+  PlatformDrillResult,
+  /** @deprecated Use `PlatformDrillResult`. */
+  PlatformDrillResult as DrillResult,
+} from "./results/drill.js";
+export type {
+  DowntimeForecastFromHistory,
+  /** @deprecated Use `DowntimeForecastFromHistory`. */
+  DowntimeForecastFromHistory as HistoryForecast,
+  ModelVsHistoryComparison,
+  /** @deprecated Use `ModelVsHistoryComparison`. */
+  ModelVsHistoryComparison as AgainstHistory,
+  OutageHistoryFitResult,
+  /** @deprecated Use `OutageHistoryFitResult`. */
+  OutageHistoryFitResult as Fit,
+} from "./results/fit.js";
 export type { PlanResult } from "./results/plan.js";
-export type { Cost, Estimate, Quantiles, Result } from "./results/result.js";
-export type { Imported, Review } from "./results/review.js";
-export type { SloFigures, SloResult } from "./results/slo.js";
+export type {
+  CostResult,
+  /** @deprecated Use `CostResult`. */
+  CostResult as Cost,
+  DurationQuantiles,
+  /** @deprecated Use `DurationQuantiles`. */
+  DurationQuantiles as Quantiles,
+  Estimate,
+  RunResult,
+  /** @deprecated Use `RunResult`. */
+  RunResult as Result,
+} from "./results/result.js";
+export type {
+  ConfigReview,
+  /** @deprecated Use `ConfigReview`. */
+  ConfigReview as Review,
+  ImportResult,
+  /** @deprecated Use `ImportResult`. */
+  ImportResult as Imported,
+} from "./results/review.js";
+export type { SloMetrics, SloResult } from "./results/slo.js";
 export type { StackResult } from "./results/stack.js";
-export type { Check } from "./results/verify.js";
-export type { Overrides } from "./scenario/overrides.js";
-export { enumerate } from "./solvers/markov/stateSpace/enumerate.js";
-export { steadyState } from "./solvers/markov/steadyState/steadyState.js";
-export { type Ask, DEFAULT_ASK } from "./study/method/ask.js";
+export type {
+  ExpectedMetricCheck,
+  /** @deprecated Use `ExpectedMetricCheck`. */
+  ExpectedMetricCheck as Check,
+} from "./results/verify.js";
+export type {
+  ScenarioOverrides,
+  /** @deprecated Use `ScenarioOverrides`. */
+  ScenarioOverrides as Overrides,
+} from "./scenario/overrides.js";
+export {
+  generateMarkovChain,
+  /** @deprecated Use `generateMarkovChain`. */
+  generateMarkovChain as enumerate,
+} from "./solvers/markov/stateSpace/enumerate.js";
+export {
+  solveSteadyState,
+  /** @deprecated Use `solveSteadyState`. */
+  solveSteadyState as steadyState,
+} from "./solvers/markov/steadyState/steadyState.js";
+export {
+  DEFAULT_RUN_OPTIONS,
+  /** @deprecated Use `DEFAULT_RUN_OPTIONS`. */
+  DEFAULT_RUN_OPTIONS as DEFAULT_ASK,
+  type SolverRunOptions,
+  /** @deprecated Use `SolverRunOptions`. */
+  type SolverRunOptions as Ask,
+} from "./study/method/ask.js";

@@ -30,7 +30,7 @@ export async function startNats(lab, { replicas = 3 }) {
   const stream = JSON.stringify({ name: "s", subjects: ["s"], num_replicas: replicas });
   await lab.waitFor("the stream", () => clients[0]("$JS.API.STREAM.CREATE.s", stream));
   const findLeader = (client) =>
-    lab.waitFor("a leader", async () => (await client("$JS.API.STREAM.INFO.s")).cluster.leader);
+    lab.waitFor("a leader", async () => (await client("$JS.API.STREAM.INFO.s")).cluster.findLeader);
   const leader = await findLeader(clients[0]);
   const index = Number(leader.slice(1));
   const survivor = clients[(index + 1) % replicas];

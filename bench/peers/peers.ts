@@ -6,7 +6,7 @@ import { resolve } from "node:path";
  * Another simulator to compare with. Given `hold HELD OPERATIONS` or `B YEARS REPLICATIONS`, it prints as JSON the user
  * CPU seconds of its measured part (`cpu`) and its result (`check`). Paths are relative to the repository root.
  */
-export interface Peer {
+export interface PeerSimulator {
   readonly name: string;
   /**
    * It does one in this many operations or replications, and its time is scaled up, because a slow peer would take
@@ -21,11 +21,11 @@ export interface Peer {
 const FOLDER = ".cache/peers";
 const SIMJS = "simjs@2.0.3";
 
-const works = (program: string, ...args: string[]): boolean =>
+const succeeds = (program: string, ...args: string[]): boolean =>
   spawnSync(program, args, { timeout: 60_000 }).status === 0;
 
 /** The first peer is the baseline for all ratios. */
-export const PEERS: readonly Peer[] = [
+export const PEER_SIMULATORS: readonly PeerSimulator[] = [
   {
     name: "C++",
     oneIn: 1,
@@ -34,7 +34,7 @@ export const PEERS: readonly Peer[] = [
       mkdirSync(FOLDER, { recursive: true });
       const program = resolve(FOLDER, "reference");
       const flags = ["-std=c++20", "-O3", "-march=native", "-o", program, "bench/peers/reference.cpp"];
-      return [process.env.CXX ?? "c++", "g++", "clang++"].some((compiler) => works(compiler, ...flags))
+      return [process.env.CXX ?? "c++", "g++", "clang++"].some((compiler) => succeeds(compiler, ...flags))
         ? [program, "ref"]
         : undefined;
     },
@@ -47,7 +47,7 @@ export const PEERS: readonly Peer[] = [
       const prefix = resolve(FOLDER, SIMJS);
       const folder = resolve(prefix, "node_modules/simjs");
       const isThere =
-        existsSync(folder) || works("npm", "install", "--prefix", prefix, "--ignore-scripts", "--no-audit", SIMJS);
+        existsSync(folder) || succeeds("npm", "install", "--prefix", prefix, "--ignore-scripts", "--no-audit", SIMJS);
       return isThere ? [process.execPath, "bench/peers/simjs_bench.mjs", folder] : undefined;
     },
   },
@@ -56,7 +56,7 @@ export const PEERS: readonly Peer[] = [
     oneIn: 20,
     needs: "Python with SimPy (Debian: python3-simpy3)",
     command() {
-      const python = ["python3", "/usr/bin/python3"].find((one) => works(one, "-c", "import simpy"));
+      const python = ["python3", "/usr/bin/python3"].find((one) => succeeds(one, "-c", "import simpy"));
       return python ? [python, "bench/peers/simpy_bench.py"] : undefined;
     },
   },

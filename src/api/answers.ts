@@ -1,32 +1,32 @@
 import type { Problem } from "../input/diagnostics/problem.js";
-import { plan as planFor } from "../planner/plan.js";
-import type { Comparison } from "../results/comparison.js";
-import type { DrillResult } from "../results/drill.js";
+import { createPlan as planFor } from "../planner/plan.js";
+import type { ComparisonResult } from "../results/comparison.js";
+import type { PlatformDrillResult } from "../results/drill.js";
 import type { PlanResult } from "../results/plan.js";
-import type { Result } from "../results/result.js";
+import type { RunResult } from "../results/result.js";
 import type { StackResult } from "../results/stack.js";
-import type { Check } from "../results/verify.js";
-import type { Overrides } from "../scenario/overrides.js";
-import { answer } from "../study/answer.js";
-import { compare as compareDesigns } from "../study/compare/compare.js";
-import { playDrill } from "../study/drill/drill.js";
-import { type Ask, DEFAULT_ASK } from "../study/method/ask.js";
-import { addSlo, addStackSlo } from "../study/slo/assessSlo.js";
-import { answerStack } from "../study/stack/stackAnswer.js";
-import { loadCatalogue } from "./catalogue.js";
+import type { ExpectedMetricCheck } from "../results/verify.js";
+import type { ScenarioOverrides } from "../scenario/overrides.js";
+import { evaluateDesign } from "../study/answer.js";
+import { compareDesigns } from "../study/compare/compare.js";
+import { simulatePlatformDrill } from "../study/drill/drill.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../study/method/ask.js";
+import { addSloAssessment, addStackSloAssessment } from "../study/slo/assessSlo.js";
+import { evaluateStack } from "../study/stack/stackAnswer.js";
+import { loadPresetCatalog } from "./catalogue.js";
 import {
-  askFrom,
-  type Given,
-  questionFrom,
+  createArgumentError,
+  parseDesignScenario,
+  parseScenarioInput,
+  parseStackScenario,
   requireAccepted,
+  resolveRunOptions,
   ScenarioError,
-  stackFrom,
-  textOf,
-  textsIn,
-  understood,
-  wrongArgument,
+  type ScenarioInput,
+  toScenarioText,
+  validateOverrides,
 } from "./given.js";
-import { verifying, verifyingAsk } from "./verifying.js";
+import { createVerifyRunOptions, verifyScenarioTask } from "./verifying.js";
 
 /**
  * Simulates a cluster and returns its availability, downtime, recovery times and cost, as `hasim run` does. Small
@@ -38,10 +38,14 @@ import { verifying, verifyingAsk } from "./verifying.js";
  * @example
  * const { availability } = simulate({ architecture: "n+1", nodes: 6 }, { "objectives.rto": "60s" });
  */
-export function simulate(scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}): Result {
-  const how = askFrom(ask);
-  const question = questionFrom(scenario, overrides);
-  return addSlo(answer(question.scenario, question.design, how), question, how);
+export function simulate(
+  scenario: ScenarioInput,
+  overrides: ScenarioOverrides = {},
+  options: Partial<SolverRunOptions> = {},
+): RunResult {
+  const runOptions = resolveRunOptions(options);
+  const query = parseDesignScenario(scenario, overrides);
+  return addSloAssessment(evaluateDesign(query.scenario, query.design, runOptions), query, runOptions);
 }
 
 /**
@@ -53,8 +57,12 @@ export function simulate(scenario: Given, overrides: Overrides = {}, ask: Partia
  * @example
  * const seconds = solve({ architecture: "active-passive" }).downtimePerYear.mean;
  */
-export function solve(scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}): Result {
-  return simulate(scenario, overrides, { ...ask, method: "exact" });
+export function solve(
+  scenario: ScenarioInput,
+  overrides: ScenarioOverrides = {},
+  options: Partial<SolverRunOptions> = {},
+): RunResult {
+  return simulate(scenario, overrides, { ...options, method: "exact" });
 }
 
 /**
@@ -68,10 +76,14 @@ export function solve(scenario: Given, overrides: Overrides = {}, ask: Partial<A
  * const web = { architecture: "active-active", dependsOn: ["db"] };
  * const { availability } = stack({ stack: { services: { db, web } } });
  */
-export function stack(scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}): StackResult {
-  const how = askFrom(ask);
-  const question = stackFrom(scenario, overrides);
-  return addStackSlo(answerStack(question, how), question, how);
+export function stack(
+  scenario: ScenarioInput,
+  overrides: ScenarioOverrides = {},
+  options: Partial<SolverRunOptions> = {},
+): StackResult {
+  const runOptions = resolveRunOptions(options);
+  const query = parseStackScenario(scenario, overrides);
+  return addStackSloAssessment(evaluateStack(query, runOptions), query, runOptions);
 }
 
 /**
@@ -83,12 +95,17 @@ export function stack(scenario: Given, overrides: Overrides = {}, ask: Partial<A
  * @example
  * const { differences } = compare([{ architecture: "single" }, { architecture: "active-passive" }]);
  */
-export function compare(scenarios: readonly Given[], overrides: Overrides = {}, ask: Partial<Ask> = {}): Comparison {
-  const how = askFrom(ask);
-  if (!Array.isArray(scenarios) || scenarios.length < 2) throw wrongArgument("scenarios", "give a list of two or more");
+export function compare(
+  scenarios: readonly ScenarioInput[],
+  overrides: ScenarioOverrides = {},
+  options: Partial<SolverRunOptions> = {},
+): ComparisonResult {
+  const runOptions = resolveRunOptions(options);
+  if (!Array.isArray(scenarios) || scenarios.length < 2)
+    throw createArgumentError("scenarios", "give a list of two or more");
   return compareDesigns(
-    scenarios.map((one) => questionFrom(one, overrides)),
-    how,
+    scenarios.map((scenario) => parseDesignScenario(scenario, overrides)),
+    runOptions,
   );
 }
 
@@ -99,10 +116,10 @@ export function compare(scenarios: readonly Given[], overrides: Overrides = {}, 
  * @example
  * const { recommendation } = plan({ needs: { objectives: { rto: "15min" }, downtimeCost: "$500/h" } });
  */
-export function plan(scenario: Given, overrides: Overrides = {}): PlanResult {
-  const text = textOf(scenario);
+export function plan(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): PlanResult {
+  const text = toScenarioText(scenario);
   return requireAccepted(
-    planFor({ text, fileName: "scenario", catalogue: loadCatalogue(), overrides: textsIn(overrides) }),
+    planFor({ text, fileName: "scenario", catalog: loadPresetCatalog(), overrides: validateOverrides(overrides) }),
   );
 }
 
@@ -113,11 +130,11 @@ export function plan(scenario: Given, overrides: Overrides = {}): PlanResult {
  * @example
  * check({ architecture: "n+1", nodes: 1 }).map(({ path }) => path); // ["nodes"]
  */
-export function check(scenario: Given, overrides: Overrides = {}): Problem[] {
+export function check(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): Problem[] {
   try {
-    const { scenario: asked, isForPlan } = understood(scenario, overrides);
-    if (asked.stack) stackFrom(scenario, overrides);
-    else if (!asked.drill?.alone && !isForPlan) questionFrom(scenario, overrides);
+    const { scenario: parsed, isForPlan } = parseScenarioInput(scenario, overrides);
+    if (parsed.stack) parseStackScenario(scenario, overrides);
+    else if (!parsed.drill?.alone && !isForPlan) parseDesignScenario(scenario, overrides);
     return [];
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
@@ -136,11 +153,20 @@ export function check(scenario: Given, overrides: Overrides = {}): Problem[] {
  * const text = readFileSync("reference.yaml", "utf8");
  * const misses = verify(text, ["1", "2"]).filter(({ verdict }) => verdict === "miss");
  */
-export function verify(scenario: Given, seeds?: readonly string[], ask: Partial<Ask> = {}): Check[] {
-  const how = verifyingAsk(askFrom(ask), ask.maxEvents ?? DEFAULT_ASK.maxEvents);
-  const { scenario: asked } = understood(scenario, {});
-  if (asked.expect.length === 0) throw wrongArgument("scenario", "has nothing to verify (expect:)");
-  return requireAccepted(verifying({ text: textOf(scenario), fileName: "scenario", seeds, ask: how }).run());
+export function verify(
+  scenario: ScenarioInput,
+  seeds?: readonly string[],
+  options: Partial<SolverRunOptions> = {},
+): ExpectedMetricCheck[] {
+  const runOptions = createVerifyRunOptions(
+    resolveRunOptions(options),
+    options.maxEvents ?? DEFAULT_RUN_OPTIONS.maxEvents,
+  );
+  const { scenario: parsed } = parseScenarioInput(scenario, {});
+  if (parsed.expect.length === 0) throw createArgumentError("scenario", "has nothing to verify (expect:)");
+  return requireAccepted(
+    verifyScenarioTask({ text: toScenarioText(scenario), fileName: "scenario", seeds, options: runOptions }).run(),
+  );
 }
 
 /**
@@ -151,14 +177,14 @@ export function verify(scenario: Given, seeds?: readonly string[], ask: Partial<
  * @example
  * const { p95 } = drill({ drill: { platform: "etcd", fault: "kill" } }).timeToRecover;
  */
-export function drill(scenario: Given, overrides: Overrides = {}): DrillResult {
-  const { scenario: asked } = understood(scenario, overrides);
-  if (!asked.drill) throw wrongArgument("scenario", "has no drill: block");
+export function drill(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): PlatformDrillResult {
+  const { scenario: parsed } = parseScenarioInput(scenario, overrides);
+  if (!parsed.drill) throw createArgumentError("scenario", "has no drill: block");
   try {
-    return playDrill(asked, asked.drill);
+    return simulatePlatformDrill(parsed, parsed.drill);
   } catch (error) {
     // The platform throws a `RangeError` for settings that contradict each other.
-    if (error instanceof RangeError) throw wrongArgument("scenario", error.message);
+    if (error instanceof RangeError) throw createArgumentError("scenario", error.message);
     throw error;
   }
 }

@@ -1,31 +1,37 @@
 import type { TopLevelSpec } from "vega-lite";
 import type { Chart } from "../report/charts/chart.js";
 import {
-  type Charts,
-  chartsOfComparison,
-  chartsOfDrill,
-  chartsOfFit,
-  chartsOfPlan,
-  chartsOfResult,
-  chartsOfStack,
+  type ChartsByName,
+  createComparisonCharts,
+  createDrillCharts,
+  createOutageHistoryCharts,
+  createPlanCharts,
+  createResultCharts,
+  createServiceStackCharts,
 } from "../report/charts/chartsOf.js";
-import { chartSvg } from "../report/charts/style/svg.js";
-import { type Theme, themed } from "../report/charts/style/theme.js";
-import type { Comparison } from "../results/comparison.js";
-import type { DrillResult } from "../results/drill.js";
-import type { Fit } from "../results/fit.js";
+import { renderChartSvg } from "../report/charts/style/svg.js";
+import { applyChartTheme, type ChartTheme } from "../report/charts/style/theme.js";
+import type { ComparisonResult } from "../results/comparison.js";
+import type { PlatformDrillResult } from "../results/drill.js";
+import type { OutageHistoryFitResult } from "../results/fit.js";
 import type { PlanResult } from "../results/plan.js";
-import type { Result } from "../results/result.js";
+import type { RunResult } from "../results/result.js";
 import type { StackResult } from "../results/stack.js";
-import { wrongArgument } from "./given.js";
-import { shown } from "./notebook.js";
-import { painted } from "./painted.js";
+import { createArgumentError } from "./given.js";
+import { withNotebookDisplay } from "./notebook.js";
+import { renderPng } from "./painted.js";
 
 /** A result that has charts: the return value of a library function, or any results wrapped as `{ results }`. */
-export type Answer = Result | StackResult | Pick<Comparison, "results"> | PlanResult | DrillResult | Fit;
+export type ChartableResult =
+  | RunResult
+  | StackResult
+  | Pick<ComparisonResult, "results">
+  | PlanResult
+  | PlatformDrillResult
+  | OutageHistoryFitResult;
 
 /** A rendered chart. A notebook displays it when it is the last value of a cell. */
-export interface Picture {
+export interface RenderedChart {
   /** A complete SVG document, using fonts that every machine has. */
   readonly svg: string;
   /** The chart as a Vega-Lite specification with its data, for other programs to render. */
@@ -38,16 +44,16 @@ export interface Picture {
  * @example
  * const { causes, levers } = charts(solve({ architecture: "active-passive" }));
  */
-export function charts(answer: Answer): Readonly<Record<string, Chart>> {
-  return Object.fromEntries(chartsOf(answer));
+export function charts(result: ChartableResult): Readonly<Record<string, Chart>> {
+  return Object.fromEntries(createCharts(result));
 }
 
-function chartsOf(answer: Answer): Charts {
-  if ("results" in answer) return chartsOfComparison(answer);
-  if ("months" in answer) return chartsOfFit(answer);
-  if ("candidates" in answer) return chartsOfPlan(answer);
-  if ("platform" in answer) return chartsOfDrill(answer);
-  return "services" in answer ? chartsOfStack(answer) : chartsOfResult(answer);
+function createCharts(result: ChartableResult): ChartsByName {
+  if ("results" in result) return createComparisonCharts(result);
+  if ("months" in result) return createOutageHistoryCharts(result);
+  if ("candidates" in result) return createPlanCharts(result);
+  if ("platform" in result) return createDrillCharts(result);
+  return "services" in result ? createServiceStackCharts(result) : createResultCharts(result);
 }
 
 /**
@@ -57,12 +63,18 @@ function chartsOf(answer: Answer): Charts {
  * @example
  * const { svg } = await draw(charts(solve({ architecture: "active-passive" })).causes, "dark");
  */
-export async function draw(chart: Chart | undefined, theme: Theme = "light"): Promise<Picture> {
+export async function draw(chart: Chart | undefined, theme: ChartTheme = "light"): Promise<RenderedChart> {
   if (!Array.isArray(chart?.title?.text))
-    throw wrongArgument("chart", "is none", "draw(charts(answer).causes); Object.keys(charts(answer)) has the names");
-  const svg = await chartSvg(chart, theme);
-  const picture = { svg, spec: themed(chart, theme) };
+    throw createArgumentError(
+      "chart",
+      "is none",
+      "draw(charts(answer).causes); Object.keys(charts(answer)) has the names",
+    );
+  const svg = await renderChartSvg(chart, theme);
+  const picture = { svg, spec: applyChartTheme(chart, theme) };
   // Prefer PNG, because read-only notebook viewers often mangle SVG.
-  const png = await painted(svg);
-  return png ? shown(picture, "image/png", Buffer.from(png).toString("base64")) : shown(picture, "image/svg+xml", svg);
+  const png = await renderPng(svg);
+  return png
+    ? withNotebookDisplay(picture, "image/png", Buffer.from(png).toString("base64"))
+    : withNotebookDisplay(picture, "image/svg+xml", svg);
 }

@@ -1,16 +1,16 @@
-import { type System, systemIn } from "../importers/system.js";
-import { quote } from "../input/diagnostics/problem.js";
-import { sourceOf } from "../input/source/source.js";
+import { type ImportedSystem, importSystemFromFiles } from "../importers/system.js";
+import { quoteValue } from "../input/diagnostics/problem.js";
+import { createImportedTextFile } from "../input/source/source.js";
 import { parseDuration } from "../input/units/duration.js";
-import type { Imported, Review } from "../results/review.js";
-import { ENVIRONMENTS, type EnvironmentName } from "../scenario/environment/environmentSchema.js";
-import { importSystem } from "../study/review/imported.js";
-import { review } from "../study/review/review.js";
-import { loadCatalogue } from "./catalogue.js";
-import { listFiles, requireAccepted, wrongArgument } from "./given.js";
+import type { ConfigReview, ImportResult } from "../results/review.js";
+import { HOSTING_ENVIRONMENT_NAMES, type HostingEnvironmentName } from "../scenario/environment/environmentSchema.js";
+import { convertSystemToScenario } from "../study/review/imported.js";
+import { reviewImportedSystem } from "../study/review/review.js";
+import { loadPresetCatalog } from "./catalogue.js";
+import { createArgumentError, listFiles, requireAccepted } from "./given.js";
 
 /** The text of each file, by file name: `{ "patroni.yml": text }`. */
-export type Files = Readonly<Record<string, string>>;
+export type FileTextsByName = Readonly<Record<string, string>>;
 
 /**
  * Converts config files, manifests or plans into a scenario, as `hasim import` does. Returns the scenario's text and a
@@ -22,11 +22,17 @@ export type Files = Readonly<Record<string, string>>;
  * const { scenario } = importFiles({ "patroni.yml": readFileSync("patroni.yml", "utf8") });
  * const { availability } = simulate(scenario);
  */
-export function importFiles(files: Files, options?: { readonly environment?: EnvironmentName }): Imported {
+export function importFiles(
+  files: FileTextsByName,
+  options?: { readonly environment?: HostingEnvironmentName },
+): ImportResult {
   const environment = options?.environment;
-  if (environment !== undefined && !ENVIRONMENTS.includes(environment))
-    throw wrongArgument("environment", `${quote(environment)} is not one of ${ENVIRONMENTS.join(", ")}`);
-  return importSystem(systemFrom(files), environment);
+  if (environment !== undefined && !HOSTING_ENVIRONMENT_NAMES.includes(environment))
+    throw createArgumentError(
+      "environment",
+      `${quoteValue(environment)} is not one of ${HOSTING_ENVIRONMENT_NAMES.join(", ")}`,
+    );
+  return convertSystemToScenario(parseSystem(files), environment);
 }
 
 /**
@@ -37,14 +43,14 @@ export function importFiles(files: Files, options?: { readonly environment?: Env
  * @example
  * const { findings } = reviewFiles({ "patroni.yml": readFileSync("patroni.yml", "utf8") }, "30s");
  */
-export function reviewFiles(files: Files, rto?: string): Review {
-  const read = rto === undefined ? { value: undefined } : parseDuration(String(rto));
-  if (!("value" in read)) throw wrongArgument("rto", read.message, read.suggestion);
-  return review(systemFrom(files), loadCatalogue(), read.value);
+export function reviewFiles(files: FileTextsByName, rto?: string): ConfigReview {
+  const parsed = rto === undefined ? { value: undefined } : parseDuration(String(rto));
+  if (!("value" in parsed)) throw createArgumentError("rto", parsed.message, parsed.suggestion);
+  return reviewImportedSystem(parseSystem(files), loadPresetCatalog(), parsed.value);
 }
 
-function systemFrom(files: Files): System {
-  const given = listFiles(files, "files", 'give the text of each by its name (such as { "patroni.yml": text })');
-  const sources = given.map(([file, text]) => sourceOf(file, text));
-  return requireAccepted(systemIn(sources, loadCatalogue()));
+function parseSystem(files: FileTextsByName): ImportedSystem {
+  const entries = listFiles(files, "files", 'give the text of each by its name (such as { "patroni.yml": text })');
+  const sources = entries.map(([file, text]) => createImportedTextFile(file, text));
+  return requireAccepted(importSystemFromFiles(sources, loadPresetCatalog()));
 }

@@ -1,17 +1,17 @@
-import { nearest } from "../input/diagnostics/nearest.js";
-import { formatProblem, type InvalidInput, type Problem, quote } from "../input/diagnostics/problem.js";
+import { findClosestMatch } from "../input/diagnostics/nearest.js";
+import { formatInputError, type InvalidInput, type Problem, quoteValue } from "../input/diagnostics/problem.js";
 import { isObject, listEntries } from "../kernel/collections.js";
-import type { Overrides } from "../scenario/overrides.js";
-import { readScenario } from "../scenario/readScenario.js";
-import type { Question } from "../study/answer.js";
-import { type Ask, DEFAULT_ASK, MAX_REPLICATIONS } from "../study/method/ask.js";
-import type { StackQuestion } from "../study/stack/stackQuestion.js";
-import { loadCatalogue } from "./catalogue.js";
-import { InputProblems } from "./inputProblems.js";
-import { questionIn, stackIn } from "./question.js";
+import type { ScenarioOverrides } from "../scenario/overrides.js";
+import { parseScenario } from "../scenario/readScenario.js";
+import type { ScenarioWithDesign } from "../study/answer.js";
+import { DEFAULT_RUN_OPTIONS, MAX_MONTE_CARLO_REPLICATIONS, type SolverRunOptions } from "../study/method/ask.js";
+import type { ServiceStackWithDesigns } from "../study/stack/stackQuestion.js";
+import { loadPresetCatalog } from "./catalogue.js";
+import { InputError } from "./inputProblems.js";
+import { toDesignQuery, toStackQuery } from "./question.js";
 
 /** A scenario as YAML or JSON text, or as the equivalent object. */
-export type Given = string | object;
+export type ScenarioInput = string | object;
 
 /**
  * Thrown by library functions for invalid input: the scenario, the overrides or the options. `problems` lists
@@ -24,12 +24,12 @@ export class ScenarioError extends Error {
 
   /** The error message has one line per problem. */
   constructor(readonly problems: readonly Problem[]) {
-    super(problems.map(formatProblem).join("\n"));
+    super(problems.map(formatInputError).join("\n"));
   }
 }
 
 /** Creates a `ScenarioError` with a single problem about an argument. */
-export function wrongArgument(argument: string, message: string, suggestion?: string): ScenarioError {
+export function createArgumentError(argument: string, message: string, suggestion?: string): ScenarioError {
   return new ScenarioError([{ file: argument, path: "", message, suggestion }]);
 }
 
@@ -37,14 +37,18 @@ export function wrongArgument(argument: string, message: string, suggestion?: st
  * Returns a scenario as text, serializing an object as JSON.
  * @throws ScenarioError if that is impossible.
  */
-export function textOf(given: Given): string {
-  if (typeof given === "string") return given;
-  if (typeof given !== "object" || given === null)
-    throw wrongArgument("scenario", `${quote(given ?? null)} is neither text nor an object`, "architecture: n+1");
+export function toScenarioText(input: ScenarioInput): string {
+  if (typeof input === "string") return input;
+  if (typeof input !== "object" || input === null)
+    throw createArgumentError(
+      "scenario",
+      `${quoteValue(input ?? null)} is neither text nor an object`,
+      "architecture: n+1",
+    );
   try {
-    return JSON.stringify(given);
+    return JSON.stringify(input);
   } catch (error) {
-    throw wrongArgument("scenario", `cannot be written as JSON: ${(error as Error).message.split("\n")[0]}`);
+    throw createArgumentError("scenario", `cannot be written as JSON: ${(error as Error).message.split("\n")[0]}`);
   }
 }
 
@@ -52,12 +56,12 @@ export function textOf(given: Given): string {
  * Returns `overrides` after checking that every value is a string.
  * @throws ScenarioError listing each that is not.
  */
-export function textsIn(overrides: Overrides): Overrides {
+export function validateOverrides(overrides: ScenarioOverrides): ScenarioOverrides {
   if (typeof overrides !== "object" || overrides === null)
-    throw wrongArgument("overrides", `${quote(overrides ?? null)} is no object`, '{ nodes: "6" }');
-  const wrong = Object.entries(overrides).filter(([, text]) => typeof text !== "string");
-  const problems = wrong.map(([path, value]): Problem => {
-    const message = `must be text in the notation of the file, not ${quote(value ?? null)}`;
+    throw createArgumentError("overrides", `${quoteValue(overrides ?? null)} is no object`, '{ nodes: "6" }');
+  const invalid = Object.entries(overrides).filter(([, text]) => typeof text !== "string");
+  const problems = invalid.map(([path, value]): Problem => {
+    const message = `must be text in the notation of the file, not ${quoteValue(value ?? null)}`;
     return { file: "overrides", path, value, message, suggestion: `"${String(value)}"` };
   });
   if (problems.length > 0) throw new ScenarioError(problems);
@@ -68,85 +72,98 @@ export function textsIn(overrides: Overrides): Overrides {
  * Parses a scenario with its overrides.
  * @throws ScenarioError listing every problem.
  */
-export function understood(given: Given, overrides: Overrides) {
-  return requireAccepted(readScenario(textOf(given), "scenario", loadCatalogue(), textsIn(overrides)));
+export function parseScenarioInput(input: ScenarioInput, overrides: ScenarioOverrides) {
+  return requireAccepted(
+    parseScenario(toScenarioText(input), "scenario", loadPresetCatalog(), validateOverrides(overrides)),
+  );
 }
 
 /**
  * Parses a scenario and resolves its design.
  * @throws ScenarioError listing every problem, including settings that do not fit the design.
  */
-export const questionFrom = (given: Given, overrides: Overrides): Question => asked(questionIn, given, overrides);
+export const parseDesignScenario = (input: ScenarioInput, overrides: ScenarioOverrides): ScenarioWithDesign =>
+  parseQuery(toDesignQuery, input, overrides);
 
 /**
  * Parses a scenario and resolves its stack.
  * @throws ScenarioError listing every problem, including settings that do not fit a service's design.
  */
-export function stackFrom(given: Given, overrides: Overrides): StackQuestion {
-  const stack = asked(stackIn, given, overrides);
+export function parseStackScenario(input: ScenarioInput, overrides: ScenarioOverrides): ServiceStackWithDesigns {
+  const stack = parseQuery(toStackQuery, input, overrides);
   if (stack) return stack;
-  throw wrongArgument("scenario", "has no stack: block");
+  throw createArgumentError("scenario", "has no stack: block");
 }
 
-function asked<Q>(question: (read: ReturnType<typeof understood>) => Q, given: Given, overrides: Overrides): Q {
-  const read = understood(given, overrides);
+function parseQuery<Q>(
+  toQuery: (parsed: ReturnType<typeof parseScenarioInput>) => Q,
+  input: ScenarioInput,
+  overrides: ScenarioOverrides,
+): Q {
+  const parsed = parseScenarioInput(input, overrides);
   try {
-    return question(read);
+    return toQuery(parsed);
   } catch (error) {
-    throw error instanceof InputProblems ? new ScenarioError(error.problems) : error;
+    throw error instanceof InputError ? new ScenarioError(error.problems) : error;
   }
 }
 
-type Test = readonly [fits: (value: unknown) => boolean, wanted: string];
+type Validator = readonly [fits: (value: unknown) => boolean, wanted: string];
 
-const aShare: Test = [(x) => typeof x === "number" && x > 0 && x < 1, "a number between 0 and 1"];
-const whole = (least: number): Test => [
-  (x) => Number.isSafeInteger(x) && Number(x) >= least,
-  `a whole number of ${least} or more`,
+const isFraction: Validator = [(x) => typeof x === "number" && x > 0 && x < 1, "a number between 0 and 1"];
+const isIntegerFrom = (min: number): Validator => [
+  (x) => Number.isSafeInteger(x) && Number(x) >= min,
+  `a whole number of ${min} or more`,
 ];
-const aFunction: Test = [(x) => typeof x === "function", "a function"];
+const isFunction: Validator = [(x) => typeof x === "function", "a function"];
 const METHODS = ["auto", "crude", "accelerated", "exact"];
 
 /** The validator for each field of `SolverRunOptions`. */
-const FIELDS: Readonly<Record<keyof Ask, Test>> = {
+const OPTION_VALIDATORS: Readonly<Record<keyof SolverRunOptions, Validator>> = {
   method: [(x) => METHODS.includes(String(x)), `one of ${METHODS.join(", ")}`],
-  replications: [(x) => x === "auto" || whole(2)[0](x), `"auto" or ${whole(2)[1]}`],
+  replications: [(x) => x === "auto" || isIntegerFrom(2)[0](x), `"auto" or ${isIntegerFrom(2)[1]}`],
   length: [(x) => Number.isFinite(x) && Number(x) > 0, "a number of seconds"],
-  precision: aShare,
-  maxEvents: whole(1),
-  mttfEvents: whole(1),
-  level: aShare,
+  precision: isFraction,
+  maxEvents: isIntegerFrom(1),
+  mttfEvents: isIntegerFrom(1),
+  level: isFraction,
   exact: [isObject, "an object"],
   effort: [isObject, "an object"],
-  progress: aFunction,
-  goOn: aFunction,
-  left: aFunction,
+  progress: isFunction,
+  goOn: isFunction,
+  left: isFunction,
 };
 
 /**
  * Validates run options and fills in the defaults.
  * @throws ScenarioError listing every invalid field.
  */
-export function askFrom(given: Partial<Ask>): Ask {
-  if (typeof given !== "object" || given === null) throw wrongArgument("ask", `${quote(given ?? null)} is no object`);
-  const said = Object.entries(given).filter(([, value]) => value !== undefined);
-  const problems = said.flatMap(([path, value]): Problem[] => {
-    if (!Object.hasOwn(FIELDS, path)) {
-      const known = Object.keys(FIELDS);
+export function resolveRunOptions(options: Partial<SolverRunOptions>): SolverRunOptions {
+  if (typeof options !== "object" || options === null)
+    throw createArgumentError("ask", `${quoteValue(options ?? null)} is no object`);
+  const specified = Object.entries(options).filter(([, value]) => value !== undefined);
+  const problems = specified.flatMap(([path, value]): Problem[] => {
+    if (!Object.hasOwn(OPTION_VALIDATORS, path)) {
+      const known = Object.keys(OPTION_VALIDATORS);
       return [
-        { file: "ask", path, message: `unknown; known here: ${known.join(", ")}`, suggestion: nearest(path, known) },
+        {
+          file: "ask",
+          path,
+          message: `unknown; known here: ${known.join(", ")}`,
+          suggestion: findClosestMatch(path, known),
+        },
       ];
     }
-    const [fits, wanted] = FIELDS[path as keyof Ask];
-    const message = `must be ${wanted}, not ${quote(value)}`;
-    return fits(value) ? [] : [{ file: "ask", path, value, message }];
+    const [isValid, expected] = OPTION_VALIDATORS[path as keyof SolverRunOptions];
+    const message = `must be ${expected}, not ${quoteValue(value)}`;
+    return isValid(value) ? [] : [{ file: "ask", path, value, message }];
   });
   if (problems.length > 0) throw new ScenarioError(problems);
-  if (Number(given.replications) > MAX_REPLICATIONS && !given.goOn) {
-    const message = `must be at most ${MAX_REPLICATIONS}, not ${given.replications}`;
-    throw new ScenarioError([{ file: "ask", path: "replications", value: given.replications, message }]);
+  if (Number(options.replications) > MAX_MONTE_CARLO_REPLICATIONS && !options.goOn) {
+    const message = `must be at most ${MAX_MONTE_CARLO_REPLICATIONS}, not ${options.replications}`;
+    throw new ScenarioError([{ file: "ask", path: "replications", value: options.replications, message }]);
   }
-  return { ...DEFAULT_ASK, ...Object.fromEntries(said) };
+  return { ...DEFAULT_RUN_OPTIONS, ...Object.fromEntries(specified) };
 }
 
 /** Returns the result of a reader to a caller of the library. @throws ScenarioError if the reader rejected its input. */
@@ -158,6 +175,7 @@ export function requireAccepted<Result extends object>(result: Result | InvalidI
 /** Lists files given as `{ name: text }`. @throws ScenarioError with `hint` if there are none or one is not text. */
 export function listFiles(files: unknown, argument: string, hint: string): [name: string, text: string][] {
   const entries = listEntries(files);
-  if (entries.length === 0 || entries.some(([, text]) => typeof text !== "string")) throw wrongArgument(argument, hint);
+  if (entries.length === 0 || entries.some(([, text]) => typeof text !== "string"))
+    throw createArgumentError(argument, hint);
   return entries as [string, string][];
 }

@@ -1,19 +1,19 @@
-import type { HistoryOptions } from "../importers/outages/options.js";
-import { findFixedZone } from "../input/dates/timeZone.js";
-import { sourceOf } from "../input/source/source.js";
+import type { OutageHistoryOptions } from "../importers/outages/options.js";
+import { findFixedOffsetZone } from "../input/dates/timeZone.js";
+import { createImportedTextFile } from "../input/source/source.js";
 import type { ServiceHours } from "../objectives/availability.js";
-import type { AgainstHistory, Fit } from "../results/fit.js";
-import type { Result } from "../results/result.js";
+import type { ModelVsHistoryComparison, OutageHistoryFitResult } from "../results/fit.js";
+import type { RunResult } from "../results/result.js";
 import type { StackResult } from "../results/stack.js";
-import { addHistory } from "../study/history/against.js";
-import { fitOf } from "../study/history/fit.js";
-import { type Observed, observedIn } from "../study/history/observed.js";
-import type { Ask } from "../study/method/ask.js";
+import { addOutageHistoryComparison } from "../study/history/against.js";
+import { fitOutageHistory } from "../study/history/fit.js";
+import { type FilteredOutageHistory, loadOutageHistoryFiles } from "../study/history/observed.js";
+import type { SolverRunOptions } from "../study/method/ask.js";
 import { simulate, stack } from "./answers.js";
-import type { Files } from "./files.js";
-import { type Given, listFiles, requireAccepted, understood, wrongArgument } from "./given.js";
+import type { FileTextsByName } from "./files.js";
+import { createArgumentError, listFiles, parseScenarioInput, requireAccepted, type ScenarioInput } from "./given.js";
 
-const OPTIONS = [
+const OPTION_NAMES = [
   "since",
   "until",
   "service",
@@ -40,8 +40,8 @@ const OPTIONS = [
  * const csv = readFileSync("outages.csv", "utf8");
  * const { availability } = fit(csv, { since: "2024-01-01", until: "2024-12-31" });
  */
-export function fit(history: string | Files, options: HistoryOptions = {}): Fit {
-  return fitOf(observe(history, options));
+export function fit(history: string | FileTextsByName, options: OutageHistoryOptions = {}): OutageHistoryFitResult {
+  return fitOutageHistory(parseHistory(history, options));
 }
 
 /**
@@ -55,23 +55,27 @@ export function fit(history: string | Files, options: HistoryOptions = {}): Fit 
  * const { verdict } = compareWithHistory({ architecture: "active-passive" }, csv).history.had;
  */
 export function compareWithHistory(
-  scenario: Given,
-  history: string | Files,
-  options: Omit<HistoryOptions, "forecast"> = {},
-  ask: Partial<Ask> = {},
-): (Result | StackResult) & { readonly history: AgainstHistory } {
+  scenario: ScenarioInput,
+  history: string | FileTextsByName,
+  options: Omit<OutageHistoryOptions, "forecast"> = {},
+  runOptions: Partial<SolverRunOptions> = {},
+): (RunResult | StackResult) & { readonly history: ModelVsHistoryComparison } {
   // Problems in the history are reported before the simulation runs.
-  observe(history, options);
-  const read = understood(scenario, {}).scenario;
-  const result = read.stack ? stack(scenario, {}, ask) : simulate(scenario, {}, ask);
-  return addHistory(result, read, options, (chosen, hours) => observe(history, chosen, hours));
+  parseHistory(history, options);
+  const parsed = parseScenarioInput(scenario, {}).scenario;
+  const result = parsed.stack ? stack(scenario, {}, runOptions) : simulate(scenario, {}, runOptions);
+  return addOutageHistoryComparison(result, parsed, options, (chosen, hours) => parseHistory(history, chosen, hours));
 }
 
-function observe(history: string | Files, options: HistoryOptions, serviceHours?: ServiceHours): Observed {
+function parseHistory(
+  history: string | FileTextsByName,
+  options: OutageHistoryOptions,
+  serviceHours?: ServiceHours,
+): FilteredOutageHistory {
   const hint = 'give its text, or that of each file by its name (such as { "outages.csv": text })';
   const files = listFiles(typeof history === "string" ? { history } : history, "history", hint);
-  if (options === null || Object.keys(options).some((key) => !OPTIONS.includes(key)))
-    throw wrongArgument("options", `can be ${OPTIONS.join(", ")}`);
-  const sources = files.map(([file, text]) => sourceOf(file, text));
-  return requireAccepted(observedIn(sources, options, { findTimeZone: findFixedZone, serviceHours }));
+  if (options === null || Object.keys(options).some((key) => !OPTION_NAMES.includes(key)))
+    throw createArgumentError("options", `can be ${OPTION_NAMES.join(", ")}`);
+  const sources = files.map(([file, text]) => createImportedTextFile(file, text));
+  return requireAccepted(loadOutageHistoryFiles(sources, options, { findTimeZone: findFixedOffsetZone, serviceHours }));
 }

@@ -1,7 +1,7 @@
 import type { InvalidInput, Problem } from "../input/diagnostics/problem.js";
 
 /** Thrown to end a command because of invalid user input. It carries all problems at once, and leads to exit code 2. */
-export class InputProblems extends Error {
+export class InputError extends Error {
   constructor(readonly problems: readonly Problem[]) {
     super("the input is wrong");
   }
@@ -11,8 +11,8 @@ export class InputProblems extends Error {
  * Returns the problems of an `InputError`, so that they can be reported together with others.
  * @throws any other error unchanged.
  */
-export function problemsIn(error: unknown): readonly Problem[] {
-  if (error instanceof InputProblems) return error.problems;
+export function extractInputProblems(error: unknown): readonly Problem[] {
+  if (error instanceof InputError) return error.problems;
   throw error;
 }
 
@@ -20,42 +20,44 @@ export function problemsIn(error: unknown): readonly Problem[] {
  * Runs independent steps and returns their results, continuing after a step rejects its input.
  * @throws InputError with the problems of all steps.
  */
-export function eachOf<Found extends unknown[]>(...finds: { [I in keyof Found]: () => Found[I] }): Found {
+export function runAllValidations<Results extends unknown[]>(
+  ...steps: { [I in keyof Results]: () => Results[I] }
+): Results {
   const problems: Problem[] = [];
-  const found: unknown[] = [];
-  for (const find of finds) {
+  const results: unknown[] = [];
+  for (const step of steps) {
     try {
-      found.push(find());
+      results.push(step());
     } catch (error) {
-      problems.push(...problemsIn(error));
+      problems.push(...extractInputProblems(error));
     }
   }
-  if (problems.length > 0) throw new InputProblems(problems);
-  return found as Found;
+  if (problems.length > 0) throw new InputError(problems);
+  return results as Results;
 }
 
 /**
  * Runs independent steps, which may be asynchronous, and returns their results.
  * @throws InputError with the problems of all steps.
  */
-export async function eachAwaited<Found extends unknown[]>(
-  ...finds: { [I in keyof Found]: () => Found[I] | Promise<Found[I]> }
-): Promise<Found> {
-  const ends = await Promise.allSettled(finds.map(async (find) => find()));
-  const told = ends.map((end) => () => {
-    if (end.status === "rejected") throw end.reason;
-    return end.value;
+export async function runAllValidationsAsync<Results extends unknown[]>(
+  ...steps: { [I in keyof Results]: () => Results[I] | Promise<Results[I]> }
+): Promise<Results> {
+  const outcomes = await Promise.allSettled(steps.map(async (step) => step()));
+  const replays = outcomes.map((outcome) => () => {
+    if (outcome.status === "rejected") throw outcome.reason;
+    return outcome.value;
   });
-  return eachOf(...told) as Found;
+  return runAllValidations(...replays) as Results;
 }
 
 /** Creates an `InputError` with a single problem about a flag or a whole file. */
-export function inputProblem(file: string, message: string, suggestion?: string): InputProblems {
-  return new InputProblems([{ file, path: "", message, suggestion }]);
+export function createInputError(file: string, message: string, suggestion?: string): InputError {
+  return new InputError([{ file, path: "", message, suggestion }]);
 }
 
 /** Returns the result of a reader. @throws InputProblems if the reader rejected its input. */
 export function requireValid<Result extends object>(result: Result | InvalidInput): Result {
-  if ("problems" in result) throw new InputProblems(result.problems);
+  if ("problems" in result) throw new InputError(result.problems);
   return result;
 }

@@ -1,20 +1,26 @@
-import { availability, duration, money, rate, share } from "../input/format/numbers.js";
-import { exactly } from "../kernel/statistics/estimates.js";
-import { contenderNames } from "../report/charts/comparison.js";
-import { escaped } from "../report/format/layout.js";
-import type { Comparison } from "../results/comparison.js";
+import {
+  formatAvailabilityEstimate,
+  formatDurationEstimate,
+  formatMoneyEstimate,
+  formatPercentEstimate,
+  formatRateEstimate,
+} from "../input/format/numbers.js";
+import { exactEstimate } from "../kernel/statistics/estimates.js";
+import { labelComparedDesigns } from "../report/charts/comparison.js";
+import { escapeXml } from "../report/format/layout.js";
+import type { ComparisonResult } from "../results/comparison.js";
 import type { Estimate } from "../results/result.js";
 
 /**
  * Makes a Jupyter notebook display `value` as `text` of the media type `type` when it is the last value of a cell. The
  * value is otherwise unchanged.
  */
-export function shown<T extends object>(value: T, type: string, text: string): T {
+export function withNotebookDisplay<T extends object>(value: T, type: string, text: string): T {
   return Object.defineProperty(value, Symbol.for("Jupyter.display"), { value: () => ({ [type]: text }) });
 }
 
 /** One row of a table, keyed by column name. */
-type Line = Readonly<Record<string, string | number | null>>;
+type TableRecord = Readonly<Record<string, string | number | null>>;
 
 /**
  * Returns a copy of `records` that a notebook displays as an HTML table, with the first record's keys as headings.
@@ -22,18 +28,22 @@ type Line = Readonly<Record<string, string | number | null>>;
  * @example
  * table([{ design: "single", nodes: 1 }, { design: "n+1", nodes: 6 }]);
  */
-export function table<L extends Line>(lines: readonly L[]): readonly L[] {
+export function table<T extends TableRecord>(records: readonly T[]): readonly T[] {
   const cells = (kind: string, texts: unknown[]) =>
-    `<tr>${texts.map((text) => `<${kind}>${escaped(String(text ?? ""))}</${kind}>`).join("")}</tr>`;
-  const names = Object.keys(lines[0] ?? {});
-  const body = lines.map((line) => cells("td", Object.values(line)));
-  return shown([...lines], "text/html", `<table>\n${[cells("th", names), ...body].join("\n")}\n</table>`);
+    `<tr>${texts.map((text) => `<${kind}>${escapeXml(String(text ?? ""))}</${kind}>`).join("")}</tr>`;
+  const names = Object.keys(records[0] ?? {});
+  const body = records.map((line) => cells("td", Object.values(line)));
+  return withNotebookDisplay(
+    [...records],
+    "text/html",
+    `<table>\n${[cells("th", names), ...body].join("\n")}\n</table>`,
+  );
 }
 
-const either =
-  (tell: (estimate: Estimate) => string) =>
-  (figure: number | Estimate): string =>
-    tell(typeof figure === "number" ? exactly(figure) : figure);
+const acceptNumber =
+  (format: (estimate: Estimate) => string) =>
+  (metric: number | Estimate): string =>
+    format(typeof metric === "number" ? exactEstimate(metric) : metric);
 
 /**
  * Functions that format a number or an estimate as the command line does, with as many digits as the confidence
@@ -41,21 +51,22 @@ const either =
  * @example
  * formatters.availability(0.0001); // "99.99 %"
  */
-export const inWords = {
+export const formatters = {
   /** Formats a duration in seconds: "3.58 min (3.41–3.75)". */
-  duration: either((seconds) => duration(seconds)),
+  duration: acceptNumber((seconds) => formatDurationEstimate(seconds)),
   /** Formats an availability, given the unavailability: 0.0001 becomes "99.99 %". */
-  availability: either(availability),
+  availability: acceptNumber(formatAvailabilityEstimate),
   /** Formats a fraction as a percentage: "12 %". */
-  share: either(share),
+  share: acceptNumber(formatPercentEstimate),
   /** Formats a rate of events per year: "5.02/year". */
-  rate: either(rate),
+  rate: acceptNumber(formatRateEstimate),
   /** Formats an amount of money, by default in US dollars: "$6,645". */
-  money: (amount: number | Estimate, currency = "USD"): string => either((sum) => money(sum, currency))(amount),
+  money: (amount: number | Estimate, currency = "USD"): string =>
+    acceptNumber((sum) => formatMoneyEstimate(sum, currency))(amount),
 };
 
 /** The main metrics of a design as plain numbers, for one of its services. Null means unknown. */
-export interface Row {
+export interface DesignMetricsRow {
   /** The design's label in charts: its architecture or, if architectures repeat, its title or node count. */
   readonly design: string;
   readonly nodes: number;
@@ -85,8 +96,8 @@ export interface Row {
  * @example
  * console.table(rows(compare([{ architecture: "single" }, { architecture: "active-passive" }])));
  */
-export function rows({ results }: Pick<Comparison, "results">): Row[] {
-  const names = contenderNames(results);
+export function rows({ results }: Pick<ComparisonResult, "results">): DesignMetricsRow[] {
+  const names = labelComparedDesigns(results);
   return results.map(({ nodes, perService, cost, forecast }, i) => ({
     design: names[i]!,
     nodes,

@@ -1,19 +1,19 @@
-import type { Protocol as Played } from "../platforms/protocol.js";
-import { PLATFORMS as DECLARED, type Platform } from "../platforms/registry.js";
-import type { HasClients } from "../platforms/shared/clients/clientsSettings.js";
-import { defaultsOf, type SettingsOf } from "../platforms/shared/settings/defaults.js";
-import { loadCatalogue } from "./catalogue.js";
+import type { PlatformFailoverModel as Played } from "../platforms/protocol.js";
+import { PLATFORM_REGISTRY as DECLARED, type PlatformName } from "../platforms/registry.js";
+import type { WithClientSettings } from "../platforms/shared/clients/clientsSettings.js";
+import { getPlatformDefaults, type PlatformSettings } from "../platforms/shared/settings/defaults.js";
+import { loadPresetCatalog } from "./catalogue.js";
 
 /**
  * A platform's failover model, which describes what happens between a fault and restored service, together with its
  * default settings.
  */
-export interface Protocol<Settings> extends Played<Settings> {
+export interface PlatformWithDefaults<Settings> extends Played<Settings> {
   readonly name: string;
-  readonly defaults: Settings & HasClients;
+  readonly defaults: Settings & WithClientSettings;
 }
 
-type Known = typeof DECLARED;
+type DeclaredPlatforms = typeof DECLARED;
 
 /** All platforms by name. Each one's `defaults` come from its presets in `models/`. */
 export const PLATFORMS = Object.fromEntries(
@@ -23,8 +23,10 @@ export const PLATFORMS = Object.fromEntries(
       name,
       Object.defineProperty({ ...declared }, "defaults", {
         enumerable: true,
-        get: () => defaultsOf(name, loadCatalogue()),
+        get: () => getPlatformDefaults(name, loadPresetCatalog()),
       }),
     ];
   }),
-) as unknown as { readonly [Name in Platform]: Known[Name] & { readonly defaults: SettingsOf<Name> } };
+) as unknown as {
+  readonly [Name in PlatformName]: DeclaredPlatforms[Name] & { readonly defaults: PlatformSettings<Name> };
+};

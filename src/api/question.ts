@@ -1,48 +1,51 @@
-import type { Complaint } from "../architectures/architecture.js";
-import type { ScenarioRead } from "../scenario/readScenario.js";
+import type { DesignValidationError } from "../architectures/architecture.js";
+import type { ScenarioParseResult } from "../scenario/readScenario.js";
 import type { Scenario } from "../scenario/scenario.js";
-import { NOT_ONE_CLUSTER } from "../scenario/stack/stackChecks.js";
-import { designOf, type Question } from "../study/answer.js";
-import { type StackQuestion, stackQuestionOf } from "../study/stack/stackQuestion.js";
-import { InputProblems } from "./inputProblems.js";
+import { STACK_NOT_SUPPORTED_ERROR } from "../scenario/stack/stackChecks.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../study/answer.js";
+import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../study/stack/stackQuestion.js";
+import { InputError } from "./inputProblems.js";
 
 /** Hints for scenarios that have no design because they are meant for another command. */
-const ASKED = {
+const OTHER_COMMAND_HINTS = {
   drill: "this is a drill; play it with hasim drill",
   plan: "this is a question for hasim plan; ask that",
 };
 
 /** A successfully parsed scenario. */
-export type Understood = Extract<ScenarioRead, { scenario: Scenario }>;
+export type ParsedValidScenario = Extract<ScenarioParseResult, { scenario: Scenario }>;
 
 /**
  * Resolves the design of a parsed scenario.
  * @throws InputError with every setting that does not fit the design.
  */
-export function questionIn({ scenario, problemAt, isForPlan }: Understood): Question {
-  if (scenario.stack) throw new InputProblems([problemAt(NOT_ONE_CLUSTER)]);
-  const other = scenario.drill?.alone ? ASKED.drill : isForPlan ? ASKED.plan : undefined;
-  if (other !== undefined) {
-    const message = `is missing: ${other}, or name a design`;
-    throw new InputProblems([problemAt({ path: ["architecture"], message, example: "architecture: n+1" })]);
+export function toDesignQuery({ scenario, toProblem, isForPlan }: ParsedValidScenario): ScenarioWithDesign {
+  if (scenario.stack) throw new InputError([toProblem(STACK_NOT_SUPPORTED_ERROR)]);
+  const hint = scenario.drill?.alone ? OTHER_COMMAND_HINTS.drill : isForPlan ? OTHER_COMMAND_HINTS.plan : undefined;
+  if (hint !== undefined) {
+    const message = `is missing: ${hint}, or name a design`;
+    throw new InputError([toProblem({ path: ["architecture"], message, example: "architecture: n+1" })]);
   }
-  return fitting(designOf(scenario), problemAt);
+  return requireValid(buildDesignFromScenario(scenario), toProblem);
 }
 
 /**
  * Resolves the stack of a parsed scenario. Returns undefined if the scenario describes a single cluster.
  * @throws InputError with every setting that does not fit a service's design.
  */
-export function stackIn({ scenario, problemAt }: Understood): StackQuestion | undefined {
-  return scenario.stack && fitting(stackQuestionOf(scenario, scenario.stack), problemAt);
+export function toStackQuery({ scenario, toProblem }: ParsedValidScenario): ServiceStackWithDesigns | undefined {
+  return scenario.stack && requireValid(buildStackClusterDesigns(scenario, scenario.stack), toProblem);
 }
 
-function fitting<Q extends object>(found: Q | { complaints: Complaint[] }, problemAt: Understood["problemAt"]): Q {
-  if (!("complaints" in found)) return found;
-  throw new InputProblems(
-    found.complaints.map(({ path, service, message, suggestion }) => {
-      const within = service === undefined ? [] : ["stack", "services", service];
-      return problemAt({ path: [...within, ...path.split(".")], message, suggestion });
+function requireValid<Q extends object>(
+  resolved: Q | { validationErrors: DesignValidationError[] },
+  problemAt: ParsedValidScenario["toProblem"],
+): Q {
+  if (!("validationErrors" in resolved)) return resolved;
+  throw new InputError(
+    resolved.validationErrors.map(({ path, service, message, suggestion }) => {
+      const prefix = service === undefined ? [] : ["stack", "services", service];
+      return problemAt({ path: [...prefix, ...path.split(".")], message, suggestion });
     }),
   );
 }

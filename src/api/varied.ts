@@ -1,34 +1,34 @@
-import { atBothEnds, worstOf } from "../input/presets/presetEnds.js";
-import type { Catalogue } from "../input/presets/presets.js";
-import { assumptionsOf, type Question } from "../study/answer.js";
-import type { Varied } from "../study/inputUncertainty.js";
-import { loadCatalogue } from "./catalogue.js";
+import { buildBestAndWorstCatalogs, formatWorstCasePresetValue } from "../input/presets/presetEnds.js";
+import type { PresetCatalog } from "../input/presets/presets.js";
+import { listDefaultsUsedByDesign, type ScenarioWithDesign } from "../study/answer.js";
+import type { PresetRangeVariants } from "../study/inputUncertainty.js";
+import { loadPresetCatalog } from "./catalogue.js";
 import { requireValid } from "./inputProblems.js";
-import { questionIn, type Understood } from "./question.js";
+import { type ParsedValidScenario, toDesignQuery } from "./question.js";
 
 /**
  * Creates variants of a query with its presets at the ends of their ranges: all at their best, all at their worst, and
  * each alone at its worst.
  */
-export function varied(question: Question, read: Understood): Varied {
-  const uncertain = uncertainOf(question);
-  const catalogue = loadCatalogue();
-  const { good, bad } = atBothEnds(catalogue, uncertain);
-  const withPresets = (presets: Catalogue) => questionIn(requireValid(read.withPresets(presets)));
+export function createPresetRangeVariants(query: ScenarioWithDesign, parsed: ParsedValidScenario): PresetRangeVariants {
+  const uncertain = listUncertainPresets(query);
+  const catalog = loadPresetCatalog();
+  const { best, worst } = buildBestAndWorstCatalogs(catalog, uncertain);
+  const withPresets = (presets: PresetCatalog) => toDesignQuery(requireValid(parsed.withPresets(presets)));
   return {
-    asked: question,
-    ends: uncertain.length === 0 ? null : { good: withPresets(good), bad: withPresets(bad) },
-    worse: uncertain.map((one) => ({
-      what: one.what,
-      value: one.value,
-      worst: worstOf(one),
-      contender: () => withPresets(atBothEnds(catalogue, [one]).bad),
+    baseline: query,
+    extremes: uncertain.length === 0 ? null : { good: withPresets(best), bad: withPresets(worst) },
+    worstCases: uncertain.map((assumption) => ({
+      what: assumption.what,
+      value: assumption.value,
+      worst: formatWorstCasePresetValue(assumption),
+      build: () => withPresets(buildBestAndWorstCatalogs(catalog, [assumption]).worst),
     })),
   };
 }
 
 /** Lists the presets in use that have a range, except prices, which do not affect downtime. */
-const uncertainOf = ({ scenario, design }: Question) =>
-  assumptionsOf(scenario, design).filter(({ low, preset }) => low !== undefined && !isMoney(preset));
+const listUncertainPresets = ({ scenario, design }: ScenarioWithDesign) =>
+  listDefaultsUsedByDesign(scenario, design).filter(({ low, preset }) => low !== undefined && !isMoney(preset));
 
 const isMoney = (preset: string): boolean => /^prices\.|\.price$/.test(preset);

@@ -1,56 +1,65 @@
 import type { InvalidInput } from "../input/diagnostics/problem.js";
-import { task } from "../kernel/tasks/task.js";
-import { plan } from "../planner/plan.js";
-import type { Check } from "../results/verify.js";
-import { readScenario } from "../scenario/readScenario.js";
-import type { Ask } from "../study/method/ask.js";
-import { checkExpectations } from "../study/verify/verify.js";
-import { verifyDrill, verifyExperiment, verifyScenario, verifyStack } from "../study/verify/verifyScenario.js";
-import { loadCatalogue } from "./catalogue.js";
-import { inputProblem, problemsIn, requireValid } from "./inputProblems.js";
-import { questionIn, stackIn } from "./question.js";
+import { registerTaskFunction } from "../kernel/tasks/task.js";
+import { createPlan } from "../planner/plan.js";
+import type { ExpectedMetricCheck } from "../results/verify.js";
+import { parseScenario } from "../scenario/readScenario.js";
+import type { SolverRunOptions } from "../study/method/ask.js";
+import { checkExpectedMetricValues } from "../study/verify/verify.js";
+import {
+  verifyDrillExpectations,
+  verifyExperimentExpectations,
+  verifyScenarioExpectations,
+  verifyStackExpectations,
+} from "../study/verify/verifyScenario.js";
+import { loadPresetCatalog } from "./catalogue.js";
+import { createInputError, extractInputProblems, requireValid } from "./inputProblems.js";
+import { toDesignQuery, toStackQuery } from "./question.js";
 
 /** The text of a scenario, and the options for verifying it. */
-interface Verifying {
+interface VerifyRequest {
   readonly text: string;
   readonly fileName: string;
   /** Undefined means the scenario's own seed. */
   readonly seeds: readonly string[] | undefined;
-  readonly ask: Ask;
+  readonly options: SolverRunOptions;
 }
 
 /**
  * The task that checks a scenario's expected values against its drill, plan, experiment or metrics. It returns the
  * checks, or the scenario's problems.
  */
-export const verifying = task("verify", (about: Verifying): Check[] | InvalidInput => {
-  try {
-    return checksOf(about);
-  } catch (error) {
-    return { problems: problemsIn(error) };
-  }
-});
+export const verifyScenarioTask = registerTaskFunction(
+  "verify",
+  (request: VerifyRequest): ExpectedMetricCheck[] | InvalidInput => {
+    try {
+      return runChecks(request);
+    } catch (error) {
+      return { problems: extractInputProblems(error) };
+    }
+  },
+);
 
-function checksOf({ text, fileName, seeds, ask }: Verifying): Check[] {
-  const catalogue = loadCatalogue();
-  const read = requireValid(readScenario(text, fileName, catalogue));
-  const asked = read.scenario;
-  const { drill, needs, expect, seed } = asked;
+function runChecks({ text, fileName, seeds, options }: VerifyRequest): ExpectedMetricCheck[] {
+  const catalog = loadPresetCatalog();
+  const parsed = requireValid(parseScenario(text, fileName, catalog));
+  const input = parsed.scenario;
+  const { drill, needs, expect, seed } = input;
   if (expect.length === 0 && !needs)
-    throw inputProblem(fileName, "has nothing to verify", "add expect: with figures and their values");
-  if (drill) return verifyDrill(asked, drill, seeds ?? [seed]);
+    throw createInputError(fileName, "has nothing to verify", "add expect: with figures and their values");
+  if (drill) return verifyDrillExpectations(input, drill, seeds ?? [seed]);
   if (needs) {
-    const planned = requireValid(plan({ text, fileName, catalogue, overrides: {} }));
-    return checkExpectations(expect, planned, null);
+    const plan = requireValid(createPlan({ text, fileName, catalog, overrides: {} }));
+    return checkExpectedMetricValues(expect, plan, null);
   }
-  const stack = stackIn(read);
-  if (stack) return verifyStack(stack, seeds ?? [seed], ask);
-  const { scenario, design } = questionIn(read);
-  if (scenario.experiment) return verifyExperiment(scenario, design, scenario.experiment, seeds ?? [scenario.seed]);
-  return verifyScenario(scenario, design, seeds ?? [scenario.seed], ask);
+  const stack = toStackQuery(parsed);
+  if (stack) return verifyStackExpectations(stack, seeds ?? [seed], options);
+  const { scenario, design } = toDesignQuery(parsed);
+  if (scenario.experiment)
+    return verifyExperimentExpectations(scenario, design, scenario.experiment, seeds ?? [scenario.seed]);
+  return verifyScenarioExpectations(scenario, design, seeds ?? [scenario.seed], options);
 }
 
 /** Returns the run options for verification: a relative precision of 2%, within `maxEvents` events. */
-export function verifyingAsk(ask: Ask, maxEvents: number): Ask {
-  return { ...ask, precision: 0.02, maxEvents, mttfEvents: 3 * maxEvents };
+export function createVerifyRunOptions(options: SolverRunOptions, maxEvents: number): SolverRunOptions {
+  return { ...options, precision: 0.02, maxEvents, mttfEvents: 3 * maxEvents };
 }

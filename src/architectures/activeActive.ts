@@ -1,10 +1,10 @@
 import type { ClusterSpec } from "../cluster/spec.js";
-import type { Architecture, Complaint } from "./architecture.js";
-import { atLeastNodes } from "./demands.js";
-import { needAsked, sharedByAll } from "./hostedSlots.js";
+import type { Architecture, DesignValidationError } from "./architecture.js";
+import { checkMinNodes } from "./demands.js";
+import { buildSharedServiceModel, getRequiredNodeCount } from "./hostedSlots.js";
 
 /** Every node serves the same service, and k of n must be up. */
-export const activeActive: Architecture = {
+export const activeActiveArchitecture: Architecture = {
   name: "active-active",
   otherNames: ["multi-master", "multi-primary", "master-master", "load-balanced"],
   summary: "every node serves behind a load balancer; k of n must",
@@ -12,22 +12,22 @@ export const activeActive: Architecture = {
   defaultNodes: 3,
   sharesLoad: true,
   complaints: (spec) => [
-    ...atLeastNodes(spec, 2, "active-active needs another node to go on with"),
-    ...enoughNodes(spec),
+    ...checkMinNodes(spec, 2, "active-active needs another node to go on with"),
+    ...checkEnoughNodes(spec),
   ],
   design: (spec) => ({
-    model: sharedByAll(spec, nodesNeeded(spec)),
-    understood: `${spec.nodes} active, ${nodesNeeded(spec)} needed`,
+    model: buildSharedServiceModel(spec, countNeeded(spec)),
+    understood: `${spec.nodes} active, ${countNeeded(spec)} needed`,
     recoveryPoint: "shared",
     buys: { clusteredNodes: 0, loadBalancers: 1, dataCopies: 1, backup: false, staffHours: 20 + 10 * spec.nodes },
   }),
 };
 
 /** Returns k: the specified need, or else all nodes but one. */
-const nodesNeeded = (spec: ClusterSpec): number => needAsked(spec) ?? spec.nodes - 1;
+const countNeeded = (spec: ClusterSpec): number => getRequiredNodeCount(spec) ?? spec.nodes - 1;
 
-function enoughNodes(spec: ClusterSpec): Complaint[] {
-  const needed = nodesNeeded(spec);
+function checkEnoughNodes(spec: ClusterSpec): DesignValidationError[] {
+  const needed = countNeeded(spec);
   if (needed <= spec.nodes) return [];
   return [
     {

@@ -1,10 +1,10 @@
-import { promotes } from "../cluster/replication/replicationSection.js";
+import { automaticFailoverProbability } from "../cluster/replication/replicationSection.js";
 import type { Architecture } from "./architecture.js";
-import { atLeastNodes, needWithin, oneNodeCarriesLoad } from "./demands.js";
-import { hostedSlots } from "./hostedSlots.js";
+import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./demands.js";
+import { buildDedicatedServicesModel } from "./hostedSlots.js";
 
 /** One node serves and the others are standbys. */
-export const activePassive: Architecture = {
+export const activePassiveArchitecture: Architecture = {
   name: "active-passive",
   otherNames: [
     ...["active-standby", "primary-standby", "primary-secondary", "primary-replica", "primary-backup"],
@@ -16,12 +16,15 @@ export const activePassive: Architecture = {
   failsOver: true,
   standbysFollow: true,
   complaints: (spec) => [
-    ...atLeastNodes(spec, 2, "one node serves and one stands by"),
-    ...needWithin(spec, 1),
-    ...oneNodeCarriesLoad(spec),
+    ...checkMinNodes(spec, 2, "one node serves and one stands by"),
+    ...checkRequiredServiceCount(spec, 1),
+    ...checkOneNodeCarriesLoad(spec),
   ],
   design: (spec) => ({
-    model: hostedSlots({ ...spec, takeover: { ...spec.takeover, coverage: promotes(spec) } }, 1),
+    model: buildDedicatedServicesModel(
+      { ...spec, takeover: { ...spec.takeover, coverage: automaticFailoverProbability(spec) } },
+      1,
+    ),
     understood: `1 active + ${spec.nodes - 1} standby`,
     recoveryPoint: spec.replication ? (spec.replication.lag ? "copy" : "replicas") : "shared",
     buys: {

@@ -1,12 +1,12 @@
 import type { ClusterSpec } from "../cluster/spec.js";
-import type { Traits } from "../cluster/traits.js";
+import type { ArchitectureTraits } from "../cluster/traits.js";
 import type { Model } from "../kernel/model.js";
 
 /**
  * A cluster architecture: its description, its requirements on a scenario, and the model that simulates it. Other code
  * queries it through its traits.
  */
-export interface Architecture extends Traits {
+export interface Architecture extends ArchitectureTraits {
   readonly name: string;
   /** Aliases of the name, which are matched as loosely as the name itself. */
   readonly otherNames?: readonly string[];
@@ -17,13 +17,13 @@ export interface Architecture extends Traits {
   /** The default number of nodes. */
   readonly defaultNodes: number;
   /** Returns the ways in which a specification does not fit this architecture, or an empty list. */
-  complaints(spec: ClusterSpec): Complaint[];
+  complaints(spec: ClusterSpec): DesignValidationError[];
   /** Builds the design. It is called only if there are no validation errors. */
-  design(spec: ClusterSpec): Design;
+  design(spec: ClusterSpec): ClusterDesign;
 }
 
 /** A way in which a specification does not fit an architecture. */
-export interface Complaint {
+export interface DesignValidationError {
   /** The path in the scenario, such as "nodes" or "service.need". */
   readonly path: string;
   /** The service of a stack that the path refers to. */
@@ -34,7 +34,7 @@ export interface Complaint {
 }
 
 /** An architecture applied to a specification: its model, its description and what it buys. */
-export interface Design {
+export interface ClusterDesign {
   readonly model: Model;
   /** A short description, such as "5 active + 1 spare". */
   readonly understood: string;

@@ -1,13 +1,13 @@
 import type { ClusterSpec } from "../cluster/spec.js";
-import { counted } from "../input/format/said.js";
+import { pluralize } from "../input/format/said.js";
 import type { Architecture } from "./architecture.js";
-import { atLeastNodes, needWithin, oneNodeCarriesLoad } from "./demands.js";
-import { hostedSlots } from "./hostedSlots.js";
+import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./demands.js";
+import { buildDedicatedServicesModel } from "./hostedSlots.js";
 
-const sparesOf = (spec: ClusterSpec): number => spec.spares ?? 2;
+const countSpares = (spec: ClusterSpec): number => spec.spares ?? 2;
 
 /** N nodes each run one service, and M spares can replace any of them. */
-export const nPlusM: Architecture = {
+export const nPlusMArchitecture: Architecture = {
   name: "n+m",
   namesWithSpares: /^n\+([2-9]|[1-9]\d{1,4})$/,
   summary: "N active nodes, a service each, and M spares (2 unless told)",
@@ -15,19 +15,19 @@ export const nPlusM: Architecture = {
   defaultNodes: 7,
   failsOver: true,
   complaints: (spec) => [
-    ...atLeastNodes(spec, sparesOf(spec) + 1, `${sparesOf(spec)} spares and at least 1 active node`),
-    ...needWithin(spec, spec.nodes - sparesOf(spec)),
-    ...oneNodeCarriesLoad(spec),
+    ...checkMinNodes(spec, countSpares(spec) + 1, `${countSpares(spec)} spares and at least 1 active node`),
+    ...checkRequiredServiceCount(spec, spec.nodes - countSpares(spec)),
+    ...checkOneNodeCarriesLoad(spec),
   ],
   design: (spec) => ({
-    model: hostedSlots(spec, spec.nodes - sparesOf(spec)),
-    understood: `${spec.nodes - sparesOf(spec)} active + ${counted(sparesOf(spec), "spare")}`,
+    model: buildDedicatedServicesModel(spec, spec.nodes - countSpares(spec)),
+    understood: `${spec.nodes - countSpares(spec)} active + ${pluralize(countSpares(spec), "spare")}`,
     recoveryPoint: "shared",
     buys: {
       clusteredNodes: spec.nodes,
-      servingNodes: spec.nodes - sparesOf(spec),
+      servingNodes: spec.nodes - countSpares(spec),
       loadBalancers: 0,
-      dataCopies: spec.nodes - sparesOf(spec),
+      dataCopies: spec.nodes - countSpares(spec),
       backup: false,
       staffHours: 20 + 10 * spec.nodes,
     },

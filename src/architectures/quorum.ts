@@ -1,32 +1,32 @@
-import { consensusPlan } from "../cluster/membership/membershipPlan.js";
-import { clusterModel } from "../cluster/model.js";
-import { zonesOf } from "../cluster/site/sitesSpec.js";
+import { buildConsensusMembershipConfig } from "../cluster/membership/membershipPlan.js";
+import { buildClusterModel } from "../cluster/model.js";
+import { mapNodesToZones } from "../cluster/site/sitesSpec.js";
 import type { ClusterSpec } from "../cluster/spec.js";
 import type { Architecture } from "./architecture.js";
-import { atLeastNodes, needWithin, oneNodeCarriesLoad } from "./demands.js";
-import { common } from "./hostedSlots.js";
+import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./demands.js";
+import { buildBaseClusterConfig } from "./hostedSlots.js";
 
 /** A replicated state machine, as in etcd, Consul or ZooKeeper: one member leads, and every write needs a majority. */
-export const quorum: Architecture = {
+export const quorumArchitecture: Architecture = {
   name: "quorum",
   summary: "one member leads and a majority must agree on every write",
   strategy: "ha",
   defaultNodes: 3,
   majorityDecides: true,
   complaints: (spec) => [
-    ...atLeastNodes(spec, 2, "a majority of one is that one"),
-    ...needWithin(spec, 1),
-    ...oneNodeCarriesLoad(spec),
+    ...checkMinNodes(spec, 2, "a majority of one is that one"),
+    ...checkRequiredServiceCount(spec, 1),
+    ...checkOneNodeCarriesLoad(spec),
   ],
   design: (spec) => ({
-    model: clusterModel({
-      ...common(spec),
-      membership: consensusPlan(spec),
+    model: buildClusterModel({
+      ...buildBaseClusterConfig(spec),
+      membership: buildConsensusMembershipConfig(spec),
       slots: 1,
       need: spec.need ?? 1,
       hosting: "each",
     }),
-    understood: understood(spec),
+    understood: describeMembers(spec),
     recoveryPoint: "replicas",
     buys: {
       clusteredNodes: spec.nodes,
@@ -39,14 +39,14 @@ export const quorum: Architecture = {
 };
 
 /** Describes the members, and how many votes make a majority. */
-function understood({ nodes, quorum: rules, sites }: ClusterSpec): string {
+function describeMembers({ nodes, quorum: rules, sites }: ClusterSpec): string {
   const majority = (votes: number) => `${Math.floor(votes / 2) + 1} of them a majority`;
   if (rules?.autopilot?.redundancyZones) {
-    const zones = new Set(zonesOf(sites, nodes)).size;
+    const zones = new Set(mapNodesToZones(sites, nodes)).size;
     return `${nodes} members in ${zones} zones, one of each votes, ${majority(zones)}`;
   }
   const votes = (rules?.votes ?? Array<number>(nodes).fill(1)).reduce(
-    (sum, one) => sum + one,
+    (sum, vote) => sum + vote,
     rules?.witness?.votes ?? 0,
   );
   return votes === nodes

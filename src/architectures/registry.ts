@@ -1,62 +1,67 @@
 import type { ClusterSpec } from "../cluster/spec.js";
-import type { Designs } from "../cluster/traits.js";
-import { withRecipe } from "../kernel/tasks/recipes.js";
-import { activeActive } from "./activeActive.js";
-import { activePassive } from "./activePassive.js";
-import type { Architecture, Design } from "./architecture.js";
-import { backupAndRestore } from "./backupAndRestore.js";
-import { multiSite } from "./multiSite.js";
-import { nPlusM } from "./nPlusM.js";
-import { nPlusOne } from "./nPlusOne.js";
-import { orchestrated } from "./orchestrated.js";
-import { quorum } from "./quorum.js";
-import { single } from "./single.js";
-import { hotStandby, pilotLight, warmStandby } from "./siteRecovery.js";
-import { training } from "./training.js";
+import type { ArchitectureTraitsLookup } from "../cluster/traits.js";
+import { defineReplayableFactory } from "../kernel/tasks/recipes.js";
+import { activeActiveArchitecture } from "./activeActive.js";
+import { activePassiveArchitecture } from "./activePassive.js";
+import type { Architecture, ClusterDesign } from "./architecture.js";
+import { backupRestoreArchitecture } from "./backupAndRestore.js";
+import { multiSiteArchitecture } from "./multiSite.js";
+import { nPlusMArchitecture } from "./nPlusM.js";
+import { nPlusOneArchitecture } from "./nPlusOne.js";
+import { orchestratedArchitecture } from "./orchestrated.js";
+import { quorumArchitecture } from "./quorum.js";
+import { singleServerArchitecture } from "./single.js";
+import { hotStandbyArchitecture, pilotLightArchitecture, warmStandbyArchitecture } from "./siteRecovery.js";
+import { trainingArchitecture } from "./training.js";
 
 /** All architectures, simplest first. Help, comparisons, the planner and the shared property tests read this list. */
 export const ARCHITECTURES: readonly Architecture[] = [
-  single,
-  backupAndRestore,
-  activePassive,
-  activeActive,
-  nPlusOne,
-  nPlusM,
-  orchestrated,
-  quorum,
-  pilotLight,
-  warmStandby,
-  hotStandby,
-  multiSite,
-  training,
+  singleServerArchitecture,
+  backupRestoreArchitecture,
+  activePassiveArchitecture,
+  activeActiveArchitecture,
+  nPlusOneArchitecture,
+  nPlusMArchitecture,
+  orchestratedArchitecture,
+  quorumArchitecture,
+  pilotLightArchitecture,
+  warmStandbyArchitecture,
+  hotStandbyArchitecture,
+  multiSiteArchitecture,
+  trainingArchitecture,
 ];
 
 /** The architecture of a scenario that names none: a single node. */
-export const UNNAMED: Architecture = single;
+export const DEFAULT_ARCHITECTURE: Architecture = singleServerArchitecture;
 
 /** Returns the architecture with this name, or undefined if there is none. */
-export function architectureNamed(name: string): Architecture | undefined {
+export function findArchitecture(name: string): Architecture | undefined {
   return ARCHITECTURES.find((architecture) => architecture.name === name);
 }
 
 /** Applies the named architecture to a specification. The design and its model can be sent to other threads. */
-export const designNamed = withRecipe("design", (name: string, spec: ClusterSpec): Design => {
-  const design = architectureNamed(name)!.design(spec);
-  modelOf(design);
-  return design;
-});
+export const buildClusterDesign = defineReplayableFactory(
+  "design",
+  (name: string, spec: ClusterSpec): ClusterDesign => {
+    const design = findArchitecture(name)!.design(spec);
+    getModel(design);
+    return design;
+  },
+);
 
-const modelOf = withRecipe("model", ({ model }: Design) => model);
+const getModel = defineReplayableFactory("model", ({ model }: ClusterDesign) => model);
 
 /** Returns the names of the architectures that satisfy a predicate. */
-export const designsThat = (are: (architecture: Architecture) => unknown): readonly string[] =>
-  ARCHITECTURES.filter(are).map(({ name }) => name);
+export const listArchitectureNames = (predicate: (architecture: Architecture) => unknown): readonly string[] =>
+  ARCHITECTURES.filter(predicate).map(({ name }) => name);
 
 /** Returns what scenario sections may know about the named architecture and the others. */
-export const designsFor = (name: string | undefined): Designs => ({
-  design: architectureNamed(name ?? "") ?? UNNAMED,
-  designsThat,
+export const createArchitectureLookup = (name: string | undefined): ArchitectureTraitsLookup => ({
+  design: findArchitecture(name ?? "") ?? DEFAULT_ARCHITECTURE,
+  listDesigns: listArchitectureNames,
 });
 
 /** The aliases of each architecture, keyed by its name. */
-export const OTHER_NAMES = Object.fromEntries(ARCHITECTURES.map(({ name, otherNames = [] }) => [name, otherNames]));
+export const ARCHITECTURE_ALIASES = Object.fromEntries(
+  ARCHITECTURES.map(({ name, otherNames = [] }) => [name, otherNames]),
+);

@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
-import { loadCatalogue } from "../api/catalogue.js";
-import { inputProblem } from "../api/inputProblems.js";
+import { loadPresetCatalog } from "../api/catalogue.js";
+import { createInputError } from "../api/inputProblems.js";
 import { mentionsSloFormat } from "../importers/slo/recognize.js";
-import { hasTelltaleKey, resemblesScenario } from "../scenario/recognize.js";
-import { readSource } from "./files.js";
-import { type Flags, textsOf } from "./flags/given.js";
-import type { About } from "./imported.js";
+import { hasScenarioKey, resemblesScenario } from "../scenario/recognize.js";
+import { readSourceFile } from "./files.js";
+import { type Flags, listRepeatedFlagValues } from "./flags/given.js";
+import type { ImportedScenarioKind } from "./imported.js";
 import { readSloFile } from "./sloFiles.js";
 
 /**
@@ -13,27 +13,29 @@ import { readSloFile } from "./sloFiles.js";
  * loaded only when in doubt.
  * @throws InputError if the file cannot be read.
  */
-export async function isForeign(file: string): Promise<boolean> {
-  const source = readSource(file);
-  if (hasTelltaleKey(source.text)) return false;
+export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
+  const source = readSourceFile(file);
+  if (hasScenarioKey(source.text)) return false;
   if (mentionsSloFormat(source.text)) return true;
-  const { formatOf } = await import("../importers/system.js");
-  return formatOf(source) !== undefined || !resemblesScenario(source.text, file, loadCatalogue());
+  const { detectImporter } = await import("../importers/system.js");
+  return detectImporter(source) !== undefined || !resemblesScenario(source.text, file, loadPresetCatalog());
 }
 
 /**
  * Returns the files after the first, if a command that takes one scenario is given several config files instead, or SLO
  * files next to it.
  */
-export async function furtherFiles(words: readonly string[]): Promise<string[]> {
-  const files = words.slice(
+export async function findExtraInputFiles(argv: readonly string[]): Promise<string[]> {
+  const files = argv.slice(
     0,
-    [...words, "-"].findIndex((word) => word.startsWith("-")),
+    [...argv, "-"].findIndex((arg) => arg.startsWith("-")),
   );
   if (files.length < 2 || !files.every(existsSync)) return [];
   const slos = await Promise.all(files.map(readSloFile));
   const others = files.filter((_, i) => !slos[i]?.holdsOnlySlos);
-  return others.length < 2 || (await Promise.all(others.map(isForeign))).every(Boolean) ? files.slice(1) : [];
+  return others.length < 2 || (await Promise.all(others.map(isThirdPartyConfigFile))).every(Boolean)
+    ? files.slice(1)
+    : [];
 }
 
 /**
@@ -41,19 +43,19 @@ export async function furtherFiles(words: readonly string[]): Promise<string[]> 
  * @returns a description of each import.
  * @throws InputError
  */
-export async function takeForeign(flags: Flags, about: About): Promise<string[]> {
-  const understood: string[] = [];
-  const scenarios = [...textsOf(flags.scenario), ...textsOf(flags.others)];
+export async function importThirdPartyConfigs(flags: Flags, scope: ImportedScenarioKind): Promise<string[]> {
+  const descriptions: string[] = [];
+  const scenarios = [...listRepeatedFlagValues(flags.scenario), ...listRepeatedFlagValues(flags.others)];
   for (const file of scenarios) {
-    if (!(await isForeign(file))) continue;
-    const { takeAsScenario } = await import("./imported.js");
-    understood.push(`${takeAsScenario([file, ...textsOf(flags.files)], flags, about)}\n`);
+    if (!(await isThirdPartyConfigFile(file))) continue;
+    const { importAsScenario } = await import("./imported.js");
+    descriptions.push(`${importAsScenario([file, ...listRepeatedFlagValues(flags.files)], flags, scope)}\n`);
   }
-  const readsItself = textsOf(flags.files).length > 0 || flags.scenarios !== undefined;
-  if (flags.service !== undefined && understood.length === 0 && !readsItself)
-    throw inputProblem(
+  const readsItself = listRepeatedFlagValues(flags.files).length > 0 || flags.scenarios !== undefined;
+  if (flags.service !== undefined && descriptions.length === 0 && !readsItself)
+    throw createInputError(
       "--service",
       "picks one of the services in another program's files, and there are none; leave it out",
     );
-  return understood;
+  return descriptions;
 }

@@ -1,10 +1,10 @@
 // Scripts ask for the version, so it should cost no more than starting Node: almost nothing is loaded for it.
-import { guardStandardStreams } from "./terminal/exit.js";
-import { version } from "./version.js";
+import { handleStdioWriteErrors } from "./terminal/exit.js";
+import { readPackageVersion } from "./version.js";
 
-guardStandardStreams();
+handleStdioWriteErrors();
 if (process.argv.length === 3 && process.argv[2] === "--version") {
-  process.stdout.write(`${version()}\n`);
+  process.stdout.write(`${readPackageVersion()}\n`);
 } else {
   void import("./main.js").then(({ main }) => main(process.argv.slice(2)));
 }

@@ -1,41 +1,54 @@
-import { loadCatalogue } from "../api/catalogue.js";
-import { inputProblem, requireValid } from "../api/inputProblems.js";
-import type { Finding, Service } from "../importers/description/service.js";
-import { architectureOf, changed, nodesOf, summaryOf } from "../importers/scenarioOf.js";
-import { type System, systemIn } from "../importers/system.js";
-import { nearest } from "../input/diagnostics/nearest.js";
-import { printable } from "../input/diagnostics/printable.js";
-import { quote } from "../input/diagnostics/problem.js";
-import { alike } from "../input/document/keys.js";
-import { stripCountedNoun } from "../input/document/scalars.js";
-import { understoodText } from "../report/review/reviewText.js";
-import { OF_THE_WHOLE } from "../scenario/stack/stackChecks.js";
-import { importedOf } from "../study/review/imported.js";
-import { readSource, standFor } from "./files.js";
+import { loadPresetCatalog } from "../api/catalogue.js";
+import { createInputError, requireValid } from "../api/inputProblems.js";
+import type { ConfigFinding, ImportedService } from "../importers/description/service.js";
+import {
+  getServiceNodeCount,
+  inferArchitecture,
+  patchImportedService,
+  summarizeImportedService,
+} from "../importers/scenarioOf.js";
+import { type ImportedSystem, importSystemFromFiles } from "../importers/system.js";
+import { findClosestMatch } from "../input/diagnostics/nearest.js";
+import { escapeControlChars } from "../input/diagnostics/printable.js";
+import { quoteValue } from "../input/diagnostics/problem.js";
+import { foldSpelling } from "../input/document/keys.js";
+import { stripNounFromCount } from "../input/document/scalars.js";
+import { formatConfigImportHeader } from "../report/review/reviewText.js";
+import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "../scenario/stack/stackChecks.js";
+import { buildImportSummaryAndScenario } from "../study/review/imported.js";
+import { readSourceFile, registerImportedScenario } from "./files.js";
 import type { Flags } from "./flags/given.js";
-import { textStyle } from "./flags/outputFlags.js";
-import { overridesOf } from "./flags/scenarioFlags.js";
+import { detectTerminalStyle } from "./flags/outputFlags.js";
+import { readScenarioOverrides } from "./flags/scenarioFlags.js";
 
 /**
  * What a command makes of imported files: a stack of dependent services, one cluster, one cluster on a platform, or the
  * requirements for a plan.
  */
-export type About = "stack" | "cluster" | "platform" | "needs";
+export type ImportedScenarioKind = "stack" | "cluster" | "platform" | "needs";
 
 /**
  * Reads the system that `files` describe together, restricted to one service if `service` is given.
  * @throws InputError
  */
-export function systemOf(files: readonly string[], service?: unknown): System {
-  const system = requireValid(systemIn(files.map(readSource), loadCatalogue()));
-  return service === undefined ? system : { ...system, services: [named(system, String(service))], aside: [] };
+export function readImportedSystem(files: readonly string[], service?: unknown): ImportedSystem {
+  const system = requireValid(importSystemFromFiles(files.map(readSourceFile), loadPresetCatalog()));
+  return service === undefined
+    ? system
+    : { ...system, services: [selectService(system, String(service))], unmodeled: [] };
 }
 
-function named({ services }: System, name: string): Service {
-  const found = services.find((one) => one.name === name) ?? services.find((one) => alike(one.name) === alike(name));
-  if (found) return { ...found, findings: [...(found.findings ?? []), ...(found.toldOfOthers ?? [])] };
-  const names = services.map((one) => one.name);
-  throw inputProblem("--service", `${quote(name)} is none of these: ${names.join(", ")}`, nearest(name, names));
+function selectService({ services }: ImportedSystem, name: string): ImportedService {
+  const found =
+    services.find((service) => service.name === name) ??
+    services.find((service) => foldSpelling(service.name) === foldSpelling(name));
+  if (found) return { ...found, findings: [...(found.findings ?? []), ...(found.reportedElsewhere ?? [])] };
+  const names = services.map((service) => service.name);
+  throw createInputError(
+    "--service",
+    `${quoteValue(name)} is none of these: ${names.join(", ")}`,
+    findClosestMatch(name, names),
+  );
 }
 
 /**
@@ -44,35 +57,42 @@ function named({ services }: System, name: string): Service {
  * @returns a description of the import.
  * @throws InputError
  */
-export function takeAsScenario(files: readonly string[], flags: Flags, about: About): string {
-  const system = systemOf(files, flags.service);
-  const isOfAll = Object.keys(overridesOf(flags)).every((path) => OF_THE_WHOLE.includes(path.split(".")[0]!));
-  const services = about === "stack" && isOfAll ? system.services : [oneOf(system, about)];
-  const [first] = services as [Service];
-  if (about === "platform" && !first.fields["platform.name"] && flags.platform === undefined)
-    throw inputProblem(files[0]!, `has no failover to play (${summaryOf(first)}); hasim check says what it lacks`);
-  const others = system.services.filter((one) => !services.includes(one)).map(({ name }) => name);
-  const asked = services.map((one) => (about === "needs" ? asToday(one) : one));
-  const imported = importedOf({
+export function importAsScenario(files: readonly string[], flags: Flags, scope: ImportedScenarioKind): string {
+  const system = readImportedSystem(files, flags.service);
+  const appliesToStack = Object.keys(readScenarioOverrides(flags)).every((path) =>
+    STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!),
+  );
+  const services = scope === "stack" && appliesToStack ? system.services : [pickCluster(system, scope)];
+  const [first] = services as [ImportedService];
+  if (scope === "platform" && !first.fields["platform.name"] && flags.platform === undefined)
+    throw createInputError(
+      files[0]!,
+      `has no failover to play (${summarizeImportedService(first)}); hasim check says what it lacks`,
+    );
+  const others = system.services.filter((service) => !services.includes(service)).map(({ name }) => name);
+  const adapted = services.map((service) => (scope === "needs" ? asCurrentDesign(service) : service));
+  const imported = buildImportSummaryAndScenario({
     ...system,
-    services: asked.map((one) => withNodes(onPlatform(one, flags.platform), flags.nodes)),
+    services: adapted.map((service) => withNodes(withPlatform(service, flags.platform), flags.nodes)),
   });
-  standFor(files[0]!, imported.scenario);
-  return printable(understoodText(imported, findingsIn(system), others, textStyle().width));
+  registerImportedScenario(files[0]!, imported.scenario);
+  return escapeControlChars(
+    formatConfigImportHeader(imported, listImportedConfigFindings(system), others, detectTerminalStyle().width),
+  );
 }
 
-export const findingsIn = ({ services, aside }: System): Finding[] =>
-  [...services, ...aside].flatMap(({ findings = [] }) => findings);
+export const listImportedConfigFindings = ({ services, unmodeled }: ImportedSystem): ConfigFinding[] =>
+  [...services, ...unmodeled].flatMap(({ findings = [] }) => findings);
 
-function oneOf({ services }: System, about: About): Service {
+function pickCluster({ services }: ImportedSystem, scope: ImportedScenarioKind): ImportedService {
   const clusters = services.filter(({ design, isGuest }) => design && !isGuest);
-  const drilled = about === "platform" ? clusters.find(({ fields }) => fields["platform.name"]) : undefined;
-  return drilled ?? clusters.find((one) => nodesOf(one) > 1) ?? clusters[0] ?? services[0]!;
+  const drilled = scope === "platform" ? clusters.find(({ fields }) => fields["platform.name"]) : undefined;
+  return drilled ?? clusters.find((service) => getServiceNodeCount(service) > 1) ?? clusters[0] ?? services[0]!;
 }
 
 /** Applies the node count of a flag to a service, spreading the nodes over its failure domains. */
-function withNodes(service: Service, given: unknown): Service {
-  const nodes = Number(stripCountedNoun(String(given), ["nodes"]));
+function withNodes(service: ImportedService, flag: unknown): ImportedService {
+  const nodes = Number(stripNounFromCount(String(flag), ["nodes"]));
   if (!Number.isInteger(nodes) || nodes < 1) return service;
   const used = service.domains?.filter((domain) => domain.nodes > 0) ?? [];
   const domains = service.domains?.map((domain) =>
@@ -80,27 +100,30 @@ function withNodes(service: Service, given: unknown): Service {
       ? { ...domain, nodes: Math.max(0, Math.ceil((nodes - used.indexOf(domain)) / used.length)) }
       : domain,
   );
-  return changed(service, { domains, fields: { nodes } });
+  return patchImportedService(service, { domains, fields: { nodes } });
 }
 
 /** Drops a service's platform settings if a flag selects another platform, to which they would mean nothing. */
-const onPlatform = (service: Service, given: unknown): Service =>
-  given === undefined || alike(String(given)) === alike(String(service.fields["platform.name"]?.value))
+const withPlatform = (service: ImportedService, flag: unknown): ImportedService =>
+  flag === undefined || foldSpelling(String(flag)) === foldSpelling(String(service.fields["platform.name"]?.value))
     ? service
-    : changed({ ...service, summary: `${service.summary}, here on ${given}` }, { fields: { platform: undefined } });
+    : patchImportedService(
+        { ...service, summary: `${service.summary}, here on ${flag}` },
+        { fields: { platform: undefined } },
+      );
 
 /**
  * Marks a service as the current design of a plan. A plan uses only the failure domains it is given, and a region has
  * three zones, so missing ones are added.
  */
-function asToday(service: Service): Service {
+function asCurrentDesign(service: ImportedService): ImportedService {
   const { domains = [] } = service;
   const missing =
     domains.length > 0 && domains.every(({ kind }) => kind === "zone")
       ? ["a second zone", "a third zone"].slice(domains.length - 1)
       : [];
-  return changed(service, {
+  return patchImportedService(service, {
     domains: [...domains, ...missing.map((name) => ({ name, kind: "zone" as const, nodes: 0 }))],
-    fields: { "needs.today": { architecture: architectureOf(service), nodes: nodesOf(service) } },
+    fields: { "needs.today": { architecture: inferArchitecture(service), nodes: getServiceNodeCount(service) } },
   });
 }

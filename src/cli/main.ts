@@ -1,24 +1,30 @@
 import yargs, { type Argv } from "yargs";
-import { InputProblems, inputProblem } from "../api/inputProblems.js";
-import { nearest } from "../input/diagnostics/nearest.js";
-import { printable } from "../input/diagnostics/printable.js";
-import { formatProblem, quote } from "../input/diagnostics/problem.js";
-import { TooMuch } from "../kernel/tooMuch.js";
-import { quoted } from "../report/format/groundsText.js";
-import { forgetFiles, placedRight, STDIN } from "./files.js";
-import { type Flags, knownFlags } from "./flags/given.js";
-import { withPoolFlags } from "./flags/poolFlags.js";
-import { furtherFiles, takeForeign } from "./foreign.js";
-import type { About } from "./imported.js";
-import { answering, wordsOfCall } from "./parallel/call.js";
-import { pooled } from "./parallel/pooled.js";
-import { resolveSloFiles } from "./sloFiles.js";
-import { Exit } from "./terminal/exit.js";
-import { flagsMeant, InOtherWords, requireOnce, withDesignNamed, withShortDashes } from "./terminal/meant.js";
-import { notUnderstood, requireNoFileForJson } from "./terminal/notUnderstood.js";
-import { endProgress } from "./terminal/progress.js";
-import { withoutSecrets } from "./terminal/secrets.js";
-import { version } from "./version.js";
+import { createInputError, InputError } from "../api/inputProblems.js";
+import { findClosestMatch } from "../input/diagnostics/nearest.js";
+import { escapeControlChars } from "../input/diagnostics/printable.js";
+import { formatInputError, quoteValue } from "../input/diagnostics/problem.js";
+import { ComputationTooLargeError } from "../kernel/tooMuch.js";
+import { quoteShellWord } from "../report/format/groundsText.js";
+import { clearImportedScenarios, dropImportedProblemLine, STDIN_PATH } from "./files.js";
+import { type Flags, listKnownFlags } from "./flags/given.js";
+import { withWorkerPoolFlags } from "./flags/poolFlags.js";
+import { findExtraInputFiles, importThirdPartyConfigs } from "./foreign.js";
+import type { ImportedScenarioKind } from "./imported.js";
+import { getReproductionArgs, setReproductionArgs } from "./parallel/call.js";
+import { runWithWorkerPool } from "./parallel/pooled.js";
+import { convertSloFilesToFlags } from "./sloFiles.js";
+import { ExitCode } from "./terminal/exit.js";
+import {
+  expandArchOrPlatformShorthand,
+  normalizeFlagDashes,
+  normalizeFlagSpellings,
+  RespelledArgsSignal,
+  rejectRepeatedFlags,
+} from "./terminal/meant.js";
+import { createUsageError, rejectFileAfterJsonFlag } from "./terminal/notUnderstood.js";
+import { clearProgressLine } from "./terminal/progress.js";
+import { redactPasswordsInArgs } from "./terminal/secrets.js";
+import { readPackageVersion } from "./version.js";
 
 /** The commands, each loaded on demand. */
 const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
@@ -52,7 +58,7 @@ interface Command {
    * What the command makes of imported config files. Default: one cluster. Null if it writes its scenario instead of
    * reading it.
    */
-  readonly about?: About | null;
+  readonly scope?: ImportedScenarioKind | null;
   /** True if the command can run long and distributes its work. It then gets the flags for parallel computing. */
   readonly isLong?: boolean;
   readonly builder: (yargs: Argv) => Argv;
@@ -60,20 +66,20 @@ interface Command {
    * Parses the command's flags and files without doing any work.
    * @throws InputError
    */
-  readonly asked?: (flags: Flags) => Promise<unknown>;
+  readonly parseCommandInputs?: (flags: Flags) => Promise<unknown>;
   readonly handler: (flags: Flags) => Promise<number>;
 }
 
 /** Runs the command line and sets the exit code. Never throws. */
-export async function main(given: readonly string[]): Promise<void> {
-  const { words, queue } = withoutSecrets(withShortDashes(given));
-  forgetFiles();
-  answering(words);
+export async function main(rawArgv: readonly string[]): Promise<void> {
+  const { redacted: argv, queue } = redactPasswordsInArgs(normalizeFlagDashes(rawArgv));
+  clearImportedScenarios();
+  setReproductionArgs(argv);
   try {
-    process.exitCode = await obeyMeant(words, queue);
+    process.exitCode = await runWithNormalizedFlags(argv, queue);
   } catch (error) {
-    endProgress();
-    process.exitCode = complain(error);
+    clearProgressLine();
+    process.exitCode = reportError(error);
   }
 }
 
@@ -81,30 +87,30 @@ export async function main(given: readonly string[]): Promise<void> {
  * Runs the command, and runs it again with the flags respelled if they were not recognized. Flags are known only after
  * their command is loaded.
  */
-async function obeyMeant(words: readonly string[], queue: string | undefined): Promise<number> {
+async function runWithNormalizedFlags(argv: readonly string[], queue: string | undefined): Promise<number> {
   try {
-    return await obey(words, queue);
+    return await runCommand(argv, queue);
   } catch (error) {
-    if (!(error instanceof InOtherWords)) throw error;
-    return obey(error.words, queue);
+    if (!(error instanceof RespelledArgsSignal)) throw error;
+    return runCommand(error.argv, queue);
   }
 }
 
-async function obey(words: readonly string[], queue: string | undefined): Promise<number> {
-  requireCommand(words[0]);
-  let exit: number = Exit.DONE;
-  const commands = await commandsFor(words);
-  const further =
-    commands[0]!.about !== null && /[[<]scenario[\]>]$/.test(commands[0]!.command)
-      ? await furtherFiles(words.slice(1))
+async function runCommand(argv: readonly string[], queue: string | undefined): Promise<number> {
+  requireCommand(argv[0]);
+  let exit: number = ExitCode.DONE;
+  const commands = await loadCommands(argv);
+  const extraFiles =
+    commands[0]!.scope !== null && /[[<]scenario[\]>]$/.test(commands[0]!.command)
+      ? await findExtraInputFiles(argv.slice(1))
       : [];
   // Yargs would parse the dash that stands for standard input as an empty argument.
-  const cli = yargs(words.toSpliced(2, further.length).map((word) => (word === "-" ? STDIN : word)))
+  const cli = yargs(argv.toSpliced(2, extraFiles.length).map((arg) => (arg === "-" ? STDIN_PATH : arg)))
     .scriptName("hasim")
     .usage(
       "$0 <command> [scenario.yaml] [options]\n\nAvailability of clusters: simulated, solved, compared, drilled, planned.",
     )
-    .version(version())
+    .version(readPackageVersion())
     .strict()
     .demandCommand(1, "say what to do")
     .parserConfiguration({ "camel-case-expansion": false, "parse-numbers": false, "parse-positional-numbers": false })
@@ -116,32 +122,42 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
     .fail((message, error) => {
       // Yargs' own errors, such as a flag without its argument, are user errors.
       if (error && error.name !== "YError") throw error;
-      const meant = flagsMeant(words, knownFlags(cli));
-      throw meant ? new InOtherWords(meant) : notUnderstood(message, words, knownFlags(cli));
+      const resolved = normalizeFlagSpellings(argv, listKnownFlags(cli));
+      throw resolved ? new RespelledArgsSignal(resolved) : createUsageError(message, argv, listKnownFlags(cli));
     });
-  for (const { command, describe, about = "cluster", isLong, builder: own, asked, handler } of commands) {
-    const builder = (parser: Argv) => (isLong ? withPoolFlags(own(parser)) : own(parser));
-    const read = (parser: Argv) => (helpAsked(words) ? builder(parser) : hidden(builder(parser)));
-    cli.command(command, describe, read as never, async (flags: Flags) => {
-      requireOnce(flags);
-      requireNoFileForJson(flags, words);
+  for (const {
+    command,
+    describe,
+    scope = "cluster",
+    isLong,
+    builder: baseBuilder,
+    parseCommandInputs,
+    handler,
+  } of commands) {
+    const builder = (parser: Argv) => (isLong ? withWorkerPoolFlags(baseBuilder(parser)) : baseBuilder(parser));
+    const configure = (parser: Argv) => (wantsHelp(argv) ? builder(parser) : hideFlags(builder(parser)));
+    cli.command(command, describe, configure as never, async (flags: Flags) => {
+      rejectRepeatedFlags(flags);
+      rejectFileAfterJsonFlag(flags, argv);
       const given = {
-        files: further,
-        ...withDesignNamed(flags, knownFlags(cli)),
+        files: extraFiles,
+        ...expandArchOrPlatformShorthand(flags, listKnownFlags(cli)),
         ...(flags.queue ? { queue: queue ?? "" } : {}),
       };
-      const { flags: meant, understood: aboutSlo } = about
-        ? await resolveSloFiles(given, knownFlags(cli))
+      const { flags: resolved, understood: sloNotes } = scope
+        ? await convertSloFilesToFlags(given, listKnownFlags(cli))
         : { flags: given, understood: [] };
-      const isShard = knownFlags(cli).includes("shard") && (flags.shard ?? flags.out) !== undefined;
-      const isForPrograms = isShard || flags.json || !knownFlags(cli).includes("details");
-      const understood = about ? [...(await takeForeign(meant, about)), ...aboutSlo] : [];
-      for (const text of understood) (isForPrograms ? process.stderr : process.stdout).write(text);
-      const whole = () => handler(meant);
+      const isShard = listKnownFlags(cli).includes("shard") && (flags.shard ?? flags.out) !== undefined;
+      const isMachineOutput = isShard || flags.json || !listKnownFlags(cli).includes("details");
+      const notes = scope ? [...(await importThirdPartyConfigs(resolved, scope)), ...sloNotes] : [];
+      for (const text of notes) (isMachineOutput ? process.stderr : process.stdout).write(text);
+      const runAll = () => handler(resolved);
       const work = isShard
-        ? async () => (await import("./parallel/shard.js")).doShard(meant, understood, whole)
-        : whole;
-      exit = await (isLong ? pooled(meant, { run: work, read: () => asked?.(meant) }) : work());
+        ? async () => (await import("./parallel/shard.js")).runShardCommand(resolved, notes, runAll)
+        : runAll;
+      exit = await (isLong
+        ? runWithWorkerPool(resolved, { run: work, validate: () => parseCommandInputs?.(resolved) })
+        : work());
     });
   }
   await cli.parseAsync();
@@ -152,50 +168,54 @@ async function obey(words: readonly string[], queue: string | undefined): Promis
  * Rejects an unknown command, which yargs would report as a surplus argument.
  * @throws InputError
  */
-function requireCommand(word: string | undefined): void {
-  if (word === undefined || word.startsWith("-") || Object.hasOwn(COMMANDS, word)) return;
+function requireCommand(arg: string | undefined): void {
+  if (arg === undefined || arg.startsWith("-") || Object.hasOwn(COMMANDS, arg)) return;
   const known = Object.keys(COMMANDS);
-  const meant = /\.(ya?ml|json|conf|cfg|cnf|xml)$/i.test(word)
-    ? `run ${quoted(word)}`
-    : (nearest(word, known) ?? "--help");
-  throw inputProblem("hasim", `${quote(word)} is no command (${known.join(", ")})`, `hasim ${meant}`);
+  const suggestion = /\.(ya?ml|json|conf|cfg|cnf|xml)$/i.test(arg)
+    ? `run ${quoteShellWord(arg)}`
+    : (findClosestMatch(arg, known) ?? "--help");
+  throw createInputError("hasim", `${quoteValue(arg)} is no command (${known.join(", ")})`, `hasim ${suggestion}`);
 }
 
-const helpAsked = (words: readonly string[]): boolean => words.length === 0 || words.includes("--help");
+const wantsHelp = (argv: readonly string[]): boolean => argv.length === 0 || argv.includes("--help");
 
 /**
  * Hides all flags from the help. Yargs lays out the help of every command it runs, so it is kept short when nobody will
  * read it.
  */
-function hidden(cli: Argv): Argv {
-  for (const flag of knownFlags(cli)) cli.hide(flag);
+function hideFlags(cli: Argv): Argv {
+  for (const flag of listKnownFlags(cli)) cli.hide(flag);
   return cli;
 }
 
 /** Loads the named command, or all commands for help or an unknown name. */
-async function commandsFor(words: readonly string[]): Promise<Command[]> {
-  const load = Object.hasOwn(COMMANDS, words[0] ?? "") ? [COMMANDS[words[0]!]!] : Object.values(COMMANDS);
-  return Promise.all(load.map((one) => one()));
+async function loadCommands(argv: readonly string[]): Promise<Command[]> {
+  const load = Object.hasOwn(COMMANDS, argv[0] ?? "") ? [COMMANDS[argv[0]!]!] : Object.values(COMMANDS);
+  return Promise.all(load.map((loader) => loader()));
 }
 
-function complain(error: unknown): number {
-  if (error instanceof InputProblems) {
-    process.stderr.write(printable(`${error.problems.map(placedRight).map(formatProblem).join("\n")}\n`));
-    return Exit.INPUT;
+function reportError(error: unknown): number {
+  if (error instanceof InputError) {
+    process.stderr.write(
+      escapeControlChars(`${error.problems.map(dropImportedProblemLine).map(formatInputError).join("\n")}\n`),
+    );
+    return ExitCode.INVALID_INPUT;
   }
   const message = error instanceof Error ? error.message : String(error);
-  if (error instanceof TooMuch) {
-    process.stderr.write(printable(`hasim: ${message}\n`));
-    return Exit.INPUT;
+  if (error instanceof ComputationTooLargeError) {
+    process.stderr.write(escapeControlChars(`hasim: ${message}\n`));
+    return ExitCode.INVALID_INPUT;
   }
   if (error instanceof RangeError && message === "Array buffer allocation failed") {
     process.stderr.write("hasim: out of memory; use fewer nodes or replications, or a shorter --horizon\n");
-    return Exit.INPUT;
+    return ExitCode.INVALID_INPUT;
   }
-  const replay = wordsOfCall().map(quoted).join(" ");
+  const replay = getReproductionArgs().map(quoteShellWord).join(" ");
   process.stderr.write(
-    printable(`hasim ${version()} failed: ${message}\nThis is our fault. Replay it with: hasim ${replay}\n`),
+    escapeControlChars(
+      `hasim ${readPackageVersion()} failed: ${message}\nThis is our fault. Replay it with: hasim ${replay}\n`,
+    ),
   );
   if (process.env.HASIM_DEBUG && error instanceof Error) process.stderr.write(`${error.stack}\n`);
-  return Exit.FAULT;
+  return ExitCode.INTERNAL_ERROR;
 }

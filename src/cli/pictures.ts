@@ -1,20 +1,20 @@
-import { printableAnswer } from "../input/diagnostics/printable.js";
-import { hashOf } from "../parallel/order.js";
-import type { Charts } from "../report/charts/chartsOf.js";
-import { quoted } from "../report/format/groundsText.js";
-import type { Made, Report } from "../report/html/report.js";
-import { type ChartFile, chartAsked, writeChart } from "./chartFile.js";
-import { readText } from "./files.js";
-import { writeEach } from "./outputs/conclude.js";
-import { fileToWrite } from "./outputs/fileToWrite.js";
-import { writeWhole } from "./outputs/write.js";
-import { wordsOfCall } from "./parallel/call.js";
-import type { REPORTS } from "./reports.js";
-import { version } from "./version.js";
+import { escapeControlCharsDeep } from "../input/diagnostics/printable.js";
+import { sha256Hex } from "../parallel/order.js";
+import type { ChartsByName } from "../report/charts/chartsOf.js";
+import { quoteShellWord } from "../report/format/groundsText.js";
+import type { ReportDocument, ReportProvenance } from "../report/html/report.js";
+import { type ChartFileRequest, parseChartFlags, writeChartFile } from "./chartFile.js";
+import { readInputText } from "./files.js";
+import { attemptAllFileWrites } from "./outputs/conclude.js";
+import { validateOutputPathFlag } from "./outputs/fileToWrite.js";
+import { writeFileAtomically } from "./outputs/write.js";
+import { getReproductionArgs } from "./parallel/call.js";
+import type { CHART_AND_REPORT_BUILDERS } from "./reports.js";
+import { readPackageVersion } from "./version.js";
 
 /** The chart file and HTML report to write for a result. */
-export interface Pictures {
-  readonly chart: ChartFile | undefined;
+export interface ChartAndReportRequest {
+  readonly chart: ChartFileRequest | undefined;
   readonly report: string | undefined;
 }
 
@@ -22,53 +22,64 @@ export interface Pictures {
  * Returns the chart and report that the flags request.
  * @throws InputError if one could not be written, so that this is known before a long run.
  */
-export const picturesAsked = async (flags: Readonly<Record<string, unknown>>): Promise<Pictures> => ({
-  chart: await chartAsked(flags),
-  report: fileToWrite(flags, "report", [".html"]),
+export const parseChartAndReportFlags = async (
+  flags: Readonly<Record<string, unknown>>,
+): Promise<ChartAndReportRequest> => ({
+  chart: await parseChartFlags(flags),
+  report: validateOutputPathFlag(flags, "report", [".html"]),
 });
 
 /** The inputs of a result: its scenario files, and the flags that reproduce it whatever time budget it first had. */
-interface Origin {
+interface ResultOrigin {
   readonly scenarios: readonly (string | undefined)[];
   readonly replay?: readonly string[];
 }
 
-type Reports = typeof REPORTS;
+type Reports = typeof CHART_AND_REPORT_BUILDERS;
 
 /** Writes the chart and the HTML report of a result, if they were requested. */
-export async function writePictures<Kind extends keyof Reports>(
-  { chart, report }: Pictures,
+export async function writeChartAndReportFiles<Kind extends keyof Reports>(
+  { chart, report }: ChartAndReportRequest,
   kind: Kind,
-  answer: Parameters<Reports[Kind]["report"]>[0],
-  origin: Origin,
+  result: Parameters<Reports[Kind]["report"]>[0],
+  origin: ResultOrigin,
 ): Promise<void> {
   if (!chart && !report) return;
-  const [{ REPORTS }, { reportHtml }] = await Promise.all([
+  const [{ CHART_AND_REPORT_BUILDERS }, { renderReportHtml }] = await Promise.all([
     import("./reports.js"),
     import("../report/html/reportHtml.js"),
   ]);
-  const way = REPORTS[kind] as Way<typeof answer>;
-  const shown = printableAnswer(answer);
-  const charts = way.charts(shown);
-  await writeEach([
-    chart && (() => writeChart(chart, charts)),
-    report && (async () => writeWhole(report, await reportHtml(way.report(shown), charts, madeFrom(origin)))),
+  const presenter = CHART_AND_REPORT_BUILDERS[kind] as Presenter<typeof result>;
+  const escaped = escapeControlCharsDeep(result);
+  const charts = presenter.charts(escaped);
+  await attemptAllFileWrites([
+    chart && (() => writeChartFile(chart, charts)),
+    report &&
+      (async () =>
+        writeFileAtomically(
+          report,
+          await renderReportHtml(presenter.report(escaped), charts, createProvenance(origin)),
+        )),
   ]);
 }
 
-interface Way<Answer> {
-  charts(answer: Answer): Charts;
-  report(answer: Answer): Report;
+interface Presenter<T> {
+  charts(result: T): ChartsByName;
+  report(result: T): ReportDocument;
 }
 
 /** Collects the scenario files of a result and the command that reproduces it. */
-function madeFrom({ scenarios, replay = [] }: Origin): Made {
+function createProvenance({ scenarios, replay = [] }: ResultOrigin): ReportProvenance {
   const files = scenarios.flatMap((name) => {
     if (name === undefined) return [];
-    const text = readText(name);
-    return [{ name, text, sha256: hashOf(text) }];
+    const text = readInputText(name);
+    return [{ name, text, sha256: sha256Hex(text) }];
   });
-  const words = wordsOfCall();
-  const missing = replay.filter((flag) => !words.some((word) => word === flag.split(" ")[0]));
-  return { version: version(), command: ["hasim", ...words.map(quoted), ...missing].join(" "), files };
+  const argv = getReproductionArgs();
+  const missing = replay.filter((flag) => !argv.some((arg) => arg === flag.split(" ")[0]));
+  return {
+    version: readPackageVersion(),
+    command: ["hasim", ...argv.map(quoteShellWord), ...missing].join(" "),
+    files,
+  };
 }

@@ -1,28 +1,28 @@
 import {
-  chartsOfCapacity,
-  chartsOfComparison,
-  chartsOfDrill,
-  chartsOfPlan,
-  chartsOfResult,
-  chartsOfStack,
-  chartsOfSweep,
+  createCapacityCharts,
+  createComparisonCharts,
+  createDrillCharts,
+  createPlanCharts,
+  createResultCharts,
+  createServiceStackCharts,
+  createSweepCharts,
 } from "../report/charts/chartsOf.js";
-import { comparisonReport } from "../report/comparison.js";
-import { drillReport } from "../report/html/drillReport.js";
-import { resultReport } from "../report/html/resultReport.js";
-import { capacityReport } from "../report/plan/capacityReport.js";
-import { planReport } from "../report/plan/planReport.js";
-import { withSloReport } from "../report/slo.js";
-import { stackReport } from "../report/stack.js";
-import { sweepReport } from "../report/sweep.js";
+import { buildComparisonReport } from "../report/comparison.js";
+import { buildDrillReport } from "../report/html/drillReport.js";
+import { buildRunResultReport } from "../report/html/resultReport.js";
+import { buildCapacityReport } from "../report/plan/capacityReport.js";
+import { buildPlanReport } from "../report/plan/planReport.js";
+import { withSloReportSection } from "../report/slo.js";
+import { buildServiceStackReport } from "../report/stack.js";
+import { buildSweepReport } from "../report/sweep.js";
 
 /** The chart and report builders for each kind of result. This module is loaded only when one is requested. */
-export const REPORTS = {
-  result: { charts: chartsOfResult, report: withSloReport(resultReport) },
-  stack: { charts: chartsOfStack, report: withSloReport(stackReport) },
-  comparison: { charts: chartsOfComparison, report: withSloReport(comparisonReport) },
-  plan: { charts: chartsOfPlan, report: planReport },
-  drill: { charts: chartsOfDrill, report: drillReport },
-  sweep: { charts: chartsOfSweep, report: withSloReport(sweepReport) },
-  capacity: { charts: chartsOfCapacity, report: capacityReport },
+export const CHART_AND_REPORT_BUILDERS = {
+  result: { charts: createResultCharts, report: withSloReportSection(buildRunResultReport) },
+  stack: { charts: createServiceStackCharts, report: withSloReportSection(buildServiceStackReport) },
+  comparison: { charts: createComparisonCharts, report: withSloReportSection(buildComparisonReport) },
+  plan: { charts: createPlanCharts, report: buildPlanReport },
+  drill: { charts: createDrillCharts, report: buildDrillReport },
+  sweep: { charts: createSweepCharts, report: withSloReportSection(buildSweepReport) },
+  capacity: { charts: createCapacityCharts, report: buildCapacityReport },
 };

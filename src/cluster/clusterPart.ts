@@ -1,38 +1,39 @@
-import type { Bench, Part } from "../kernel/assembly/part.js";
-import type { Cluster } from "./cluster.js";
+import type { MechanismBindingContext, ModelMechanism } from "../kernel/assembly/part.js";
+import type { CompiledCluster } from "./cluster.js";
 import type { DisruptionClass } from "./disruption/disruptionClass.js";
-import type { FaultPlan } from "./node/fault.js";
-import type { LiveNodes } from "./node/nodes.js";
-import type { Plant } from "./plant.js";
-import type { Gates, Signals } from "./signals.js";
-import type { Work } from "./work/work.js";
+import type { NodeFaultDefinition } from "./node/fault.js";
+import type { NodeStatesWithFailureClocks } from "./node/nodes.js";
+import type { ClusterConfig } from "./plant.js";
+import type { ClusterMechanismQueries, ClusterMechanismSignals } from "./signals.js";
+import type { WorkSlotStates } from "./work/work.js";
 
 /**
  * What a cluster mechanism is bound to: the compiled cluster, the state of its nodes and slots, and the mechanism's own
  * state by name. A mechanism that extends it must list its own fields first, `{ detect, ...context }`: see
  * `copyWithStableHiddenClass`.
  */
-export interface ClusterBench extends Bench<Signals, Gates> {
-  readonly cluster: Cluster;
-  readonly nodes: LiveNodes;
-  readonly work: Work;
+export interface ClusterMechanismContext
+  extends MechanismBindingContext<ClusterMechanismSignals, ClusterMechanismQueries> {
+  readonly cluster: CompiledCluster;
+  readonly nodes: NodeStatesWithFailureClocks;
+  readonly work: WorkSlotStates;
 }
 
-type BuiltPart = Part<ClusterBench, Signals, Gates>;
+type BuiltMechanism = ModelMechanism<ClusterMechanismContext, ClusterMechanismSignals, ClusterMechanismQueries>;
 
 /** A cause that downtime is attributed to, with its class of disruption. */
-export interface Origin {
+export interface DowntimeOrigin {
   readonly name: string;
   readonly disruption: DisruptionClass;
 }
 
 /** An optional piece of the cluster model, such as detection, repair or fencing. */
-export interface ClusterPart {
+export interface ClusterMechanism {
   readonly name: string;
   /** Returns the node faults that this mechanism adds. */
-  faults?(plant: Plant): readonly FaultPlan[];
+  faults?(config: ClusterConfig): readonly NodeFaultDefinition[];
   /** Returns the downtime origins that this mechanism adds in addition to its faults. */
-  origins?(plant: Plant): readonly Origin[];
+  origins?(config: ClusterConfig): readonly DowntimeOrigin[];
   /** Returns the mechanism's state and behavior for this cluster, or undefined if the cluster does not need it. */
-  build(cluster: Cluster): Omit<BuiltPart, "name"> | undefined;
+  build(cluster: CompiledCluster): Omit<BuiltMechanism, "name"> | undefined;
 }

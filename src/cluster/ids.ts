@@ -1,12 +1,12 @@
-import type { Id } from "../kernel/assembly/ids.js";
+import type { BrandedId } from "../kernel/assembly/ids.js";
 
 /** The index of a node, from 0. */
-export type NodeId = Id<"node">;
+export type NodeId = BrandedId<"node">;
 /** The index of a node's component, the smallest unit that can fail. */
-export type PartId = Id<"part">;
+export type ComponentId = BrandedId<"part">;
 /** The index of a work slot. */
-export type SlotId = Id<"slot">;
+export type WorkSlotId = BrandedId<"slot">;
 /** A way for a node to fail: an index into `CompiledCluster.faults`. */
-export type FaultId = Id<"fault">;
+export type NodeFaultId = BrandedId<"fault">;
 /** A cause of downtime: an index into `CompiledCluster.origins`, or −1 for none. */
-export type OriginId = Id<"origin">;
+export type DowntimeOriginId = BrandedId<"origin">;

@@ -1,15 +1,28 @@
-import type { Cluster } from "./cluster.js";
+import type { CompiledCluster } from "./cluster.js";
 import type { ClusterWorld } from "./clusterWorld.js";
 import type { ClusterModel } from "./model.js";
-import { crewPools } from "./repair/repair.js";
-import { isIn, sitesWithNodes } from "./site/sitesSpec.js";
-import { Unit } from "./storage/units.js";
-import { NO_ORIGIN, ROLES, Role } from "./vocabulary.js";
+import { buildCrewPools } from "./repair/repair.js";
+import { isNodeInDomain, listSitesWithNodes } from "./site/sitesSpec.js";
+import { StorageUnitState } from "./storage/units.js";
+import { NO_DOWNTIME_ORIGIN, NODE_ROLE_COUNT, NodeRole } from "./vocabulary.js";
 
-const { IDLE, ACTIVE, TAKING, MANUAL, STOPPED, CLAIMING, RIVAL, RECONCILING, LOST, BROKEN, LATENT, RESTARTING } = Role;
-const REBUILDING_ROLES: readonly number[] = [Role.DECLARING, Role.PROVISIONING, Role.RESTORING];
-const ROLES_WITH_SLOT: readonly number[] = [ACTIVE, TAKING, MANUAL, STOPPED, RECONCILING, ...REBUILDING_ROLES];
-const ROLES_WITHOUT_SLOT: readonly number[] = [IDLE, LATENT, CLAIMING, RIVAL];
+const {
+  IDLE,
+  ACTIVE,
+  TAKING_OVER,
+  MANUAL,
+  STOPPED,
+  CLAIMING,
+  RIVAL_WRITER,
+  RECONCILING,
+  LOST,
+  BROKEN,
+  LATENT,
+  RESTARTING,
+} = NodeRole;
+const REBUILDING_ROLES: readonly number[] = [NodeRole.DECLARING, NodeRole.PROVISIONING, NodeRole.RESTORING];
+const ROLES_WITH_SLOT: readonly number[] = [ACTIVE, TAKING_OVER, MANUAL, STOPPED, RECONCILING, ...REBUILDING_ROLES];
+const ROLES_WITHOUT_SLOT: readonly number[] = [IDLE, LATENT, CLAIMING, RIVAL_WRITER];
 
 /** Asserts one invariant. `index` is the number of the node, slot or other member that the name of the invariant begins with. */
 type Assert = (invariant: string, holds: boolean, index?: number) => void;
@@ -21,12 +34,12 @@ type Assert = (invariant: string, holds: boolean, index?: number) => void;
  */
 export function withInvariantChecks<M extends ClusterModel>(model: M): M {
   const checked: Pick<ClusterModel, "begin" | "fire"> = {
-    begin(world, declare) {
-      model.begin(world, declare);
+    begin(world, scheduler) {
+      model.begin(world, scheduler);
       assertInvariants(model.cluster, world, "at the start");
     },
-    fire(activity, subject, world, declare) {
-      const result = model.fire(activity, subject, world, declare);
+    fire(activity, subject, world, scheduler) {
+      const result = model.fire(activity, subject, world, scheduler);
       const { name, group } = model.activities[activity]!;
       assertInvariants(model.cluster, world, `after "${name}" of ${model.layout.groups[group]!.name} ${subject}`);
       return result;
@@ -35,7 +48,7 @@ export function withInvariantChecks<M extends ClusterModel>(model: M): M {
   return { ...model, ...checked };
 }
 
-function assertInvariants(cluster: Cluster, world: ClusterWorld, when: string): void {
+function assertInvariants(cluster: CompiledCluster, world: ClusterWorld, when: string): void {
   const violations: string[] = [];
   const assert: Assert = (invariant, holds, index) => {
     if (!holds) violations.push(index === undefined ? invariant : invariant.replace(":", ` ${index}:`));
@@ -46,48 +59,48 @@ function assertInvariants(cluster: Cluster, world: ClusterWorld, when: string): 
 
 const CHECKS = [checkSlots, checkNodes, checkRepairs, checkPods, checkMembership, checkSites, checkStorage];
 
-function checkSlots({ plant }: Cluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
-  const [slots, roles] = plant.room ? [view("place", "slot"), view("place", "state")] : [nodes.slotOf, nodes.role];
-  const holders = new Int32Array(plant.slots);
+function checkSlots({ config }: CompiledCluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
+  const [slots, roles] = config.room ? [view("place", "slot"), view("place", "state")] : [nodes.slotOf, nodes.role];
+  const holders = new Int32Array(config.slots);
   for (const [holder, slot] of slots.entries()) {
     if (slot < 0) continue;
     holders[slot]!++;
     assert(
       "slot: has a cause of loss unless served",
-      (roles[holder] === ACTIVE) === (work.origin[slot] === NO_ORIGIN),
+      (roles[holder] === ACTIVE) === (work.origin[slot] === NO_DOWNTIME_ORIGIN),
       slot,
     );
   }
   for (const [slot, ticket] of work.waitingTurn.entries()) {
     assert("slot: has one holder, or waits for one", holders[slot] === (ticket > 0 ? 0 : 1), slot);
-    assert("slot: is not served while it waits", ticket === 0 || work.origin[slot] !== NO_ORIGIN, slot);
+    assert("slot: is not served while it waits", ticket === 0 || work.origin[slot] !== NO_DOWNTIME_ORIGIN, slot);
   }
-  for (let role = 0; role < ROLES; role++) {
-    assert("role: counts its nodes", nodes.count[role] === count(nodes.role, (other) => other === role), role);
-    const held = count(roles, (other, holder) => other === role && slots[holder]! >= 0);
-    assert("role: counts the slots held in it", nodes.slotsIn[role] === held, role);
+  for (let role = 0; role < NODE_ROLE_COUNT; role++) {
+    assert("role: counts its nodes", nodes.count[role] === range(nodes.role, (other) => other === role), role);
+    const held = range(roles, (other, holder) => other === role && slots[holder]! >= 0);
+    assert("role: counts the slots held in it", nodes.slotsByRole[role] === held, role);
   }
   for (const [origin, lost] of work.lostBy.entries())
-    assert("cause of loss: counts its slots", lost === count(work.origin, (other) => other === origin), origin);
-  assert("slot queue: counts the waiting slots", work.waiting[0] === count(work.waitingTurn, (ticket) => ticket > 0));
+    assert("cause of loss: counts its slots", lost === range(work.origin, (other) => other === origin), origin);
+  assert("slot queue: counts the waiting slots", work.waiting[0] === range(work.waitingTurn, (ticket) => ticket > 0));
   assert("slot queue: has distinct, issued tickets", hasValidTickets(work.waitingTurn, work.tickets[0]!));
 }
 
-function checkNodes(cluster: Cluster, { nodes, work, live }: ClusterWorld, assert: Assert): void {
-  const { plant, parts, firstPart, faults, hasSpares, membership } = cluster;
-  const evictsAtOnce = hasSpares && !membership && !plant.evictions && !faults.some(({ held }) => held);
-  const anySpareTakesOver = !membership && !plant.recovery && !plant.room;
+function checkNodes(cluster: CompiledCluster, { nodes, work, bound }: ClusterWorld, assert: Assert): void {
+  const { config, components, firstComponent, faults, hasSpares, membership } = cluster;
+  const evictsAtOnce = hasSpares && !membership && !config.evictions && !faults.some(({ held }) => held);
+  const anySpareTakesOver = !membership && !config.recovery && !config.room;
   for (const [node, role] of nodes.role.entries()) {
     const needsSlot = ROLES_WITH_SLOT.includes(role) || (role === BROKEN && !hasSpares);
     const allowsNoSlot = ROLES_WITHOUT_SLOT.includes(role) || (role === BROKEN && evictsAtOnce);
     assert("node: holds a slot as its role requires", nodes.slotOf[node]! < 0 ? !needsSlot : !allowsNoSlot, node);
     assert("node: has a fault exactly while it is down", role >= LOST === nodes.fault[node]! >= 0, node);
-    const isSpare = anySpareTakesOver && role === IDLE && !live.gates.isBehind(node);
+    const isSpare = anySpareTakesOver && role === IDLE && !bound.gates.lacksLatestWrites(node);
     assert("node: is not idle while a slot waits", !isSpare || work.waiting[0] === 0, node);
     if (role >= LOST) continue;
-    const failed = nodes.failed.subarray(firstPart[node], firstPart[node + 1]);
-    const own = parts.slice(firstPart[node], firstPart[node + 1]);
-    const countWorking = (fault: number): number => count(failed, (is, i) => is === 0 && own[i]!.fault === fault);
+    const failed = nodes.failed.subarray(firstComponent[node], firstComponent[node + 1]);
+    const own = components.slice(firstComponent[node], firstComponent[node + 1]);
+    const countWorking = (fault: number): number => range(failed, (is, i) => is === 0 && own[i]!.fault === fault);
     assert(
       "node: is up only with enough components",
       own.every(({ fault, mode }) => countWorking(fault) >= mode.parts.need),
@@ -96,35 +109,36 @@ function checkNodes(cluster: Cluster, { nodes, work, live }: ClusterWorld, asser
   }
 }
 
-function checkRepairs(cluster: Cluster, { nodes, work, live, view }: ClusterWorld, assert: Assert): void {
-  const { crews, poolOf, experts } = crewPools(cluster);
+function checkRepairs(cluster: CompiledCluster, { nodes, work, bound, view }: ClusterWorld, assert: Assert): void {
+  const { crews, poolOf, specialistPool } = buildCrewPools(cluster);
   const [tickets, busy, queued] = [view("node", "turn"), view("pool", "busy"), view("pool", "queued")];
   const poolNeeded = nodes.fault.map((fault, node) => {
-    const isRepairable = (nodes.role[node] === BROKEN || nodes.role[node] === RESTARTING) && live.gates.mayRepair(node);
+    const isRepairable =
+      (nodes.role[node] === BROKEN || nodes.role[node] === RESTARTING) && bound.gates.mayRepair(node);
     const needsCrew = isRepairable && cluster.faults[fault]?.needsCrew === true;
     assert("node: queues only if it needs a crew", needsCrew || tickets[node] === 0, node);
-    return !needsCrew ? -1 : experts[fault]! < 0 ? poolOf[node]! : experts[fault]!;
+    return !needsCrew ? -1 : specialistPool[fault]! < 0 ? poolOf[node]! : specialistPool[fault]!;
   });
   for (const [pool, size] of crews.entries()) {
-    const waiting = count(poolNeeded, (needed, node) => needed === pool && tickets[node]! > 0);
-    const inRepair = count(poolNeeded, (needed) => needed === pool) - waiting;
+    const waiting = range(poolNeeded, (needed, node) => needed === pool && tickets[node]! > 0);
+    const inRepair = range(poolNeeded, (needed) => needed === pool) - waiting;
     assert("crew pool: has one crew in use for each repair", busy[pool] === inRepair && inRepair <= size, pool);
     assert("crew pool: counts the nodes in its queue", queued[pool] === waiting, pool);
-    const isFree = busy[pool]! < size && live.gates.hasPart();
+    const isFree = busy[pool]! < size && bound.gates.hasSparePart();
     assert("crew pool: has no queue while a crew and a part are free", !isFree || queued[pool] === 0, pool);
   }
   assert("crew queue: has distinct, issued tickets", hasValidTickets(tickets, work.tickets[0]!));
-  if (cluster.plant.spareParts) assert("stock: is not negative", view("shelf", "left")[0]! >= 0);
+  if (cluster.config.spareParts) assert("stock: is not negative", view("shelf", "left")[0]! >= 0);
 }
 
-function checkPods({ plant }: Cluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
-  const { room, spread } = plant;
+function checkPods({ config }: CompiledCluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
+  const { room, spread } = config;
   if (!room) return;
   const [slots, states, cordoned] = [view("place", "slot"), view("place", "state"), view("node", "cordoned")];
   for (const [node, held] of view("node", "held").entries()) {
     const isUp = nodes.role[node]! < LOST;
     const own = slots.subarray(node * room, (node + 1) * room);
-    assert("node: counts its pods", held === count(own, (slot) => slot >= 0), node);
+    assert("node: counts its pods", held === range(own, (slot) => slot >= 0), node);
     assert(
       "node: is up exactly while its pods are",
       own.every((slot, i) => slot < 0 || isUp === states[node * room + i]! < LOST),
@@ -135,16 +149,16 @@ function checkPods({ plant }: Cluster, { nodes, work, view }: ClusterWorld, asse
   }
 }
 
-function checkMembership({ plant }: Cluster, { nodes, membership }: ClusterWorld, assert: Assert): void {
+function checkMembership({ config }: CompiledCluster, { nodes, membership }: ClusterWorld, assert: Assert): void {
   if (!membership) return;
   const { next, may, able, stopping, isolation } = membership;
-  const { whenLost, commits } = plant.membership!.quorum;
+  const { whenLost, commits } = config.membership!.quorum;
   for (const [node, role] of nodes.role.entries()) {
     const follower = nodes.role[next[node]!];
     assert("node: claims a slot only behind its holder", role !== CLAIMING || next.includes(node), node);
     assert(
       "node: is followed only by a claimant or rival",
-      next[node]! < 0 || follower === CLAIMING || follower === RIVAL,
+      next[node]! < 0 || follower === CLAIMING || follower === RIVAL_WRITER,
       node,
     );
     // A platform has its own rules for a node that is cut off.
@@ -157,30 +171,34 @@ function checkMembership({ plant }: Cluster, { nodes, membership }: ClusterWorld
   }
 }
 
-function checkSites({ plant }: Cluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
-  const { sites, recovery, rebuild } = plant;
+function checkSites({ config }: CompiledCluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
+  const { sites, recovery, rebuild } = config;
   if (!sites) return;
   const [down, dark] = [view("domain", "down"), view("node", "dark")];
   const serving =
-    recovery && view("recovery", "stage")[0] === 0 && sitesWithNodes(sites)[view("recovery", "charge")[0]!];
+    recovery && view("recovery", "stage")[0] === 0 && listSitesWithNodes(sites)[view("recovery", "charge")[0]!];
   for (const [node, role] of nodes.role.entries()) {
-    const failedDomains = count(down, (isDown, domain) => isDown === 1 && isIn(sites[domain]!, node));
+    const failedDomains = range(down, (isDown, domain) => isDown === 1 && isNodeInDomain(sites[domain]!, node));
     assert("node: counts the failed domains around it", dark[node] === failedDomains, node);
     // A server is rebuilt elsewhere from its backup, without waiting for its domain.
     if (!rebuild) assert("node: is down in a failed domain", failedDomains === 0 || role >= LOST, node);
-    if (serving && isIn(serving, node))
+    if (serving && isNodeInDomain(serving, node))
       assert("node: is not idle while a slot waits", role !== IDLE || work.waiting[0] === 0, node);
     else if (recovery) assert("node: serves only at the site in charge", role !== ACTIVE, node);
   }
 }
 
-function checkStorage({ plant }: Cluster, { work, view }: ClusterWorld, assert: Assert): void {
-  if (!plant.storage) return;
+function checkStorage({ config }: CompiledCluster, { work, view }: ClusterWorld, assert: Assert): void {
+  if (!config.storage) return;
   const read = (field: string): number => view("storage", field)[0]!;
-  const countUnits = (state: number): number => count(view("unit", "lost"), (other) => other === state);
-  const [gone, out, down] = [countUnits(Unit.GONE), countUnits(Unit.OUT), countUnits(Unit.DOWN)];
+  const countUnits = (state: number): number => range(view("unit", "lost"), (other) => other === state);
+  const [gone, out, down] = [
+    countUnits(StorageUnitState.LOST),
+    countUnits(StorageUnitState.OUT),
+    countUnits(StorageUnitState.DOWN),
+  ];
   assert("storage: counts its missing units", read("gone") === gone && read("missing") === gone + out + down);
-  assert("storage: counts the units in its queue", read("waiting") === count(view("unit", "turn"), (turn) => turn > 0));
+  assert("storage: counts the units in its queue", read("waiting") === range(view("unit", "turn"), (turn) => turn > 0));
   assert("storage: rebuilds or queues every lost unit", read("rebuilding") + read("waiting") === gone + out);
   const isUnavailable = read("headDown") + read("dataLost") + read("dark") > 0;
   assert("storage: halts the service while it is unavailable", !isUnavailable || work.halted[0]! > 0);
@@ -191,7 +209,7 @@ function hasValidTickets(queue: Int32Array, issued: number): boolean {
   return new Set(tickets).size === tickets.length && tickets.every((ticket) => ticket <= 1 + issued);
 }
 
-function count(cells: Int32Array, matches: (value: number, index: number) => boolean): number {
+function range(cells: Int32Array, matches: (value: number, index: number) => boolean): number {
   let total = 0;
   for (let i = 0; i < cells.length; i++) if (matches(cells[i]!, i)) total++;
   return total;

@@ -1,12 +1,12 @@
-import type { Law } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import type { DisruptionSpec } from "./disruption/disruptionSpec.js";
-import type { Experiment } from "./faultInjection/strike.js";
-import type { NodeWork } from "./maintenance/maintenanceSpec.js";
-import type { MembershipPlan } from "./membership/membershipPlan.js";
+import type { FaultExperiment } from "./faultInjection/strike.js";
+import type { NodeMaintenancePlan } from "./maintenance/maintenanceSpec.js";
+import type { MembershipConfig } from "./membership/membershipPlan.js";
 import type { ClusterSpec } from "./spec.js";
 
 /** The fields that every architecture copies unchanged from the `ClusterSpec`. */
-const AS_SAID = [
+const COMMON_FIELDS = [
   ...([
     "crews",
     "standby",
@@ -24,17 +24,26 @@ const AS_SAID = [
  * The `ClusterSpec` fields that handlers read as they are: the common ones, and those that only some architectures
  * copy.
  */
-type AsSaid = (typeof AS_SAID)[number] | "classes" | "load" | "takeover" | "recovery" | "stragglers" | "byPlatform";
+type SpecField =
+  | (typeof COMMON_FIELDS)[number]
+  | "classes"
+  | "load"
+  | "takeover"
+  | "recovery"
+  | "stragglers"
+  | "byPlatform";
 
 /** Returns the fields of a specification that every architecture copies unchanged into its `ClusterConfig`. */
-export const asSaid = (spec: ClusterSpec): Pick<ClusterSpec, (typeof AS_SAID)[number]> =>
-  Object.fromEntries(AS_SAID.map((name) => [name, spec[name]])) as ReturnType<typeof asSaid>;
+export const pickPassThroughClusterFields = (spec: ClusterSpec): Pick<ClusterSpec, (typeof COMMON_FIELDS)[number]> =>
+  Object.fromEntries(COMMON_FIELDS.map((name) => [name, spec[name]])) as ReturnType<
+    typeof pickPassThroughClusterFields
+  >;
 
 /**
  * A cluster as its handlers see it: which nodes exist, which serve initially, and which distributions apply. An
  * architecture builds it from the user's `ClusterSpec`.
  */
-export interface Plant extends Pick<ClusterSpec, AsSaid> {
+export interface ClusterConfig extends Pick<ClusterSpec, SpecField> {
   /** The number of work slots. Initially the first `slots` nodes hold one each and the rest are idle spares. */
   readonly slots: number;
   /**
@@ -50,27 +59,27 @@ export interface Plant extends Pick<ClusterSpec, AsSaid> {
   /** `each`: every slot is a separate service. `shared`: all slots together carry one service. */
   readonly hosting: "each" | "shared";
   /** The number of slots that must be served even at the lowest load. Defaults to 1. */
-  readonly needAlways?: number | undefined;
+  readonly minNeed?: number | undefined;
   /** The time a service spends replaying work after a restart in place. Defaults to none. */
-  readonly replay?: Law | undefined;
+  readonly replay?: Distribution | undefined;
   /** How nodes decide who serves when they may be partitioned. If absent, failover is centralized. */
-  readonly membership?: MembershipPlan | undefined;
+  readonly membership?: MembershipConfig | undefined;
   /** Events that stop the whole service at once or corrupt all copies of its data. Defaults to none. */
   readonly disruptions?: readonly DisruptionSpec[] | undefined;
   /** Rolling maintenance, one node after another. Defaults to none. */
-  readonly maintenance?: readonly NodeWork[] | undefined;
+  readonly maintenance?: readonly NodeMaintenancePlan[] | undefined;
   /** The index of the failure domain that holds the backup, if any. */
-  readonly backupIn?: number | undefined;
+  readonly backupDomain?: number | undefined;
   /** If set, all slots run one job, which takes this long to restart. If absent, slots are independent. */
-  readonly restart?: Law | undefined;
+  readonly restart?: Distribution | undefined;
   /** If set, a lost server is rebuilt from its backup instead of being repaired. */
-  readonly rebuild?: RebuildLaws | undefined;
+  readonly rebuild?: RebuildDistributions | undefined;
   /** The fault-injection experiment. Set only in drills. */
-  readonly experiment?: Experiment | undefined;
+  readonly experiment?: FaultExperiment | undefined;
 }
 
-interface RebuildLaws {
-  readonly declare: Law;
-  readonly provision: Law;
-  readonly restore: Law;
+interface RebuildDistributions {
+  readonly declare: Distribution;
+  readonly provision: Distribution;
+  readonly restore: Distribution;
 }

@@ -2,7 +2,7 @@
  * The properties that an architecture declares, so that scenario sections, platforms and the planner test for a trait
  * instead of an architecture's name. An undeclared trait is false.
  */
-export interface Traits {
+export interface ArchitectureTraits {
   /**
    * The purpose of the design: none, disaster recovery, high availability, or both, using two sites. The planner
    * reports it, and it determines whether a design spans sites.
@@ -42,24 +42,26 @@ export interface Traits {
 }
 
 /** Returns whether all nodes run one job that halts when any of them is lost. */
-export const doesOneJob = ({ serves }: Traits): boolean => serves === false;
+export const runsSingleJob = ({ serves }: ArchitectureTraits): boolean => serves === false;
 
 /** Returns whether the design has several sites, regardless of the scenario. */
-export const spansSites = ({ strategy }: Traits): boolean => strategy === "ha+dr";
+export const isMultiSiteArchitecture = ({ strategy }: ArchitectureTraits): boolean => strategy === "ha+dr";
 
 /** Returns whether all sites serve at the same time. */
-export const servesEverywhere = (design: Traits): boolean => spansSites(design) && !design.secondSite;
+export const servesFromAllSites = (design: ArchitectureTraits): boolean =>
+  isMultiSiteArchitecture(design) && !design.secondSite;
 
 /** Returns whether the design launches servers on demand, which requires a cloud with spare capacity. */
-export const launches = ({ secondSite = "full" }: Traits): boolean => secondSite !== "full";
+export const launchesServersOnDemand = ({ secondSite = "full" }: ArchitectureTraits): boolean => secondSite !== "full";
 
 /** Returns whether the node or site that takes over can have its own replica of the data. */
-export const keepsCopies = (design: Traits): boolean => design.standbysFollow ?? spansSites(design);
+export const supportsDataReplicas = (design: ArchitectureTraits): boolean =>
+  design.standbysFollow ?? isMultiSiteArchitecture(design);
 
 /** What a scenario section can find out about the architectures. */
-export interface Designs {
+export interface ArchitectureTraitsLookup {
   /** The traits of the scenario's architecture, or of a single node if it names none. */
-  readonly design: Traits;
+  readonly design: ArchitectureTraits;
   /** Returns the names of the architectures that satisfy a predicate, for use in messages. */
-  designsThat(are: (design: Traits) => unknown): readonly string[];
+  listDesigns(predicate: (design: ArchitectureTraits) => unknown): readonly string[];
 }

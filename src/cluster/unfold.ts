@@ -1,70 +1,80 @@
-import { ofOneShape } from "../kernel/assembly/assemble.js";
-import type { Cluster } from "./cluster.js";
-import type { ClusterPart, Origin } from "./clusterPart.js";
-import { loadPeriods, neededAtMost } from "./demands/loadPeriods.js";
-import { classNumber } from "./disruption/disruptionClass.js";
-import type { FaultId, NodeId, OriginId } from "./ids.js";
-import { type Membership, standings, unfoldMembership } from "./membership/membership.js";
-import { asMet, type Fault, faultOfMode, numberFaults } from "./node/fault.js";
-import { numberParts } from "./node/nodeParts.js";
-import { shocksOf } from "./node/shocks.js";
-import type { Plant } from "./plant.js";
-import { innermost, type SitesSpec } from "./site/sitesSpec.js";
-import { ROLES, Role } from "./vocabulary.js";
+import { copyWithStableHiddenClass } from "../kernel/assembly/assemble.js";
+import type { CompiledCluster } from "./cluster.js";
+import type { ClusterMechanism, DowntimeOrigin } from "./clusterPart.js";
+import { buildLoadPeriods, countPeakSlotsNeeded } from "./demands/loadPeriods.js";
+import { disruptionClassIndex } from "./disruption/disruptionClass.js";
+import type { DowntimeOriginId, NodeFaultId, NodeId } from "./ids.js";
+import { type CompiledMembership, compileMembership, listNodeSymmetryKeys } from "./membership/membership.js";
+import {
+  applyPlatformFaultResponse,
+  type CompiledNodeFault,
+  compileFaults,
+  defineFaultForFailureMode,
+} from "./node/fault.js";
+import { indexNodeComponents } from "./node/nodeParts.js";
+import { listCommonCauseShocks } from "./node/shocks.js";
+import type { ClusterConfig } from "./plant.js";
+import { type FailureDomainList, mapNodesToInnermostDomain } from "./site/sitesSpec.js";
+import { NODE_ROLE_COUNT, NodeRole } from "./vocabulary.js";
 
 /**
  * Assigns indices to the nodes, components, faults and origins of a configuration. `mechanisms` are those that its
  * model may use.
  */
-export function unfold(plant: Plant, parts: readonly ClusterPart[]): Cluster {
-  const numbered = numberParts(plant.classes);
-  const modes = plant.classes.flatMap((kind) => kind.modes);
-  const own = modes.map((mode) => faultOfMode(mode, plant));
-  const brought = parts.flatMap((part) =>
-    (part.faults?.(plant) ?? []).map((fault) => ({ part: part.name, fault: asMet(fault, plant) })),
+export function compileCluster(config: ClusterConfig, mechanisms: readonly ClusterMechanism[]): CompiledCluster {
+  const numbered = indexNodeComponents(config.classes);
+  const modes = config.classes.flatMap((kind) => kind.modes);
+  const self = modes.map((mode) => defineFaultForFailureMode(mode, config));
+  const added = mechanisms.flatMap((mechanism) =>
+    (mechanism.faults?.(config) ?? []).map((fault) => ({
+      mechanism: mechanism.name,
+      fault: applyPlatformFaultResponse(fault, config),
+    })),
   );
-  const plans = [...own, ...brought.map(({ fault }) => fault)];
-  const nodes = numbered.kindOf.length;
-  const hasSpares = nodes > plant.slots || plant.room !== undefined;
-  const mayHold = hasSpares && !plant.membership && !plant.recovery;
-  const [faults, incidents] = numberFaults(plans, plant.takeover, mayHold);
-  const further = parts.flatMap((part) => part.origins?.(plant) ?? []);
-  const origins = distinct([...plans, ...further]);
-  const originNamed = (name: string): OriginId => origins.findLastIndex((origin) => origin.name === name);
-  const faultOf = (part: string): FaultId => {
-    const first = brought.findIndex((one) => one.part === part);
-    return first < 0 ? -1 : own.length + first;
+  const plans = [...self, ...added.map(({ fault }) => fault)];
+  const nodes = numbered.nodeKinds.length;
+  const hasSpares = nodes > config.slots || config.room !== undefined;
+  const mayDelayEviction = hasSpares && !config.membership && !config.recovery;
+  const [faults, incidents] = compileFaults(plans, config.takeover, mayDelayEviction);
+  const extraOrigins = mechanisms.flatMap((mechanism) => mechanism.origins?.(config) ?? []);
+  const origins = uniqueOrigins([...plans, ...extraOrigins]);
+  const findOrigin = (name: string): DowntimeOriginId => origins.findLastIndex((origin) => origin.name === name);
+  const findFirstFault = (mechanism: string): NodeFaultId => {
+    const first = added.findIndex((entry) => entry.mechanism === mechanism);
+    return first < 0 ? -1 : self.length + first;
   };
-  const membership = plant.membership
-    ? unfoldMembership(plant.membership, faults, faultOf("fencing"), originNamed)
+  const membership = config.membership
+    ? compileMembership(config.membership, faults, findFirstFault("fencing"), findOrigin)
     : null;
-  const periods = loadPeriods(plant);
+  const periods = buildLoadPeriods(config);
   return {
-    plant,
+    config,
     nodes,
-    nodeClass: classesOf(numbered.kindOf, membership, plant.sites),
-    parts: numbered.parts,
-    firstPart: numbered.firstPart,
-    faults: faults.map(ofOneShape),
+    nodeClass: assignNodeClasses(numbered.nodeKinds, membership, config.sites),
+    components: numbered.components,
+    firstComponent: numbered.firstComponent,
+    faults: faults.map(copyWithStableHiddenClass),
     incidents,
-    shocks: shocksOf(plant, faultOf("commonCause")),
+    shocks: listCommonCauseShocks(config, findFirstFault("commonCause")),
     origins: origins.map(({ name }) => name),
-    classOf: Int32Array.from(origins, ({ disruption }) => classNumber(disruption)),
-    originOf: Int32Array.from(faults, ({ mode }) => origins.findIndex((origin) => isSame(origin, plans[mode]!))),
+    originClass: Int32Array.from(origins, ({ disruption }) => disruptionClassIndex(disruption)),
+    faultOrigin: Int32Array.from(faults, ({ mode }) =>
+      origins.findIndex((origin) => isSameOrigin(origin, plans[mode]!)),
+    ),
     hasSpares,
-    mayHold,
-    followsServers: hasSpares && followsServers(plant, faults),
-    redundantParts: modes.some((mode) => mode.parts.count > 1),
+    mayDelayEviction,
+    tracksServerReturn: hasSpares && tracksServerReturn(config, faults),
+    hasRedundantComponents: modes.some((mode) => mode.parts.count > 1),
     periods,
-    needed: Int32Array.from(periods?.periods.map(({ needed }) => needed) ?? [neededAtMost(plant)]),
-    speedIn: Float64Array.from({ length: ROLES }, (_, role) => speedIn(role, plant)),
+    neededSlots: Int32Array.from(periods?.periods.map(({ needed }) => needed) ?? [countPeakSlotsNeeded(config)]),
+    agingRateByRole: Float64Array.from({ length: NODE_ROLE_COUNT }, (_, role) => getAgingRate(role, config)),
     membership,
-    forgetsIdleTime:
-      !plant.survivorsFailWhileDown &&
-      plant.restart !== undefined &&
+    skipsIdlePause:
+      !config.survivorsFailWhileDown &&
+      config.restart !== undefined &&
       modes.every(({ life }) => life.kind === "exponential"),
-    faultOf,
-    originNamed,
+    findFirstFault,
+    findOrigin,
   };
 }
 
@@ -72,37 +82,38 @@ export function unfold(plant: Plant, parts: readonly ClusterPart[]): Cluster {
  * Returns whether a server's return matters during a takeover: either the takeover loses the replication lag, or it can
  * fail and the returning server ends the outage.
  */
-function followsServers({ takeover, replication }: Plant, faults: readonly Fault[]): boolean {
+function tracksServerReturn({ takeover, replication }: ClusterConfig, faults: readonly CompiledNodeFault[]): boolean {
   const mayFail = takeover.coverage < 1 || faults.some((fault) => fault.takeover === takeover.manual);
   return replication?.lag !== undefined || (mayFail && !takeover.waitsForPerson);
 }
 
-const isSame = (a: Origin, b: Origin): boolean => a.name === b.name && a.disruption === b.disruption;
+const isSameOrigin = (a: DowntimeOrigin, b: DowntimeOrigin): boolean =>
+  a.name === b.name && a.disruption === b.disruption;
 
 /**
  * Removes duplicate origins. Origins with the same name but different classes are distinct, since a failure mode may
  * have the same name as a mechanism's origin.
  */
-const distinct = (all: readonly Origin[]): Origin[] =>
-  all.filter((origin, i) => all.findIndex((other) => isSame(other, origin)) === i);
+const uniqueOrigins = (origins: readonly DowntimeOrigin[]): DowntimeOrigin[] =>
+  origins.filter((origin, i) => origins.findIndex((other) => isSameOrigin(other, origin)) === i);
 
-function speedIn(role: number, { standby }: Plant): number {
-  if (role >= Role.LOST) return 0;
-  return role === Role.IDLE ? standby.factor : 1;
+function getAgingRate(role: number, { standby }: ClusterConfig): number {
+  if (role >= NodeRole.LOST) return 0;
+  return role === NodeRole.IDLE ? standby.factor : 1;
 }
 
 /**
  * Returns the equivalence class of each node. Nodes are interchangeable only if they share their class and failure
  * domain and, if membership is modeled, their rack and votes.
  */
-function classesOf(
-  kindOf: readonly number[],
-  membership: Membership | null,
-  sites: SitesSpec | undefined,
+function assignNodeClasses(
+  nodeKinds: readonly number[],
+  membership: CompiledMembership | null,
+  sites: FailureDomainList | undefined,
 ): readonly number[] {
-  if (membership === null && !sites) return kindOf;
-  const standing = membership && standings(membership);
-  const domain = sites && innermost(sites, kindOf.length);
-  const kinds = kindOf.map((kind, node: NodeId) => `${kind} ${standing?.[node] ?? ""} ${domain?.[node] ?? ""}`);
+  if (membership === null && !sites) return nodeKinds;
+  const standing = membership && listNodeSymmetryKeys(membership);
+  const domain = sites && mapNodesToInnermostDomain(sites, nodeKinds.length);
+  const kinds = nodeKinds.map((kind, node: NodeId) => `${kind} ${standing?.[node] ?? ""} ${domain?.[node] ?? ""}`);
   return kinds.map((kind) => kinds.indexOf(kind));
 }

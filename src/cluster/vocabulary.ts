@@ -1,15 +1,15 @@
 /** The state of a node. All roles below `LOST` are those of a working node. */
-export const Role = {
+export const NodeRole = {
   IDLE: 0,
   ACTIVE: 1,
-  TAKING: 2,
+  TAKING_OVER: 2,
   MANUAL: 3,
   /** Not allowed to serve its slot, because its group has no quorum. */
   STOPPED: 4,
   /** Taking over a slot that another node holds and may still be serving. */
   CLAIMING: 5,
   /** Serving a slot that another node also serves (split-brain). */
-  RIVAL: 6,
+  RIVAL_WRITER: 6,
   /** Reconciling its data with another writer's. */
   RECONCILING: 7,
   /** Failed, but not yet detected. */
@@ -25,13 +25,13 @@ export const Role = {
   PROVISIONING: 13,
   RESTORING: 14,
 } as const;
-export const ROLES = 15;
+export const NODE_ROLE_COUNT = 15;
 
 /** The downtime origin of a slot that is being served. */
-export const NO_ORIGIN = -1;
+export const NO_DOWNTIME_ORIGIN = -1;
 
 /** The events that handlers report to path observers. */
-export const Mark = {
+export const ObserverEventKind = {
   /** A node failed (subject: node). */
   FAULT: 0,
   /** The cluster declared a node down (subject: node). */
@@ -43,15 +43,15 @@ export const Mark = {
   /** A slot is served again (subject: slot). */
   RESTORED: 4,
   /** A service was restored in place, without a failover (subject: 0). */
-  KEPT: 5,
+  RESTORED_IN_PLACE: 5,
   /** An injected fault hit a node (subject: node). */
-  STRUCK: 6,
+  FAULT_INJECTED: 6,
   /** A link, switch, port or the witness failed or recovered (subject: its index in its group). */
-  WIRE_TURNED: 7,
+  LINK_CHANGED: 7,
   /** The nodes noticed that their membership groups have changed (subject: 0). */
   REGROUPED: 8,
   /** A node's group gained or lost quorum, so the node may or may not serve (subject: node). */
-  QUORUM_HELD: 9,
+  QUORUM_GAINED: 9,
   QUORUM_LOST: 10,
   /** A node was stopped because its group has no quorum (subject: node). */
   STOPPED: 11,
@@ -61,34 +61,34 @@ export const Mark = {
   /** A node started to take over a slot (subject: node). */
   PROMOTED: 14,
   /** A second node started to write the same data as another (subject: node). */
-  SPLIT: 15,
+  SPLIT_BRAIN: 15,
   /** The service's new location was published to wherever clients look it up (subject: 0). */
   ANNOUNCED: 16,
   /** The clients of a lost service are being served again (subject: 0). */
-  REACHED: 17,
+  CLIENTS_RECOVERED: 17,
   /**
    * The active site was declared lost and the other site started to take over; `SITE_TAKEN_OVER` marks the end
    * (subject: 0).
    */
   SITE_DECLARED: 18,
-  SITE_TAKEN: 19,
+  SITE_TAKEN_OVER: 19,
   /**
    * A member of a consensus protocol stood for election, was not elected, went down or came back (subject: its index).
    */
   CAMPAIGN: 20,
   NOT_ELECTED: 21,
-  MEMBER_GONE: 22,
-  MEMBER_BACK: 23,
+  MEMBER_DOWN: 22,
+  MEMBER_UP: 23,
   /** Any loss at this moment is planned (subject: 0). */
   PLANNED: 24,
   /** A failed node's slots may move from now on (subject: 0). */
-  LET_GO: 25,
+  SLOTS_RELEASED: 25,
   /**
    * A fault that node monitoring does not cover has happened, or has been detected. The subject is 0 for the loss of
    * the active site, otherwise 1 plus the index of a service-wide disruption.
    */
-  UNNOTICED: 26,
-  NOTICED: 27,
+  WIDE_FAULT: 26,
+  WIDE_FAULT_DETECTED: 27,
   /** An incident began. The mark is this value plus the kind from `impactAndDisruptionIndex` (subject: 0). */
   DISRUPTED: 28,
   /**
@@ -99,7 +99,7 @@ export const Mark = {
 } as const;
 
 /** The phases that downtime is attributed to. `restart` is a repair during which the service stays on its node. */
-export const PHASES = [
+export const DOWNTIME_PHASES = [
   "detection",
   "failover",
   "manualRecovery",
@@ -111,4 +111,4 @@ export const PHASES = [
   "planned",
   "restart",
 ] as const;
-export type Phase = (typeof PHASES)[number];
+export type DowntimePhase = (typeof DOWNTIME_PHASES)[number];

@@ -1,100 +1,100 @@
-import type { Wiring } from "../kernel/assembly/part.js";
-import type { ClusterPart } from "./clusterPart.js";
-import { evictions } from "./failover/evictions.js";
-import { oneMind } from "./failover/oneMind.js";
-import { spares } from "./failover/spares.js";
-import { takeover } from "./failover/takeover.js";
-import { heartbeats } from "./faultInjection/heartbeats.js";
-import { lanes } from "./faultInjection/lanes.js";
-import { strikes } from "./faultInjection/strikes.js";
-import { maintenance } from "./maintenance/maintenance.js";
-import { partitions } from "./membership/contact/partitionFaults.js";
-import { suspicion } from "./membership/contact/suspicion.js";
-import { wires } from "./membership/contact/wires.js";
-import { fencing } from "./membership/fencing/fencing.js";
-import { watchdog } from "./membership/fencing/watchdog.js";
-import { groups } from "./membership/groupsPart.js";
-import { reconciling } from "./membership/serving/reconciling.js";
-import { autopilot } from "./membership/votes/autopilot.js";
-import { corosync } from "./membership/votes/corosyncVotes.js";
-import { dynamicVotes } from "./membership/votes/dynamicVotes.js";
-import { witness } from "./membership/votes/witness.js";
-import { commonCause } from "./node/commonCause.js";
-import { detection } from "./node/detection.js";
-import { failures } from "./node/failures.js";
-import { flapping } from "./node/flapping.js";
-import { pods } from "./pods/pods.js";
-import { siteRecovery } from "./recovery/siteRecovery.js";
-import { calendar } from "./repair/calendar/calendar.js";
-import { pricing } from "./repair/calendar/pricing.js";
-import { operator } from "./repair/operator.js";
-import { rebuild } from "./repair/rebuild.js";
-import { repair } from "./repair/repair.js";
-import { restarts } from "./repair/restarts.js";
-import { stock } from "./repair/stock/stock.js";
-import { newestWrites } from "./replication/newestWrites.js";
-import { replication } from "./replication/replication.js";
-import type { Gates, Signals } from "./signals.js";
-import { domains } from "./site/domains.js";
-import { redirection } from "./site/redirection.js";
-import { storage } from "./storage/storage.js";
-import { job } from "./training/job.js";
-import { stragglers } from "./training/stragglers.js";
-import { cascade } from "./work/cascade.js";
-import { demand } from "./work/demandTurns.js";
-import { disruptions } from "./work/disruptions.js";
-import { service } from "./work/service.js";
-import { suspension } from "./work/suspension.js";
+import type { MechanismDispatchOrder } from "../kernel/assembly/part.js";
+import type { ClusterMechanism } from "./clusterPart.js";
+import { evictionDelayMechanism } from "./failover/evictions.js";
+import { centralizedFailover } from "./failover/oneMind.js";
+import { spareNodesMechanism } from "./failover/spares.js";
+import { takeoverMechanism } from "./failover/takeover.js";
+import { heartbeatsMechanism } from "./faultInjection/heartbeats.js";
+import { servedLoadRewardsMechanism } from "./faultInjection/lanes.js";
+import { faultInjectionMechanism } from "./faultInjection/strikes.js";
+import { rollingMaintenanceMechanism } from "./maintenance/maintenance.js";
+import { partitionMechanism } from "./membership/contact/partitionFaults.js";
+import { falseSuspicionMechanism } from "./membership/contact/suspicion.js";
+import { networkHardwareMechanism } from "./membership/contact/wires.js";
+import { fencingMechanism } from "./membership/fencing/fencing.js";
+import { watchdogMechanism } from "./membership/fencing/watchdog.js";
+import { partitionAwareFailoverMechanism } from "./membership/groupsPart.js";
+import { splitBrainRecoveryMechanism } from "./membership/serving/reconciling.js";
+import { consulAutopilotMechanism } from "./membership/votes/autopilot.js";
+import { votequorumMechanism } from "./membership/votes/corosyncVotes.js";
+import { dynamicQuorumMechanism } from "./membership/votes/dynamicVotes.js";
+import { witnessMechanism } from "./membership/votes/witness.js";
+import { commonCauseMechanism } from "./node/commonCause.js";
+import { failureDetectionMechanism } from "./node/detection.js";
+import { nodeFailuresMechanism } from "./node/failures.js";
+import { flappingMechanism } from "./node/flapping.js";
+import { podReschedulingMechanism } from "./pods/pods.js";
+import { siteRecoveryMechanism } from "./recovery/siteRecovery.js";
+import { crewCalendarMechanism } from "./repair/calendar/calendar.js";
+import { downtimeCostByTimeMechanism } from "./repair/calendar/pricing.js";
+import { operatorErrorMechanism } from "./repair/operator.js";
+import { rebuildFromBackupMechanism } from "./repair/rebuild.js";
+import { repairMechanism } from "./repair/repair.js";
+import { repairRetriesMechanism } from "./repair/restarts.js";
+import { sparePartsMechanism } from "./repair/stock/stock.js";
+import { unreplicatedWritesMechanism } from "./replication/newestWrites.js";
+import { dataReplicationMechanism } from "./replication/replication.js";
+import type { ClusterMechanismQueries, ClusterMechanismSignals } from "./signals.js";
+import { failureDomainsMechanism } from "./site/domains.js";
+import { clientRedirectionMechanism } from "./site/redirection.js";
+import { sharedStorageMechanism } from "./storage/storage.js";
+import { trainingJobMechanism } from "./training/job.js";
+import { stragglersMechanism } from "./training/stragglers.js";
+import { cascadingOverloadMechanism } from "./work/cascade.js";
+import { demandCycleMechanism } from "./work/demandTurns.js";
+import { serviceWideDisruptionMechanism } from "./work/disruptions.js";
+import { serviceLevelMechanism } from "./work/service.js";
+import { pauseFailuresWhileDownMechanism } from "./work/suspension.js";
 
 /**
  * All cluster mechanisms. Their order determines the order of their state, their activities and their initialization in
  * a new world.
  */
-export const PARTS: readonly ClusterPart[] = [
-  failures,
-  service,
-  detection,
-  takeover,
-  repair,
-  calendar,
-  stock,
-  spares,
-  commonCause,
-  operator,
-  domains,
-  redirection,
-  rebuild,
-  restarts,
-  storage,
-  replication,
-  newestWrites,
-  disruptions,
-  maintenance,
-  job,
-  stragglers,
-  oneMind,
-  pods,
-  evictions,
-  siteRecovery,
-  wires,
-  witness,
-  groups,
-  fencing,
-  reconciling,
-  partitions,
-  suspicion,
-  corosync,
-  dynamicVotes,
-  autopilot,
-  watchdog,
-  suspension,
-  cascade,
-  demand,
-  flapping,
-  strikes,
-  heartbeats,
-  lanes,
-  pricing,
+export const CLUSTER_MECHANISMS: readonly ClusterMechanism[] = [
+  nodeFailuresMechanism,
+  serviceLevelMechanism,
+  failureDetectionMechanism,
+  takeoverMechanism,
+  repairMechanism,
+  crewCalendarMechanism,
+  sparePartsMechanism,
+  spareNodesMechanism,
+  commonCauseMechanism,
+  operatorErrorMechanism,
+  failureDomainsMechanism,
+  clientRedirectionMechanism,
+  rebuildFromBackupMechanism,
+  repairRetriesMechanism,
+  sharedStorageMechanism,
+  dataReplicationMechanism,
+  unreplicatedWritesMechanism,
+  serviceWideDisruptionMechanism,
+  rollingMaintenanceMechanism,
+  trainingJobMechanism,
+  stragglersMechanism,
+  centralizedFailover,
+  podReschedulingMechanism,
+  evictionDelayMechanism,
+  siteRecoveryMechanism,
+  networkHardwareMechanism,
+  witnessMechanism,
+  partitionAwareFailoverMechanism,
+  fencingMechanism,
+  splitBrainRecoveryMechanism,
+  partitionMechanism,
+  falseSuspicionMechanism,
+  votequorumMechanism,
+  dynamicQuorumMechanism,
+  consulAutopilotMechanism,
+  watchdogMechanism,
+  pauseFailuresWhileDownMechanism,
+  cascadingOverloadMechanism,
+  demandCycleMechanism,
+  flappingMechanism,
+  faultInjectionMechanism,
+  heartbeatsMechanism,
+  servedLoadRewardsMechanism,
+  downtimeCostByTimeMechanism,
 ];
 
 /**
@@ -103,7 +103,7 @@ export const PARTS: readonly ClusterPart[] = [
  * (several slots per node), "groups" (partitionable membership) and "siteRecovery" (failover between sites). These four
  * differ only in these lines.
  */
-export const WIRING: Wiring<Signals, Gates> = {
+export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSignals, ClusterMechanismQueries> = {
   signals: {
     begin: [
       "failures",
@@ -122,58 +122,58 @@ export const WIRING: Wiring<Signals, Gates> = {
     ],
 
     // A fault hits a node, and its work stops.
-    partsFail: ["failures"],
-    partReady: ["maintenance"],
-    nodeFails: ["failures"],
-    nodeStops: ["oneMind", "pods", "siteRecovery", "groups", "takeover", "stragglers"],
-    workLeft: ["groups"],
-    nodeLost: ["detection", "replication"],
+    componentsFailed: ["failures"],
+    replacementReady: ["maintenance"],
+    nodeFailed: ["failures"],
+    nodeStopped: ["oneMind", "pods", "siteRecovery", "groups", "takeover", "stragglers"],
+    workAbandoned: ["groups"],
+    nodeDownUndetected: ["detection", "replication"],
 
     // A failure domain around nodes and storage goes down or comes back.
-    domainTurned: ["storage", "witness", "redirection"],
+    domainStateChanged: ["storage", "witness", "redirection"],
     domainDestroyed: ["storage"],
 
     // The failure is detected, after its own detection time or by other means.
-    nodeFound: ["detection"],
-    nodeFoundAfter: ["detection"],
-    detectionOff: ["detection", "spares"],
+    detectNow: ["detection"],
+    detectAfter: ["detection"],
+    detectionCanceled: ["detection", "spares"],
     restartsFailed: ["replication", "detection"],
 
     // Another node takes over.
-    nodeGone: ["replication", "oneMind", "pods", "evictions", "siteRecovery", "groups", "redirection"],
-    drains: ["pods"],
-    takeUp: ["takeover"],
-    claimBegins: ["takeover"],
-    takeBack: ["takeover"],
-    serverBack: ["takeover"],
-    takeoverWorks: ["replication", "oneMind", "siteRecovery", "groups"],
-    takeoverOff: ["takeover"],
+    nodeDeclaredDown: ["replication", "oneMind", "pods", "evictions", "siteRecovery", "groups", "redirection"],
+    drainRequested: ["pods"],
+    takeoverStarted: ["takeover"],
+    claimStarted: ["takeover"],
+    resumeStarted: ["takeover"],
+    spareReturned: ["takeover"],
+    takeoverSucceeded: ["replication", "oneMind", "siteRecovery", "groups"],
+    takeoverCanceled: ["takeover"],
 
     // The node is repaired and returns.
-    toRepair: ["pods", "repair"],
-    toRebuild: ["rebuild"],
-    repairHalted: ["repair"],
-    repairOff: ["repair"],
-    paceTurned: ["repair"],
-    crewBegins: ["stock", "operator"],
-    partsCame: ["repair"],
-    nodeBack: ["evictions", "oneMind", "pods", "siteRecovery", "groups", "replication"],
-    partsRenewed: ["failures", "flapping", "maintenance"],
+    repairRequested: ["pods", "repair"],
+    rebuildRequested: ["rebuild"],
+    repairSuspended: ["repair"],
+    faultCleared: ["repair"],
+    crewSpeedChanged: ["repair"],
+    crewRepairStarted: ["stock", "operator"],
+    sparePartsArrived: ["repair"],
+    nodeRecovered: ["evictions", "oneMind", "pods", "siteRecovery", "groups", "replication"],
+    componentsRenewed: ["failures", "flapping", "maintenance"],
     modeRenewed: ["failures"],
     nodeRenewed: ["failures", "maintenance"],
 
     // Signals for clusters that can be partitioned.
-    contactTurned: ["groups"],
-    nodeTurned: ["suspicion"],
-    suspected: ["suspicion", "strikes"],
-    heardAgain: ["suspicion", "strikes"],
-    divides: ["partitions"],
-    beatsDelayed: ["heartbeats"],
-    judged: ["watchdog"],
-    wantedOff: ["fencing"],
-    nodeOff: ["groups"],
-    writersMet: ["reconciling"],
-    reconcilingOff: ["reconciling"],
+    connectivityChanged: ["groups"],
+    nodeStateChanged: ["suspicion"],
+    nodeSuspected: ["suspicion", "strikes"],
+    suspicionCleared: ["suspicion", "strikes"],
+    partitionChanged: ["partitions"],
+    heartbeatsDelayed: ["heartbeats"],
+    nodeEvaluated: ["watchdog"],
+    fencingRequested: ["fencing"],
+    nodeConfirmedOff: ["groups"],
+    writersReconnected: ["reconciling"],
+    reconcileCanceled: ["reconciling"],
 
     // After every activity.
     settled: [
@@ -192,36 +192,36 @@ export const WIRING: Wiring<Signals, Gates> = {
     ],
   },
   gates: {
-    staysUnseen: { asks: ["replication", "spares"], otherwise: () => false },
-    keepsIncident: { asks: ["groups", "evictions"], otherwise: () => false },
-    isAttended: { asks: ["maintenance"], otherwise: () => false },
-    isQuietWork: { asks: ["maintenance"], otherwise: () => false },
-    isToBeDrained: { asks: ["pods"], otherwise: () => false },
-    isPlanned: { asks: ["maintenance"], otherwise: () => false },
-    isStarting: { asks: ["pods"], otherwise: () => false },
-    mayRepair: { asks: ["evictions", "domains"], otherwise: () => true },
-    isDestroyed: { asks: ["domains"], otherwise: () => false },
-    isDark: { asks: ["domains"], otherwise: () => false },
-    slotsAstray: { asks: ["redirection"], otherwise: () => 0 },
-    pace: { asks: ["calendar"], otherwise: () => 1 },
-    hasPart: { asks: ["stock"], otherwise: () => true },
-    isMended: { asks: ["restarts"], otherwise: () => true },
-    isRebuilt: { asks: ["rebuild"], otherwise: () => false },
-    load: { asks: ["pods"], otherwise: () => 0 },
-    mayLeave: { asks: ["evictions"], otherwise: () => true },
-    slotsHeld: { asks: ["evictions"], otherwise: () => 0 },
-    isBehind: { asks: ["newestWrites"], otherwise: () => false },
-    spareFor: { asks: ["spares"], otherwise: () => -1 },
-    count: { asks: ["corosync", "dynamicVotes", "autopilot"], otherwise: () => false },
-    isSuspected: { asks: ["suspicion", "strikes"], otherwise: () => false },
-    isSilent: { asks: ["strikes"], otherwise: () => false },
-    beatsKept: { asks: ["strikes"], otherwise: () => 1 },
-    canFence: { asks: ["fencing"], otherwise: () => false },
-    fencedNow: { asks: ["fencing"], otherwise: () => 0 },
-    shotAt: { asks: ["fencing"], otherwise: () => 0 },
+    isFailureLatent: { responders: ["replication", "spares"], fallback: () => false },
+    keepsIncidentClass: { responders: ["groups", "evictions"], fallback: () => false },
+    isAttended: { responders: ["maintenance"], fallback: () => false },
+    isOffPeakWork: { responders: ["maintenance"], fallback: () => false },
+    needsDrain: { responders: ["pods"], fallback: () => false },
+    isPlannedLoss: { responders: ["maintenance"], fallback: () => false },
+    isSlotStarting: { responders: ["pods"], fallback: () => false },
+    mayRepair: { responders: ["evictions", "domains"], fallback: () => true },
+    isDestroyed: { responders: ["domains"], fallback: () => false },
+    isDomainDown: { responders: ["domains"], fallback: () => false },
+    countMisroutedSlots: { responders: ["redirection"], fallback: () => 0 },
+    crewSpeed: { responders: ["calendar"], fallback: () => 1 },
+    hasSparePart: { responders: ["stock"], fallback: () => true },
+    didRepairSucceed: { responders: ["restarts"], fallback: () => true },
+    needsRebuild: { responders: ["rebuild"], fallback: () => false },
+    hostedLoad: { responders: ["pods"], fallback: () => 0 },
+    mayEvict: { responders: ["evictions"], fallback: () => true },
+    countHeldSlots: { responders: ["evictions"], fallback: () => 0 },
+    lacksLatestWrites: { responders: ["newestWrites"], fallback: () => false },
+    findSpare: { responders: ["spares"], fallback: () => -1 },
+    decideQuorum: { responders: ["corosync", "dynamicVotes", "autopilot"], fallback: () => false },
+    isSuspected: { responders: ["suspicion", "strikes"], fallback: () => false },
+    isSilent: { responders: ["strikes"], fallback: () => false },
+    heartbeatPassRate: { responders: ["strikes"], fallback: () => 1 },
+    canFence: { responders: ["fencing"], fallback: () => false },
+    countBeingFenced: { responders: ["fencing"], fallback: () => 0 },
+    fencingStage: { responders: ["fencing"], fallback: () => 0 },
     attribute: {
-      asks: ["disruptions", "storage", "replication", "maintenance", "siteRecovery", "groups", "job", "service"],
-      otherwise: () => true,
+      responders: ["disruptions", "storage", "replication", "maintenance", "siteRecovery", "groups", "job", "service"],
+      fallback: () => true,
     },
   },
 };

@@ -1,106 +1,119 @@
-import { architectureNamed } from "../architectures/registry.js";
-import { MOST_PROBLEMS, type Problem } from "../input/diagnostics/problem.js";
-import type { Catalogue } from "../input/presets/presets.js";
-import { lineAt, type Place, placeText, type Source, Unreadable } from "../input/source/source.js";
-import { readScenario } from "../scenario/readScenario.js";
-import type { Format } from "./description/format.js";
-import { type LeftOut, Notes } from "./description/notes.js";
-import type { Service } from "./description/service.js";
-import { inForce } from "./inForce.js";
-import { joined, type Told } from "./join.js";
-import { FILE_FORMATS } from "./registry.js";
-import { scenarioOf, valuesOf } from "./scenarioOf.js";
+import { findArchitecture } from "../architectures/registry.js";
+import { MAX_REPORTED_INPUT_ERRORS, type Problem } from "../input/diagnostics/problem.js";
+import type { PresetCatalog } from "../input/presets/presets.js";
+import {
+  formatSourceLocation,
+  type ImportedTextFile,
+  lineAtOffset,
+  type SourceLocation,
+  UnparsableFileError,
+} from "../input/source/source.js";
+import { parseScenario } from "../scenario/readScenario.js";
+import type { ConfigFileImporter } from "./description/format.js";
+import { ImportDiagnostics, type UnmodeledConfigItem } from "./description/notes.js";
+import type { ImportedService } from "./description/service.js";
+import { applyDaemonSettingLimits } from "./inForce.js";
+import { mergeImportedServices, type ServiceWithConfigFormat } from "./join.js";
+import { IMPORTERS } from "./registry.js";
+import { formatServicesAsScenario, listImportedServiceFields } from "./scenarioOf.js";
 import type { ImportedSlo } from "./slo/select.js";
-import { separateSlos } from "./slo/separate.js";
+import { extractSlosFromFiles } from "./slo/separate.js";
 
 /** The system that a set of config files describes. */
-export interface System {
+export interface ImportedSystem {
   readonly files: readonly { readonly file: string; readonly format: string }[];
   /** The modeled services; at least one. */
-  readonly services: readonly Service[];
+  readonly services: readonly ImportedService[];
   /** Services that the files only refer to, and that appear in no scenario. */
-  readonly aside: readonly Service[];
-  readonly leftOut: readonly LeftOut[];
+  readonly unmodeled: readonly ImportedService[];
+  readonly omissions: readonly UnmodeledConfigItem[];
   /** The SLO that Sloth, Pyrra or OpenSLO documents among the files define. */
   readonly slo?: ImportedSlo | undefined;
   /** Where and how the files show that the system runs in a cloud, if they do. */
   readonly cloudEvidence: string | undefined;
 }
 
-export const formatOf = (source: Source): Format | undefined => FILE_FORMATS.find((one) => one.recognises(source));
+export const detectImporter = (source: ImportedTextFile): ConfigFileImporter | undefined =>
+  IMPORTERS.find((item) => item.recognizes(source));
 
 /**
  * Imports other programs' config files as one system, or returns all their problems. Never throws because of their
  * content.
  */
-export function systemIn(
-  given: readonly Source[],
-  catalogue: Catalogue,
-): System | { readonly problems: readonly Problem[] } {
-  const slos = separateSlos(given);
+export function importSystemFromFiles(
+  files: readonly ImportedTextFile[],
+  catalog: PresetCatalog,
+): ImportedSystem | { readonly problems: readonly Problem[] } {
+  const slos = extractSlosFromFiles(files);
   if (slos.problems.length > 0) return { problems: slos.problems };
-  const sources = given.filter((source) => !slos.dedicated.has(source));
-  const notes = new Notes();
-  const formats = sources.map(formatOf);
-  const told = [...new Set(formats)].flatMap((format) => {
-    const own = sources.filter((_, i) => formats[i] === format);
-    if (format) return toldBy(format, own, notes);
-    notes.problems.push(...own.map(unknownFile));
+  const sources = files.filter((source) => !slos.dedicated.has(source));
+  const notes = new ImportDiagnostics();
+  const formats = sources.map(detectImporter);
+  const imported = [...new Set(formats)].flatMap((format) => {
+    const matching = sources.filter((_, i) => formats[i] === format);
+    if (format) return runImporter(format, matching, notes);
+    notes.problems.push(...matching.map(reportUnknownFile));
     return [];
   });
-  if (notes.problems.length > 0) return { problems: once(notes.problems).slice(0, MOST_PROBLEMS) };
-  const all = joined(told).map((service) => inForce(service, catalogue));
-  const problems = all.flatMap((service) => beyondTheModel(service, catalogue));
-  if (problems.length > 0) return { problems: once(problems).slice(0, MOST_PROBLEMS) };
-  const aside = all.filter(({ standIn }) => standIn?.isAside);
-  for (const { at, summary } of aside) notes.leaveOut(at, `outages of ${summary}, of which the files say too little`);
-  for (const { at, standIn, format } of told)
-    if (standIn?.leavesOut && !aside.some((one) => one.format === format)) notes.leaveOut(at, standIn.leavesOut);
+  if (notes.problems.length > 0) return { problems: dedupe(notes.problems).slice(0, MAX_REPORTED_INPUT_ERRORS) };
+  const merged = mergeImportedServices(imported).map((service) => applyDaemonSettingLimits(service, catalog));
+  const problems = merged.flatMap((service) => validateService(service, catalog));
+  if (problems.length > 0) return { problems: dedupe(problems).slice(0, MAX_REPORTED_INPUT_ERRORS) };
+  const unmodeled = merged.filter(({ stub }) => stub?.isUnmodeled);
+  for (const { at, summary } of unmodeled) notes.omit(at, `outages of ${summary}, of which the files say too little`);
+  for (const { at, stub, format } of imported)
+    if (stub?.omission && !unmodeled.some((item) => item.format === format)) notes.omit(at, stub.omission);
   return {
     files: [
       ...sources.map(({ file }, i) => ({ file, format: formats[i]!.name })),
       ...[...slos.dedicated].map(([{ file }, format]) => ({ file, format })),
     ],
     slo: slos.slo,
-    services: all.filter((service) => !aside.includes(service)),
-    aside,
-    leftOut: once(notes.leftOut),
-    cloudEvidence: findCloudEvidence(sources, all),
+    services: merged.filter((service) => !unmodeled.includes(service)),
+    unmodeled,
+    omissions: dedupe(notes.omissions),
+    cloudEvidence: detectCloudHosting(sources, merged),
   };
 }
 
-const once = <T>(all: readonly T[]): T[] => [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+const dedupe = <T>(items: readonly T[]): T[] => [
+  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
+];
 
-function unknownFile({ file }: Source): Problem {
-  const known = FILE_FORMATS.map(({ name }) => name).join(", ");
+function reportUnknownFile({ file }: ImportedTextFile): Problem {
+  const known = IMPORTERS.map(({ name }) => name).join(", ");
   return { file, path: "", message: `is no scenario, and no file of a kind that hasim reads (${known})` };
 }
 
-function toldBy(format: Format, sources: readonly Source[], notes: Notes): Told[] {
+function runImporter(
+  format: ConfigFileImporter,
+  sources: readonly ImportedTextFile[],
+  notes: ImportDiagnostics,
+): ServiceWithConfigFormat[] {
   try {
-    const services = format.read(sources, notes);
+    const services = format.parse(sources, notes);
     if (services.length === 0 && notes.problems.length === 0)
-      throw new Unreadable(sources[0]!, `is a file of ${format.name} that describes nothing which serves`);
+      throw new UnparsableFileError(sources[0]!, `is a file of ${format.name} that describes nothing which serves`);
     return services.map((service) => ({ ...service, format: format.name }));
   } catch (error) {
-    if (!(error instanceof Unreadable)) throw error;
+    if (!(error instanceof UnparsableFileError)) throw error;
     notes.problems.push(error.problem);
     return [];
   }
 }
 
 /** Validates a service as a scenario, and reports each error at the source line of the value. */
-function beyondTheModel(service: Service, catalogue: Catalogue): Problem[] {
-  const read = readScenario(scenarioOf([service], service.name), service.at.file, catalogue);
-  const wrong =
-    "problems" in read
-      ? read.problems
+function validateService(service: ImportedService, catalog: PresetCatalog): Problem[] {
+  const parsed = parseScenario(formatServicesAsScenario([service], service.name), service.at.file, catalog);
+  const errors =
+    "problems" in parsed
+      ? parsed.problems
       : service.design
-        ? architectureNamed(read.scenario.architecture)!.complaints(read.scenario.spec)
+        ? findArchitecture(parsed.scenario.architecture)!.complaints(parsed.scenario.spec)
         : [];
-  return wrong.map(({ path, message }) => {
-    const [, value] = valuesOf(service).find(([field]) => `${path}.`.startsWith(`${field}.`)) ?? [];
-    return { ...(value?.at ?? service.at), path: value?.why || path, message };
+  return errors.map(({ path, message }) => {
+    const [, value] = listImportedServiceFields(service).find(([field]) => `${path}.`.startsWith(`${field}.`)) ?? [];
+    return { ...(value?.at ?? service.at), path: value?.origin || path, message };
   });
 }
 
@@ -135,15 +148,18 @@ const CLOUD_SIGNS: readonly (readonly [what: string, pattern: RegExp])[] = [
  * Describes where and how config files show that a system runs in a cloud, without quoting them. Returns undefined if
  * they do not.
  */
-function findCloudEvidence(sources: readonly Source[], services: readonly Service[]): string | undefined {
-  const describe = (at: Place, what: string): string => `${placeText(at)}: ${what}`;
+function detectCloudHosting(
+  sources: readonly ImportedTextFile[],
+  services: readonly ImportedService[],
+): string | undefined {
+  const describe = (at: SourceLocation, what: string): string => `${formatSourceLocation(at)}: ${what}`;
   const rented = services.find(({ fields }) => fields.prices?.value === "cloud");
   if (rented) return describe(rented.at, "a cloud provider's machines");
   for (const { file, text } of sources) {
     const code = text.replace(/(?<!\S)#.*/g, "");
     for (const [what, pattern] of CLOUD_SIGNS) {
       const offset = code.search(pattern);
-      if (offset >= 0) return describe({ file, line: lineAt(code, offset) }, what);
+      if (offset >= 0) return describe({ file, line: lineAtOffset(code, offset) }, what);
     }
   }
   return undefined;

@@ -11,7 +11,7 @@ import { type int, withRoom } from "./portable.js";
  * An entry that is the earliest when added is held in a front buffer, and enters the heap only if an earlier one
  * displaces it. So the events that follow a fault within seconds, among lifetimes of years, cost no sifting at all.
  */
-export class Agenda {
+export class PendingEventHeap {
   /** Time of the entry last taken. */
   takenTime: number = 0;
   /** Stamp of the entry last taken. */
@@ -27,9 +27,9 @@ export class Agenda {
    * 1 while the root is vacant. Flags are numbers here because JavaScript engines need several steps to test a field
    * for truth.
    */
-  private hole: int = 0;
+  private rootIsVacant: int = 0;
   /** 1 while the front buffer holds an entry. That entry precedes every heap entry, by time or by stamp. */
-  private inFront: int = 0;
+  private hasFront: int = 0;
   private frontTime: number = 0;
   private frontId: int = 0;
   private frontStamp: int = 0;
@@ -38,24 +38,24 @@ export class Agenda {
 
   /** `capacity` is only the initial size; the arrays grow as needed. */
   constructor(capacity: int) {
-    const room = capacity > 2 ? capacity : 2;
-    this.times = new Float64Array(room);
-    this.slots = new Int32Array(room);
-    this.ids = new Int32Array(room);
-    this.stamps = new Int32Array(room);
-    this.numberSlots(0);
+    const length = capacity > 2 ? capacity : 2;
+    this.times = new Float64Array(length);
+    this.slots = new Int32Array(length);
+    this.ids = new Int32Array(length);
+    this.stamps = new Int32Array(length);
+    this.initSlots(0);
   }
 
   /** Number of pending entries. */
   get size(): int {
-    return this.count - this.hole + this.inFront;
+    return this.count - this.rootIsVacant + this.hasFront;
   }
 
   /** Removes all entries. */
   clear(): void {
     this.count = 0;
-    this.hole = 0;
-    this.inFront = 0;
+    this.rootIsVacant = 0;
+    this.hasFront = 0;
   }
 
   /**
@@ -64,8 +64,8 @@ export class Agenda {
    */
   schedule(time: number, id: int, stamp: int): boolean {
     if (this.comesFirst(time, stamp)) {
-      if (this.inFront) this.insertFront();
-      this.inFront = 1;
+      if (this.hasFront) this.insertFront();
+      this.hasFront = 1;
       this.frontTime = time;
       this.frontId = id;
       this.frontStamp = stamp;
@@ -83,35 +83,35 @@ export class Agenda {
 
   /** Returns whether (time, stamp) precedes every pending entry. */
   private comesFirst(time: number, stamp: int): boolean {
-    if (this.inFront) return time < this.frontTime || (time === this.frontTime && stamp < this.frontStamp);
-    if (!this.hole) return this.precedes(time, stamp, 0);
+    if (this.hasFront) return time < this.frontTime || (time === this.frontTime && stamp < this.frontStamp);
+    if (!this.rootIsVacant) return this.precedes(time, stamp, 0);
     return this.precedes(time, stamp, 1) && this.precedes(time, stamp, 2);
   }
 
   /** Returns whether (time, stamp) precedes the heap entry at `index`; true if there is none. */
-  private precedes(time: number, stamp: int, place: int): boolean {
-    if (place >= this.count) return true;
-    const other = this.times[place];
-    return time < other || (time === other && stamp < this.stamps[this.slots[place]]);
+  private precedes(time: number, stamp: int, index: int): boolean {
+    if (index >= this.count) return true;
+    const other = this.times[index];
+    return time < other || (time === other && stamp < this.stamps[this.slots[index]]);
   }
 
   private insert(id: int, stamp: int): void {
-    if (this.count === this.times.length && !this.hole) this.grow();
-    const slot = this.slots[this.hole ? 0 : this.count];
+    if (this.count === this.times.length && !this.rootIsVacant) this.grow();
+    const slot = this.slots[this.rootIsVacant ? 0 : this.count];
     this.ids[slot] = id;
     this.stamps[slot] = stamp;
-    if (this.hole) {
-      this.hole = 0;
-      this.sink(slot);
+    if (this.rootIsVacant) {
+      this.rootIsVacant = 0;
+      this.siftDown(slot);
     } else {
-      this.rise(slot);
+      this.siftUp(slot);
     }
   }
 
   /** Returns the time of the earliest entry, or Infinity if the agenda is empty. */
-  earliest(): number {
-    if (this.inFront) return this.frontTime;
-    if (this.hole) this.close();
+  nextTime(): number {
+    if (this.hasFront) return this.frontTime;
+    if (this.rootIsVacant) this.fillRoot();
     return this.count > 0 ? this.times[0] : Infinity;
   }
 
@@ -120,15 +120,15 @@ export class Agenda {
    * `takenTime` and `takenStamp`.
    */
   take(): int {
-    if (this.inFront) {
-      this.inFront = 0;
+    if (this.hasFront) {
+      this.hasFront = 0;
       this.takenTime = this.frontTime;
       this.takenStamp = this.frontStamp;
       return this.frontId;
     }
-    if (this.hole) this.close();
+    if (this.rootIsVacant) this.fillRoot();
     if (this.count === 0) return -1;
-    this.hole = 1;
+    this.rootIsVacant = 1;
     const slot = this.slots[0];
     this.takenTime = this.times[0];
     this.takenStamp = this.stamps[slot];
@@ -136,18 +136,18 @@ export class Agenda {
   }
 
   /** Fills the vacant root with the last entry. */
-  private close(): void {
-    this.hole = 0;
+  private fillRoot(): void {
+    this.rootIsVacant = 0;
     const last = --this.count;
     const freed = this.slots[0];
     const slot = this.slots[last];
     this.slots[last] = freed;
     this.newTime = this.times[last];
-    if (last > 0) this.sink(slot);
+    if (last > 0) this.siftDown(slot);
   }
 
   /** Sifts an entry down from the vacant root to its position. */
-  private sink(slot: int): void {
+  private siftDown(slot: int): void {
     const { times, slots, stamps, count } = this;
     const time = this.newTime;
     let i = 0;
@@ -159,9 +159,9 @@ export class Agenda {
         if (left !== right) child += +(right < left);
         else if (stamps[slots[child + 1]] < stamps[slots[child]]) child++;
       }
-      const least = times[child];
-      if (time < least || (time === least && stamps[slot] < stamps[slots[child]])) break;
-      times[i] = least;
+      const min = times[child];
+      if (time < min || (time === min && stamps[slot] < stamps[slots[child]])) break;
+      times[i] = min;
       slots[i] = slots[child];
       i = child;
     }
@@ -170,14 +170,14 @@ export class Agenda {
   }
 
   /** Sifts an entry up from the end of the heap to its position. */
-  private rise(slot: int): void {
+  private siftUp(slot: int): void {
     const { times, slots, stamps } = this;
     const time = this.newTime;
     let i = this.count++;
     while (i > 0) {
       const parent = (i - 1) >> 1;
-      const before = times[parent];
-      if (before < time || (before === time && stamps[slots[parent]] < stamps[slot])) break;
+      const parentTime = times[parent];
+      if (parentTime < time || (parentTime === time && stamps[slots[parent]] < stamps[slot])) break;
       times[i] = times[parent];
       slots[i] = slots[parent];
       i = parent;
@@ -192,10 +192,10 @@ export class Agenda {
     this.slots = withRoom(this.slots, length + 1);
     this.ids = withRoom(this.ids, length + 1);
     this.stamps = withRoom(this.stamps, length + 1);
-    this.numberSlots(length);
+    this.initSlots(length);
   }
 
-  private numberSlots(from: int): void {
+  private initSlots(from: int): void {
     for (let slot = from; slot < this.slots.length; slot++) this.slots[slot] = slot;
   }
 }

@@ -1,14 +1,14 @@
-import type { Law } from "./distributions/law.js";
-import type { Layout, World } from "./world.js";
+import type { Distribution } from "./distributions/law.js";
+import type { WorldState, WorldStateLayout } from "./world.js";
 
 /**
  * The interface through which handlers schedule activities and make choices. A handler never draws a random number or
  * reads a clock: it declares distributions, and the solver decides what they mean (a random draw, a transition of a
  * Markov chain, a scheduled fault).
  */
-export interface Declare {
+export interface ActivityScheduler {
   /** Starts an activity for a subject. `speed` is the rate at which its clock ages (default 1; 0 suspends it). */
-  start(activity: number, subject: number, law: Law, speed?: number): void;
+  start(activity: number, subject: number, distribution: Distribution, speed?: number): void;
   /** Cancels an activity. Does nothing if it is not pending. */
   cancel(activity: number, subject: number): void;
   /** Changes the aging speed of a pending activity, keeping its age. */
@@ -28,7 +28,7 @@ export interface Declare {
 }
 
 /** A kind of activity or choice, with one instance for each member of a group of the world. */
-export interface Kind {
+export interface ActivityOrChoiceKind {
   readonly name: string;
   /** Index of the group in the layout whose members are the subjects. */
   readonly group: number;
@@ -47,7 +47,7 @@ export interface Kind {
 }
 
 /** A set of identical components that can fail: their number and their failure mode. */
-export interface Component {
+export interface FailableComponentGroup {
   readonly name: string;
   readonly fault: string;
   readonly count: number;
@@ -58,12 +58,12 @@ export interface Component {
  * differ only in those labels are mapped to one, so that a simulation visits few distinct worlds. The members must have
  * no activities.
  */
-export interface Renumbering<W extends World = World> {
+export interface SymmetryRenumbering<W extends WorldState = WorldState> {
   readonly group: number;
   /** The marks whose subject is a member of the group. */
   readonly marks: readonly number[];
   /** Puts a world into canonical form, and reports each pair of members whose indices were swapped. */
-  tidy(world: W, told: { exchanged(one: number, other: number): void }): void;
+  tidy(world: W, listener: { exchanged(one: number, other: number): void }): void;
 }
 
 /**
@@ -71,10 +71,10 @@ export interface Renumbering<W extends World = World> {
  * Rewards are functions of the world, which every solver averages over time; causes are rewards that apportion each
  * second of downtime.
  */
-export interface Model<W extends World = World> {
-  readonly layout: Layout;
-  readonly activities: readonly Kind[];
-  readonly choices: readonly Kind[];
+export interface Model<W extends WorldState = WorldState> {
+  readonly layout: WorldStateLayout;
+  readonly activities: readonly ActivityOrChoiceKind[];
+  readonly choices: readonly ActivityOrChoiceKind[];
   /**
    * Names of the reward variables. The first two are always `down` (0 or 1) and `serviceDown` (the fraction of services
    * that are down).
@@ -99,8 +99,8 @@ export interface Model<W extends World = World> {
   /** True if some downtime is planned. It is attributed to the cause "phase:planned". */
   readonly plans?: boolean;
   /** The components that can fail, one entry per failure mode; absent if the model does not report them. */
-  readonly components?: readonly Component[];
-  readonly renumbering?: Renumbering<W> | undefined;
+  readonly components?: readonly FailableComponentGroup[];
+  readonly renumbering?: SymmetryRenumbering<W> | undefined;
   /** Writes the number of failed units of component c to `counts[from + c]`. */
   countFailed?(world: W, counts: Float64Array, from: number): void;
   /**
@@ -109,14 +109,14 @@ export interface Model<W extends World = World> {
    */
   newWorld(cells?: Int32Array): W;
   /** Starts the activities of a new world. */
-  begin(world: W, declare: Declare): void;
+  begin(world: W, scheduler: ActivityScheduler): void;
   /**
    * Runs the handler for the completion of `activity` on `subject`. Returns false if nothing changed that observers
    * could see.
    */
-  fire(activity: number, subject: number, world: W, declare: Declare): unknown;
+  fire(activity: number, subject: number, world: W, scheduler: ActivityScheduler): unknown;
   /** Writes the value of every reward variable. Called only when no immediate activity is pending. */
-  measure(world: W, levels: Float64Array): void;
+  measure(world: W, rewards: Float64Array): void;
   /**
    * Apportions `seconds` of downtime to its causes, adding to `sums[from + c]` for cause c. Called only while the
    * service is down.
@@ -125,6 +125,6 @@ export interface Model<W extends World = World> {
 }
 
 /** Index, in every model, of the reward that is 1 while the whole system is down. */
-export const DOWN = 0;
+export const SYSTEM_DOWN_REWARD_INDEX = 0;
 /** Index, in every model, of the reward for the fraction of services that are down. */
-export const SERVICE_DOWN = 1;
+export const SERVICE_DOWN_REWARD_INDEX = 1;

@@ -1,11 +1,11 @@
-interface Memory<Key, Value> {
+interface Cache<Key, Value> {
   has(key: Key): boolean;
   get(key: Key): Value | undefined;
   set(key: Key, value: Value): unknown;
 }
 
 /** Returns the cached value for `key`, computing and storing it on the first request. */
-export function getOrCompute<Key, Value>(cache: Memory<Key, Value>, key: Key, compute: (key: Key) => Value): Value {
+export function getOrCompute<Key, Value>(cache: Cache<Key, Value>, key: Key, compute: (key: Key) => Value): Value {
   const cached = cache.get(key);
   if (cached !== undefined || cache.has(key)) return cached as Value;
   const value = compute(key);
@@ -17,11 +17,11 @@ export function getOrCompute<Key, Value>(cache: Memory<Key, Value>, key: Key, co
  * Wraps a function so that it computes the result for each key once. Pass a WeakMap as `cache` if the function outlives
  * its keys.
  */
-export function remembered<Key, Value>(
-  find: (key: Key) => Value,
-  memory: NoInfer<Memory<Key, Value>> = new Map(),
+export function memoize<Key, Value>(
+  compute: (key: Key) => Value,
+  cache: NoInfer<Cache<Key, Value>> = new Map(),
 ): (key: Key) => Value {
-  return (key) => getOrCompute(memory, key, find);
+  return (key) => getOrCompute(cache, key, compute);
 }
 
 /** A cache for the life of the process: it empties itself when it reaches `capacity` entries. */

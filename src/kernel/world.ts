@@ -2,12 +2,12 @@
  * The entire state of a model: one flat array of integers that can be copied, compared and stored. Its layout describes
  * the structure of the cells, so that a solver can recognize equivalent worlds without knowing what they mean.
  */
-export interface World {
+export interface WorldState {
   readonly cells: Int32Array;
 }
 
 /** Describes how the cells of a world are divided into groups, members and fields. */
-export interface Layout {
+export interface WorldStateLayout {
   readonly groups: readonly Group[];
   readonly size: number;
 }
@@ -47,7 +47,7 @@ interface Field {
 }
 
 /** Declares a group of similar members and their fields, before cells are assigned to them. */
-export interface GroupPlan {
+export interface StateVariableGroupSpec {
   readonly name: string;
   readonly size: number;
   readonly within?: string;
@@ -61,26 +61,26 @@ export interface GroupPlan {
  * Lays out the fields of the groups in one array of cells. The first group is the whole system: it has one member and
  * no parent.
  */
-export function layOut(plans: readonly GroupPlan[]): Layout {
+export function createWorldStateLayout(specs: readonly StateVariableGroupSpec[]): WorldStateLayout {
   const indexOf = (name: string): number => {
-    const index = plans.findIndex((plan) => plan.name === name);
+    const index = specs.findIndex((spec) => spec.name === name);
     if (index < 0) throw new RangeError(`no group is called "${name}"`);
     return index;
   };
   let size = 0;
-  const groups = plans.map((plan, index): Group => {
-    const fields = Object.entries(plan.fields).map(([name, role]): Field => {
+  const groups = specs.map((spec, index): Group => {
+    const fields = Object.entries(spec.fields).map(([name, role]): Field => {
       const at = size;
-      size += plan.size;
+      size += spec.size;
       return typeof role === "string" ? { name, role, at, to: -1 } : { name, role: "link", at, to: indexOf(role.link) };
     });
     return {
-      name: plan.name,
-      size: plan.size,
-      within: index === 0 ? -1 : indexOf(plan.within ?? plans[0]!.name),
-      parent: Int32Array.from(plan.parent ?? new Int32Array(plan.size)),
-      classes: Int32Array.from(plan.classes ?? new Int32Array(plan.size)),
-      positions: plan.positions ?? Array.from({ length: plan.size }, (_, member) => `${plan.name}/${member}`),
+      name: spec.name,
+      size: spec.size,
+      within: index === 0 ? -1 : indexOf(spec.within ?? specs[0]!.name),
+      parent: Int32Array.from(spec.parent ?? new Int32Array(spec.size)),
+      classes: Int32Array.from(spec.classes ?? new Int32Array(spec.size)),
+      positions: spec.positions ?? Array.from({ length: spec.size }, (_, member) => `${spec.name}/${member}`),
       fields,
     };
   });
@@ -88,16 +88,24 @@ export function layOut(plans: readonly GroupPlan[]): Layout {
 }
 
 /** Returns a layout extended by one group, whose cells follow all existing ones. */
-export function withGroup(layout: Layout, plan: Pick<GroupPlan, "name" | "size" | "classes" | "fields">): Layout {
-  const { groups, size } = layOut([plan]);
+export function appendGroupToStateLayout(
+  layout: WorldStateLayout,
+  spec: Pick<StateVariableGroupSpec, "name" | "size" | "classes" | "fields">,
+): WorldStateLayout {
+  const { groups, size } = createWorldStateLayout([spec]);
   const fields = groups[0]!.fields.map((field) => ({ ...field, at: field.at + layout.size }));
   return { groups: [...layout.groups, { ...groups[0]!, within: 0, fields }], size: layout.size + size };
 }
 
 /** Returns a view of the cells of one field, one per member of its group. */
-export function fieldView(layout: Layout, cells: Int32Array, group: string, field: string): Int32Array {
-  const found = layout.groups.find((g) => g.name === group);
-  const place = found?.fields.find((f) => f.name === field);
-  if (!found || !place) throw new RangeError(`no field "${group}.${field}"`);
-  return cells.subarray(place.at, place.at + found.size);
+export function getStateFieldView(
+  layout: WorldStateLayout,
+  cells: Int32Array,
+  group: string,
+  field: string,
+): Int32Array {
+  const owner = layout.groups.find((g) => g.name === group);
+  const entry = owner?.fields.find((f) => f.name === field);
+  if (!owner || !entry) throw new RangeError(`no field "${group}.${field}"`);
+  return cells.subarray(entry.at, entry.at + owner.size);
 }

@@ -1,43 +1,56 @@
 import { YEAR } from "../input/units/time.js";
-import { bunched } from "../kernel/statistics/bunched.js";
-import { type Estimate, exactly, times, UNKNOWN } from "../kernel/statistics/estimates.js";
-import { positiveTotalInterval } from "../kernel/statistics/means/positiveTotal.js";
-import { type Charges, Column, UNSEEN_OUTAGE } from "../solvers/simulation/observers/observation.js";
-import type { Sample } from "./sample.js";
+import { inferEventStatsFromTotals } from "../kernel/statistics/bunched.js";
+import { type Estimate, exactEstimate, scaleEstimate, UNKNOWN_ESTIMATE } from "../kernel/statistics/estimates.js";
+import { compoundPoissonInterval } from "../kernel/statistics/means/positiveTotal.js";
+import {
+  type OutageCostModel,
+  ReplicationResultColumn,
+  UNOBSERVED_OUTAGE_SECONDS,
+} from "../solvers/simulation/observers/observation.js";
+import type { MonteCarloSample } from "./sample.js";
 
 /**
  * If no outage with a surcharge was observed, assume one this many times as long as the longest mean repair. One in
  * twenty exponential repairs is that long.
  */
-const LONG = 3;
+const UNSEEN_OUTAGE_FACTOR = 3;
 
 /** Estimates what long outages cost per year on top of the per-second price. */
-export function dearer(sample: Sample, services: number, level: number): Estimate {
-  const { horizon, charges, unseenOutage = UNSEEN_OUTAGE } = sample.observation;
-  if (!charges) return exactly(0);
-  const money = sample.column(Column.DEARER);
-  const unseen = charges.dearerBy(LONG * unseenOutage);
-  return times(positiveTotalInterval(money, horizon, bunched(money), level, unseen), YEAR / services);
+export function estimateLongOutageSurcharge(sample: MonteCarloSample, services: number, level: number): Estimate {
+  const { horizon, charges, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  if (!charges) return exactEstimate(0);
+  const money = sample.column(ReplicationResultColumn.SURCHARGES);
+  const unseen = charges.surcharge(UNSEEN_OUTAGE_FACTOR * unseenOutage);
+  return scaleEstimate(
+    compoundPoissonInterval(money, horizon, inferEventStatsFromTotals(money), level, unseen),
+    YEAR / services,
+  );
 }
 
 /** Estimates the service credits paid per year. */
-export function credits(sample: Sample, services: number, level: number): Estimate {
-  const { horizon, charges, unseenOutage = UNSEEN_OUTAGE } = sample.observation;
-  if (!charges?.credits) return exactly(0);
+export function estimateYearlySlaCredits(sample: MonteCarloSample, services: number, level: number): Estimate {
+  const { horizon, charges, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  if (!charges?.credits) return exactEstimate(0);
   const { period } = charges.credits;
   const whole = Math.floor(horizon / period) * period;
-  if (whole === 0) return UNKNOWN;
-  const money = sample.column(Column.CREDITS);
-  const unseen = creditsForOne(charges.credits, Math.min(LONG * unseenOutage, whole));
-  return times(positiveTotalInterval(money, whole, bunched(money), level, unseen), YEAR / services);
+  if (whole === 0) return UNKNOWN_ESTIMATE;
+  const money = sample.column(ReplicationResultColumn.CREDITS);
+  const unseen = maxSlaCreditsForOutage(charges.credits, Math.min(UNSEEN_OUTAGE_FACTOR * unseenOutage, whole));
+  return scaleEstimate(
+    compoundPoissonInterval(money, whole, inferEventStatsFromTotals(money), level, unseen),
+    YEAR / services,
+  );
 }
 
 /**
  * Returns the most credits that one outage can cause, whenever it starts: for the periods it fills, and for a partial
  * period at each end.
  */
-export function creditsForOne({ period, priceOf }: NonNullable<Charges["credits"]>, seconds: number): number {
+export function maxSlaCreditsForOutage(
+  { period, amount }: NonNullable<OutageCostModel["credits"]>,
+  seconds: number,
+): number {
   const whole = Math.floor(seconds / period);
-  const atBothEnds = whole * priceOf(period) + 2 * priceOf(seconds - whole * period);
-  return whole === 0 ? atBothEnds : Math.max(atBothEnds, (whole + 1) * priceOf(period));
+  const atBothEnds = whole * amount(period) + 2 * amount(seconds - whole * period);
+  return whole === 0 ? atBothEnds : Math.max(atBothEnds, (whole + 1) * amount(period));
 }

@@ -1,8 +1,12 @@
-import { COUNTED_IMPACTS, Impact, numberIncidentKind } from "../cluster/disruption/impact.js";
+import {
+  INCIDENT_IMPACT_BUCKET_COUNT,
+  IncidentImpact,
+  impactAndDisruptionIndex,
+} from "../cluster/disruption/impact.js";
 import type { Estimate } from "../kernel/statistics/estimates.js";
 
 /** The share of incidents of one impact after which the service was back within the RTO. */
-export interface OnTime {
+export interface OnTimeRecoveryShare {
   readonly share: Estimate;
   /** The observed share. `share.mean` is null when all incidents or none were on time; this never is. */
   readonly observed: number;
@@ -16,14 +20,14 @@ export interface OnTime {
  * @param estimateShare returns the share for the given incident kinds, or null if there was no such incident.
  * @returns null if no incident tested the RTO.
  */
-export function estimateCompliance(
+export function estimateRtoCompliance(
   classes: readonly number[],
-  estimateShare: (incidentKinds: readonly number[]) => OnTime | null,
+  estimateShare: (incidentKinds: readonly number[]) => OnTimeRecoveryShare | null,
 ): Estimate | null {
-  const byImpact = Array.from({ length: COUNTED_IMPACTS }, (_, impact) =>
-    estimateShare(classes.map((one) => numberIncidentKind(impact, one))),
+  const byImpact = Array.from({ length: INCIDENT_IMPACT_BUCKET_COUNT }, (_, impact) =>
+    estimateShare(classes.map((index) => impactAndDisruptionIndex(impact, index))),
   );
-  let worst = byImpact[Impact.OUTAGE] ?? byImpact[Impact.MEMBER_LOST] ?? null;
+  let worst = byImpact[IncidentImpact.OUTAGE] ?? byImpact[IncidentImpact.MEMBER_LOST] ?? null;
   for (const other of byImpact) {
     if (other && other.observed < 1 && (worst === null || other.share.high < worst.observed)) worst = other;
   }
@@ -34,7 +38,10 @@ export function estimateCompliance(
  * Returns the rate of the incidents that test an objective in one disruption class: that of outages or, where there are none,
  * that of lost members.
  */
-export function selectTestRate(disruptionClass: number, rate: (incidentKind: number) => Estimate): Estimate {
-  const outages = rate(numberIncidentKind(Impact.OUTAGE, disruptionClass));
-  return outages.mean ? outages : rate(numberIncidentKind(Impact.MEMBER_LOST, disruptionClass));
+export function getRtoRelevantIncidentRate(
+  disruptionClass: number,
+  rate: (incidentKind: number) => Estimate,
+): Estimate {
+  const outages = rate(impactAndDisruptionIndex(IncidentImpact.OUTAGE, disruptionClass));
+  return outages.mean ? outages : rate(impactAndDisruptionIndex(IncidentImpact.MEMBER_LOST, disruptionClass));
 }

@@ -1,28 +1,33 @@
-import { lossKinds } from "../cluster/disruption/dataLoss.js";
-import { classNumber, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import { serviceLevel, serviceOutages } from "../cluster/stack/stackModel.js";
-import { Mark } from "../cluster/vocabulary.js";
-import { said } from "../input/format/said.js";
+import { listDataLossKindIndices } from "../cluster/disruption/dataLoss.js";
+import { type DisruptionClass, disruptionClassIndex } from "../cluster/disruption/disruptionClass.js";
+import { serviceDownRewardName, serviceOutagesMetricName } from "../cluster/stack/stackModel.js";
+import { ObserverEventKind } from "../cluster/vocabulary.js";
+import { flattenAndDropFalsy } from "../input/format/said.js";
 import { YEAR } from "../input/units/time.js";
-import { DOWN, type Model, SERVICE_DOWN } from "../kernel/model.js";
-import { remembered } from "../kernel/remembered.js";
-import { type Estimate, exactly, plus, UNKNOWN } from "../kernel/statistics/estimates.js";
-import { type Chain, levelVector, riseRates, worthOf } from "../solvers/markov/stateSpace/chain.js";
-import type { EnumerateOptions } from "../solvers/markov/stateSpace/enumerate.js";
-import { longRunMean } from "../solvers/markov/steadyState/steadyState.js";
+import { type Model, SERVICE_DOWN_REWARD_INDEX, SYSTEM_DOWN_REWARD_INDEX } from "../kernel/model.js";
+import { memoize } from "../kernel/remembered.js";
+import { type Estimate, exactEstimate, shiftEstimate, UNKNOWN_ESTIMATE } from "../kernel/statistics/estimates.js";
+import {
+  getRewardVector,
+  type MarkovChain,
+  mapRewardsToStateVector,
+  rewardIncreaseRates,
+} from "../solvers/markov/stateSpace/chain.js";
+import type { MarkovChainGenerationOptions } from "../solvers/markov/stateSpace/enumerate.js";
+import { steadyStateMean } from "../solvers/markov/steadyState/steadyState.js";
 import { meanTimeToFirstOutage } from "../solvers/markov/transient/firstPassage.js";
-import { mission } from "../solvers/markov/transient/mission.js";
-import { selectTestRate } from "./compliance.js";
-import { causeOf, type Figures, NONE_FOLLOWED } from "./figures.js";
-import { type IndependentOutage, putInSeries } from "./inSeries.js";
-import { insightOf } from "./insight.js";
-import { type Likened, likeTheLaws } from "./likeTheLaws.js";
-import { foundBy } from "./list.js";
-import { type Reader, servicesOf } from "./reader.js";
-import { offNote, replacedLaws, replacedNote } from "./replaced.js";
-import { exactYear } from "./yearlyDowntime.js";
+import { solveMissionReliability } from "../solvers/markov/transient/mission.js";
+import { getRtoRelevantIncidentRate } from "./compliance.js";
+import { type ModelMetrics, NULL_PER_OUTAGE_METRICS, parseDowntimeCause } from "./figures.js";
+import { addOutagesInSeries, type IndependentOutageCause } from "./inSeries.js";
+import { analyzeDowntimeSensitivity } from "./insight.js";
+import { type PhaseTypeFittedSteadyState, solveWithPhaseTypeFit } from "./likeTheLaws.js";
+import { measureNonDerivedMetrics } from "./list.js";
+import { getTotalAndRequiredServices, type SolverResultReader } from "./reader.js";
+import { countApproximationNotes, formatApproximationError, formatApproximationNote } from "./replaced.js";
+import { solveYearlyDowntime } from "./yearlyDowntime.js";
 
-export interface ExactOptions extends EnumerateOptions {
+export interface ExactSolverOptions extends MarkovChainGenerationOptions {
   /** Set to false to skip the sensitivity, importance and cut-set analysis. */
   readonly insight?: boolean;
   /**
@@ -31,88 +36,101 @@ export interface ExactOptions extends EnumerateOptions {
    */
   readonly onlyMeans?: boolean;
   /** Outages that the model leaves out and that are added in closed form. */
-  readonly inSeries?: readonly IndependentOutage[];
+  readonly inSeries?: readonly IndependentOutageCause[];
 }
 
 /**
  * Returns the fraction of time down in any phase except planned work. It sums the phases instead of subtracting, so a
  * small remainder next to much planned work keeps its precision.
  */
-function unplannedOf({ plans, causes }: Model, level: (name: string) => number): number {
-  if (!plans) return level("down");
-  const phases = causes.filter((name) => causeOf(name)?.partition === "phase" && name !== "phase:planned");
-  return phases.reduce((sum, name) => sum + level(name), 0);
+function unplannedUnavailability({ plans, causes }: Model, rewardMean: (name: string) => number): number {
+  if (!plans) return rewardMean("down");
+  const phases = causes.filter((name) => parseDowntimeCause(name)?.partition === "phase" && name !== "phase:planned");
+  return phases.reduce((sum, name) => sum + rewardMean(name), 0);
 }
 
 /**
  * Computes a model's metrics by solving its Markov chain. The only error comes from approximated distributions, which
  * the notes list.
  */
-export function exactFigures(model: Model, horizon: number, options: ExactOptions = {}): Figures {
-  const likened = likeTheLaws(model, options, options.insight !== false);
-  const { chain, pi, plain, off, nearer } = likened;
+export function computeExactMetrics(model: Model, horizon: number, options: ExactSolverOptions = {}): ModelMetrics {
+  const solution = solveWithPhaseTypeFit(model, options, options.insight !== false);
+  const { chain, pi, exponential, relativeError, improvable } = solution;
   // Transient metrics are computed last, because they take long.
   const isLate = options.goOn?.() === false;
-  const forgotten = isLate ? Number.POSITIVE_INFINITY : agesForgotten(chain);
+  const validFrom = isLate ? Number.POSITIVE_INFINITY : timeToForgetAges(chain);
   const { inSeries = [] } = options;
-  const found = foundBy(putInSeries(chainOf(model, likened, horizon, forgotten), inSeries));
-  const isWhole = inSeries.length === 0;
-  const addedRate = (of: DisruptionClass) =>
-    inSeries.reduce((sum, { disruptionClass, rate }) => sum + (disruptionClass === of ? rate * YEAR : 0), 0);
+  const metrics = measureNonDerivedMetrics(
+    addOutagesInSeries(createChainSource(model, solution, horizon, validFrom), inSeries),
+  );
+  const isComplete = inSeries.length === 0;
+  const addedRate = (disruption: DisruptionClass) =>
+    inSeries.reduce((sum, { disruptionClass, rate }) => sum + (disruptionClass === disruption ? rate * YEAR : 0), 0);
   return {
-    ...found,
-    ...NONE_FOLLOWED,
-    figures: { ...found.figures, ...outagesOfServices(model, (at) => exactly(rises(chain, pi, at) * YEAR)) },
+    ...metrics,
+    ...NULL_PER_OUTAGE_METRICS,
+    figures: {
+      ...metrics.figures,
+      ...serviceOutageRates(model, (at) => exactEstimate(riseRate(chain, pi, at) * YEAR)),
+    },
     method: "exact",
     replications: 0,
     simulatedYears: 0,
     cut: false,
     effectiveSampleSize: null,
-    ...(isWhole && {
+    ...(isComplete && {
       solved: {
-        up: 1 - found.unavailability.mean!,
-        outages: rises(chain, pi, DOWN),
-        mean: (worth) => longRunMean(pi, worthOf(chain, worth)),
+        up: 1 - metrics.unavailability.mean!,
+        outages: riseRate(chain, pi, SYSTEM_DOWN_REWARD_INDEX),
+        mean: (evaluate) => steadyStateMean(pi, mapRewardsToStateVector(chain, evaluate)),
       },
     }),
-    incidents: (of) =>
-      plus(
-        selectTestRate(classNumber(of), (kind) =>
-          exactly((longRunMean(pi, markRates(chain, Mark.DISRUPTED + kind)) / model.services.count) * YEAR),
+    incidents: (disruption) =>
+      shiftEstimate(
+        getRtoRelevantIncidentRate(disruptionClassIndex(disruption), (kind) =>
+          exactEstimate(
+            (steadyStateMean(pi, markRates(chain, ObserverEventKind.DISRUPTED + kind)) / model.services.count) * YEAR,
+          ),
         ),
-        addedRate(of),
+        addedRate(disruption),
       ),
-    dataLosses(cause, of) {
-      const rates = lossKinds(cause, of).map((kind) => longRunMean(pi, markRates(chain, Mark.DATA_LOST + kind)));
-      return exactly(rates.reduce((sum, rate) => sum + rate) * YEAR);
+    dataLosses(cause, disruption) {
+      const rates = listDataLossKindIndices(cause, disruption).map((kind) =>
+        steadyStateMean(pi, markRates(chain, ObserverEventKind.DATA_LOST + kind)),
+      );
+      return exactEstimate(rates.reduce((sum, rate) => sum + rate) * YEAR);
     },
-    ...(options.insight === false || isLate || !isWhole
+    ...(options.insight === false || isLate || !isComplete
       ? {}
       : {
-          insight: insightOf(model, chain, pi),
-          yearlyDowntime: exactYear(chain, pi) ?? (plain ? exactYear(plain.chain, plain.pi) : null),
+          insight: analyzeDowntimeSensitivity(model, chain, pi),
+          yearlyDowntime:
+            solveYearlyDowntime(chain, pi) ??
+            (exponential ? solveYearlyDowntime(exponential.chain, exponential.pi) : null),
         }),
-    notes: said(
+    notes: flattenAndDropFalsy(
       `the chain has ${chain.states} states after merging nodes that are alike`,
-      chain.approximated.map((one) => replacedNote(one, nearer.has(one.activity))),
-      chain.approximated.length > 0 && offNote(off),
+      chain.approximated.map((approximation) =>
+        formatApproximationNote(approximation, improvable.has(approximation.activity)),
+      ),
+      chain.approximated.length > 0 && formatApproximationError(relativeError),
       options.phases?.fail !== undefined &&
         "phases of a life are merged by node, so with several spares of different age it is approximate which is taken",
-      !isLate && (horizon < forgotten || (isWhole && found.mttf === null && forgotten > 0)) && AGES,
-      !(found.mission || horizon < forgotten) && TOO_LARGE,
-      isLate && LATE,
-      !isWhole && IN_SERIES,
+      !isLate && (horizon < validFrom || (isComplete && metrics.mttf === null && validFrom > 0)) && AGES_NOTE,
+      !(metrics.mission || horizon < validFrom) && TOO_LARGE_NOTE,
+      isLate && TIMEOUT_NOTE,
+      !isComplete && IN_SERIES_NOTE,
     ),
     warnings: [],
   };
 }
 
 /** Returns the steady-state rate per second at which a reward increases. */
-const rises = (chain: Chain, pi: Float64Array, at: number): number =>
-  longRunMean(pi, riseRates(chain, levelVector(chain, at)));
+const riseRate = (chain: MarkovChain, pi: Float64Array, at: number): number =>
+  steadyStateMean(pi, rewardIncreaseRates(chain, getRewardVector(chain, at)));
 
 /** The reward whose increase signals each kind of event. */
-const RISING = {
+const EVENT_REWARDS = {
   outages: "down",
   splits: "twoWriters",
   siteFailovers: "onRecoverySite",
@@ -120,94 +138,105 @@ const RISING = {
 } as const;
 
 /** @param validFrom the time in seconds from which the chain's transient results from an all-new start are valid. */
-function chainOf(model: Model, { chain, pi }: Likened, horizon: number, forgotten: number): Reader {
+function createChainSource(
+  model: Model,
+  { chain, pi }: PhaseTypeFittedSteadyState,
+  horizon: number,
+  validFrom: number,
+): SolverResultReader {
   const { services } = model;
   const has = (name: string) => chain.levelNames.includes(name);
-  const level = remembered((name: string) =>
-    has(name) ? longRunMean(pi, levelVector(chain, chain.levelNames.indexOf(name))) : 0,
+  const rewardMean = memoize((name: string) =>
+    has(name) ? steadyStateMean(pi, getRewardVector(chain, chain.levelNames.indexOf(name))) : 0,
   );
-  const rising = (at: number) => exactly(rises(chain, pi, at) * YEAR);
-  const overMission = remembered((event: keyof typeof RISING) =>
-    horizon < forgotten ? null : mission(chain, horizon, chain.levelNames.indexOf(RISING[event]), pi),
+  const rising = (at: number) => exactEstimate(riseRate(chain, pi, at) * YEAR);
+  const overMission = memoize((event: keyof typeof EVENT_REWARDS) =>
+    horizon < validFrom
+      ? null
+      : solveMissionReliability(chain, horizon, chain.levelNames.indexOf(EVENT_REWARDS[event]), pi),
   );
-  const inMission = (event: keyof typeof RISING, what: "downtime" | "outages" | "unreliability") => {
-    const over = overMission(event);
-    return over && exactly(over[what]);
+  const inMission = (event: keyof typeof EVENT_REWARDS, field: "downtime" | "outages" | "unreliability") => {
+    const mission = overMission(event);
+    return mission && exactEstimate(mission[field]);
   };
   return {
-    services: servicesOf(model),
+    services: getTotalAndRequiredServices(model),
     mission: horizon,
     has,
-    share: (...names) => exactly(names.reduce((sum, name) => sum + level(name), 0)),
-    served: () => exactly(has("served") ? level("served") : 1 - level("down")),
-    planned: () => (model.plans ? exactly(level("phase:planned") * YEAR) : UNKNOWN),
-    unplanned: () => exactly(unplannedOf(model, level) * YEAR),
-    secondsOf: (name) => exactly(level(name) * YEAR),
-    causes: (partition) => byCause(chain, pi, partition),
-    levels: model.levels,
-    mean: (name) => exactly(level(name)),
-    often(event) {
-      if (event !== "serviceOutages") return rising(chain.levelNames.indexOf(RISING[event]));
-      if (!services.marked) return rising(SERVICE_DOWN);
-      return exactly((longRunMean(pi, markRates(chain, Mark.LOST)) / services.count) * YEAR);
+    share: (...names) => exactEstimate(names.reduce((sum, name) => sum + rewardMean(name), 0)),
+    served: () => exactEstimate(has("served") ? rewardMean("served") : 1 - rewardMean("down")),
+    planned: () => (model.plans ? exactEstimate(rewardMean("phase:planned") * YEAR) : UNKNOWN_ESTIMATE),
+    unplanned: () => exactEstimate(unplannedUnavailability(model, rewardMean) * YEAR),
+    secondsPerYear: (name) => exactEstimate(rewardMean(name) * YEAR),
+    causes: (partition) => downtimeByCause(chain, pi, partition),
+    rewards: model.levels,
+    mean: (name) => exactEstimate(rewardMean(name)),
+    frequency(event) {
+      if (event !== "serviceOutages") return rising(chain.levelNames.indexOf(EVENT_REWARDS[event]));
+      if (!services.marked) return rising(SERVICE_DOWN_REWARD_INDEX);
+      return exactEstimate((steadyStateMean(pi, markRates(chain, ObserverEventKind.LOST)) / services.count) * YEAR);
     },
-    siteFailovers: () => rising(chain.levelNames.indexOf(RISING.siteFailovers)),
-    first: (event) => firstOutage(chain, forgotten, chain.levelNames.indexOf(RISING[event])),
-    downInMission: () => inMission("outages", "downtime"),
-    timesInMission: (event) => inMission(event, "outages"),
-    chanceInMission: (event) => inMission(event, "unreliability"),
-    lasting: () => null,
-    outagesWithin: () => null,
+    siteFailovers: () => rising(chain.levelNames.indexOf(EVENT_REWARDS.siteFailovers)),
+    meanTimeToFirst: (event) => solveFirstPassage(chain, validFrom, chain.levelNames.indexOf(EVENT_REWARDS[event])),
+    downtimeInMission: () => inMission("outages", "downtime"),
+    countInMission: (event) => inMission(event, "outages"),
+    probabilityInMission: (event) => inMission(event, "unreliability"),
+    durations: () => null,
+    outageQuantile: () => null,
   };
 }
 
 /** Returns whether the notes of an exact result list any approximated distribution. */
-export const approximates = (notes: readonly string[]): boolean => replacedLaws(notes) > 0;
+export const hasApproximatedDistributions = (notes: readonly string[]): boolean => countApproximationNotes(notes) > 0;
 
 /** Number of mean lifetimes after which an all-new start matters little (about 5%). */
-const LIVES = 10;
+const LIFETIMES_TO_FORGET = 10;
 
 /**
  * Returns the time in seconds from which transient results from an all-new start are valid, if the chain ignores the
  * aging of some lifetime.
  */
-const agesForgotten = ({ approximated }: Chain): number =>
-  LIVES * Math.max(0, ...approximated.map(({ ageless }) => ageless));
+const timeToForgetAges = ({ approximated }: MarkovChain): number =>
+  LIFETIMES_TO_FORGET * Math.max(0, ...approximated.map(({ ageless }) => ageless));
 
-const AGES =
+const AGES_NOTE =
   "from new (mission, first outage): not told, as lives that go by their age were replaced by some that forget it; simulate (hasim run)";
-const LATE =
+const TIMEOUT_NOTE =
   "the time was over before a mission, the first outage, single years and what moves the downtime were found (allow more --max-time)";
-const IN_SERIES =
+const IN_SERIES_NOTE =
   "the outages of the environment are added in closed form; single years and the time to the first outage need a simulation (hasim run)";
-const TOO_LARGE = "mission figures: the chain is too large for nine digits, or hardly mixes; simulate instead";
+const TOO_LARGE_NOTE = "mission figures: the chain is too large for nine digits, or hardly mixes; simulate instead";
 
 /** Returns the mean time from an all-new start to the first outage, or to the first increase of another reward. */
-function firstOutage(chain: Chain, forgotten: number, level = DOWN): Estimate | null {
-  if (forgotten === Number.POSITIVE_INFINITY) return null;
-  const seconds = meanTimeToFirstOutage(chain, level);
-  return Number.isFinite(seconds) && seconds >= forgotten ? exactly(seconds) : null;
+function solveFirstPassage(chain: MarkovChain, validFrom: number, reward = SYSTEM_DOWN_REWARD_INDEX): Estimate | null {
+  if (validFrom === Number.POSITIVE_INFINITY) return null;
+  const seconds = meanTimeToFirstOutage(chain, reward);
+  return Number.isFinite(seconds) && seconds >= validFrom ? exactEstimate(seconds) : null;
 }
 
-function byCause(chain: Chain, pi: Float64Array, wanted: string): Record<string, Estimate> {
+function downtimeByCause(chain: MarkovChain, pi: Float64Array, partition: string): Record<string, Estimate> {
   const causes: Record<string, Estimate> = {};
   for (const [i, name] of chain.levelNames.entries()) {
-    const cause = causeOf(name);
-    if (cause?.partition !== wanted) continue;
-    const share = longRunMean(pi, levelVector(chain, i));
-    if (share > 0) causes[cause.name] = exactly(share * YEAR + (causes[cause.name]?.mean ?? 0));
+    const cause = parseDowntimeCause(name);
+    if (cause?.partition !== partition) continue;
+    const share = steadyStateMean(pi, getRewardVector(chain, i));
+    if (share > 0) causes[cause.name] = exactEstimate(share * YEAR + (causes[cause.name]?.mean ?? 0));
   }
   return causes;
 }
 
 /** Returns how often each service of a stack goes down. */
-function outagesOfServices({ levels }: Model, rising: (level: number) => Estimate): Record<string, Estimate> {
-  const found: Record<string, Estimate> = {};
-  for (let service = 0, at = levels.indexOf(serviceLevel(0)); at >= 0; at = levels.indexOf(serviceLevel(++service)))
-    found[serviceOutages(service)] = rising(at);
-  return found;
+function serviceOutageRates({ levels }: Model, rising: (reward: number) => Estimate): Record<string, Estimate> {
+  const metrics: Record<string, Estimate> = {};
+  for (
+    let service = 0, at = levels.indexOf(serviceDownRewardName(0));
+    at >= 0;
+    at = levels.indexOf(serviceDownRewardName(++service))
+  )
+    metrics[serviceOutagesMetricName(service)] = rising(at);
+  return metrics;
 }
 
-function markRates(chain: Chain, mark: number): Float64Array {
+function markRates(chain: MarkovChain, mark: number): Float64Array {
   return chain.marks[mark] ?? new Float64Array(chain.states);
 }

@@ -1,57 +1,64 @@
-import { counted } from "../input/format/said.js";
-import { fittedPhases } from "../kernel/distributions/fittedPhases.js";
-import type { Law } from "../kernel/distributions/law.js";
-import { exactPhases } from "../kernel/distributions/phases.js";
-import { DOWN, type Model } from "../kernel/model.js";
-import { type Chain, levelVector } from "../solvers/markov/stateSpace/chain.js";
-import { type EnumerateOptions, enumerate, enumerateToForecast } from "../solvers/markov/stateSpace/enumerate.js";
-import type { StandIn } from "../solvers/markov/stateSpace/standIns.js";
-import { type Rivalled, rivalled } from "../solvers/markov/steadyState/rivals.js";
-import { ELIMINATED_IF_NEED_BE, longRunMean, steadyState } from "../solvers/markov/steadyState/steadyState.js";
+import { pluralize } from "../input/format/said.js";
+import { fitPhaseTypeToLaplaceTransform } from "../kernel/distributions/fittedPhases.js";
+import type { Distribution } from "../kernel/distributions/law.js";
+import { toExactPhaseType } from "../kernel/distributions/phases.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../kernel/model.js";
+import { getRewardVector, type MarkovChain } from "../solvers/markov/stateSpace/chain.js";
+import {
+  generateChainWithSizeForecast,
+  generateMarkovChain,
+  type MarkovChainGenerationOptions,
+} from "../solvers/markov/stateSpace/enumerate.js";
+import type { PhaseTypeSubstitute } from "../solvers/markov/stateSpace/standIns.js";
+import {
+  type DistributionShapeSensitivity,
+  rankDistributionsByShapeEffect,
+} from "../solvers/markov/steadyState/rivals.js";
+import { MAX_GTH_STATES, solveSteadyState, steadyStateMean } from "../solvers/markov/steadyState/steadyState.js";
 
 /**
  * Up to this many states, distributions get phases automatically, because GTH elimination can still solve the chain
  * where iteration fails.
  */
-const SMALL = ELIMINATED_IF_NEED_BE;
+const MAX_FITTED_STATES = MAX_GTH_STATES;
 /** A distribution whose shape changes the downtime by less than this fraction may stay exponential. */
-const SLIGHT = 1e-3;
+const MIN_EFFECT = 1e-3;
 /**
  * The numbers of phases in series to try for nearly deterministic distributions. The largest that the chain's size
  * allows is used.
  */
-const ROWS = [100, 20, 5] as const;
+const SERIES_LENGTHS = [100, 20, 5] as const;
 
 /**
  * Downtime that starts with a second fault during the first repair is what the phases are fitted for. Beyond this mean
  * number of faults, later ones arrive when more is left of long repairs.
  */
-const SECOND_FAULT = 2.5;
-const OFTEN = [2, 1] as const;
+const MAX_MEAN_FAULTS = 2.5;
+const HIGH_CHECK_RATES = [2, 1] as const;
 /**
  * In that case the fit is checked against one that captures long repairs better, fitted at these much lower multiples
  * of the fault rate.
  */
-const RARELY = [1 / 32, 1 / 64] as const;
+const LOW_CHECK_RATES = [1 / 32, 1 / 64] as const;
 
-type Options = EnumerateOptions & { readonly onlyMeans?: boolean };
+type Options = MarkovChainGenerationOptions & { readonly onlyMeans?: boolean };
 
 /**
  * A Markov chain and its steady state, with phase-type approximations as close to the true distributions as its size
  * allows.
  */
-export interface Likened {
-  readonly chain: Chain;
+export interface PhaseTypeFittedSteadyState {
+  readonly chain: MarkovChain;
   readonly pi: Float64Array;
   /** The smaller chain with exponential approximations wherever no phases were requested, if that differs. */
-  readonly plain?: { readonly chain: Chain; readonly pi: Float64Array };
+  readonly exponential?: { readonly chain: MarkovChain; readonly pi: Float64Array };
   /**
    * The estimated relative error of the downtime, from comparison with another solution; 0 if no distribution is
    * approximated.
    */
-  readonly off: number;
+  readonly relativeError: number;
   /** Activities for which more phases would help, but would make the chain too large to add them automatically. */
-  readonly nearer: ReadonlySet<string>;
+  readonly improvable: ReadonlySet<string>;
 }
 
 /**
@@ -60,39 +67,54 @@ export interface Likened {
  * error is estimated from a third solution with phases fitted at other rates, plus the first-order effect of the
  * distributions that stay exponential.
  */
-function likened(model: Model, options: Options, isCompared: boolean): Likened {
-  const { chain, statesWith } = enumerateToForecast(model, options);
-  const pi = steadyState(chain);
-  const open = replaced(chain, options);
-  if (open.size === 0 || options.onlyMeans) return { chain, pi, off: 0, nearer: new Set() };
-  const found = new Map<Law, StandIn>();
-  const fits = (law: Law, standIn: StandIn): boolean => {
-    const most = Math.min(SMALL, options.maxStates ?? SMALL);
-    const isSmall = chain.states < most && statesWith(new Map(found).set(law, standIn)) <= most;
-    if (isSmall) found.set(law, standIn);
+function fitAndSolve(model: Model, options: Options, estimatesError: boolean): PhaseTypeFittedSteadyState {
+  const { chain, forecastStates } = generateChainWithSizeForecast(model, options);
+  const pi = solveSteadyState(chain);
+  const remaining = findReplaceable(chain, options);
+  if (remaining.size === 0 || options.onlyMeans) return { chain, pi, relativeError: 0, improvable: new Set() };
+  const substitutes = new Map<Distribution, PhaseTypeSubstitute>();
+  const fits = (distribution: Distribution, substitute: PhaseTypeSubstitute): boolean => {
+    const max = Math.min(MAX_FITTED_STATES, options.maxStates ?? MAX_FITTED_STATES);
+    const isSmall = chain.states < max && forecastStates(new Map(substitutes).set(distribution, substitute)) <= max;
+    if (isSmall) substitutes.set(distribution, substitute);
     return isSmall;
   };
-  for (const law of open) {
-    const phases = exactPhases(law);
-    if (phases && fits(law, { phases })) open.delete(law);
+  for (const distribution of remaining) {
+    const phases = toExactPhaseType(distribution);
+    if (phases && fits(distribution, { phases })) remaining.delete(distribution);
   }
-  const matter = rivalled(chain, pi, levelVector(chain, DOWN), open).filter(({ moves }) => Math.abs(moves) > SLIGHT);
-  const fitted = matter.filter((one) => ROWS.some((most) => fits(one.law, fittedTo(one, [1, 1 / 2], most))));
-  const left = matter.filter((one) => !fitted.includes(one));
-  const rough = left.reduce((sum, { moves }) => sum + Math.abs(moves), 0);
-  const nearer = new Set(left.map(({ activity }) => activity));
-  if (found.size === 0) return { chain, pi, off: rough, nearer };
-  const solved = { ...solve(model, { ...options, standIns: found }), plain: { chain, pi } };
-  if (!isCompared || fitted.length === 0) return { ...solved, off: rough, nearer };
-  const others = new Map(found);
-  const elsewhere = faultsBehind(chain, pi) > SECOND_FAULT ? RARELY : OFTEN;
-  for (const one of fitted) others.set(one.law, fittedTo(one, elsewhere, fewer(found.get(one.law)!)));
-  const other = solve(model, { ...options, standIns: others });
-  return { ...solved, off: rough + Math.abs(down(other) / down(solved) - 1), nearer };
+  const significant = rankDistributionsByShapeEffect(
+    chain,
+    pi,
+    getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX),
+    remaining,
+  ).filter(({ relativeEffect }) => Math.abs(relativeEffect) > MIN_EFFECT);
+  const fitted = significant.filter((sensitivity) =>
+    SERIES_LENGTHS.some((max) => fits(sensitivity.distribution, fitSubstitute(sensitivity, [1, 1 / 2], max))),
+  );
+  const unfitted = significant.filter((sensitivity) => !fitted.includes(sensitivity));
+  const unfittedError = unfitted.reduce((sum, { relativeEffect }) => sum + Math.abs(relativeEffect), 0);
+  const improvable = new Set(unfitted.map(({ activity }) => activity));
+  if (substitutes.size === 0) return { chain, pi, relativeError: unfittedError, improvable };
+  const solved = { ...solve(model, { ...options, standIns: substitutes }), exponential: { chain, pi } };
+  if (!estimatesError || fitted.length === 0) return { ...solved, relativeError: unfittedError, improvable };
+  const alternatives = new Map(substitutes);
+  const checkRates = meanFaultsPerOutage(chain, pi) > MAX_MEAN_FAULTS ? LOW_CHECK_RATES : HIGH_CHECK_RATES;
+  for (const sensitivity of fitted)
+    alternatives.set(
+      sensitivity.distribution,
+      fitSubstitute(sensitivity, checkRates, checkPhaseCount(substitutes.get(sensitivity.distribution)!)),
+    );
+  const other = solve(model, { ...options, standIns: alternatives });
+  return {
+    ...solved,
+    relativeError: unfittedError + Math.abs(unavailability(other) / unavailability(solved) - 1),
+    improvable,
+  };
 }
 
 /** Returns the minimum number of faults needed to reach a down state, averaged over the downtime. */
-function faultsBehind(chain: Chain, pi: Float64Array): number {
+function meanFaultsPerOutage(chain: MarkovChain, pi: Float64Array): number {
   const { states, firstEdge, target, steps, stepOf } = chain;
   const faults = new Float64Array(states).fill(Number.POSITIVE_INFINITY);
   faults[0] = 0;
@@ -109,12 +131,12 @@ function faultsBehind(chain: Chain, pi: Float64Array): number {
     }
     at = later;
   }
-  const level = levelVector(chain, DOWN);
+  const reward = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
   return (
-    longRunMean(
+    steadyStateMean(
       pi,
-      level.map((down, s) => (down > 0 ? down * faults[s]! : 0)),
-    ) / longRunMean(pi, level)
+      reward.map((down, s) => (down > 0 ? down * faults[s]! : 0)),
+    ) / steadyStateMean(pi, reward)
   );
 }
 
@@ -122,48 +144,63 @@ function faultsBehind(chain: Chain, pi: Float64Array): number {
  * Solves a model with automatically fitted phases. If the caller chose some phases, the error estimate includes their
  * difference from the automatic fit.
  */
-export function likeTheLaws(model: Model, options: Options, isCompared: boolean): Likened {
-  const found = likened(model, options, isCompared);
-  const isChosen = found.chain.approximated.some(({ activity }) => options.phases?.[activity] !== undefined);
-  if (!isCompared || !isChosen) return found;
-  const free = likened(model, { ...options, phases: {} }, isCompared);
-  return { ...found, off: free.off + Math.abs(down(free) / down(found) - 1) };
+export function solveWithPhaseTypeFit(
+  model: Model,
+  options: Options,
+  estimatesError: boolean,
+): PhaseTypeFittedSteadyState {
+  const solution = fitAndSolve(model, options, estimatesError);
+  const isChosen = solution.chain.approximated.some(({ activity }) => options.phases?.[activity] !== undefined);
+  if (!estimatesError || !isChosen) return solution;
+  const automatic = fitAndSolve(model, { ...options, phases: {} }, estimatesError);
+  return {
+    ...solution,
+    relativeError: automatic.relativeError + Math.abs(unavailability(automatic) / unavailability(solution) - 1),
+  };
 }
 
 /**
  * Returns the phase limit for the comparison fit. A series of the maximum length is too short, and halving it shows how
  * much that matters.
  */
-function fewer({ phases }: StandIn): number {
+function checkPhaseCount({ phases }: PhaseTypeSubstitute): number {
   const { length } = phases.rates;
-  return (ROWS as readonly number[]).includes(length) ? Math.ceil(length / 2) : ROWS[0];
+  return (SERIES_LENGTHS as readonly number[]).includes(length) ? Math.ceil(length / 2) : SERIES_LENGTHS[0];
 }
 
 /**
  * Returns the distributions that are approximated as exponential by default. Periodic activities observed at a random
  * moment are excluded, since their shape does not matter.
  */
-function replaced({ steps }: Chain, { phases = {} }: EnumerateOptions): Set<Law> {
-  const goesRound = new Set(steps.flatMap(({ law }) => (law.restOf ? [law, law.restOf] : [])));
-  const open = steps.filter(
-    ({ activity, law }) => law.kind !== "exponential" && !goesRound.has(law) && phases[activity] === undefined,
+function findReplaceable({ steps }: MarkovChain, { phases = {} }: MarkovChainGenerationOptions): Set<Distribution> {
+  const cyclic = new Set(
+    steps.flatMap(({ law: distribution }) => (distribution.restOf ? [distribution, distribution.restOf] : [])),
   );
-  return new Set(open.map(({ law }) => law));
+  const remaining = steps.filter(
+    ({ activity, law: distribution }) =>
+      distribution.kind !== "exponential" && !cyclic.has(distribution) && phases[activity] === undefined,
+  );
+  return new Set(remaining.map(({ law: distribution }) => distribution));
 }
 
-function solve(model: Model, options: EnumerateOptions): { chain: Chain; pi: Float64Array } {
-  const chain = enumerate(model, options);
-  return { chain, pi: steadyState(chain) };
+function solve(model: Model, options: MarkovChainGenerationOptions): { chain: MarkovChain; pi: Float64Array } {
+  const chain = generateMarkovChain(model, options);
+  return { chain, pi: solveSteadyState(chain) };
 }
 
-const down = ({ chain, pi }: { chain: Chain; pi: Float64Array }): number => longRunMean(pi, levelVector(chain, DOWN));
+const unavailability = ({ chain, pi }: { chain: MarkovChain; pi: Float64Array }): number =>
+  steadyStateMean(pi, getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX));
 
 /**
  * Fits phases to a distribution at multiples of the rate at which faults occur while it runs. For a lifetime, they
  * track the age only roughly.
  */
-function fittedTo({ law, rate }: Rivalled, [s, t]: readonly [number, number], most: number): StandIn {
-  const phases = fittedPhases(law, [s * rate, t * rate], most);
+function fitSubstitute(
+  { distribution, faultRate }: DistributionShapeSensitivity,
+  [s, t]: readonly [number, number],
+  max: number,
+): PhaseTypeSubstitute {
+  const phases = fitPhaseTypeToLaplaceTransform(distribution, [s * faultRate, t * faultRate], max);
   const count = phases.rates.length;
-  return { phases, by: `${counted(count, "phase")} fitted to it`, ageless: true };
+  return { phases, by: `${pluralize(count, "phase")} fitted to it`, ageless: true };
 }

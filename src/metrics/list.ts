@@ -1,139 +1,155 @@
 import { YEAR } from "../input/units/time.js";
-import { complement, type Estimate, nines, times } from "../kernel/statistics/estimates.js";
-import { estimate, estimates, spread } from "../kernel/statistics/schemas.js";
-import { exceededOnceIn, mission, perService, splitBrain } from "./composed.js";
-import { type Basis, following, found, isKnown } from "./figure.js";
-import { ownFoundBy } from "./own.js";
-import type { Reader } from "./reader.js";
+import {
+  complementEstimate,
+  type Estimate,
+  scaleEstimate,
+  unavailabilityToNines,
+} from "../kernel/statistics/estimates.js";
+import { estimateMapSchema, estimateSchema, nullableQuantilesSchema } from "../kernel/statistics/schemas.js";
+import {
+  estimateOnceInNYearsOutage,
+  missionReliabilityMetric,
+  perServiceDowntimeMetric,
+  splitBrainMetric,
+} from "./composed.js";
+import {
+  type DerivedMetricInputs,
+  defineDerivedMetric,
+  defineMeasuredMetric,
+  isInformativeEstimate,
+} from "./figure.js";
+import { measureDesignSpecificMetrics } from "./own.js";
+import type { SolverResultReader } from "./reader.js";
 
 /**
  * Every metric of a result by its key in `--json`, in display order. The schema, the details view, CSV, reports and the
  * glossary are generated from this list. Metrics that only some designs have are in `designSpecificMetrics.ts`.
  */
-export const FIGURES = {
-  availability: following({
-    words: "availability",
+export const METRIC_DEFINITIONS = {
+  availability: defineDerivedMetric({
+    label: "availability",
     unit: "upTime",
-    means: "Share of the time in which the whole is up, planned work included.",
-    form: estimate,
-    from: ({ unavailability }) => complement(unavailability),
+    description: "Share of the time in which the whole is up, planned work included.",
+    schema: estimateSchema,
+    derive: ({ unavailability }) => complementEstimate(unavailability),
   }),
-  nines: following({
-    words: "nines",
+  nines: defineDerivedMetric({
+    label: "nines",
     unit: "nines",
-    means: "−log10 of the unavailability.",
-    form: estimate,
-    from: ({ unavailability }) => nines(unavailability),
+    description: "−log10 of the unavailability.",
+    schema: estimateSchema,
+    derive: ({ unavailability }) => unavailabilityToNines(unavailability),
   }),
-  unavailability: found({
-    means: "Share of the time in which the whole is down.",
-    form: estimate,
-    find: (by) => by.share("down"),
+  unavailability: defineMeasuredMetric({
+    description: "Share of the time in which the whole is down.",
+    schema: estimateSchema,
+    measure: (source) => source.share("down"),
   }),
-  served: found({
-    words: "demand served",
+  served: defineMeasuredMetric({
+    label: "demand served",
     unit: "share",
-    means: "Share of the demand served.",
-    form: estimate,
-    find: (by) => by.served(),
+    description: "Share of the demand served.",
+    schema: estimateSchema,
+    measure: (source) => source.served(),
   }),
-  downtimePerYear: following({
-    words: "down a year",
+  downtimePerYear: defineDerivedMetric({
+    label: "down a year",
     unit: "seconds",
-    means: "Seconds a year in which the whole is down.",
-    form: estimate,
-    from: ({ unavailability }) => times(unavailability, YEAR),
+    description: "Seconds a year in which the whole is down.",
+    schema: estimateSchema,
+    derive: ({ unavailability }) => scaleEstimate(unavailability, YEAR),
   }),
-  downtimePerMonth: following({
-    words: "  a month",
+  downtimePerMonth: defineDerivedMetric({
+    label: "  a month",
     unit: "seconds",
-    means: "The same in a twelfth of a year.",
-    form: estimate,
-    from: ({ unavailability }) => times(unavailability, YEAR / 12),
+    description: "The same in a twelfth of a year.",
+    schema: estimateSchema,
+    derive: ({ unavailability }) => scaleEstimate(unavailability, YEAR / 12),
   }),
-  outagesPerYear: found({
-    words: "outages",
+  outagesPerYear: defineMeasuredMetric({
+    label: "outages",
     unit: ["rate", "onceIn"],
-    means: "How often a year the whole goes down.",
-    form: estimate,
-    find: (by) => by.often("outages"),
+    description: "How often a year the whole goes down.",
+    schema: estimateSchema,
+    measure: (source) => source.frequency("outages"),
   }),
-  degraded: found({
-    words: "degraded",
+  degraded: defineMeasuredMetric({
+    label: "degraded",
     unit: "share",
-    means: "Share of time up with less than the demand.",
-    form: estimate,
-    find: (by) => by.share("degraded"),
+    description: "Share of time up with less than the demand.",
+    schema: estimateSchema,
+    measure: (source) => source.share("degraded"),
   }),
-  perService,
-  downtimeByPhase: found({
-    means: "Seconds a year, by what is being done about it.",
-    form: estimates,
-    find: (by) => by.causes("phase"),
+  perService: perServiceDowntimeMetric,
+  downtimeByPhase: defineMeasuredMetric({
+    description: "Seconds a year, by what is being done about it.",
+    schema: estimateMapSchema,
+    measure: (source) => source.causes("phase"),
   }),
-  downtimeByOrigin: found({
-    means: "Seconds a year, by the fault that began it.",
-    form: estimates,
-    find: (by) => by.causes("origin"),
+  downtimeByOrigin: defineMeasuredMetric({
+    description: "Seconds a year, by the fault that began it.",
+    schema: estimateMapSchema,
+    measure: (source) => source.causes("origin"),
   }),
-  planned: found({
-    means: "Seconds a year of downtime that was planned.",
-    form: estimate,
-    find: (by) => by.planned(),
-    rows: (planned) => (isKnown(planned) ? [["  planned", planned, "seconds"]] : []),
+  planned: defineMeasuredMetric({
+    description: "Seconds a year of downtime that was planned.",
+    schema: estimateSchema,
+    measure: (source) => source.planned(),
+    rows: (planned) => (isInformativeEstimate(planned) ? [["  planned", planned, "seconds"]] : []),
   }),
-  unplanned: found({
-    means: "Seconds a year of any other.",
-    form: estimate,
-    find: (by) => by.unplanned(),
-    rows: (unplanned, { planned }) => (planned && isKnown(planned) ? [["  unplanned", unplanned, "seconds"]] : []),
+  unplanned: defineMeasuredMetric({
+    description: "Seconds a year of any other.",
+    schema: estimateSchema,
+    measure: (source) => source.unplanned(),
+    rows: (unplanned, { planned }) =>
+      planned && isInformativeEstimate(planned) ? [["  unplanned", unplanned, "seconds"]] : [],
   }),
-  splitBrain,
-  figures: found({
-    means: "What the architecture declares besides.",
-    form: estimates,
-    find: ownFoundBy,
+  splitBrain: splitBrainMetric,
+  figures: defineMeasuredMetric({
+    description: "What the architecture declares besides.",
+    schema: estimateMapSchema,
+    measure: measureDesignSpecificMetrics,
   }),
-  mttf: found({
-    words: "first outage after",
+  mttf: defineMeasuredMetric({
+    label: "first outage after",
     unit: "seconds",
-    means: "Mean seconds from all new to the first outage.",
-    form: estimate.nullable(),
-    find: (by) => by.first("outages"),
+    description: "Mean seconds from all new to the first outage.",
+    schema: estimateSchema.nullable(),
+    measure: (source) => source.meanTimeToFirst("outages"),
   }),
-  mission,
-  timeToDetect: found({
-    words: "to detect",
-    means: "From a fault to its declaration.",
-    form: spread,
-    find: (by) => by.lasting("detection"),
+  mission: missionReliabilityMetric,
+  timeToDetect: defineMeasuredMetric({
+    label: "to detect",
+    description: "From a fault to its declaration.",
+    schema: nullableQuantilesSchema,
+    measure: (source) => source.durations("detection"),
   }),
-  timeToRecover: found({
-    words: "to recover",
-    means: "From there to the service being back.",
-    form: spread,
-    find: (by) => by.lasting("recovery"),
+  timeToRecover: defineMeasuredMetric({
+    label: "to recover",
+    description: "From there to the service being back.",
+    schema: nullableQuantilesSchema,
+    measure: (source) => source.durations("recovery"),
   }),
-  outageDuration: found({
-    words: "outage",
-    means: "From the beginning of an outage of a service to its end.",
-    form: spread,
-    find: (by) => by.lasting("outage"),
+  outageDuration: defineMeasuredMetric({
+    label: "outage",
+    description: "From the beginning of an outage of a service to its end.",
+    schema: nullableQuantilesSchema,
+    measure: (source) => source.durations("outage"),
   }),
-  longestInTenYears: found({
-    words: "longest in ten years",
+  longestInTenYears: defineMeasuredMetric({
+    label: "longest in ten years",
     unit: "seconds",
-    means:
+    description:
       "Seconds that an outage of a service exceeds once in ten years; null where outages are rarer, or no single ones were seen.",
-    form: estimate.nullable(),
-    ofOne: true,
-    compared: true,
-    find: (by) => exceededOnceIn(10, by),
+    schema: estimateSchema.nullable(),
+    isPerService: true,
+    isCompared: true,
+    measure: (source) => estimateOnceInNYearsOutage(10, source),
   }),
 };
 
 /** Metrics that are reported for a cluster, but not for a stack of dependent services. */
-const OF_ONE_CLUSTER = [
+const CLUSTER_ONLY_METRICS = [
   "served",
   "perService",
   "downtimeByPhase",
@@ -146,35 +162,41 @@ const OF_ONE_CLUSTER = [
   "timeToRecover",
 ] as const;
 
-type List = typeof FIGURES;
+type List = typeof METRIC_DEFINITIONS;
 type Key = keyof List;
 /** The keys of the metrics that are measured rather than derived. */
-type FoundKey = { [K in Key]: List[K] extends { find: unknown } ? K : never }[Key];
-type Value<K extends Key> = List[K] extends { find(by: Reader): infer Of } ? Of : Estimate;
-export type Found = { readonly [K in FoundKey]: Value<K> };
-export type Told = { readonly [K in Key]: Value<K> };
+type MeasuredKey = { [K in Key]: List[K] extends { measure: unknown } ? K : never }[Key];
+type Value<K extends Key> = List[K] extends { measure(source: SolverResultReader): infer Of } ? Of : Estimate;
+export type MeasuredMetricValues = { readonly [K in MeasuredKey]: Value<K> };
+export type AllMetricValues = { readonly [K in Key]: Value<K> };
 
-const entries = Object.entries(FIGURES);
+const entries = Object.entries(METRIC_DEFINITIONS);
 
 /** Measures every non-derived metric from a solver's results. */
-export const foundBy = (by: Reader): Found =>
-  Object.fromEntries(entries.flatMap(([key, one]) => ("find" in one ? [[key, one.find(by)]] : []))) as unknown as Found;
+export const measureNonDerivedMetrics = (source: SolverResultReader): MeasuredMetricValues =>
+  Object.fromEntries(
+    entries.flatMap(([key, metric]) => ("measure" in metric ? [[key, metric.measure(source)]] : [])),
+  ) as unknown as MeasuredMetricValues;
 
 /** Adds the derived metrics to the measured ones, in registry order. */
-export const toldOf = (all: Found): Told =>
+export const withDerivedMetrics = (measured: MeasuredMetricValues): AllMetricValues =>
   Object.fromEntries(
-    entries.map(([key, one]) => [key, "from" in one ? one.from(all) : all[key as FoundKey]]),
-  ) as unknown as Told;
+    entries.map(([key, metric]) => [key, "derive" in metric ? metric.derive(measured) : measured[key as MeasuredKey]]),
+  ) as unknown as AllMetricValues;
 
 /** Removes the metrics that do not apply to a stack from a record of values or schemas. */
-export const ofStack = <All extends object>(all: All): Omit<All, (typeof OF_ONE_CLUSTER)[number]> =>
-  Object.fromEntries(Object.entries(all).filter(([key]) => !OF_ONE_CLUSTER.some((one) => one === key))) as never;
+export const omitClusterOnlyMetrics = <All extends object>(
+  all: All,
+): Omit<All, (typeof CLUSTER_ONLY_METRICS)[number]> =>
+  Object.fromEntries(
+    Object.entries(all).filter(([key]) => !CLUSTER_ONLY_METRICS.some((metric) => metric === key)),
+  ) as never;
 
 /** Computes the derived metrics for one of several services. */
-export const followingFrom = (basis: Basis): Readonly<Record<string, Estimate>> =>
-  Object.fromEntries(entries.flatMap(([key, one]) => ("from" in one ? [[key, one.from(basis)]] : [])));
+export const deriveMetrics = (base: DerivedMetricInputs): Readonly<Record<string, Estimate>> =>
+  Object.fromEntries(entries.flatMap(([key, metric]) => ("derive" in metric ? [[key, metric.derive(base)]] : [])));
 
 /** The schema of each metric, with its description. */
-export const FORMS = Object.fromEntries(
-  entries.map(([key, { form, means }]) => [key, form.describe(means)]),
-) as unknown as { [K in Key]: List[K]["form"] };
+export const METRIC_SCHEMAS = Object.fromEntries(
+  entries.map(([key, { schema, description }]) => [key, schema.describe(description)]),
+) as unknown as { [K in Key]: List[K]["schema"] };

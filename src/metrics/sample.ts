@@ -1,35 +1,38 @@
-import type { Durations } from "../kernel/statistics/durations/durations.js";
-import type { WeightedDurations } from "../kernel/statistics/durations/weightedDurations.js";
+import type { DurationHistogram } from "../kernel/statistics/durations/durations.js";
+import type { WeightedHistogram } from "../kernel/statistics/durations/weightedDurations.js";
 import type { Estimate } from "../kernel/statistics/estimates.js";
-import type { Events } from "../kernel/statistics/events.js";
-import { clopperPearson } from "../kernel/statistics/shares/clopperPearson.js";
+import type { EventSizeStats } from "../kernel/statistics/events.js";
+import { clopperPearsonInterval } from "../kernel/statistics/shares/clopperPearson.js";
 import { compensatedSum } from "../kernel/statistics/sum.js";
-import type { Terms } from "../solvers/rareEvent/accelerate.js";
-import { Column, type Observation } from "../solvers/simulation/observers/observation.js";
-import { estimateCompliance, type OnTime } from "./compliance.js";
+import type { DowntimeContributionStats } from "../solvers/rareEvent/accelerate.js";
+import {
+  ReplicationResultColumn,
+  type SimulationMeasurementSpec,
+} from "../solvers/simulation/observers/observation.js";
+import { estimateRtoCompliance, type OnTimeRecoveryShare } from "./compliance.js";
 
 /** The output of a set of replications: one row of sums for each, in order. */
-export interface Table {
+export interface MonteCarloSampleTable {
   readonly replications: number;
-  readonly observation: Observation;
-  readonly levelNames: readonly string[];
+  readonly observation: SimulationMeasurementSpec;
+  readonly rewardNames: readonly string[];
   readonly events: number;
   /** True if the requested precision was not reached. */
-  readonly cut: boolean;
+  readonly isTruncated: boolean;
   /** Returns one column, with a value per replication. */
   column(index: number): Float64Array;
 }
 
 /** Plain Monte Carlo replications, with duration histograms over all of them. */
-export interface Sample extends Table {
+export interface MonteCarloSample extends MonteCarloSampleTable {
   readonly durations: {
-    readonly detection: Durations;
-    readonly recovery: Durations;
-    readonly outage: Durations;
+    readonly detection: DurationHistogram;
+    readonly recovery: DurationHistogram;
+    readonly outage: DurationHistogram;
     /** By incident kind (`impactAndDisruptionIndex`). */
-    readonly recoveries: readonly Durations[];
-    readonly yearly: Durations;
-    readonly yearlyCost: Durations;
+    readonly recoveries: readonly DurationHistogram[];
+    readonly yearly: DurationHistogram;
+    readonly yearlyCost: DurationHistogram;
   };
 }
 
@@ -37,12 +40,12 @@ export interface Sample extends Table {
  * Replications of rare-event simulation. Rows are weighted, so outage counts are fractional and only sums over
  * replications are meaningful.
  */
-export interface AcceleratedSample extends Table {
-  readonly terms: Terms;
+export interface RareEventSample extends MonteCarloSampleTable {
+  readonly terms: DowntimeContributionStats;
   readonly durations: {
-    readonly detection: WeightedDurations;
-    readonly recovery: WeightedDurations;
-    readonly outage: WeightedDurations;
+    readonly detection: WeightedHistogram;
+    readonly recovery: WeightedHistogram;
+    readonly outage: WeightedHistogram;
   };
   /**
    * Per replication: the excursions with an outage, and the seconds from the outage's start until the system is healthy
@@ -57,38 +60,42 @@ export interface AcceleratedSample extends Table {
    */
   readonly renews: boolean;
   /** Reasons not to trust the confidence intervals; empty if all checks passed. */
-  readonly doubts: readonly string[];
+  readonly diagnostics: readonly string[];
 }
 
-export type Counted = Omit<Table, "cut">;
+export type MonteCarloSampleRows = Omit<MonteCarloSampleTable, "isTruncated">;
 
 /**
  * Returns each replication's time integral of a reward, or of the sum of several. A reward that the model lacks counts
  * as 0.
  */
-export function secondsAt(sample: Table, ...levels: readonly string[]): Float64Array {
-  const known = levels.map((name) => sample.levelNames.indexOf(name)).filter((at) => at >= 0);
-  return addedUp(sample, Column.LEVELS, known);
+export function sumRewardSeconds(sample: MonteCarloSampleTable, ...rewards: readonly string[]): Float64Array {
+  const indices = rewards.map((name) => sample.rewardNames.indexOf(name)).filter((at) => at >= 0);
+  return sumColumnsPerReplication(sample, ReplicationResultColumn.REWARDS, indices);
 }
 
 /** Returns each replication's unplanned downtime in seconds. */
-export function unplannedSeconds(sample: Table): Float64Array {
-  const planned = secondsAt(sample, "phase:planned");
-  return secondsAt(sample, "down").map((seconds, r) => Math.max(0, seconds - planned[r]!));
+export function getUnplannedDowntimeSeconds(sample: MonteCarloSampleTable): Float64Array {
+  const planned = sumRewardSeconds(sample, "phase:planned");
+  return sumRewardSeconds(sample, "down").map((seconds, r) => Math.max(0, seconds - planned[r]!));
 }
 
 /** Returns each replication's unserved demand, in seconds of full demand. */
-export const unservedSeconds = (sample: Table): Float64Array =>
-  sample.levelNames.includes("served")
-    ? secondsAt(sample, "served").map((seconds) => Math.max(0, sample.observation.horizon - seconds))
-    : secondsAt(sample, "down");
+export const getUnservedDemandSeconds = (sample: MonteCarloSampleTable): Float64Array =>
+  sample.rewardNames.includes("served")
+    ? sumRewardSeconds(sample, "served").map((seconds) => Math.max(0, sample.observation.horizon - seconds))
+    : sumRewardSeconds(sample, "down");
 
 /** Returns each replication's number of data-loss incidents of the given kinds (`listDataLossKindIndices`). */
-export const lossCounts = (sample: Table, kinds: readonly number[]): Float64Array =>
-  addedUp(sample, Column.DATA_LOSSES, kinds);
+export const getDataLossCounts = (sample: MonteCarloSampleTable, kinds: readonly number[]): Float64Array =>
+  sumColumnsPerReplication(sample, ReplicationResultColumn.DATA_LOSSES, kinds);
 
 /** Returns the per-replication sum of several columns, given as offsets from `first`. */
-export function addedUp(sample: Counted, first: number, columns: readonly number[]): Float64Array {
+export function sumColumnsPerReplication(
+  sample: MonteCarloSampleRows,
+  first: number,
+  columns: readonly number[],
+): Float64Array {
   if (columns.length === 1) return sample.column(first + columns[0]!);
   const total = new Float64Array(sample.replications);
   for (const at of columns) {
@@ -99,53 +106,85 @@ export function addedUp(sample: Counted, first: number, columns: readonly number
 }
 
 /** Returns the count and duration sums of the outages of the whole system. */
-export function outageEvents(sample: Counted): Events {
-  return eventsOf(sample, Column.OUTAGES, Column.OUTAGE_SECONDS, Column.OUTAGE_SQUARES);
+export function getSystemOutageStats(sample: MonteCarloSampleRows): EventSizeStats {
+  return readEventStats(
+    sample,
+    ReplicationResultColumn.OUTAGES,
+    ReplicationResultColumn.OUTAGE_SECONDS,
+    ReplicationResultColumn.OUTAGE_SQUARES,
+  );
 }
 
 /** Returns the count and duration sums of the outages of individual services. */
-export function serviceOutageEvents(sample: Sample): Events {
-  return eventsOf(sample, Column.SERVICE_OUTAGES, Column.SERVICE_SECONDS, Column.SERVICE_SQUARES);
+export function getServiceOutageStats(sample: MonteCarloSample): EventSizeStats {
+  return readEventStats(
+    sample,
+    ReplicationResultColumn.SERVICE_OUTAGES,
+    ReplicationResultColumn.SERVICE_SECONDS,
+    ReplicationResultColumn.SERVICE_SQUARES,
+  );
 }
 
-function eventsOf(sample: Counted, count: number, sum: number, squares: number): Events {
+function readEventStats(sample: MonteCarloSampleRows, count: number, sum: number, squares: number): EventSizeStats {
   const total = (column: number) => compensatedSum(sample.column(column));
   return { count: total(count), sum: total(sum), sumOfSquares: total(squares) };
 }
 
 /** How many times a service was hit, and at how many distinct moments. */
-export interface Struck {
+export interface IncidentAndFaultCounts {
   readonly incidents: number;
-  readonly strikes: number;
+  readonly faults: number;
 }
 
 /** Counts the incidents of the given kinds (`impactAndDisruptionIndex`). */
-export function struckBy({ column }: Pick<Table, "column">, kinds: readonly number[]): Struck {
-  const count = (first: number) => kinds.reduce((sum, of) => sum + compensatedSum(column(first + of)), 0);
-  return { incidents: count(Column.INCIDENTS_OF), strikes: count(Column.STRIKES_OF) };
+export function countIncidentsOfKinds(
+  { column }: Pick<MonteCarloSampleTable, "column">,
+  kinds: readonly number[],
+): IncidentAndFaultCounts {
+  const count = (first: number) => kinds.reduce((sum, kind) => sum + compensatedSum(column(first + kind)), 0);
+  return {
+    incidents: count(ReplicationResultColumn.INCIDENTS_BY_KIND),
+    faults: count(ReplicationResultColumn.FAULTS_BY_KIND),
+  };
 }
 
 /**
  * Estimates the fraction of incidents after which the service was back in time, given how many were late; null without
  * incidents. Services hit at the same moment share their fate, so they count as one trial.
  */
-export function keptAfter({ incidents, strikes }: Struck, late: number, level: number): Estimate | null {
+export function onTimeRecoveryInterval(
+  { incidents, faults }: IncidentAndFaultCounts,
+  late: number,
+  level: number,
+): Estimate | null {
   if (incidents === 0) return null;
-  const kept = ((incidents - late) * strikes) / incidents;
-  const { low, mean } = clopperPearson(Math.floor(kept), strikes, level);
-  const { high } = clopperPearson(Math.ceil(kept), strikes, level);
+  const onTime = ((incidents - late) * faults) / incidents;
+  const { low, mean } = clopperPearsonInterval(Math.floor(onTime), faults, level);
+  const { high } = clopperPearsonInterval(Math.ceil(onTime), faults, level);
   return { mean: mean === null ? null : 1 - late / incidents, low, high, level };
 }
 
 /** Estimates the share of incidents that were on time, given how many were late; null without incidents. */
-export function estimateOnTime(struck: Struck, late: number, level: number): OnTime | null {
-  const share = keptAfter(struck, late, level);
-  return share && { share, observed: 1 - late / struck.incidents };
+export function estimateOnTimeRecoveryShare(
+  counts: IncidentAndFaultCounts,
+  late: number,
+  level: number,
+): OnTimeRecoveryShare | null {
+  const share = onTimeRecoveryInterval(counts, late, level);
+  return share && { share, observed: 1 - late / counts.incidents };
 }
 
 /** Estimates RTO compliance for the given disruption classes from unweighted runs; null if no incident tested the RTO. */
-export function estimateSampleCompliance(sample: Counted, classes: readonly number[], level: number): Estimate | null {
-  return estimateCompliance(classes, (kinds) =>
-    estimateOnTime(struckBy(sample, kinds), compensatedSum(addedUp(sample, Column.LATE_OF, kinds)), level),
+export function estimateSampleRtoCompliance(
+  sample: MonteCarloSampleRows,
+  classes: readonly number[],
+  level: number,
+): Estimate | null {
+  return estimateRtoCompliance(classes, (kinds) =>
+    estimateOnTimeRecoveryShare(
+      countIncidentsOfKinds(sample, kinds),
+      compensatedSum(sumColumnsPerReplication(sample, ReplicationResultColumn.LATE_BY_KIND, kinds)),
+      level,
+    ),
   );
 }

@@ -1,36 +1,38 @@
-import { type Estimate, UNKNOWN } from "../kernel/statistics/estimates.js";
-import type { Account } from "../solvers/simulation/observers/account.js";
-import { Column } from "../solvers/simulation/observers/observation.js";
-import type { Figures } from "./figures.js";
-import type { Table } from "./sample.js";
+import { type Estimate, UNKNOWN_ESTIMATE } from "../kernel/statistics/estimates.js";
+import type { WorkloadTracker } from "../solvers/simulation/observers/account.js";
+import { ReplicationResultColumn } from "../solvers/simulation/observers/observation.js";
+import type { ModelMetrics } from "./figures.js";
+import type { MonteCarloSampleTable } from "./sample.js";
 
 /** Computes the metrics of the work accounts from plain Monte Carlo replications. */
-export function workFigures(
-  sample: Pick<Table, "observation" | "levelNames" | "column">,
+export function estimateWorkloadMetrics(
+  sample: Pick<MonteCarloSampleTable, "observation" | "rewardNames" | "column">,
   level: number,
 ): Record<string, Estimate> {
   const { accounts = [], horizon } = sample.observation;
-  const told: Record<string, Estimate> = {};
-  let at = Column.LEVELS + sample.levelNames.length;
-  for (const { width, figures } of accounts) {
+  const values: Record<string, Estimate> = {};
+  let at = ReplicationResultColumn.REWARDS + sample.rewardNames.length;
+  for (const { width, metrics } of accounts) {
     const first = at;
     const sums = { horizon, level, column: (index: number) => sample.column(first + index) };
-    for (const [name, figure] of Object.entries(figures))
-      told[name] = typeof figure === "function" ? figure(sums) : figure;
+    for (const [name, metric] of Object.entries(metrics))
+      values[name] = typeof metric === "function" ? metric(sums) : metric;
     at += width;
   }
-  return told;
+  return values;
 }
 
 /**
  * Returns the workload metrics without a simulation: unknown, except for constants and those that follow from a solved
  * chain.
  */
-export function solvedWork(
-  accounts: readonly Account[],
-  { solved }: Pick<Figures, "solved">,
+export function solveWorkloadMetrics(
+  accounts: readonly WorkloadTracker[],
+  { solved }: Pick<ModelMetrics, "solved">,
 ): Record<string, Estimate> {
-  const all = accounts.flatMap(({ figures }) => Object.entries(figures));
-  const told = Object.fromEntries(all.map(([name, figure]) => [name, typeof figure === "function" ? UNKNOWN : figure]));
-  return Object.assign(told, ...accounts.map((one) => solved && one.solved?.(solved)));
+  const entries = accounts.flatMap(({ metrics }) => Object.entries(metrics));
+  const values = Object.fromEntries(
+    entries.map(([name, metric]) => [name, typeof metric === "function" ? UNKNOWN_ESTIMATE : metric]),
+  );
+  return Object.assign(values, ...accounts.map((account) => solved && account.fromSteadyState?.(solved)));
 }

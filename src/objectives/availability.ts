@@ -1,41 +1,48 @@
 import { z } from "zod";
-import { availabilityShare, dayHours } from "../input/document/fields.js";
-import { share } from "../input/format/numbers.js";
-import { counted } from "../input/format/said.js";
-import { type DayHours, formatDayHours } from "../input/units/dayHours.js";
-import { formatShare } from "../input/units/share.js";
+import { availabilitySchema, dailyTimeRangeSchema } from "../input/document/fields.js";
+import { formatPercentEstimate } from "../input/format/numbers.js";
+import { pluralize } from "../input/format/said.js";
+import { type DailyTimeRange, formatDailyTimeRange } from "../input/units/dayHours.js";
+import { formatPercent } from "../input/units/share.js";
 import { DAY } from "../input/units/time.js";
-import { complement, exactly } from "../kernel/statistics/estimates.js";
-import { bound } from "./bound.js";
-import { formatFewObservations, weighUnavailability } from "./evidence.js";
-import { type Answer, type Common, type Judged, type Known, NEAR, type Objective } from "./objective.js";
-import { NOT_FOLLOWED, span } from "./words.js";
+import { complementEstimate, exactEstimate } from "../kernel/statistics/estimates.js";
+import { defineMetricLimitObjective } from "./bound.js";
+import { formatSmallSampleCaveat, judgeDowntimeWithSampleError } from "./evidence.js";
+import {
+  CONSTRAINT_INDIFFERENCE_ZONES,
+  type MeasuredCandidate,
+  type MetricsWithRtoRpoResults,
+  type ObjectiveAssessment,
+  type ObjectiveComplianceOptions,
+  type ObjectiveDefinition,
+} from "./objective.js";
+import { formatShareInterval, NEEDS_SIMULATION_TEXT } from "./words.js";
 
-const BOUND = bound({
+const UNAVAILABILITY_LIMIT = defineMetricLimitObjective({
   name: "availability",
-  figure: ({ perService }) => perService.unavailability,
-  turned: (up) => 1 - up,
-  told(least, unavailability) {
-    const up = complement(unavailability);
-    const [got, asked] = [up, exactly(least)].map(share);
+  metric: ({ perService }) => perService.unavailability,
+  toMinimized: (up) => 1 - up,
+  describe(min, unavailability) {
+    const up = complementEstimate(unavailability);
+    const [got, asked] = [up, exactEstimate(min)].map(formatPercentEstimate);
     return {
-      asked: formatShare(least),
-      got: span(up) ?? "not known",
+      asked: formatPercent(min),
+      got: formatShareInterval(up) ?? "not known",
       miss: `available ${got} of the time, ${asked} is asked`,
       reason: `it is available ${got} of the time; ${asked} is asked`,
     };
   },
-  eased: (up) => `an availability of ${share(exactly(up))}`,
+  describeRelaxed: (up) => `an availability of ${formatPercentEstimate(exactEstimate(up))}`,
 });
 
 /** The availability objective: the minimum fraction of time up, over all hours or within service hours. */
-export const availability = {
+export const availabilityObjective = {
   label: "the availability",
   fields: {
-    availability: availabilityShare
+    availability: availabilitySchema
       .optional()
       .describe("Minimum long-run share of time up: 99.95%, four nines, or the downtime allowed, 43 min/month."),
-    hours: dayHours
+    hours: dailyTimeRangeSchema
       .optional()
       .describe(
         "Hours of a day in which it has to be up: 08:00-20:00. An outage at night does not count for availability.",
@@ -47,62 +54,73 @@ export const availability = {
     hours: "the availability is asked for in these hours: 08:00-20:00",
     days: "and on so many days of a week, from Monday on: 5",
   },
-  ofOneCluster: ["hours", "days"],
-  impossible: (least) =>
-    least === 1 ? { message: '"100%" is more than anything can promise', example: "99.99%" } : undefined,
-  ...BOUND,
-  judge(least: number, known: Known): Judged {
-    const { figures, scenario } = known;
-    const { estimate, fewObservations } = weighUnavailability(
-      figures.perService.unavailability,
-      1 - least,
+  clusterOnlyFields: ["hours", "days"],
+  impossible: (min) =>
+    min === 1 ? { message: '"100%" is more than anything can promise', example: "99.99%" } : undefined,
+  ...UNAVAILABILITY_LIMIT,
+  judge(min: number, evidence: MeasuredCandidate): ObjectiveAssessment {
+    const { figures: metrics, scenario } = evidence;
+    const { estimate, fewObservations } = judgeDowntimeWithSampleError(
+      metrics.perService.unavailability,
+      1 - min,
       scenario.spec,
     );
-    const perService = { ...figures.perService, unavailability: estimate };
-    const judged = BOUND.judge(least, { ...known, figures: { ...figures, perService } });
-    if (!fewObservations) return judged;
-    const text = `available ${span(complement(estimate))} of the time${formatFewObservations(fewObservations, "measurement")}`;
-    return { ...judged, misses: [{ text, unclear: true }] };
+    const perService = { ...metrics.perService, unavailability: estimate };
+    const assessment = UNAVAILABILITY_LIMIT.judge(min, { ...evidence, figures: { ...metrics, perService } });
+    if (!fewObservations) return assessment;
+    const text = `available ${formatShareInterval(complementEstimate(estimate))} of the time${formatSmallSampleCaveat(fewObservations, "measurement")}`;
+    return { ...assessment, misses: [{ text, unclear: true }] };
   },
-  held(least: number, { perService, figures, inputs }: Answer, asked: Common & Hours, spec: object) {
-    const hours = serviceHoursOf(asked);
-    const computed = (hours && figures.availabilityInHours) ?? complement(perService.unavailability);
-    const { estimate, verdict, fewObservations } = weighUnavailability(complement(computed), 1 - least, inputs ?? spec);
-    const up = fewObservations ? complement(estimate) : computed;
+  rows(
+    min: number,
+    { perService, figures, inputs }: MetricsWithRtoRpoResults,
+    objectives: ObjectiveComplianceOptions & Hours,
+    spec: object,
+  ) {
+    const hours = resolveServiceHours(objectives);
+    const computed = (hours && figures.availabilityInHours) ?? complementEstimate(perService.unavailability);
+    const { estimate, verdict, fewObservations } = judgeDowntimeWithSampleError(
+      complementEstimate(computed),
+      1 - min,
+      inputs ?? spec,
+    );
+    const up = fewObservations ? complementEstimate(estimate) : computed;
     return [
       {
         name: "availability",
-        asked: `${formatShare(least)}${hours ? ` (${hoursText(hours)})` : ""}`,
-        got: (span(up) ?? (hours ? NOT_FOLLOWED : "not known")) + formatFewObservations(fewObservations, "measurement"),
+        asked: `${formatPercent(min)}${hours ? ` (${formatServiceHours(hours)})` : ""}`,
+        got:
+          (formatShareInterval(up) ?? (hours ? NEEDS_SIMULATION_TEXT : "not known")) +
+          formatSmallSampleCaveat(fewObservations, "measurement"),
         verdict,
       },
     ];
   },
-  limits: (least) => [
+  raceConstraints: (min) => [
     {
-      zone: NEAR.time * (1 - least),
+      indifference: CONSTRAINT_INDIFFERENCE_ZONES.time * (1 - min),
       unseen: ({ down }) => down,
-      beyond: ({ down }) => down - (1 - least),
+      excess: ({ down }) => down - (1 - min),
     },
   ],
-} satisfies Objective<number>;
+} satisfies ObjectiveDefinition<number>;
 
 type Hours = {
-  readonly hours?: DayHours | undefined;
+  readonly hours?: DailyTimeRange | undefined;
   readonly days?: number | undefined;
 };
 
 /** The hours in which a service must be up, on the first `days` days of each week from Monday. */
 export interface ServiceHours {
-  readonly hours: DayHours;
+  readonly hours: DailyTimeRange;
   readonly days: number;
 }
 
-const WHOLE_DAY: DayHours = { from: 0, to: DAY };
+const WHOLE_DAY: DailyTimeRange = { from: 0, to: DAY };
 
 /** Returns the service hours that the objectives specify; undefined if the service must always be up. */
-export const serviceHoursOf = ({ hours, days }: Hours): ServiceHours | undefined =>
+export const resolveServiceHours = ({ hours, days }: Hours): ServiceHours | undefined =>
   hours || days ? { hours: hours ?? WHOLE_DAY, days: days ?? 7 } : undefined;
 
-const hoursText = ({ hours, days }: ServiceHours): string =>
-  `${formatDayHours(hours)}, ${days === 7 ? "every day" : `${counted(days, "day")} a week`}`;
+const formatServiceHours = ({ hours, days }: ServiceHours): string =>
+  `${formatDailyTimeRange(hours)}, ${days === 7 ? "every day" : `${pluralize(days, "day")} a week`}`;

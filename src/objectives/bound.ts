@@ -1,10 +1,16 @@
-import type { Interval } from "../kernel/statistics/interval.js";
-import type { Answer, Figures, Judged, Known, Miss } from "./objective.js";
-import type { Held, Verdict } from "./results.js";
-import { atMost } from "./verdict.js";
+import type { ConfidenceInterval } from "../kernel/statistics/interval.js";
+import type {
+  MeasuredCandidate,
+  MetricsWithRtoRpoResults,
+  ObjectiveAssessment,
+  ObjectiveMetrics,
+  ObjectiveShortfall,
+} from "./objective.js";
+import type { ObjectiveRow, ObjectiveVerdict } from "./results.js";
+import { judgeAgainstUpperLimit } from "./verdict.js";
 
 /** The texts for an objective's outcome: the cells of its row, and sentences for missing and for meeting it. */
-interface Told {
+interface Wording {
   readonly asked: string;
   readonly got: string;
   readonly miss: string;
@@ -12,47 +18,64 @@ interface Told {
 }
 
 /** An objective that is an upper limit on one metric. */
-interface Bound {
+interface MetricLimit {
   readonly name: string;
   /** Selects the metric; lower is better. */
-  figure(figures: Figures): Interval;
+  metric(metrics: ObjectiveMetrics): ConfidenceInterval;
   /** If a larger target is stricter, converts between the target and the limit on the metric, in both directions. */
-  turned?(value: number): number;
-  told(value: number, figure: Interval): Told;
+  toMinimized?(value: number): number;
+  describe(value: number, metric: ConfidenceInterval): Wording;
   /** Describes a relaxed target: "an availability of 99.5 %". */
-  eased(value: number): string;
+  describeRelaxed(value: number): string;
 }
 
 /**
  * Defines an objective that limits one metric. Results and plans judge it the same way, and it relaxes to the best
  * attainable value.
  */
-export function bound({ name, figure, turned = (value) => value, told, eased }: Bound) {
-  const judged = (value: number, figures: Figures) => {
-    const found = figure(figures);
-    return oneFigure(name, atMost(found, turned(value)), () => told(value, found));
+export function defineMetricLimitObjective({
+  name,
+  metric,
+  toMinimized = (value) => value,
+  describe,
+  describeRelaxed,
+}: MetricLimit) {
+  const assess = (value: number, metrics: ObjectiveMetrics) => {
+    const estimate = metric(metrics);
+    return buildSingleMetricAssessment(name, judgeAgainstUpperLimit(estimate, toMinimized(value)), () =>
+      describe(value, estimate),
+    );
   };
   return {
-    held: (value: number, answer: Answer): Held[] => judged(value, answer).held(),
-    by: "figures",
-    judge: (value: number, { figures }: Known): Judged => judged(value, figures),
-    gives: { to: "reach", reach: ({ figures }: Known): number => figure(figures).high, turned, text: eased },
+    rows: (value: number, result: MetricsWithRtoRpoResults): ObjectiveRow[] => assess(value, result).rows(),
+    basis: "figures",
+    judge: (value: number, { figures: metrics }: MeasuredCandidate): ObjectiveAssessment => assess(value, metrics),
+    relaxation: {
+      to: "reach",
+      reach: ({ figures: metrics }: MeasuredCandidate): number => metric(metrics).high,
+      toMinimized,
+      text: describeRelaxed,
+    },
   } as const;
 }
 
 /** Builds the assessment of one metric against one target. Its texts are produced on demand. */
-export function oneFigure(name: string, verdict: Verdict, told: () => Told): Judged {
+export function buildSingleMetricAssessment(
+  name: string,
+  verdict: ObjectiveVerdict,
+  describe: () => Wording,
+): ObjectiveAssessment {
   return {
     verdict,
-    misses: verdict === "met" ? [] : [missOf(told().miss, verdict)],
-    held() {
-      const { asked, got } = told();
+    misses: verdict === "met" ? [] : [createObjectiveShortfall(describe().miss, verdict)],
+    rows() {
+      const { asked, got } = describe();
       return [{ name, asked, got, verdict }];
     },
-    reasons: () => [told().reason ?? []].flat(),
+    reasons: () => [describe().reason ?? []].flat(),
   };
 }
 
 /** Creates the shortfall for a verdict other than "met", marking an inconclusive one as such. */
-export const missOf = (text: string, verdict: Verdict): Miss =>
+export const createObjectiveShortfall = (text: string, verdict: ObjectiveVerdict): ObjectiveShortfall =>
   verdict === "missed" ? { text } : { text: `${text}: too close to tell`, unclear: true };

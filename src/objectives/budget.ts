@@ -1,12 +1,12 @@
-import { moneyRate } from "../input/document/fields.js";
-import { sum } from "../input/format/numbers.js";
+import { moneyRateSchema } from "../input/document/fields.js";
+import { formatMoneyAmount } from "../input/format/numbers.js";
 import { YEAR } from "../input/units/time.js";
-import { oneFigure } from "./bound.js";
-import { moneyPer, type Period, YEARLY } from "./moneyPer.js";
-import type { Objective } from "./objective.js";
+import { buildSingleMetricAssessment } from "./bound.js";
+import { type BillingPeriod, formatMoneyPerPeriod, YEARLY_BILLING_PERIOD } from "./moneyPer.js";
+import type { ObjectiveDefinition } from "./objective.js";
 
 /** The part of a scenario that may state a budget. */
-type Document = {
+type BudgetSource = {
   readonly needs: { readonly budget?: { readonly perSecond: number } | undefined };
 };
 
@@ -14,33 +14,33 @@ type Document = {
 const ROUNDING = 1e-6;
 
 /** The budget objective: the maximum annual infrastructure cost. */
-export const budget = {
+export const budgetObjective = {
   label: "the budget",
-  field: moneyRate.optional().describe("Most the infrastructure may cost: $50k/y."),
+  field: moneyRateSchema.optional().describe("Most the infrastructure may cost: $50k/y."),
   flag: "most the infrastructure may cost: $50k/y",
-  elsewhere: ({ needs }: Document) => needs.budget && needs.budget.perSecond * YEAR,
+  readTarget: ({ needs }: BudgetSource) => needs.budget && needs.budget.perSecond * YEAR,
 
-  by: "purchase",
-  judge(most, { infrastructure, scenario: { prices }, askedBy: { budget: period = YEARLY } }) {
-    return oneFigure("budget", infrastructure <= most + ROUNDING ? "met" : "missed", () => {
-      const money = (amount: number) => sum(within(period, amount), prices.currency);
+  basis: "purchase",
+  judge(max, { infrastructure, scenario: { prices }, inputPeriods: { budget: period = YEARLY_BILLING_PERIOD } }) {
+    return buildSingleMetricAssessment("budget", infrastructure <= max + ROUNDING ? "met" : "missed", () => {
+      const money = (amount: number) => formatMoneyAmount(perPeriod(period, amount), prices.currency);
       return {
-        asked: `${money(most)} ${period.words}`,
+        asked: `${money(max)} ${period.label}`,
         got: money(infrastructure),
-        miss: `${money(infrastructure)} ${period.words} is ${money(infrastructure - most)} over the budget of ${money(most)}`,
-        reason: `it stays ${money(most - infrastructure)} ${period.words} below the budget`,
+        miss: `${money(infrastructure)} ${period.label} is ${money(infrastructure - max)} over the budget of ${money(max)}`,
+        reason: `it stays ${money(max - infrastructure)} ${period.label} below the budget`,
       };
     });
   },
-  gives: {
+  relaxation: {
     to: "reach",
     reach: ({ infrastructure }) => infrastructure,
-    text: (most, { scenario, askedBy: { budget: period = YEARLY } }) =>
-      `a budget of ${moneyPer(enoughFor(within(period, most)), scenario.prices.currency, period)}`,
+    text: (max, { scenario, inputPeriods: { budget: period = YEARLY_BILLING_PERIOD } }) =>
+      `a budget of ${formatMoneyPerPeriod(roundUpMoney(perPeriod(period, max)), scenario.prices.currency, period)}`,
   },
-} satisfies Objective<number>;
+} satisfies ObjectiveDefinition<number>;
 
-const within = ({ seconds }: Period, perYear: number): number => perYear / (YEAR / seconds);
+const perPeriod = ({ seconds }: BillingPeriod, perYear: number): number => perYear / (YEAR / seconds);
 
 /** Rounds an amount up to the precision at which it is printed. */
-const enoughFor = (amount: number): number => (amount < 10 ? Math.ceil(100 * amount) / 100 : Math.ceil(amount));
+const roundUpMoney = (amount: number): number => (amount < 10 ? Math.ceil(100 * amount) / 100 : Math.ceil(amount));

@@ -1,72 +1,77 @@
 import type { ClusterSpec } from "../cluster/spec.js";
 import { formatDuration } from "../input/units/duration.js";
-import type { Interval } from "../kernel/statistics/interval.js";
-import { missOf } from "./bound.js";
-import { NEAR, type Objective } from "./objective.js";
-import type { Held } from "./results.js";
-import { atLeast, ofAll, shareAsked } from "./verdict.js";
-import { mostly, span } from "./words.js";
+import type { ConfidenceInterval } from "../kernel/statistics/interval.js";
+import { createObjectiveShortfall } from "./bound.js";
+import { CONSTRAINT_INDIFFERENCE_ZONES, type ObjectiveDefinition } from "./objective.js";
+import type { ObjectiveRow } from "./results.js";
+import { combineVerdicts, getRequiredComplianceShare, judgeAgainstLowerLimit } from "./verdict.js";
+import { formatComplianceTarget, formatShareInterval } from "./words.js";
 
 /**
  * The deadline objective: `batch:` work must finish, and `stream:` work must catch up, on time in the required fraction
  * of years.
  */
-export const deadline = {
+export const deadlineObjective = {
   label: "the deadline",
-  elsewhere: ({ spec: { batch, stream } }) => (batch || stream?.caughtUp !== undefined ? true : undefined),
-  held: (_, { figures }, { compliance }, spec) => workDone(spec, figures, shareAsked(compliance)),
+  readTarget: ({ spec: { batch, stream } }) => (batch || stream?.caughtUp !== undefined ? true : undefined),
+  rows: (_, { figures }, { compliance }, spec) => judgeDeadlines(spec, figures, getRequiredComplianceShare(compliance)),
 
-  by: "years",
-  judge(_, { scenario: { spec }, work, looks }, { compliance }) {
-    let held: Held[] = [];
-    for (let look = 0; look < looks; look++) {
-      held = workDone(spec, work(look), shareAsked(compliance));
-      if (held.every(({ verdict }) => verdict !== "undecided")) break;
+  basis: "years",
+  judge(_, { scenario: { spec }, workloadMetrics, stages }, { compliance }) {
+    let rows: ObjectiveRow[] = [];
+    for (let stage = 0; stage < stages; stage++) {
+      rows = judgeDeadlines(spec, workloadMetrics(stage), getRequiredComplianceShare(compliance));
+      if (rows.every(({ verdict }) => verdict !== "undecided")) break;
     }
-    const told = ({ asked, got }: Held) => `work is in time in ${got}; ${asked} is asked`;
-    const late = held.filter(({ verdict }) => verdict !== "met").map((one) => missOf(told(one), one.verdict));
-    const untold = missOf("nobody keeps account of work where several share spares", "undecided");
+    const describe = ({ asked, got }: ObjectiveRow) => `work is in time in ${got}; ${asked} is asked`;
+    const late = rows
+      .filter(({ verdict }) => verdict !== "met")
+      .map((rows) => createObjectiveShortfall(describe(rows), rows.verdict));
+    const untracked = createObjectiveShortfall("nobody keeps account of work where several share spares", "undecided");
     return {
-      verdict: held.length === 0 ? "undecided" : ofAll(held.map(({ verdict }) => verdict)),
-      misses: held.length === 0 ? [untold] : late,
-      held: () => held,
-      reasons: () => held.map(told),
+      verdict: rows.length === 0 ? "undecided" : combineVerdicts(rows.map(({ verdict }) => verdict)),
+      misses: rows.length === 0 ? [untracked] : late,
+      rows: () => rows,
+      reasons: () => rows.map(describe),
       isSimulated: true,
     };
   },
-  gives: { to: "drop", text: "more time for the work" },
-  limits: (_, { compliance }) => [
+  relaxation: { to: "drop", text: "more time for the work" },
+  raceConstraints: (_, { compliance }) => [
     {
-      zone: NEAR.years,
+      indifference: CONSTRAINT_INDIFFERENCE_ZONES.years,
       unseen: ({ year }) => year,
-      ofWork: true,
-      beyond: ({ inTime }) => shareAsked(compliance) - inTime(),
+      needsWorkload: true,
+      excess: ({ onTimeShare }) => getRequiredComplianceShare(compliance) - onTimeShare(),
     },
   ],
-} satisfies Objective<true>;
+} satisfies ObjectiveDefinition<true>;
 
 /** Returns a row for each deadline of the workload; none if work is not tracked. */
-function workDone(
+function judgeDeadlines(
   { stream, batch }: Pick<ClusterSpec, "stream" | "batch">,
-  { caughtUpYears, deadlineYears }: Readonly<Record<string, Interval>>,
+  { caughtUpYears, deadlineYears }: Readonly<Record<string, ConfidenceInterval>>,
   years: number,
-): Held[] {
-  const judged = (name: string, asked: string, inTime: Interval | undefined): Held[] => {
+): ObjectiveRow[] {
+  const toRows = (name: string, asked: string, inTime: ConfidenceInterval | undefined): ObjectiveRow[] => {
     if (inTime === undefined) return [];
-    const got = span(inTime);
+    const got = formatShareInterval(inTime);
     return [
       {
         name,
-        asked: mostly(asked, { years }),
+        asked: formatComplianceTarget(asked, { years }),
         got: got === undefined ? "not known: simulate (hasim run)" : `${got} of years`,
-        verdict: atLeast(inTime.mean === null && inTime.high > 1 ? { ...inTime, high: 1 } : inTime, years),
+        verdict: judgeAgainstLowerLimit(
+          inTime.mean === null && inTime.high > 1 ? { ...inTime, high: 1 } : inTime,
+          years,
+        ),
       },
     ];
   };
   return [
     ...(stream?.caughtUp === undefined
       ? []
-      : judged("caught up", `within ${formatDuration(stream.caughtUp)}`, caughtUpYears)),
-    ...(batch ? judged("deadline", `done ${formatDuration(batch.deadline)} after it begins`, deadlineYears) : []),
+      : toRows("caught up", `within ${formatDuration(stream.caughtUp)}`, caughtUpYears)),
+    ...(batch ? toRows("deadline", `done ${formatDuration(batch.deadline)} after it begins`, deadlineYears) : []),
   ];
 }

@@ -1,76 +1,82 @@
-import type { Cluster } from "../cluster/cluster.js";
-import { classNumber, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
+import type { CompiledCluster } from "../cluster/cluster.js";
+import { type DisruptionClass, disruptionClassIndex } from "../cluster/disruption/disruptionClass.js";
 import { isClusterModel } from "../cluster/model.js";
-import { DISRUPTION_OF, holdsData, sitesWithNodes } from "../cluster/site/sitesSpec.js";
-import { hasRedundantMembers } from "../cluster/work/work.js";
-import type { Law } from "../kernel/distributions/law.js";
+import { DISRUPTION_CLASS_BY_DOMAIN_KIND, domainHoldsAllData, listSitesWithNodes } from "../cluster/site/sitesSpec.js";
+import { serviceToleratesSlotLoss } from "../cluster/work/work.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { exp } from "../kernel/math/maths.js";
 import type { Model } from "../kernel/model.js";
-import { findObservations, type Observations } from "../kernel/statistics/observations.js";
-import type { OneTime } from "./byClass.js";
-import type { Evidence } from "./evidence.js";
-import { classesIn } from "./verdict.js";
+import { findMeasuredDurationSamples, type MeasuredDurationSample } from "../kernel/statistics/observations.js";
+import type { RtoRpoTarget } from "./byClass.js";
+import type { MeasuredDurationSamples } from "./evidence.js";
+import { listModeledDisruptionClasses } from "./verdict.js";
 
 /** Collects the measured durations that recoveries in a model depend on, for one disruption class or for all. */
-export function collectRecoveryEvidence(model: Model, { of, seconds }: OneTime): Evidence {
+export function collectMeasuredRecoveryTimes(model: Model, { of, seconds }: RtoRpoTarget): MeasuredDurationSamples {
   if (!isClusterModel(model)) return { observations: [] };
   const { cluster } = model;
-  const observations = (of === undefined ? classesIn(model) : [of]).flatMap((one) => [
-    ...observeNodeRecovery(cluster, one),
-    ...observeSiteRecovery(cluster, one),
-    ...observeServiceRecovery(cluster, one),
+  const observations = (of === undefined ? listModeledDisruptionClasses(model) : [of]).flatMap((kind) => [
+    ...observeNodeRecovery(cluster, kind),
+    ...observeSiteRecovery(cluster, kind),
+    ...observeServiceRecovery(cluster, kind),
   ]);
   return { observations, ceiling: of === undefined ? 1 : computeCeiling(cluster, of, seconds) };
 }
 
-const observeAll = (distributions: readonly (Law | undefined)[]): Observations[] =>
-  distributions.flatMap((one) => findObservations(one));
+const observeAll = (distributions: readonly (Distribution | undefined)[]): MeasuredDurationSample[] =>
+  distributions.flatMap((distribution) => findMeasuredDurationSamples(distribution));
 
-const listFaults = ({ faults, classOf, originOf }: Cluster, of: DisruptionClass): Cluster["faults"] =>
-  faults.filter((_, fault) => classOf[originOf[fault]!] === classNumber(of));
+const listFaults = (
+  { faults, originClass, faultOrigin }: CompiledCluster,
+  of: DisruptionClass,
+): CompiledCluster["faults"] =>
+  faults.filter((_, fault) => originClass[faultOrigin[fault]!] === disruptionClassIndex(of));
 
 /** Repair time counts only if the service has to wait for the repair. */
-function observeNodeRecovery(cluster: Cluster, of: DisruptionClass): Observations[] {
-  const { plant, hasSpares } = cluster;
-  if (hasRedundantMembers(cluster)) return [];
+function observeNodeRecovery(cluster: CompiledCluster, of: DisruptionClass): MeasuredDurationSample[] {
+  const { config, hasSpares } = cluster;
+  if (serviceToleratesSlotLoss(cluster)) return [];
   return listFaults(cluster, of).flatMap(({ detection, held, takeover, repair, inPlace }) => {
     if (inPlace) return observeAll([detection, repair]);
-    if (plant.rebuild) return observeAll([detection, ...Object.values(plant.rebuild)]);
+    if (config.rebuild) return observeAll([detection, ...Object.values(config.rebuild)]);
     if (!hasSpares) return observeAll([detection, repair, takeover]);
-    if (plant.recovery) return [];
+    if (config.recovery) return [];
     return [
       ...observeAll([detection, held, takeover]),
-      ...findObservations(plant.takeover.manual, 1 - plant.takeover.coverage),
+      ...findMeasuredDurationSamples(config.takeover.manual, 1 - config.takeover.coverage),
     ];
   });
 }
 
 /** Whether disruptions of a class take a whole site out of service, so that the other site has to take over. */
-function losesSite(cluster: Cluster, of: DisruptionClass): boolean {
-  const { recovery, sites = [] } = cluster.plant;
+function losesSite(cluster: CompiledCluster, of: DisruptionClass): boolean {
+  const { recovery, sites = [] } = cluster.config;
   if (!recovery) return false;
-  if (sitesWithNodes(sites).some(({ kind, fails }) => fails && DISRUPTION_OF[kind] === of)) return true;
-  return !hasRedundantMembers(cluster) && listFaults(cluster, of).length > 0;
+  if (listSitesWithNodes(sites).some(({ kind, fails }) => fails && DISRUPTION_CLASS_BY_DOMAIN_KIND[kind] === of))
+    return true;
+  return !serviceToleratesSlotLoss(cluster) && listFaults(cluster, of).length > 0;
 }
 
-function observeSiteRecovery(cluster: Cluster, of: DisruptionClass): Observations[] {
+function observeSiteRecovery(cluster: CompiledCluster, of: DisruptionClass): MeasuredDurationSample[] {
   if (!losesSite(cluster, of)) return [];
-  const { detect, declare, steps, manual } = cluster.plant.recovery!;
+  const { detect, declare, steps, manual } = cluster.config.recovery!;
   const allWork = steps.reduce((product, { success, rush = success }) => product * rush, 1);
   return [
     ...observeAll([detect, declare, ...steps.map(({ takes }) => takes)]),
-    ...findObservations(manual, 1 - allWork),
+    ...findMeasuredDurationSamples(manual, 1 - allWork),
   ];
 }
 
 /** Covers what stops the whole service: disruptions, corruption, storage, and a failure domain that holds everything. */
-function observeServiceRecovery({ plant, nodes }: Cluster, of: DisruptionClass): Observations[] {
-  const { disruptions = [], storage, sites = [] } = plant;
+function observeServiceRecovery({ config, nodes }: CompiledCluster, of: DisruptionClass): MeasuredDurationSample[] {
+  const { disruptions = [], storage, sites = [] } = config;
   return observeAll([
     ...disruptions.flatMap(({ disruption, found, mended }) => (disruption === of ? [found, mended] : [])),
     ...(of === "node" ? [storage?.restore, storage?.head?.repair] : []),
     ...sites.flatMap(({ kind, fails }, domain) =>
-      DISRUPTION_OF[kind] === of && holdsData(plant, nodes, domain) ? [fails?.repair, fails?.restart] : [],
+      DISRUPTION_CLASS_BY_DOMAIN_KIND[kind] === of && domainHoldsAllData(config, nodes, domain)
+        ? [fails?.repair, fails?.restart]
+        : [],
     ),
   ]);
 }
@@ -79,12 +85,12 @@ function observeServiceRecovery({ plant, nodes }: Cluster, of: DisruptionClass):
  * Returns the largest share of recoveries that could be on time whatever the measured durations are, since some fail
  * and wait too long for an operator.
  */
-function computeCeiling(cluster: Cluster, of: DisruptionClass, seconds: number): number {
-  const { recovery, takeover } = cluster.plant;
+function computeCeiling(cluster: CompiledCluster, of: DisruptionClass, seconds: number): number {
+  const { recovery, takeover } = cluster.config;
   const [success, manual] = losesSite(cluster, of)
     ? [recovery!.steps.reduce((product, step) => product * Math.max(step.success, step.rush ?? 0), 1), recovery!.manual]
     : [takeover.coverage, takeover.manual];
   const failsOver = cluster.hasSpares && listFaults(cluster, of).every(({ inPlace }) => !inPlace);
-  if (!failsOver || findObservations(manual).length > 0) return 1;
+  if (!failsOver || findMeasuredDurationSamples(manual).length > 0) return 1;
   return 1 - (1 - success) * exp(-manual.cumulativeHazard(seconds));
 }

@@ -1,64 +1,89 @@
 import { omitUndefined } from "../kernel/collections.js";
-import { availability } from "./availability.js";
-import { budget } from "./budget.js";
-import { deadline } from "./deadline.js";
-import { degraded } from "./degraded.js";
-import { latency } from "./latency.js";
-import { latencyP99 } from "./latencyP99.js";
-import type { Answer, Common, Objective, Question } from "./objective.js";
-import type { Held } from "./results.js";
-import { rpo } from "./rpo.js";
-import { rto } from "./rto.js";
+import { availabilityObjective } from "./availability.js";
+import { budgetObjective } from "./budget.js";
+import { deadlineObjective } from "./deadline.js";
+import { degradedTimeObjective } from "./degraded.js";
+import { writeLatencyObjective } from "./latency.js";
+import { p99LatencyObjective } from "./latencyP99.js";
+import type {
+  MetricsWithRtoRpoResults,
+  NeedsAndClusterSpec,
+  ObjectiveComplianceOptions,
+  ObjectiveDefinition,
+} from "./objective.js";
+import type { ObjectiveRow } from "./results.js";
+import { rpoObjective } from "./rpo.js";
+import { rtoObjective } from "./rto.js";
 
 /** All objectives, in the order in which they are reported, keyed by their names in scenarios and results. */
-export const OBJECTIVES = { availability, degraded, rto, rpo, latency, latencyP99, deadline, budget } as const;
+export const OBJECTIVE_REGISTRY = {
+  availability: availabilityObjective,
+  degraded: degradedTimeObjective,
+  rto: rtoObjective,
+  rpo: rpoObjective,
+  latency: writeLatencyObjective,
+  latencyP99: p99LatencyObjective,
+  deadline: deadlineObjective,
+  budget: budgetObjective,
+} as const;
 
-export type ObjectiveName = keyof typeof OBJECTIVES;
+export type ObjectiveName = keyof typeof OBJECTIVE_REGISTRY;
 
 /** The registry without the type of each target. */
-const ALL: Readonly<Record<ObjectiveName, Objective<unknown>>> = OBJECTIVES;
-export const OBJECTIVE_NAMES = Object.keys(OBJECTIVES) as ObjectiveName[];
+const UNTYPED: Readonly<Record<ObjectiveName, ObjectiveDefinition<unknown>>> = OBJECTIVE_REGISTRY;
+export const OBJECTIVE_NAMES = Object.keys(OBJECTIVE_REGISTRY) as ObjectiveName[];
 
-export const objectiveNamed = (name: ObjectiveName): Objective<unknown> => ALL[name];
+export const getObjectiveDefinition = (name: ObjectiveName): ObjectiveDefinition<unknown> => UNTYPED[name];
 
-type Elsewhere = {
-  [N in ObjectiveName]: (typeof OBJECTIVES)[N] extends { elsewhere: unknown } ? N : never;
+type ExternalName = {
+  [N in ObjectiveName]: (typeof OBJECTIVE_REGISTRY)[N] extends { readTarget: unknown } ? N : never;
 }[ObjectiveName];
 /** The targets that are stated outside `objectives:`, such as the budget. */
-export type AskedElsewhere = {
-  readonly [N in Elsewhere]?: ReturnType<(typeof OBJECTIVES)[N]["elsewhere"]>;
+export type TargetsOutsideObjectives = {
+  readonly [N in ExternalName]?: ReturnType<(typeof OBJECTIVE_REGISTRY)[N]["readTarget"]>;
 };
 
 /** Reads the targets that are stated outside `objectives:`. */
-export const askedElsewhere = (question: Question): AskedElsewhere =>
-  omitUndefined(Object.fromEntries(OBJECTIVE_NAMES.map((name) => [name, ALL[name].elsewhere?.(question)])));
+export const readTargetsOutsideObjectives = (source: NeedsAndClusterSpec): TargetsOutsideObjectives =>
+  omitUndefined(Object.fromEntries(OBJECTIVE_NAMES.map((name) => [name, UNTYPED[name].readTarget?.(source)])));
 
 /** Returns the target, result and verdict of each objective that applies to a result. */
-export function heldIn(
-  answer: Answer,
-  { objectives, spec }: { readonly objectives: Common & object; readonly spec: Question["spec"] },
-): Held[] {
-  const asked: Readonly<Record<string, unknown>> = { ...objectives, ...askedElsewhere({ needs: {}, spec }) };
+export function listObjectiveRows(
+  result: MetricsWithRtoRpoResults,
+  {
+    objectives,
+    spec,
+  }: { readonly objectives: ObjectiveComplianceOptions & object; readonly spec: NeedsAndClusterSpec["spec"] },
+): ObjectiveRow[] {
+  const targets: Readonly<Record<string, unknown>> = {
+    ...objectives,
+    ...readTargetsOutsideObjectives({ needs: {}, spec }),
+  };
   return OBJECTIVE_NAMES.flatMap((name) =>
-    asked[name] === undefined ? [] : (ALL[name].held?.(asked[name], answer, objectives, spec) ?? []),
+    targets[name] === undefined ? [] : (UNTYPED[name].rows?.(targets[name], result, objectives, spec) ?? []),
   );
 }
 
 /** Finds the targets under `objectives:` that no design could meet. */
-export const impossibleOf = (objectives: object, isAlone: boolean) =>
+export const findImpossibleTargets = (objectives: object, isAlone: boolean) =>
   Object.entries(objectives).flatMap(([name, value]) => {
-    const wrong =
+    const problem =
       value === undefined
         ? undefined
-        : (ALL as Readonly<Record<string, Objective<unknown> | undefined>>)[name]?.impossible?.(value, isAlone);
-    return wrong ? [[name, wrong] as const] : [];
+        : (UNTYPED as Readonly<Record<string, ObjectiveDefinition<unknown> | undefined>>)[name]?.impossible?.(
+            value,
+            isAlone,
+          );
+    return problem ? [[name, problem] as const] : [];
   });
 
 /** The fields under `objectives:` that do not apply to a stack as a whole. */
-export const FIELDS_OF_ONE_CLUSTER = Object.values(ALL).flatMap(({ ofOneCluster = [] }) => ofOneCluster);
+export const CLUSTER_ONLY_OBJECTIVES = Object.values(UNTYPED).flatMap(
+  ({ clusterOnlyFields = [] }) => clusterOnlyFields,
+);
 
 /** The flags for the fields under `objectives:`, with their help texts. */
-export const OBJECTIVE_FLAGS: Readonly<Record<string, string>> = Object.assign(
+export const OBJECTIVE_FLAG_HELP: Readonly<Record<string, string>> = Object.assign(
   {},
-  ...Object.values(ALL).map(({ flags }) => flags),
+  ...Object.values(UNTYPED).map(({ flags }) => flags),
 );

@@ -1,25 +1,25 @@
-import type { Cluster } from "../cluster/cluster.js";
+import type { CompiledCluster } from "../cluster/cluster.js";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { isClusterModel } from "../cluster/model.js";
-import { DISRUPTION_OF } from "../cluster/site/sitesSpec.js";
-import { hasRedundantMembers } from "../cluster/work/work.js";
+import { DISRUPTION_CLASS_BY_DOMAIN_KIND } from "../cluster/site/sitesSpec.js";
+import { serviceToleratesSlotLoss } from "../cluster/work/work.js";
 import { formatDuration } from "../input/units/duration.js";
-import { formatShare } from "../input/units/share.js";
+import { formatPercent } from "../input/units/share.js";
 import { YEAR } from "../input/units/time.js";
-import { sumOf } from "../kernel/distributions/composite/sum.js";
-import type { Law } from "../kernel/distributions/law.js";
+import { convolve } from "../kernel/distributions/composite/sum.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { exp } from "../kernel/math/maths.js";
 import type { Model } from "../kernel/model.js";
-import type { Interval } from "../kernel/statistics/interval.js";
-import { type AskedTime, type OneTime, timesIn } from "./byClass.js";
+import type { ConfidenceInterval } from "../kernel/statistics/interval.js";
+import { listRtoRpoTargets, type RtoRpoObjective, type RtoRpoTarget } from "./byClass.js";
 import type { RtoResult } from "./results.js";
-import type { Compliance } from "./verdict.js";
+import type { ComplianceTarget } from "./verdict.js";
 
 /**
  * How quickly a service that rides through the loss of a member or a site stops sending clients to it. The service is up
  * meanwhile, but those clients are not served, so the loss meets the RTO only if they are rerouted in time.
  */
-export interface Rerouting {
+export interface ClientReroutingTime {
   readonly of: DisruptionClass;
   /** The RTO that applies, in seconds. */
   readonly seconds: number;
@@ -28,68 +28,80 @@ export interface Rerouting {
   readonly latePerYear: number;
 }
 
-interface Terms {
-  readonly compliance: Compliance;
+interface ReroutingOptions {
+  readonly compliance: ComplianceTarget;
   readonly rtoFrom?: RtoResult["from"];
 }
 
 interface MemberLoss {
   readonly perYear: number;
-  readonly detection: Law;
-  readonly redirect?: Law | undefined;
+  readonly detection: Distribution;
+  readonly redirect?: Distribution | undefined;
 }
 
-function listMemberLosses({ plant }: Cluster, of: DisruptionClass): MemberLoss[] {
-  const ofNodes = plant.classes.flatMap(({ count, modes }) =>
+function listMemberLosses({ config }: CompiledCluster, of: DisruptionClass): MemberLoss[] {
+  const ofNodes = config.classes.flatMap(({ count, modes }) =>
     modes
       .filter(({ disruption = "node", parts, passes }) => disruption === of && !passes && parts.count === parts.need)
       .map(({ life, detection, parts }) => ({ perYear: (count * parts.count * YEAR) / life.mean, detection })),
   );
   // Where one site takes over from another, the loss of a whole site is an outage with a detection time of its own.
-  const ofDomains = (plant.sites ?? []).flatMap(({ kind, fails, first, end, within }) =>
-    fails && end > first && DISRUPTION_OF[kind] === of && !(plant.recovery && within < 0)
+  const ofDomains = (config.sites ?? []).flatMap(({ kind, fails, first, end, within }) =>
+    fails && end > first && DISRUPTION_CLASS_BY_DOMAIN_KIND[kind] === of && !(config.recovery && within < 0)
       ? [{ perYear: YEAR / fails.life.mean, detection: fails.detection, redirect: fails.redirect }]
       : [],
   );
   return [...ofNodes, ...ofDomains];
 }
 
-function computeLateShare({ detection, redirect }: MemberLoss, seconds: number, { rtoFrom }: Terms): number {
-  const total = rtoFrom === "declaration" ? redirect : redirect ? sumOf(detection, redirect) : detection;
+function computeLateShare({ detection, redirect }: MemberLoss, seconds: number, { rtoFrom }: ReroutingOptions): number {
+  const total = rtoFrom === "declaration" ? redirect : redirect ? convolve(detection, redirect) : detection;
   return total ? exp(-total.cumulativeHazard(seconds)) : 0;
 }
 
 /** Computes rerouting for each disruption class that an RTO covers, leaving out those in which it is never late. */
-export function computeRerouting(model: Model, { of, seconds }: OneTime, terms: Terms): Rerouting[] {
-  if (!isClusterModel(model) || !hasRedundantMembers(model.cluster)) return [];
-  return (of === undefined ? DISRUPTION_CLASSES : [of]).flatMap((one) => {
-    const losses = listMemberLosses(model.cluster, one);
+export function computeClientReroutingTimes(
+  model: Model,
+  { of, seconds }: RtoRpoTarget,
+  options: ReroutingOptions,
+): ClientReroutingTime[] {
+  if (!isClusterModel(model) || !serviceToleratesSlotLoss(model.cluster)) return [];
+  return (of === undefined ? DISRUPTION_CLASSES : [of]).flatMap((kind) => {
+    const losses = listMemberLosses(model.cluster, kind);
     const perYear = losses.reduce((sum, loss) => sum + loss.perYear, 0);
-    const latePerYear = losses.reduce((sum, loss) => sum + loss.perYear * computeLateShare(loss, seconds, terms), 0);
-    return latePerYear > 0 ? [{ of: one, seconds, onTime: 1 - latePerYear / perYear, latePerYear }] : [];
+    const latePerYear = losses.reduce((sum, loss) => sum + loss.perYear * computeLateShare(loss, seconds, options), 0);
+    return latePerYear > 0 ? [{ of: kind, seconds, onTime: 1 - latePerYear / perYear, latePerYear }] : [];
   });
 }
 
 /** Lowers a share of incidents, or of years, in which the RTO is met to what rerouting allows. */
-export function limitByRerouting(share: Interval, rerouting: readonly Rerouting[], isByYears: boolean): Interval {
+export function capRtoComplianceByRerouting(
+  share: ConfidenceInterval,
+  rerouting: readonly ClientReroutingTime[],
+  isByYears: boolean,
+): ConfidenceInterval {
   if (rerouting.length === 0) return share;
-  const onTime = Math.min(...rerouting.map((one) => one.onTime));
-  const yearOnTime = exp(-rerouting.reduce((sum, one) => sum + one.latePerYear, 0));
+  const onTime = Math.min(...rerouting.map((entry) => entry.onTime));
+  const yearOnTime = exp(-rerouting.reduce((sum, entry) => sum + entry.latePerYear, 0));
   const limit = (value: number) => (isByYears ? value * yearOnTime : Math.min(value, onTime));
   const [low, high] = [limit(share.low), limit(share.high)];
   return { ...share, mean: low === high ? low : share.mean && limit(share.mean), low, high };
 }
 
 /** Explains each disruption class in which rerouting alone is too slow for the RTO. */
-export function explainSlowRerouting(model: Model, rto: AskedTime | undefined, terms: Terms): string[] {
-  const { compliance } = terms;
-  return timesIn(rto)
-    .flatMap((time) => computeRerouting(model, time, terms))
-    .filter((one) =>
-      typeof compliance === "number" ? one.onTime < compliance : exp(-one.latePerYear) < compliance.years,
+export function explainSlowRerouting(
+  model: Model,
+  rto: RtoRpoObjective | undefined,
+  options: ReroutingOptions,
+): string[] {
+  const { compliance } = options;
+  return listRtoRpoTargets(rto)
+    .flatMap((time) => computeClientReroutingTimes(model, time, options))
+    .filter((entry) =>
+      typeof compliance === "number" ? entry.onTime < compliance : exp(-entry.latePerYear) < compliance.years,
     )
     .map(({ of, seconds, onTime }) => {
       const failed = of === "application" ? "instance" : of;
-      return `after ${formatShare(1 - onTime)} of ${of} failures, clients are sent to the failed ${failed} for longer than the RTO of ${formatDuration(seconds)}`;
+      return `after ${formatPercent(1 - onTime)} of ${of} failures, clients are sent to the failed ${failed} for longer than the RTO of ${formatDuration(seconds)}`;
     });
 }

@@ -1,13 +1,13 @@
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { formatDuration } from "../input/units/duration.js";
-import { formatFewObservations } from "./evidence.js";
-import { findStaleCopy, formatStaleCopy } from "./loss/schedule.js";
-import type { Held, OfClass, RpoResult, RtoResult } from "./results.js";
-import type { Compliance } from "./verdict.js";
-import { absentText, mostly, span } from "./words.js";
+import { formatSmallSampleCaveat } from "./evidence.js";
+import { findCopyOlderThanRpo, formatCopyOlderThanRpo } from "./loss/schedule.js";
+import type { ObjectiveRow, RpoResult, RtoResult, RtoRpoDisruptionResult } from "./results.js";
+import type { ComplianceTarget } from "./verdict.js";
+import { explainUnmodeledDisruption, formatComplianceTarget, formatShareInterval } from "./words.js";
 
 /** The wording of the rows for an RTO or RPO. */
-export interface Told {
+export interface RtoRpoRowLabels {
   readonly name: string;
   /** The suffix after each time. */
   readonly until: string;
@@ -18,46 +18,59 @@ export interface Told {
 }
 
 /** Builds the rows for an RTO or RPO: one row, or one per stated class. */
-export function rowsOfTimes(result: RtoResult | RpoResult | null, compliance: Compliance, told: Told): Held[] {
+export function buildRtoRpoTableRows(
+  result: RtoResult | RpoResult | null,
+  compliance: ComplianceTarget,
+  labels: RtoRpoRowLabels,
+): ObjectiveRow[] {
   if (!result) return [];
   const { objective, byClass, verdict } = result;
-  const row = (one: Judged, seconds: number, wording: typeof ALONE): Pick<Held, "asked" | "got"> => {
-    const stale = typeof compliance === "number" && findStaleCopy({ objective: seconds, causes: one.causes ?? {} });
-    if (stale) return { asked: `at most ${formatDuration(seconds)}`, got: formatStaleCopy(stale) };
+  const row = (
+    outcome: Outcome,
+    seconds: number,
+    wording: typeof SINGLE_ROW_WORDING,
+  ): Pick<ObjectiveRow, "asked" | "got"> => {
+    const stale =
+      typeof compliance === "number" && findCopyOlderThanRpo({ objective: seconds, causes: outcome.causes ?? {} });
+    if (stale) return { asked: `at most ${formatDuration(seconds)}`, got: formatCopyOlderThanRpo(stale) };
     const got =
-      keptText(one, compliance, told.unknown, wording) + formatFewObservations(one.fewObservations, told.observation);
-    return { asked: mostly(`${formatDuration(seconds)}${told.until}`, compliance), got };
+      formatOutcome(outcome, compliance, labels.unknown, wording) +
+      formatSmallSampleCaveat(outcome.fewObservations, labels.observation);
+    return { asked: formatComplianceTarget(`${formatDuration(seconds)}${labels.until}`, compliance), got };
   };
-  if (objective !== null) return [{ name: told.name, ...row(result, objective, ALONE), verdict }];
-  const classes = Object.entries(byClass ?? {}) as [DisruptionClass, OfClass][];
-  return classes.map(([of, one]) => ({
-    name: `${told.name} ${of}`,
-    ...row(one, one.objective, AMONG_OTHERS),
-    ...(!one.inModel && { got: absentText(of) }),
-    verdict: one.verdict,
+  if (objective !== null) return [{ name: labels.name, ...row(result, objective, SINGLE_ROW_WORDING), verdict }];
+  const classes = Object.entries(byClass ?? {}) as [DisruptionClass, RtoRpoDisruptionResult][];
+  return classes.map(([of, outcome]) => ({
+    name: `${labels.name} ${of}`,
+    ...row(outcome, outcome.objective, PER_CLASS_WORDING),
+    ...(!outcome.inModel && { got: explainUnmodeledDisruption(of) }),
+    verdict: outcome.verdict,
   }));
 }
 
 /** Rows per class use shorter wording. */
-const ALONE = { never: "no incident that loses more, by the assumptions", years: "of years without a violation" };
-const AMONG_OTHERS: typeof ALONE = { never: "no loss, by the assumptions", years: "of years" };
+const SINGLE_ROW_WORDING = {
+  never: "no incident that loses more, by the assumptions",
+  years: "of years without a violation",
+};
+const PER_CLASS_WORDING: typeof SINGLE_ROW_WORDING = { never: "no loss, by the assumptions", years: "of years" };
 
-type Judged = Pick<RtoResult, "yearWithout" | "kept" | "least" | "fewObservations"> &
+type Outcome = Pick<RtoResult, "yearWithout" | "kept" | "least" | "fewObservations"> &
   Partial<Pick<RpoResult, "causes">>;
 
-function keptText(
-  { yearWithout, kept, least, causes = {} }: Judged,
-  compliance: Compliance,
+function formatOutcome(
+  { yearWithout, kept, least: min, causes = {} }: Outcome,
+  compliance: ComplianceTarget,
   unknown: string,
-  { never, years }: typeof ALONE,
+  { never, years }: typeof SINGLE_ROW_WORDING,
 ): string {
   if (yearWithout.low === 1 && kept.low === (kept.mean ?? kept.low)) {
     // A loss within the RPO is still reported.
-    const most = Math.max(0, ...Object.values(causes).map(({ longest }) => longest ?? 0));
-    return most > 0 ? `at most ${formatDuration(most)} lost` : never;
+    const max = Math.max(0, ...Object.values(causes).map(({ longest }) => longest ?? 0));
+    return max > 0 ? `at most ${formatDuration(max)} lost` : never;
   }
   const isByYears = typeof compliance !== "number";
-  const share = span(isByYears ? yearWithout : kept);
+  const share = formatShareInterval(isByYears ? yearWithout : kept);
   if (share === undefined) return unknown;
-  return isByYears ? `${share} ${years}` : `${share}${least === undefined ? "" : ` (${least})`}`;
+  return isByYears ? `${share} ${years}` : `${share}${min === undefined ? "" : ` (${min})`}`;
 }

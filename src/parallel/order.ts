@@ -3,13 +3,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
-import { packageFolder } from "../api/catalogue.js";
-import { remembered } from "../kernel/remembered.js";
-import type { Task } from "../kernel/tasks/task.js";
-import { packed } from "./packing.js";
+import { packageRootDir } from "../api/catalogue.js";
+import { memoize } from "../kernel/remembered.js";
+import type { PureFunctionTask } from "../kernel/tasks/task.js";
+import { serializeTaskInput } from "./packing.js";
 
 /** A task in the form in which it is sent to other threads. */
-export interface Order {
+export interface SerializedTask {
   /** The cache key of the result: a hash of the build id and of the fields below. */
   readonly key: string;
   readonly name: string;
@@ -18,44 +18,44 @@ export interface Order {
   readonly part: readonly number[];
 }
 
-export const hashOf = (...parts: readonly (string | Uint8Array)[]): string =>
+export const sha256Hex = (...parts: readonly (string | Uint8Array)[]): string =>
   parts.reduce((hash, part) => hash.update(part), createHash("sha256")).digest("hex");
 
-let built: string | undefined;
+let buildId: string | undefined;
 
 /**
  * Returns the version and a hash of its sources, such as "0.2.0+3f2a9c1b04de". Results of different builds are never
  * mixed.
  */
-export const build = (): string => (built ??= readFileSync(join(packageFolder, "dist/build.txt"), "utf8"));
+export const getBuildId = (): string => (buildId ??= readFileSync(join(packageRootDir, "dist/build.txt"), "utf8"));
 
-const shared = remembered((about: object): Order["about"] => {
-  const text = packed(about);
+const shareInput = memoize((about: object): SerializedTask["about"] => {
+  const text = serializeTaskInput(about);
   const bytes = Buffer.from(new SharedArrayBuffer(Buffer.byteLength(text)));
   bytes.write(text);
-  return { hash: hashOf(text), bytes };
+  return { hash: sha256Hex(text), bytes };
 }, new WeakMap());
 
-export function orderOf({ name, about: subject, part }: Task): Order {
-  const about = shared(subject);
-  return { key: hashOf(JSON.stringify([build(), name, about.hash, part])), name, about, part };
+export function serializeTask({ name, about: input, part }: PureFunctionTask): SerializedTask {
+  const about = shareInput(input);
+  return { key: sha256Hex(JSON.stringify([getBuildId(), name, about.hash, part])), name, about, part };
 }
 
-const SEAL = 64;
+const CHECKSUM_LENGTH = 64;
 
 /** Serializes and compresses a result, prefixed with a checksum of the bytes and the key. */
-export function sealed(key: string, result: unknown): Buffer {
+export function encodeTaskResult(key: string, result: unknown): Buffer {
   const bytes = deflateRawSync(serialize(result), { level: 1 });
-  return Buffer.concat([Buffer.from(hashOf(key, bytes)), bytes]);
+  return Buffer.concat([Buffer.from(sha256Hex(key, bytes)), bytes]);
 }
 
 /**
  * Decodes a result. Returns undefined if the bytes are corrupt, belong to another key, or were written by an
  * incompatible Node version.
  */
-export function unsealed(key: string, all: Buffer): { readonly result: unknown } | undefined {
-  const bytes = all.subarray(SEAL);
-  if (all.toString("latin1", 0, SEAL) !== hashOf(key, bytes)) return undefined;
+export function decodeTaskResult(key: string, encoded: Buffer): { readonly result: unknown } | undefined {
+  const bytes = encoded.subarray(CHECKSUM_LENGTH);
+  if (encoded.toString("latin1", 0, CHECKSUM_LENGTH) !== sha256Hex(key, bytes)) return undefined;
   try {
     return { result: deserialize(inflateRawSync(bytes)) };
   } catch {

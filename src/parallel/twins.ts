@@ -1,14 +1,21 @@
 import type * as answers from "../api/answers.js";
-import { askFrom, type Given, ScenarioError, textOf, textsIn, wrongArgument } from "../api/given.js";
-import { type Problem, quote } from "../input/diagnostics/problem.js";
-import { TooMuch } from "../kernel/tooMuch.js";
-import type { Overrides } from "../scenario/overrides.js";
-import type { Ask, SoFar } from "../study/method/ask.js";
-import { sharedCell } from "./hands.js";
-import { MOST_THREADS, started } from "./threads.js";
+import {
+  createArgumentError,
+  resolveRunOptions,
+  ScenarioError,
+  type ScenarioInput,
+  toScenarioText,
+  validateOverrides,
+} from "../api/given.js";
+import { type Problem, quoteValue } from "../input/diagnostics/problem.js";
+import { ComputationTooLargeError } from "../kernel/tooMuch.js";
+import type { ScenarioOverrides } from "../scenario/overrides.js";
+import type { InterimProgressResult, SolverRunOptions } from "../study/method/ask.js";
+import { createSharedAtomicInt32 } from "./hands.js";
+import { MAX_THREADS, startWorkerThread } from "./threads.js";
 
 /** How an async call is computed. These options never affect the result. */
-export interface Computing {
+export interface ParallelExecutionOptions {
   /** Number of threads; defaults to one per core. */
   readonly workers?: number;
   /** A directory for caching finished blocks, from which an aborted or modified call resumes. */
@@ -18,13 +25,13 @@ export interface Computing {
 }
 
 type Name = Exclude<keyof typeof answers, "check">;
-type Answer<N extends Name> = Promise<ReturnType<(typeof answers)[N]>>;
+type AsyncResult<N extends Name> = Promise<ReturnType<(typeof answers)[N]>>;
 
 /** The request sent to the worker thread that makes a call. */
-export interface Call {
+export interface WorkerApiCallRequest {
   readonly name: Name;
   readonly given: readonly unknown[];
-  readonly ask: Partial<Ask>;
+  readonly ask: Partial<SolverRunOptions>;
   readonly workers: number | undefined;
   readonly keep: string | undefined;
   /** The time limit in milliseconds, if any, and a shared cell that is set once `goOn` returns false. */
@@ -33,92 +40,118 @@ export interface Call {
 }
 
 /** A message from the worker thread that makes a call. */
-export type Told =
-  | { readonly progress: readonly [done: number, of: number | null, soFar: SoFar, what: string | undefined] }
+export type WorkerApiCallResponse =
+  | {
+      readonly progress: readonly [
+        done: number,
+        of: number | null,
+        soFar: InterimProgressResult,
+        what: string | undefined,
+      ];
+    }
   | { readonly result: unknown }
   | { readonly problems: readonly Problem[] }
   | { readonly tooMuch: string };
 
 /** Interval at which `goOn` is polled. */
-const GLANCE = 20;
+const POLL_INTERVAL_MS = 20;
 
-async function called<N extends Name>(
+async function callInWorker<N extends Name>(
   name: N,
-  given: readonly unknown[],
-  asked: Partial<Ask>,
-  computing: Computing,
-): Answer<N> {
-  askFrom(asked);
-  const { workers, keep, signal } = checked(computing);
+  args: readonly unknown[],
+  options: Partial<SolverRunOptions>,
+  compute: ParallelExecutionOptions,
+): AsyncResult<N> {
+  resolveRunOptions(options);
+  const { workers, keep, signal } = validateComputeOptions(compute);
   signal?.throwIfAborted();
-  const { progress, goOn, left, exact: { progress: _, goOn: __, ...exact } = {}, ...ask } = asked;
-  const stop = goOn && sharedCell();
-  const call: Call = { name, given, ask: { ...ask, exact }, workers, keep, left: left?.(), stop };
-  const { worker, port } = started("call", call);
-  const timer = stop && setInterval(() => Atomics.store(stop, 0, Number(!goOn())), GLANCE);
-  const over = new AbortController();
+  const { progress, goOn, left, exact: { progress: _, goOn: __, ...exact } = {}, ...ask } = options;
+  const stop = goOn && createSharedAtomicInt32();
+  const call: WorkerApiCallRequest = { name, given: args, ask: { ...ask, exact }, workers, keep, left: left?.(), stop };
+  const { worker, port } = startWorkerThread("call", call);
+  const timer = stop && setInterval(() => Atomics.store(stop, 0, Number(!goOn())), POLL_INTERVAL_MS);
+  const cleanup = new AbortController();
   try {
     return await new Promise((resolve, reject) => {
-      signal?.addEventListener("abort", () => reject(signal.reason), { signal: over.signal });
+      signal?.addEventListener("abort", () => reject(signal.reason), { signal: cleanup.signal });
       worker.on("error", reject);
-      port.on("message", (told: Told) => {
+      port.on("message", (message: WorkerApiCallResponse) => {
         try {
-          if ("problems" in told) throw new ScenarioError(told.problems);
-          if ("tooMuch" in told) throw new TooMuch(told.tooMuch);
-          if ("result" in told) return resolve(told.result as never);
-          const [done, of, soFar, what] = told.progress;
-          progress?.(done, of, () => soFar, what);
+          if ("problems" in message) throw new ScenarioError(message.problems);
+          if ("tooMuch" in message) throw new ComputationTooLargeError(message.tooMuch);
+          if ("result" in message) return resolve(message.result as never);
+          const [done, total, interimResult, label] = message.progress;
+          progress?.(done, total, () => interimResult, label);
         } catch (error) {
           reject(error);
         }
       });
     });
   } finally {
-    over.abort();
+    cleanup.abort();
     clearInterval(timer);
     await worker.terminate();
   }
 }
 
-function checked(computing: Computing): Computing {
-  const { workers = 1, keep = ".", signal: _, ...others } = computing;
+function validateComputeOptions(compute: ParallelExecutionOptions): ParallelExecutionOptions {
+  const { workers = 1, keep = ".", signal: _, ...others } = compute;
   const [other] = Object.keys(others);
   if (other !== undefined)
-    throw wrongArgument("computing", `${quote(other)} is unknown; known here: workers, keep, signal`);
-  if (!Number.isInteger(workers) || workers < 1 || workers > MOST_THREADS)
-    throw wrongArgument("computing", `workers must be a whole number from 1 to ${MOST_THREADS}, not ${quote(workers)}`);
+    throw createArgumentError("computing", `${quoteValue(other)} is unknown; known here: workers, keep, signal`);
+  if (!Number.isInteger(workers) || workers < 1 || workers > MAX_THREADS)
+    throw createArgumentError(
+      "computing",
+      `workers must be a whole number from 1 to ${MAX_THREADS}, not ${quoteValue(workers)}`,
+    );
   if (typeof keep !== "string" || keep === "")
-    throw wrongArgument("computing", `keep must name a folder, not ${quote(keep)}`);
-  return computing;
+    throw createArgumentError("computing", `keep must name a folder, not ${quoteValue(keep)}`);
+  return compute;
 }
 
-const asking =
+const defineAsync =
   <N extends Name>(name: N) =>
-  async (scenario: Given, overrides: Overrides = {}, ask: Partial<Ask> = {}, computing: Computing = {}): Answer<N> =>
-    called(name, [textOf(scenario), textsIn(overrides)], ask, computing);
+  async (
+    scenario: ScenarioInput,
+    overrides: ScenarioOverrides = {},
+    ask: Partial<SolverRunOptions> = {},
+    compute: ParallelExecutionOptions = {},
+  ): AsyncResult<N> =>
+    callInWorker(name, [toScenarioText(scenario), validateOverrides(overrides)], ask, compute);
 
 /** Runs `simulate` on worker threads without blocking the event loop. The other async functions work the same way. */
-export const simulateAsync = asking("simulate");
-export const solveAsync = asking("solve");
-export const stackAsync = asking("stack");
+export const simulateAsync = defineAsync("simulate");
+export const solveAsync = defineAsync("solve");
+export const stackAsync = defineAsync("stack");
 
 export const compareAsync = async (
-  scenarios: readonly Given[],
-  overrides: Overrides = {},
-  ask: Partial<Ask> = {},
-  computing: Computing = {},
-): Answer<"compare"> =>
-  called("compare", [Array.isArray(scenarios) ? scenarios.map(textOf) : [], textsIn(overrides)], ask, computing);
+  scenarios: readonly ScenarioInput[],
+  overrides: ScenarioOverrides = {},
+  ask: Partial<SolverRunOptions> = {},
+  compute: ParallelExecutionOptions = {},
+): AsyncResult<"compare"> =>
+  callInWorker(
+    "compare",
+    [Array.isArray(scenarios) ? scenarios.map(toScenarioText) : [], validateOverrides(overrides)],
+    ask,
+    compute,
+  );
 
 export const verifyAsync = async (
-  scenario: Given,
+  scenario: ScenarioInput,
   seeds?: readonly string[],
-  ask: Partial<Ask> = {},
-  computing: Computing = {},
-): Answer<"verify"> => called("verify", [textOf(scenario), seeds], ask, computing);
+  ask: Partial<SolverRunOptions> = {},
+  compute: ParallelExecutionOptions = {},
+): AsyncResult<"verify"> => callInWorker("verify", [toScenarioText(scenario), seeds], ask, compute);
 
-export const planAsync = (scenario: Given, overrides?: Overrides, computing?: Computing): Answer<"plan"> =>
-  asking("plan")(scenario, overrides, {}, computing);
+export const planAsync = (
+  scenario: ScenarioInput,
+  overrides?: ScenarioOverrides,
+  compute?: ParallelExecutionOptions,
+): AsyncResult<"plan"> => defineAsync("plan")(scenario, overrides, {}, compute);
 
-export const drillAsync = (scenario: Given, overrides?: Overrides, computing?: Computing): Answer<"drill"> =>
-  asking("drill")(scenario, overrides, {}, computing);
+export const drillAsync = (
+  scenario: ScenarioInput,
+  overrides?: ScenarioOverrides,
+  compute?: ParallelExecutionOptions,
+): AsyncResult<"drill"> => defineAsync("drill")(scenario, overrides, {}, compute);

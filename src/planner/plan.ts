@@ -1,48 +1,75 @@
 import type { InvalidInput } from "../input/diagnostics/problem.js";
-import { assumedCount } from "../input/presets/assumption.js";
-import { remembered } from "../kernel/remembered.js";
-import { pool } from "../kernel/tasks/task.js";
-import { askedElsewhere } from "../objectives/registry.js";
-import type { PlanResult, Search } from "../results/plan.js";
-import { firstPrice } from "../scenario/prices/growingCost.js";
-import { assumptionsOf } from "../study/answer.js";
-import { AMBIGUOUS_INPUT, listInputWarnings } from "../study/inputWarnings.js";
-import type { Progress } from "../study/method/ask.js";
-import { explainPricing } from "../study/notes.js";
-import { type Candidate, candidatesFor, nearestOf, type Unfit } from "./candidates/candidates.js";
-import { findMoreSizes } from "./candidates/moreSizes.js";
-import { bestSoFar } from "./candidates/names.js";
-import { byTotal, cheapest, estimateTotal, type Market, priced, withBestPractices } from "./candidates/search.js";
-import { type Today, todayOf, withToday } from "./candidates/today.js";
-import { worthALook } from "./candidates/worthALook.js";
-import { assumeEnvironment, checkCoverage } from "./environment/assumeEnvironment.js";
-import { findCluster } from "./environment/cluster.js";
-import { weighMeasures } from "./environment/measures.js";
-import { explainEnvironment, listEnvironmentAssumptions, summarizeEnvironment } from "./environment/summary.js";
-import { type Judgement, judge, type Terms, without } from "./evaluation/judge.js";
-import { cautious, newGauge } from "./evaluation/measure.js";
-import { savedEvery } from "./evaluation/savedEvery.js";
-import { leversOf } from "./evaluation/solver.js";
-import { decidersOf } from "./explanation/deciders.js";
-import { grantedBy, warningsBeside } from "./explanation/granted.js";
-import { judgedOf, named, tied } from "./explanation/judged.js";
-import { dearerNotes, NO_LEVERS, notesOf, searchEnd, searchNotes } from "./explanation/notes.js";
-import { reasonsFor } from "./explanation/reasons.js";
-import { unheard } from "./explanation/unheard.js";
-import { priceIdleNodes } from "./idlePrice.js";
-import { choicesOf, nearestTo, optionOf } from "./options/options.js";
-import { growingOf } from "./purchase/growing.js";
-import { purchasesFor } from "./purchase/purchases.js";
-import { scenarioOf } from "./purchase/scenarioOf.js";
-import { type Asked, checkSize, type Question, readQuestion } from "./question.js";
+import { describeUnsourcedDefaultCount } from "../input/presets/assumption.js";
+import { memoize } from "../kernel/remembered.js";
+import { currentTaskPool } from "../kernel/tasks/task.js";
+import { readTargetsOutsideObjectives } from "../objectives/registry.js";
+import type { PlanResult, ShortlistingStatistics } from "../results/plan.js";
+import { findFirstNonzeroCostRate } from "../scenario/prices/growingCost.js";
+import { listDefaultsUsedByDesign } from "../study/answer.js";
+import { AMBIGUOUS_INPUT_WARNING_CODE, listInputWarnings } from "../study/inputWarnings.js";
+import type { ProgressCallback } from "../study/method/ask.js";
+import { explainDowntimePricing } from "../study/notes.js";
+import {
+  findClosestRejectedDesign,
+  generateCandidates,
+  type PlanCandidate,
+  type RejectedDesign,
+} from "./candidates/candidates.js";
+import { refineClusterSizes } from "./candidates/moreSizes.js";
+import { formatBestCandidateProgress } from "./candidates/names.js";
+import {
+  type CandidateSet,
+  estimateCandidateCost,
+  estimateTotal,
+  findCheapestFeasible,
+  listCandidatesWithBestPractices,
+  rankByTotalCost,
+} from "./candidates/search.js";
+import { addCurrentDeploymentSizes, type CurrentDeployment, resolveCurrentDeployment } from "./candidates/today.js";
+import { pruneExpensiveCandidates } from "./candidates/worthALook.js";
+import { chooseExternalOutageSources, rejectRtoRpoOnExternalOutages } from "./environment/assumeEnvironment.js";
+import { getCandidateBeforePractices } from "./environment/cluster.js";
+import { comparePracticesWithHardware } from "./environment/measures.js";
+import {
+  listExternalOutageAssumptions,
+  listExternalOutageNotes,
+  summarizeHostingEnvironment,
+} from "./environment/summary.js";
+import {
+  assessCandidate,
+  type CandidateAssessment,
+  type PlanRequirements,
+  withoutObjective,
+} from "./evaluation/judge.js";
+import { createCandidateEvaluator, meanOrUpperBound } from "./evaluation/measure.js";
+import { findJobCheckpointSchedule } from "./evaluation/savedEvery.js";
+import { downtimeSensitivityTask } from "./evaluation/solver.js";
+import { findDecidingFactors } from "./explanation/deciders.js";
+import { listOperationalPrerequisites, rewordWarningForPaidWitness } from "./explanation/granted.js";
+import { buildCandidateResult, extractCandidateIdentity, isTiedWithRecommendation } from "./explanation/judged.js";
+import {
+  describeSizeSearchLimit,
+  listPlanCaveats,
+  listPrunedCandidateNotes,
+  listShortlistNotes,
+  SENSITIVITY_SKIPPED_NOTE,
+} from "./explanation/notes.js";
+import { explainRecommendation } from "./explanation/reasons.js";
+import { explainIgnoredFields } from "./explanation/unheard.js";
+import { withIdleNodesAsDowntimeCost } from "./idlePrice.js";
+import { buildOfferedOptionDetails, selectOfferedOptions, sortByMigrationStepCount } from "./options/options.js";
+import { schedulePurchases } from "./purchase/growing.js";
+import { listBillOfMaterials } from "./purchase/purchases.js";
+import { exportCandidateScenario } from "./purchase/scenarioOf.js";
+import { checkDemandWithinPlanLimits, type ParsedPlanRequest, type PlanRequest, parsePlanRequest } from "./question.js";
 import { explainSafeguards } from "./safeguards/explainSafeguards.js";
-import { findWaiver } from "./safeguards/waiver.js";
-import { shortlist } from "./selection/shortlist.js";
-import { flipsOf } from "./sensitivity/flips.js";
-import { liftingsOf } from "./sensitivity/lifting.js";
-import { obstacleOf } from "./sensitivity/relax.js";
-import { bettered, settingsOpen } from "./settings/bettered.js";
-import { listNotCovered } from "./uncovered/notCovered.js";
+import { findUnfencedAlternative } from "./safeguards/waiver.js";
+import { shortlistCandidates } from "./selection/shortlist.js";
+import { findBreakEvenPoints } from "./sensitivity/flips.js";
+import { findConstraintRelaxations } from "./sensitivity/lifting.js";
+import { explainInfeasibility } from "./sensitivity/relax.js";
+import { findBestTunedCandidate, planRequestIfTuningAllowed } from "./settings/bettered.js";
+import { listUncoveredDisruptions } from "./uncovered/notCovered.js";
 
 /**
  * Recommends what to buy for a scenario's `needs:`: the candidate with the lowest total cost (infrastructure, plus
@@ -51,146 +78,182 @@ import { listNotCovered } from "./uncovered/notCovered.js";
  * the requirements to relax. Returns all problems instead if the input is invalid.
  * @param progress receives the number of candidates assessed so far.
  */
-export function plan(question: Question, progress: Progress = () => {}): PlanResult | InvalidInput {
-  const choice = chooseAdvice(question, progress);
-  if ("problems" in choice) return choice;
-  const { asked, terms, today, all, unfit, search, bought, dearer, asTheyAre, chosen } = choice;
-  const isSet = chosen?.candidate.plain !== undefined;
-  const more = isSet ? [chosen] : chosen ? [] : beyondBudget(bought, all, terms);
-  const market = {
-    ...bought,
-    candidates: [...bought.candidates, ...more.map(({ candidate }) => findCluster(candidate))],
+export function createPlan(request: PlanRequest, progress: ProgressCallback = () => {}): PlanResult | InvalidInput {
+  const outcome = chooseRecommendation(request, progress);
+  if ("problems" in outcome) return outcome;
+  const { context, requirements, current, considered, rejected, search, evaluated, prunedCount, untuned, chosen } =
+    outcome;
+  const isTuned = chosen?.candidate.untuned !== undefined;
+  const extra = isTuned ? [chosen] : chosen ? [] : findCheapestOverBudget(evaluated, considered, requirements);
+  const candidateSet = {
+    ...evaluated,
+    candidates: [...evaluated.candidates, ...extra.map(({ candidate }) => getCandidateBeforePractices(candidate))],
   };
-  const judged = more.length > 0 ? inOrder(market, terms, [...asTheyAre, ...more]) : asTheyAre;
+  const assessed = extra.length > 0 ? sortByTotalCost(candidateSet, requirements, [...untuned, ...extra]) : untuned;
   const obstacle = chosen
     ? null
     : {
-        ...obstacleOf(market, terms, liftingsOf(asked, all, market, terms), nearestOf(asked, unfit)),
-        ...findWaiver(asked, unfit, terms),
-        searchEnd: searchEnd(asked, all),
+        ...explainInfeasibility(
+          candidateSet,
+          requirements,
+          findConstraintRelaxations(context, considered, candidateSet, requirements),
+          findClosestRejectedDesign(context, rejected),
+        ),
+        ...findUnfencedAlternative(context, rejected, requirements),
+        searchEnd: describeSizeSearchLimit(context, considered),
       };
-  const choices = choicesOf({ market, terms, advice: chosen?.candidate, obstacle, today });
-  const closely = (candidate: Candidate) => judge(market.gauge, candidate, terms, "thorough");
-  const judgements = judged.map((one) => (one !== chosen && choices.has(one.candidate) ? closely(one.candidate) : one));
-  const others = judgements.filter((judgement) => judgement !== chosen);
-  const looking = (part: number, of: number) =>
-    progress(part, of, () => chosen && bestSoFar(chosen.candidate), "looks at what would change the advice");
-  const recommendation = chosen && recommendationOf(asked, market, terms, chosen, others, !market.isShortlist, looking);
-  const told = (judgement: Judgement) => judgedOf(market, judgement, chosen, terms);
-  const considered = new Map(judgements.map((one) => [one.candidate, told(one)]));
-  const losesData = [...considered.values()].some(({ dataLossCost }) => dataLossCost);
-  const subject = chosen?.candidate ?? all[0];
-  const ofEnvironment = subject ? listEnvironmentAssumptions(asked, subject) : [];
-  const measures = chosen && weighMeasures(asked, market, all, chosen.candidate);
-  const notCovered = chosen ? listNotCovered(asked, terms, chosen.candidate) : [];
+  const options = selectOfferedOptions({
+    candidateSet,
+    requirements,
+    recommended: chosen?.candidate,
+    obstacle,
+    today: current,
+  });
+  const assessThoroughly = (candidate: PlanCandidate) =>
+    assessCandidate(candidateSet.evaluator, candidate, requirements, "thorough");
+  const assessments = assessed.map((assessment) =>
+    assessment !== chosen && options.has(assessment.candidate) ? assessThoroughly(assessment.candidate) : assessment,
+  );
+  const others = assessments.filter((assessment) => assessment !== chosen);
+  const onProgress = (done: number, total: number) =>
+    progress(
+      done,
+      total,
+      () => chosen && formatBestCandidateProgress(chosen.candidate),
+      "looks at what would change the advice",
+    );
+  const recommendation =
+    chosen &&
+    buildRecommendation(context, candidateSet, requirements, chosen, others, !candidateSet.isShortlist, onProgress);
+  const summarize = (assessment: CandidateAssessment) =>
+    buildCandidateResult(candidateSet, assessment, chosen, requirements);
+  const results = new Map(assessments.map((assessment) => [assessment.candidate, summarize(assessment)]));
+  const losesData = [...results.values()].some(({ dataLossCost }) => dataLossCost);
+  const subject = chosen?.candidate ?? considered[0];
+  const environmentAssumptions = subject ? listExternalOutageAssumptions(context, subject) : [];
+  const measures = chosen && comparePracticesWithHardware(context, candidateSet, considered, chosen.candidate);
+  const notCovered = chosen ? listUncoveredDisruptions(context, requirements, chosen.candidate) : [];
   return {
     formatVersion: "1.0",
-    scenario: asked.base.title,
-    seed: asked.base.seed,
-    currency: asked.base.prices.currency,
-    services: asked.services,
-    asked: asked.document,
+    scenario: context.base.title,
+    seed: context.base.seed,
+    currency: context.base.prices.currency,
+    services: context.services,
+    asked: context.document,
     recommendation,
-    ...(subject && { environment: summarizeEnvironment(asked, subject, chosen !== null) }),
+    ...(subject && { environment: summarizeHostingEnvironment(context, subject, chosen !== null) }),
     ...(measures && { measures }),
     ...(notCovered.length > 0 && { notCovered }),
-    options: [...choices].map(([candidate, is]) => ({
-      ...(considered.get(candidate) ?? told(closely(candidate))),
-      ...optionOf(market.gauge, candidate, terms, today),
-      is,
+    options: [...options].map(([candidate, kinds]) => ({
+      ...(results.get(candidate) ?? summarize(assessThoroughly(candidate))),
+      ...buildOfferedOptionDetails(candidateSet.evaluator, candidate, requirements, current),
+      is: kinds,
     })),
-    todayUnfit: today?.why ?? null,
+    todayUnfit: current?.reason ?? null,
     obstacle,
-    candidates: [...considered.values()],
-    search: search && { ...search, excluded: search.excluded + dearer },
-    pareto: paretoOf({ ...market, candidates: withBestPractices(market, terms) }),
-    unfit,
+    candidates: [...results.values()],
+    search: search && { ...search, excluded: search.excluded + prunedCount },
+    pareto: findParetoFront({
+      ...candidateSet,
+      candidates: listCandidatesWithBestPractices(candidateSet, requirements),
+    }),
+    unfit: rejected,
     notes: [
-      ...searchNotes(search),
-      ...dearerNotes(dearer),
-      ...(recommendation?.insight === null ? [NO_LEVERS] : []),
-      ...notesOf(asked, judgements),
-      ...(subject ? explainEnvironment(subject) : []),
+      ...listShortlistNotes(search),
+      ...listPrunedCandidateNotes(prunedCount),
+      ...(recommendation?.insight === null ? [SENSITIVITY_SKIPPED_NOTE] : []),
+      ...listPlanCaveats(context, assessments),
+      ...(subject ? listExternalOutageNotes(subject) : []),
       ...(chosen
-        ? explainPricing(chosen.candidate.scenario, chosen.candidate.design.model, chosen.measured.figures)
+        ? explainDowntimePricing(chosen.candidate.scenario, chosen.candidate.design.model, chosen.metrics.modelMetrics)
         : []),
       ...(chosen ? explainSafeguards(chosen.candidate) : []),
-      ...unheard(asked, all, losesData),
+      ...explainIgnoredFields(context, considered, losesData),
     ],
-    assumed: assumedCount([...asked.base.assumptions, ...ofEnvironment]),
+    assumed: describeUnsourcedDefaultCount([...context.base.assumptions, ...environmentAssumptions]),
     assumptions: [
-      ...(asked.idlePrice ? [asked.idlePrice] : []),
-      ...(chosen ? assumptionsOf(chosen.candidate.scenario, chosen.candidate.design) : asked.base.assumptions),
-      ...ofEnvironment,
+      ...(context.idlePrice ? [context.idlePrice] : []),
+      ...(chosen
+        ? listDefaultsUsedByDesign(chosen.candidate.scenario, chosen.candidate.design)
+        : context.base.assumptions),
+      ...environmentAssumptions,
     ],
   };
 }
 
 /** The outcome of the search, before it is explained. */
-interface Choice {
-  readonly asked: Asked;
-  readonly terms: Terms;
-  readonly today: Today | null;
+interface SearchOutcome {
+  readonly context: ParsedPlanRequest;
+  readonly requirements: PlanRequirements;
+  readonly current: CurrentDeployment | null;
   /** Every candidate that was considered; `rejected` lists the designs that were not. */
-  readonly all: readonly Candidate[];
-  readonly unfit: readonly Unfit[];
-  readonly search: Search | null;
+  readonly considered: readonly PlanCandidate[];
+  readonly rejected: readonly RejectedDesign[];
+  readonly search: ShortlistingStatistics | null;
   /** The candidates that were evaluated in full; `prunedCount` more were skipped on price alone. */
-  readonly bought: Market;
-  readonly dearer: number;
+  readonly evaluated: CandidateSet;
+  readonly prunedCount: number;
   /** Assessments of the evaluated candidates without tuning, lowest total cost first. */
-  readonly asTheyAre: readonly Judgement[];
+  readonly untuned: readonly CandidateAssessment[];
   /** Null if nothing meets the requirements. */
-  readonly chosen: Judgement | null;
+  readonly chosen: CandidateAssessment | null;
 }
 
 /**
  * Chooses the candidate to recommend. The choice is repeated with more cluster sizes while these could be better, and
  * with simulated metrics whenever a simulation contradicts the approximate Markov solution behind it.
  */
-export function chooseAdvice(question: Question, progress: Progress = () => {}): Choice | InvalidInput {
-  const read = readQuestion(question);
-  if ("problems" in read) return read;
-  const tooLarge = checkSize(read);
-  if (tooLarge) return { problems: [read.problemAt(tooLarge)] };
-  const withPrice = priceIdleNodes(read);
+export function chooseRecommendation(
+  request: PlanRequest,
+  progress: ProgressCallback = () => {},
+): SearchOutcome | InvalidInput {
+  const parsed = parsePlanRequest(request);
+  if ("problems" in parsed) return parsed;
+  const tooLarge = checkDemandWithinPlanLimits(parsed);
+  if (tooLarge) return { problems: [parsed.problemAt(tooLarge)] };
+  const withPrice = withIdleNodesAsDowntimeCost(parsed);
   if ("problems" in withPrice) return withPrice;
-  const asked = assumeEnvironment(withPrice);
-  const uncoverable = checkCoverage(asked);
-  if (uncoverable) return { problems: [asked.problemAt(uncoverable)] };
-  const terms = termsOf(asked);
-  const today = todayOf(asked, terms);
-  if (today && "problem" in today) return { problems: [today.problem] };
-  const { candidates: found, unfit } = candidatesFor(asked);
-  const gaugeAt = remembered((level: number | undefined) => newGauge(level));
+  const context = chooseExternalOutageSources(withPrice);
+  const uncoverable = rejectRtoRpoOnExternalOutages(context);
+  if (uncoverable) return { problems: [context.problemAt(uncoverable)] };
+  const requirements = extractPlanRequirements(context);
+  const current = resolveCurrentDeployment(context, requirements);
+  if (current && "problem" in current) return { problems: [current.problem] };
+  const { candidates: generated, unfit: rejected } = generateCandidates(context);
+  const evaluatorAt = memoize((level: number | undefined) => createCandidateEvaluator(level));
   // The best option for a budget, or the smallest change, may be any of the more expensive candidates.
-  const isAllWanted = today !== null || terms.objectives.budget !== undefined || asked.needs.thorough;
-  const first = today ? withToday(found, today) : found;
-  let raced = shortlist(first, terms, progress, today ? nearestTo(today, first) : []);
-  for (let all = first; ; ) {
-    const { candidates, search, level } = raced;
-    const listed: Market = {
+  const keepsAll = current !== null || requirements.objectives.budget !== undefined || context.needs.thorough;
+  const first = current ? addCurrentDeploymentSizes(generated, current) : generated;
+  let shortlisted = shortlistCandidates(
+    first,
+    requirements,
+    progress,
+    current ? sortByMigrationStepCount(current, first) : [],
+  );
+  for (let considered = first; ; ) {
+    const { candidates, search, level } = shortlisted;
+    const listed: CandidateSet = {
       candidates,
-      gauge: gaugeAt(level),
+      evaluator: evaluatorAt(level),
       isShortlist: search !== null,
-      asked: settingsOpen(asked),
+      tuningContext: planRequestIfTuningAllowed(context),
     };
-    const bought = isAllWanted ? listed : worthALook(listed, terms, progress);
-    const asTheyAre = judgeAll(bought, terms, progress);
-    const more = findMoreSizes(asked, all, asTheyAre, terms);
-    if (more.length > 0) {
-      all = [...all, ...more];
-      raced = {
-        ...raced,
-        candidates: [...candidates, ...more],
-        search: search && { ...search, candidates: all.length },
+    const evaluated = keepsAll ? listed : pruneExpensiveCandidates(listed, requirements, progress);
+    const untuned = assessAll(evaluated, requirements, progress);
+    const extra = refineClusterSizes(context, considered, untuned, requirements);
+    if (extra.length > 0) {
+      considered = [...considered, ...extra];
+      shortlisted = {
+        ...shortlisted,
+        candidates: [...candidates, ...extra],
+        search: search && { ...search, candidates: considered.length },
       };
       continue;
     }
-    const chosen = bettered(bought, terms, asTheyAre.find(({ feasible }) => feasible) ?? null);
-    if (chosen && listed.gauge.crossCheck(chosen.candidate)) continue;
-    const dearer = candidates.length - bought.candidates.length;
-    return { asked, terms, today, all, unfit, search, bought, dearer, asTheyAre, chosen };
+    const chosen = findBestTunedCandidate(evaluated, requirements, untuned.find(({ feasible }) => feasible) ?? null);
+    if (chosen && listed.evaluator.crossCheck(chosen.candidate)) continue;
+    const prunedCount = candidates.length - evaluated.candidates.length;
+    return { context, requirements, current, considered, rejected, search, evaluated, prunedCount, untuned, chosen };
   }
 }
 
@@ -199,41 +262,45 @@ export function chooseAdvice(question: Question, progress: Progress = () => {}):
  * @param variesModel whether to search for break-even points in the model's parameters too.
  * @param onProgress called before each kind of break-even search.
  */
-function recommendationOf(
-  asked: Asked,
-  market: Market,
-  terms: Terms,
-  chosen: Judgement,
-  others: readonly Judgement[],
-  ofModel: boolean,
-  looking: (part: number, of: number) => void,
+function buildRecommendation(
+  context: ParsedPlanRequest,
+  candidateSet: CandidateSet,
+  requirements: PlanRequirements,
+  chosen: CandidateAssessment,
+  others: readonly CandidateAssessment[],
+  variesModel: boolean,
+  onProgress: (done: number, total: number) => void,
 ): NonNullable<PlanResult["recommendation"]> {
-  const { candidate, measured } = chosen;
-  const levers = pool.begin(leversOf(candidate.design));
-  const because = decidersOf(market, chosen, terms);
+  const { candidate, metrics } = chosen;
+  const sensitivity = currentTaskPool.submit(downtimeSensitivityTask(candidate.design));
+  const because = findDecidingFactors(candidateSet, chosen, requirements);
   return {
-    candidate: named(candidate),
-    scenario: scenarioOf(asked, candidate),
+    candidate: extractCandidateIdentity(candidate),
+    scenario: exportCandidateScenario(context, candidate),
     takesForGranted: [
-      ...grantedBy(candidate),
-      ...(asked.idlePrice
-        ? [`downtime costs ${asked.idlePrice.value}, the price of the idle nodes (--downtime-cost)`]
+      ...listOperationalPrerequisites(candidate),
+      ...(context.idlePrice
+        ? [`downtime costs ${context.idlePrice.value}, the price of the idle nodes (--downtime-cost)`]
         : []),
     ],
     safeguards: candidate.safeguards,
-    purchases: purchasesFor(candidate),
-    growing: growingOf(asked, candidate, terms),
+    purchases: listBillOfMaterials(candidate),
+    growing: schedulePurchases(context, candidate, requirements),
     strategy: candidate.strategy,
-    checkpointEvery: savedEvery(candidate)?.every ?? null,
-    reasons: reasonsFor(market, chosen, others, because, terms),
+    checkpointEvery: findJobCheckpointSchedule(candidate)?.every ?? null,
+    reasons: explainRecommendation(candidateSet, chosen, others, because, requirements),
     because,
     warnings: [
-      ...listInputWarnings(asked.base),
-      ...warningsBeside(candidate, measured.warnings).filter(({ code }) => code !== AMBIGUOUS_INPUT),
+      ...listInputWarnings(context.base),
+      ...rewordWarningForPaidWitness(candidate, metrics.warnings).filter(
+        ({ code }) => code !== AMBIGUOUS_INPUT_WARNING_CODE,
+      ),
     ],
-    wouldChangeIf: flipsOf(market, chosen, others, terms, ofModel, looking),
-    insight: levers.result(),
-    ties: others.filter((other) => other.feasible && tied(market, chosen, other, terms)).map((one) => one.candidate.id),
+    wouldChangeIf: findBreakEvenPoints(candidateSet, chosen, others, requirements, variesModel, onProgress),
+    insight: sensitivity.result(),
+    ties: others
+      .filter((other) => other.feasible && isTiedWithRecommendation(candidateSet, chosen, other, requirements))
+      .map((assessment) => assessment.candidate.id),
   };
 }
 
@@ -241,22 +308,30 @@ function recommendationOf(
  * For an infeasible plan whose budget kept most candidates out of the race, finds the cheapest one that meets all other
  * requirements, so that the plan can report the budget needed.
  */
-function beyondBudget(market: Market, all: readonly Candidate[], terms: Terms): Judgement[] {
-  if (!market.isShortlist || terms.objectives.budget === undefined) return [];
-  const free = without(terms, "budget");
-  const { candidates, level } = shortlist(all, free, () => {});
-  const found = cheapest({ ...market, candidates, gauge: newGauge(level) }, free, "thorough")?.candidate;
-  return found && !market.candidates.includes(findCluster(found))
-    ? [judge(market.gauge, found, terms, "thorough")]
+function findCheapestOverBudget(
+  candidateSet: CandidateSet,
+  considered: readonly PlanCandidate[],
+  requirements: PlanRequirements,
+): CandidateAssessment[] {
+  if (!candidateSet.isShortlist || requirements.objectives.budget === undefined) return [];
+  const relaxed = withoutObjective(requirements, "budget");
+  const { candidates, level } = shortlistCandidates(considered, relaxed, () => {});
+  const found = findCheapestFeasible(
+    { ...candidateSet, candidates, evaluator: createCandidateEvaluator(level) },
+    relaxed,
+    "thorough",
+  )?.candidate;
+  return found && !candidateSet.candidates.includes(getCandidateBeforePractices(found))
+    ? [assessCandidate(candidateSet.evaluator, found, requirements, "thorough")]
     : [];
 }
 
 /** Extracts the objectives and prices against which candidates are assessed. */
-export function termsOf(asked: Asked): Terms {
-  const { base, needs } = asked;
+export function extractPlanRequirements(context: ParsedPlanRequest): PlanRequirements {
+  const { base, needs } = context;
   return {
-    objectives: { ...base.objectives, ...askedElsewhere({ needs, spec: base.spec }) },
-    downtimeCost: base.downtimeCost ? firstPrice(base.downtimeCost) : 0,
+    objectives: { ...base.objectives, ...readTargetsOutsideObjectives({ needs, spec: base.spec }) },
+    downtimeCost: base.downtimeCost ? findFirstNonzeroCostRate(base.downtimeCost) : 0,
     slaCredit: base.slaCredit !== undefined,
     dataLossCost: needs.dataLossCost?.perSecond,
   };
@@ -266,35 +341,45 @@ export function termsOf(asked: Asked): Terms {
  * Assesses every candidate, lowest total cost first. One that is significantly more expensive than the first feasible
  * candidate gets only a quick assessment, unless it is the same cluster under another repair contract.
  */
-function judgeAll(market: Market, terms: Terms, progress: Progress): Judgement[] {
+function assessAll(
+  candidateSet: CandidateSet,
+  requirements: PlanRequirements,
+  progress: ProgressCallback,
+): CandidateAssessment[] {
   let bound = Number.POSITIVE_INFINITY;
-  let best: Candidate | null = null;
-  return [...byTotal(market, terms)].map((candidate, i) => {
-    progress(i, market.candidates.length, () => best && bestSoFar(best));
-    const { total } = priced(market, candidate, terms);
+  let best: PlanCandidate | null = null;
+  return [...rankByTotalCost(candidateSet, requirements)].map((candidate, i) => {
+    progress(i, candidateSet.candidates.length, () => best && formatBestCandidateProgress(best));
+    const { total } = estimateCandidateCost(candidateSet, candidate, requirements);
     const effort = total.low <= bound || isSameCluster(candidate, best) ? "thorough" : "short";
-    const judgement = judge(market.gauge, candidate, terms, effort);
-    if (judgement.feasible) best ??= candidate;
-    if (judgement.feasible) bound = Math.min(bound, total.high);
-    return judgement;
+    const assessment = assessCandidate(candidateSet.evaluator, candidate, requirements, effort);
+    if (assessment.feasible) best ??= candidate;
+    if (assessment.feasible) bound = Math.min(bound, total.high);
+    return assessment;
   });
 }
 
 /** Sorts assessments by total cost, lowest first. */
-function inOrder(market: Market, terms: Terms, judged: readonly Judgement[]): Judgement[] {
-  const total = ({ candidate }: Judgement) => estimateTotal(market, candidate, terms);
-  return judged.toSorted((a, b) => total(a) - total(b));
+function sortByTotalCost(
+  candidateSet: CandidateSet,
+  requirements: PlanRequirements,
+  assessed: readonly CandidateAssessment[],
+): CandidateAssessment[] {
+  const total = ({ candidate }: CandidateAssessment) => estimateTotal(candidateSet, candidate, requirements);
+  return assessed.toSorted((a, b) => total(a) - total(b));
 }
 
-const isSameCluster = (one: Candidate, other: Candidate | null): boolean =>
-  one.architecture === other?.architecture && one.nodes === other.nodes && one.settings === other.settings;
+const isSameCluster = (candidate: PlanCandidate, other: PlanCandidate | null): boolean =>
+  candidate.architecture === other?.architecture &&
+  candidate.nodes === other.nodes &&
+  candidate.settings === other.settings;
 
 /** Returns the ids of the candidates on the Pareto front of infrastructure cost and downtime, cheapest first. */
-function paretoOf({ candidates, gauge }: Market): string[] {
-  const points = candidates.map((one) => ({
-    id: one.id,
-    cost: one.infrastructure,
-    down: cautious(gauge.measure(one).unavailability),
+function findParetoFront({ candidates, evaluator }: CandidateSet): string[] {
+  const points = candidates.map((candidate) => ({
+    id: candidate.id,
+    cost: candidate.infrastructure,
+    down: meanOrUpperBound(evaluator.measure(candidate).unavailability),
   }));
   points.sort((a, b) => a.cost - b.cost || a.down - b.down);
   const front = points.filter(({ down }, i) => points.slice(0, i).every((cheaper) => down < cheaper.down));

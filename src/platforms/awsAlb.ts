@@ -1,23 +1,30 @@
 import { z } from "zod";
-import { checksFailed } from "../cluster/detectors/checks.js";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, count, duration } from "../input/document/fields.js";
+import { timeToFailHealthChecks } from "../cluster/detectors/checks.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./protocol.js";
-import { anyDisk, DISK_FAULTS } from "./shared/incident/disk.js";
-import { inSteps } from "./shared/incident/steps.js";
-import { inS } from "./shared/settings/fields.js";
-import { between, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { DISK_FAULTS, sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel } from "./shared/incident/steps.js";
+import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import {
+  clampToRange,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  interval: inS.span.describe("HealthCheckIntervalSeconds: {default}."),
-  timeout: inS.span.describe("HealthCheckTimeoutSeconds: {default}."),
-  unhealthy: count.describe("UnhealthyThresholdCount."),
-  healthy: count.describe("HealthyThresholdCount, for a target that was unhealthy; a new one passes one check."),
-  launchFrom: duration.describe("Launch until the application answers, at least: {default}."),
-  launchTo: span.describe("Launch until the application answers, at most: 300s."),
+const settings = strictObjectSchema({
+  interval: secondsSettingSchemas.positive.describe("HealthCheckIntervalSeconds: {default}."),
+  timeout: secondsSettingSchemas.positive.describe("HealthCheckTimeoutSeconds: {default}."),
+  unhealthy: positiveIntegerSchema.describe("UnhealthyThresholdCount."),
+  healthy: positiveIntegerSchema.describe(
+    "HealthyThresholdCount, for a target that was unhealthy; a new one passes one check.",
+  ),
+  launchFrom: durationSchema.describe("Launch until the application answers, at least: {default}."),
+  launchTo: positiveDurationSchema.describe("Launch until the application answers, at most: 300s."),
   healthCheckType: z
     .enum(["ELB", "EC2"])
     .describe("Health check type of the Auto Scaling group; EC2: an instance that still runs is not replaced.")
@@ -25,26 +32,26 @@ const settings = block({
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesNumber, refusesTime } = rulesFrom<Settings>(
+const { rejectNumber, rejectTime } = createSettingRuleBuilders<Settings>(
   "Elastic Load Balancing API 2015-12-01, CreateTargetGroup; ValidationError of the service (terraform-provider-aws issue 48070)",
 );
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime("interval", rounded(1), "HealthCheckIntervalSeconds is a whole number of seconds"),
-  refusesTime("interval", between(5, 300), "HealthCheckIntervalSeconds must be between 5 and 300"),
-  refusesTime("timeout", rounded(1), "HealthCheckTimeoutSeconds is a whole number of seconds"),
-  refusesTime("timeout", between(2, 120), "HealthCheckTimeoutSeconds must be between 2 and 120"),
-  refusesTime(
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime("interval", createRoundNearestAdjustment(1), "HealthCheckIntervalSeconds is a whole number of seconds"),
+  rejectTime("interval", clampToRange(5, 300), "HealthCheckIntervalSeconds must be between 5 and 300"),
+  rejectTime("timeout", createRoundNearestAdjustment(1), "HealthCheckTimeoutSeconds is a whole number of seconds"),
+  rejectTime("timeout", clampToRange(2, 120), "HealthCheckTimeoutSeconds must be between 2 and 120"),
+  rejectTime(
     "timeout",
     (timeout, { interval }) => Math.min(timeout, interval - 1),
     "the health check interval must be greater than the timeout",
   ),
-  refusesNumber("unhealthy", between(2, 10), "UnhealthyThresholdCount must be between 2 and 10"),
-  refusesNumber("healthy", between(2, 10), "HealthyThresholdCount must be between 2 and 10"),
+  rejectNumber("unhealthy", clampToRange(2, 10), "UnhealthyThresholdCount must be between 2 and 10"),
+  rejectNumber("healthy", clampToRange(2, 10), "HealthyThresholdCount must be between 2 and 10"),
 ];
 
 /** Time until Auto Scaling checks instance health and launches a replacement. Assumed to be at most a minute. */
-const REACTION = uniform({ from: 0, to: 60 });
+const AUTO_SCALING_DELAY = uniform({ from: 0, to: 60 });
 
 /**
  * Failover model of an Application Load Balancer with an Auto Scaling group that uses its health checks (health check
@@ -54,7 +61,7 @@ const REACTION = uniform({ from: 0, to: 60 });
  * Sources: Elastic Load Balancing and EC2 Auto Scaling user guides; "after your target is registered, it must pass one
  * health check".
  */
-export const awsAlb = platform({
+export const awsAlbPlatform = definePlatform({
   name: "aws-alb",
   otherNames: ["alb"],
   isProvided: true,
@@ -64,7 +71,7 @@ export const awsAlb = platform({
   faults: NODE_FAULTS,
   inPlace: [...NODE_FAULTS, ...DISK_FAULTS],
   disk: () => ({
-    ...anyDisk({ as: "kill", does: "a check whose page writes to the disk gets an error" }),
+    ...sameReactionToAllDiskFaults({ as: "kill", does: "a check whose page writes to the disk gets an error" }),
     diskSlow: { as: "freeze", does: "a check whose page writes to the disk hangs" },
   }),
   told: () => ({
@@ -72,22 +79,23 @@ export const awsAlb = platform({
     oldLeader: "is ended by Auto Scaling, which launches another",
   }),
   incident({ interval, timeout, unhealthy, launchFrom, launchTo, healthCheckType }, fault) {
-    const fails = fault === "kill" ? 0 : timeout;
-    const out = [
+    const checkTime = fault === "kill" ? 0 : timeout;
+    const detection = [
       { name: "next check", law: uniform({ from: 0, to: interval }) },
       {
         name: "failed checks",
         law: deterministic({
-          value: checksFailed({ every: interval, misses: unhealthy, timeout: fails, fixedRate: true }),
+          value: timeToFailHealthChecks({ every: interval, misses: unhealthy, timeout: checkTime, fixedRate: true }),
         }),
         ends: "detected" as const,
       },
     ];
-    if (healthCheckType === "EC2" && (fault === "kill" || fault === "freeze")) return inSteps(out);
-    const left = [{ name: "deregistered", law: deterministic({ value: 0 }), ends: "detected" as const }];
-    return inSteps([
-      ...(fault === "stop" ? left : out),
-      { name: "reaction", law: REACTION },
+    if (healthCheckType === "EC2" && (fault === "kill" || fault === "freeze"))
+      return createSequentialFailoverModel(detection);
+    const deregistration = [{ name: "deregistered", law: deterministic({ value: 0 }), ends: "detected" as const }];
+    return createSequentialFailoverModel([
+      ...(fault === "stop" ? deregistration : detection),
+      { name: "reaction", law: AUTO_SCALING_DELAY },
       { name: "launch", law: uniform({ from: launchFrom, to: launchTo }) },
       { name: "first check", law: uniform({ from: 0, to: interval }), ends: "restored" },
     ]);

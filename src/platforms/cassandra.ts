@@ -1,20 +1,20 @@
 import type { z } from "zod";
-import { phiTimeout } from "../cluster/detectors/phiAccrual.js";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, positive } from "../input/document/fields.js";
+import { phiAccrualTimeout } from "../cluster/detectors/phiAccrual.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { positiveNumberSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./protocol.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps, type Step, silence } from "./shared/incident/steps.js";
-import { between, only, rulesFrom } from "./shared/settings/settingRule.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase, heartbeatTimeoutSteps } from "./shared/incident/steps.js";
+import { clampToRange, createSettingRuleBuilders, replaceWithConstant } from "./shared/settings/settingRule.js";
 
-const settings = block({
-  threshold: positive.max(100).describe("phi_convict_threshold."),
-  gossip: span.describe("Between rounds of gossip: {default}."),
+const settings = strictObjectSchema({
+  threshold: positiveNumberSchema.max(100).describe("phi_convict_threshold."),
+  gossip: positiveDurationSchema.describe("Between rounds of gossip: {default}."),
 });
 
-const { refusesNumber, refusesTime } = rulesFrom<z.output<typeof settings>>(
+const { rejectNumber, rejectTime } = createSettingRuleBuilders<z.output<typeof settings>>(
   "Cassandra 0.7 to 5.0, DatabaseDescriptor (phi_convict_threshold), Gossiper (intervalInMillis)",
 );
 
@@ -25,18 +25,18 @@ const { refusesNumber, refusesTime } = rulesFrom<z.output<typeof settings>>(
  * gracefully announces it.
  * Sources: phi_convict_threshold of cassandra.yaml; gossip every second; FailureDetector.
  */
-export const cassandra = platform({
+export const cassandraPlatform = definePlatform({
   name: "cassandra",
   runs: ["sharesLoad"],
   writtenEverywhere: true,
   settings,
   rules: [
-    refusesNumber("threshold", between(5, 16), "phi_convict_threshold must be between 5 and 16"),
-    refusesTime("gossip", only(1), "gossip runs every second; no setting of cassandra.yaml changes that"),
+    rejectNumber("threshold", clampToRange(5, 16), "phi_convict_threshold must be between 5 and 16"),
+    rejectTime("gossip", replaceWithConstant(1), "gossip runs every second; no setting of cassandra.yaml changes that"),
   ],
   faults: NODE_FAULTS,
   disk: () => ({
-    ...anyDisk({
+    ...sameReactionToAllDiskFaults({
       as: "stop",
       does: "the node ends its gossip and takes no more requests",
       source: "cassandra.yaml, commit_failure_policy: stop",
@@ -48,8 +48,10 @@ export const cassandra = platform({
     oldLeader: "is taken for up again, and is sent the hints kept for it",
   }),
   incident({ threshold, gossip }, fault) {
-    const timeout = phiTimeout({ shape: "exponential", threshold, mean: gossip, deviation: 0 });
-    const convicted: Step = { name: "convicted", law: deterministic({ value: 0 }), ends: "both" };
-    return inSteps(fault === "stop" ? [convicted] : [...silence(timeout, gossip, gossip), convicted]);
+    const timeout = phiAccrualTimeout({ shape: "exponential", threshold, mean: gossip, deviation: 0 });
+    const convicted: FailoverPhase = { name: "convicted", law: deterministic({ value: 0 }), ends: "both" };
+    return createSequentialFailoverModel(
+      fault === "stop" ? [convicted] : [...heartbeatTimeoutSteps(timeout, gossip, gossip), convicted],
+    );
   },
 });

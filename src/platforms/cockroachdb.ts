@@ -1,32 +1,37 @@
 import { z } from "zod";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, count, duration } from "../input/document/fields.js";
-import { sumOf } from "../kernel/distributions/composite/sum.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { convolve } from "../kernel/distributions/composite/sum.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
-import type { Law } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import type { Model } from "../kernel/model.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./protocol.js";
-import { delayed } from "./shared/incident/delayed.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { firstToEnd, lastToEnd } from "./shared/incident/race.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { electorate, leadershipTransferred } from "./shared/raft/leaderLost.js";
-import { evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
-import { raftIncident } from "./shared/raft/raftModel.js";
-import { votingMembers } from "./shared/settings/fields.js";
+import { withDelayedFailoverStart } from "./shared/incident/delayed.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { longestWaitDistribution, shortestWaitDistribution } from "./shared/incident/race.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { countRaftFollowersAndMajority, leadershipTransferSteps } from "./shared/raft/leaderLost.js";
+import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
+import { createRaftElectionModel } from "./shared/raft/raftModel.js";
+import { voterCountSchema } from "./shared/settings/fields.js";
 
-const settings = block({
-  replicas: votingMembers.describe("Voting replicas of a range, the leaseholder included."),
+const settings = strictObjectSchema({
+  replicas: voterCountSchema.describe("Voting replicas of a range, the leaseholder included."),
   leases: z.enum(["leader", "epoch"]).describe("The kind of leases; epoch: as before 25.2."),
-  heartbeat: span.describe("COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL, of leader leases: {default}."),
-  support: span.describe("COCKROACH_STORE_LIVENESS_SUPPORT_DURATION, of leader leases: {default}."),
-  tick: span.describe("COCKROACH_RAFT_TICK_INTERVAL: {default}."),
-  jitterTicks: count.min(2).max(1000).describe("COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS, of leader leases."),
-  leaseDuration: span.describe("COCKROACH_RANGE_LEASE_DURATION, of epoch leases: {default}."),
+  heartbeat: positiveDurationSchema.describe(
+    "COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL, of leader leases: {default}.",
+  ),
+  support: positiveDurationSchema.describe("COCKROACH_STORE_LIVENESS_SUPPORT_DURATION, of leader leases: {default}."),
+  tick: positiveDurationSchema.describe("COCKROACH_RAFT_TICK_INTERVAL: {default}."),
+  jitterTicks: positiveIntegerSchema
+    .min(2)
+    .max(1000)
+    .describe("COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS, of leader leases."),
+  leaseDuration: positiveDurationSchema.describe("COCKROACH_RANGE_LEASE_DURATION, of epoch leases: {default}."),
   quiesced: z.boolean().describe("With epoch leases: the range was idle at the fault. Default: false.").optional(),
-  roundTrip: duration.describe("A message there and back, written to disk: {default}."),
+  roundTrip: durationSchema.describe("A message there and back, written to disk: {default}."),
 });
 type Settings = z.output<typeof settings>;
 
@@ -43,7 +48,7 @@ const ELECTION_TICKS = 4;
  * Sources: cockroachdb/cockroach pkg/base/config.go (the timelines at defaultRangeLeaseDuration), pkg/raft/raft.go
  * (tickElection, deFortify).
  */
-export const cockroachdb = platform({
+export const cockroachdbPlatform = definePlatform({
   name: "cockroachdb",
   otherNames: ["cockroach", "crdb"],
   runs: ["majorityDecides"],
@@ -51,7 +56,7 @@ export const cockroachdb = platform({
   rules: [],
   faults: NODE_FAULTS,
   disk: () => ({
-    ...anyDisk({ as: "kill", does: "the node cannot write, and exits" }),
+    ...sameReactionToAllDiskFaults({ as: "kill", does: "the node cannot write, and exits" }),
     diskSlow: {
       as: "freeze",
       does: "its heartbeats wait for the disk, so it loses its leases; after 20 s it exits",
@@ -63,9 +68,9 @@ export const cockroachdb = platform({
     oldLeader: "has stopped serving as its lease ran out, and follows",
   }),
   incident(settings, fault) {
-    const raft = rulesOf(settings);
-    if (fault === "stop") return inSteps(leadershipTransferred(settings.roundTrip));
-    return settings.leases === "leader" ? leaderLeaseLost(settings, raft) : epochLeaseLost(settings);
+    const raft = buildRaftRules(settings);
+    if (fault === "stop") return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
+    return settings.leases === "leader" ? createLeaderLeaseModel(settings, raft) : createEpochLeaseModel(settings);
   },
 });
 
@@ -73,9 +78,12 @@ export const cockroachdb = platform({
  * Builds the incident for leader leases, where no follower campaigns while it supports the leader's store.
  * @throws RangeError if support would expire between two heartbeats.
  */
-function leaderLeaseLost({ heartbeat, support }: Settings, raft: RaftRules): Model {
+function createLeaderLeaseModel({ heartbeat, support }: Settings, raft: RaftElectionParams): Model {
   if (!(support > heartbeat)) throw new RangeError(`support (${support} s) must exceed heartbeat (${heartbeat} s)`);
-  return delayed(sumOf(uniform({ from: support - heartbeat, to: support }), WITHDRAWAL), raftIncident(raft, false));
+  return withDelayedFailoverStart(
+    convolve(uniform({ from: support - heartbeat, to: support }), WITHDRAWAL),
+    createRaftElectionModel(raft, false),
+  );
 }
 
 /**
@@ -83,20 +91,23 @@ function leaderLeaseLost({ heartbeat, support }: Settings, raft: RaftRules): Mod
  * acquire the lease. An active range elects a leader while the lease runs out. A quiesced range has no election timer
  * running and campaigns only after the lease has expired (pull request 65195).
  */
-function epochLeaseLost({ replicas, tick, leaseDuration, roundTrip, quiesced }: Settings): Model {
+function createEpochLeaseModel({ replicas, tick, leaseDuration, roundTrip, quiesced }: Settings): Model {
   const leaseLeft = uniform({ from: leaseDuration / 2, to: leaseDuration });
   const votes = deterministic({ value: 3 * roundTrip });
-  const acquired: Step = { name: "new epoch and lease", law: votes, ends: "restored" };
+  const acquired: FailoverPhase = { name: "new epoch and lease", law: votes, ends: "restored" };
   if (quiesced)
-    return inSteps([
+    return createSequentialFailoverModel([
       { name: "lease left", law: leaseLeft, ends: "detected" },
       { name: "election", law: votes },
       acquired,
     ]);
   const timeout = ELECTION_TICKS * tick;
   const elected = uniform({ from: timeout + votes.mean, to: 2 * timeout + votes.mean });
-  const election = firstToEnd(new Array<Law>(replicas - 1).fill(elected));
-  return inSteps([{ name: "lease left", law: lastToEnd([leaseLeft, election]), ends: "detected" }, acquired]);
+  const election = shortestWaitDistribution(new Array<Distribution>(replicas - 1).fill(elected));
+  return createSequentialFailoverModel([
+    { name: "lease left", law: longestWaitDistribution([leaseLeft, election]), ends: "detected" },
+    acquired,
+  ]);
 }
 
 /**
@@ -104,22 +115,22 @@ function epochLeaseLost({ replicas, tick, leaseDuration, roundTrip, quiesced }: 
  * timeout. The winner commits an entry and then its lease.
  * @throws RangeError if no vote would arrive before the next campaign.
  */
-function rulesOf({ replicas, tick, jitterTicks, roundTrip }: Settings): RaftRules {
+function buildRaftRules({ replicas, tick, jitterTicks, roundTrip }: Settings): RaftElectionParams {
   if (!(roundTrip < 2 * tick))
     throw new RangeError(
       `roundTrip (${roundTrip} s) must be less than two ticks (${2 * tick} s), or votes come too late`,
     );
-  const again = evenTicks(ELECTION_TICKS, jitterTicks);
+  const retry = uniformTickDistribution(ELECTION_TICKS, jitterTicks);
   return {
-    ...electorate(replicas),
+    ...countRaftFollowersAndMajority(replicas),
     preVote: true,
     lease: "none",
     leaseTicks: 0,
     tick: deterministic({ value: tick }),
     message: deterministic({ value: roundTrip / 2 }),
     roundTrip: deterministic({ value: 2 * roundTrip }),
-    first: evenTicks(1, jitterTicks),
-    again,
-    stepsDown: again,
+    firstTimeout: uniformTickDistribution(1, jitterTicks),
+    retryTimeout: retry,
+    stepDownTimeout: retry,
   };
 }

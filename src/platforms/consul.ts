@@ -1,53 +1,57 @@
 import { z } from "zod";
-import { block, count, duration } from "../input/document/fields.js";
-import type { Law } from "../kernel/distributions/law.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
-import { clientsWay } from "./shared/clients/clientsWay.js";
-import { inSteps } from "./shared/incident/steps.js";
-import { HASHICORP_DISK } from "./shared/raft/hashicorpDisk.js";
+import { definePlatform } from "./platform.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
+import { createSequentialFailoverModel } from "./shared/incident/steps.js";
+import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDisk.js";
 import {
+  countRaftFollowersAndMajority,
   createFixedTimings,
-  electorate,
-  followersNamed,
-  isCutOff,
-  leadershipTransferred,
-  unlessSteppedDown,
+  isIsolatingFault,
+  leadershipTransferSteps,
+  listRaftFollowers,
+  resumeUnlessSteppedDown,
 } from "./shared/raft/leaderLost.js";
-import { evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
-import { raftIncident } from "./shared/raft/raftModel.js";
-import { ticksOf } from "./shared/raft/tickLaws.js";
-import { votingMembers } from "./shared/settings/fields.js";
-import { between, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
+import { createRaftElectionModel } from "./shared/raft/raftModel.js";
+import { discretizeToTicks } from "./shared/raft/tickLaws.js";
+import { voterCountSchema } from "./shared/settings/fields.js";
+import {
+  clampToRange,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  servers: votingMembers.describe("Voting servers, the leader included."),
-  raftMultiplier: count.describe("raft_multiplier."),
+const settings = strictObjectSchema({
+  servers: voterCountSchema.describe("Voting servers, the leader included."),
+  raftMultiplier: positiveIntegerSchema.describe("raft_multiplier."),
   preVote: z
     .boolean()
     .describe("Servers ask before they campaign; false: raft_prevote_disabled, and Consul before 1.20."),
   leaves: z.boolean().describe("leave_on_terminate of servers: one that is stopped hands its leadership over."),
-  roundTrip: duration.describe("A message there and back, written to disk: {default}."),
+  roundTrip: durationSchema.describe("A message there and back, written to disk: {default}."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesNumber } = rulesFrom<Settings>("Consul 1.0 and later, agent/config/builder.go");
+const { rejectNumber } = createSettingRuleBuilders<Settings>("Consul 1.0 and later, agent/config/builder.go");
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesNumber("raftMultiplier", between(1, 10), "performance.raft_multiplier must be between 1 and 10"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectNumber("raftMultiplier", clampToRange(1, 10), "performance.raft_multiplier must be between 1 and 10"),
 ];
 
 /** hashicorp/raft DefaultConfig: HeartbeatTimeout and ElectionTimeout 1000 ms, LeaderLeaseTimeout 500 ms. */
 const TIMEOUT = 1;
 const LEASE = 0.5;
 /** Mean age of the leader's last heartbeat, in timeouts. Heartbeats are U(0.1, 0.2) timeouts apart (replication.go). */
-const HEARD = 7 / 90;
+const MEAN_HEARTBEAT_AGE = 7 / 90;
 /**
  * hashicorp/raft has no ticks. The model divides a timeout into this many, which is fine enough to tell candidates
  * apart.
  */
-const TICKS = 200;
+const TICKS_PER_TIMEOUT = 200;
 
 /**
  * Failover model of Consul servers that lose their leader (hashicorp/raft). A follower repeatedly draws a timer from T
@@ -59,23 +63,25 @@ const TICKS = 200;
  * Sources: hashicorp/raft 1.7 config.go, raft.go (runFollower, runCandidate, requestVote, requestPreVote); Consul
  * raft_multiplier, leave_on_terminate, agent/consul/server.go (Leave, Shutdown).
  */
-export const consul = platform({
+export const consulPlatform = definePlatform({
   name: "consul",
   runs: ["majorityDecides"],
   settings,
   rules,
   faults: NODE_FAULTS,
-  clients: ({ servers, clients }, fault) => clientsWay({ attached: 1 / servers, ...clients }, isSilent(fault)),
-  members: ({ servers }) => followersNamed("server", servers),
-  returns: unlessSteppedDown,
-  disk: () => HASHICORP_DISK,
+  clients: ({ servers, clients }, fault) =>
+    buildClientRecoverySpec({ attached: 1 / servers, ...clients }, isUnresponsiveFault(fault)),
+  members: ({ servers }) => listRaftFollowers("server", servers),
+  returns: resumeUnlessSteppedDown,
+  disk: () => HASHICORP_DISK_FAULT_REACTIONS,
   told: () => ({
     affected: "all but those who allow stale reads",
     oldLeader: "sees the newer term and follows; what it had not committed is dropped",
   }),
   incident(settings, fault, _lasts, absences) {
-    if (fault === "stop" && settings.leaves) return inSteps(leadershipTransferred(settings.roundTrip));
-    return raftIncident(hashicorpRaft(settings), isCutOff(fault), absences);
+    if (fault === "stop" && settings.leaves)
+      return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
+    return createRaftElectionModel(buildHashicorpRaftParams(settings), isIsolatingFault(fault), absences);
   },
 });
 
@@ -84,32 +90,32 @@ export const consul = platform({
  * `extra` seconds, or undefined if the node's agent still responds. Observed: 7 to 10 s in patroni issue 522, and about
  * 14 s in issue 2868, where the node was also a Consul server.
  */
-export const nodeSessionsEnd = (fault: FaultKind, then = 0): Law | undefined =>
-  fault === "hostLoss" || isCutOff(fault) ? uniform({ from: 7 + then, to: 14 + then }) : undefined;
+export const consulSessionInvalidationTime = (fault: FaultKind, extra = 0): Distribution | undefined =>
+  fault === "hostLoss" || isIsolatingFault(fault) ? uniform({ from: 7 + extra, to: 14 + extra }) : undefined;
 
 /** Returns the Raft parameters of hashicorp/raft, for any platform that embeds it. */
-export function hashicorpRaft({
+export function buildHashicorpRaftParams({
   servers,
   raftMultiplier,
   preVote,
   roundTrip,
-}: Pick<Settings, "servers" | "raftMultiplier" | "preVote" | "roundTrip">): RaftRules {
+}: Pick<Settings, "servers" | "raftMultiplier" | "preVote" | "roundTrip">): RaftElectionParams {
   const timeout = TIMEOUT * raftMultiplier;
-  const tick = timeout / TICKS;
+  const tick = timeout / TICKS_PER_TIMEOUT;
   return {
-    ...electorate(servers),
+    ...countRaftFollowersAndMajority(servers),
     preVote,
     lease: "known",
     leaseTicks: 0,
     ...createFixedTimings(tick, roundTrip),
-    first: ticksOf(
-      (time) => campaignDensity(time / timeout + HEARD),
-      (1 - HEARD) * timeout,
-      (3 - HEARD) * timeout,
+    firstTimeout: discretizeToTicks(
+      (time) => campaignDensity(time / timeout + MEAN_HEARTBEAT_AGE),
+      (1 - MEAN_HEARTBEAT_AGE) * timeout,
+      (3 - MEAN_HEARTBEAT_AGE) * timeout,
       tick,
     ),
-    again: evenTicks(TICKS, TICKS),
-    stepsDown: evenTicks(Math.round((LEASE * raftMultiplier) / tick), 1),
+    retryTimeout: uniformTickDistribution(TICKS_PER_TIMEOUT, TICKS_PER_TIMEOUT),
+    stepDownTimeout: uniformTickDistribution(Math.round((LEASE * raftMultiplier) / tick), 1),
   };
 }
 

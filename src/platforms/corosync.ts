@@ -1,70 +1,80 @@
 import { z } from "zod";
-import { block, count } from "../input/document/fields.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Law } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { inMs } from "./shared/settings/fields.js";
-import { atLeast, atMost, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { definePlatform } from "./platform.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { millisecondSettingSchemas } from "./shared/settings/fields.js";
+import {
+  clampToMax,
+  clampToMin,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
+const settings = strictObjectSchema({
   nodes: z.int().min(2).describe("Nodes in the nodelist, the lost one included."),
-  token: inMs.span.describe("token, before the coefficient: {default}."),
-  tokenCoefficient: inMs.duration.describe("token_coefficient: what each node beyond the second adds to the token."),
-  retransmits: count.max(1000).describe("token_retransmits_before_loss_const."),
-  join: inMs.duration.describe("join: after it an unanswered join message is sent again."),
-  consensus: inMs.span.describe("consensus; 1.2 times the effective token unless told.").optional(),
+  token: millisecondSettingSchemas.positive.describe("token, before the coefficient: {default}."),
+  tokenCoefficient: millisecondSettingSchemas.duration.describe(
+    "token_coefficient: what each node beyond the second adds to the token.",
+  ),
+  retransmits: positiveIntegerSchema.max(1000).describe("token_retransmits_before_loss_const."),
+  join: millisecondSettingSchemas.duration.describe("join: after it an unanswered join message is sent again."),
+  consensus: millisecondSettingSchemas.positive
+    .describe("consensus; 1.2 times the effective token unless told.")
+    .optional(),
 });
 type Settings = z.output<typeof settings>;
 
 /** Maximum size of a Corosync ring (`PROCESSOR_COUNT_MAX`). */
-export const MAX_RING_NODES = 384;
+export const MAX_COROSYNC_RING_NODES = 384;
 
 /** Returns a rule that rejects more nodes than a Corosync ring can hold, for any platform that runs on one. */
-export const ringSizeRule = <Ring extends { nodes: number }>(): SettingRule<Ring> =>
-  rulesFrom<Ring>("Corosync 3.1, include/corosync/totem/totem.h: PROCESSOR_COUNT_MAX").refusesNumber(
+export const corosyncRingSizeRule = <Ring extends { nodes: number }>(): PlatformSettingConstraint<Ring> =>
+  createSettingRuleBuilders<Ring>("Corosync 3.1, include/corosync/totem/totem.h: PROCESSOR_COUNT_MAX").rejectNumber(
     "nodes",
-    atMost(MAX_RING_NODES),
-    `a Corosync ring has at most ${MAX_RING_NODES} nodes`,
+    clampToMax(MAX_COROSYNC_RING_NODES),
+    `a Corosync ring has at most ${MAX_COROSYNC_RING_NODES} nodes`,
   );
 
-const { refusesTime, usesTime } = rulesFrom<Settings>(
+const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
   "Corosync 3.1, exec/totemconfig.c: totem_volatile_config_read, totem_volatile_config_validate",
 );
 /** The shortest timeout that Corosync accepts: three ticks of a 100 Hz kernel. */
-const MINIMUM = 0.03;
+const MIN_TIMEOUT = 0.03;
 
-const milliseconds = (setting: keyof Settings, key: string): SettingRule<Settings> =>
-  refusesTime(setting, rounded(1000), `${key} is a whole number of milliseconds`);
+const wholeMsRule = (setting: keyof Settings, key: string): PlatformSettingConstraint<Settings> =>
+  rejectTime(setting, createRoundNearestAdjustment(1000), `${key} is a whole number of milliseconds`);
 
-const rules: readonly SettingRule<Settings>[] = [
-  ringSizeRule(),
-  milliseconds("token", "token"),
-  milliseconds("tokenCoefficient", "token_coefficient"),
-  milliseconds("join", "join"),
-  milliseconds("consensus", "consensus"),
-  refusesTime(
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  corosyncRingSizeRule(),
+  wholeMsRule("token", "token"),
+  wholeMsRule("tokenCoefficient", "token_coefficient"),
+  wholeMsRule("join", "join"),
+  wholeMsRule("consensus", "consensus"),
+  rejectTime(
     "token",
-    leastToken,
+    minToken,
     "the effective token, divided by token_retransmits_before_loss_const + 0.2, must be at least 30 ms",
   ),
-  usesTime("join", (join) => (join === 0 ? 0.05 : join), "0 stands for the default"),
-  refusesTime("join", atLeast(MINIMUM), "join may not be less than 30 ms"),
-  refusesTime("consensus", atLeast(MINIMUM), "consensus may not be less than 30 ms"),
-  refusesTime("consensus", (consensus, { join }) => Math.max(consensus, join), "consensus may not be less than join"),
-  refusesTime("join", mostJoin, "join may not be more than consensus, 1.2 times the effective token unless told"),
+  adjustTime("join", (join) => (join === 0 ? 0.05 : join), "0 stands for the default"),
+  rejectTime("join", clampToMin(MIN_TIMEOUT), "join may not be less than 30 ms"),
+  rejectTime("consensus", clampToMin(MIN_TIMEOUT), "consensus may not be less than 30 ms"),
+  rejectTime("consensus", (consensus, { join }) => Math.max(consensus, join), "consensus may not be less than join"),
+  rejectTime("join", maxJoin, "join may not be more than consensus, 1.2 times the effective token unless told"),
 ];
 
 /** Raises `token` until effective token ÷ (retransmits + 0.2) ≥ 30 ms. Corosync truncates to whole milliseconds. */
-function leastToken(token: number, { nodes, retransmits, tokenCoefficient }: Settings): number {
-  const least = Math.ceil(MINIMUM * 1000 * (retransmits + 0.2) - 1e-9) / 1000;
-  return Math.max(token, least - Math.max(0, nodes - 2) * tokenCoefficient);
+function minToken(token: number, { nodes, retransmits, tokenCoefficient }: Settings): number {
+  const min = Math.ceil(MIN_TIMEOUT * 1000 * (retransmits + 0.2) - 1e-9) / 1000;
+  return Math.max(token, min - Math.max(0, nodes - 2) * tokenCoefficient);
 }
 
-function mostJoin(join: number, settings: Settings): number {
+function maxJoin(join: number, settings: Settings): number {
   if (settings.consensus !== undefined) return join;
   return Math.min(join, Math.floor(1200 * effectiveToken(settings) + 1e-6) / 1000);
 }
@@ -78,7 +88,7 @@ const recovery = deterministic({ value: RECOVERY });
  * Fraction of membership changes that need a second join message. Observed in 6 of 65 with two survivors and 0 of 30
  * with one.
  */
-const JOIN_AGAIN = 0.1;
+const JOIN_RETRY_CHANCE = 0.1;
 
 /**
  * Membership model of Corosync's Totem ring. On an idle ring, the representative holds the token for up to the hold
@@ -88,22 +98,24 @@ const JOIN_AGAIN = 0.1;
  * new ring forms at once.
  * Sources: corosync.conf(5), exec/totemconfig.c (defaults), exec/totemsrp.c (gather, consensus).
  */
-export const corosync = platform({
+export const corosyncPlatform = definePlatform({
   name: "corosync",
   runs: [],
   settings,
   rules,
   faults: ["kill", "stop", "hostLoss", "partition", "linkDown", "freeze"],
   // A node can rejoin the ring even after the token is lost, until the others declare it failed.
-  returns: (settings) => (noticed) => rejoined(settings, noticed),
-  disk: () => anyDisk({ does: "the token needs no disk, so the node stays a member" }),
+  returns: (settings) => (detected) => timeToRejoin(settings, detected),
+  disk: () => sameReactionToAllDiskFaults({ does: "the token needs no disk, so the node stays a member" }),
   told: () => ({
     affected: "all that wait for messages of the ring, on every node",
     oldLeader: "forms a ring of its own, which is merged with that of the others",
   }),
   incident: (settings, fault) =>
-    inSteps([
-      ...(fault === "stop" ? [{ name: "leave", law: recovery, ends: "detected" as const }] : newMembership(settings)),
+    createSequentialFailoverModel([
+      ...(fault === "stop"
+        ? [{ name: "leave", law: recovery, ends: "detected" as const }]
+        : corosyncMembershipSteps(settings)),
       { name: "members", law: immediate(), ends: "restored" },
     ]),
 });
@@ -113,13 +125,13 @@ export const corosync = platform({
  * last holder retransmits it. Once it is lost, nodes exchange join messages until all have joined or the consensus
  * timeout excludes the rest (memb_join_process).
  */
-function rejoined(settings: Settings, lost: boolean): Law {
-  if (lost) return uniform({ from: RECOVERY, to: settings.join + RECOVERY });
+function timeToRejoin(settings: Settings, tokenLost: boolean): Distribution {
+  if (tokenLost) return uniform({ from: RECOVERY, to: settings.join + RECOVERY });
   return uniform({ from: 0, to: effectiveToken(settings) / (settings.retransmits + 0.2) });
 }
 
 /** Returns the steps from the loss of a node until the survivors have formed a new Corosync membership. */
-export function newMembership(settings: Settings): readonly Step[] {
+export function corosyncMembershipSteps(settings: Settings): readonly FailoverPhase[] {
   const token = effectiveToken(settings);
   const hold = holdTime(settings);
   return [
@@ -129,7 +141,7 @@ export function newMembership(settings: Settings): readonly Step[] {
     {
       name: "join again",
       law: deterministic({ value: settings.join }),
-      chance: settings.nodes > 2 ? JOIN_AGAIN : 0,
+      chance: settings.nodes > 2 ? JOIN_RETRY_CHANCE : 0,
     },
     { name: "recovery", law: recovery },
   ];

@@ -1,38 +1,42 @@
 import { z } from "zod";
-import { checksFailed } from "../cluster/detectors/checks.js";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, count } from "../input/document/fields.js";
+import { timeToFailHealthChecks } from "../cluster/detectors/checks.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { atLeast, rulesFrom } from "./shared/settings/settingRule.js";
+import { definePlatform } from "./platform.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { clampToMin, createSettingRuleBuilders } from "./shared/settings/settingRule.js";
 
-const settings = block({
+const settings = strictObjectSchema({
   struck: z.enum(["master", "data"]).describe("The node with the primary shard; master: it is the elected master too."),
-  checkInterval: span.describe("interval of cluster.fault_detection.leader_check and follower_check: {default}."),
-  checkTimeout: span.describe("timeout of both checks: {default}."),
-  checkRetries: count.max(1000).describe("retry_count of both checks."),
-  publishTimeout: span.describe("cluster.publish.timeout: {default}."),
-  tcpTimeout: span.describe(
+  checkInterval: positiveDurationSchema.describe(
+    "interval of cluster.fault_detection.leader_check and follower_check: {default}.",
+  ),
+  checkTimeout: positiveDurationSchema.describe("timeout of both checks: {default}."),
+  checkRetries: positiveIntegerSchema.max(1000).describe("retry_count of both checks."),
+  publishTimeout: positiveDurationSchema.describe("cluster.publish.timeout: {default}."),
+  tcpTimeout: positiveDurationSchema.describe(
     "Until TCP gives up a host that acknowledges nothing, by net.ipv4.tcp_retries2: {default}.",
   ),
-  diskCheck: span.describe("monitor.fs.health.refresh_interval: {default}."),
-  promotion: span.describe("From the removal of the node until a replica takes writes, on average: {default}."),
+  diskCheck: positiveDurationSchema.describe("monitor.fs.health.refresh_interval: {default}."),
+  promotion: positiveDurationSchema.describe(
+    "From the removal of the node until a replica takes writes, on average: {default}.",
+  ),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime } = rulesFrom<Settings>("Elasticsearch 8.16 and later, LeaderChecker.java");
+const { rejectTime } = createSettingRuleBuilders<Settings>("Elasticsearch 8.16 and later, LeaderChecker.java");
 
 /** Voting plus the new master's work on its first cluster state. Fitted to OpenSearch 3.5.0 on a loaded machine. */
-const ELECTION: Step = { name: "election", law: uniform({ from: 0.3, to: 1.7 }) };
+const ELECTION: FailoverPhase = { name: "election", law: uniform({ from: 0.3, to: 1.7 }) };
 /**
  * Probability that a new master has a second cluster state to publish before it marks the old master faulty. Fitted: 1
  * of 8 trials of OpenSearch 3.5.0.
  */
-const SECOND_STATE = 1 / 8;
+const SECOND_STATE_CHANCE = 1 / 8;
 
 /**
  * Failover model of writes to an Elasticsearch or OpenSearch shard that loses its primary. A replica is promoted once
@@ -44,14 +48,14 @@ const SECOND_STATE = 1 / 8;
  * Sources: Elasticsearch LeaderChecker.java, Publication.java, issue 42983, pull requests 60032 and 84200; logs of
  * OpenSearch 3.5.0.
  */
-export const elasticsearch = platform({
+export const elasticsearchPlatform = definePlatform({
   name: "elasticsearch",
   otherNames: ["opensearch", "elastic"],
   runs: ["majorityDecides"],
   settings,
   rules: [
-    refusesTime("checkInterval", atLeast(0.1), "the interval of a check must be 100 ms at least"),
-    refusesTime("checkTimeout", atLeast(0.001), "the timeout of a check must be 1 ms at least"),
+    rejectTime("checkInterval", clampToMin(0.1), "the interval of a check must be 100 ms at least"),
+    rejectTime("checkTimeout", clampToMin(0.001), "the timeout of a check must be 1 ms at least"),
   ],
   faults: NODE_FAULTS,
   disk: ({ diskCheck }) => ({
@@ -71,35 +75,45 @@ export const elasticsearch = platform({
     affected: "all who write to shards with a copy on the node, and all writers while there is no master",
     oldLeader: "joins again, and its shards catch up as replicas",
   }),
-  incident(settings, fault, lasts = Number.POSITIVE_INFINITY) {
+  incident(settings, fault, faultDuration = Number.POSITIVE_INFINITY) {
     const promotion = uniform({ from: 0.5 * settings.promotion, to: 1.5 * settings.promotion });
-    return inSteps([...untilRemoved(settings, fault, lasts), { name: "promotion", law: promotion, ends: "restored" }]);
+    return createSequentialFailoverModel([
+      ...nodeRemovalSteps(settings, fault, faultDuration),
+      { name: "promotion", law: promotion, ends: "restored" },
+    ]);
   },
 });
 
-function untilRemoved(settings: Settings, fault: FaultKind, lasts: number): Step[] {
+function nodeRemovalSteps(settings: Settings, fault: FaultKind, faultDuration: number): FailoverPhase[] {
   const { struck, checkInterval, checkTimeout, checkRetries, publishTimeout, tcpTimeout } = settings;
   const election = struck === "master" ? [ELECTION] : [];
-  if (!isSilent(fault)) return [{ name: "disconnected", law: immediate(), ends: "detected" }, ...election];
+  if (!isUnresponsiveFault(fault)) return [{ name: "disconnected", law: immediate(), ends: "detected" }, ...election];
 
-  const checks = checksFailed({ every: checkInterval, misses: checkRetries, timeout: checkTimeout });
+  const checks = timeToFailHealthChecks({ every: checkInterval, misses: checkRetries, timeout: checkTimeout });
   // The times below count from the first unanswered check. The host of a frozen process keeps its connections open.
   const closed = fault === "freeze" ? Number.POSITIVE_INFINITY : tcpTimeout;
-  const givenUp: Step[] = [
+  const detection: FailoverPhase[] = [
     { name: "next check", law: uniform({ from: 0, to: checkInterval }) },
-    { ...wait("checks", 0, Math.min(checks, closed)), ends: "detected" },
+    { ...waitStep("checks", 0, Math.min(checks, closed)), ends: "detected" },
     ...election,
   ];
-  if (struck === "data" || closed <= checks) return givenUp;
+  if (struck === "data" || closed <= checks) return detection;
 
   const faulty = Math.min(2 * checks, closed);
-  const published = (states: number) => Math.max(faulty, Math.min(checks + states * publishTimeout, closed, lasts));
+  const published = (states: number) =>
+    Math.max(faulty, Math.min(checks + states * publishTimeout, closed, faultDuration));
   return [
-    ...givenUp,
-    { ...wait("checks of the new master", checks, faulty), ends: "letGo" },
-    wait("first state", faulty, published(1)),
-    { ...wait("second state", published(1), published(2)), chance: publishTimeout < checks ? SECOND_STATE : 0 },
+    ...detection,
+    { ...waitStep("checks of the new master", checks, faulty), ends: "letGo" },
+    waitStep("first state", faulty, published(1)),
+    {
+      ...waitStep("second state", published(1), published(2)),
+      chance: publishTimeout < checks ? SECOND_STATE_CHANCE : 0,
+    },
   ];
 }
 
-const wait = (name: string, from: number, to: number): Step => ({ name, law: deterministic({ value: to - from }) });
+const waitStep = (name: string, from: number, to: number): FailoverPhase => ({
+  name,
+  law: deterministic({ value: to - from }),
+});

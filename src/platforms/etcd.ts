@@ -1,48 +1,56 @@
 import { z } from "zod";
-import { block, duration } from "../input/document/fields.js";
-import { platform } from "./platform.js";
-import { isSilent, NODE_FAULTS } from "./protocol.js";
-import { clientsWay } from "./shared/clients/clientsWay.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps } from "./shared/incident/steps.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
+import { definePlatform } from "./platform.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel } from "./shared/incident/steps.js";
 import {
+  countRaftFollowersAndMajority,
   createFixedTimings,
-  electorate,
-  followersNamed,
-  isCutOff,
-  leadershipTransferred,
-  unlessSteppedDown,
+  isIsolatingFault,
+  leadershipTransferSteps,
+  listRaftFollowers,
+  resumeUnlessSteppedDown,
 } from "./shared/raft/leaderLost.js";
-import { evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
-import { raftIncident } from "./shared/raft/raftModel.js";
-import { inMs, votingMembers } from "./shared/settings/fields.js";
-import { atLeast, atMost, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
+import { createRaftElectionModel } from "./shared/raft/raftModel.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
+import {
+  clampToMax,
+  clampToMin,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  members: votingMembers.describe("Voting members, the leader included."),
-  heartbeat: inMs.duration.describe("--heartbeat-interval: {default}."),
-  election: inMs.span.describe("--election-timeout: {default}."),
+const settings = strictObjectSchema({
+  members: voterCountSchema.describe("Voting members, the leader included."),
+  heartbeat: millisecondSettingSchemas.duration.describe("--heartbeat-interval: {default}."),
+  election: millisecondSettingSchemas.positive.describe("--election-timeout: {default}."),
   preVote: z.boolean().describe("--pre-vote."),
-  roundTrip: duration.describe("A message there and back, written to disk: {default}."),
+  roundTrip: durationSchema.describe("A message there and back, written to disk: {default}."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime, usesTime } = rulesFrom<Settings>("etcd 3.1 to 3.7, embed/config.go: Validate, ElectionTicks");
+const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
+  "etcd 3.1 to 3.7, embed/config.go: Validate, ElectionTicks",
+);
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime("heartbeat", rounded(1000), "--heartbeat-interval is a whole number of milliseconds"),
-  refusesTime("heartbeat", atLeast(0.001), "--heartbeat-interval must be more than 0"),
-  refusesTime("election", rounded(1000), "--election-timeout is a whole number of milliseconds"),
-  refusesTime(
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime("heartbeat", createRoundNearestAdjustment(1000), "--heartbeat-interval is a whole number of milliseconds"),
+  rejectTime("heartbeat", clampToMin(0.001), "--heartbeat-interval must be more than 0"),
+  rejectTime("election", createRoundNearestAdjustment(1000), "--election-timeout is a whole number of milliseconds"),
+  rejectTime(
     "election",
     (election, { heartbeat }) => Math.max(election, (5 * Math.round(heartbeat * 1000)) / 1000),
     "--election-timeout must be at least 5 times --heartbeat-interval",
   ),
-  refusesTime("election", atMost(50), "--election-timeout must be at most 50 s"),
-  usesTime("election", wholeTicks, "it counts in ticks of --heartbeat-interval, and cuts what is left over"),
+  rejectTime("election", clampToMax(50), "--election-timeout must be at most 50 s"),
+  adjustTime("election", truncateToTicks, "it counts in ticks of --heartbeat-interval, and cuts what is left over"),
 ];
 
-function wholeTicks(election: number, { heartbeat }: Settings): number {
+function truncateToTicks(election: number, { heartbeat }: Settings): number {
   const [timeout, tick] = [Math.round(election * 1000), Math.round(heartbeat * 1000)];
   return timeout % tick === 0 ? election : (timeout - (timeout % tick)) / 1000;
 }
@@ -54,17 +62,22 @@ function wholeTicks(election: number, { heartbeat }: Settings): number {
  * election timers were reset just before the fault. With an idle leader, everything happens up to one heartbeat sooner.
  * Split votes form a second mode of the distribution, starting at 2 × the election timeout − one heartbeat.
  */
-export const etcd = platform({
+export const etcdPlatform = definePlatform({
   name: "etcd",
   runs: ["majorityDecides"],
   settings,
   rules,
   faults: NODE_FAULTS,
-  clients: ({ members, clients }, fault) => clientsWay({ attached: 1 / members, ...clients }, isSilent(fault)),
-  members: ({ members }) => followersNamed("member", members),
-  returns: unlessSteppedDown,
+  clients: ({ members, clients }, fault) =>
+    buildClientRecoverySpec({ attached: 1 / members, ...clients }, isUnresponsiveFault(fault)),
+  members: ({ members }) => listRaftFollowers("member", members),
+  returns: resumeUnlessSteppedDown,
   disk: () => ({
-    ...anyDisk({ as: "kill", does: "the leader cannot save its log, and exits", source: "etcdserver/raft.go" }),
+    ...sameReactionToAllDiskFaults({
+      as: "kill",
+      does: "the leader cannot save its log, and exits",
+      source: "etcdserver/raft.go",
+    }),
     diskSlow: {
       as: "freeze",
       does: "the leader sends no heartbeats while it waits for its log",
@@ -76,8 +89,8 @@ export const etcd = platform({
     oldLeader: "sees the newer term and follows; what it had not committed is dropped",
   }),
   incident(settings, fault, _lasts, absences) {
-    if (fault === "stop") return inSteps(leadershipTransferred(settings.roundTrip));
-    return raftIncident(rulesOf(settings), isCutOff(fault), absences);
+    if (fault === "stop") return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
+    return createRaftElectionModel(buildRaftRules(settings), isIsolatingFault(fault), absences);
   },
 });
 
@@ -85,20 +98,20 @@ export const etcd = platform({
  * Returns etcd's Raft parameters.
  * @throws RangeError if there are fewer than three members, or the election timeout is shorter than a tick.
  */
-function rulesOf({ members, heartbeat, election, preVote, roundTrip }: Settings): RaftRules {
+function buildRaftRules({ members, heartbeat, election, preVote, roundTrip }: Settings): RaftElectionParams {
   const ticks = Math.floor(election / heartbeat + 1e-9);
   if (!(ticks >= 1)) throw new RangeError(`an election timeout of ${election} s is shorter than a tick`);
   return {
-    ...electorate(members),
+    ...countRaftFollowersAndMajority(members),
     preVote,
     keepsTimeout: true,
     lease: "recent",
     leaseTicks: ticks,
     ...createFixedTimings(heartbeat, roundTrip),
-    first: evenTicks(ticks, ticks),
-    again: evenTicks(ticks, ticks),
+    firstTimeout: uniformTickDistribution(ticks, ticks),
+    retryTimeout: uniformTickDistribution(ticks, ticks),
     // CheckQuorum runs once per election timeout. The first check still sees a majority from before the fault, and the
     // second fails.
-    stepsDown: evenTicks(ticks + 1, ticks),
+    stepDownTimeout: uniformTickDistribution(ticks + 1, ticks),
   };
 }

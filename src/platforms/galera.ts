@@ -1,42 +1,52 @@
 import type { z } from "zod";
-import { span } from "../input/distributions/lawNotation.js";
-import { block } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./protocol.js";
-import { INNODB_DISK } from "./shared/disks/innodb.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { atLeast, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodb.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import {
+  clampToMin,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  keepalive: span.describe("evs.keepalive_period: {default}."),
-  suspect: span.describe("evs.suspect_timeout: {default}."),
-  check: span.describe("evs.inactive_check_period: {default}."),
-  joinRetrans: span.describe("evs.join_retrans_period: {default}."),
+const settings = strictObjectSchema({
+  keepalive: positiveDurationSchema.describe("evs.keepalive_period: {default}."),
+  suspect: positiveDurationSchema.describe("evs.suspect_timeout: {default}."),
+  check: positiveDurationSchema.describe("evs.inactive_check_period: {default}."),
+  joinRetrans: positiveDurationSchema.describe("evs.join_retrans_period: {default}."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime } = rulesFrom<Settings>("Galera 3 and 4, gcomm/src/evs_proto.cpp (check_range), defaults.cpp");
+const { rejectTime } = createSettingRuleBuilders<Settings>(
+  "Galera 3 and 4, gcomm/src/evs_proto.cpp (check_range), defaults.cpp",
+);
 
 /**
  * Caps `value` at `whole / divisor`, rounded down to whole milliseconds. A value within the cap is returned unchanged.
  */
-const atMostShare = (value: number, whole: number, parts: number): number =>
-  value <= whole / parts + 1e-9 ? value : Math.floor((whole / parts) * 1000 + 1e-6) / 1000;
+const capAtFraction = (value: number, whole: number, divisor: number): number =>
+  value <= whole / divisor + 1e-9 ? value : Math.floor((whole / divisor) * 1000 + 1e-6) / 1000;
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime("suspect", atLeast(0.3), "evs.suspect_timeout must be at least three times the least keepalive, PT0.1S"),
-  refusesTime(
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime(
+    "suspect",
+    clampToMin(0.3),
+    "evs.suspect_timeout must be at least three times the least keepalive, PT0.1S",
+  ),
+  rejectTime(
     "check",
-    (check, { suspect }) => atMostShare(check, suspect, 2),
+    (check, { suspect }) => capAtFraction(check, suspect, 2),
     "evs.inactive_check_period must be at most half of evs.suspect_timeout",
   ),
-  refusesTime("keepalive", atLeast(0.1), "evs.keepalive_period must be at least PT0.1S"),
-  refusesTime("joinRetrans", atLeast(0.1), "evs.join_retrans_period must be at least PT0.1S"),
-  refusesTime(
+  rejectTime("keepalive", clampToMin(0.1), "evs.keepalive_period must be at least PT0.1S"),
+  rejectTime("joinRetrans", clampToMin(0.1), "evs.join_retrans_period must be at least PT0.1S"),
+  rejectTime(
     "keepalive",
-    (keepalive, { suspect }) => atMostShare(keepalive, suspect, 3),
+    (keepalive, { suspect }) => capAtFraction(keepalive, suspect, 3),
     "evs.keepalive_period must be at most a third of evs.suspect_timeout",
   ),
 ];
@@ -53,7 +63,7 @@ const NEW_VIEW = uniform({ from: 0.05, to: 0.3 });
  * Sources: Galera 26.4 gcomm/src/evs_proto.cpp (check_inactive, shift_to, handle_retrans_timer); parameters, recovery
  * and WAN replication in the documentation.
  */
-export const galera = platform({
+export const galeraPlatform = definePlatform({
   name: "galera",
   otherNames: ["galera-cluster", "mariadb-galera"],
   runs: ["sharesLoad"],
@@ -61,21 +71,22 @@ export const galera = platform({
   settings,
   rules,
   faults: NODE_FAULTS,
-  disk: () => INNODB_DISK,
+  disk: () => INNODB_DISK_FAULT_REACTIONS,
   told: () => ({
     affected: "all who write, on every node",
     oldLeader: "refuses queries until it has joined again and been sent what it missed",
   }),
-  incident: (settings, fault) => inSteps(fault === "stop" ? [left] : silence(settings)),
+  incident: (settings, fault) =>
+    createSequentialFailoverModel(fault === "stop" ? [leaveStep] : suspicionSteps(settings)),
 });
 
-const left: Step = { name: "new view", law: NEW_VIEW, ends: "both" };
+const leaveStep: FailoverPhase = { name: "new view", law: NEW_VIEW, ends: "both" };
 
 /**
  * Returns the steps from a node going silent to the new view.
  * @throws RangeError if a node would be suspected between two of its keepalives.
  */
-function silence({ keepalive, suspect, check, joinRetrans }: Settings): readonly Step[] {
+function suspicionSteps({ keepalive, suspect, check, joinRetrans }: Settings): readonly FailoverPhase[] {
   if (!(suspect > keepalive)) {
     throw new RangeError(`suspect after ${suspect} s ends between keepalives ${keepalive} s apart`);
   }

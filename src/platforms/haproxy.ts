@@ -1,35 +1,44 @@
 import { z } from "zod";
-import { block, count } from "../input/document/fields.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { inMs } from "./shared/settings/fields.js";
-import { atMost, rulesFrom, type SettingRule, takenUp } from "./shared/settings/settingRule.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { millisecondSettingSchemas } from "./shared/settings/fields.js";
+import {
+  clampToMax,
+  createRoundUpAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  inter: inMs.span.describe("inter: from the end of a check to the start of the next."),
-  fastinter: inMs.span.describe("fastinter: the same after a failed check; inter unless told.").optional(),
-  fall: count.max(1000).describe("fall: failed checks in a row that make a server down."),
+const settings = strictObjectSchema({
+  inter: millisecondSettingSchemas.positive.describe("inter: from the end of a check to the start of the next."),
+  fastinter: millisecondSettingSchemas.positive
+    .describe("fastinter: the same after a failed check; inter unless told.")
+    .optional(),
+  fall: positiveIntegerSchema.max(1000).describe("fall: failed checks in a row that make a server down."),
   asks: z.enum(["connection", "answer"]).describe("answer: option httpchk."),
-  timeoutConnect: inMs.span.describe("timeout connect: {default}."),
-  timeoutCheck: inMs.span.describe("timeout check; unset, inter bounds the whole check.").optional(),
+  timeoutConnect: millisecondSettingSchemas.positive.describe("timeout connect: {default}."),
+  timeoutCheck: millisecondSettingSchemas.positive
+    .describe("timeout check; unset, inter bounds the whole check.")
+    .optional(),
   check: z.boolean().describe("check: the servers have health checks.").optional(),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime, usesTime } = rulesFrom<Settings>(
+const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
   "HAProxy 2.0 and later, src/tools.c: parse_time_err (up to the millisecond, at most 2147483647 ms)",
 );
 /** The longest timer that HAProxy supports, in seconds. */
-const LONGEST = 2147483.647;
-const TIMES = ["inter", "fastinter", "timeoutConnect", "timeoutCheck"] as const;
+const MAX_TIMER = 2147483.647;
+const TIME_SETTINGS = ["inter", "fastinter", "timeoutConnect", "timeoutCheck"] as const;
 
-const rules: readonly SettingRule<Settings>[] = TIMES.flatMap((setting) => [
-  usesTime(setting, takenUp(1000), "it counts in whole milliseconds, and takes the rest up"),
-  refusesTime(setting, atMost(LONGEST), "no timer is longer than 24.8 days"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = TIME_SETTINGS.flatMap((setting) => [
+  adjustTime(setting, createRoundUpAdjustment(1000), "it counts in whole milliseconds, and takes the rest up"),
+  rejectTime(setting, clampToMax(MAX_TIMER), "no timer is longer than 24.8 days"),
 ]);
 
 /**
@@ -39,7 +48,7 @@ const rules: readonly SettingRule<Settings>[] = TIMES.flatMap((setting) => [
  * Sources: doc/configuration.txt (inter, fastinter, fall, timeout check), src/check.c (the task is rearmed `inter`
  * after the end of a check).
  */
-export const haproxy = platform({
+export const haproxyPlatform = definePlatform({
   name: "haproxy",
   runs: ["sharesLoad"],
   settings,
@@ -47,9 +56,9 @@ export const haproxy = platform({
   faults: ["kill", "stop", "hostLoss", "partition", "freeze", "linkDown"],
   disk: ({ asks }) =>
     asks === "connection"
-      ? anyDisk({ does: "a check that only connects still passes (asks)" })
+      ? sameReactionToAllDiskFaults({ does: "a check that only connects still passes (asks)" })
       : {
-          ...anyDisk({ as: "kill", does: "a check whose page writes to the disk gets an error" }),
+          ...sameReactionToAllDiskFaults({ as: "kill", does: "a check whose page writes to the disk gets an error" }),
           diskSlow: { as: "freeze", does: "a check whose page writes to the disk hangs" },
         },
   told: () => ({
@@ -57,13 +66,13 @@ export const haproxy = platform({
     oldLeader: "gets requests again when it has passed its checks (rise)",
   }),
   incident(settings, fault) {
-    const takes = failedCheck(settings, fault);
-    return inSteps(takes === undefined ? [] : checksUntilDown(settings, takes));
+    const checkTime = failedCheckTime(settings, fault);
+    return createSequentialFailoverModel(checkTime === undefined ? [] : failedCheckSteps(settings, checkTime));
   },
 });
 
 /** Returns how many seconds a check takes to fail, or undefined if it passes. */
-function failedCheck(settings: Settings, fault: FaultKind): number | undefined {
+function failedCheckTime(settings: Settings, fault: FaultKind): number | undefined {
   const { inter, asks, timeoutConnect, timeoutCheck } = settings;
   if (settings.check === false) return undefined;
   if (fault === "kill" || fault === "stop") return 0;
@@ -71,14 +80,14 @@ function failedCheck(settings: Settings, fault: FaultKind): number | undefined {
   return timeoutCheck === undefined ? inter : Math.min(inter, timeoutConnect);
 }
 
-function checksUntilDown({ inter, fastinter = inter, fall }: Settings, takes: number): readonly Step[] {
-  const checks = Array.from({ length: fall }, (_, check): Step[] => [
+function failedCheckSteps({ inter, fastinter = inter, fall }: Settings, checkTime: number): readonly FailoverPhase[] {
+  const checks = Array.from({ length: fall }, (_, check): FailoverPhase[] => [
     check === 0
       ? { name: "next check", law: uniform({ from: 0, to: inter }) }
       : { name: `pause ${check}`, law: deterministic({ value: fastinter }) },
     {
       name: `failed check ${check + 1}`,
-      law: deterministic({ value: takes }),
+      law: deterministic({ value: checkTime }),
       ...(check === fall - 1 && { ends: "both" }),
     },
   ]);

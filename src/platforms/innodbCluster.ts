@@ -1,35 +1,45 @@
 import type { z } from "zod";
-import { span } from "../input/distributions/lawNotation.js";
-import { block } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { isSilent, NODE_FAULTS } from "./protocol.js";
-import { clientsWay } from "./shared/clients/clientsWay.js";
-import { INNODB_DISK } from "./shared/disks/innodb.js";
-import { inSteps } from "./shared/incident/steps.js";
-import { inS } from "./shared/settings/fields.js";
-import { atMost, only, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { definePlatform } from "./platform.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
+import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodb.js";
+import { createSequentialFailoverModel } from "./shared/incident/steps.js";
+import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import {
+  clampToMax,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+  replaceWithConstant,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  unreachable: span.describe("Silence until a member is unreachable: {default}."),
-  expel: inS.duration.describe("group_replication_member_expel_timeout: {default}."),
-  router: span.describe("Until MySQL Router sends writes to the new primary."),
+const settings = strictObjectSchema({
+  unreachable: positiveDurationSchema.describe("Silence until a member is unreachable: {default}."),
+  expel: secondsSettingSchemas.duration.describe("group_replication_member_expel_timeout: {default}."),
+  router: positiveDurationSchema.describe("Until MySQL Router sends writes to the new primary."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime, usesTime } = rulesFrom<Settings>(
+const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
   "MySQL 8.0.13 and later, group_replication plugin: member_expel_timeout from 0 to 3600; manual, Expel Timeout",
 );
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime("unreachable", only(5), "the first 5 s of silence are fixed; no variable changes them"),
-  refusesTime("expel", rounded(1), "group_replication_member_expel_timeout is a whole number of seconds"),
-  usesTime("expel", atMost(3600), "group_replication_member_expel_timeout is an hour at most"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime("unreachable", replaceWithConstant(5), "the first 5 s of silence are fixed; no variable changes them"),
+  rejectTime(
+    "expel",
+    createRoundNearestAdjustment(1),
+    "group_replication_member_expel_timeout is a whole number of seconds",
+  ),
+  adjustTime("expel", clampToMax(3600), "group_replication_member_expel_timeout is an hour at most"),
 ];
 
 /** Time from the expulsion to a view without the member: one second, measured with MySQL 9.5.0. */
-const VIEW = 1;
+const VIEW_CHANGE = 1;
 /**
  * How long the expelling thread sleeps between two scans. The first scan is at the time of the suspicion
  * (gcs_xcom_control_interface.cc).
@@ -46,7 +56,7 @@ const ELECTION = uniform({ from: 0.1, to: 1 });
  * Sources: MySQL reference manual, group-replication-responses-failure-expel; WL#13773; Gcs_suspicions_manager of MySQL
  * 8.0 to 9.5.
  */
-export const innodbCluster = platform({
+export const innodbClusterPlatform = definePlatform({
   name: "innodb-cluster",
   otherNames: ["mysql-innodb-cluster"],
   runs: ["majorityDecides"],
@@ -54,10 +64,10 @@ export const innodbCluster = platform({
   rules,
   faults: NODE_FAULTS,
   clients({ router, clients }, fault) {
-    const way = clientsWay(clients, isSilent(fault));
-    return { ...way, learn: [{ name: "router", law: uniform({ from: 0, to: router }) }, ...way.learn] };
+    const recovery = buildClientRecoverySpec(clients, isUnresponsiveFault(fault));
+    return { ...recovery, learn: [{ name: "router", law: uniform({ from: 0, to: router }) }, ...recovery.learn] };
   },
-  disk: () => INNODB_DISK,
+  disk: () => INNODB_DISK_FAULT_REACTIONS,
   told: () => ({
     affected: "all who write",
     oldLeader: "learns that it was expelled, turns read-only, and rejoins as a secondary",
@@ -66,9 +76,12 @@ export const innodbCluster = platform({
     const expelled = [
       { name: "unreachable", law: deterministic({ value: unreachable }) },
       { name: "expel", law: deterministic({ value: SUSPICION_PERIOD * Math.ceil(expel / SUSPICION_PERIOD) }) },
-      { name: "view", law: deterministic({ value: VIEW }), ends: "detected" as const },
+      { name: "view", law: deterministic({ value: VIEW_CHANGE }), ends: "detected" as const },
     ];
-    const left = [{ name: "leave", law: deterministic({ value: 0 }), ends: "detected" as const }];
-    return inSteps([...(fault === "stop" ? left : expelled), { name: "election", law: ELECTION, ends: "restored" }]);
+    const leave = [{ name: "leave", law: deterministic({ value: 0 }), ends: "detected" as const }];
+    return createSequentialFailoverModel([
+      ...(fault === "stop" ? leave : expelled),
+      { name: "election", law: ELECTION, ends: "restored" },
+    ]);
   },
 });

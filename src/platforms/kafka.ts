@@ -1,55 +1,61 @@
 import { z } from "zod";
-import { block, count, duration } from "../input/document/fields.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
-import { AT_ONCE, clientsWay } from "./shared/clients/clientsWay.js";
-import { requireCoordinator } from "./shared/incident/coordinator.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
+import { definePlatform } from "./platform.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { buildClientRecoverySpec, INSTANT_CLIENT_RECOVERY } from "./shared/clients/clientsWay.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
 import {
+  countRaftFollowersAndMajority,
   createFixedTimings,
-  electorate,
-  followersNamed,
-  isCutOff,
-  leadershipTransferred,
+  isIsolatingFault,
+  leadershipTransferSteps,
+  listRaftFollowers,
 } from "./shared/raft/leaderLost.js";
-import { evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
-import { raftIncident } from "./shared/raft/raftModel.js";
-import { inMs, votingMembers } from "./shared/settings/fields.js";
-import { rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
+import { createRaftElectionModel } from "./shared/raft/raftModel.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
+import {
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
+const settings = strictObjectSchema({
   version: z.literal([3, 4]).describe("Major version."),
   struck: z.enum(["broker", "controller"]).describe("Whom the fault strikes."),
-  brokerHeartbeat: inMs.span.describe("broker.heartbeat.interval.ms: {default}."),
-  brokerSession: inMs.span.describe("broker.session.timeout.ms: {default}."),
-  replicationFactor: count.describe("Replicas of each partition; with 1 none fails over.").optional(),
-  controllers: votingMembers.describe("Voting controllers, the active one included."),
-  fetchTimeout: inMs.span.describe("controller.quorum.fetch.timeout.ms: {default}."),
-  electionTimeout: inMs.span.describe("controller.quorum.election.timeout.ms: {default}."),
-  roundTrip: duration.describe("A message there and back, written to disk: {default}."),
+  brokerHeartbeat: millisecondSettingSchemas.positive.describe("broker.heartbeat.interval.ms: {default}."),
+  brokerSession: millisecondSettingSchemas.positive.describe("broker.session.timeout.ms: {default}."),
+  replicationFactor: positiveIntegerSchema.describe("Replicas of each partition; with 1 none fails over.").optional(),
+  controllers: voterCountSchema.describe("Voting controllers, the active one included."),
+  fetchTimeout: millisecondSettingSchemas.positive.describe("controller.quorum.fetch.timeout.ms: {default}."),
+  electionTimeout: millisecondSettingSchemas.positive.describe("controller.quorum.election.timeout.ms: {default}."),
+  roundTrip: durationSchema.describe("A message there and back, written to disk: {default}."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime } = rulesFrom<Settings>("Kafka 3.3 to 4.1, KRaftConfigs and QuorumConfig: values of type INT");
+const { rejectTime } = createSettingRuleBuilders<Settings>(
+  "Kafka 3.3 to 4.1, KRaftConfigs and QuorumConfig: values of type INT",
+);
 
-const milliseconds = (setting: keyof Settings, property: string): SettingRule<Settings> =>
-  refusesTime(setting, rounded(1000), `${property} is a whole number of milliseconds`);
+const wholeMsRule = (setting: keyof Settings, property: string): PlatformSettingConstraint<Settings> =>
+  rejectTime(setting, createRoundNearestAdjustment(1000), `${property} is a whole number of milliseconds`);
 
-const rules: readonly SettingRule<Settings>[] = [
-  milliseconds("brokerHeartbeat", "broker.heartbeat.interval.ms"),
-  milliseconds("brokerSession", "broker.session.timeout.ms"),
-  milliseconds("fetchTimeout", "controller.quorum.fetch.timeout.ms"),
-  milliseconds("electionTimeout", "controller.quorum.election.timeout.ms"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  wholeMsRule("brokerHeartbeat", "broker.heartbeat.interval.ms"),
+  wholeMsRule("brokerSession", "broker.session.timeout.ms"),
+  wholeMsRule("fetchTimeout", "controller.quorum.fetch.timeout.ms"),
+  wholeMsRule("electionTimeout", "controller.quorum.election.timeout.ms"),
 ];
 
 /** Time after which a fetch with no new data is answered. Assumed to be the default of fetch.max.wait.ms. */
 const FETCH_WAIT = 0.5;
 /** KRaft has no ticks. The model divides a fetch timeout into this many. */
-const TICKS = 1000;
+const TICKS_PER_TIMEOUT = 1000;
 
 /**
  * Failover model of Kafka in KRaft mode (without ZooKeeper). A broker is fenced when the controller has had no
@@ -60,25 +66,33 @@ const TICKS = 1000;
  * Sources: KRaftConfigs, QuorumConfig, QuorumController (maybeFenceStaleBrokerPeriodNs), raft FollowerState,
  * ProspectiveState and CandidateState of apache/kafka.
  */
-export const kafka = platform({
+export const kafkaPlatform = definePlatform({
   name: "kafka",
   runs: ["majorityDecides"],
   settings,
   rules,
   faults: NODE_FAULTS,
-  clients: ({ struck, clients }, fault) => (struck === "controller" ? AT_ONCE : clientsWay(clients, isSilent(fault))),
+  clients: ({ struck, clients }, fault) =>
+    struck === "controller" ? INSTANT_CLIENT_RECOVERY : buildClientRecoverySpec(clients, isUnresponsiveFault(fault)),
   members: ({ struck, controllers }) =>
     struck === "broker"
       ? { names: ["controller"], faults: ["kill", "freeze"] }
-      : followersNamed("controller", controllers),
+      : listRaftFollowers("controller", controllers),
   disk: ({ struck }) =>
     struck === "controller"
       ? {
-          ...anyDisk({ as: "kill", does: "the controller cannot write the metadata log, and exits" }),
+          ...sameReactionToAllDiskFaults({
+            as: "kill",
+            does: "the controller cannot write the metadata log, and exits",
+          }),
           diskSlow: { as: "freeze", does: "the controller answers no fetch while it waits for its log" },
         }
       : {
-          ...anyDisk({ as: "kill", does: "a broker whose only log directory fails halts", source: "LogManager.scala" }),
+          ...sameReactionToAllDiskFaults({
+            as: "kill",
+            does: "a broker whose only log directory fails halts",
+            source: "LogManager.scala",
+          }),
           diskSlow: { does: "heartbeats go on, so the broker keeps its partitions while producers wait" },
         },
   told: ({ struck }) => ({
@@ -96,7 +110,7 @@ export const kafka = platform({
     if (struck === "broker") {
       const { controllers, fetchTimeout, electionTimeout, brokerSession } = settings;
       const election = uniform({ from: fetchTimeout, to: fetchTimeout + electionTimeout });
-      return requireCoordinator(inSteps(brokerLost(settings, fault)), absences, {
+      return withCoordinatorOutages(createSequentialFailoverModel(brokerLossSteps(settings, fault)), absences, {
         decides: "session",
         replacement: () => (controllers >= 3 ? election : undefined),
         // A controller that becomes active starts a new session for every broker (ClusterControlManager.activate).
@@ -104,8 +118,8 @@ export const kafka = platform({
       });
     }
     return fault === "stop"
-      ? inSteps(leadershipTransferred(roundTrip))
-      : raftIncident(rulesOf(settings), isCutOff(fault), absences);
+      ? createSequentialFailoverModel(leadershipTransferSteps(roundTrip))
+      : createRaftElectionModel(buildRaftRules(settings), isIsolatingFault(fault), absences);
   },
 });
 
@@ -113,33 +127,42 @@ export const kafka = platform({
  * Returns the steps from the loss of a broker until its partitions have new leaders.
  * @throws RangeError if the session timeout is not longer than the heartbeat interval.
  */
-function brokerLost(settings: Settings, fault: FaultKind): readonly Step[] {
+function brokerLossSteps(settings: Settings, fault: FaultKind): readonly FailoverPhase[] {
   const { version, brokerHeartbeat, brokerSession, roundTrip } = settings;
-  const moved: Step[] =
+  const moved: FailoverPhase[] =
     settings.replicationFactor === 1 ? [] : [{ name: "leaders elected", law: immediate(), ends: "restored" }];
   if (fault === "stop")
     return [{ name: "handover", law: deterministic({ value: roundTrip }), ends: "detected" }, ...moved];
   if (!(brokerSession > brokerHeartbeat)) {
     throw new RangeError(`a session of ${brokerSession} s ends between heartbeats ${brokerHeartbeat} s apart`);
   }
-  const left = uniform({ from: brokerSession - brokerHeartbeat, to: brokerSession });
-  const look: Step = { name: "look", law: version === 3 ? immediate() : uniform({ from: 0, to: brokerSession / 8 }) };
-  return [{ name: "session", law: left }, { ...look, ends: "detected" }, ...moved];
+  const remaining = uniform({ from: brokerSession - brokerHeartbeat, to: brokerSession });
+  const scan: FailoverPhase = {
+    name: "look",
+    law: version === 3 ? immediate() : uniform({ from: 0, to: brokerSession / 8 }),
+  };
+  return [{ name: "session", law: remaining }, { ...scan, ends: "detected" }, ...moved];
 }
 
-function rulesOf({ version, controllers, fetchTimeout, electionTimeout, roundTrip }: Settings): RaftRules {
-  const tick = fetchTimeout / TICKS;
+function buildRaftRules({
+  version,
+  controllers,
+  fetchTimeout,
+  electionTimeout,
+  roundTrip,
+}: Settings): RaftElectionParams {
+  const tick = fetchTimeout / TICKS_PER_TIMEOUT;
   const ticks = (time: number) => Math.max(1, Math.round(time / tick));
   const wait = Math.min(FETCH_WAIT, fetchTimeout / 2);
   return {
-    ...electorate(controllers),
+    ...countRaftFollowersAndMajority(controllers),
     preVote: version === 4,
     lease: version === 4 ? "known" : "none",
     leaseTicks: 0,
     ...createFixedTimings(tick, roundTrip),
-    first: evenTicks(ticks(fetchTimeout - wait) + 1, ticks(wait)),
-    again: evenTicks(ticks(electionTimeout), ticks(electionTimeout)),
+    firstTimeout: uniformTickDistribution(ticks(fetchTimeout - wait) + 1, ticks(wait)),
+    retryTimeout: uniformTickDistribution(ticks(electionTimeout), ticks(electionTimeout)),
     // The leader resigns after 1.5 fetch timeouts without fetches from a majority (LeaderState).
-    stepsDown: evenTicks(ticks(1.5 * fetchTimeout), 1),
+    stepDownTimeout: uniformTickDistribution(ticks(1.5 * fetchTimeout), 1),
   };
 }

@@ -1,68 +1,81 @@
 import { z } from "zod";
-import { checksFailed } from "../cluster/detectors/checks.js";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, count, duration } from "../input/document/fields.js";
+import { timeToFailHealthChecks } from "../cluster/detectors/checks.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./protocol.js";
-import { requireCoordinator } from "./shared/incident/coordinator.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { inS } from "./shared/settings/fields.js";
-import { atLeast, only, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import {
+  clampToMin,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+  replaceWithConstant,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
+const settings = strictObjectSchema({
   workload: z.enum(["deployment", "volume", "statefulset"]).describe("What runs; volume: a ReadWriteOnce one."),
-  leaseRenewal: span.describe("From one renewal of the node's lease to the next: {default}."),
-  gracePeriod: span.describe("node-monitor-grace-period: {default}."),
-  monitorPeriod: span.describe("node-monitor-period: {default}."),
-  toleration: inS.duration.describe("tolerationSeconds of not-ready and unreachable: {default}."),
-  detach: duration.describe("Until a volume is detached by force, once its pod is deleted: {default}."),
+  leaseRenewal: positiveDurationSchema.describe("From one renewal of the node's lease to the next: {default}."),
+  gracePeriod: positiveDurationSchema.describe("node-monitor-grace-period: {default}."),
+  monitorPeriod: positiveDurationSchema.describe("node-monitor-period: {default}."),
+  toleration: secondsSettingSchemas.duration.describe("tolerationSeconds of not-ready and unreachable: {default}."),
+  detach: durationSchema.describe("Until a volume is detached by force, once its pod is deleted: {default}."),
   freedBy: z
     .enum(["nobody", "podDeleted", "nodeDeleted", "outOfServiceTaint", "storageDriver"])
     .describe("What frees a volume, or a StatefulSet's pod, of a lost node."),
-  freedAfter: duration.describe("From not ready until the pod or the node is deleted, or the taint is set: {default}."),
-  startFrom: duration.describe("Schedule, pull, start and be ready, at least."),
-  startTo: span.describe("Schedule, pull, start and be ready, at most."),
-  probePeriod: inS.duration.describe("periodSeconds of the liveness probe: {default}."),
-  probeTimeout: inS.duration.describe("timeoutSeconds of the liveness probe: {default}."),
-  probeFailures: count.max(1000).describe("failureThreshold of the liveness probe."),
-  termination: inS.duration.describe("terminationGracePeriodSeconds: {default}."),
-  shutdown: duration
+  freedAfter: durationSchema.describe(
+    "From not ready until the pod or the node is deleted, or the taint is set: {default}.",
+  ),
+  startFrom: durationSchema.describe("Schedule, pull, start and be ready, at least."),
+  startTo: positiveDurationSchema.describe("Schedule, pull, start and be ready, at most."),
+  probePeriod: secondsSettingSchemas.duration.describe("periodSeconds of the liveness probe: {default}."),
+  probeTimeout: secondsSettingSchemas.duration.describe("timeoutSeconds of the liveness probe: {default}."),
+  probeFailures: positiveIntegerSchema.max(1000).describe("failureThreshold of the liveness probe."),
+  termination: secondsSettingSchemas.duration.describe("terminationGracePeriodSeconds: {default}."),
+  shutdown: durationSchema
     .describe("Time from SIGTERM until the process exits, waiting for clients included; cut off at termination.")
     .optional(),
   livenessProbe: z.boolean().describe("The container has a liveness probe.").optional(),
 });
 type Settings = z.output<typeof settings>;
 
-const api = rulesFrom<Settings>("Kubernetes 1.13 and later, API of pods: integers of seconds");
-const defaults = rulesFrom<Settings>("Kubernetes, pkg/apis/core/v1/defaults.go: SetDefaults_Probe");
-const kubelet = rulesFrom<Settings>(
+const api = createSettingRuleBuilders<Settings>("Kubernetes 1.13 and later, API of pods: integers of seconds");
+const defaults = createSettingRuleBuilders<Settings>("Kubernetes, pkg/apis/core/v1/defaults.go: SetDefaults_Probe");
+const kubelet = createSettingRuleBuilders<Settings>(
   "Kubernetes 1.17 and later, pkg/kubelet/kubelet.go: nodeLeaseRenewIntervalFraction 0.25 of nodeLeaseDurationSeconds",
 );
-const controller = rulesFrom<Settings>(
+const controller = createSettingRuleBuilders<Settings>(
   "Kubernetes 1.6 and later, attach_detach_controller.go: ReconcilerMaxWaitForUnmountDuration",
 );
 
 /** Rounds to whole seconds, but never down to 0, which would select the default. */
-const wholeSeconds = (seconds: number): number => (seconds === 0 ? 0 : Math.max(1, rounded(1)(seconds)));
+const roundToSeconds = (seconds: number): number =>
+  seconds === 0 ? 0 : Math.max(1, createRoundNearestAdjustment(1)(seconds));
 
 /** The kube-controller-manager does not validate its node-monitor durations. */
-const rules: readonly SettingRule<Settings>[] = [
-  kubelet.refusesTime(
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  kubelet.rejectTime(
     "leaseRenewal",
-    rounded(4),
+    createRoundNearestAdjustment(4),
     "the lease is renewed after a quarter of nodeLeaseDurationSeconds, a whole number of them",
   ),
-  kubelet.refusesTime("leaseRenewal", atLeast(0.25), "nodeLeaseDurationSeconds must be more than 0"),
-  api.refusesTime("toleration", rounded(1), "tolerationSeconds is a whole number of seconds"),
-  api.refusesTime("probePeriod", wholeSeconds, "periodSeconds is a whole number of seconds"),
-  defaults.usesTime("probePeriod", (period) => period || 10, "0 stands for the default"),
-  api.refusesTime("probeTimeout", wholeSeconds, "timeoutSeconds is a whole number of seconds"),
-  defaults.usesTime("probeTimeout", (timeout) => timeout || 1, "0 stands for the default"),
-  api.refusesTime("termination", rounded(1), "terminationGracePeriodSeconds is a whole number of seconds"),
-  controller.refusesTime("detach", only(360), "the 6 min until a volume is detached by force are fixed"),
+  kubelet.rejectTime("leaseRenewal", clampToMin(0.25), "nodeLeaseDurationSeconds must be more than 0"),
+  api.rejectTime("toleration", createRoundNearestAdjustment(1), "tolerationSeconds is a whole number of seconds"),
+  api.rejectTime("probePeriod", roundToSeconds, "periodSeconds is a whole number of seconds"),
+  defaults.adjustTime("probePeriod", (period) => period || 10, "0 stands for the default"),
+  api.rejectTime("probeTimeout", roundToSeconds, "timeoutSeconds is a whole number of seconds"),
+  defaults.adjustTime("probeTimeout", (timeout) => timeout || 1, "0 stands for the default"),
+  api.rejectTime(
+    "termination",
+    createRoundNearestAdjustment(1),
+    "terminationGracePeriodSeconds is a whole number of seconds",
+  ),
+  controller.rejectTime("detach", replaceWithConstant(360), "the 6 min until a volume is detached by force are fixed"),
 ];
 
 /** The kubelet relists its containers every second (plegRelistPeriod). */
@@ -73,7 +86,7 @@ const RELIST = uniform({ from: 0, to: 1 });
  */
 const CONTROLLER_LEASE = uniform({ from: 13, to: 17 });
 /** The kubelet checks for disk pressure every 10 s. */
-const DISK_LOOK = uniform({ from: 0, to: 10 });
+const DISK_PRESSURE_CHECK = uniform({ from: 0, to: 10 });
 
 /**
  * Every 20 s (gcCheckPeriod), pod GC deletes pods whose node is out of service or has been gone for 40 s
@@ -86,7 +99,7 @@ const QUARANTINE = deterministic({ value: 40 });
  * exponentially, so pods were up 2 min to 3 min 20 s after a loss that was detected at 37 s (toleration 0 s; longhorn
  * issues 2178 and 4225).
  */
-const ATTACHED_ANEW = uniform({ from: 45, to: 105 });
+const REATTACH = uniform({ from: 45, to: 105 });
 
 /**
  * Failover model of a Kubernetes pod. The kubelet restarts a dead process in place, and a frozen one after its liveness
@@ -101,7 +114,7 @@ const ATTACHED_ANEW = uniform({ from: 45, to: 105 });
  * evictions: ComputeZoneState of node_lifecycle_controller.go, --unhealthy-zone-threshold,
  * --large-cluster-size-threshold, --node-eviction-rate and --secondary-node-eviction-rate.
  */
-export const kubernetes = platform({
+export const kubernetesPlatform = definePlatform({
   name: "kubernetes",
   otherNames: ["k8s"],
   runs: ["failsOver", "placesPods"],
@@ -112,11 +125,13 @@ export const kubernetes = platform({
   startsAsAfter: "stop",
   evictions: { always: 2, share: 0.55, largest: 50, pause: 10, slowPause: 100 },
   disk: ({ workload }) => ({
-    ...anyDisk({ does: "the node stays ready, and a container that is restarted meets the same disk" }),
+    ...sameReactionToAllDiskFaults({
+      does: "the node stays ready, and a container that is restarted meets the same disk",
+    }),
     ...(workload === "deployment" && {
       diskFull: {
         as: "stop",
-        after: DISK_LOOK,
+        after: DISK_PRESSURE_CHECK,
         does: "the kubelet evicts the pod for disk pressure, and it starts on another node",
       },
     }),
@@ -130,7 +145,7 @@ export const kubernetes = platform({
   }),
   members: () => ({ names: ["controller-manager"], faults: ["kill"] }),
   incident: (settings, fault, _lasts, absences) =>
-    requireCoordinator(inSteps(stepsOf(settings, fault)), absences, {
+    withCoordinatorOutages(createSequentialFailoverModel(buildSteps(settings, fault)), absences, {
       decides: "look",
       replacement: () => CONTROLLER_LEASE,
       // A new leader has no node timestamps, so it counts the grace period from its own start.
@@ -142,12 +157,12 @@ export const kubernetes = platform({
  * Returns the recovery steps for a fault.
  * @throws RangeError if a lease would expire between two renewals, or `startFrom` is not less than `startTo`.
  */
-function stepsOf(settings: Settings, fault: FaultKind): Step[] {
+function buildSteps(settings: Settings, fault: FaultKind): FailoverPhase[] {
   const { leaseRenewal, gracePeriod, startFrom, startTo, probePeriod, termination } = settings;
   if (!(gracePeriod > leaseRenewal)) throw new RangeError(`gracePeriod (${gracePeriod} s) must exceed leaseRenewal`);
   if (!(startFrom < startTo))
     throw new RangeError(`startFrom (${startFrom} s) must be less than startTo (${startTo} s)`);
-  const start: Step = { name: "start", law: uniform({ from: startFrom, to: startTo }), ends: "restored" };
+  const start: FailoverPhase = { name: "start", law: uniform({ from: startFrom, to: startTo }), ends: "restored" };
   switch (fault) {
     case "kill":
       return [{ name: "relist", law: RELIST, ends: "detected" }, start];
@@ -155,65 +170,72 @@ function stepsOf(settings: Settings, fault: FaultKind): Step[] {
       if (settings.livenessProbe === false) return [];
       return [
         { name: "probe", law: uniform({ from: 0, to: probePeriod }) },
-        { name: "failed probes", law: deterministic({ value: probesFailed(settings) }), ends: "detected" },
+        { name: "failed probes", law: deterministic({ value: probeFailureTime(settings) }), ends: "detected" },
         { name: "termination", law: deterministic({ value: termination }) },
         start,
       ];
     case "stop":
-      return [{ name: "drain", law: deterministic({ value: 0 }), ends: "detected" }, ...awaitExit(settings), start];
+      return [{ name: "drain", law: deterministic({ value: 0 }), ends: "detected" }, ...podExitSteps(settings), start];
     default:
-      return nodeLost(settings, start);
+      return nodeLossSteps(settings, start);
   }
 }
 
 /** A Deployment starts the new pod at once. A StatefulSet or a ReadWriteOnce volume needs the old one to have exited. */
-const awaitExit = ({ workload, shutdown = 0, termination }: Settings): Step[] =>
+const podExitSteps = ({ workload, shutdown = 0, termination }: Settings): FailoverPhase[] =>
   workload === "deployment"
     ? []
     : [{ name: "shutdown", law: deterministic({ value: Math.min(shutdown, termination) }), ends: "letGo" }];
 
-const probesFailed = ({ probePeriod, probeFailures, probeTimeout }: Settings): number =>
-  checksFailed({ every: probePeriod, misses: probeFailures, timeout: probeTimeout, fixedRate: true });
+const probeFailureTime = ({ probePeriod, probeFailures, probeTimeout }: Settings): number =>
+  timeToFailHealthChecks({ every: probePeriod, misses: probeFailures, timeout: probeTimeout, fixedRate: true });
 
-function nodeLost(settings: Settings, start: Step): Step[] {
+function nodeLossSteps(settings: Settings, start: FailoverPhase): FailoverPhase[] {
   const { workload, leaseRenewal, gracePeriod, monitorPeriod, toleration } = settings;
-  const notReady: Step[] = [
+  const notReady: FailoverPhase[] = [
     { name: "lease left", law: uniform({ from: gracePeriod - leaseRenewal, to: gracePeriod }) },
     { name: "look", law: uniform({ from: 0, to: monitorPeriod }), ends: "detected" },
   ];
   if (workload === "deployment")
     return [...notReady, { name: "toleration", law: deterministic({ value: toleration }), ends: "letGo" }, start];
-  const freed = freeing(settings);
-  return freed.length === 0 ? notReady : [...notReady, ...freed, start];
+  const release = releaseSteps(settings);
+  return release.length === 0 ? notReady : [...notReady, ...release, start];
 }
 
 /**
  * Returns the steps from NotReady until a pod or volume bound to the lost node may start elsewhere. Empty if that never
  * happens automatically.
  */
-function freeing({ workload, freedBy, freedAfter, detach, toleration, termination }: Settings): readonly Step[] {
-  const done: Step = { name: "freed", law: deterministic({ value: freedAfter }) };
-  const detached: Step = { name: "detach", law: deterministic({ value: detach }) };
+function releaseSteps({
+  workload,
+  freedBy,
+  freedAfter,
+  detach,
+  toleration,
+  termination,
+}: Settings): readonly FailoverPhase[] {
+  const freed: FailoverPhase = { name: "freed", law: deterministic({ value: freedAfter }) };
+  const detached: FailoverPhase = { name: "detach", law: deterministic({ value: detach }) };
   switch (freedBy) {
     case "nobody":
       return [];
     case "podDeleted":
-      return [{ ...done, ends: "letGo" }, detached];
+      return [{ ...freed, ends: "letGo" }, detached];
     case "nodeDeleted":
       return [
-        done,
+        freed,
         { name: "quarantine", law: QUARANTINE },
         { name: "pod collected", law: POD_GC, ends: "letGo" },
         detached,
       ];
     case "outOfServiceTaint":
-      return [done, { name: "pod collected", law: POD_GC, ends: "letGo" }];
+      return [freed, { name: "pod collected", law: POD_GC, ends: "letGo" }];
     case "storageDriver":
       return [
         { name: "toleration", law: deterministic({ value: toleration }) },
         { name: "termination", law: deterministic({ value: termination }), ends: "letGo" },
         // A StatefulSet creates its pod only now, so no earlier attach attempt has failed. Observed: 6 min 17 s.
-        ...(workload === "statefulset" ? [] : [{ name: "attached anew", law: ATTACHED_ANEW }]),
+        ...(workload === "statefulset" ? [] : [{ name: "attached anew", law: REATTACH }]),
       ];
   }
 }

@@ -1,54 +1,74 @@
 import type { z } from "zod";
-import { block, duration, share } from "../input/document/fields.js";
+import { durationSchema, fractionSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { isSilent, NODE_FAULTS } from "./protocol.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps } from "./shared/incident/steps.js";
+import { definePlatform } from "./platform.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel } from "./shared/incident/steps.js";
 import {
+  countRaftFollowersAndMajority,
   createFixedTimings,
-  electorate,
-  followersNamed,
-  isCutOff,
-  leadershipTransferred,
-  unlessSteppedDown,
+  isIsolatingFault,
+  leadershipTransferSteps,
+  listRaftFollowers,
+  resumeUnlessSteppedDown,
 } from "./shared/raft/leaderLost.js";
-import { type Awaited, evenTicks, type RaftRules } from "./shared/raft/raftElection.js";
-import { raftIncident } from "./shared/raft/raftModel.js";
-import { inMs, inS, votingMembers } from "./shared/settings/fields.js";
-import { atLeast, atMost, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import {
+  type LostMemberRequestTimeout,
+  type RaftElectionParams,
+  uniformTickDistribution,
+} from "./shared/raft/raftElection.js";
+import { createRaftElectionModel } from "./shared/raft/raftModel.js";
+import { millisecondSettingSchemas, secondsSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
+import {
+  clampToMax,
+  clampToMin,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  members: votingMembers.describe("Voting members, the primary included."),
-  heartbeat: inMs.span.describe("heartbeatIntervalMillis: {default}."),
-  election: inMs.span.describe("electionTimeoutMillis: {default}."),
-  heartbeatTimeout: inS.span.describe("heartbeatTimeoutSecs: {default}."),
-  watchdog: inS.span.describe("watchdogPeriodSeconds, which finds a disk that hangs; off unless told.").optional(),
-  offset: share.describe("replElectionTimeoutOffsetLimitFraction: {default}."),
-  roundTrip: duration.describe("A message there and back, written to disk: {default}."),
+const settings = strictObjectSchema({
+  members: voterCountSchema.describe("Voting members, the primary included."),
+  heartbeat: millisecondSettingSchemas.positive.describe("heartbeatIntervalMillis: {default}."),
+  election: millisecondSettingSchemas.positive.describe("electionTimeoutMillis: {default}."),
+  heartbeatTimeout: secondsSettingSchemas.positive.describe("heartbeatTimeoutSecs: {default}."),
+  watchdog: secondsSettingSchemas.positive
+    .describe("watchdogPeriodSeconds, which finds a disk that hangs; off unless told.")
+    .optional(),
+  offset: fractionSchema.describe("replElectionTimeoutOffsetLimitFraction: {default}."),
+  roundTrip: durationSchema.describe("A message there and back, written to disk: {default}."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime } = rulesFrom<Settings>("MongoDB 4.4 and later, repl_set_config.idl: smallExactInt64, gt 0");
-const { refusesNumber } = rulesFrom<Settings>("MongoDB 3.0 and later, repl_set_config.h: kMaxVotingMembers");
+const { rejectTime } = createSettingRuleBuilders<Settings>(
+  "MongoDB 4.4 and later, repl_set_config.idl: smallExactInt64, gt 0",
+);
+const { rejectNumber } = createSettingRuleBuilders<Settings>(
+  "MongoDB 3.0 and later, repl_set_config.h: kMaxVotingMembers",
+);
 
-const rules: readonly SettingRule<Settings>[] = [
-  rulesFrom<Settings>("MongoDB, SERVER-29947").refusesTime(
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  createSettingRuleBuilders<Settings>("MongoDB, SERVER-29947").rejectTime(
     "watchdog",
-    atLeast(60),
+    clampToMin(60),
     "watchdogPeriodSeconds must be 60 at least",
   ),
-  refusesNumber("members", atMost(7), "a replica set has at most 7 voting members"),
-  refusesTime("heartbeat", rounded(1000), "heartbeatIntervalMillis is a whole number of milliseconds"),
-  refusesTime("heartbeat", atLeast(0.001), "heartbeatIntervalMillis must be more than 0"),
-  refusesTime("heartbeatTimeout", rounded(1), "heartbeatTimeoutSecs is a whole number of seconds"),
-  refusesTime("election", rounded(1000), "electionTimeoutMillis is a whole number of milliseconds"),
-  refusesTime("election", atLeast(0.001), "electionTimeoutMillis must be more than 0"),
+  rejectNumber("members", clampToMax(7), "a replica set has at most 7 voting members"),
+  rejectTime(
+    "heartbeat",
+    createRoundNearestAdjustment(1000),
+    "heartbeatIntervalMillis is a whole number of milliseconds",
+  ),
+  rejectTime("heartbeat", clampToMin(0.001), "heartbeatIntervalMillis must be more than 0"),
+  rejectTime("heartbeatTimeout", createRoundNearestAdjustment(1), "heartbeatTimeoutSecs is a whole number of seconds"),
+  rejectTime("election", createRoundNearestAdjustment(1000), "electionTimeoutMillis is a whole number of milliseconds"),
+  rejectTime("election", clampToMin(0.001), "electionTimeoutMillis must be more than 0"),
 ];
 
 /** MongoDB has no ticks. The model divides an election timeout into this many. */
-const TICKS = 1000;
+const TICKS_PER_TIMEOUT = 1000;
 
 /**
  * Failover model of a MongoDB replica set that loses its primary during writes. A secondary calls an election after the
@@ -61,17 +81,17 @@ const TICKS = 1000;
  * Sources: MongoDB 8 replication_coordinator_impl.cpp (CatchupState), replication_coordinator_impl_heartbeat.cpp,
  * topology_coordinator.cpp (prepareHeartbeatRequestV1, latestKnownOpTimeSinceHeartbeatRestart), member_data.h.
  */
-export const mongodb = platform({
+export const mongodbPlatform = definePlatform({
   name: "mongodb",
   otherNames: ["mongo"],
   runs: ["majorityDecides"],
   settings,
   rules,
   faults: NODE_FAULTS,
-  members: ({ members }) => followersNamed("member", members),
-  returns: unlessSteppedDown,
+  members: ({ members }) => listRaftFollowers("member", members),
+  returns: resumeUnlessSteppedDown,
   disk: ({ watchdog }) => ({
-    ...anyDisk({
+    ...sameReactionToAllDiskFaults({
       as: "kill",
       does: "WiredTiger cannot write its journal, and mongod aborts",
       source: "logs of mongod with WT_PANIC",
@@ -92,15 +112,19 @@ export const mongodb = platform({
     oldLeader: "steps down, rolls back what no majority had, and follows",
   }),
   incident(settings, fault, _lasts, absences) {
-    if (fault === "stop") return inSteps(leadershipTransferred(settings.roundTrip));
-    const rules = rulesOf(settings);
-    return raftIncident(isSilent(fault) ? { ...rules, awaits: silentOne(settings) } : rules, isCutOff(fault), absences);
+    if (fault === "stop") return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
+    const rules = buildRaftRules(settings);
+    return createRaftElectionModel(
+      isUnresponsiveFault(fault) ? { ...rules, awaits: pendingHeartbeat(settings) } : rules,
+      isIsolatingFault(fault),
+      absences,
+    );
   },
 });
 
 /** Returns the timeouts of heartbeats to the lost primary. The next one is sent within one interval of the fault. */
-const silentOne = ({ heartbeat, heartbeatTimeout }: Settings): Awaited => ({
-  underWay: uniform({ from: heartbeatTimeout, to: heartbeatTimeout + heartbeat }),
+const pendingHeartbeat = ({ heartbeat, heartbeatTimeout }: Settings): LostMemberRequestTimeout => ({
+  inFlight: uniform({ from: heartbeatTimeout, to: heartbeatTimeout + heartbeat }),
   timeout: deterministic({ value: heartbeatTimeout }),
 });
 
@@ -108,20 +132,20 @@ const silentOne = ({ heartbeat, heartbeatTimeout }: Settings): Awaited => ({
  * Returns MongoDB's election parameters as Raft rules.
  * @throws RangeError if the heartbeat interval is not shorter than the election timeout.
  */
-function rulesOf({ members, heartbeat, election, offset, roundTrip }: Settings): RaftRules {
+function buildRaftRules({ members, heartbeat, election, offset, roundTrip }: Settings): RaftElectionParams {
   if (!(heartbeat < election)) {
     throw new RangeError(`heartbeats every ${heartbeat} s cannot prevent an election every ${election} s`);
   }
-  const tick = election / TICKS;
-  const random = Math.max(tick, offset * election);
+  const tick = election / TICKS_PER_TIMEOUT;
+  const jitter = Math.max(tick, offset * election);
   return {
-    ...electorate(members),
+    ...countRaftFollowersAndMajority(members),
     preVote: true,
     lease: "none",
     leaseTicks: 0,
     ...createFixedTimings(tick, roundTrip),
-    first: evenTicks(TICKS + 1, Math.max(1, Math.round(random / tick))),
-    again: evenTicks(TICKS, Math.max(1, Math.round(random / tick))),
-    stepsDown: evenTicks(TICKS, 1),
+    firstTimeout: uniformTickDistribution(TICKS_PER_TIMEOUT + 1, Math.max(1, Math.round(jitter / tick))),
+    retryTimeout: uniformTickDistribution(TICKS_PER_TIMEOUT, Math.max(1, Math.round(jitter / tick))),
+    stepDownTimeout: uniformTickDistribution(TICKS_PER_TIMEOUT, 1),
   };
 }

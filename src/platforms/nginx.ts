@@ -1,35 +1,43 @@
 import { z } from "zod";
-import { block, workRate } from "../input/document/fields.js";
+import { strictObjectSchema, throughputSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { erlang } from "../kernel/distributions/gamma.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps } from "./shared/incident/steps.js";
-import { inS } from "./shared/settings/fields.js";
-import { rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel } from "./shared/incident/steps.js";
+import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import {
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
+const settings = strictObjectSchema({
   maxFails: z.int().min(0).max(1000).describe("max_fails; 0 = never unavailable."),
-  failTimeout: inS.duration.describe("fail_timeout: {default}."),
-  connectTimeout: inS.span.describe("proxy_connect_timeout: {default}."),
-  readTimeout: inS.span.describe("proxy_read_timeout: {default}."),
-  requests: workRate
+  failTimeout: secondsSettingSchemas.duration.describe("fail_timeout: {default}."),
+  connectTimeout: secondsSettingSchemas.positive.describe("proxy_connect_timeout: {default}."),
+  readTimeout: secondsSettingSchemas.positive.describe("proxy_read_timeout: {default}."),
+  requests: throughputSchema
     .refine((rate) => rate > 0, "must be more than nothing")
     .describe("Requests that the server is given: {default}."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime } = rulesFrom<Settings>("nginx 1.0 and later, src/core/ngx_parse.c: ngx_parse_time");
+const { rejectTime } = createSettingRuleBuilders<Settings>("nginx 1.0 and later, src/core/ngx_parse.c: ngx_parse_time");
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime(
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime(
     "failTimeout",
-    (seconds) => (seconds > 0 ? Math.max(1, rounded(1)(seconds)) : 0),
+    (seconds) => (seconds > 0 ? Math.max(1, createRoundNearestAdjustment(1)(seconds)) : 0),
     "fail_timeout is a whole number of seconds",
   ),
-  refusesTime("connectTimeout", rounded(1000), "proxy_connect_timeout is a whole number of milliseconds"),
-  refusesTime("readTimeout", rounded(1000), "proxy_read_timeout is a whole number of milliseconds"),
+  rejectTime(
+    "connectTimeout",
+    createRoundNearestAdjustment(1000),
+    "proxy_connect_timeout is a whole number of milliseconds",
+  ),
+  rejectTime("readTimeout", createRoundNearestAdjustment(1000), "proxy_read_timeout is a whole number of milliseconds"),
 ];
 
 /**
@@ -39,14 +47,16 @@ const rules: readonly SettingRule<Settings>[] = [
  * often enough that the failures fall within one fail_timeout.
  * Sources: nginx.org, ngx_http_upstream_module (max_fails, fail_timeout), ngx_http_proxy_module.
  */
-export const nginx = platform({
+export const nginxPlatform = definePlatform({
   name: "nginx",
   runs: ["sharesLoad"],
   settings,
   rules,
   faults: ["kill", "stop", "hostLoss", "partition", "linkDown", "freeze"],
   disk: () => ({
-    ...anyDisk({ does: "an answer of 500 is no failed attempt, unless proxy_next_upstream names it" }),
+    ...sameReactionToAllDiskFaults({
+      does: "an answer of 500 is no failed attempt, unless proxy_next_upstream names it",
+    }),
     diskSlow: { as: "freeze", does: "requests hang until the read timeout" },
   }),
   told: () => ({
@@ -56,18 +66,18 @@ export const nginx = platform({
   incident(settings, fault) {
     const { maxFails, failTimeout, requests } = settings;
     // With fail_timeout=0 a server is tried again within the second.
-    if (maxFails === 0 || failTimeout === 0) return inSteps([]);
+    if (maxFails === 0 || failTimeout === 0) return createSequentialFailoverModel([]);
     if (maxFails / requests > failTimeout) {
       throw new RangeError(`${requests} requests/s are too few for max_fails ${maxFails} within ${failTimeout} s`);
     }
-    return inSteps([
+    return createSequentialFailoverModel([
       { name: "requests", law: erlang({ stages: maxFails, mean: maxFails / requests }) },
-      { name: "attempt", law: deterministic({ value: attempt(settings, fault) }), ends: "both" },
+      { name: "attempt", law: deterministic({ value: failedAttemptTime(settings, fault) }), ends: "both" },
     ]);
   },
 });
 
-function attempt({ connectTimeout, readTimeout }: Settings, fault: FaultKind): number {
+function failedAttemptTime({ connectTimeout, readTimeout }: Settings, fault: FaultKind): number {
   if (fault === "kill" || fault === "stop") return 0;
   return fault === "freeze" ? readTimeout : connectTimeout;
 }

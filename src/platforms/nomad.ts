@@ -1,38 +1,45 @@
 import { z } from "zod";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, count, duration, positive } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import {
+  durationSchema,
+  positiveIntegerSchema,
+  positiveNumberSchema,
+  strictObjectSchema,
+} from "../input/document/fields.js";
 import { mixture } from "../kernel/distributions/composite/mixture.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Law } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./protocol.js";
-import { requireCoordinator } from "./shared/incident/coordinator.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
 
-const settings = block({
-  nodes: count.describe("Client nodes of the region; many of them send heartbeats less often."),
-  minHeartbeatTtl: span.describe("min_heartbeat_ttl: {default}."),
-  maxHeartbeatsPerSecond: positive.describe("max_heartbeats_per_second."),
-  heartbeatGrace: span.describe("heartbeat_grace: {default}."),
-  failoverHeartbeatTtl: span.describe("failover_heartbeat_ttl: the TTL that a new leader gives every node.").optional(),
+const settings = strictObjectSchema({
+  nodes: positiveIntegerSchema.describe("Client nodes of the region; many of them send heartbeats less often."),
+  minHeartbeatTtl: positiveDurationSchema.describe("min_heartbeat_ttl: {default}."),
+  maxHeartbeatsPerSecond: positiveNumberSchema.describe("max_heartbeats_per_second."),
+  heartbeatGrace: positiveDurationSchema.describe("heartbeat_grace: {default}."),
+  failoverHeartbeatTtl: positiveDurationSchema
+    .describe("failover_heartbeat_ttl: the TTL that a new leader gives every node.")
+    .optional(),
   drains: z
     .boolean()
     .describe("A node is drained when it is stopped: drain_on_shutdown with leave_on_terminate, or by hand."),
-  restartDelay: span.describe("delay of the job's restart block: {default}."),
-  startFrom: duration.describe("Schedule, pull, start and be healthy, at least."),
-  startTo: span.describe("Schedule, pull, start and be healthy, at most."),
+  restartDelay: positiveDurationSchema.describe("delay of the job's restart block: {default}."),
+  startFrom: durationSchema.describe("Schedule, pull, start and be healthy, at least."),
+  startTo: positiveDurationSchema.describe("Schedule, pull, start and be healthy, at most."),
 });
 type Settings = z.output<typeof settings>;
 
 /** Maximum jitter of a restart, as a fraction of the restart delay. */
-const JITTER = 0.25;
+const RESTART_JITTER = 0.25;
 /** Time until the servers have a new leader. Measured with Nomad 1.11.3 and a raft_multiplier of 1. */
 const LEADER_ELECTION = uniform({ from: 2.5, to: 4 });
 /** Number of discrete values that approximate the range of heartbeat TTLs. */
-const TTLS = 32;
+const TTL_SAMPLES = 32;
 
 /**
  * Failover model of a Nomad service job (see `nomad-servers` for the loss of a server). A killed task is restarted in
@@ -42,7 +49,7 @@ const TTLS = 32;
  * Sources: hashicorp/nomad 2.0 nomad/heartbeat.go, client/client.go (registerAndHeartbeat),
  * taskrunner/restarts/restarts.go.
  */
-export const nomad = platform({
+export const nomadPlatform = definePlatform({
   name: "nomad",
   otherNames: ["hashicorp-nomad"],
   runs: ["failsOver", "placesPods"],
@@ -51,7 +58,7 @@ export const nomad = platform({
   faults: NODE_FAULTS,
   inPlace: ["kill"],
   startsAsAfter: "stop",
-  disk: () => anyDisk({ does: "the node still sends heartbeats, and its allocations stay" }),
+  disk: () => sameReactionToAllDiskFaults({ does: "the node still sends heartbeats, and its allocations stay" }),
   told: () => ({
     affected: "clients of the allocation",
     oldLeader: "is ready again and stops the allocations that were replaced; none moves back",
@@ -61,11 +68,11 @@ export const nomad = platform({
     const { startFrom, startTo, failoverHeartbeatTtl = 0 } = settings;
     if (!(startFrom < startTo))
       throw new RangeError(`startFrom (${startFrom} s) must be less than startTo (${startTo} s)`);
-    const incident = inSteps([
-      ...beforeStart(settings, fault),
+    const incident = createSequentialFailoverModel([
+      ...stepsBeforeStart(settings, fault),
       { name: "start", law: uniform({ from: startFrom, to: startTo }), ends: "restored" },
     ]);
-    return requireCoordinator(incident, absences, {
+    return withCoordinatorOutages(incident, absences, {
       decides: "grace",
       replacement: () => LEADER_ELECTION,
       warmUp: deterministic({ value: failoverHeartbeatTtl }),
@@ -73,14 +80,17 @@ export const nomad = platform({
   },
 });
 
-function beforeStart(settings: Settings, fault: FaultKind): Step[] {
+function stepsBeforeStart(settings: Settings, fault: FaultKind): FailoverPhase[] {
   const { drains, restartDelay, heartbeatGrace } = settings;
-  const known: Step = { name: "known", law: immediate(), ends: "detected" };
+  const detected: FailoverPhase = { name: "known", law: immediate(), ends: "detected" };
   if (fault === "kill")
-    return [known, { name: "restart delay", law: uniform({ from: restartDelay, to: (1 + JITTER) * restartDelay }) }];
-  if (fault === "stop" && drains) return [known];
+    return [
+      detected,
+      { name: "restart delay", law: uniform({ from: restartDelay, to: (1 + RESTART_JITTER) * restartDelay }) },
+    ];
+  if (fault === "stop" && drains) return [detected];
   return [
-    { name: "heartbeat due", law: ttlLeft(settings) },
+    { name: "heartbeat due", law: remainingTtl(settings) },
     { name: "grace", law: deterministic({ value: heartbeatGrace }), ends: "detected" },
   ];
 }
@@ -89,10 +99,13 @@ function beforeStart(settings: Settings, fault: FaultKind): Step[] {
  * Returns the heartbeat TTL that remains at the fault. Each TTL is one to two times the minimum, and a fault is more
  * likely to fall into a long one (length bias).
  */
-function ttlLeft({ nodes, minHeartbeatTtl, maxHeartbeatsPerSecond }: Settings): Law {
-  const least = Math.max(minHeartbeatTtl, nodes / maxHeartbeatsPerSecond);
-  const factors = Array.from({ length: TTLS }, (_, i) => 1 + (i + 0.5) / TTLS);
+function remainingTtl({ nodes, minHeartbeatTtl, maxHeartbeatsPerSecond }: Settings): Distribution {
+  const min = Math.max(minHeartbeatTtl, nodes / maxHeartbeatsPerSecond);
+  const factors = Array.from({ length: TTL_SAMPLES }, (_, i) => 1 + (i + 0.5) / TTL_SAMPLES);
   return mixture({
-    parts: factors.map((factor) => ({ weight: factor / (1.5 * TTLS), law: uniform({ from: 0, to: factor * least }) })),
+    parts: factors.map((factor) => ({
+      weight: factor / (1.5 * TTL_SAMPLES),
+      distribution: uniform({ from: 0, to: factor * min }),
+    })),
   });
 }

@@ -1,38 +1,43 @@
 import { z } from "zod";
-import { majority } from "../cluster/quorum/majority.js";
-import { block, duration } from "../input/document/fields.js";
+import { majoritySize } from "../cluster/quorum/majority.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { corosync, newMembership } from "./corosync.js";
-import { platform } from "./platform.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { inS } from "./shared/settings/fields.js";
-import { cut, rulesFrom, type SettingRule, within } from "./shared/settings/settingRule.js";
+import { corosyncMembershipSteps, corosyncPlatform } from "./corosync.js";
+import { definePlatform } from "./platform.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import {
+  createRoundDownAdjustment,
+  createSettingRuleBuilders,
+  nestSettingRules,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  ring: corosync.settings.describe("The Corosync ring below."),
+const settings = strictObjectSchema({
+  ring: corosyncPlatform.settings.describe("The Corosync ring below."),
   quorum: z.enum(["majority", "two_node", "qdevice"]).describe("How those that are left keep quorum."),
-  monitor: inS.span.describe("Interval of the recurring monitor: {default}."),
-  timeout: inS.span.describe("timeout of a monitor or a stop that hangs: {default}."),
-  fencing: duration.describe("Until the fence device confirms; 0s = stonith-enabled=false."),
+  monitor: secondsSettingSchemas.positive.describe("Interval of the recurring monitor: {default}."),
+  timeout: secondsSettingSchemas.positive.describe("timeout of a monitor or a stop that hangs: {default}."),
+  fencing: durationSchema.describe("Until the fence device confirms; 0s = stonith-enabled=false."),
 });
 type Settings = z.output<typeof settings>;
 
-const { usesTime } = rulesFrom<Settings>("Pacemaker 2 and 3, lib/common/strings.c: pcmk__parse_ms");
+const { adjustTime } = createSettingRuleBuilders<Settings>("Pacemaker 2 and 3, lib/common/strings.c: pcmk__parse_ms");
 
-const rules: readonly SettingRule<Settings>[] = [
-  ...within("ring", ({ ring }: Settings) => ring, corosync.rules),
-  usesTime("monitor", cut(1000), "the interval of an operation is cut to whole milliseconds"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  ...nestSettingRules("ring", ({ ring }: Settings) => ring, corosyncPlatform.rules),
+  adjustTime("monitor", createRoundDownAdjustment(1000), "the interval of an operation is cut to whole milliseconds"),
 ];
 
 /**
  * Fraction of incidents in which the controller reads the CIB, finds peer updates pending, sleeps for a second and
  * reads it again. Measured: 8 of 15.
  */
-const UPDATES_PENDING = 0.5;
+const CIB_REREAD_CHANCE = 0.5;
 /** daemons/controld/controld_schedulerd.c, "Re-asking for the CIB": sleep(1). */
-const PAUSE = deterministic({ value: 1 });
+const CIB_REREAD_PAUSE = deterministic({ value: 1 });
 /** Time for the controllers to agree on a DC, run the scheduler and start one small resource. Measured. */
 const TRANSITION = uniform({ from: 0.14, to: 0.23 });
 /** Time to stop and restart one small resource in place. Measured. */
@@ -45,7 +50,7 @@ const RECOVERY = uniform({ from: 0.1, to: 0.5 });
  * With `databaseFreeze`, that operation first hangs until its timeout.
  * Sources: Pacemaker Explained (cluster options, operations), daemons/controld.
  */
-export const pacemaker = platform({
+export const pacemakerPlatform = definePlatform({
   name: "pacemaker",
   runs: ["failsOver"],
   settings,
@@ -56,11 +61,11 @@ export const pacemaker = platform({
     diskFull: { does: "a monitor that writes nothing finds nothing" },
     diskSlow: {
       does: "the monitor and then the stop hang until their timeouts, and a failed stop has the node fenced",
-      steps: stopFails(settings, settings.timeout),
+      steps: stopFailureSteps(settings, settings.timeout),
     },
     diskLoss: {
       does: "the monitor and then the stop fail, and a failed stop has the node fenced",
-      steps: stopFails(settings, 0),
+      steps: stopFailureSteps(settings, 0),
     },
   }),
   told: ({ fencing }, fault) => ({
@@ -73,24 +78,25 @@ export const pacemaker = platform({
           : "was not fenced: its resources may run twice until the cluster stops them",
   }),
   incident(settings, fault) {
-    if (fault === "databaseKill") return inSteps(resourceLost(settings, 0));
-    if (fault === "databaseFreeze") return inSteps(resourceLost(settings, settings.timeout));
-    return inSteps(fault === "stop" ? RESOURCES_MOVED : nodeLost(settings));
+    if (fault === "databaseKill") return createSequentialFailoverModel(resourceFailureSteps(settings, 0));
+    if (fault === "databaseFreeze")
+      return createSequentialFailoverModel(resourceFailureSteps(settings, settings.timeout));
+    return createSequentialFailoverModel(fault === "stop" ? GRACEFUL_STOP_STEPS : nodeLossSteps(settings));
   },
 });
 
-const RESOURCES_MOVED: readonly Step[] = [
+const GRACEFUL_STOP_STEPS: readonly FailoverPhase[] = [
   { name: "leave", law: immediate(), ends: "detected" },
-  { name: "pause", law: PAUSE, chance: UPDATES_PENDING },
+  { name: "pause", law: CIB_REREAD_PAUSE, chance: CIB_REREAD_CHANCE },
   { name: "transition", law: TRANSITION, ends: "restored" },
 ];
 
-function nodeLost({ ring, quorum, fencing }: Settings): readonly Step[] {
-  if (!keepsQuorum(ring.nodes, quorum)) return newMembership(ring);
+function nodeLossSteps({ ring, quorum, fencing }: Settings): readonly FailoverPhase[] {
+  if (!keepsQuorum(ring.nodes, quorum)) return corosyncMembershipSteps(ring);
   return [
     // A node that returns before the new membership has formed is never considered lost.
-    ...newMembership(ring).map((step, i, all) => ({ ...step, decides: i === all.length - 1 })),
-    { name: "pause", law: PAUSE, chance: UPDATES_PENDING },
+    ...corosyncMembershipSteps(ring).map((step, i, all) => ({ ...step, decides: i === all.length - 1 })),
+    { name: "pause", law: CIB_REREAD_PAUSE, chance: CIB_REREAD_CHANCE },
     { name: "fence", law: deterministic({ value: fencing }) },
     { name: "transition", law: TRANSITION, ends: "restored" },
   ];
@@ -103,29 +109,29 @@ function nodeLost({ ring, quorum, fencing }: Settings): readonly Step[] {
 function keepsQuorum(nodes: number, quorum: Settings["quorum"]): boolean {
   if (quorum === "two_node" && nodes !== 2) throw new RangeError(`two_node is for 2 nodes, not ${nodes}`);
   const device = quorum === "qdevice" ? 1 : 0;
-  return quorum === "two_node" || nodes - 1 + device >= majority(nodes + device);
+  return quorum === "two_node" || nodes - 1 + device >= majoritySize(nodes + device);
 }
 
 /** Returns the step in which the next monitor operation fails, after hanging for `hangTime` seconds. */
-const monitorFails = ({ monitor }: Settings, hangs: number): Step => ({
+const monitorFailureStep = ({ monitor }: Settings, hangTime: number): FailoverPhase => ({
   name: "monitor",
-  law: uniform({ from: hangs, to: hangs + monitor }),
+  law: uniform({ from: hangTime, to: hangTime + monitor }),
   ends: "detected",
 });
 
-function resourceLost(settings: Settings, hangs: number): readonly Step[] {
-  return [monitorFails(settings, hangs), { name: "recovery", law: RECOVERY, ends: "restored" }];
+function resourceFailureSteps(settings: Settings, hangTime: number): readonly FailoverPhase[] {
+  return [monitorFailureStep(settings, hangTime), { name: "recovery", law: RECOVERY, ends: "restored" }];
 }
 
 /**
  * Returns the steps for a resource that fails to stop. It starts elsewhere only after its node is fenced, and is
  * blocked without fencing.
  */
-function stopFails(settings: Settings, hangs: number): readonly Step[] {
-  if (settings.fencing === 0) return [monitorFails(settings, hangs)];
+function stopFailureSteps(settings: Settings, hangTime: number): readonly FailoverPhase[] {
+  if (settings.fencing === 0) return [monitorFailureStep(settings, hangTime)];
   return [
-    monitorFails(settings, hangs),
-    { name: "stop", law: deterministic({ value: hangs }), decides: true },
+    monitorFailureStep(settings, hangTime),
+    { name: "stop", law: deterministic({ value: hangTime }), decides: true },
     { name: "fence", law: deterministic({ value: settings.fencing }) },
     { name: "transition", law: TRANSITION, ends: "restored" },
   ];

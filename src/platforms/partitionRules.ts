@@ -1,18 +1,22 @@
-import { CUT_KINDS, type CutKind, type OldPrimary } from "../cluster/membership/isolation/partitionHandling.js";
+import {
+  type IsolatedPrimaryBehavior,
+  NODE_DISCONNECTION_KINDS,
+  type NodeDisconnectionKind,
+} from "../cluster/membership/isolation/partitionHandling.js";
 import type { FaultKind } from "./protocol.js";
-import type { Platform } from "./registry.js";
-import type { SettingsOf } from "./shared/settings/defaults.js";
+import type { PlatformName } from "./registry.js";
+import type { PlatformSettings } from "./shared/settings/defaults.js";
 
 /**
  * Which nodes may serve on a platform during a network partition. The timing comes from the platform's incident model.
  */
-export interface PartitionRules {
+export interface PartitionServingRules {
   /**
    * Who decides: a majority of the nodes, nobody (each side acts alone), or an external arbiter, named as it would
    * appear in a sentence.
    */
   readonly decidedBy: "majority" | "nobody" | { readonly arbiter: string };
-  readonly oldPrimary: OldPrimary;
+  readonly oldPrimary: IsolatedPrimaryBehavior;
   /**
    * True if an operator must reconcile the data after a split-brain. Otherwise the old primary steps down
    * automatically.
@@ -27,7 +31,7 @@ export interface PartitionRules {
    * Why the platform does not determine who writes, if it does not. Completes a sentence that begins with the
    * platform's name.
    */
-  readonly leavesOpen?: string;
+  readonly limitation?: string;
   /** True if a provider runs the arbiter and the fencing as part of the service. */
   readonly isManaged?: boolean;
   /** True if the platform powers off a lost node, so that each node needs a fence device. */
@@ -40,32 +44,32 @@ export interface PartitionRules {
  * Returns who decides when the nodes vote. If the platform's settings have more voters than there are nodes, the extra
  * voters act as an external arbiter.
  */
-const voting = (voters: number, nodes: number): PartitionRules["decidedBy"] =>
+const decideByVotes = (voters: number, nodes: number): PartitionServingRules["decidedBy"] =>
   voters > nodes ? { arbiter: "the votes outside the nodes (platform.settings)" } : "majority";
 
 /** A write needs a majority, so the minority side cannot write. */
-const consensus = (): PartitionRules => ({ decidedBy: "majority", oldPrimary: "stops" });
+const consensus = (): PartitionServingRules => ({ decidedBy: "majority", oldPrimary: "stops" });
 
-const arbitrated = (arbiter: string, oldPrimary: OldPrimary = "stops"): PartitionRules => ({
+const arbitrated = (arbiter: string, oldPrimary: IsolatedPrimaryBehavior = "stops"): PartitionServingRules => ({
   decidedBy: { arbiter },
   oldPrimary,
 });
 
-const balanced = (): PartitionRules => arbitrated("the load balancer");
+const loadBalanced = (): PartitionServingRules => arbitrated("the load balancer");
 /**
  * With dynamic quorum the larger side continues, down to the last node. A two-node cluster is assumed to have a
  * witness.
  */
-const windowsCluster = (): PartitionRules => arbitrated("the quorum witness");
-const managed = (): PartitionRules => ({ ...arbitrated("the provider's control plane"), isManaged: true });
+const windowsCluster = (): PartitionServingRules => arbitrated("the quorum witness");
+const managed = (): PartitionServingRules => ({ ...arbitrated("the provider's control plane"), isManaged: true });
 
 /** Returns the rules for a platform that tracks membership but does not control the services that run on it. */
-const membershipOnly = (decidedBy: PartitionRules["decidedBy"], leavesOpen: string): PartitionRules => ({
+const membershipOnly = (decidedBy: PartitionServingRules["decidedBy"], limitation: string): PartitionServingRules => ({
   decidedBy,
   oldPrimary: "stopsWithoutQuorum",
   needsReconciling: true,
   hasConfigurableQuorum: true,
-  leavesOpen,
+  limitation,
 });
 const ONLY_MEMBERSHIP = "only tracks membership, and cannot say whether a node that is cut off stops writing";
 
@@ -73,7 +77,9 @@ const ONLY_MEMBERSHIP = "only tracks membership, and cannot say whether a node t
  * Partition rules by platform, derived from what each platform's file says about its old primary unless a comment names
  * a source. Unlike the timing, they are not validated against real daemons.
  */
-const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: number) => PartitionRules } = {
+const RULES_BY_PLATFORM: {
+  readonly [Name in PlatformName]: (settings: PlatformSettings<Name>, nodes: number) => PartitionServingRules;
+} = {
   etcd: consensus,
   consul: consensus,
   zookeeper: consensus,
@@ -89,7 +95,7 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
   galera: consensus,
   akka: consensus,
   vault: ({ storage, servers }, nodes) =>
-    storage === "raft" ? { decidedBy: voting(servers, nodes), oldPrimary: "stops" } : arbitrated("Consul"),
+    storage === "raft" ? { decidedBy: decideByVotes(servers, nodes), oldPrimary: "stops" } : arbitrated("Consul"),
   patroni: () => arbitrated("the store of the leader key"),
   "pg-auto-failover": () => arbitrated("the monitor"),
   // The primary lease gates promotion and does not fence (CloudNativePG 1.30 release notes).
@@ -110,7 +116,7 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
   keepalived: () => ({ decidedBy: "nobody", oldPrimary: "keepsWriting" }),
   pacemaker: ({ ring, quorum, fencing }, nodes) => ({
     decidedBy: {
-      majority: voting(ring.nodes, nodes),
+      majority: decideByVotes(ring.nodes, nodes),
       qdevice: { arbiter: "the quorum device" },
       two_node: fencing > 0 ? { arbiter: "the fence device" } : ("nobody" as const),
     }[quorum],
@@ -119,7 +125,7 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
     needsReconciling: true,
     hasConfigurableQuorum: true,
   }),
-  proxmox: (settings, nodes) => ({ decidedBy: voting(settings.nodes, nodes), oldPrimary: "stops" }),
+  proxmox: (settings, nodes) => ({ decidedBy: decideByVotes(settings.nodes, nodes), oldPrimary: "stops" }),
   windows: windowsCluster,
   "sql-server": windowsCluster,
   vsphere: () => arbitrated("the heartbeat datastores"),
@@ -134,12 +140,12 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
     };
   },
   nomad: () => arbitrated("the Nomad servers", "keepsWriting"),
-  haproxy: balanced,
-  nginx: balanced,
-  "aws-alb": balanced,
+  haproxy: loadBalanced,
+  nginx: loadBalanced,
+  "aws-alb": loadBalanced,
   rds: managed,
   aurora: managed,
-  corosync: (settings, nodes) => membershipOnly(voting(settings.nodes, nodes), ONLY_MEMBERSHIP),
+  corosync: (settings, nodes) => membershipOnly(decideByVotes(settings.nodes, nodes), ONLY_MEMBERSHIP),
   serf: () => membershipOnly("nobody", ONLY_MEMBERSHIP),
   cassandra: () => ({
     ...membershipOnly(
@@ -151,20 +157,25 @@ const RULES: { readonly [Name in Platform]: (settings: SettingsOf<Name>, nodes: 
 };
 
 /** Returns the partition rules of a platform with the given settings and number of nodes. */
-export const findPartitionRules = (platform: Platform, settings: object, nodes: number): PartitionRules =>
-  (RULES[platform] as (settings: object, nodes: number) => PartitionRules)(settings, nodes);
+export const getPartitionServingRules = (
+  platform: PlatformName,
+  settings: object,
+  nodes: number,
+): PartitionServingRules =>
+  (RULES_BY_PLATFORM[platform] as (settings: object, nodes: number) => PartitionServingRules)(settings, nodes);
 
 /** Returns whether a fault cuts a node off from the network. */
-export const isCut = (fault: FaultKind): fault is CutKind => CUT_KINDS.some((kind) => kind === fault);
+export const isNetworkIsolationFault = (fault: FaultKind): fault is NodeDisconnectionKind =>
+  NODE_DISCONNECTION_KINDS.some((kind) => kind === fault);
 
 /**
  * Returns whether a failover after this network cut leaves two writers, or null if the platform does not determine
  * that. A node whose link is down receives no writes, so it counts only if it is still a primary when it returns.
  */
-export function leavesTwoWriters(
-  { oldPrimary, needsReconciling = false, leavesOpen }: PartitionRules,
-  cut: CutKind,
+export function failoverLeavesTwoWriters(
+  { oldPrimary, needsReconciling = false, limitation }: PartitionServingRules,
+  cut: NodeDisconnectionKind,
 ): boolean | null {
-  if (leavesOpen) return null;
+  if (limitation) return null;
   return oldPrimary !== "stops" && (cut === "partition" || needsReconciling);
 }

@@ -1,65 +1,70 @@
 import { z } from "zod";
-import { block, duration } from "../input/document/fields.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { type Agent, PROMOTION, RESTART } from "./patroni/agent.js";
-import { dcsCut } from "./patroni/dcsCut.js";
-import { retriesWith } from "./patroni/etcdRetries.js";
-import { isDemoted, type LeaseWorld, leaseLost } from "./patroni/leaseLost.js";
-import { platform } from "./platform.js";
+import { PATRONI_PROMOTION_TIME, type PatroniAgentTiming, POSTGRES_RESTART_TIME } from "./patroni/agent.js";
+import { createDcsDisconnectModel } from "./patroni/dcsCut.js";
+import { listEtcdRetrySchedules } from "./patroni/etcdRetries.js";
+import { createPatroniLeaseLossModel, isPrimaryDemoted, type PatroniLeaseLossState } from "./patroni/leaseLost.js";
+import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./protocol.js";
-import { requireCoordinator } from "./shared/incident/coordinator.js";
-import type { Lock } from "./shared/incident/lease.js";
-import { type Lease, leaseOf } from "./shared/incident/lease.js";
-import { inS, votingMembers } from "./shared/settings/fields.js";
-import { rangeOf } from "./shared/settings/range.js";
-import { atLeast, cut, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
+import type { DistributedLockSpec } from "./shared/incident/lease.js";
+import { computeLeaseExpiry, type LeaseExpiry } from "./shared/incident/lease.js";
+import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
+import { uniformFromSettings } from "./shared/settings/range.js";
+import {
+  clampToMin,
+  createRoundDownAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
+const settings = strictObjectSchema({
   store: z.enum(["etcd", "consul", "kubernetes", "zookeeper"]).describe("What keeps the leader key."),
   serfHealth: z.boolean().describe("In Consul the key goes with its node, unless told; false: checks: [].").optional(),
-  ttl: inS.duration.describe("ttl of the leader key: {default}."),
-  loopWait: inS.duration.describe("loop_wait: {default}."),
-  retryTimeout: inS.duration.describe("retry_timeout: {default}."),
-  dcsMembers: votingMembers.describe("Members of etcd, asked one after another when none answers."),
-  stopFrom: duration.describe("PostgreSQL stops, its last checkpoint included, at least: {default}."),
-  stopTo: duration.describe("PostgreSQL stops, its last checkpoint included, at most: {default}."),
+  ttl: secondsSettingSchemas.duration.describe("ttl of the leader key: {default}."),
+  loopWait: secondsSettingSchemas.duration.describe("loop_wait: {default}."),
+  retryTimeout: secondsSettingSchemas.duration.describe("retry_timeout: {default}."),
+  dcsMembers: voterCountSchema.describe("Members of etcd, asked one after another when none answers."),
+  stopFrom: durationSchema.describe("PostgreSQL stops, its last checkpoint included, at least: {default}."),
+  stopTo: durationSchema.describe("PostgreSQL stops, its last checkpoint included, at most: {default}."),
 });
 type Settings = z.output<typeof settings>;
 
-const { usesTime } = rulesFrom<Settings>(
+const { adjustTime } = createSettingRuleBuilders<Settings>(
   "Patroni 3.2 and later, patroni/config.py: _validate_and_adjust_timeouts, _safe_copy_dynamic_configuration",
 );
-const LEAST = { ttl: 20, loopWait: 1, retryTimeout: 3 };
-const RULE = "loop_wait + 2 × retry_timeout must not exceed ttl";
+const MIN = { ttl: 20, loopWait: 1, retryTimeout: 3 };
+const TTL_CONSTRAINT = "loop_wait + 2 × retry_timeout must not exceed ttl";
 
 /** Patroni's adjustments of its timeouts. Before 3.2 nothing was adjusted, and the constraint was only documented. */
-const rules: readonly SettingRule<Settings>[] = [
-  usesTime("loopWait", cut(1), "it counts in whole seconds"),
-  usesTime("loopWait", atLeast(LEAST.loopWait), "loop_wait cannot be less than 1 s"),
-  usesTime("retryTimeout", cut(1), "it counts in whole seconds"),
-  usesTime("retryTimeout", atLeast(LEAST.retryTimeout), "retry_timeout cannot be less than 3 s"),
-  usesTime("ttl", cut(1), "it counts in whole seconds"),
-  usesTime("ttl", atLeast(LEAST.ttl), "ttl cannot be less than 20 s"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  adjustTime("loopWait", createRoundDownAdjustment(1), "it counts in whole seconds"),
+  adjustTime("loopWait", clampToMin(MIN.loopWait), "loop_wait cannot be less than 1 s"),
+  adjustTime("retryTimeout", createRoundDownAdjustment(1), "it counts in whole seconds"),
+  adjustTime("retryTimeout", clampToMin(MIN.retryTimeout), "retry_timeout cannot be less than 3 s"),
+  adjustTime("ttl", createRoundDownAdjustment(1), "it counts in whole seconds"),
+  adjustTime("ttl", clampToMin(MIN.ttl), "ttl cannot be less than 20 s"),
   // Order matters: `loop_wait` is adjusted using the `retry_timeout` as given.
-  usesTime("loopWait", loopLeft, RULE),
-  usesTime("retryTimeout", (retryTimeout, { ttl }) => Math.min(retryTimeout, mostRetry(ttl)), RULE),
+  adjustTime("loopWait", adjustLoopWait, TTL_CONSTRAINT),
+  adjustTime("retryTimeout", (retryTimeout, { ttl }) => Math.min(retryTimeout, maxRetryTimeout(ttl)), TTL_CONSTRAINT),
 ];
 
 /**
  * Returns `loop_wait` capped at what two retries leave of the TTL, or its minimum if even that leaves too little for
  * the retries.
  */
-function loopLeft(loopWait: number, { ttl, retryTimeout }: Settings): number {
-  return retryTimeout > mostRetry(ttl) ? LEAST.loopWait : Math.min(loopWait, ttl - 2 * retryTimeout);
+function adjustLoopWait(loopWait: number, { ttl, retryTimeout }: Settings): number {
+  return retryTimeout > maxRetryTimeout(ttl) ? MIN.loopWait : Math.min(loopWait, ttl - 2 * retryTimeout);
 }
 
 /** etcd's default election timeout in seconds. A follower campaigns after one to two timeouts. */
 const ETCD_ELECTION_TIMEOUT = 1;
 const ETCD_ELECTION = uniform({ from: ETCD_ELECTION_TIMEOUT, to: 2 * ETCD_ELECTION_TIMEOUT });
 
-const mostRetry = (ttl: number): number => Math.floor((ttl - LEAST.loopWait) / 2);
+const maxRetryTimeout = (ttl: number): number => Math.floor((ttl - MIN.loopWait) / 2);
 
 /**
  * Failover model of Patroni. The leader key is renewed every loop_wait and expires ttl after the last renewal, as soon
@@ -70,7 +75,7 @@ const mostRetry = (ttl: number): number => Math.floor((ttl - LEAST.loopWait) / 2
  * failover. If only the agent is killed and there is no watchdog, nothing demotes its database, so there are two
  * writers after the promotion. For a cut of only the link to etcd, see `createDcsDisconnectModel`.
  */
-export const patroni = platform({
+export const patroniPlatform = definePlatform({
   name: "patroni",
   runs: ["standbysFollow"],
   settings,
@@ -79,9 +84,9 @@ export const patroni = platform({
   inPlace: ["databaseKill"],
   passing: ["dcsCut"],
   // A primary that was cut off long enough to demote itself must restart its database.
-  returns: () => (noticed, world) => {
-    if (noticed) return undefined;
-    return isDemoted(world as LeaseWorld) ? RESTART : immediate();
+  returns: () => (detected, world) => {
+    if (detected) return undefined;
+    return isPrimaryDemoted(world as PatroniLeaseLossState) ? POSTGRES_RESTART_TIME : immediate();
   },
   disk: ({ loopWait }) => ({
     diskFull: {
@@ -94,7 +99,7 @@ export const patroni = platform({
       source: "patroni/ha.py",
       steps: [
         { name: "look", law: uniform({ from: 0, to: loopWait }), ends: "detected" },
-        { name: "promotion", law: PROMOTION, ends: "restored" },
+        { name: "promotion", law: PATRONI_PROMOTION_TIME, ends: "restored" },
       ],
     },
   }),
@@ -104,14 +109,13 @@ export const patroni = platform({
       "finds the key taken and demotes itself; with writes that no replica got it follows only after pg_rewind or a new copy",
   }),
   members: ({ store }) => ({ names: store === "etcd" ? ["etcd-leader"] : [], faults: ["kill", "freeze"] }),
-  incident(settings, fault, lasts = Number.POSITIVE_INFINITY, absences = []) {
-    const lease = leaseOf(leaderKey(settings), fault);
-    if (fault === "dcsCut") return dcsCut(agentWith(settings, lease), lease, lasts);
+  incident(settings, fault, faultDuration = Number.POSITIVE_INFINITY, absences = []) {
+    const lease = computeLeaseExpiry(buildPatroniLeaderKey(settings), fault);
+    if (fault === "dcsCut") return createDcsDisconnectModel(createAgent(settings, lease), lease, faultDuration);
     const { ttl, loopWait, retryTimeout } = settings;
-    const least = loopWait + 2 * retryTimeout;
-    if (!(least <= ttl))
-      throw new RangeError(`loop_wait + 2 × retry_timeout (${least} s) must not exceed ttl (${ttl} s)`);
-    return requireCoordinator(leaseLost(agentWith(settings, lease), lease, fault), absences, {
+    const min = loopWait + 2 * retryTimeout;
+    if (!(min <= ttl)) throw new RangeError(`loop_wait + 2 × retry_timeout (${min} s) must not exceed ttl (${ttl} s)`);
+    return withCoordinatorOutages(createPatroniLeaseLossModel(createAgent(settings, lease), lease, fault), absences, {
       decides: "leaseEnd",
       replacement: () => (settings.dcsMembers >= 3 ? ETCD_ELECTION : undefined),
       // A new etcd leader renews every lease for its whole TTL plus an election timeout (lessor.Promote).
@@ -124,19 +128,22 @@ export const patroni = platform({
  * Returns the agent's timing for the given settings.
  * @throws RangeError if `stopFrom` exceeds `stopTo`.
  */
-function agentWith({ loopWait, retryTimeout, dcsMembers, stopFrom, stopTo }: Settings, { lives }: Lease): Agent {
-  const stop = rangeOf("stop", { stopFrom, stopTo });
+function createAgent(
+  { loopWait, retryTimeout, dcsMembers, stopFrom, stopTo }: Settings,
+  { lifetime }: LeaseExpiry,
+): PatroniAgentTiming {
+  const stop = uniformFromSettings("stop", { stopFrom, stopTo });
   return {
-    nextLook: uniform({ from: 0, to: loopWait }),
-    leaseLeft: deterministic({ value: lives - loopWait }),
+    nextLoop: uniform({ from: 0, to: loopWait }),
+    leaseLeft: deterministic({ value: lifetime - loopWait }),
     retryTimeout,
-    retries: retriesWith(retryTimeout, dcsMembers),
+    retries: listEtcdRetrySchedules(retryTimeout, dcsMembers),
     stop,
   };
 }
 
 /** Seconds beyond loop_wait for which a replica waits for a leader update (patroni/dcs/kubernetes.py, watch). */
-const PATIENCE = 0.5;
+const WATCH_MARGIN = 0.5;
 
 /**
  * Returns the lock that Patroni requests from its DCS as the leader key. From Consul it requests half the TTL, because
@@ -144,15 +151,15 @@ const PATIENCE = 0.5;
  * Sources: Patroni 4.1 patroni/dcs/consul.py (set_ttl), kubernetes.py (_load_cluster, watch), zookeeper.py
  * (_kazoo_connect).
  */
-function leaderKey({ store, ttl, loopWait, serfHealth = true }: Settings): Lock {
+function buildPatroniLeaderKey({ store, ttl, loopWait, serfHealth = true }: Settings): DistributedLockSpec {
   switch (store) {
     case "etcd":
       return { store, ttl };
     case "consul":
       return { store, ttl: ttl / 2, serfHealth, lockDelay: 0 };
     case "kubernetes":
-      return { store, ttl, looks: loopWait + PATIENCE };
+      return { store, ttl, pollInterval: loopWait + WATCH_MARGIN };
     case "zookeeper":
-      return { store, ttl, pings: Math.max(loopWait - 2, 2) / 2 };
+      return { store, ttl, pingInterval: Math.max(loopWait - 2, 2) / 2 };
   }
 }

@@ -1,44 +1,57 @@
 import type { z } from "zod";
-import { block, count } from "../input/document/fields.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Law } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
-import { requireCoordinator } from "./shared/incident/coordinator.js";
-import { cutShort } from "./shared/incident/cutShort.js";
-import { lastToEnd } from "./shared/incident/race.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { orderedFailover, switchoverSetting } from "./shared/incident/switchover.js";
-import { inMs } from "./shared/settings/fields.js";
-import { atLeast, atMost, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { definePlatform } from "./platform.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
+import { createWaitForNodeReturnModel } from "./shared/incident/cutShort.js";
+import { longestWaitDistribution } from "./shared/incident/race.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
+import { millisecondSettingSchemas } from "./shared/settings/fields.js";
+import {
+  clampToMax,
+  clampToMin,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  period: inMs.span.describe("pgautofailover.health_check_period: {default}."),
-  timeout: inMs.span.describe("health_check_timeout, which each try at a silent node takes: {default}."),
-  retries: count.describe("health_check_max_retries."),
-  retryDelay: inMs.span.describe("health_check_retry_delay: {default}."),
-  unhealthy: inMs.span.describe("node_considered_unhealthy_timeout, without a report of the keeper: {default}."),
-  demote: inMs.span.describe("primary_demote_timeout, for which the old primary is waited for: {default}."),
-  switchover: switchoverSetting("pg_autoctl perform switchover"),
+const settings = strictObjectSchema({
+  period: millisecondSettingSchemas.positive.describe("pgautofailover.health_check_period: {default}."),
+  timeout: millisecondSettingSchemas.positive.describe(
+    "health_check_timeout, which each try at a silent node takes: {default}.",
+  ),
+  retries: positiveIntegerSchema.describe("health_check_max_retries."),
+  retryDelay: millisecondSettingSchemas.positive.describe("health_check_retry_delay: {default}."),
+  unhealthy: millisecondSettingSchemas.positive.describe(
+    "node_considered_unhealthy_timeout, without a report of the keeper: {default}.",
+  ),
+  demote: millisecondSettingSchemas.positive.describe(
+    "primary_demote_timeout, for which the old primary is waited for: {default}.",
+  ),
+  switchover: createSwitchoverSettingSchema("pg_autoctl perform switchover"),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesNumber, refusesTime } = rulesFrom<Settings>("pg_auto_failover 2.2, src/monitor/pg_auto_failover.c");
+const { rejectNumber, rejectTime } = createSettingRuleBuilders<Settings>(
+  "pg_auto_failover 2.2, src/monitor/pg_auto_failover.c",
+);
 
-const rules: readonly SettingRule<Settings>[] = [
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
   ...(["period", "timeout", "retryDelay", "unhealthy", "demote"] as const).map((setting) =>
-    refusesTime(setting, atLeast(0.001), "the monitor's times are 1 ms at least"),
+    rejectTime(setting, clampToMin(0.001), "the monitor's times are 1 ms at least"),
   ),
-  refusesNumber("retries", atMost(100), "health_check_max_retries must be between 1 and 100"),
+  rejectNumber("retries", clampToMax(100), "health_check_max_retries must be between 1 and 100"),
 ];
 
 /** A keeper reports every second (PG_AUTOCTL_KEEPER_SLEEP_TIME), and the monitor makes decisions only on a report. */
-const REPORT = 1;
+const REPORT_INTERVAL = 1;
 /** Duration of one report. Fitted to measurements on a busy machine. */
-const WORK = 0.25;
-const NEXT_REPORT = uniform({ from: WORK, to: WORK + REPORT });
+const REPORT_DURATION = 0.25;
+const NEXT_REPORT = uniform({ from: REPORT_DURATION, to: REPORT_DURATION + REPORT_INTERVAL });
 /** Time for the standby's state transitions before and after the wait. Fitted to measurements of an idle database. */
 const PROMOTION = uniform({ from: 0.6, to: 1.8 });
 /** pgautofailover.startup_grace_period: a monitor that has just started triggers no failover. */
@@ -59,7 +72,7 @@ const SWITCHOVER = uniform({ from: 2, to: 3.5 });
  * Sources: pg_auto_failover 2.2 group_state_machine.c, node_metadata.c (IsUnhealthy, IsDrainTimeExpired),
  * health_check_worker.c, keeper.c.
  */
-export const pgAutoFailover = platform({
+export const pgAutoFailoverPlatform = definePlatform({
   name: "pg-auto-failover",
   otherNames: ["pg_autoctl"],
   runs: ["standbysFollow"],
@@ -77,28 +90,28 @@ export const pgAutoFailover = platform({
   }),
   members: () => ({ names: ["monitor"], faults: ["kill"] }),
   plannedWork: { switchover: true },
-  incident(settings, fault, lasts, absences) {
-    if (fault === "stop" && settings.switchover) return inSteps(orderedFailover(SWITCHOVER));
+  incident(settings, fault, faultDuration, absences) {
+    if (fault === "stop" && settings.switchover) return createSequentialFailoverModel(switchoverSteps(SWITCHOVER));
     if (fault === "databaseKill") {
       // Without the monitor the keeper restarts the database in place, which takes about as long.
       const inPlace = absences?.some(({ at }) => at === 0) && { keeps: true as const };
-      return inSteps([
+      return createSequentialFailoverModel([
         { name: "exit", law: immediate(), ends: "detected" },
         { name: "handover", law: HANDOVER, ends: "restored", ...inPlace },
       ]);
     }
-    const wait: Step = { name: "demote timeout", law: deterministic({ value: settings.demote }) };
-    const incident = cutShort(
+    const wait: FailoverPhase = { name: "demote timeout", law: deterministic({ value: settings.demote }) };
+    const incident = createWaitForNodeReturnModel(
       [
-        { name: "unhealthy", law: unhealthyAfter(settings, fault) },
+        { name: "unhealthy", law: timeToUnhealthy(settings, fault) },
         { name: "standby reports", law: NEXT_REPORT, ends: "detected" },
         wait,
         { name: "promotion", law: PROMOTION, ends: "restored" },
       ],
-      { wait, after: isSilent(fault) ? lasts : undefined },
+      { wait, after: isUnresponsiveFault(fault) ? faultDuration : undefined },
     );
     // There is one monitor, and nothing replaces it.
-    return requireCoordinator(incident, absences, {
+    return withCoordinatorOutages(incident, absences, {
       decides: "unhealthy",
       replacement: () => undefined,
       warmUp: STARTUP_GRACE,
@@ -106,11 +119,14 @@ export const pgAutoFailover = platform({
   },
 });
 
-function unhealthyAfter({ period, timeout, retries, retryDelay, unhealthy }: Settings, fault: FaultKind): Law {
+function timeToUnhealthy(
+  { period, timeout, retries, retryDelay, unhealthy }: Settings,
+  fault: FaultKind,
+): Distribution {
   // The health checker also sleeps after its last attempt, before it marks the node as bad.
-  const tries = (retries + 1) * (retryDelay + (isSilent(fault) ? timeout : 0));
-  return lastToEnd([
-    uniform({ from: tries, to: tries + period }),
-    uniform({ from: Math.max(0, unhealthy - REPORT), to: unhealthy }),
+  const checkTime = (retries + 1) * (retryDelay + (isUnresponsiveFault(fault) ? timeout : 0));
+  return longestWaitDistribution([
+    uniform({ from: checkTime, to: checkTime + period }),
+    uniform({ from: Math.max(0, unhealthy - REPORT_INTERVAL), to: unhealthy }),
   ]);
 }

@@ -1,8 +1,8 @@
-import type { EvictionRule } from "../cluster/failover/evictionRule.js";
+import type { MassEvictionGuardSpec } from "../cluster/failover/evictionRule.js";
 import type { Model } from "../kernel/model.js";
-import type { HasClients } from "./shared/clients/clientsSettings.js";
-import type { ClientsWay } from "./shared/clients/clientsWay.js";
-import type { Absence } from "./shared/incident/absences.js";
+import type { WithClientSettings } from "./shared/clients/clientsSettings.js";
+import type { ClientRecoverySpec } from "./shared/clients/clientsWay.js";
+import type { OtherMemberOutage } from "./shared/incident/absences.js";
 import type { DiskFault } from "./shared/incident/disk.js";
 
 /**
@@ -30,16 +30,16 @@ export type FaultKind =
 export const NODE_FAULTS: readonly FaultKind[] = ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"];
 
 /** The other members that may be down during an incident, and the faults that can take them down. */
-export interface Members {
+export interface FaultableClusterMembers {
   readonly names: readonly string[];
-  readonly faults: readonly Absence["kind"][];
+  readonly faults: readonly OtherMemberOutage["kind"][];
 }
 
 /**
  * What a platform does between a fault and the restoration of service, as a small model of its own. Drills simulate
  * this model directly, and long-run simulations use distributions sampled from it.
  */
-export interface Protocol<Settings> {
+export interface PlatformFailoverModel<Settings> {
   readonly faults: readonly FaultKind[];
   /**
    * Faults that affect no node, last as long as the drill specifies, and may be tolerated. The service stays up until
@@ -63,21 +63,33 @@ export interface Protocol<Settings> {
   /** True if planned work migrates a node's workload live. */
   readonly movesRunning?: boolean;
   /** When the platform limits evictions from a zone that has lost many nodes. Omit it if the platform always evicts. */
-  readonly evictions?: EvictionRule;
+  readonly evictions?: MassEvictionGuardSpec;
   /**
    * Builds the model of one incident. It starts in steady state at the moment of the fault, marks `DETECTED` when the
    * cluster declares the failure, and is down until it marks `RESTORED`. All times are in seconds.
    * @param faultDuration when a fault listed in `passing` or `ending` ends. Default: never.
    * @param absences other members that are down during the incident.
    */
-  incident(settings: Settings, fault: FaultKind, lasts?: number, absences?: readonly Absence[]): Model;
+  incident(
+    settings: Settings,
+    fault: FaultKind,
+    faultDuration?: number,
+    absences?: readonly OtherMemberOutage[],
+  ): Model;
   /** Returns the named members that may be down during recovery. Omit it if no other member affects recovery. */
-  members?(settings: Settings): Members;
+  members?(settings: Settings): FaultableClusterMembers;
   /** Returns how clients recover, if that depends on more than `settings.clients`. */
-  clients?(settings: Settings & HasClients, fault: FaultKind): ClientsWay;
+  clients?(settings: Settings & WithClientSettings, fault: FaultKind): ClientRecoverySpec;
 }
 
-const SILENT: readonly FaultKind[] = ["hostLoss", "partition", "linkDown", "freeze", "databaseFreeze", "diskSlow"];
+const SILENT_FAULTS: readonly FaultKind[] = [
+  "hostLoss",
+  "partition",
+  "linkDown",
+  "freeze",
+  "databaseFreeze",
+  "diskSlow",
+];
 
 /** Returns whether the fault leaves its target unresponsive, without even refusing connections. */
-export const isSilent = (fault: FaultKind): boolean => SILENT.includes(fault);
+export const isUnresponsiveFault = (fault: FaultKind): boolean => SILENT_FAULTS.includes(fault);

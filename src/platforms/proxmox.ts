@@ -1,19 +1,19 @@
 import { z } from "zod";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, duration } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Law } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { ringSizeRule } from "./corosync.js";
-import { platform } from "./platform.js";
+import { corosyncRingSizeRule } from "./corosync.js";
+import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./protocol.js";
-import { awaitingReturn } from "./shared/incident/cutShort.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { rangeOf } from "./shared/settings/range.js";
+import { createNoFailoverModel } from "./shared/incident/cutShort.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { uniformFromSettings } from "./shared/settings/range.js";
 
-const settings = block({
+const settings = strictObjectSchema({
   nodes: z.int().min(2).describe("Votes in the cluster, a QDevice's included; two keep no quorum when one is lost."),
   struck: z
     .enum(["node", "master"])
@@ -21,9 +21,9 @@ const settings = block({
   shutdownPolicy: z
     .enum(["conditional", "failover", "freeze", "migrate"])
     .describe("shutdown_policy, for a node that is powered off in good order."),
-  shutdown: duration.describe("From the stop of its guests until such a node has left the cluster: {default}."),
-  bootFrom: duration.describe("A guest boots and its service starts, at least."),
-  bootTo: span.describe("A guest boots and its service starts, at most."),
+  shutdown: durationSchema.describe("From the stop of its guests until such a node has left the cluster: {default}."),
+  bootFrom: durationSchema.describe("A guest boots and its service starts, at least."),
+  bootTo: positiveDurationSchema.describe("A guest boots and its service starts, at most."),
 });
 type Settings = z.output<typeof settings>;
 
@@ -37,10 +37,10 @@ const WATCHDOG = 60;
 /** NodeStatus.pm, fence_delay. Counted from the last round in which the node was online. */
 const FENCE_DELAY = 60;
 /** pmxcfs memdb.c, CFS_LOCK_TIMEOUT. */
-const LOCK = 120;
+const LOCK_TIMEOUT = 120;
 
 const NEXT_ROUND = uniform({ from: 0, to: ROUND });
-const sinceLastRound = (seconds: number): Law => uniform({ from: seconds - ROUND, to: seconds });
+const sinceLastRound = (seconds: number): Distribution => uniform({ from: seconds - ROUND, to: seconds });
 
 /**
  * Failover model of Proxmox VE HA. A node without quorum cannot renew its lock, and its watchdog resets it after a
@@ -50,30 +50,32 @@ const sinceLastRound = (seconds: number): Law => uniform({ from: seconds - ROUND
  * Sources: pve-ha-manager 5.2 (CRM.pm, LRM.pm, NodeStatus.pm, Env/PVE2.pm get_pve_lock, and the logs of its regression
  * tests), pve-cluster 9.1.
  */
-export const proxmox = platform({
+export const proxmoxPlatform = definePlatform({
   name: "proxmox",
   otherNames: ["proxmox-ve", "proxmox-ha", "pve"],
   runs: ["failsOver", "placesPods"],
   settings,
-  rules: [ringSizeRule()],
+  rules: [corosyncRingSizeRule()],
   faults: NODE_FAULTS,
   inPlace: ["kill"],
   startsAsAfter: "kill",
   movesRunning: true,
-  disk: () => anyDisk({ does: "the guest pauses or hangs, but its process runs, which is all that HA asks" }),
+  disk: () =>
+    sameReactionToAllDiskFaults({ does: "the guest pauses or hangs, but its process runs, which is all that HA asks" }),
   told: () => ({
     affected: "all who use the guests struck",
     oldLeader: "has been reset by its watchdog, and joins without its guests",
   }),
-  incident(settings, fault, lasts) {
-    const boot: Step = { name: "boot", law: rangeOf("boot", settings), ends: "restored" };
-    if (fault === "freeze") return inSteps([]);
-    if (fault === "kill") return inSteps([{ name: "round", law: NEXT_ROUND, ends: "detected" }, boot]);
+  incident(settings, fault, faultDuration) {
+    const boot: FailoverPhase = { name: "boot", law: uniformFromSettings("boot", settings), ends: "restored" };
+    if (fault === "freeze") return createSequentialFailoverModel([]);
+    if (fault === "kill")
+      return createSequentialFailoverModel([{ name: "round", law: NEXT_ROUND, ends: "detected" }, boot]);
     const start = [{ name: "round of the new node", law: NEXT_ROUND }, boot];
-    if (fault === "stop") return inSteps(poweredOff(settings, start));
-    const watchdog: Step = { name: "watchdog", law: sinceLastRound(WATCHDOG), ends: "detected" };
-    if (settings.nodes < 3) return awaitingReturn([watchdog], lasts, start);
-    return inSteps([watchdog, ...fenced(settings), ...start]);
+    if (fault === "stop") return createSequentialFailoverModel(shutdownSteps(settings, start));
+    const watchdog: FailoverPhase = { name: "watchdog", law: sinceLastRound(WATCHDOG), ends: "detected" };
+    if (settings.nodes < 3) return createNoFailoverModel([watchdog], faultDuration, start);
+    return createSequentialFailoverModel([watchdog, ...fencingSteps(settings), ...start]);
   },
 });
 
@@ -81,20 +83,23 @@ export const proxmox = platform({
  * Returns the steps of a graceful power-off. The node releases its lock, but its guests move only after the fence
  * delay.
  */
-function poweredOff({ nodes, shutdownPolicy, shutdown }: Settings, start: readonly Step[]): Step[] {
+function shutdownSteps(
+  { nodes, shutdownPolicy, shutdown }: Settings,
+  start: readonly FailoverPhase[],
+): FailoverPhase[] {
   if (shutdownPolicy === "migrate") return [{ name: "migrated", law: immediate(), ends: "both" }];
-  const left: Step = { name: "shutdown", law: deterministic({ value: shutdown }), ends: "detected" };
-  if (shutdownPolicy === "freeze" || nodes < 3) return [left];
-  return [left, { name: "fence delay", law: sinceLastRound(FENCE_DELAY) }, ...start];
+  const shutdownStep: FailoverPhase = { name: "shutdown", law: deterministic({ value: shutdown }), ends: "detected" };
+  if (shutdownPolicy === "freeze" || nodes < 3) return [shutdownStep];
+  return [shutdownStep, { name: "fence delay", law: sinceLastRound(FENCE_DELAY) }, ...start];
 }
 
-function fenced({ struck }: Settings): Step[] {
+function fencingSteps({ struck }: Settings): FailoverPhase[] {
   // The other nodes try to acquire the master's lock every second, and the winner restarts the fence delay.
-  const asked = struck === "master" ? uniform({ from: FENCE_DELAY + 1, to: FENCE_DELAY + 2 }) : NEXT_ROUND;
+  const unlockRequest = struck === "master" ? uniform({ from: FENCE_DELAY + 1, to: FENCE_DELAY + 2 }) : NEXT_ROUND;
   return [
-    { name: "lock expires", law: deterministic({ value: LOCK - WATCHDOG }) },
+    { name: "lock expires", law: deterministic({ value: LOCK_TIMEOUT - WATCHDOG }) },
     // One round requests removal of the expired lock, and the next acquires it.
-    { name: "unlock asked", law: asked },
+    { name: "unlock asked", law: unlockRequest },
     { name: "lock taken", law: deterministic({ value: ROUND }) },
   ];
 }

@@ -1,31 +1,33 @@
 import type { z } from "zod";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, duration } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
-import type { Law } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { type ClusterSoftware, platform } from "./platform.js";
+import { definePlatform, type PlatformDefinition } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./protocol.js";
-import { anyDisk, type DiskReactions } from "./shared/incident/disk.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { orderedFailover } from "./shared/incident/switchover.js";
-import { rangeOf } from "./shared/settings/range.js";
-import { rulesFrom } from "./shared/settings/settingRule.js";
+import { type ReactionsByDiskFault, sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { switchoverSteps } from "./shared/incident/switchover.js";
+import { uniformFromSettings } from "./shared/settings/range.js";
+import { createSettingRuleBuilders } from "./shared/settings/settingRule.js";
 
-const settings = block({
-  from: duration.describe("A failover takes at least this."),
-  to: span.describe("A failover takes at most this."),
-  patience: duration.describe("A fault that is over sooner causes no failover: {default}; at most from."),
-  orderedFrom: duration
+const settings = strictObjectSchema({
+  from: durationSchema.describe("A failover takes at least this."),
+  to: positiveDurationSchema.describe("A failover takes at most this."),
+  patience: durationSchema.describe("A fault that is over sooner causes no failover: {default}; at most from."),
+  orderedFrom: durationSchema
     .describe("An ordered failover (stop) takes at least this. Default on RDS: from less patience.")
     .optional(),
-  orderedTo: duration
+  orderedTo: durationSchema
     .describe("An ordered failover (stop) takes at most this. Default on RDS: to less patience.")
     .optional(),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime, usesTime } = rulesFrom<Settings>("a range of times; the service itself has no setting for them");
+const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
+  "a range of times; the service itself has no setting for them",
+);
 const NOT_SLOWER = "an ordered failover takes no longer than an unplanned one";
 
 /**
@@ -34,24 +36,24 @@ const NOT_SLOWER = "an ordered failover takes no longer than an unplanned one";
  * zone are treated alike. The time at which the provider decides to fail over is unknown, so `patience` stands in for
  * it with transient faults. A stop is a requested failover, which needs no detection.
  */
-const stated = <const Name extends string>(
+const defineManagedDatabase = <const Name extends string>(
   name: Name,
-  disk: DiskReactions<FaultKind>,
-): ClusterSoftware<Name, typeof settings> =>
-  platform({
+  disk: ReactionsByDiskFault<FaultKind>,
+): PlatformDefinition<Name, typeof settings> =>
+  definePlatform({
     name,
     otherNames: [`amazon-${name}`, `aws-${name}`],
     isProvided: true,
     runs: ["standbysFollow"],
     settings,
     rules: [
-      refusesTime(
+      rejectTime(
         "to",
         (to, { from }) => Math.max(to, from),
         "the longest failover must not be shorter than the shortest",
       ),
-      usesTime("orderedFrom", (value, { from }) => Math.min(value, from), NOT_SLOWER),
-      usesTime("orderedTo", (value, { to }) => Math.min(value, to), NOT_SLOWER),
+      adjustTime("orderedFrom", (value, { from }) => Math.min(value, from), NOT_SLOWER),
+      adjustTime("orderedTo", (value, { to }) => Math.min(value, to), NOT_SLOWER),
     ],
     faults: NODE_FAULTS,
     disk: () => disk,
@@ -60,16 +62,20 @@ const stated = <const Name extends string>(
       oldLeader: "is made the standby, or replaced; the endpoint stays where it is",
     }),
     /** @throws RangeError if `from` exceeds `to`. */
-    incident(settings, fault, lasts) {
+    incident(settings, fault, faultDuration) {
       const { from, to, patience } = settings;
       if (!(from <= to)) throw new RangeError(`a failover from ${from} s to ${to} s: from must not be the longer`);
-      if (fault === "stop") return inSteps(orderedFailover(orderedDuration(settings)));
-      const waits = lasts === undefined ? 0 : Math.min(patience, from);
-      const law =
-        from === to ? deterministic({ value: from - waits }) : uniform({ from: from - waits, to: to - waits });
-      const decision: Step[] =
-        lasts === undefined ? [] : [{ name: "patience", law: deterministic({ value: waits }), decides: true }];
-      return inSteps([...decision, { name: "failover", law, ends: "both" }]);
+      if (fault === "stop") return createSequentialFailoverModel(switchoverSteps(orderedDuration(settings)));
+      const decisionTime = faultDuration === undefined ? 0 : Math.min(patience, from);
+      const distribution =
+        from === to
+          ? deterministic({ value: from - decisionTime })
+          : uniform({ from: from - decisionTime, to: to - decisionTime });
+      const decision: FailoverPhase[] =
+        faultDuration === undefined
+          ? []
+          : [{ name: "patience", law: deterministic({ value: decisionTime }), decides: true }];
+      return createSequentialFailoverModel([...decision, { name: "failover", law: distribution, ends: "both" }]);
     },
   });
 
@@ -77,15 +83,15 @@ const stated = <const Name extends string>(
  * Returns the duration of a requested failover. Without measurements, it is that of an unplanned one minus detection.
  * @throws RangeError if `orderedFrom` exceeds `orderedTo`.
  */
-function orderedDuration({ from, to, patience, orderedFrom, orderedTo }: Settings): Law {
+function orderedDuration({ from, to, patience, orderedFrom, orderedTo }: Settings): Distribution {
   const detection = Math.min(patience, from);
   const longest = orderedTo ?? Math.max(to - detection, orderedFrom ?? 0);
   const shortest = orderedFrom ?? Math.min(from - detection, longest);
-  return rangeOf("ordered", { orderedFrom: shortest, orderedTo: longest });
+  return uniformFromSettings("ordered", { orderedFrom: shortest, orderedTo: longest });
 }
 
 /** Failover model of an RDS Multi-AZ instance with its standby. Source: Amazon RDS user guide, Multi-AZ. */
-export const rds = stated("rds", {
+export const rdsPlatform = defineManagedDatabase("rds", {
   diskFull: { does: "the standby is as full: the instance waits for more storage" },
   diskSlow: { as: "freeze", does: "a primary that does not respond is failed over" },
   diskLoss: {
@@ -96,9 +102,9 @@ export const rds = stated("rds", {
 });
 
 /** Failover model of Aurora with a replica. The published failover time includes moving the endpoint by DNS. */
-export const aurora = stated(
+export const auroraPlatform = defineManagedDatabase(
   "aurora",
-  anyDisk({
+  sameReactionToAllDiskFaults({
     does: "all instances share one volume, which bears the loss of single disks; when it fails as a whole no failover helps",
   }),
 );

@@ -1,66 +1,108 @@
 import type { z } from "zod";
-import { akka } from "./akka.js";
-import { awsAlb } from "./awsAlb.js";
-import { cassandra } from "./cassandra.js";
-import { ceph } from "./ceph.js";
-import { cloudNativePg } from "./cloudNativePg.js";
-import { cockroachdb } from "./cockroachdb.js";
-import { consul } from "./consul.js";
-import { corosync } from "./corosync.js";
-import { elasticsearch } from "./elasticsearch.js";
-import { etcd } from "./etcd.js";
-import { galera } from "./galera.js";
-import { haproxy } from "./haproxy.js";
-import { innodbCluster } from "./innodbCluster.js";
-import { kafka } from "./kafka.js";
-import { keepalived } from "./keepalived.js";
-import { kubernetes } from "./kubernetes.js";
-import { mongodb } from "./mongodb.js";
-import { nats } from "./nats.js";
-import { nginx } from "./nginx.js";
-import { nomad } from "./nomad.js";
-import { nomadServers } from "./nomadServers.js";
-import { orchestrator } from "./orchestrator.js";
-import { pacemaker } from "./pacemaker.js";
-import { patroni } from "./patroni.js";
-import { pgAutoFailover } from "./pgAutoFailover.js";
-import type { ClusterSoftware } from "./platform.js";
-import { proxmox } from "./proxmox.js";
-import { rabbitmq } from "./rabbitmq.js";
-import { aurora, rds } from "./rds.js";
-import { redisCluster } from "./redisCluster.js";
-import { repmgr } from "./repmgr.js";
-import { sentinel } from "./sentinel.js";
-import { serf } from "./serf.js";
-import { sqlServer } from "./sqlServer.js";
-import { vault } from "./vault.js";
-import { vsphere } from "./vsphere.js";
-import { windows } from "./windows.js";
-import { zookeeper } from "./zookeeper.js";
+import { akkaPlatform } from "./akka.js";
+import { awsAlbPlatform } from "./awsAlb.js";
+import { cassandraPlatform } from "./cassandra.js";
+import { cephPlatform } from "./ceph.js";
+import { cloudNativePgPlatform } from "./cloudNativePg.js";
+import { cockroachdbPlatform } from "./cockroachdb.js";
+import { consulPlatform } from "./consul.js";
+import { corosyncPlatform } from "./corosync.js";
+import { elasticsearchPlatform } from "./elasticsearch.js";
+import { etcdPlatform } from "./etcd.js";
+import { galeraPlatform } from "./galera.js";
+import { haproxyPlatform } from "./haproxy.js";
+import { innodbClusterPlatform } from "./innodbCluster.js";
+import { kafkaPlatform } from "./kafka.js";
+import { keepalivedPlatform } from "./keepalived.js";
+import { kubernetesPlatform } from "./kubernetes.js";
+import { mongodbPlatform } from "./mongodb.js";
+import { natsPlatform } from "./nats.js";
+import { nginxPlatform } from "./nginx.js";
+import { nomadPlatform } from "./nomad.js";
+import { nomadServersPlatform } from "./nomadServers.js";
+import { orchestratorPlatform } from "./orchestrator.js";
+import { pacemakerPlatform } from "./pacemaker.js";
+import { patroniPlatform } from "./patroni.js";
+import { pgAutoFailoverPlatform } from "./pgAutoFailover.js";
+import type { PlatformDefinition } from "./platform.js";
+import { proxmoxPlatform } from "./proxmox.js";
+import { rabbitmqPlatform } from "./rabbitmq.js";
+import { auroraPlatform, rdsPlatform } from "./rds.js";
+import { redisClusterPlatform } from "./redisCluster.js";
+import { repmgrPlatform } from "./repmgr.js";
+import { sentinelPlatform } from "./sentinel.js";
+import { serfPlatform } from "./serf.js";
+import { sqlServerPlatform } from "./sqlServer.js";
+import { vaultPlatform } from "./vault.js";
+import { vspherePlatform } from "./vsphere.js";
+import { windowsPlatform } from "./windows.js";
+import { zookeeperPlatform } from "./zookeeper.js";
 
 /** All supported platforms, in the order in which they are listed to users. */
-const ALL = [
-  ...[etcd, consul, zookeeper, kafka, mongodb, vault, nomadServers, elasticsearch, rabbitmq, nats, cockroachdb],
-  ...[patroni, repmgr, innodbCluster, galera, sentinel, redisCluster, cassandra],
-  ...[keepalived, corosync, pacemaker, windows, vsphere, kubernetes, nomad, akka, serf],
-  ...[pgAutoFailover, cloudNativePg, sqlServer, orchestrator, ceph, proxmox],
-  ...[haproxy, nginx, awsAlb],
-  ...[rds, aurora],
+const PLATFORM_LIST = [
+  ...[
+    etcdPlatform,
+    consulPlatform,
+    zookeeperPlatform,
+    kafkaPlatform,
+    mongodbPlatform,
+    vaultPlatform,
+    nomadServersPlatform,
+    elasticsearchPlatform,
+    rabbitmqPlatform,
+    natsPlatform,
+    cockroachdbPlatform,
+  ],
+  ...[
+    patroniPlatform,
+    repmgrPlatform,
+    innodbClusterPlatform,
+    galeraPlatform,
+    sentinelPlatform,
+    redisClusterPlatform,
+    cassandraPlatform,
+  ],
+  ...[
+    keepalivedPlatform,
+    corosyncPlatform,
+    pacemakerPlatform,
+    windowsPlatform,
+    vspherePlatform,
+    kubernetesPlatform,
+    nomadPlatform,
+    akkaPlatform,
+    serfPlatform,
+  ],
+  ...[
+    pgAutoFailoverPlatform,
+    cloudNativePgPlatform,
+    sqlServerPlatform,
+    orchestratorPlatform,
+    cephPlatform,
+    proxmoxPlatform,
+  ],
+  ...[haproxyPlatform, nginxPlatform, awsAlbPlatform],
+  ...[rdsPlatform, auroraPlatform],
 ] as const;
 
-type Known = (typeof ALL)[number];
+type AnyPlatform = (typeof PLATFORM_LIST)[number];
 
-export type Platform = Known["name"];
+export type PlatformName = AnyPlatform["name"];
 
 /** Platform definitions by their `--platform` name. */
-export const PLATFORMS = Object.fromEntries(ALL.map((one) => [one.name, one])) as unknown as {
-  readonly [One in Known as One["name"]]: One;
+export const PLATFORM_REGISTRY = Object.fromEntries(
+  PLATFORM_LIST.map((platform) => [platform.name, platform]),
+) as unknown as {
+  readonly [One in AnyPlatform as One["name"]]: One;
 };
 
 /** The aliases of each platform, keyed by its name. */
-export const OTHER_NAMES = Object.fromEntries(ALL.map(({ name, otherNames = [] }) => [name, otherNames]));
+export const PLATFORM_ALIASES = Object.fromEntries(
+  PLATFORM_LIST.map(({ name, otherNames = [] }) => [name, otherNames]),
+);
 
 /**
  * Returns a platform's definition without the type of its settings. The caller must pass that platform's own settings.
  */
-export const platformNamed = (name: Platform): ClusterSoftware<Platform, z.ZodObject, object> => PLATFORMS[name];
+export const getPlatform = (name: PlatformName): PlatformDefinition<PlatformName, z.ZodObject, object> =>
+  PLATFORM_REGISTRY[name];

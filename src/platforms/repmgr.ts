@@ -1,36 +1,43 @@
 import { z } from "zod";
-import { block } from "../input/document/fields.js";
+import { strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { isSilent, NODE_FAULTS } from "./protocol.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { orderedFailover, switchoverSetting } from "./shared/incident/switchover.js";
-import { inS } from "./shared/settings/fields.js";
-import { atLeast, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { definePlatform } from "./platform.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
+import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import {
+  clampToMin,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  monitor: inS.span.describe("monitor_interval_secs: {default}."),
+const settings = strictObjectSchema({
+  monitor: secondsSettingSchemas.positive.describe("monitor_interval_secs: {default}."),
   attempts: z.int().min(0).max(10_000).describe("reconnect_attempts."),
-  interval: inS.duration.describe("reconnect_interval: {default}."),
-  connectTimeout: inS.duration.describe(
+  interval: secondsSettingSchemas.duration.describe("reconnect_interval: {default}."),
+  connectTimeout: secondsSettingSchemas.duration.describe(
     "connect_timeout in conninfo, which each attempt at a silent host takes: {default}; 0s = conninfo has none.",
   ),
   failover: z.enum(["automatic", "manual"]).describe("failover; manual: repmgrd promotes no standby.").optional(),
-  switchover: switchoverSetting("repmgr standby switchover"),
+  switchover: createSwitchoverSettingSchema("repmgr standby switchover"),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime } = rulesFrom<Settings>("repmgr 4.0 and later, configdata.c: integers of seconds");
-const { usesTime } = rulesFrom<Settings>("libpq, fe-connect.c: connect_timeout of 1 is used as 2 before PostgreSQL 17");
+const { rejectTime } = createSettingRuleBuilders<Settings>("repmgr 4.0 and later, configdata.c: integers of seconds");
+const { adjustTime } = createSettingRuleBuilders<Settings>(
+  "libpq, fe-connect.c: connect_timeout of 1 is used as 2 before PostgreSQL 17",
+);
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime("monitor", rounded(1), "monitor_interval_secs is a whole number of seconds"),
-  refusesTime("monitor", atLeast(1), "monitor_interval_secs must be 1 at least"),
-  refusesTime("interval", rounded(1), "reconnect_interval is a whole number of seconds"),
-  refusesTime("connectTimeout", rounded(1), "connect_timeout is a whole number of seconds"),
-  usesTime(
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime("monitor", createRoundNearestAdjustment(1), "monitor_interval_secs is a whole number of seconds"),
+  rejectTime("monitor", clampToMin(1), "monitor_interval_secs must be 1 at least"),
+  rejectTime("interval", createRoundNearestAdjustment(1), "reconnect_interval is a whole number of seconds"),
+  rejectTime("connectTimeout", createRoundNearestAdjustment(1), "connect_timeout is a whole number of seconds"),
+  adjustTime(
     "connectTimeout",
     (seconds) => (seconds === 0 ? 0 : Math.max(2, seconds)),
     "connect_timeout is 2 s at least",
@@ -57,14 +64,14 @@ const TCP_CONNECT_TIMEOUT = 127;
  * Sources: repmgr 5.5 repmgrd-physical.c (try_primary_reconnect, do_election), repmgr-action-standby.c
  * (do_standby_promote), repmgr.conf.sample; repmgr issues 47, 140, 174.
  */
-export const repmgr = platform({
+export const repmgrPlatform = definePlatform({
   name: "repmgr",
   runs: ["standbysFollow"],
   settings,
   rules,
   faults: NODE_FAULTS,
   disk: () => ({
-    ...anyDisk({ does: "PostgreSQL cannot write its log, and exits", as: "kill" }),
+    ...sameReactionToAllDiskFaults({ does: "PostgreSQL cannot write its log, and exits", as: "kill" }),
     diskSlow: { does: "commits hang, but the standbys only ping, and are answered" },
   }),
   told: () => ({
@@ -73,22 +80,22 @@ export const repmgr = platform({
   }),
   plannedWork: { switchover: true },
   incident({ monitor, attempts, interval, connectTimeout, failover, switchover }, fault) {
-    if (fault === "stop" && switchover) return inSteps(orderedFailover(SWITCHOVER));
-    if (fault === "freeze" && connectTimeout === 0) return inSteps([]);
-    const hangs = isSilent(fault) ? connectTimeout || ATTEMPT_TIMEOUT : 0;
-    const firstLook = isSilent(fault) ? connectTimeout || TCP_CONNECT_TIMEOUT : 0;
-    const detection: Step[] = [
+    if (fault === "stop" && switchover) return createSequentialFailoverModel(switchoverSteps(SWITCHOVER));
+    if (fault === "freeze" && connectTimeout === 0) return createSequentialFailoverModel([]);
+    const attemptTime = isUnresponsiveFault(fault) ? connectTimeout || ATTEMPT_TIMEOUT : 0;
+    const firstCheck = isUnresponsiveFault(fault) ? connectTimeout || TCP_CONNECT_TIMEOUT : 0;
+    const detection: FailoverPhase[] = [
       { name: "monitor", law: uniform({ from: 0, to: monitor }) },
       {
         name: "attempts",
-        law: deterministic({ value: firstLook + attempts * hangs + Math.max(0, attempts - 1) * interval }),
+        law: deterministic({ value: firstCheck + attempts * attemptTime + Math.max(0, attempts - 1) * interval }),
         ends: "detected",
       },
     ];
-    if (failover === "manual") return inSteps(detection);
-    return inSteps([
+    if (failover === "manual") return createSequentialFailoverModel(detection);
+    return createSequentialFailoverModel([
       ...detection,
-      { name: "last look", law: deterministic({ value: hangs }), decides: true },
+      { name: "last look", law: deterministic({ value: attemptTime }), decides: true },
       { name: "promotion", law: PROMOTION, ends: "restored" },
     ]);
   },

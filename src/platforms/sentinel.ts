@@ -1,43 +1,48 @@
 import { z } from "zod";
-import { Mark } from "../cluster/vocabulary.js";
-import { block, duration } from "../input/document/fields.js";
+import { ObserverEventKind } from "../cluster/vocabulary.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { isSilent } from "./protocol.js";
-import { watching } from "./sentinel/watching.js";
-import { clientsWay } from "./shared/clients/clientsWay.js";
-import { SLOW_APPEND } from "./shared/disks/redis.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps } from "./shared/incident/steps.js";
-import { orderedFailover, switchoverSetting } from "./shared/incident/switchover.js";
-import { inMs, votingMembers } from "./shared/settings/fields.js";
-import { atLeast, cut, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { definePlatform } from "./platform.js";
+import { isUnresponsiveFault } from "./protocol.js";
+import { createSentinelModel } from "./sentinel/watching.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
+import { REDIS_SLOW_DISK_REACTION } from "./shared/disks/redis.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel } from "./shared/incident/steps.js";
+import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
+import {
+  clampToMin,
+  createRoundDownAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  sentinels: votingMembers.describe("Sentinels that watch the master."),
-  quorum: votingMembers.describe("Sentinels that must hold the master for down."),
-  downAfter: inMs.span.describe("down-after-milliseconds: {default}."),
+const settings = strictObjectSchema({
+  sentinels: voterCountSchema.describe("Sentinels that watch the master."),
+  quorum: voterCountSchema.describe("Sentinels that must hold the master for down."),
+  downAfter: millisecondSettingSchemas.positive.describe("down-after-milliseconds: {default}."),
   oneOnMaster: z.boolean().describe("Whether one of them runs on the master's host, and is cut off with it."),
-  infoPeriod: duration
+  infoPeriod: durationSchema
     .refine((s) => s >= 1, "must be at least 1 s, as under a close watch")
     .describe("From one INFO of a replica to the next while all is well: {default}."),
-  failoverTimeout: inMs.span.describe(
+  failoverTimeout: millisecondSettingSchemas.positive.describe(
     "failover-timeout: {default}; after an election without a winner none begins for twice that.",
   ),
-  switchover: switchoverSetting("SENTINEL FAILOVER"),
+  switchover: createSwitchoverSettingSchema("SENTINEL FAILOVER"),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime, usesTime } = rulesFrom<Settings>(
+const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
   "Redis 2.8 to 7.4, src/sentinel.c: sentinelHandleConfiguration (atoi; negative or zero time parameter)",
 );
 
 /** Sentinel accepts a quorum larger than the number of sentinels, and then never reaches it. */
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime("downAfter", atLeast(0.001), "down-after-milliseconds must be 1 at least"),
-  usesTime("downAfter", cut(1000), "it counts in whole milliseconds"),
-  refusesTime("failoverTimeout", atLeast(0.001), "failover-timeout must be 1 at least"),
-  usesTime("failoverTimeout", cut(1000), "it counts in whole milliseconds"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime("downAfter", clampToMin(0.001), "down-after-milliseconds must be 1 at least"),
+  adjustTime("downAfter", createRoundDownAdjustment(1000), "it counts in whole milliseconds"),
+  rejectTime("failoverTimeout", clampToMin(0.001), "failover-timeout must be 1 at least"),
+  adjustTime("failoverTimeout", createRoundDownAdjustment(1000), "it counts in whole milliseconds"),
 ];
 
 /**
@@ -58,7 +63,7 @@ const FORCED_FAILOVER = uniform({ from: 1.05, to: 1.25 });
  * sentinelSendPeriodicCommands, sentinelCheckSubjectivelyDown, sentinelAskMasterStateToOtherSentinels,
  * sentinelStartFailover, sentinelFailoverStateMachine).
  */
-export const sentinel = platform({
+export const sentinelPlatform = definePlatform({
   name: "sentinel",
   otherNames: ["redis-sentinel"],
   runs: ["standbysFollow"],
@@ -66,7 +71,7 @@ export const sentinel = platform({
   rules,
   faults: ["kill", "stop", "hostLoss", "partition", "freeze", "linkDown"],
   clients: ({ clients, switchover }, fault) => ({
-    ...clientsWay(clients, isSilent(fault)),
+    ...buildClientRecoverySpec(clients, isUnresponsiveFault(fault)),
     told: fault === "stop" && switchover ? "served" : "announced",
   }),
   plannedWork: { switchover: true },
@@ -75,25 +80,25 @@ export const sentinel = platform({
     faults: ["kill", "freeze"],
   }),
   // SDOWN on a single sentinel does not start a failover.
-  decidedAt: [Mark.CAMPAIGN],
+  decidedAt: [ObserverEventKind.CAMPAIGN],
   disk: () => ({
-    ...anyDisk({
+    ...sameReactionToAllDiskFaults({
       as: "freeze",
       does: "with appendonly the master answers writes and PING with an error, which sentinels take for no answer",
       source: "redis issue 12012",
     }),
-    diskSlow: SLOW_APPEND,
+    diskSlow: REDIS_SLOW_DISK_REACTION,
   }),
   told: () => ({
     affected: "all clients of the master",
     oldLeader: "takes writes until a sentinel makes it a replica; those writes are lost",
   }),
   incident(settings, fault, _lasts, absences = []) {
-    if (fault === "stop" && settings.switchover) return inSteps(orderedFailover(FORCED_FAILOVER));
-    const apart = fault === "hostLoss" || fault === "partition" || fault === "linkDown";
-    return watching(
+    if (fault === "stop" && settings.switchover) return createSequentialFailoverModel(switchoverSteps(FORCED_FAILOVER));
+    const hostUnreachable = fault === "hostLoss" || fault === "partition" || fault === "linkDown";
+    return createSentinelModel(
       settings,
-      settings.sentinels - (settings.oneOnMaster && apart ? 1 : 0),
+      settings.sentinels - (settings.oneOnMaster && hostUnreachable ? 1 : 0),
       fault === "kill" || fault === "stop",
       absences,
     );

@@ -1,29 +1,34 @@
 import { z } from "zod";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, count, duration } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
-import { isSilent, NODE_FAULTS } from "./protocol.js";
-import { awaitingReturn, cutShort } from "./shared/incident/cutShort.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { firstToEnd } from "./shared/incident/race.js";
-import { inSteps, type Step, stepsOf } from "./shared/incident/steps.js";
-import { inMs } from "./shared/settings/fields.js";
-import { atLeast, atMost, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
-import { windows } from "./windows.js";
+import { definePlatform } from "./platform.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { createNoFailoverModel, createWaitForNodeReturnModel } from "./shared/incident/cutShort.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { shortestWaitDistribution } from "./shared/incident/race.js";
+import { createSequentialFailoverModel, type FailoverPhase, getFailoverPhases } from "./shared/incident/steps.js";
+import { millisecondSettingSchemas } from "./shared/settings/fields.js";
+import {
+  clampToMax,
+  clampToMin,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
+import { windowsPlatform } from "./windows.js";
 
-const settings = block({
-  delay: windows.settings.shape.delay,
-  threshold: windows.settings.shape.threshold,
-  lease: inMs.span.describe("LeaseTimeout of the availability group: {default}."),
-  healthCheck: inMs.span.describe("HEALTH_CHECK_TIMEOUT: {default}."),
-  level: count.describe("FAILURE_CONDITION_LEVEL."),
+const settings = strictObjectSchema({
+  delay: windowsPlatform.settings.shape.delay,
+  threshold: windowsPlatform.settings.shape.threshold,
+  lease: millisecondSettingSchemas.positive.describe("LeaseTimeout of the availability group: {default}."),
+  healthCheck: millisecondSettingSchemas.positive.describe("HEALTH_CHECK_TIMEOUT: {default}."),
+  level: positiveIntegerSchema.describe("FAILURE_CONDITION_LEVEL."),
   dbFailover: z.boolean().describe("DB_FAILOVER: a database that cannot be written fails its group."),
   commit: z.enum(["synchronous", "asynchronous"]).describe("AVAILABILITY_MODE; asynchronous: no automatic failover."),
-  restart: duration.describe("The cluster tries to restart the group where it was: {default}; 0s = it does not."),
-  onlineFrom: duration.describe("Until the log is redone and the listener is online, at least."),
-  onlineTo: span.describe("Until the log is redone and the listener is online, at most."),
+  restart: durationSchema.describe("The cluster tries to restart the group where it was: {default}; 0s = it does not."),
+  onlineFrom: durationSchema.describe("Until the log is redone and the listener is online, at least."),
+  onlineTo: positiveDurationSchema.describe("Until the log is redone and the listener is online, at most."),
 });
 type Settings = z.output<typeof settings>;
 
@@ -31,7 +36,7 @@ type Settings = z.output<typeof settings>;
  * Returns the settings of the underlying Windows failover cluster, which runs the group's LooksAlive check at each
  * heartbeat.
  */
-const clusterOf = (settings: Settings): z.output<typeof windows.settings> => ({
+const toWsfcSettings = (settings: Settings): z.output<typeof windowsPlatform.settings> => ({
   ...settings,
   role: "service",
   resiliency: 0,
@@ -39,16 +44,21 @@ const clusterOf = (settings: Settings): z.output<typeof windows.settings> => ({
   looksAlive: settings.delay,
 });
 
-const { refusesNumber, refusesTime } = rulesFrom<Settings>(
+const { rejectNumber, rejectTime } = createSettingRuleBuilders<Settings>(
   "SQL Server 2012 and later, learn.microsoft.com: lease, cluster, and health check timeouts",
 );
 
-const rules: readonly SettingRule<Settings>[] = [
-  ...windows.rules
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  ...windowsPlatform.rules
     .filter(({ setting }) => setting in settings.shape)
-    .map((rule): SettingRule<Settings> => ({ ...rule, fit: (value, all) => rule.fit(value, clusterOf(all)) })),
-  refusesTime("healthCheck", atLeast(15), "HEALTH_CHECK_TIMEOUT must be at least 15000 ms"),
-  refusesNumber("level", atMost(5), "FAILURE_CONDITION_LEVEL must be between 1 and 5"),
+    .map(
+      (rule): PlatformSettingConstraint<Settings> => ({
+        ...rule,
+        fit: (value, all) => rule.fit(value, toWsfcSettings(all)),
+      }),
+    ),
+  rejectTime("healthCheck", clampToMin(15), "HEALTH_CHECK_TIMEOUT must be at least 15000 ms"),
+  rejectNumber("level", clampToMax(5), "FAILURE_CONDITION_LEVEL must be between 1 and 5"),
 ];
 
 /**
@@ -61,7 +71,7 @@ const rules: readonly SettingRule<Settings>[] = [
  * half of LeaseTimeout); SQL Server support blog, "How It Works: SQL Server AlwaysOn Lease Timeout" (renewed every
  * quarter of it).
  */
-export const sqlServer = platform({
+export const sqlServerPlatform = definePlatform({
   name: "sql-server",
   otherNames: ["mssql", "always-on", "availability-group"],
   runs: ["standbysFollow"],
@@ -80,22 +90,27 @@ export const sqlServer = platform({
           does: "writes fail, and without DB_FAILOVER the group stays where it is",
           source: "learn.microsoft.com, database level health detection failover option",
         };
-    return { ...anyDisk(unwritable), diskSlow: { does: "commits hang, and no failure condition level looks at I/O" } };
+    return {
+      ...sameReactionToAllDiskFaults(unwritable),
+      diskSlow: { does: "commits hang, and no failure condition level looks at I/O" },
+    };
   },
   told: () => ({
     affected: "all clients of the primary replica",
     oldLeader: "has lost its lease, takes no writes, and joins as a secondary",
   }),
-  incident(settings, fault, lasts) {
-    const isOfProcess = fault === "kill" || fault === "freeze";
-    const cluster = stepsOf(windows.incident(clusterOf(settings), isOfProcess ? "kill" : fault))!;
-    const found = [...(fault === "freeze" ? [unresponsive(settings)] : []), ...cluster.slice(0, -1)];
+  incident(settings, fault, faultDuration) {
+    const isProcessFault = fault === "kill" || fault === "freeze";
+    const cluster = getFailoverPhases(
+      windowsPlatform.incident(toWsfcSettings(settings), isProcessFault ? "kill" : fault),
+    )!;
+    const detection = [...(fault === "freeze" ? [unresponsiveStep(settings)] : []), ...cluster.slice(0, -1)];
     const online = cluster.at(-1)!;
-    const after = isSilent(fault) ? lasts : undefined;
-    if (settings.commit === "asynchronous") return awaitingReturn(found, after, [online]);
-    if (!isOfProcess) return inSteps(cluster);
-    const wait: Step = { name: "restart tried", law: deterministic({ value: settings.restart }) };
-    return cutShort([...found, wait, online], { wait, after, keeps: true });
+    const after = isUnresponsiveFault(fault) ? faultDuration : undefined;
+    if (settings.commit === "asynchronous") return createNoFailoverModel(detection, after, [online]);
+    if (!isProcessFault) return createSequentialFailoverModel(cluster);
+    const wait: FailoverPhase = { name: "restart tried", law: deterministic({ value: settings.restart }) };
+    return createWaitForNodeReturnModel([...detection, wait, online], { wait, after, inPlace: true });
   },
 });
 
@@ -103,8 +118,11 @@ export const sqlServer = platform({
  * Returns the step that detects a frozen server. sp_server_diagnostics reports every third of the timeout, and three
  * reports may be missed (five at level 1).
  */
-function unresponsive({ lease, healthCheck, level }: Settings): Step {
+function unresponsiveStep({ lease, healthCheck, level }: Settings): FailoverPhase {
   const [report, missed] = [healthCheck / 3, level === 1 ? 5 : 3];
   const reports = uniform({ from: (missed - 1) * report, to: missed * report });
-  return { name: "unresponsive", law: firstToEnd([uniform({ from: lease / 4, to: lease / 2 }), reports]) };
+  return {
+    name: "unresponsive",
+    law: shortestWaitDistribution([uniform({ from: lease / 4, to: lease / 2 }), reports]),
+  };
 }

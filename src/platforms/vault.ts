@@ -1,43 +1,49 @@
 import { z } from "zod";
-import { block, count } from "../input/document/fields.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Law } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { hashicorpRaft } from "./consul.js";
-import { platform } from "./platform.js";
-import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inTime } from "./shared/incident/endingAfter.js";
-import { leaseOf } from "./shared/incident/lease.js";
-import { firstToEnd } from "./shared/incident/race.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { HASHICORP_DISK } from "./shared/raft/hashicorpDisk.js";
-import { followersNamed, isCutOff, unlessSteppedDown } from "./shared/raft/leaderLost.js";
-import type { Awaited } from "./shared/raft/raftElection.js";
-import { raftIncident } from "./shared/raft/raftModel.js";
-import { inS, votingMembers } from "./shared/settings/fields.js";
-import { atMost, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { buildHashicorpRaftParams } from "./consul.js";
+import { definePlatform } from "./platform.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { resumeIfUndetected } from "./shared/incident/endingAfter.js";
+import { computeLeaseExpiry } from "./shared/incident/lease.js";
+import { shortestWaitDistribution } from "./shared/incident/race.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDisk.js";
+import { isIsolatingFault, listRaftFollowers, resumeUnlessSteppedDown } from "./shared/raft/leaderLost.js";
+import type { LostMemberRequestTimeout } from "./shared/raft/raftElection.js";
+import { createRaftElectionModel } from "./shared/raft/raftModel.js";
+import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
+import {
+  clampToMax,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
+const settings = strictObjectSchema({
   storage: z.enum(["raft", "consul"]).describe("What keeps its data and says who is active; raft: integrated storage."),
-  servers: votingMembers.describe("Voting servers of integrated storage, the active one included."),
-  performanceMultiplier: count.describe("performance_multiplier of integrated storage."),
+  servers: voterCountSchema.describe("Voting servers of integrated storage, the active one included."),
+  performanceMultiplier: positiveIntegerSchema.describe("performance_multiplier of integrated storage."),
   forwards: z.boolean().describe("Clients also ask the standbys of integrated storage, which forward their requests."),
-  sessionTtl: inS.span.describe("session_ttl of the lock in Consul: {default}."),
-  sessionTtlMin: inS.duration.describe("session_ttl_min of the Consul servers.").optional(),
+  sessionTtl: secondsSettingSchemas.positive.describe("session_ttl of the lock in Consul: {default}."),
+  sessionTtlMin: secondsSettingSchemas.duration.describe("session_ttl_min of the Consul servers.").optional(),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime } = rulesFrom<Settings>("Consul, agent/consul/session_endpoint.go: session_ttl_min, a day at most");
+const { rejectTime } = createSettingRuleBuilders<Settings>(
+  "Consul, agent/consul/session_endpoint.go: session_ttl_min, a day at most",
+);
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime(
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime(
     "sessionTtl",
     (ttl, { sessionTtlMin = 0 }) => Math.max(ttl, sessionTtlMin),
     "the TTL of a session must be at least Consul's session_ttl_min (sessionTtlMin)",
   ),
-  refusesTime("sessionTtl", atMost(86_400), "the TTL of a session must be a day at most"),
+  rejectTime("sessionTtl", clampToMax(86_400), "the TTL of a session must be a day at most"),
 ];
 
 /**
@@ -64,35 +70,39 @@ const ROUND_TRIP = 0.001;
  * Sources: hashicorp/vault physical/raft/raft.go (RaftLock), physical/consul/consul.go (LockWith); hashicorp/consul
  * api/lock.go; vault issue 308: a little over 30 s expected, 40 s observed.
  */
-export const vault = platform({
+export const vaultPlatform = definePlatform({
   name: "vault",
   otherNames: ["hashicorp-vault"],
   runs: ["standbysFollow"],
   settings,
   rules,
   faults: NODE_FAULTS,
-  returns: (settings, fault) => (settings.storage === "raft" ? unlessSteppedDown(settings, fault) : inTime),
+  returns: (settings, fault) =>
+    settings.storage === "raft" ? resumeUnlessSteppedDown(settings, fault) : resumeIfUndetected,
   disk: ({ storage }) =>
     storage === "raft"
-      ? HASHICORP_DISK
-      : anyDisk({ does: "it keeps its lock, while requests fail that it cannot write to its audit log" }),
+      ? HASHICORP_DISK_FAULT_REACTIONS
+      : sameReactionToAllDiskFaults({
+          does: "it keeps its lock, while requests fail that it cannot write to its audit log",
+        }),
   told: () => ({ affected: "all clients", oldLeader: "finds its lock gone, and becomes a standby" }),
-  members: ({ storage, servers }) => followersNamed("server", storage === "raft" ? servers : 1),
-  incident(settings, fault, lasts, absences) {
+  members: ({ storage, servers }) => listRaftFollowers("server", storage === "raft" ? servers : 1),
+  incident(settings, fault, faultDuration, absences) {
     const { storage, servers, performanceMultiplier: raftMultiplier } = settings;
-    const active: Step = { name: "activation", law: ACTIVATION, ends: "restored" };
-    if (fault === "stop") return inSteps([{ name: "handover", law: HANDOVER, ends: "detected" }, active]);
+    const active: FailoverPhase = { name: "activation", law: ACTIVATION, ends: "restored" };
+    if (fault === "stop")
+      return createSequentialFailoverModel([{ name: "handover", law: HANDOVER, ends: "detected" }, active]);
     if (storage === "consul") {
-      return inSteps([
-        { name: "session", law: sessionLeft(settings, fault), ends: "detected" },
+      return createSequentialFailoverModel([
+        { name: "session", law: remainingSessionTime(settings, fault), ends: "detected" },
         { name: "lock delay", law: LOCK_DELAY },
         { name: "lock retry", law: LOCK_RETRY },
         active,
       ]);
     }
-    const raft = hashicorpRaft({ servers, raftMultiplier, preVote: true, roundTrip: ROUND_TRIP });
-    const held = settings.forwards && isSilent(fault) && { awaits: forwarded(lasts) };
-    return raftIncident({ ...raft, ...held, roundTrip: ACTIVATION }, isCutOff(fault), absences);
+    const raft = buildHashicorpRaftParams({ servers, raftMultiplier, preVote: true, roundTrip: ROUND_TRIP });
+    const blocked = settings.forwards && isUnresponsiveFault(fault) && { awaits: forwardedRequest(faultDuration) };
+    return createRaftElectionModel({ ...raft, ...blocked, roundTrip: ACTIVATION }, isIsolatingFault(fault), absences);
   },
 });
 
@@ -101,8 +111,8 @@ export const vault = platform({
  * (vault/request_forwarding.go, requestForwardingConnectionLock), that is, until the unresponsive server times out or
  * returns. Clients with shorter timeouts would release it sooner.
  */
-const forwarded = (lasts = KEEPALIVE): Awaited => ({
-  underWay: deterministic({ value: Math.min(KEEPALIVE, lasts) }),
+const forwardedRequest = (faultDuration = KEEPALIVE): LostMemberRequestTimeout => ({
+  inFlight: deterministic({ value: Math.min(KEEPALIVE, faultDuration) }),
   timeout: immediate(),
 });
 
@@ -110,11 +120,11 @@ const forwarded = (lasts = KEEPALIVE): Awaited => ({
  * Returns the time from the fault until the Consul session ends. It is renewed twice per TTL. The lock-delay is a
  * separate step, because the loss is detected before it.
  */
-function sessionLeft({ sessionTtl: ttl }: Settings, fault: FaultKind): Law {
-  const { lives, sessionEnds } = leaseOf({ store: "consul", ttl, serfHealth: true, lockDelay: 0 }, fault);
-  const expires = uniform({ from: lives - ttl / 2, to: lives });
+function remainingSessionTime({ sessionTtl: ttl }: Settings, fault: FaultKind): Distribution {
+  const { lifetime, sessionEnds } = computeLeaseExpiry({ store: "consul", ttl, serfHealth: true, lockDelay: 0 }, fault);
+  const expires = uniform({ from: lifetime - ttl / 2, to: lifetime });
   if (!sessionEnds) return expires;
-  return lives - ttl / 2 < sessionEnds.inverseHazard(Number.POSITIVE_INFINITY)
-    ? firstToEnd([sessionEnds, expires])
+  return lifetime - ttl / 2 < sessionEnds.inverseHazard(Number.POSITIVE_INFINITY)
+    ? shortestWaitDistribution([sessionEnds, expires])
     : sessionEnds;
 }

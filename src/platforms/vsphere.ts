@@ -1,37 +1,56 @@
 import { z } from "zod";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, duration } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import type { FaultKind } from "./protocol.js";
-import { anyDisk } from "./shared/incident/disk.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { inS } from "./shared/settings/fields.js";
-import { only, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import {
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+  replaceWithConstant,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  heartbeat: span.describe("Between heartbeats of a host: {default}."),
-  hostFailed: span.describe("Silence until a host counts as failed: {default}."),
+const settings = strictObjectSchema({
+  heartbeat: positiveDurationSchema.describe("Between heartbeats of a host: {default}."),
+  hostFailed: positiveDurationSchema.describe("Silence until a host counts as failed: {default}."),
   datastores: z.boolean().describe("Hosts share datastores for heartbeats, in which HA looks before it gives one up."),
   struck: z.enum(["host", "primary"]).describe("Which host is lost; primary: that of which the others take orders."),
   monitoring: z.boolean().describe("VM monitoring: a guest without heartbeats is reset."),
-  guestFailed: inS.span.describe("VM monitoring, failure interval: {default}."),
-  ioInterval: inS.duration.describe("das.iostatsInterval, without disk and network I/O before a reset: {default}."),
-  bootFrom: duration.describe("A guest boots and its service starts, at least."),
-  bootTo: span.describe("A guest boots and its service starts, at most."),
+  guestFailed: secondsSettingSchemas.positive.describe("VM monitoring, failure interval: {default}."),
+  ioInterval: secondsSettingSchemas.duration.describe(
+    "das.iostatsInterval, without disk and network I/O before a reset: {default}.",
+  ),
+  bootFrom: durationSchema.describe("A guest boots and its service starts, at least."),
+  bootTo: positiveDurationSchema.describe("A guest boots and its service starts, at most."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime, usesTime } = rulesFrom<Settings>(
+const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
   "vSphere 5.0 and later, availability guide (heartbeats every second, failed after 15 s); das.failuredetectiontime is of 4.1 and before",
 );
 
-const rules: readonly SettingRule<Settings>[] = [
-  usesTime("heartbeat", only(1), "das.failuredetectioninterval is ignored: hosts send a heartbeat every second"),
-  usesTime("hostFailed", only(15), "das.failuredetectiontime is ignored: a host has failed after 15 s"),
-  refusesTime("guestFailed", rounded(1), "the failure interval of VM monitoring is a whole number of seconds"),
-  refusesTime("ioInterval", rounded(1), "das.iostatsInterval is a whole number of seconds"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  adjustTime(
+    "heartbeat",
+    replaceWithConstant(1),
+    "das.failuredetectioninterval is ignored: hosts send a heartbeat every second",
+  ),
+  adjustTime(
+    "hostFailed",
+    replaceWithConstant(15),
+    "das.failuredetectiontime is ignored: a host has failed after 15 s",
+  ),
+  rejectTime(
+    "guestFailed",
+    createRoundNearestAdjustment(1),
+    "the failure interval of VM monitoring is a whole number of seconds",
+  ),
+  rejectTime("ioInterval", createRoundNearestAdjustment(1), "das.iostatsInterval is a whole number of seconds"),
 ];
 
 /** Time to place and power on the VMs of a failed host. Assumed. */
@@ -41,12 +60,12 @@ const PLACEMENT = uniform({ from: 2, to: 10 });
  * Extra seconds before a host is declared dead when datastore heartbeats are checked: 18 s instead of 15 (D. Epping,
  * vSphere HA Deepdive).
  */
-const DATASTORES = 3;
+const DATASTORE_CHECK = 3;
 /**
  * Seconds from the loss of the primary host to the first restart. The other hosts elect a new primary, which rechecks
  * all hosts (D. Epping, vSphere HA Deepdive).
  */
-const NEW_PRIMARY = 35;
+const PRIMARY_ELECTION = 35;
 
 /**
  * Failover model of vSphere HA, which restarts the VMs of a failed host elsewhere. With VM monitoring enabled, it also
@@ -58,7 +77,7 @@ const NEW_PRIMARY = 35;
  * or ping replies; VM and application monitoring: disabled, failure interval 30 s, das.iostatsInterval 120 s); vSphere
  * resource management, "Using Maintenance Mode"; vMotion, "without service interruption".
  */
-export const vsphere = platform({
+export const vspherePlatform = definePlatform({
   name: "vsphere",
   otherNames: ["vsphere-ha", "vmware", "vmware-ha"],
   runs: ["failsOver", "placesPods"],
@@ -69,7 +88,7 @@ export const vsphere = platform({
   startsAsAfter: "hostLoss",
   movesRunning: true,
   disk: () => ({
-    ...anyDisk({
+    ...sameReactionToAllDiskFaults({
       does: "without VM Component Protection nobody restarts a machine that has lost its datastore",
       source: "vSphere availability guide 6.7",
     }),
@@ -79,7 +98,7 @@ export const vsphere = platform({
     affected: "all clients of the machine",
     oldLeader: "has been reset, and what it had in memory is lost",
   }),
-  incident: (settings, fault) => inSteps(stepsOf(settings, fault)),
+  incident: (settings, fault) => createSequentialFailoverModel(buildSteps(settings, fault)),
 });
 
 /**
@@ -87,21 +106,22 @@ export const vsphere = platform({
  * @throws RangeError if a host would be declared failed between two heartbeats, or `bootFrom` is not less than
  * `bootTo`.
  */
-function stepsOf(settings: Settings, fault: FaultKind): Step[] {
+function buildSteps(settings: Settings, fault: FaultKind): FailoverPhase[] {
   const { heartbeat, hostFailed, monitoring, guestFailed, ioInterval, bootFrom, bootTo } = settings;
   if (!(hostFailed > heartbeat)) throw new RangeError(`hostFailed (${hostFailed} s) must be longer than a heartbeat`);
   if (!(bootFrom < bootTo)) throw new RangeError(`bootFrom (${bootFrom} s) must be less than bootTo (${bootTo} s)`);
   // The VMs keep running in place. The service is up for clients that reach them, and nothing restarts it.
   if (fault === "partition" || fault === "linkDown") return [];
-  const boot: Step = { name: "boot", law: uniform({ from: bootFrom, to: bootTo }), ends: "restored" };
+  const boot: FailoverPhase = { name: "boot", law: uniform({ from: bootFrom, to: bootTo }), ends: "restored" };
   if (fault !== "hostLoss") {
-    const silent = deterministic({ value: Math.max(guestFailed, ioInterval) });
-    return monitoring ? [{ name: "guest silent", law: silent, ends: "detected" }, boot] : [];
+    const silence = deterministic({ value: Math.max(guestFailed, ioInterval) });
+    return monitoring ? [{ name: "guest silent", law: silence, ends: "detected" }, boot] : [];
   }
-  const silent = settings.struck === "primary" ? NEW_PRIMARY : hostFailed + (settings.datastores ? DATASTORES : 0);
+  const silence =
+    settings.struck === "primary" ? PRIMARY_ELECTION : hostFailed + (settings.datastores ? DATASTORE_CHECK : 0);
   return [
     { name: "heartbeat", law: uniform({ from: 0, to: heartbeat }) },
-    { name: "host silent", law: deterministic({ value: silent - heartbeat }), ends: "detected" },
+    { name: "host silent", law: deterministic({ value: silence - heartbeat }), ends: "detected" },
     { name: "placement", law: PLACEMENT },
     boot,
   ];

@@ -1,38 +1,50 @@
 import { z } from "zod";
-import { span } from "../input/distributions/lawNotation.js";
-import { block, count, duration } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { platform } from "./platform.js";
+import { definePlatform } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./protocol.js";
-import { inSteps, type Step } from "./shared/incident/steps.js";
-import { inMs, inS } from "./shared/settings/fields.js";
-import { atLeast, between, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { millisecondSettingSchemas, secondsSettingSchemas } from "./shared/settings/fields.js";
+import {
+  clampToMin,
+  clampToRange,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
 
-const settings = block({
-  delay: inMs.span.describe("SameSubnetDelay: {default}."),
-  threshold: count.describe("SameSubnetThreshold."),
+const settings = strictObjectSchema({
+  delay: millisecondSettingSchemas.positive.describe("SameSubnetDelay: {default}."),
+  threshold: positiveIntegerSchema.describe("SameSubnetThreshold."),
   role: z.enum(["service", "machine"]).describe("What runs; machine: a virtual machine of Hyper-V."),
-  resiliency: inS.duration.describe(
+  resiliency: secondsSettingSchemas.duration.describe(
     "ResiliencyDefaultPeriod, for which machines stay with a node that is gone: {default}.",
   ),
-  looksAlive: inMs.span.describe("LooksAlivePollInterval: {default}."),
-  deadlock: inMs.span.describe("DeadlockTimeout, for which the check of a resource may hang: {default}."),
-  onlineFrom: duration.describe("Until the role is online, at least."),
-  onlineTo: span.describe("Until the role is online, at most."),
+  looksAlive: millisecondSettingSchemas.positive.describe("LooksAlivePollInterval: {default}."),
+  deadlock: millisecondSettingSchemas.positive.describe(
+    "DeadlockTimeout, for which the check of a resource may hang: {default}.",
+  ),
+  onlineFrom: durationSchema.describe("Until the role is online, at least."),
+  onlineTo: positiveDurationSchema.describe("Until the role is online, at most."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesNumber, refusesTime } = rulesFrom<Settings>(
+const { rejectNumber, rejectTime } = createSettingRuleBuilders<Settings>(
   "Windows Server 2012 and later, learn.microsoft.com: SameSubnetDelay, SameSubnetThreshold, LooksAlivePollInterval",
 );
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime("delay", rounded(1000), "SameSubnetDelay is a whole number of milliseconds"),
-  refusesTime("delay", between(0.25, 2), "SameSubnetDelay must be between 250 and 2000 ms"),
-  refusesNumber("threshold", between(3, 120), "SameSubnetThreshold must be between 3 and 120"),
-  refusesTime("looksAlive", rounded(1000), "LooksAlivePollInterval is a whole number of milliseconds"),
-  refusesTime("looksAlive", atLeast(0.01), "LooksAlivePollInterval of a resource must be at least 10 ms"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime("delay", createRoundNearestAdjustment(1000), "SameSubnetDelay is a whole number of milliseconds"),
+  rejectTime("delay", clampToRange(0.25, 2), "SameSubnetDelay must be between 250 and 2000 ms"),
+  rejectNumber("threshold", clampToRange(3, 120), "SameSubnetThreshold must be between 3 and 120"),
+  rejectTime(
+    "looksAlive",
+    createRoundNearestAdjustment(1000),
+    "LooksAlivePollInterval is a whole number of milliseconds",
+  ),
+  rejectTime("looksAlive", clampToMin(0.01), "LooksAlivePollInterval of a resource must be at least 10 ms"),
 ];
 
 /** Time for the remaining nodes to agree on the new membership (regroup). Assumed. */
@@ -47,7 +59,7 @@ const REGROUP = uniform({ from: 0.5, to: 2 });
  * Windows Server 2016 for the threshold of 10; Failover Clustering blog, "Virtual Machine Compute Resiliency in Windows
  * Server 2016".
  */
-export const windows = platform({
+export const windowsPlatform = definePlatform({
   name: "windows",
   otherNames: ["WSFC", "windows-server", "windows-failover-cluster"],
   runs: ["failsOver"],
@@ -74,27 +86,34 @@ export const windows = platform({
     const { onlineFrom, onlineTo } = settings;
     if (!(onlineFrom < onlineTo))
       throw new RangeError(`onlineFrom (${onlineFrom} s) must be less than onlineTo (${onlineTo} s)`);
-    const online: Step = { name: "online", law: uniform({ from: onlineFrom, to: onlineTo }), ends: "restored" };
-    return inSteps([...foundOut(settings, fault), online]);
+    const online: FailoverPhase = {
+      name: "online",
+      law: uniform({ from: onlineFrom, to: onlineTo }),
+      ends: "restored",
+    };
+    return createSequentialFailoverModel([...detectionSteps(settings, fault), online]);
   },
 });
 
-const isolated = (resiliency: number): Step => ({
+const isolationStep = (resiliency: number): FailoverPhase => ({
   name: "isolated",
   law: deterministic({ value: resiliency }),
   ends: "letGo",
 });
 
-function foundOut({ role, resiliency, delay, threshold, looksAlive, deadlock }: Settings, fault: FaultKind): Step[] {
+function detectionSteps(
+  { role, resiliency, delay, threshold, looksAlive, deadlock }: Settings,
+  fault: FaultKind,
+): FailoverPhase[] {
   if (fault === "stop") return [{ name: "drain", law: deterministic({ value: 0 }), ends: "detected" }];
   if (fault === "kill" || fault === "databaseFreeze") {
-    const hangs = fault === "kill" ? 0 : deadlock;
-    return [{ name: "looks alive", law: uniform({ from: hangs, to: hangs + looksAlive }), ends: "detected" }];
+    const hangTime = fault === "kill" ? 0 : deadlock;
+    return [{ name: "looks alive", law: uniform({ from: hangTime, to: hangTime + looksAlive }), ends: "detected" }];
   }
   return [
     { name: "heartbeat", law: uniform({ from: 0, to: delay }) },
     { name: "missed", law: deterministic({ value: (threshold - 1) * delay }), ends: "detected" },
-    ...(role === "machine" ? [isolated(resiliency)] : []),
+    ...(role === "machine" ? [isolationStep(resiliency)] : []),
     { name: "regroup", law: REGROUP },
   ];
 }

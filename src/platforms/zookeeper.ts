@@ -1,39 +1,46 @@
 import type { z } from "zod";
-import { majority } from "../cluster/quorum/majority.js";
-import { block, count } from "../input/document/fields.js";
+import { majoritySize } from "../cluster/quorum/majority.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import type { Declare, Model } from "../kernel/model.js";
-import { platform } from "./platform.js";
-import { type FaultKind, isSilent, NODE_FAULTS } from "./protocol.js";
-import { clientsWay } from "./shared/clients/clientsWay.js";
-import { anyDisk } from "./shared/incident/disk.js";
+import type { ActivityScheduler, Model } from "../kernel/model.js";
+import { definePlatform } from "./platform.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
 import { createIncidentModel } from "./shared/incident/incidentModel.js";
-import { inMs, votingMembers } from "./shared/settings/fields.js";
-import { atLeast, rounded, rulesFrom, type SettingRule } from "./shared/settings/settingRule.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
 import {
-  connected,
-  looks,
-  polled,
-  sessionsEnded,
-  synchronised,
-  voteArrived,
-  ZooActivity,
+  clampToMin,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+  type PlatformSettingConstraint,
+} from "./shared/settings/settingRule.js";
+import {
+  connectToZooKeeperLeader,
+  enterZooKeeperLookingState,
+  onElectionPollTimeout,
+  onZooKeeperLeaderLost,
+  onZooKeeperQuorumSynced,
+  onZooKeeperVoteReceived,
+  ZooKeeperEventKind,
 } from "./zookeeper/zooElection.js";
-import { ZooState, type ZooWorld, zooLayout } from "./zookeeper/zooWorld.js";
+import { createZooKeeperStateLayout, type ZooKeeperModelState, ZooKeeperServerState } from "./zookeeper/zooWorld.js";
 
-const settings = block({
-  servers: votingMembers.describe("Voting servers, the leader included."),
-  tickTime: inMs.span.describe("tickTime: {default}."),
-  syncLimit: count.max(1000).describe("syncLimit, in ticks."),
+const settings = strictObjectSchema({
+  servers: voterCountSchema.describe("Voting servers, the leader included."),
+  tickTime: millisecondSettingSchemas.positive.describe("tickTime: {default}."),
+  syncLimit: positiveIntegerSchema.max(1000).describe("syncLimit, in ticks."),
 });
 type Settings = z.output<typeof settings>;
 
-const { refusesTime } = rulesFrom<Settings>("ZooKeeper 3.4 to 3.9, QuorumPeerConfig: parseInt, tickTime is not set");
+const { rejectTime } = createSettingRuleBuilders<Settings>(
+  "ZooKeeper 3.4 to 3.9, QuorumPeerConfig: parseInt, tickTime is not set",
+);
 
-const rules: readonly SettingRule<Settings>[] = [
-  refusesTime("tickTime", rounded(1000), "tickTime is a whole number of milliseconds"),
-  refusesTime("tickTime", atLeast(0.001), "tickTime must not be 0"),
+const rules: readonly PlatformSettingConstraint<Settings>[] = [
+  rejectTime("tickTime", createRoundNearestAdjustment(1000), "tickTime is a whole number of milliseconds"),
+  rejectTime("tickTime", clampToMin(0.001), "tickTime must not be 0"),
 ];
 
 /**
@@ -41,16 +48,17 @@ const rules: readonly SettingRule<Settings>[] = [
  * close at once. They give up on an unresponsive leader syncLimit ticks after its last ping, which it sends to all of
  * them every half tick. The election then has fixed waits of 200 ms and 100 ms, independent of the tick.
  */
-export const zookeeper = platform({
+export const zookeeperPlatform = definePlatform({
   name: "zookeeper",
   otherNames: ["zk"],
   runs: ["majorityDecides"],
   settings,
   rules,
   faults: NODE_FAULTS,
-  clients: ({ servers, clients }, fault) => clientsWay({ attached: 1 / servers, ...clients }, isSilent(fault)),
+  clients: ({ servers, clients }, fault) =>
+    buildClientRecoverySpec({ attached: 1 / servers, ...clients }, isUnresponsiveFault(fault)),
   disk: () => ({
-    ...anyDisk({
+    ...sameReactionToAllDiskFaults({
       as: "kill",
       does: "the thread that writes the log fails, and the server stops",
       source: "ZooKeeperCriticalThread.java",
@@ -61,17 +69,17 @@ export const zookeeper = platform({
     affected: "all who write; during the election all, as followers close their connections",
     oldLeader: "finds that it has no quorum, and follows the new leader",
   }),
-  incident: zooIncident,
+  incident: createElectionModel,
 });
 
 /**
  * Builds the incident in which the ensemble loses its leader.
  * @throws RangeError if there are fewer than three servers, which leaves no quorum.
  */
-function zooIncident({ servers, tickTime, syncLimit }: Settings, fault: FaultKind): Model<ZooWorld> {
+function createElectionModel({ servers, tickTime, syncLimit }: Settings, fault: FaultKind): Model<ZooKeeperModelState> {
   if (!Number.isInteger(servers) || servers < 3) throw new RangeError(`a new leader needs 3 servers, not ${servers}`);
-  const layout = zooLayout(servers - 1);
-  const need = majority(servers);
+  const layout = createZooKeeperStateLayout(servers - 1);
+  const quorum = majoritySize(servers);
   const timeout = syncLimit * tickTime;
   const sessionEnd =
     fault === "kill" || fault === "stop" ? immediate() : uniform({ from: timeout - tickTime / 2, to: timeout });
@@ -86,8 +94,8 @@ function zooIncident({ servers, tickTime, syncLimit }: Settings, fault: FaultKin
       { name: "connect", group: 1 },
       { name: "sync", group: 0 },
     ],
-    begin: (_world, declare) => declare.start(ZooActivity.SESSION_END, 0, sessionEnd),
-    fire: (activity, subject, world, declare) => react(need, activity, subject, world, declare),
+    begin: (_world, scheduler) => scheduler.start(ZooKeeperEventKind.SESSION_END, 0, sessionEnd),
+    fire: (activity, subject, world, scheduler) => handleActivity(quorum, activity, subject, world, scheduler),
     measure(world, levels) {
       levels[0] = 1 - world.serving[0];
       levels[1] = levels[0];
@@ -95,22 +103,28 @@ function zooIncident({ servers, tickTime, syncLimit }: Settings, fault: FaultKin
   });
 }
 
-function react(need: number, activity: number, subject: number, world: ZooWorld, declare: Declare): void {
+function handleActivity(
+  quorum: number,
+  activity: number,
+  subject: number,
+  world: ZooKeeperModelState,
+  scheduler: ActivityScheduler,
+): void {
   switch (activity) {
-    case ZooActivity.SESSION_END:
-      return sessionsEnded(world, declare);
-    case ZooActivity.NOTICE:
-      return looks(world, declare, subject);
-    case ZooActivity.VOTE:
-      return voteArrived(world, declare, subject, need);
-    case ZooActivity.POLL:
-      return polled(world, declare, subject);
-    case ZooActivity.LISTEN:
-      world.state[subject] = ZooState.LISTENING;
+    case ZooKeeperEventKind.SESSION_END:
+      return onZooKeeperLeaderLost(world, scheduler);
+    case ZooKeeperEventKind.NOTICE:
+      return enterZooKeeperLookingState(world, scheduler, subject);
+    case ZooKeeperEventKind.VOTE:
+      return onZooKeeperVoteReceived(world, scheduler, subject, quorum);
+    case ZooKeeperEventKind.POLL:
+      return onElectionPollTimeout(world, scheduler, subject);
+    case ZooKeeperEventKind.LISTEN:
+      world.state[subject] = ZooKeeperServerState.LISTENING;
       return;
-    case ZooActivity.CONNECT:
-      return connected(world, declare, subject, need);
-    case ZooActivity.SYNC:
-      return synchronised(world, declare);
+    case ZooKeeperEventKind.CONNECT:
+      return connectToZooKeeperLeader(world, scheduler, subject, quorum);
+    case ZooKeeperEventKind.SYNC:
+      return onZooKeeperQuorumSynced(world, scheduler);
   }
 }

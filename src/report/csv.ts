@@ -1,24 +1,24 @@
 import { stringify } from "csv-stringify/sync";
-import { printable } from "../input/diagnostics/printable.js";
-import type { Estimate, Result } from "../results/result.js";
+import { escapeControlChars } from "../input/diagnostics/printable.js";
+import type { Estimate, RunResult } from "../results/result.js";
 import type { StackResult } from "../results/stack.js";
 
 const COLUMNS = ["scenario", "architecture", "figure", "mean", "low", "high", "level"];
 
 /** A CSV cell; null is written as an empty cell. */
-export type Cell = string | number | null;
+export type CsvCell = string | number | null;
 
 /**
  * Formats results as CSV, with one row per metric, named by its path in `--json`. Units are those of the JSON: seconds,
  * rates per year and fractions. `low`, `high` and `level` are empty for numbers without a confidence interval, as are
  * unknown bounds and the architecture of a stack.
  */
-export function resultCsv(results: readonly (Result | StackResult)[]): string {
+export function formatResultsCsv(results: readonly (RunResult | StackResult)[]): string {
   const rows = results.flatMap((result) => {
     const architecture = "architecture" in result ? result.architecture : null;
-    return figureRows(result, "").map((cells): Cell[] => [result.scenario, architecture, ...cells]);
+    return collectMetricRows(result, "").map((cells): CsvCell[] => [result.scenario, architecture, ...cells]);
   });
-  return csvText([COLUMNS, ...rows]);
+  return formatCsv([COLUMNS, ...rows]);
 }
 
 /**
@@ -26,17 +26,17 @@ export function resultCsv(results: readonly (Result | StackResult)[]): string {
  * much of Europe. It writes no byte order mark: Excel would recognize UTF-8 by it, but most programs read it as part of
  * the first column's name.
  */
-export const csvText = (rows: readonly (readonly Cell[])[]): string =>
-  stringify([...rows], { cast: { string: harmless, number: decimal }, quoted_match: /[;\t]/ });
+export const formatCsv = (rows: readonly (readonly CsvCell[])[]): string =>
+  stringify([...rows], { cast: { string: escapeFormula, number: formatNumber }, quoted_match: /[;\t]/ });
 
 /** Collects every number and estimate nested in `value`, each with its path. */
-function figureRows(value: unknown, path: string): Cell[][] {
+function collectMetricRows(value: unknown, path: string): CsvCell[][] {
   if (typeof value === "number") return [[path, value, null, null, null]];
   if (typeof value !== "object" || value === null) return [];
   if (isEstimate(value)) return [[path, value.mean, value.low, value.high, value.level ?? FORECAST_LEVEL]];
-  return Object.entries(value).flatMap(([key, part]) => {
-    const place = Array.isArray(value) ? `[${key}]` : path === "" ? key : `.${key}`;
-    return figureRows(part, path + place);
+  return Object.entries(value).flatMap(([key, child]) => {
+    const step = Array.isArray(value) ? `[${key}]` : path === "" ? key : `.${key}`;
+    return collectMetricRows(child, path + step);
   });
 }
 
@@ -48,8 +48,8 @@ function isEstimate(value: object): value is Omit<Estimate, "level"> & { readonl
 }
 
 /** Prefixes an apostrophe to text that a spreadsheet would evaluate as a formula. Numbers are unchanged. */
-function harmless(given: string): string {
-  const text = printable(given);
+function escapeFormula(raw: string): string {
+  const text = escapeControlChars(raw);
   return /^[=+\-@＝＋－＠\t\r\n]/.test(text) && !isNumeric(text) ? `'${text}` : text;
 }
 
@@ -57,6 +57,6 @@ function isNumeric(text: string): boolean {
   return text.trim() !== "" && Number.isFinite(Number(text));
 }
 
-function decimal(value: number): string {
+function formatNumber(value: number): string {
   return Number.isFinite(value) ? String(value) : "";
 }

@@ -1,12 +1,12 @@
-import { sum } from "../input/format/numbers.js";
+import { formatMoneyAmount } from "../input/format/numbers.js";
 import { formatDuration } from "../input/units/duration.js";
 import type { MoneyRate } from "../input/units/money.js";
 import { DAY, MONTH, YEAR } from "../input/units/time.js";
 import { log } from "../kernel/math/maths.js";
 import type { NinesRow, NinesTable } from "../results/nines.js";
-import { columns, paintOf, type Style } from "./format/layout.js";
+import { alignColumns, createTerminalColors, type TerminalStyle } from "./format/layout.js";
 
-const USUAL = [0.99, 0.999, 0.9999, 0.99999, 0.999999];
+const COMMON_AVAILABILITIES = [0.99, 0.999, 0.9999, 0.99999, 0.999999];
 
 /**
  * Builds the table of downtime per year (8,766 hours), month (a twelfth of a year) and day for the availabilities 99%
@@ -15,17 +15,17 @@ const USUAL = [0.99, 0.999, 0.9999, 0.99999, 0.999999];
  * @param downtimeCost if given, adds the cost of downtime per year and per month.
  * @throws RangeError if the availability is outside [0, 1].
  */
-export function ninesTable(availability?: number, downtimeCost?: MoneyRate): NinesTable {
-  const shares = availability === undefined ? USUAL : [availability];
-  return { rows: shares.map((share) => rowOf(share, downtimeCost)), currency: downtimeCost?.currency ?? null };
+export function buildNinesTable(availability?: number, downtimeCost?: MoneyRate): NinesTable {
+  const shares = availability === undefined ? COMMON_AVAILABILITIES : [availability];
+  return { rows: shares.map((share) => buildRow(share, downtimeCost)), currency: downtimeCost?.currency ?? null };
 }
 
-function rowOf(availability: number, cost: MoneyRate | undefined): NinesRow {
+function buildRow(availability: number, cost: MoneyRate | undefined): NinesRow {
   if (!(availability >= 0 && availability <= 1)) throw new RangeError(`an availability is 0 to 1, not ${availability}`);
-  const down = withoutNoise(1 - availability);
+  const down = trimRoundingError(1 - availability);
   return {
     availability,
-    nines: down > 0 ? withoutNoise(-log(down) / Math.LN10) : null,
+    nines: down > 0 ? trimRoundingError(-log(down) / Math.LN10) : null,
     perYear: down * YEAR,
     perMonth: down * MONTH,
     perDay: down * DAY,
@@ -38,12 +38,12 @@ function rowOf(availability: number, cost: MoneyRate | undefined): NinesRow {
  * Rounds to ten significant digits, more than anyone writes, to remove the floating-point error in values like 1 −
  * 0.99999.
  */
-function withoutNoise(x: number): number {
+function trimRoundingError(x: number): number {
   return Number(x.toPrecision(10));
 }
 
 /** Formats the output of `nines`. */
-export function ninesText({ rows, currency }: NinesTable, style: Style): string {
+export function formatNinesTable({ rows, currency }: NinesTable, style: TerminalStyle): string {
   const head = [
     "availability",
     "nines",
@@ -52,13 +52,13 @@ export function ninesText({ rows, currency }: NinesTable, style: Style): string 
     "a day",
     ...(currency ? ["costs a year", "a month"] : []),
   ];
-  const [title = "", ...lines] = columns([head, ...rows.map((row) => cells(row, currency))]);
-  return `${[paintOf(style).bold(title), ...lines].join("\n")}\n`;
+  const [title = "", ...lines] = alignColumns([head, ...rows.map((row) => formatCells(row, currency))]);
+  return `${[createTerminalColors(style).bold(title), ...lines].join("\n")}\n`;
 }
 
-function cells(row: NinesRow, currency: string | null): string[] {
+function formatCells(row: NinesRow, currency: string | null): string[] {
   const { availability, nines, perYear, perMonth, perDay, costPerYear, costPerMonth } = row;
-  const money = (amount: number | null) => (amount === null || !currency ? [] : [sum(amount, currency)]);
+  const money = (amount: number | null) => (amount === null || !currency ? [] : [formatMoneyAmount(amount, currency)]);
   return [
     `${Number((availability * 100).toPrecision(12))} %`,
     nines === null ? "" : String(Number(nines.toPrecision(3))),

@@ -1,15 +1,15 @@
-import { alike } from "../input/document/keys.js";
-import { parseRate } from "../input/units/rate.js";
+import { foldSpelling } from "../input/document/keys.js";
+import { parseEventRate } from "../input/units/rate.js";
 import { groupBy } from "../kernel/collections.js";
-import { placeText } from "../results/rows.js";
+import { formatSweepPoint } from "../results/rows.js";
 import type { SloResult } from "../results/slo.js";
-import type { Place } from "../results/sweep.js";
-import { ALLOWED_MISSES } from "../study/slo/estimateSlo.js";
-import { formatProbability, formatTarget, selectDeciding } from "./sloFormat.js";
+import type { SweepCoordinates } from "../results/sweep.js";
+import { ALLOWED_SLO_MISS_SHARE } from "../study/slo/estimateSlo.js";
+import { formatSloProbability, formatSloTarget, selectProductionSloMetrics } from "./sloFormat.js";
 
 /** The SLO result at one point of a sweep. */
-interface Point {
-  readonly at: Place;
+interface SloPoint {
+  readonly at: SweepCoordinates;
   readonly slo: SloResult;
 }
 
@@ -21,11 +21,13 @@ const MAX_SENTENCES = 6;
  * combination of the other varied parameters. Returns no sentences unless `changes.deploys` is varied and there is a
  * target.
  */
-export function describeReleasePace(varied: readonly string[], points: readonly Point[]): string[] {
-  const name = varied.find((one) => [alike("changes.deploys"), "deploys"].includes(alike(one)));
+export function describeDeployFrequencyForSlo(varied: readonly string[], points: readonly SloPoint[]): string[] {
+  const name = varied.find((candidate) =>
+    [foldSpelling("changes.deploys"), "deploys"].includes(foldSpelling(candidate)),
+  );
   if (name === undefined) return [];
   const withTarget = points.filter(({ slo }) => slo.target !== null);
-  const groups = groupBy(withTarget, ({ at: { [name]: _, ...others } }) => placeText(others));
+  const groups = groupBy(withTarget, ({ at: { [name]: _, ...others } }) => formatSweepPoint(others));
   if (groups.size > MAX_SENTENCES) return [];
   return [...groups].map(([others, group]) => {
     const sentence = describeGroup(name, group);
@@ -33,21 +35,21 @@ export function describeReleasePace(varied: readonly string[], points: readonly 
   });
 }
 
-function describeGroup(name: string, group: readonly Point[]): string {
+function describeGroup(name: string, group: readonly SloPoint[]): string {
   const sorted = group.toSorted((a, b) => readRate(a.at[name]!) - readRate(b.at[name]!));
-  const miss = ({ slo }: Point) => selectDeciding(slo).intervals.missProbability!;
-  const failing = sorted.findIndex((point) => miss(point).mean! > ALLOWED_MISSES);
+  const miss = ({ slo }: SloPoint) => selectProductionSloMetrics(slo).intervals.missProbability!;
+  const failing = sorted.findIndex((point) => miss(point).mean! > ALLOWED_SLO_MISS_SHARE);
   const [allowed, tooMany] = failing < 0 ? [sorted.at(-1), undefined] : [sorted[failing - 1], sorted[failing]];
   const { target, inProduction } = sorted[0]!.slo;
-  const goal = `${formatTarget(target!)} in ${100 * (1 - ALLOWED_MISSES)}% of windows${inProduction ? " in production" : ""}`;
-  const missedAt = (point: Point) => `at ${point.at[name]} it is missed in ${formatProbability(miss(point))}`;
+  const goal = `${formatSloTarget(target!)} in ${100 * (1 - ALLOWED_SLO_MISS_SHARE)}% of windows${inProduction ? " in production" : ""}`;
+  const missedAt = (point: SloPoint) => `at ${point.at[name]} it is missed in ${formatSloProbability(miss(point))}`;
   if (!allowed) return `no deploy rate tried keeps ${goal}; even ${missedAt(tooMany!)}.`;
   if (!tooMany) return `every deploy rate tried keeps ${goal}; even ${missedAt(allowed)}.`;
-  const caution = miss(allowed).high > ALLOWED_MISSES ? " (borderline)" : "";
+  const caution = miss(allowed).high > ALLOWED_SLO_MISS_SHARE ? " (borderline)" : "";
   return `you can deploy up to ${allowed.at[name]}${caution} and keep ${goal}; ${missedAt(tooMany)}.`;
 }
 
 function readRate(text: string): number {
-  const parsed = parseRate(text);
+  const parsed = parseEventRate(text);
   return "value" in parsed ? parsed.value : Number.parseFloat(text);
 }

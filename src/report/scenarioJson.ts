@@ -1,6 +1,6 @@
 import { formatDuration } from "../input/units/duration.js";
-import type { Law } from "../kernel/distributions/law.js";
-import { jsonText } from "../results/json.js";
+import type { Distribution } from "../kernel/distributions/law.js";
+import { formatJson } from "../results/json.js";
 import type { Scenario } from "../scenario/scenario.js";
 
 /**
@@ -8,21 +8,26 @@ import type { Scenario } from "../scenario/scenario.js";
  * are in seconds and proportions are fractions. The output is for people and other programs; it is not a valid scenario
  * file.
  */
-export function scenarioJson(scenario: Scenario, understood: string): string {
-  return jsonText(
-    readable({ formatVersion: "1.0", units: "laws in words; other times in seconds", understood, ...scenario }),
+export function formatScenarioJson(scenario: Scenario, description: string): string {
+  return formatJson(
+    toReadable({
+      formatVersion: "1.0",
+      units: "laws in words; other times in seconds",
+      understood: description,
+      ...scenario,
+    }),
   );
 }
 
-function readable(value: unknown): unknown {
+function toReadable(value: unknown): unknown {
   if (value === Number.POSITIVE_INFINITY) return "unlimited";
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map(readable);
-  if ("cumulativeHazard" in value) return inWords(value as Law);
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, readable(inner)]));
+  if (Array.isArray(value)) return value.map(toReadable);
+  if ("cumulativeHazard" in value) return describeDistribution(value as Distribution);
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, toReadable(inner)]));
 }
 
-function inWords({ kind, mean, variance }: Law): string {
+function describeDistribution({ kind, mean, variance }: Distribution): string {
   if (kind === "immediate") return "at once";
   if (kind === "deterministic") return `exactly ${formatDuration(mean)}`;
   if (kind === "exponential") return `exponential, mean ${formatDuration(mean)}`;

@@ -1,27 +1,27 @@
 import type { Estimate } from "../results/result.js";
-import type { SloFigures, SloResult } from "../results/slo.js";
+import type { SloMetrics, SloResult } from "../results/slo.js";
 
 /**
  * Returns the SLO metrics that a promise should be based on: those of the production forecast, unless the model
  * includes its own environment.
  */
-export const selectDeciding = (slo: SloResult): SloFigures => slo.inProduction ?? slo;
+export const selectProductionSloMetrics = (slo: SloResult): SloMetrics => slo.inProduction ?? slo;
 
 /** Formats an SLO target with all the digits it was given with, such as "99.95%". */
-export const formatTarget = (target: number): string => `${Number((100 * target).toPrecision(14))}%`;
+export const formatSloTarget = (target: number): string => `${Number((100 * target).toPrecision(14))}%`;
 
 /** Probabilities below one in a million are not distinguished in the output. */
-const TINY = 1e-6;
+const MIN_SHOWN_PROBABILITY = 1e-6;
 
 /**
  * Formats a probability with two significant digits of its distance from 0 or 1. An event that was never observed is
  * shown by its upper confidence bound.
  */
-export function formatProbability({ mean, low, high }: Estimate): string {
+export function formatSloProbability({ mean, low, high }: Estimate): string {
   const round = (share: number) => (100 * share).toPrecision(2);
   if (high === 0) return "0%";
-  if (!mean) return `<${Number(round(Math.max(high, TINY)))}%`;
-  if (mean < TINY) return `<${Number(round(TINY))}%`;
+  if (!mean) return `<${Number(round(Math.max(high, MIN_SHOWN_PROBABILITY)))}%`;
+  if (mean < MIN_SHOWN_PROBABILITY) return `<${Number(round(MIN_SHOWN_PROBABILITY))}%`;
   if (mean <= 0.99) return `${round(mean)}%`;
   if (mean < 0.999) return `${(100 * mean).toFixed(1)}%`;
   return low >= 0.999 ? ">99.9%" : ">99%";
@@ -31,7 +31,7 @@ export function formatProbability({ mean, low, high }: Estimate): string {
  * Formats a promisable SLO target with two significant digits of its distance from 100%, rounded down so that it still
  * holds.
  */
-export function formatPromisable(availability: number): string {
+export function formatAchievableSloTarget(availability: number): string {
   if (availability === 1) return "100%";
   const exponent = Number((100 * (1 - availability)).toExponential(6).split("e")[1]);
   const decimals = Math.min(8, Math.max(0, 1 - exponent));

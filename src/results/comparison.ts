@@ -1,40 +1,45 @@
 import { z } from "zod";
-import { estimate, type Filled, number, text } from "../kernel/statistics/schemas.js";
-import { resultSchema } from "./result.js";
+import {
+  estimateSchema,
+  type InferReadonlySchemaType,
+  numberSchema,
+  stringSchema,
+} from "../kernel/statistics/schemas.js";
+import { runResultSchema } from "./result.js";
 
 /** The schema of the `--json` output of `hasim compare`. */
-export const compareSchema = z.object({
+export const comparisonResultSchema = z.object({
   formatVersion: z.literal("1.0"),
-  results: z.array(resultSchema).describe("In the order asked."),
+  results: z.array(runResultSchema).describe("In the order asked."),
   differences: z
     .array(
       z.object({
-        architecture: text,
-        against: text,
-        downtimePerYear: estimate.describe("Seconds a year."),
-        outagesPerYear: estimate,
+        architecture: stringSchema,
+        against: stringSchema,
+        downtimePerYear: estimateSchema.describe("Seconds a year."),
+        outagesPerYear: estimateSchema,
       }),
     )
     .describe("What each has more than the first, per service; below zero: less."),
   unit: z
-    .object({ services: number, because: text })
+    .object({ services: numberSchema, because: stringSchema })
     .describe("The work that all are compared for: so many services, and why so many."),
   purchases: z
     .array(
       z.object({
-        design: number.describe("Index of its design among the results, whose figures are those of one copy."),
-        copies: number,
+        design: numberSchema.describe("Index of its design among the results, whose figures are those of one copy."),
+        copies: numberSchema,
         alternative: z.boolean().describe("True: not for the same work, but what the nodes asked for would buy."),
-        nodes: number,
-        services: number.describe("Services that all copies carry."),
+        nodes: numberSchema,
+        services: numberSchema.describe("Services that all copies carry."),
         allUp: z
-          .object({ unavailability: estimate, downtimePerYear: estimate, outagesPerYear: estimate })
+          .object({ unavailability: estimateSchema, downtimePerYear: estimateSchema, outagesPerYear: estimateSchema })
           .describe("Its services taken together: down while not all of them are up."),
         cost: z.object({
-          infrastructure: number,
-          outage: estimate.nullable(),
-          total: estimate.nullable(),
-          currency: text,
+          infrastructure: numberSchema,
+          outage: estimateSchema.nullable(),
+          total: estimateSchema.nullable(),
+          currency: stringSchema,
         }),
       }),
     )
@@ -44,8 +49,9 @@ export const compareSchema = z.object({
 /**
  * The result of `hasim compare`: several designs under the same failures. `hasim schema compare` documents each key.
  */
-export interface Comparison extends Omit<Filled<typeof compareSchema>, "formatVersion"> {}
+export interface ComparisonResult
+  extends Omit<InferReadonlySchemaType<typeof comparisonResultSchema>, "formatVersion"> {}
 /** The downtime and outages of one design minus those of another. */
-export type Difference = Comparison["differences"][number];
+export type PairwiseDowntimeDifference = ComparisonResult["differences"][number];
 /** A design with the number of copies that the compared workload requires. */
-export type Purchase = Comparison["purchases"][number];
+export type DesignWithClusterCount = ComparisonResult["purchases"][number];

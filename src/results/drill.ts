@@ -1,108 +1,127 @@
 import { z } from "zod";
-import { NODE_STATES, WHOLE_STATES } from "../cluster/trace/lanes.js";
-import { endless, estimate, type Filled, number, quantiles, text } from "../kernel/statistics/schemas.js";
-import { resultSchema } from "./result.js";
+import { TIMELINE_CLUSTER_STATES, TIMELINE_NODE_STATES } from "../cluster/trace/lanes.js";
+import {
+  estimateSchema,
+  type InferReadonlySchemaType,
+  numberSchema,
+  possiblyInfiniteNumberSchema,
+  quantilesSchema,
+  stringSchema,
+} from "../kernel/statistics/schemas.js";
+import { runResultSchema } from "./result.js";
 
-const { assumptions, settingChanges, warnings } = resultSchema.shape;
+const { assumptions, settingChanges, warnings } = runResultSchema.shape;
 
 const threshold = z.object({
-  expression: text,
+  expression: stringSchema,
   metric: z.enum(["ttd", "ttr", "ttrClients", "latency", "errorRate", "availability", "splitBrain", "dataLoss"]),
-  value: endless.describe("Seconds, or a share of one; null: it never came."),
+  value: possiblyInfiniteNumberSchema.describe("Seconds, or a share of one; null: it never came."),
   passed: z.boolean(),
 });
-const standing = z.object({ subject: text, detail: text });
+const nodeStatus = z.object({ subject: stringSchema, detail: stringSchema });
 /** Quantiles of a latency or time that may be infinite. */
-const spread = quantiles.extend({ max: endless });
-const latency = z.object({ mean: number, p5: number, p50: number, p95: number, p99: number });
+const unboundedQuantiles = quantilesSchema.extend({ max: possiblyInfiniteNumberSchema });
+const latency = z.object({
+  mean: numberSchema,
+  p5: numberSchema,
+  p50: numberSchema,
+  p95: numberSchema,
+  p99: numberSchema,
+});
 
 const fault = z.object({
-  at: number,
-  kind: text,
-  target: text.describe("The node or nodes it hit."),
-  detectedAfter: number.nullable().describe("Null: never, or nothing was taken down."),
-  recoveredAfter: number.nullable().describe("Null: never. 0: the service lost nothing."),
-  clientsBackAfter: number
+  at: numberSchema,
+  kind: stringSchema,
+  target: stringSchema.describe("The node or nodes it hit."),
+  detectedAfter: numberSchema.nullable().describe("Null: never, or nothing was taken down."),
+  recoveredAfter: numberSchema.nullable().describe("Null: never. 0: the service lost nothing."),
+  clientsBackAfter: numberSchema
     .nullable()
     .exactOptional()
     .describe("Of a fault on a platform: when its clients are served again; null: never."),
 });
-const happening = z.object({ at: number, what: text, subject: text, detail: text });
+const timelineEvent = z.object({ at: numberSchema, what: stringSchema, subject: stringSchema, detail: stringSchema });
 
 /** The result of a fault-injection experiment on a cluster. */
 const experimentSchema = z
   .object({
     formatVersion: z.literal("1.0"),
-    scenario: text,
+    scenario: stringSchema,
     experiment: z.object({
-      architecture: text,
-      nodes: number,
-      understood: text,
-      lasts: number.describe("Seconds."),
+      architecture: stringSchema,
+      nodes: numberSchema,
+      understood: stringSchema,
+      lasts: numberSchema.describe("Seconds."),
       background: z.boolean().describe("Nodes also fail by themselves."),
-      faults: z.array(z.object({ at: number, kind: text, target: text, told: text })),
+      faults: z.array(z.object({ at: numberSchema, kind: stringSchema, target: stringSchema, told: stringSchema })),
     }),
-    seed: text,
+    seed: stringSchema,
     passed: z.boolean().describe("Every threshold holds, those of the steady state too."),
     steadyState: z.array(threshold),
     thresholds: z.array(threshold),
     faults: z.array(fault).describe("Of the first playing, as are status, timeline, lanes, phases and requests."),
-    status: z.object({ before: z.array(standing), after: z.array(standing) }),
-    timeline: z.array(happening),
+    status: z.object({ before: z.array(nodeStatus), after: z.array(nodeStatus) }),
+    timeline: z.array(timelineEvent),
     lanes: z
       .array(
         z.object({
-          name: text,
-          spans: z.array(z.object({ from: number, to: number, state: z.enum([...NODE_STATES, ...WHOLE_STATES]) })),
+          name: stringSchema,
+          spans: z.array(
+            z.object({
+              from: numberSchema,
+              to: numberSchema,
+              state: z.enum([...TIMELINE_NODE_STATES, ...TIMELINE_CLUSTER_STATES]),
+            }),
+          ),
         }),
       )
       .describe("What each node, the network, the quorum and the writers were, from change to change."),
     phases: z.array(
       z.object({
         phase: z.enum(["before", "during", "after"]),
-        from: number,
-        to: number,
-        errorRate: number,
+        from: numberSchema,
+        to: numberSchema,
+        errorRate: numberSchema,
         latency: latency.nullable(),
       }),
     ),
     requests: z
       .array(
         z.object({
-          from: number,
-          to: number,
-          offered: number,
-          served: number,
-          failed: number,
-          queued: number.describe("Requests that overload has left waiting, at the end."),
-          latency: z.object({ mean: number, p99: number }).nullable(),
+          from: numberSchema,
+          to: numberSchema,
+          offered: numberSchema,
+          served: numberSchema,
+          failed: numberSchema,
+          queued: numberSchema.describe("Requests that overload has left waiting, at the end."),
+          latency: z.object({ mean: numberSchema, p99: numberSchema }).nullable(),
         }),
       )
       .describe("Requests a second over time; without a stated demand one stands for all."),
-    errorRate: estimate.describe("Share of requests that fail."),
-    availability: estimate.describe("Share of the time in which the service is not down."),
-    latency: spread.nullable().describe("Mean over the playings; null without a demand."),
-    splitBrainSeconds: number,
-    dataLossSeconds: number,
-    timeToDetect: spread.nullable(),
-    timeToRecover: spread.nullable(),
-    notDetected: number,
-    notRecovered: number,
+    errorRate: estimateSchema.describe("Share of requests that fail."),
+    availability: estimateSchema.describe("Share of the time in which the service is not down."),
+    latency: unboundedQuantiles.nullable().describe("Mean over the playings; null without a demand."),
+    splitBrainSeconds: numberSchema,
+    dataLossSeconds: numberSchema,
+    timeToDetect: unboundedQuantiles.nullable(),
+    timeToRecover: unboundedQuantiles.nullable(),
+    notDetected: numberSchema,
+    notRecovered: numberSchema,
     trials: z
       .object({
-        count: number,
-        ttd: spread.nullable(),
-        ttr: spread.nullable(),
-        errorRate: quantiles,
-        latencyMean: spread.nullable(),
-        latencyP99: spread.nullable(),
+        count: numberSchema,
+        ttd: unboundedQuantiles.nullable(),
+        ttr: unboundedQuantiles.nullable(),
+        errorRate: quantilesSchema,
+        latencyMean: unboundedQuantiles.nullable(),
+        latencyP99: unboundedQuantiles.nullable(),
       })
       .exactOptional()
       .describe("With several playings: how their figures are spread."),
     assumptions,
-    notes: z.array(text),
+    notes: z.array(stringSchema),
     warnings: z
-      .array(z.object({ code: text, text }))
+      .array(z.object({ code: stringSchema, text: stringSchema }))
       .exactOptional()
       .describe(
         "What to know before relying on the result, such as a fault that the platform's model does not cover. Absent if there is none.",
@@ -114,39 +133,48 @@ const experimentSchema = z
 const platformDrillSchema = z
   .object({
     formatVersion: z.literal("1.0"),
-    scenario: text,
-    platform: text,
-    fault: text,
-    lasts: number.nullable().describe("Seconds until a fault that passes ends; null: never."),
+    scenario: stringSchema,
+    platform: stringSchema,
+    fault: stringSchema,
+    lasts: numberSchema.nullable().describe("Seconds until a fault that passes ends; null: never."),
     absences: z
-      .array(z.object({ target: text, kind: text, at: number, lasts: number.nullable().describe("Null: for ever.") }))
+      .array(
+        z.object({
+          target: stringSchema,
+          kind: stringSchema,
+          at: numberSchema,
+          lasts: numberSchema.nullable().describe("Null: for ever."),
+        }),
+      )
       .describe("Members that are away meanwhile."),
     settings: z
-      .record(text, z.unknown())
+      .record(stringSchema, z.unknown())
       .describe("The platform's own as it works with them, complete: seconds and counts."),
     settingChanges,
     warnings: warnings.describe(
       "Given settings that have no effect on this fault, and assumed configuration that decides the result.",
     ),
-    seed: text,
+    seed: stringSchema,
     passed: z.boolean().describe("Every threshold holds."),
     thresholds: z.array(threshold),
-    typical: number.describe("The trial of median recovery, from 1: that of faults and timeline."),
+    typical: numberSchema.describe("The trial of median recovery, from 1: that of faults and timeline."),
     faults: z.array(fault),
-    timeline: z.array(happening),
-    timeToDetect: spread.describe("What never came counts as infinitely late: null."),
-    timeToRecover: spread.describe("To the service serving again."),
-    timeToClients: spread.describe("To its clients being served again, by the way that settings.clients says."),
-    notDetected: number,
-    notRecovered: number,
-    serviceDown: spread.describe("Seconds the service was down, over all trials."),
-    unharmed: number.describe("Trials in which it never was."),
-    failovers: number.describe(
+    timeline: z.array(timelineEvent),
+    timeToDetect: unboundedQuantiles.describe("What never came counts as infinitely late: null."),
+    timeToRecover: unboundedQuantiles.describe("To the service serving again."),
+    timeToClients: unboundedQuantiles.describe(
+      "To its clients being served again, by the way that settings.clients says.",
+    ),
+    notDetected: numberSchema,
+    notRecovered: numberSchema,
+    serviceDown: unboundedQuantiles.describe("Seconds the service was down, over all trials."),
+    unharmed: numberSchema.describe("Trials in which it never was."),
+    failovers: numberSchema.describe(
       "Trials in which another node took it over; the others kept it where it was, or lost it.",
     ),
-    riddenOut: number.describe("Trials in which the fault ended, and the node struck served on."),
-    affected: text.nullable().describe("Who is without service; timeToClients says for how long."),
-    oldLeader: text
+    riddenOut: numberSchema.describe("Trials in which the fault ended, and the node struck served on."),
+    affected: stringSchema.nullable().describe("Who is without service; timeToClients says for how long."),
+    oldLeader: stringSchema
       .nullable()
       .describe("What the node struck does when it is back too late; null: that never happened."),
     twoWriters: z
@@ -155,35 +183,44 @@ const platformDrillSchema = z
       .describe(
         "After a partition or a lost link: whether the old primary can still write after the failover. Null for other faults, and where the platform leaves it open.",
       ),
-    reaction: text.nullable().describe("Of a fault of the disk: what the software does with it, and who says so."),
-    clientsNotBack: number,
+    reaction: stringSchema
+      .nullable()
+      .describe("Of a fault of the disk: what the software does with it, and who says so."),
+    clientsNotBack: numberSchema,
     rto: z
-      .object({ objective: number, at: z.enum(["clients", "server"]) })
+      .object({ objective: numberSchema, at: z.enum(["clients", "server"]) })
       .nullable()
       .describe("The recovery time objective, in seconds, and which of the two times it is held against."),
-    trials: z.object({ count: number, ttd: spread, ttr: spread, ttrClients: spread }),
-    histogram: z.array(z.object({ from: number, to: number, count: number })).describe("Trials by time to recover."),
+    trials: z.object({
+      count: numberSchema,
+      ttd: unboundedQuantiles,
+      ttr: unboundedQuantiles,
+      ttrClients: unboundedQuantiles,
+    }),
+    histogram: z
+      .array(z.object({ from: numberSchema, to: numberSchema, count: numberSchema }))
+      .describe("Trials by time to recover."),
     assumptions,
-    notes: z.array(text),
+    notes: z.array(stringSchema),
   })
   .describe("One fault on a platform. Times in seconds from the fault.");
 
 /** The schema of the `--json` output of `hasim drill`: a cluster experiment or a platform drill. */
-export const drillSchema = z.union([experimentSchema, platformDrillSchema]);
+export const drillResultSchema = z.union([experimentSchema, platformDrillSchema]);
 
 /** The result of `hasim drill` on a cluster. `hasim schema drill` documents each key. */
-export interface ExperimentResult extends Filled<typeof experimentSchema> {}
+export interface ChaosExperimentResult extends InferReadonlySchemaType<typeof experimentSchema> {}
 /** The result of `hasim drill` on a platform. */
-export interface DrillResult extends Filled<typeof platformDrillSchema> {}
-export interface ThresholdResult extends Filled<typeof threshold> {}
+export interface PlatformDrillResult extends InferReadonlySchemaType<typeof platformDrillSchema> {}
+export interface DrillThresholdCheck extends InferReadonlySchemaType<typeof threshold> {}
 /** The outcome of one injected fault. Times are in seconds since the fault. */
-export interface FaultResult extends Filled<typeof fault> {}
-export interface Happening extends Filled<typeof happening> {}
+export interface InjectedFaultOutcome extends InferReadonlySchemaType<typeof fault> {}
+export interface DrillTimelineEvent extends InferReadonlySchemaType<typeof timelineEvent> {}
 /** The status of a node, or of a group of identical nodes. */
-export interface Standing extends Filled<typeof standing> {}
+export interface NodeStatusEntry extends InferReadonlySchemaType<typeof nodeStatus> {}
 /** The successive states of a node (or a group: "node-2 to node-5"), the network, the quorum or the writers. */
-export type Lane = ExperimentResult["lanes"][number];
+export type ComponentStateTimeline = ChaosExperimentResult["lanes"][number];
 /** The request metrics before the first fault, from then until the last recovery, or afterward. */
-export type Phase = ExperimentResult["phases"][number];
+export type DrillPhaseRequestMetrics = ChaosExperimentResult["phases"][number];
 /** An interval in which requests are served at constant rates, given per second for the whole cluster. */
-export type RequestsSpan = ExperimentResult["requests"][number];
+export type ConstantRequestRateInterval = ChaosExperimentResult["requests"][number];

@@ -1,18 +1,18 @@
 import { z } from "zod";
-import { type Filled, number, text } from "../kernel/statistics/schemas.js";
+import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/schemas.js";
 
 const range = z
   .object({
-    mean: number.describe("The long-run mean of a typical service of this design."),
-    low: number,
-    high: number,
+    mean: numberSchema.describe("The long-run mean of a typical service of this design."),
+    low: numberSchema,
+    high: numberSchema,
   })
   .meta({ id: "ForecastRange", description: "90% of real services of this design should lie between low and high." });
 
 const downtime = { downtimePerYear: range.describe("Seconds."), availability: range };
 
 /** The schema of the production forecast in the results of `run`, `solve`, `compare` and `sweep`. */
-export const forecast = z
+export const productionForecastSchema = z
   .object({
     environment: z.enum(["cloud", "datacenter", "server-room"]),
     isModeled: z
@@ -21,23 +21,38 @@ export const forecast = z
     covers: z.enum(["all", "cluster"]).describe("cluster: the RTO and the RPO are judged without the environment."),
     ...downtime,
     perService: z.object(downtime).describe("The same for one service, where a cluster hosts several."),
-    clusterDowntimePerYear: number.describe("Seconds of one service's downtime that do not come from the environment."),
+    clusterDowntimePerYear: numberSchema.describe(
+      "Seconds of one service's downtime that do not come from the environment.",
+    ),
     causes: z
       .array(
         z.object({
-          cause: text.describe("cluster stands for all that the scenario describes itself."),
-          downtimePerYear: number.describe("Seconds, of one service."),
-          share: number,
+          cause: stringSchema.describe("cluster stands for all that the scenario describes itself."),
+          downtimePerYear: numberSchema.describe("Seconds, of one service."),
+          share: numberSchema,
         }),
       )
       .describe("Largest first."),
     atRisk: z
-      .array(z.object({ name: text, asked: text, expected: text.describe("What to expect in production.") }))
+      .array(
+        z.object({
+          name: stringSchema,
+          asked: stringSchema,
+          expected: stringSchema.describe("What to expect in production."),
+        }),
+      )
       .describe("Objectives that the cluster meets and the forecast misses. They do not change the exit code."),
     assumptions: z
-      .array(z.object({ what: text, value: text, grade: z.enum(["measured", "vendor", "assumed"]), source: text }))
+      .array(
+        z.object({
+          what: stringSchema,
+          value: stringSchema,
+          grade: z.enum(["measured", "vendor", "assumed"]),
+          source: stringSchema,
+        }),
+      )
       .describe("Presets that only the forecast uses."),
   })
   .meta({ id: "Forecast", description: "What users should expect in production: the cluster and its environment." });
 
-export interface Forecast extends Filled<typeof forecast> {}
+export interface ProductionForecast extends InferReadonlySchemaType<typeof productionForecastSchema> {}

@@ -1,22 +1,25 @@
-const FIRST = { version: "1.0", since: "0.1.0", brings: "everything" };
+const INITIAL_VERSION = { version: "1.0", since: "0.1.0", adds: "everything" };
 /** From this version on, stored files identify themselves in `format`: "plan 1.1". */
-const NAMED = { version: "1.1", since: "0.2.0", brings: "format" };
-const PLAN: FormatVersion = {
+const WITH_FORMAT_KEY = { version: "1.1", since: "0.2.0", adds: "format" };
+const PLAN_1_1: FormatVersion = {
   version: "1.1",
   since: "0.2.0",
-  brings: "format, recommendation.takesForGranted, obstacle.searchEnd",
+  adds: "format, recommendation.takesForGranted, obstacle.searchEnd",
   upgrade: ({ recommendation, obstacle, ...older }) => ({
     ...older,
     recommendation: recommendation && { takesForGranted: [], ...(recommendation as Document) },
     obstacle: obstacle && { searchEnd: null, ...(obstacle as Document) },
   }),
 };
-const RESULT = { version: "1.1", since: "0.2.0", brings: "longestByItself, choice.length, longestInTenYears, history" };
+const RESULT_1_1 = {
+  version: "1.1",
+  since: "0.2.0",
+  adds: "longestByItself, choice.length, longestInTenYears, history",
+};
 const RESULT_1_2 = {
   version: "1.2",
   since: "0.3.0",
-  brings:
-    "forecast, slo, rto.fewObservations, rpo.fewObservations, downAtPeakPrice, history.timeZone, history.serviceHours, history.unknown, history.forecast, history.production, history.updatedEnvironment",
+  adds: "forecast, slo, rto.fewObservations, rpo.fewObservations, downAtPeakPrice, history.timeZone, history.serviceHours, history.unknown, history.forecast, history.production, history.updatedEnvironment",
 };
 
 /**
@@ -27,55 +30,53 @@ const RESULT_1_2 = {
  * - Any other change that could break an earlier reader makes a major version (2.0), in `formatVersion` too.
  * - If a stored file of the previous version lacks something that the program needs, `upgrade` adds it.
  */
-export const FORMATS = {
+export const FILE_FORMAT_VERSION_HISTORY = {
   scenario: [
-    FIRST,
+    INITIAL_VERSION,
     {
       version: "1.1",
       since: "0.2.0",
-      brings:
-        "takeoverFailed, staff.hours, staff.days, objectives.hours, objectives.days, staffHours, needs.constraints.settings, needs.thorough, stalls, detection.check",
+      adds: "takeoverFailed, staff.hours, staff.days, objectives.hours, objectives.days, staffHours, needs.constraints.settings, needs.thorough, stalls, detection.check",
     },
     {
       version: "1.2",
       since: "0.3.0",
-      brings:
-        "environment, changes, practices, calibration, slo, objectives.covers, backup.success, needs.safeguards, needs.constraints.newPractices, more kinds of disruptions, and platform settings for planned stops and for configuration that failover depends on, such as switchover and failover",
+      adds: "environment, changes, practices, calibration, slo, objectives.covers, backup.success, needs.safeguards, needs.constraints.newPractices, more kinds of disruptions, and platform settings for planned stops and for configuration that failover depends on, such as switchover and failover",
     },
   ],
-  result: [FIRST, RESULT, RESULT_1_2],
-  stack: [FIRST, { version: "1.1", since: "0.2.0", brings: "longestInTenYears, history" }, RESULT_1_2],
-  compare: [FIRST, RESULT, RESULT_1_2],
+  result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2],
+  stack: [INITIAL_VERSION, { version: "1.1", since: "0.2.0", adds: "longestInTenYears, history" }, RESULT_1_2],
+  compare: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2],
   drill: [
-    FIRST,
-    { version: "1.1", since: "0.2.0", brings: "failovers, riddenOut, affected, oldLeader, reaction" },
-    { version: "1.2", since: "0.3.0", brings: "twoWriters, warnings" },
+    INITIAL_VERSION,
+    { version: "1.1", since: "0.2.0", adds: "failovers, riddenOut, affected, oldLeader, reaction" },
+    { version: "1.2", since: "0.3.0", adds: "twoWriters, warnings" },
   ],
   plan: [
-    FIRST,
-    PLAN,
+    INITIAL_VERSION,
+    PLAN_1_1,
     {
       version: "1.2",
       since: "0.3.0",
-      brings: "environment, measures, notCovered, practices, safeguards, obstacle.waiver",
+      adds: "environment, measures, notCovered, practices, safeguards, obstacle.waiver",
     },
   ],
-  sweep: [FIRST, RESULT, RESULT_1_2],
-  capacity: [FIRST],
-  verify: [FIRST],
-  check: [FIRST, { version: "1.1", since: "0.2.0", brings: "review, moved" }],
-  import: [{ ...FIRST, since: "0.2.0" }],
+  sweep: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2],
+  capacity: [INITIAL_VERSION],
+  verify: [INITIAL_VERSION],
+  check: [INITIAL_VERSION, { version: "1.1", since: "0.2.0", adds: "review, moved" }],
+  import: [{ ...INITIAL_VERSION, since: "0.2.0" }],
   fit: [
-    { ...FIRST, since: "0.2.0" },
-    { version: "1.1", since: "0.3.0", brings: "forecast, unknown, timeZone, serviceHours" },
+    { ...INITIAL_VERSION, since: "0.2.0" },
+    { version: "1.1", since: "0.3.0", adds: "forecast, unknown, timeZone, serviceHours" },
   ],
-  part: [{ ...FIRST, since: "0.2.0" }],
-  nines: [FIRST],
-  history: [FIRST, NAMED],
-  evidence: [FIRST, NAMED],
+  part: [{ ...INITIAL_VERSION, since: "0.2.0" }],
+  nines: [INITIAL_VERSION],
+  history: [INITIAL_VERSION, WITH_FORMAT_KEY],
+  evidence: [INITIAL_VERSION, WITH_FORMAT_KEY],
 } satisfies Readonly<Record<string, readonly FormatVersion[]>>;
 
-type Format = keyof typeof FORMATS;
+type Format = keyof typeof FILE_FORMAT_VERSION_HISTORY;
 type Document = Readonly<Record<string, unknown>>;
 
 export interface FormatVersion {
@@ -83,31 +84,32 @@ export interface FormatVersion {
   /** The first release that writes it. */
   readonly since: string;
   /** What is new or different. */
-  readonly brings: string;
+  readonly adds: string;
   /** Converts a document from the previous version to this one. */
   readonly upgrade?: (older: Document) => Document;
 }
 
 /** Returns a format's name and current version, as stored files state them: "plan 1.1". */
-export const formatInForce = (format: Format): string => `${format} ${FORMATS[format].at(-1)!.version}`;
+export const getVersionedFormatName = (format: Format): string =>
+  `${format} ${FILE_FORMAT_VERSION_HISTORY[format].at(-1)!.version}`;
 
 /** Upgrades a stored document to the current version. Returns its version instead if that is too new to read. */
-export function upgraded(
+export function upgradeToCurrentFormat(
   document: Document,
   versions: readonly FormatVersion[],
 ): { readonly document: Document } | { readonly newer: string } {
-  const written = versionOf(document);
-  if (majorOf(written) > majorOf(versions.at(-1)!.version)) return { newer: written };
-  const known = versions.findIndex(({ version }) => version === written);
+  const stored = readVersion(document);
+  if (parseMajor(stored) > parseMajor(versions.at(-1)!.version)) return { newer: stored };
+  const index = versions.findIndex(({ version }) => version === stored);
   // An unknown minor version only adds keys.
-  const later = known < 0 ? [] : versions.slice(known + 1);
+  const later = index < 0 ? [] : versions.slice(index + 1);
   return { document: later.reduce((older, { upgrade }) => upgrade?.(older) ?? older, document) };
 }
 
 /** Returns the version that a document declares. Those of the first release may declare none. */
-function versionOf({ format, formatVersion }: Document): string {
-  const said = typeof format === "string" ? format.split(" ").at(-1) : formatVersion;
-  return typeof said === "string" && /^\d+\.\d+$/.test(said) ? said : "1.0";
+function readVersion({ format, formatVersion }: Document): string {
+  const declared = typeof format === "string" ? format.split(" ").at(-1) : formatVersion;
+  return typeof declared === "string" && /^\d+\.\d+$/.test(declared) ? declared : "1.0";
 }
 
-const majorOf = (version: string): number => Number(version.split(".")[0]);
+const parseMajor = (version: string): number => Number(version.split(".")[0]);

@@ -1,57 +1,65 @@
 import { z } from "zod";
-import { estimate, type Filled, number, text, texts } from "../kernel/statistics/schemas.js";
+import {
+  estimateSchema,
+  type InferReadonlySchemaType,
+  numberSchema,
+  stringListSchema,
+  stringSchema,
+} from "../kernel/statistics/schemas.js";
 
-const place = { file: text, line: number };
+const location = { file: stringSchema, line: numberSchema };
 
-export const SEVERITIES = ["error", "warning", "note"] as const;
+export const FINDING_SEVERITIES = ["error", "warning", "note"] as const;
 
 const service = z.object({
-  name: text,
-  understood: text.describe("What was understood, in words."),
-  ...place,
-  values: z.record(text, z.unknown()).describe("What it is in a scenario, by the paths of the fields."),
-  assumed: texts.describe("What its files cannot know."),
+  name: stringSchema,
+  understood: stringSchema.describe("What was understood, in words."),
+  ...location,
+  values: z.record(stringSchema, z.unknown()).describe("What it is in a scenario, by the paths of the fields."),
+  assumed: stringListSchema.describe("What its files cannot know."),
 });
 
 /** What was imported from the config files of other programs. */
-const read = z.object({
-  files: z.array(z.object({ file: text, format: text })),
+const importSummary = z.object({
+  files: z.array(z.object({ file: stringSchema, format: stringSchema })),
   services: z.array(service),
-  leftOut: z.array(z.object({ ...place, text })).describe("What bears on availability and is in no figure."),
+  leftOut: z
+    .array(z.object({ ...location, text: stringSchema }))
+    .describe("What bears on availability and is in no figure."),
 });
 
 /** The schema of the `--json` output of `hasim import`. */
-export const importSchema = z.object({
+export const importResultSchema = z.object({
   formatVersion: z.literal("1.0"),
-  ...read.shape,
-  scenario: text.describe("In YAML, each value with the line that it came from."),
+  ...importSummary.shape,
+  scenario: stringSchema.describe("In YAML, each value with the line that it came from."),
 });
 
 const finding = z.object({
-  code: text,
-  severity: z.enum(SEVERITIES),
-  service: text,
-  ...place,
-  text,
-  change: text.describe("The line to write, or what to do."),
+  code: stringSchema,
+  severity: z.enum(FINDING_SEVERITIES),
+  service: stringSchema,
+  ...location,
+  text: stringSchema,
+  change: stringSchema.describe("The line to write, or what to do."),
   effect: z
     .object({
       of: z
         .enum(["downtime", "failover", "splitBrains"])
         .describe("Seconds a year; seconds until the clients are back, in the mean; times a year."),
-      now: estimate.describe("Of a failover that may never end, the mean is null."),
-      mended: estimate.nullable().describe("After the change; null where that moves nothing."),
+      now: estimateSchema.describe("Of a failover that may never end, the mean is null."),
+      mended: estimateSchema.nullable().describe("After the change; null where that moves nothing."),
     })
     .nullable()
     .describe("Computed for the service by itself; null where no model tells it."),
 });
 
 /** The schema of what `hasim check` reports on the config files of other programs. */
-export const reviewSchema = read.extend({
+export const configReviewSchema = importSummary.extend({
   services: z.array(
     service.extend({
-      downtimePerYear: estimate.nullable().describe("Seconds, of the service by itself."),
-      failover: estimate
+      downtimePerYear: estimateSchema.nullable().describe("Seconds, of the service by itself."),
+      failover: estimateSchema
         .nullable()
         .describe("Seconds from a lost host until the clients are back; null without a platform."),
     }),
@@ -59,9 +67,9 @@ export const reviewSchema = read.extend({
   findings: z.array(finding).describe("The gravest first."),
 });
 
-export interface Read extends Filled<typeof read> {}
+export interface ImportSummary extends InferReadonlySchemaType<typeof importSummary> {}
 /** The result of `hasim import`: a cluster's config files as a scenario. */
-export interface Imported extends Omit<Filled<typeof importSchema>, "formatVersion"> {}
+export interface ImportResult extends Omit<InferReadonlySchemaType<typeof importResultSchema>, "formatVersion"> {}
 /** An expert review of a cluster's config files. `hasim schema check` documents each key. */
-export interface Review extends Filled<typeof reviewSchema> {}
-export type Reviewed = Review["findings"][number];
+export interface ConfigReview extends InferReadonlySchemaType<typeof configReviewSchema> {}
+export type ReviewFinding = ConfigReview["findings"][number];

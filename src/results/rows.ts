@@ -3,25 +3,29 @@
 // exit codes all use these rows.
 
 import { minBy, unique } from "../kernel/collections.js";
-import type { Verdict } from "../objectives/results.js";
-import type { Comparison } from "./comparison.js";
-import type { Estimate, Result } from "./result.js";
-import type { Place, Sweep } from "./sweep.js";
+import type { ObjectiveVerdict } from "../objectives/results.js";
+import type { ComparisonResult } from "./comparison.js";
+import type { Estimate, RunResult } from "./result.js";
+import type { SweepCoordinates, SweepResult } from "./sweep.js";
 
 /** The result of one design at one sweep point. `at` is empty if nothing is varied. */
-export type Row = Result & { readonly name: string; readonly at: Place };
+export type NamedRunResult = RunResult & { readonly name: string; readonly at: SweepCoordinates };
 
 /** Converts a run, comparison or sweep to named rows. Sweep points with an invalid cluster are skipped. */
-export function rowsOf(answer: Result | Pick<Comparison, "results"> | Sweep): Row[] {
-  if ("points" in answer)
-    return answer.points.flatMap(({ at, result }) => (result ? [{ ...result, at, name: placeText(at) }] : []));
-  const results = "results" in answer ? answer.results : [answer];
-  const name = NAMES.find((way) => ofAny(results, way).length === results.length) ?? NAMES.at(-1)!;
+export function toNamedRunResults(
+  output: RunResult | Pick<ComparisonResult, "results"> | SweepResult,
+): NamedRunResult[] {
+  if ("points" in output)
+    return output.points.flatMap(({ at, result }) => (result ? [{ ...result, at, name: formatSweepPoint(at) }] : []));
+  const results = "results" in output ? output.results : [output];
+  const name =
+    NAMING_SCHEMES.find((scheme) => collectDistinctTexts(results, scheme).length === results.length) ??
+    NAMING_SCHEMES.at(-1)!;
   return results.map((result) => ({ ...result, at: {}, name: name(result) }));
 }
 
 /** Designs are named by the first of these schemes that distinguishes them. */
-const NAMES: readonly ((result: Result) => string)[] = [
+const NAMING_SCHEMES: readonly ((result: RunResult) => string)[] = [
   ({ architecture }) => architecture,
   ({ scenario }) => scenario,
   ({ architecture, nodes }) => `${architecture} of ${nodes}`,
@@ -29,42 +33,52 @@ const NAMES: readonly ((result: Result) => string)[] = [
 ];
 
 /** Formats the values at a sweep point: "nodes 4, repair 8h". */
-export const placeText = (at: Place): string =>
+export const formatSweepPoint = (at: SweepCoordinates): string =>
   Object.entries(at)
     .map(([name, value]) => `${name} ${value}`)
     .join(", ");
 
 /** Collects the distinct texts that `select` returns for the rows. */
-export const ofAny = <Of>(rows: readonly Of[], says: (row: Of) => string | readonly string[]): string[] =>
-  unique(rows.flatMap(says));
+export const collectDistinctTexts = <Of>(
+  rows: readonly Of[],
+  select: (row: Of) => string | readonly string[],
+): string[] => unique(rows.flatMap(select));
 
 /**
  * Finds the row with the least downtime (by its upper bound if no outage was observed), and the rows whose confidence
  * intervals overlap with it.
  */
-export function leastDown<One extends Result>(rows: readonly One[]): { best: One; alike: One[] } {
-  const size = (one: One) => downOf(one).mean ?? downOf(one).high;
-  const best = minBy(rows, size);
-  return { best, alike: rows.filter((one) => one !== best && downOf(one).low <= downOf(best).high) };
+export function findLowestDowntimeResult<One extends RunResult>(rows: readonly One[]): { best: One; tied: One[] } {
+  const downtime = (row: One) => getServiceDowntime(row).mean ?? getServiceDowntime(row).high;
+  const best = minBy(rows, downtime);
+  return {
+    best,
+    tied: rows.filter((row) => row !== best && getServiceDowntime(row).low <= getServiceDowntime(best).high),
+  };
 }
 
-export const downOf = ({ perService }: Result): Estimate => perService.downtimePerYear;
+export const getServiceDowntime = ({ perService }: RunResult): Estimate => perService.downtimePerYear;
 
 /** Lists the names of the objectives that have the given verdict. */
-export const judged = ({ objectives }: Pick<Result, "objectives">, verdict: Verdict): string[] =>
-  objectives.filter((one) => one.verdict === verdict).map(({ name }) => name);
+export const listObjectivesByVerdict = (
+  { objectives }: Pick<RunResult, "objectives">,
+  verdict: ObjectiveVerdict,
+): string[] => objectives.filter((objective) => objective.verdict === verdict).map(({ name }) => name);
 
 /** Returns the combined verdict of all objectives; "none" if there are none. */
-export const verdictOf = (answer: Pick<Result, "objectives">): Verdict | "none" =>
-  (["missed", "undecided", "met"] as const).find((verdict) => judged(answer, verdict).length > 0) ?? "none";
+export const getOverallVerdict = (output: Pick<RunResult, "objectives">): ObjectiveVerdict | "none" =>
+  (["missed", "undecided", "met"] as const).find((verdict) => listObjectivesByVerdict(output, verdict).length > 0) ??
+  "none";
 
 /** Whether every stated objective is met. */
-export const willDo = (row: Pick<Result, "objectives">): boolean =>
+export const meetsAllObjectives = (row: Pick<RunResult, "objectives">): boolean =>
   row.objectives.every(({ verdict }) => verdict === "met");
 
 /** Lists each distinct warning with the rows that it applies to. */
-export function warningsOf(rows: readonly Row[]): (Row["warnings"][number] & { readonly of: readonly Row[] })[] {
-  const concerned = new Map<string, { code: string; text: string; of: Row[] }>();
+export function groupRowsByWarning(
+  rows: readonly NamedRunResult[],
+): (NamedRunResult["warnings"][number] & { readonly of: readonly NamedRunResult[] })[] {
+  const concerned = new Map<string, { code: string; text: string; of: NamedRunResult[] }>();
   for (const row of rows) {
     for (const { code, text } of row.warnings) {
       const warning = concerned.get(`${code} ${text}`) ?? { code, text, of: [] };

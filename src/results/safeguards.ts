@@ -1,22 +1,24 @@
 import { z } from "zod";
-import { type Filled, text } from "../kernel/statistics/schemas.js";
-import { SAFEGUARDS } from "../scenario/prices/safeguardsSchema.js";
+import { type InferReadonlySchemaType, stringSchema } from "../kernel/statistics/schemas.js";
+import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/safeguardsSchema.js";
 
-const name = z.enum(SAFEGUARDS).describe("fencing includes a witness, and storage a replica.");
+const name = z.enum(DATA_SAFEGUARD_KINDS).describe("fencing includes a witness, and storage a replica.");
 
 /** The safeguards of a design in a plan. */
-export const safeguardsSchema = z
+export const safeguardSummarySchema = z
   .object({
     required: z.boolean().describe("False for a stateless service, and where all safeguards are waived."),
     included: z.array(
       z.object({
         name,
-        text,
+        text: stringSchema,
         added: z.boolean().describe("True if the plan added it; false if the scenario or the architecture has it."),
       }),
     ),
-    waived: z.array(z.object({ name, risk: text })).describe("Safeguards that the design lacks, and the risk of each."),
+    waived: z
+      .array(z.object({ name, risk: stringSchema }))
+      .describe("Safeguards that the design lacks, and the risk of each."),
   })
   .meta({ id: "Safeguards" });
 
-export type Safeguards = Filled<typeof safeguardsSchema>;
+export type SafeguardSummary = InferReadonlySchemaType<typeof safeguardSummarySchema>;

@@ -1,30 +1,38 @@
 import { z } from "zod";
-import { estimate, type Filled, number, text, texts } from "../kernel/statistics/schemas.js";
-import { FORMS, ofStack } from "../metrics/list.js";
-import { resultSchema } from "./result.js";
+import {
+  estimateSchema,
+  type InferReadonlySchemaType,
+  numberSchema,
+  stringListSchema,
+  stringSchema,
+} from "../kernel/statistics/schemas.js";
+import { METRIC_SCHEMAS, omitClusterOnlyMetrics } from "../metrics/list.js";
+import { runResultSchema } from "./result.js";
 
-const same = resultSchema.shape;
+const runFields = runResultSchema.shape;
 
 /** The outage metrics of a service. */
 const outages = {
-  availability: estimate,
-  unavailability: estimate,
-  downtimePerYear: estimate,
-  outagesPerYear: estimate,
+  availability: estimateSchema,
+  unavailability: estimateSchema,
+  downtimePerYear: estimateSchema,
+  outagesPerYear: estimateSchema,
 };
 
 const service = z.object({
   kind: z.enum(["cluster", "external", "group"]).describe("external: run by others; group: only what it depends on."),
-  understood: text.describe("What was understood, in words."),
-  nodes: number,
+  understood: stringSchema.describe("What was understood, in words."),
+  nodes: numberSchema,
   dependsOn: z
-    .array(z.object({ of: texts, need: number, hard: z.boolean() }))
+    .array(z.object({ of: stringListSchema, need: numberSchema, hard: z.boolean() }))
     .describe("So many of these services; not hard: it goes on with less without them."),
-  method: same.method.nullable().describe("Of a cluster."),
+  method: runFields.method.nullable().describe("Of a cluster."),
   own: z.object(outages).nullable().describe("By itself, as if nothing it depends on ever failed."),
   ...outages,
-  ceiling: number.nullable().describe("Its availability if it never failed by itself; null without dependencies."),
-  wouldSave: number.describe("Seconds a year that users would be spared if it never failed by itself."),
+  ceiling: numberSchema
+    .nullable()
+    .describe("Its availability if it never failed by itself; null without dependencies."),
+  wouldSave: numberSchema.describe("Seconds a year that users would be spared if it never failed by itself."),
 });
 
 const {
@@ -37,21 +45,21 @@ const {
   degraded,
   outageDuration,
   ...others
-} = ofStack(FORMS);
+} = omitClusterOnlyMetrics(METRIC_SCHEMAS);
 
 /** The schema of the `--json` output of `run` and `solve` for a stack. Keys are printed in this order. */
-export const stackSchema = z
+export const stackResultSchema = z
   .object({
-    formatVersion: same.formatVersion,
-    scenario: same.scenario,
-    understood: same.understood,
-    nodes: same.nodes,
-    seed: same.seed,
+    formatVersion: runFields.formatVersion,
+    scenario: runFields.scenario,
+    understood: runFields.understood,
+    nodes: runFields.nodes,
+    seed: runFields.seed,
     method: z
       .enum(["exact", "combined", "crude", "accelerated"])
       .describe("combined: some services are simulated, and all put together exactly; crude, accelerated: all in one."),
-    replications: number.describe("Of the whole, in which single outages were seen."),
-    simulatedYears: number,
+    replications: numberSchema.describe("Of the whole, in which single outages were seen."),
+    simulatedYears: numberSchema,
     // All registered metrics, in the order in which they were first released.
     availability,
     nines,
@@ -59,45 +67,50 @@ export const stackSchema = z
     downtimePerYear,
     downtimePerMonth,
     outagesPerYear,
-    meanOutage: estimate.nullable().describe("Mean length of an outage, in seconds."),
+    meanOutage: estimateSchema.nullable().describe("Mean length of an outage, in seconds."),
     degraded,
     outageDuration,
     ...others,
-    yearlyDowntime: same.yearlyDowntime,
-    rto: same.rto,
-    objectives: same.objectives,
-    ceiling: number
+    yearlyDowntime: runFields.yearlyDowntime,
+    rto: runFields.rto,
+    objectives: runFields.objectives,
+    ceiling: numberSchema
       .nullable()
       .describe("Availability if every cluster of one's own never failed; null where others run nothing."),
     singlePoints: z
-      .array(z.union([z.object({ service: text, faults: texts }), z.object({ site: text, services: texts })]))
+      .array(
+        z.union([
+          z.object({ service: stringSchema, faults: stringListSchema }),
+          z.object({ site: stringSchema, services: stringListSchema }),
+        ]),
+      )
       .describe(
         "What alone takes down what users see: a service, with the faults and sites that do so where it is a cluster; or a site, with the services that it takes at once.",
       ),
-    seen: texts.describe("The services that users see."),
-    services: z.record(text, service),
+    seen: stringListSchema.describe("The services that users see."),
+    services: z.record(stringSchema, service),
     cost: z
       .object({
-        infrastructure: number,
-        outage: estimate.nullable(),
-        credits: estimate.nullable().describe("What customers are paid back; null where nothing is promised."),
-        currency: text,
+        infrastructure: numberSchema,
+        outage: estimateSchema.nullable(),
+        credits: estimateSchema.nullable().describe("What customers are paid back; null where nothing is promised."),
+        currency: stringSchema,
       })
       .describe("A year."),
-    warnings: same.warnings,
-    notModelled: same.notModelled,
-    notes: same.notes,
-    assumptions: z.array(same.assumptions.element.extend({ services: texts })),
-    forecast: same.forecast,
-    slo: same.slo,
-    history: same.history,
+    warnings: runFields.warnings,
+    notModelled: runFields.notModelled,
+    notes: runFields.notes,
+    assumptions: z.array(runFields.assumptions.element.extend({ services: stringListSchema })),
+    forecast: runFields.forecast,
+    slo: runFields.slo,
+    history: runFields.history,
   })
   .describe(
     "Services that depend on one another, figures end to end: times in seconds, rates a year of 8 766 h, shares of one.",
   );
 
 /** The result of `run` and `solve` for a stack. `hasim schema stack` documents each key. */
-export interface StackResult extends Filled<typeof stackSchema> {}
-export type SinglePoint = StackResult["singlePoints"][number];
-export interface ServiceResult extends Filled<typeof service> {}
-export type Outages = NonNullable<ServiceResult["own"]>;
+export interface StackResult extends InferReadonlySchemaType<typeof stackResultSchema> {}
+export type SinglePointOfFailure = StackResult["singlePoints"][number];
+export interface StackServiceResult extends InferReadonlySchemaType<typeof service> {}
+export type ServiceOutageMetrics = NonNullable<StackServiceResult["own"]>;

@@ -1,30 +1,35 @@
 import { z } from "zod";
-import { endless, type Filled, number, text } from "../kernel/statistics/schemas.js";
+import {
+  type InferReadonlySchemaType,
+  numberSchema,
+  possiblyInfiniteNumberSchema,
+  stringSchema,
+} from "../kernel/statistics/schemas.js";
 
-const word = z.union([number, text]);
-const end = endless.exactOptional();
+const scalar = z.union([numberSchema, stringSchema]);
+const bound = possiblyInfiniteNumberSchema.exactOptional();
 
 const check = z.object({
-  figure: text.describe("Its path in --json of run."),
+  figure: stringSchema.describe("Its path in --json of run."),
   reading: z.enum(["exact", "simulated"]),
-  expected: word,
-  got: word.nullable(),
-  low: end,
-  high: end,
+  expected: scalar,
+  got: scalar.nullable(),
+  low: bound,
+  high: bound,
   verdict: z.enum(["pass", "miss", "skipped"]),
-  why: text,
+  why: stringSchema,
 });
 
 /** The schema of the `--json` output of `hasim verify`. */
-export const verifySchema = z.object({
+export const verifyResultSchema = z.object({
   formatVersion: z.literal("1.0"),
   files: z.array(
     z.object({
-      file: text,
+      file: stringSchema,
       checks: z.array(check).describe("One for each expectation and reading."),
     }),
   ),
 });
 
 /** The comparison of one expected metric with the result of one solver. */
-export interface Check extends Filled<typeof check> {}
+export interface ExpectedMetricCheck extends InferReadonlySchemaType<typeof check> {}

@@ -1,183 +1,209 @@
-import { ARCHITECTURES, architectureNamed, designsFor, UNNAMED } from "../architectures/registry.js";
-import type { About } from "../cluster/section.js";
-import { SECTIONS } from "../cluster/sections.js";
-import { nodesIn } from "../cluster/site/sitesSection.js";
+import {
+  ARCHITECTURES,
+  createArchitectureLookup,
+  DEFAULT_ARCHITECTURE,
+  findArchitecture,
+} from "../architectures/registry.js";
+import type { SectionValidationContext } from "../cluster/section.js";
+import { SCENARIO_SECTIONS } from "../cluster/sections.js";
+import { countNodesInDomain } from "../cluster/site/sitesSection.js";
 import { reportUnknownName } from "../input/diagnostics/knownName.js";
-import { type Finding, MOST_PROBLEMS, type PathPart, quote } from "../input/diagnostics/problem.js";
-import { lifeOf } from "../input/distributions/law.js";
-import { defaultsFrom } from "../input/presets/defaults.js";
-import { type Catalogue, namesUnder } from "../input/presets/presets.js";
+import {
+  type FieldPathSegment,
+  MAX_REPORTED_INPUT_ERRORS,
+  quoteValue,
+  type ValidationFinding,
+} from "../input/diagnostics/problem.js";
+import { buildLifetimeDistribution } from "../input/distributions/law.js";
+import { createPresetDefaultsTracker } from "../input/presets/defaults.js";
+import { listPresetNames, type PresetCatalog } from "../input/presets/presets.js";
 import { YEAR } from "../input/units/time.js";
 import { sum } from "../kernel/collections.js";
-import type { WrittenMode } from "./clusterFields.js";
-import { drillFindings } from "./drill/drill.js";
-import { experimentFindings } from "./drill/experimentChecks.js";
-import { checkChanges } from "./environment/environmentSchema.js";
-import { findSimilarMode } from "./ownModes.js";
-import { modesOf, platformFindings } from "./platform.js";
-import { cloudFindings } from "./prices/cloudChecks.js";
-import { needsFindings } from "./prices/needsChecks.js";
-import { ownContractFindings } from "./prices/ownContracts.js";
-import { priceFindings } from "./prices/priceChecks.js";
-import type { Written } from "./schema.js";
-import { isCluster } from "./stack/stackAsked.js";
-import { stackFindings } from "./stack/stackChecks.js";
+import type { RawFailureMode } from "./clusterFields.js";
+import { validateDrillSection } from "./drill/drill.js";
+import { validateChaosExperiment } from "./drill/experimentChecks.js";
+import { checkBadReleasesDefinedTwice } from "./environment/environmentSchema.js";
+import { findSimilarFailureMode } from "./ownModes.js";
+import { checkPlatformSection, listFailureModeNames } from "./platform.js";
+import { checkNoCloudConstraint } from "./prices/cloudChecks.js";
+import { findImpossibleRequirements } from "./prices/needsChecks.js";
+import { checkCustomRepairContracts } from "./prices/ownContracts.js";
+import { validatePricesSection } from "./prices/priceChecks.js";
+import type { RawScenario } from "./schema.js";
+import { serviceHasOwnCluster } from "./stack/stackAsked.js";
+import { validateServiceStack } from "./stack/stackChecks.js";
 
 /**
  * Returns the total number of nodes: `nodes` if given, else the sum over node classes, sites or racks, else the
  * architecture's default. Returns undefined if that architecture is unknown.
  */
-export function totalNodes(
-  written: Pick<Written, "nodes" | "nodeClasses" | "sites" | "network" | "architecture">,
+export function countTotalNodes(
+  raw: Pick<RawScenario, "nodes" | "nodeClasses" | "sites" | "network" | "architecture">,
 ): number | undefined {
-  if (written.nodes !== undefined) return written.nodes;
-  if (written.nodeClasses !== undefined) return sum(written.nodeClasses.map(({ count }) => count));
-  const { sites = [], network } = written;
-  const placed = sum(sites.map(nodesIn)) || sum((network?.racks ?? []).map(({ nodes }) => nodes));
+  if (raw.nodes !== undefined) return raw.nodes;
+  if (raw.nodeClasses !== undefined) return sum(raw.nodeClasses.map(({ count }) => count));
+  const { sites = [], network } = raw;
+  const placed = sum(sites.map(countNodesInDomain)) || sum((network?.racks ?? []).map(({ nodes }) => nodes));
   if (placed > 0) return placed;
-  return architectureNamed(architectureName(written))?.defaultNodes;
+  return findArchitecture(resolveArchitectureName(raw))?.defaultNodes;
 }
 
 /**
  * Returns the name of the scenario's architecture. A scenario with only `needs` (a plan) or only `drill` names none and
  * counts as a single node.
  */
-export function architectureName(written: Pick<Written, "architecture">): string {
-  return written.architecture ?? UNNAMED.name;
+export function resolveArchitectureName(raw: Pick<RawScenario, "architecture">): string {
+  return raw.architecture ?? DEFAULT_ARCHITECTURE.name;
 }
 
 /**
  * Gives each cluster service of a stack its architecture's default node count, if that is enough for all the failure
  * domains it is in.
  */
-export function counted(written: Written): Written {
-  if (!written.stack) return written;
-  const services = Object.entries(written.stack.services).map(([name, service]) => {
-    const nodes = Array.isArray(service.in) && isCluster(service) ? totalNodes(service) : undefined;
+export function withDefaultServiceNodeCounts(raw: RawScenario): RawScenario {
+  if (!raw.stack) return raw;
+  const services = Object.entries(raw.stack.services).map(([name, service]) => {
+    const nodes = Array.isArray(service.in) && serviceHasOwnCluster(service) ? countTotalNodes(service) : undefined;
     return [name, nodes !== undefined && nodes >= service.in!.length ? { ...service, nodes } : service] as const;
   });
-  return { ...written, stack: { ...written.stack, services: Object.fromEntries(services) } };
+  return { ...raw, stack: { ...raw.stack, services: Object.fromEntries(services) } };
 }
 
 /**
  * Finds errors in a scenario that matches the schema: counts that do not add up, unknown names, redundancy that has no
  * effect.
  */
-export function impossibilities(written: Written, catalogue: Catalogue): Finding[] {
-  if (written.stack) {
-    const alone = (service: Written) => impossibilities(service, catalogue);
+export function checkScenarioSemantics(raw: RawScenario, catalog: PresetCatalog): ValidationFinding[] {
+  if (raw.stack) {
+    const checkService = (service: RawScenario) => checkScenarioSemantics(service, catalog);
     return [
-      ...stackFindings(written, written.stack, alone),
-      ...priceFindings(written, catalogue),
-      ...timeFindings(written),
-      ...checkChanges(written),
+      ...validateServiceStack(raw, raw.stack, checkService),
+      ...validatePricesSection(raw, catalog),
+      ...checkHorizons(raw),
+      ...checkBadReleasesDefinedTwice(raw),
     ];
   }
   return [
-    ...nameFindings(written, catalogue),
-    ...countFindings(written),
-    ...loadFindings(written, totalNodes(written)),
-    ...failureFindings(written, namesUnder(catalogue, "failures")),
-    ...timeFindings(written),
-    ...sectionFindings(written, totalNodes(written), catalogue),
-    ...priceFindings(written, catalogue),
-    ...checkChanges(written),
-    ...needsFindings(written),
-    ...cloudFindings(written, catalogue),
-    ...drillFindings(written, catalogue),
-    ...platformFindings(written, usualModes(catalogue), catalogue, totalNodes(written)),
-    ...experimentFindings(written, totalNodes(written)),
-  ].slice(0, MOST_PROBLEMS);
+    ...checkNames(raw, catalog),
+    ...checkNodeCounts(raw),
+    ...checkLoad(raw, countTotalNodes(raw)),
+    ...checkFailureModes(raw, listPresetNames(catalog, "failures")),
+    ...checkHorizons(raw),
+    ...checkSections(raw, countTotalNodes(raw), catalog),
+    ...validatePricesSection(raw, catalog),
+    ...checkBadReleasesDefinedTwice(raw),
+    ...findImpossibleRequirements(raw),
+    ...checkNoCloudConstraint(raw, catalog),
+    ...validateDrillSection(raw, catalog),
+    ...checkPlatformSection(raw, listDefaultFailureModes(catalog), catalog, countTotalNodes(raw)),
+    ...validateChaosExperiment(raw, countTotalNodes(raw)),
+  ].slice(0, MAX_REPORTED_INPUT_ERRORS);
 }
 
 /** Lists a node's default failure modes: those with presets, except the ones that apply only if named. */
-export const usualModes = (catalogue: Catalogue): string[] =>
-  namesUnder(catalogue, "failures").filter((name) => !catalogue.presets.has(`failures.${name}.onlyIfNamed`));
+export const listDefaultFailureModes = (catalog: PresetCatalog): string[] =>
+  listPresetNames(catalog, "failures").filter((name) => !catalog.presets.has(`failures.${name}.onlyIfNamed`));
 
-function sectionFindings(written: Written, nodes: number | undefined, catalogue: Catalogue): Finding[] {
-  const modes = modesOf(written, usualModes(catalogue));
-  const about: About = { ...designsFor(written.architecture), nodes, modes, defaults: defaultsFrom(catalogue) };
-  const { demand, capacityPerNode } = written.needs?.services?.[0] ?? {};
+function checkSections(raw: RawScenario, nodes: number | undefined, catalog: PresetCatalog): ValidationFinding[] {
+  const modes = listFailureModeNames(raw, listDefaultFailureModes(catalog));
+  const context: SectionValidationContext = {
+    ...createArchitectureLookup(raw.architecture),
+    nodes,
+    modes,
+    defaults: createPresetDefaultsTracker(catalog),
+  };
+  const { demand, capacityPerNode } = raw.needs?.services?.[0] ?? {};
   // A plan request gives the load under `needs`.
-  const isQuestion = written.architecture === undefined && written.service?.demand === undefined;
-  const whole = isQuestion ? { ...written, service: { ...written.service, demand, capacityPerNode } } : written;
-  return Object.values(SECTIONS).flatMap((section) => section.findings?.(whole, about) ?? []);
+  const isPlanRequest = raw.architecture === undefined && raw.service?.demand === undefined;
+  const withLoad = isPlanRequest ? { ...raw, service: { ...raw.service, demand, capacityPerNode } } : raw;
+  return Object.values(SCENARIO_SECTIONS).flatMap((section) => section.findings?.(withLoad, context) ?? []);
 }
 
-function nameFindings(written: Written, catalogue: Catalogue): Finding[] {
-  const found: Finding[] = [];
-  const known = (path: PathPart[], name: string | undefined, names: readonly string[], reads?: readonly string[]) => {
+function checkNames(raw: RawScenario, catalog: PresetCatalog): ValidationFinding[] {
+  const findings: ValidationFinding[] = [];
+  const checkName = (
+    path: FieldPathSegment[],
+    name: string | undefined,
+    names: readonly string[],
+    dependsOn?: readonly string[],
+  ) => {
     if (name === undefined || names.includes(name)) return;
-    found.push({ ...reportUnknownName(path, name, names), reads });
+    findings.push({ ...reportUnknownName(path, name, names), dependsOn });
   };
-  const contracts = namesUnder(catalogue, "repair");
-  const isContract = (path: PathPart[], name: string | undefined) => known(path, name, contracts, ["repairContracts"]);
-  if ([written.architecture, written.needs, written.drill].every((asked) => asked === undefined)) {
-    found.push({
+  const contracts = listPresetNames(catalog, "repair");
+  const checkContract = (path: FieldPathSegment[], name: string | undefined) =>
+    checkName(path, name, contracts, ["repairContracts"]);
+  if ([raw.architecture, raw.needs, raw.drill].every((field) => field === undefined)) {
+    findings.push({
       path: ["architecture"],
       message: "is missing: a scenario names its design",
       example: "architecture: n+1",
     });
   }
   const designs = ARCHITECTURES.map(({ name }) => name);
-  known(["architecture"], written.architecture, designs);
-  found.push(...ownContractFindings(written.repairContracts, catalogue));
-  isContract(["repairContract"], written.repairContract);
-  const { constraints = {}, today } = written.needs ?? {};
+  checkName(["architecture"], raw.architecture, designs);
+  findings.push(...checkCustomRepairContracts(raw.repairContracts, catalog));
+  checkContract(["repairContract"], raw.repairContract);
+  const { constraints = {}, today } = raw.needs ?? {};
   const { repairContracts = [], architectures: considered = [] } = constraints;
-  isContract(["needs", "today", "repairContract"], today?.repairContract);
-  known(["needs", "today", "architecture"], today?.architecture, designs);
-  for (const [i, name] of repairContracts.entries()) isContract(["needs", "constraints", "repairContracts", i], name);
+  checkContract(["needs", "today", "repairContract"], today?.repairContract);
+  checkName(["needs", "today", "architecture"], today?.architecture, designs);
+  for (const [i, name] of repairContracts.entries())
+    checkContract(["needs", "constraints", "repairContracts", i], name);
   for (const [i, name] of considered.entries()) {
-    known(["needs", "constraints", "architectures", i], name, designs);
+    checkName(["needs", "constraints", "architectures", i], name, designs);
   }
-  return found;
+  return findings;
 }
 
-function countFindings(written: Written): Finding[] {
-  const nodes = totalNodes(written);
-  const found: Finding[] = [];
-  const { nodeClasses, service } = written;
+function checkNodeCounts(raw: RawScenario): ValidationFinding[] {
+  const nodes = countTotalNodes(raw);
+  const findings: ValidationFinding[] = [];
+  const { nodeClasses, service } = raw;
   // The architecture is unknown, so there is no node count to check yet.
   if (nodes === undefined) return [];
   const sum = nodeClasses?.reduce((total, { count }) => total + count, 0);
   if (sum !== undefined && sum !== nodes) {
-    found.push({
+    findings.push({
       path: ["nodes"],
       message: `${nodes} nodes, but the classes add up to ${sum}`,
       suggestion: `nodes: ${sum}`,
     });
   }
-  if (nodeClasses !== undefined && written.node !== undefined) {
-    found.push({ path: ["node"], message: "stands beside nodeClasses; say how nodes fail in one of them", at: "key" });
+  if (nodeClasses !== undefined && raw.node !== undefined) {
+    findings.push({
+      path: ["node"],
+      message: "stands beside nodeClasses; say how nodes fail in one of them",
+      at: "key",
+    });
   }
   const names = nodeClasses?.map(({ name }) => name) ?? [];
   for (const [i, name] of names.entries()) {
     if (names.indexOf(name) < i)
-      found.push({ path: ["nodeClasses", i, "name"], message: `${quote(name)} names two classes` });
+      findings.push({ path: ["nodeClasses", i, "name"], message: `${quoteValue(name)} names two classes` });
   }
   const spares = service?.spares ?? 0;
   const need = service?.need ?? 1;
   if (spares >= nodes)
-    found.push({ path: ["service", "spares"], message: `${spares} spares of ${nodes} nodes leave none to serve` });
+    findings.push({ path: ["service", "spares"], message: `${spares} spares of ${nodes} nodes leave none to serve` });
   else if (need > nodes)
-    found.push({ path: ["service", "need"], message: `${need} nodes must serve, but there are only ${nodes}` });
+    findings.push({ path: ["service", "need"], message: `${need} nodes must serve, but there are only ${nodes}` });
   else if (need > nodes - spares) {
-    found.push({
+    findings.push({
       path: ["service", "need"],
       message: `${need} nodes must serve, but with ${spares} spares only ${nodes - spares} can`,
     });
   }
-  return found;
+  return findings;
 }
 
-function loadFindings({ service, pattern }: Written, nodes: number | undefined): Finding[] {
+function checkLoad({ service, pattern }: RawScenario, nodes: number | undefined): ValidationFinding[] {
   const { demand, capacityPerNode, minimum = 1 } = service ?? {};
-  const lacks = (field: string, partner: string): Finding[] => [
+  const requires = (field: string, partner: string): ValidationFinding[] => [
     { path: ["service", field], message: `needs ${partner} beside it, in the same unit of work` },
   ];
-  if (demand !== undefined && capacityPerNode === undefined) return lacks("demand", "capacityPerNode");
-  if (demand === undefined && capacityPerNode !== undefined) return lacks("capacityPerNode", "demand");
+  if (demand !== undefined && capacityPerNode === undefined) return requires("demand", "capacityPerNode");
+  if (demand === undefined && capacityPerNode !== undefined) return requires("capacityPerNode", "demand");
   if (demand === undefined || capacityPerNode === undefined || nodes === undefined) return [];
   if (demand === 0) return [{ path: ["service", "demand"], message: "must be more than nothing" }];
   if (nodes * capacityPerNode >= minimum * demand) return [];
@@ -186,27 +212,32 @@ function loadFindings({ service, pattern }: Written, nodes: number | undefined):
   return [{ path: ["service", "capacityPerNode"], message }];
 }
 
-function failureFindings(written: Written, known: readonly string[]): Finding[] {
-  const modes = (path: PathPart[], failures: Record<string, WrittenMode> | undefined) =>
+function checkFailureModes(raw: RawScenario, known: readonly string[]): ValidationFinding[] {
+  const modes = (path: FieldPathSegment[], failures: Record<string, RawFailureMode> | undefined) =>
     Object.entries(failures ?? {}).flatMap(([name, mode]) => [
-      ...modeFindings([...path, "failures", name], name, mode, known),
-      ...betaFindings([...path, "failures", name], mode, written.commonCause),
+      ...checkFailureMode([...path, "failures", name], name, mode, known),
+      ...checkBetaFactor([...path, "failures", name], mode, raw.commonCause),
     ]);
-  const classes = written.nodeClasses ?? [];
+  const classes = raw.nodeClasses ?? [];
   return [
-    ...modes(["node"], written.node?.failures),
+    ...modes(["node"], raw.node?.failures),
     ...classes.flatMap((nodeClass, i) => modes(["nodeClasses", i], nodeClass.failures)),
   ];
 }
 
-function modeFindings(path: PathPart[], name: string, mode: WrittenMode, known: readonly string[]): Finding[] {
-  const found: Finding[] = [];
+function checkFailureMode(
+  path: FieldPathSegment[],
+  name: string,
+  mode: RawFailureMode,
+  known: readonly string[],
+): ValidationFinding[] {
+  const findings: ValidationFinding[] = [];
   if (mode.life !== undefined && mode.every !== undefined) {
-    found.push({ path: [...path, "every"], message: "says the same as life; keep one of them", at: "key" });
+    findings.push({ path: [...path, "every"], message: "says the same as life; keep one of them", at: "key" });
   }
-  if (!known.includes(name)) found.push(...unknownModeFindings(path, name, mode, known));
+  if (!known.includes(name)) findings.push(...checkCustomMode(path, name, mode, known));
   if (mode.crew === false && mode.crews !== undefined) {
-    found.push({
+    findings.push({
       path: [...path, "crews"],
       message: "stands beside crew: false, which says that nobody is needed",
       at: "key",
@@ -216,50 +247,59 @@ function modeFindings(path: PathPart[], name: string, mode: WrittenMode, known: 
   if (mode.repeats !== undefined && count > 1) {
     const message =
       "stands beside redundant parts, of which a single one would flap unnoticed; say it of a mode without";
-    found.push({ path: [...path, "repeats"], message, at: "key" });
+    findings.push({ path: [...path, "repeats"], message, at: "key" });
   }
-  if (need > count) found.push({ path: [...path, "parts", "need"], message: `${need} parts needed of ${count}` });
+  if (need > count) findings.push({ path: [...path, "parts", "need"], message: `${need} parts needed of ${count}` });
   if (need === count && swap !== undefined) {
     const message = "nothing can be swapped while the node runs: it needs every part it has";
-    found.push({ path: [...path, "parts", "swap"], message, suggestion: `count: ${need + 1}`, at: "key" });
+    findings.push({ path: [...path, "parts", "swap"], message, suggestion: `count: ${need + 1}`, at: "key" });
   }
   if (need === count && nodeDown !== undefined) {
     const message = "is for parts of which one more is there than needed; without that the node is down for its repair";
-    found.push({ path: [...path, "parts", "nodeDown"], message, suggestion: `count: ${need + 1}`, at: "key" });
+    findings.push({ path: [...path, "parts", "nodeDown"], message, suggestion: `count: ${need + 1}`, at: "key" });
   }
-  return found;
+  return findings;
 }
 
 /** A custom failure mode has no preset, so it must say how often it happens. */
-function unknownModeFindings(path: PathPart[], name: string, mode: WrittenMode, known: readonly string[]): Finding[] {
+function checkCustomMode(
+  path: FieldPathSegment[],
+  name: string,
+  mode: RawFailureMode,
+  known: readonly string[],
+): ValidationFinding[] {
   if (mode.life !== undefined || mode.every !== undefined) return [];
-  const meant = findSimilarMode(name, known);
+  const similar = findSimilarFailureMode(name, known);
   const message = `needs a life: only ${known.join(", ")} have presets`;
-  return [{ path, message, suggestion: meant, example: meant === undefined ? "life: 5y" : undefined, at: "key" }];
+  return [{ path, message, suggestion: similar, example: similar === undefined ? "life: 5y" : undefined, at: "key" }];
 }
 
 /**
  * Rejects a beta factor on a non-exponential lifetime, whose rate cannot be split into common-cause and independent
  * shares.
  */
-function betaFindings(path: PathPart[], mode: WrittenMode, commonCause: Written["commonCause"]): Finding[] {
+function checkBetaFactor(
+  path: FieldPathSegment[],
+  mode: RawFailureMode,
+  commonCause: RawScenario["commonCause"],
+): ValidationFinding[] {
   const life = mode.life ?? mode.every;
   const shared = mode.beta ?? commonCause?.beta ?? (commonCause && commonCause.every === undefined ? 1 : 0);
-  if (life === undefined || shared === 0 || lifeOf(life).kind === "exponential") return [];
+  if (life === undefined || shared === 0 || buildLifetimeDistribution(life).kind === "exponential") return [];
   const message = "has a memory, and only failures without one can be shared between nodes (beta)";
   return [{ path: [...path, mode.life === undefined ? "every" : "life"], message, suggestion: "beta: 0%" }];
 }
 
 /** The longest allowed horizon, in seconds. It is limited because downtime is stored for each year of the horizon. */
-export const LONGEST_HORIZON = 1e6 * YEAR;
+export const MAX_HORIZON_SECONDS = 1e6 * YEAR;
 
-function timeFindings({ horizon, needs }: Written): Finding[] {
-  const found: Finding[] = [];
-  if (horizon === 0) found.push({ path: ["horizon"], message: "must be longer than nothing", example: "10y" });
-  const tooLong = (path: PathPart[], time = 0) => {
-    if (time > LONGEST_HORIZON) found.push({ path, message: "is longer than a million years", example: "10y" });
+function checkHorizons({ horizon, needs }: RawScenario): ValidationFinding[] {
+  const findings: ValidationFinding[] = [];
+  if (horizon === 0) findings.push({ path: ["horizon"], message: "must be longer than nothing", example: "10y" });
+  const checkLength = (path: FieldPathSegment[], time = 0) => {
+    if (time > MAX_HORIZON_SECONDS) findings.push({ path, message: "is longer than a million years", example: "10y" });
   };
-  tooLong(["horizon"], horizon);
-  tooLong(["needs", "horizon"], needs?.horizon);
-  return found;
+  checkLength(["horizon"], horizon);
+  checkLength(["needs", "horizon"], needs?.horizon);
+  return findings;
 }

@@ -1,65 +1,83 @@
 import { z } from "zod";
-import { checksFailed } from "../cluster/detectors/checks.js";
+import { timeToFailHealthChecks } from "../cluster/detectors/checks.js";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
-import { restarts } from "../cluster/repair/restartSpec.js";
-import { SECTIONS, type SectionSchemas } from "../cluster/sections.js";
-import { type LawNotation, law, life, span } from "../input/distributions/lawNotation.js";
-import { block, count, crews, duration, share, workRate } from "../input/document/fields.js";
-import { name } from "../input/document/name.js";
-import { ownContracts } from "./prices/ownContracts.js";
+import { restartSchemas } from "../cluster/repair/restartSpec.js";
+import { SCENARIO_SECTIONS, type ScenarioSectionSchemas } from "../cluster/sections.js";
+import {
+  type DistributionNotation,
+  distributionSchema,
+  positiveDurationSchema,
+  timeToFailureSchema,
+} from "../input/distributions/lawNotation.js";
+import {
+  durationSchema,
+  fractionSchema,
+  positiveIntegerSchema,
+  repairCrewCountSchema,
+  strictObjectSchema,
+  throughputSchema,
+} from "../input/document/fields.js";
+import { nameSchema } from "../input/document/name.js";
+import { customRepairContractsSchema } from "./prices/ownContracts.js";
 
-const checks = block({
-  every: span.describe("From the end of one check to the start of the next."),
-  misses: count.describe("Checks in a row that must fail."),
-  timeout: duration.describe("How long each hangs at a node that answers nothing; 0s where it is refused."),
+const healthCheckSchema = strictObjectSchema({
+  every: positiveDurationSchema.describe("From the end of one check to the start of the next."),
+  misses: positiveIntegerSchema.describe("Checks in a row that must fail."),
+  timeout: durationSchema.describe("How long each hangs at a node that answers nothing; 0s where it is refused."),
   fixedRate: z.boolean().optional().describe("true: every runs from start to start."),
 }).describe("Checks that hang until their own timeout.");
 
 /** Returns the detection time of a health check. A failure occurs at a uniformly random time between two checks. */
-const lawOfChecks = (check: z.output<typeof checks>): LawNotation => ({
-  uniform: [checksFailed(check), checksFailed(check) + check.every],
+const toDetectionDistribution = (check: z.output<typeof healthCheckSchema>): DistributionNotation => ({
+  uniform: [timeToFailHealthChecks(check), timeToFailHealthChecks(check) + check.every],
 });
 
 const [bare, kinds] = (
-  law as unknown as z.ZodUnion<[z.ZodType<LawNotation>, z.ZodObject<{ check: z.ZodOptional<typeof checks> }>]>
+  distributionSchema as unknown as z.ZodUnion<
+    [z.ZodType<DistributionNotation>, z.ZodObject<{ check: z.ZodOptional<typeof healthCheckSchema> }>]
+  >
 ).options;
 
 /**
  * Schema of the time from a failure to its detection: any distribution, or the health check that it is derived from.
  */
-const detection: z.ZodType<LawNotation> = z
+const detectionTimeSchema: z.ZodType<DistributionNotation> = z
   .union([
     bare,
     kinds
-      .safeExtend({ check: checks.optional() })
+      .safeExtend({ check: healthCheckSchema.optional() })
       .meta({ minProperties: 1, maxProperties: 1 })
-      .transform(({ check, ...other }): LawNotation => (check ? lawOfChecks(check) : other)),
+      .transform(({ check, ...other }): DistributionNotation => (check ? toDetectionDistribution(check) : other)),
   ])
   .meta({ id: "detection", description: "From a failure to its declaration: a law, or the checks that find it." });
 
-const nodeCount = count.max(20_000);
+const nodeCount = positiveIntegerSchema.max(20_000);
 
-const mode = block({
-  life: life.optional().describe("Time until it fails. A bare duration (30y) is the mean of an exponential life."),
-  every: life.optional().describe("The same as life, under the name that fits events."),
-  detection: detection.optional().describe("From the failure to its declaration by the cluster."),
-  repair: law.optional().describe("Repair, reboot or restart."),
+const failureModeSchema = strictObjectSchema({
+  life: timeToFailureSchema
+    .optional()
+    .describe("Time until it fails. A bare duration (30y) is the mean of an exponential life."),
+  every: timeToFailureSchema.optional().describe("The same as life, under the name that fits events."),
+  detection: detectionTimeSchema.optional().describe("From the failure to its declaration by the cluster."),
+  repair: distributionSchema.optional().describe("Repair, reboot or restart."),
   crew: z.boolean().optional().describe("true: the repair waits for a crew; false: it starts by itself."),
-  crews: crews.optional().describe("Crews that can repair this, and nothing else; those of the cluster unless told."),
+  crews: repairCrewCountSchema
+    .optional()
+    .describe("Crews that can repair this, and nothing else; those of the cluster unless told."),
   recovery: z
-    .union([z.enum(["failover", "in-place"]), ...restarts])
+    .union([z.enum(["failover", "in-place"]), ...restartSchemas])
     .optional()
     .describe(
       "failover: the work leaves the node; in-place: it waits there; {restart: 10s, tries: 3}: it leaves when restarts did not help.",
     ),
-  beta: share
+  beta: fractionSchema
     .optional()
     .describe(
       "Share of these failures that befalls all nodes alike at the same moment (beta factor); needs an exponential life.",
     ),
-  repeats: block({
-    probability: share.optional().describe("That it fails again soon after each repair."),
-    after: life.optional().describe("How soon."),
+  repeats: strictObjectSchema({
+    probability: fractionSchema.optional().describe("That it fails again soon after each repair."),
+    after: timeToFailureSchema.optional().describe("How soon."),
   })
     .optional()
     .describe("Flapping: a failure comes back, time after time, until it does not."),
@@ -67,11 +85,11 @@ const mode = block({
     .enum(DISRUPTION_CLASSES)
     .optional()
     .describe("What it takes away, for objectives by class; node unless told."),
-  parts: block({
-    count: count.max(64).describe("Parts of this kind in one node."),
-    need: count.max(64).optional().describe("Working parts below which the node fails; 1 unless told."),
-    swap: law.optional().describe("Replacement of one failed part while the node runs."),
-    nodeDown: law
+  parts: strictObjectSchema({
+    count: positiveIntegerSchema.max(64).describe("Parts of this kind in one node."),
+    need: positiveIntegerSchema.max(64).optional().describe("Working parts below which the node fails; 1 unless told."),
+    swap: distributionSchema.optional().describe("Replacement of one failed part while the node runs."),
+    nodeDown: distributionSchema
       .optional()
       .describe("The replacement needs the node down for so long: planned work, once swap has passed."),
   })
@@ -80,27 +98,27 @@ const mode = block({
 }).describe("One way a node fails. What is left out comes from the preset of that name, if there is one.");
 
 const failures = z
-  .record(name, mode)
+  .record(nameSchema, failureModeSchema)
   .describe(
     "Failure modes by name: exactly these. hardware, os, application, gray, flapping and gpu have presets: {hardware: {}}.",
   );
 
 /** The ways a failed failover can end. The first is the default. */
-const TAKEOVER_FAILED = ["goes back", "waits for a person"] as const;
+const FAILED_TAKEOVER_POLICIES = ["goes back", "waits for a person"] as const;
 
 const sections = Object.fromEntries(
-  Object.entries(SECTIONS).map(([name, { schema }]) => [name, schema.meta({ id: name }).optional()]),
-) as unknown as SectionSchemas;
+  Object.entries(SCENARIO_SECTIONS).map(([name, { schema }]) => [name, schema.meta({ id: name }).optional()]),
+) as unknown as ScenarioSectionSchemas;
 
 /** The schema fields that describe one cluster, shared by a scenario and by each cluster of a stack. */
-export const clusterFields = {
+export const clusterSchemaFields = {
   architecture: z.string().min(1).optional().describe("The design: single, active-passive, n+1…"),
   nodes: nodeCount.optional().describe("All nodes, spares included."),
-  service: block({
-    demand: workRate.optional().describe("Requests or work a second asked of the whole service: 4000/s."),
-    capacityPerNode: workRate.optional().describe("Requests or work a second one node can carry: 1500/s."),
-    minimum: share.optional().describe("Share of the demand below which the service counts as down."),
-    need: count.optional().describe("Nodes that must serve (k of n)."),
+  service: strictObjectSchema({
+    demand: throughputSchema.optional().describe("Requests or work a second asked of the whole service: 4000/s."),
+    capacityPerNode: throughputSchema.optional().describe("Requests or work a second one node can carry: 1500/s."),
+    minimum: fractionSchema.optional().describe("Share of the demand below which the service counts as down."),
+    need: positiveIntegerSchema.optional().describe("Nodes that must serve (k of n)."),
     spares: z.int().min(0).optional().describe("Idle nodes kept in reserve."),
   })
     .optional()
@@ -109,34 +127,34 @@ export const clusterFields = {
     .enum(["stateless", "stateful"])
     .optional()
     .describe("Whether the service keeps data that a backup must save."),
-  node: block({ failures }).optional().describe("How every node fails."),
+  node: strictObjectSchema({ failures }).optional().describe("How every node fails."),
   nodeClasses: z
-    .array(block({ name, count: nodeCount, failures: failures.optional() }))
+    .array(strictObjectSchema({ name: nameSchema, count: nodeCount, failures: failures.optional() }))
     .min(1)
     .optional()
     .describe("Kinds of nodes that fail differently, instead of node; their counts add up to nodes."),
-  detection: detection
+  detection: detectionTimeSchema
     .optional()
     .describe(
       "From a failure to its declaration: {heartbeat: {every: 1s, misses: 3}}, {check: {every: 10s, misses: 3, timeout: 5s}}.",
     ),
-  takeover: law.optional().describe("From the declaration to the work running on another node."),
-  coverage: share.optional().describe("Probability that a takeover works by itself."),
-  manualRecovery: law.optional().describe("A person finishes a takeover that did not work."),
+  takeover: distributionSchema.optional().describe("From the declaration to the work running on another node."),
+  coverage: fractionSchema.optional().describe("Probability that a takeover works by itself."),
+  manualRecovery: distributionSchema.optional().describe("A person finishes a takeover that did not work."),
   takeoverFailed: z
-    .enum(TAKEOVER_FAILED)
+    .enum(FAILED_TAKEOVER_POLICIES)
     .optional()
     .describe(
       "What ends a takeover that failed or was refused: the next server that is back takes the work, " +
         "unless a person is first (goes back); or it waits for a person, whoever is back.",
     ),
-  repair: law.optional().describe("Repair of the failures that need a crew."),
+  repair: distributionSchema.optional().describe("Repair of the failures that need a crew."),
   repairContract: z
     .string()
     .optional()
     .describe("A preset of repair time, crews and price: four-hour, next-business-day…"),
-  repairContracts: ownContracts.optional(),
-  crews: crews.optional().describe("Repair crews that work at once: a number, or unlimited."),
+  repairContracts: customRepairContractsSchema.optional(),
+  crews: repairCrewCountSchema.optional().describe("Repair crews that work at once: a number, or unlimited."),
   staffHours: z
     .number()
     .min(0)
@@ -150,4 +168,4 @@ export const clusterFields = {
   ...sections,
 };
 
-export type WrittenMode = z.output<typeof mode>;
+export type RawFailureMode = z.output<typeof failureModeSchema>;

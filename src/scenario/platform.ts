@@ -1,21 +1,25 @@
 import { z } from "zod";
-import { nearest } from "../input/diagnostics/nearest.js";
-import { type Finding, quote } from "../input/diagnostics/problem.js";
-import { block, knowing, whenMet } from "../input/document/fields.js";
-import { alsoCalled } from "../input/document/synonyms.js";
-import type { Catalogue } from "../input/presets/presets.js";
-import { remembered } from "../kernel/remembered.js";
-import { MAX_RING_NODES } from "../platforms/corosync.js";
+import { findClosestMatch } from "../input/diagnostics/nearest.js";
+import { quoteValue, type ValidationFinding } from "../input/diagnostics/problem.js";
+import { createKnownKeysErrorMap, lazySchema, strictObjectSchema } from "../input/document/fields.js";
+import { attachSchemaSynonyms } from "../input/document/synonyms.js";
+import type { PresetCatalog } from "../input/presets/presets.js";
+import { memoize } from "../kernel/remembered.js";
+import { MAX_COROSYNC_RING_NODES } from "../platforms/corosync.js";
 import type { FaultKind } from "../platforms/protocol.js";
-import { OTHER_NAMES, PLATFORMS, type Platform, platformNamed } from "../platforms/registry.js";
-import { settingAssumptions, settingPaths, settingsOf } from "../platforms/shared/settings/defaults.js";
-import { settingFindings } from "../platforms/shared/settings/findings.js";
-import { warnOfClientSettingsInRun } from "../platforms/shared/settings/warnings.js";
-import { SETTINGS } from "../platforms/shared/settings/written.js";
-import type { PlatformInForce } from "./scenario.js";
+import { getPlatform, PLATFORM_ALIASES, PLATFORM_REGISTRY, type PlatformName } from "../platforms/registry.js";
+import {
+  listDefaultedPlatformSettings,
+  listSettingPaths,
+  resolvePlatformSettings,
+} from "../platforms/shared/settings/defaults.js";
+import { validatePlatformSettings } from "../platforms/shared/settings/findings.js";
+import { warnOfClientSettingsUnusedInRun } from "../platforms/shared/settings/warnings.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/written.js";
+import type { ResolvedPlatform } from "./scenario.js";
 
 /** The fault that the platform sees for each failure mode that has a preset. */
-const FAULT_OF_MODE: Readonly<Record<string, FaultKind>> = {
+const DEFAULT_FAULT_BY_MODE: Readonly<Record<string, FaultKind>> = {
   hardware: "hostLoss",
   os: "hostLoss",
   application: "kill",
@@ -25,18 +29,18 @@ const FAULT_OF_MODE: Readonly<Record<string, FaultKind>> = {
  * Returns the schema of a platform's `settings:`. It is lazy: there are hundreds of settings, and only the named
  * platform's are needed.
  */
-export const settingsField = remembered((name: Platform) =>
+export const getPlatformSettingsSchema = memoize((name: PlatformName) =>
   z
-    .lazy(() => SETTINGS[name])
+    .lazy(() => PLATFORM_SETTING_SCHEMAS[name])
     .optional()
     .describe("Those that differ from the software's defaults."),
 );
 
-function written(name: Platform) {
-  const faults = PLATFORMS[name].faults as [FaultKind, ...FaultKind[]];
-  return block({
-    name: alsoCalled(z.literal(name), OTHER_NAMES),
-    settings: settingsField(name),
+function buildPlatformSchema(name: PlatformName) {
+  const faults = PLATFORM_REGISTRY[name].faults as [FaultKind, ...FaultKind[]];
+  return strictObjectSchema({
+    name: attachSchemaSynonyms(z.literal(name), PLATFORM_ALIASES),
+    settings: getPlatformSettingsSchema(name),
     faults: z
       .record(z.string(), z.enum(faults))
       .optional()
@@ -44,17 +48,20 @@ function written(name: Platform) {
   });
 }
 
-type Option = ReturnType<typeof written>;
-const options = () => (Object.keys(PLATFORMS) as Platform[]).map(written) as [Option, ...Option[]];
+type PlatformSchema = ReturnType<typeof buildPlatformSchema>;
+const buildPlatformSchemas = () =>
+  (Object.keys(PLATFORM_REGISTRY) as PlatformName[]).map(buildPlatformSchema) as [PlatformSchema, ...PlatformSchema[]];
 
 /** Schema of a scenario's `platform:` section: the software that detects failures and fails over. */
-export const platform = whenMet(() => z.discriminatedUnion("name", options(), { error: knowing(["name"]) }))
+export const platformSectionSchema = lazySchema(() =>
+  z.discriminatedUnion("name", buildPlatformSchemas(), { error: createKnownKeysErrorMap(["name"]) }),
+)
   .describe("The cluster software: its own detection and takeover replace those of the failure modes it can tell.")
   .meta({ id: "platform" });
 
 /** The fields of a raw scenario that concern its platform. */
-interface Asked {
-  readonly platform?: z.output<typeof platform> | undefined;
+interface PlatformInput {
+  readonly platform?: z.output<typeof platformSectionSchema> | undefined;
   readonly objectives?: { readonly rtoAt?: string | undefined } | undefined;
   readonly drill?: unknown;
   readonly stalls?: { readonly kind?: FaultKind | undefined } | undefined;
@@ -63,28 +70,31 @@ interface Asked {
 }
 
 /** Resolves the platform of a validated scenario, filling in default settings. */
-export function platformInForce(
-  { platform: written, objectives }: Asked,
-  catalogue: Catalogue,
-): PlatformInForce | undefined {
-  if (written === undefined) return undefined;
-  const { name, settings = {}, faults } = written;
-  const { settings: used, changes } = settingsOf(name, settings, catalogue);
+export function resolvePlatformSection(
+  { platform: raw, objectives }: PlatformInput,
+  catalog: PresetCatalog,
+): ResolvedPlatform | undefined {
+  if (raw === undefined) return undefined;
+  const { name, settings = {}, faults } = raw;
+  const { settings: used, changes } = resolvePlatformSettings(name, settings, catalog);
   return {
     name,
     settings: used,
     changes,
-    warnings: warnOfClientSettingsInRun({ name, settings: used, given: settingPaths(settings) }, objectives?.rtoAt),
-    faults: { ...FAULT_OF_MODE, ...faults },
-    assumptions: settingAssumptions(name, settings, catalogue).map((one) => ({
-      ...one,
-      what: `platform.settings.${one.what}`,
+    warnings: warnOfClientSettingsUnusedInRun(
+      { name, settings: used, given: listSettingPaths(settings) },
+      objectives?.rtoAt,
+    ),
+    faults: { ...DEFAULT_FAULT_BY_MODE, ...faults },
+    assumptions: listDefaultedPlatformSettings(name, settings, catalog).map((assumption) => ({
+      ...assumption,
+      what: `platform.settings.${assumption.what}`,
     })),
   };
 }
 
 /** Rejects `rtoAt` without a platform: only a platform distinguishes service recovery from client recovery. */
-function clientsApart({ objectives, drill }: Asked): Finding[] {
+function checkRtoAtNeedsPlatform({ objectives, drill }: PlatformInput): ValidationFinding[] {
   if (objectives?.rtoAt === undefined || drill !== undefined) return [];
   const message =
     "belongs to a platform; without one an outage is over when the takeover is, which is as long as you say";
@@ -92,39 +102,39 @@ function clientsApart({ objectives, drill }: Asked): Finding[] {
 }
 
 /** Finds contradictory platform settings and references to unknown failure modes. */
-export function platformFindings(
-  asked: Asked,
+export function checkPlatformSection(
+  input: PlatformInput,
   presetModes: readonly string[],
-  catalogue: Catalogue,
+  catalog: PresetCatalog,
   nodes?: number,
-): Finding[] {
-  const { platform: written } = asked;
-  if (written === undefined) return clientsApart(asked);
-  const { name, faults = {} } = written;
-  const modes = modesOf(asked, presetModes);
+): ValidationFinding[] {
+  const { platform: raw } = input;
+  if (raw === undefined) return checkRtoAtNeedsPlatform(input);
+  const { name, faults = {} } = raw;
+  const modes = listFailureModeNames(input, presetModes);
   const unknown = Object.keys(faults).filter((mode) => !modes.includes(mode));
   return [
-    ...settingFindings(written, platformNamed(name).faults[0]!, ["platform", "settings"], catalogue),
-    ...stallFindings(name, asked),
+    ...validatePlatformSettings(raw, getPlatform(name).faults[0]!, ["platform", "settings"], catalog),
+    ...checkStalls(name, input),
     ...checkRingSize(name, nodes),
-    ...unknown.map((mode): Finding => {
-      const message = `no node fails by ${quote(mode)}; failure modes here: ${modes.join(", ")}`;
-      return { path: ["platform", "faults", mode], message, suggestion: nearest(mode, modes), at: "key" };
+    ...unknown.map((mode): ValidationFinding => {
+      const message = `no node fails by ${quoteValue(mode)}; failure modes here: ${modes.join(", ")}`;
+      return { path: ["platform", "faults", mode], message, suggestion: findClosestMatch(mode, modes), at: "key" };
     }),
   ];
 }
 
-const ON_COROSYNC: readonly Platform[] = ["corosync", "pacemaker", "proxmox"];
+const COROSYNC_PLATFORMS: readonly PlatformName[] = ["corosync", "pacemaker", "proxmox"];
 
-function checkRingSize(name: Platform, nodes = 0): Finding[] {
-  if (nodes <= MAX_RING_NODES || !ON_COROSYNC.includes(name)) return [];
-  const message = `${name} runs on a Corosync ring, which has at most ${MAX_RING_NODES} nodes, not ${nodes}`;
+function checkRingSize(name: PlatformName, nodes = 0): ValidationFinding[] {
+  if (nodes <= MAX_COROSYNC_RING_NODES || !COROSYNC_PLATFORMS.includes(name)) return [];
+  const message = `${name} runs on a Corosync ring, which has at most ${MAX_COROSYNC_RING_NODES} nodes, not ${nodes}`;
   return [{ path: ["platform"], message }];
 }
 
-function stallFindings(name: Platform, { stalls }: Asked): Finding[] {
+function checkStalls(name: PlatformName, { stalls }: PlatformInput): ValidationFinding[] {
   const { kind = "freeze" } = stalls ?? {};
-  const { ending = [] } = platformNamed(name);
+  const { ending = [] } = getPlatform(name);
   if (!stalls || ending.includes(kind)) return [];
   return [{ path: ["stalls", "kind"], message: `${name} knows no ${kind} that passes`, suggestion: ending[0] }];
 }
@@ -132,9 +142,9 @@ function stallFindings(name: Platform, { stalls }: Asked): Finding[] {
 /**
  * Lists the names of the failure modes that a scenario's nodes have, including the presets where none are specified.
  */
-export function modesOf({ node, nodeClasses }: Asked, presetModes: readonly string[]): string[] {
-  const written = [node?.failures, ...(nodeClasses ?? []).map(({ failures }) => failures)];
-  const said = written.flatMap((failures) => Object.keys(failures ?? {}));
+export function listFailureModeNames({ node, nodeClasses }: PlatformInput, presetModes: readonly string[]): string[] {
+  const raw = [node?.failures, ...(nodeClasses ?? []).map(({ failures }) => failures)];
+  const named = raw.flatMap((failures) => Object.keys(failures ?? {}));
   const usesPresets = nodeClasses ? nodeClasses.some(({ failures }) => !failures) : node === undefined;
-  return [...new Set([...said, ...(usesPresets ? presetModes : [])])];
+  return [...new Set([...named, ...(usesPresets ? presetModes : [])])];
 }

@@ -1,7 +1,7 @@
 import { maskSecrets } from "../input/diagnostics/maskSecrets.js";
-import { type Problem, quote } from "../input/diagnostics/problem.js";
-import type { Catalogue } from "../input/presets/presets.js";
-import { placesOf } from "./placesOfKeys.js";
+import { type Problem, quoteValue } from "../input/diagnostics/problem.js";
+import type { PresetCatalog } from "../input/presets/presets.js";
+import { findSchemaPathsForKey } from "./placesOfKeys.js";
 import { resemblesScenario } from "./recognize.js";
 
 const NOT_A_SCENARIO = "must be a block of keys such as architecture, nodes or needs; this is not a scenario";
@@ -14,14 +14,14 @@ const SECRET_KEY = /(password|passwd|passphrase|pwd|secret|api[-_]?key)$/i;
  * nothing of it. Otherwise a problem keeps its position and key, and quotes at most a single value that does not look like a credential.
  * Problems with flags are unchanged.
  */
-export function redactProblems(
+export function redactSecretsInProblems(
   problems: readonly Problem[],
   text: string,
   fileName: string,
-  catalogue: Catalogue,
+  catalog: PresetCatalog,
 ): readonly Problem[] {
   if (!problems.some(({ file }) => file === fileName)) return problems;
-  if (!resemblesScenario(text, fileName, catalogue))
+  if (!resemblesScenario(text, fileName, catalog))
     return [{ file: fileName, line: 1, column: 1, path: "", message: NOT_A_SCENARIO }];
   return problems.map((problem) => (problem.file === fileName ? redactKey(redactValue(problem)) : problem));
 }
@@ -36,9 +36,9 @@ function redactValue(problem: Problem): Problem {
   if (message.startsWith("unknown key"))
     return suggestion === undefined || isSecret || typeof value === "object" ? rest : problem;
   if (typeof value === "object" || path === "") {
-    if (!message.includes(quote(value))) return rest;
+    if (!message.includes(quoteValue(value))) return rest;
     const kind = Array.isArray(value) ? "a list" : typeof value === "object" ? "a block of keys" : "a single value";
-    return { ...rest, message: message.replaceAll(quote(value), () => kind), suggestion: undefined };
+    return { ...rest, message: message.replaceAll(quoteValue(value), () => kind), suggestion: undefined };
   }
   return isSecret ? { ...rest, message: WITHHELD, suggestion: undefined } : problem;
 }
@@ -47,7 +47,7 @@ function redactValue(problem: Problem): Problem {
 function redactSuggestedLine(problem: Problem): Problem {
   const { path, suggestion } = problem;
   if (path !== "" || suggestion === undefined) return problem;
-  const isSafe = placesOf(suggestion.split(":")[0]!).length > 0 && maskSecrets(suggestion) === suggestion;
+  const isSafe = findSchemaPathsForKey(suggestion.split(":")[0]!).length > 0 && maskSecrets(suggestion) === suggestion;
   return isSafe ? problem : { ...problem, suggestion: undefined };
 }
 

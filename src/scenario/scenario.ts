@@ -1,24 +1,24 @@
-import type { Warning } from "../cluster/section.js";
+import type { ScenarioWarning } from "../cluster/section.js";
 import type { ClusterSpec } from "../cluster/spec.js";
-import type { Dependencies } from "../cluster/stack/dependencies.js";
+import type { ServiceDependencyGraph } from "../cluster/stack/dependencies.js";
 import type { Problem } from "../input/diagnostics/problem.js";
-import type { Assumption } from "../input/presets/assumption.js";
-import type { Grade, PricedPer } from "../input/presets/presets.js";
-import type { Law } from "../kernel/distributions/law.js";
+import type { AssumedDefault } from "../input/presets/assumption.js";
+import type { PresetEvidenceGrade, PricingUnit } from "../input/presets/presets.js";
+import type { Distribution } from "../kernel/distributions/law.js";
 import type { Objectives } from "../objectives/asked.js";
 import type { FaultKind } from "../platforms/protocol.js";
-import type { Platform } from "../platforms/registry.js";
-import type { Absence } from "../platforms/shared/incident/absences.js";
-import type { SettingChange } from "../platforms/shared/settings/settingsInForce.js";
-import type { ClientDefault } from "../platforms/shared/settings/warnings.js";
-import type { ExperimentAsked } from "./drill/experiment.js";
-import type { Threshold } from "./drill/threshold.js";
-import type { Environment } from "./environment/environment.js";
-import type { Expectation } from "./prices/expectation.js";
-import type { DowntimeCost } from "./prices/growingCost.js";
-import type { Needs } from "./prices/needsSchema.js";
-import type { SlaCredit } from "./prices/slaCredit.js";
-import type { Slo } from "./slo.js";
+import type { PlatformName } from "../platforms/registry.js";
+import type { OtherMemberOutage } from "../platforms/shared/incident/absences.js";
+import type { PlatformAdjustedSetting } from "../platforms/shared/settings/settingsInForce.js";
+import type { ClientSettingDefault } from "../platforms/shared/settings/warnings.js";
+import type { ChaosExperimentSpec } from "./drill/experiment.js";
+import type { DrillThreshold } from "./drill/threshold.js";
+import type { HostingEnvironment } from "./environment/environment.js";
+import type { MetricExpectation } from "./prices/expectation.js";
+import type { DowntimeCostRates } from "./prices/growingCost.js";
+import type { PlanRequirementsSection } from "./prices/needsSchema.js";
+import type { SlaCreditTerms } from "./prices/slaCredit.js";
+import type { SloSpec } from "./slo.js";
 
 /**
  * A scenario ready to run: durations are in seconds, shares are fractions, and every default is filled in and listed.
@@ -30,7 +30,7 @@ export interface Scenario {
   readonly architecture: string;
   readonly spec: ClusterSpec;
   /** The environment that the cluster runs in. Its modeled part is also in `spec`. */
-  readonly environment: Environment;
+  readonly environment: HostingEnvironment;
   readonly seed: string;
   /** Values and names in the text or flags that were accepted but may not mean what their author meant. */
   readonly inputWarnings?: readonly Problem[] | undefined;
@@ -40,29 +40,29 @@ export interface Scenario {
   readonly warmup?: number | undefined;
   readonly objectives: Objectives;
   /** The SLO to assess; undefined if there is none. */
-  readonly slo?: Slo | undefined;
-  readonly downtimeCost?: DowntimeCost | undefined;
+  readonly slo?: SloSpec | undefined;
+  readonly downtimeCost?: DowntimeCostRates | undefined;
   /** The SLA credits paid to customers; undefined if there are none. */
-  readonly slaCredit?: SlaCredit | undefined;
+  readonly slaCredit?: SlaCreditTerms | undefined;
   readonly state: "stateless" | "stateful";
   /** The repair contract in effect; undefined if the scenario specifies its own repair times. */
-  readonly contract?: Contract | undefined;
+  readonly contract?: RepairContract | undefined;
   readonly prices: PriceList;
   /** Staff hours per year, in addition to those that the design requires. */
   readonly staffHours?: number | undefined;
   /** The requirements for a plan. */
-  readonly needs?: Needs | undefined;
+  readonly needs?: PlanRequirementsSection | undefined;
   /** The fault to inject into a platform. A scenario with a drill needs no architecture. */
-  readonly drill?: Drill | undefined;
+  readonly drill?: DrillSpec | undefined;
   /** The software that detects failures and fails over. If undefined, only the failure modes' distributions apply. */
-  readonly platform?: PlatformInForce | undefined;
+  readonly platform?: ResolvedPlatform | undefined;
   /** The faults to inject into the cluster itself. */
-  readonly experiment?: ExperimentAsked | undefined;
+  readonly experiment?: ChaosExperimentSpec | undefined;
   /** Interdependent services instead of a single cluster. If set, the cluster fields are meaningless. */
-  readonly stack?: StackSpec | undefined;
-  readonly expect: readonly Expectation[];
+  readonly stack?: ServiceStackSpec | undefined;
+  readonly expect: readonly MetricExpectation[];
   /** Every default that was used. */
-  readonly assumptions: readonly Assumption[];
+  readonly assumptions: readonly AssumedDefault[];
   /**
    * For each of `detection` and `repair` that is given for all failure modes: true if any mode uses it, false if all
    * have their own.
@@ -71,21 +71,21 @@ export interface Scenario {
 }
 
 /** A stack of interdependent services, with every default filled in. */
-export interface StackSpec extends Dependencies {
+export interface ServiceStackSpec extends ServiceDependencyGraph {
   /** The services, indexed in the order they are written. */
-  readonly members: readonly Member[];
+  readonly members: readonly StackServiceSpec[];
   /** The defaults used for external services. Each cluster lists its own. */
-  readonly assumptions: readonly Assumption[];
+  readonly assumptions: readonly AssumedDefault[];
 }
 
-export interface Member {
+export interface StackServiceSpec {
   readonly name: string;
   /** The part of the service that can fail by itself; null if the service only combines its dependencies. */
-  readonly own: OwnCluster | External | null;
+  readonly own: ClusterService | ExternalService | null;
 }
 
 /** A service that is a cluster, described by a standalone scenario. */
-interface OwnCluster {
+interface ClusterService {
   readonly kind: "cluster";
   readonly scenario: Scenario;
   /**
@@ -95,11 +95,11 @@ interface OwnCluster {
 }
 
 /** A third-party service, known only by its unavailability and outage duration. */
-export interface External {
+export interface ExternalService {
   readonly kind: "external";
   /** The fraction of time that it is down, in [0, 1). */
   readonly unavailability: number;
-  readonly outage: Law;
+  readonly outage: Distribution;
   /** True if it stands for the outages of the environment, and not for a service of the scenario. */
   readonly isEnvironment?: boolean;
 }
@@ -108,57 +108,57 @@ export interface External {
  * A drill: one fault, injected many times into the leader or active node of a platform, while other members may be
  * unavailable.
  */
-export interface Drill {
-  readonly platform: Platform;
+export interface DrillSpec {
+  readonly platform: PlatformName;
   readonly fault: FaultKind;
   /** The duration of a transient fault in seconds; undefined if it is permanent. */
   readonly lasts: number | undefined;
   /** The members that are unavailable during the drill, with their names. */
-  readonly absences: readonly (Absence & { readonly target: string })[];
+  readonly absences: readonly (OtherMemberOutage & { readonly target: string })[];
   /** The platform's complete effective settings, in seconds and counts. */
   readonly settings: object;
   /** The settings that the platform does not use as given. */
-  readonly changes: readonly SettingChange[];
+  readonly changes: readonly PlatformAdjustedSetting[];
   /**
    * Warnings about given settings that have no effect on this fault, and about assumed configuration that decides the
    * result.
    */
-  readonly warnings: readonly Warning[];
+  readonly warnings: readonly ScenarioWarning[];
   /** The defaults of the other client settings that were given, used to find those that make no difference. */
-  readonly clientDefaults: readonly ClientDefault[];
+  readonly clientDefaults: readonly ClientSettingDefault[];
   readonly trials: number;
-  readonly thresholds: readonly Threshold[];
+  readonly thresholds: readonly DrillThreshold[];
   /** True if the scenario names no architecture, so that it can only be drilled. */
   readonly alone: boolean;
   /** The settings that were left at their defaults. */
-  readonly assumptions: readonly Assumption[];
+  readonly assumptions: readonly AssumedDefault[];
 }
 
 /** The platform that a design runs on, with its settings resolved. */
-export interface PlatformInForce {
-  readonly name: Platform;
+export interface ResolvedPlatform {
+  readonly name: PlatformName;
   /** The platform's complete effective settings, in seconds and counts. */
   readonly settings: object;
   /** The settings that the platform does not use as given. */
-  readonly changes: readonly SettingChange[];
+  readonly changes: readonly PlatformAdjustedSetting[];
   /** Warnings about given client settings that have no effect on any fault of the scenario. */
-  readonly warnings?: readonly Warning[];
+  readonly warnings?: readonly ScenarioWarning[];
   /**
    * Maps each failure mode to the fault that the platform sees. The platform does not handle modes that are not listed.
    */
   readonly faults: Readonly<Record<string, FaultKind>>;
   /** The settings that were left at their defaults. */
-  readonly assumptions: readonly Assumption[];
+  readonly assumptions: readonly AssumedDefault[];
   /** Notes on which parts of the scenario the platform's distributions replaced. Set once they have been applied. */
   readonly notes?: readonly string[] | undefined;
 }
 
 /** When an outage on a platform counts as over: when the server is back, or when its clients are served again. */
-export type RtoAt = Objectives["rtoAt"];
+export type RtoMeasurementPoint = Objectives["rtoAt"];
 
-export interface Contract {
+export interface RepairContract {
   readonly name: string;
-  readonly price: Price;
+  readonly price: PriceListItem;
   /** True if the contract costs more for a more expensive server. */
   readonly risesWithServer: boolean;
 }
@@ -167,14 +167,14 @@ export interface PriceList {
   readonly name: string;
   readonly currency: string;
   /** Prices by item name: `server`, `power`, `loadBalancer`… */
-  readonly items: Readonly<Record<string, Price>>;
+  readonly items: Readonly<Record<string, PriceListItem>>;
 }
 
-export interface Price {
+export interface PriceListItem {
   /** Money, money per year, or (for `writtenOff`) seconds, as `unit` specifies. */
   readonly amount: number;
   readonly unit: "money" | "money/year" | "seconds";
-  readonly per: PricedPer;
-  readonly grade: Grade | "given";
+  readonly per: PricingUnit;
+  readonly grade: PresetEvidenceGrade | "given";
   readonly source: string;
 }

@@ -1,8 +1,8 @@
 import { ARCHITECTURES } from "../architectures/registry.js";
-import type { Finding, PathPart } from "../input/diagnostics/problem.js";
-import { alike } from "../input/document/keys.js";
+import type { FieldPathSegment, ValidationFinding } from "../input/diagnostics/problem.js";
+import { foldSpelling } from "../input/document/keys.js";
 
-interface Named {
+interface SparesShorthand {
   /** The architecture's registered name. */
   readonly architecture: string;
   readonly spares: number;
@@ -11,48 +11,48 @@ interface Named {
 /**
  * Parses an architecture name that includes the number of spares, such as n+2. Returns undefined for any other name.
  */
-export function sparesIn(written: unknown): Named | undefined {
+export function parseSparesShorthand(raw: unknown): SparesShorthand | undefined {
   for (const { name: architecture, namesWithSpares } of ARCHITECTURES) {
-    const spares = namesWithSpares?.exec(alike(String(written)))?.[1];
+    const spares = namesWithSpares?.exec(foldSpelling(String(raw)))?.[1];
     if (spares !== undefined) return { architecture, spares: Number(spares) };
   }
   return undefined;
 }
 
-interface Spared {
+interface ExpandedData {
   readonly data: unknown;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ValidationFinding[];
 }
 
 /** Expands `architecture: n+2` to n+m with two spares, including in each service of a stack. */
-export function withSparesNamed(data: unknown, path: readonly PathPart[] = []): Spared {
+export function expandSparesShorthand(data: unknown, path: readonly FieldPathSegment[] = []): ExpandedData {
   if (typeof data !== "object" || data === null) return { data, findings: [] };
   const { architecture, service, stack } = data as Readonly<Record<string, unknown>>;
-  const named = sparesIn(architecture);
-  if (named) return spared(data, named, (service ?? {}) as object, path);
+  const shorthand = parseSparesShorthand(architecture);
+  if (shorthand) return applySpares(data, shorthand, (service ?? {}) as object, path);
   const services = (stack as { readonly services?: object } | undefined)?.services;
   if (path.length > 0 || typeof services !== "object" || services === null) return { data, findings: [] };
-  const read = Object.entries(services).map(
-    ([name, one]) => [name, withSparesNamed(one, ["stack", "services", name])] as const,
+  const expanded = Object.entries(services).map(
+    ([name, child]) => [name, expandSparesShorthand(child, ["stack", "services", name])] as const,
   );
-  if (read.every(([name, { data }]) => data === (services as Record<string, unknown>)[name]))
+  if (expanded.every(([name, { data }]) => data === (services as Record<string, unknown>)[name]))
     return { data, findings: [] };
-  const whole = Object.fromEntries(read.map(([name, { data }]) => [name, data]));
+  const updated = Object.fromEntries(expanded.map(([name, { data }]) => [name, data]));
   return {
-    data: { ...data, stack: { ...(stack as object), services: whole } },
-    findings: read.flatMap(([, { findings }]) => findings),
+    data: { ...data, stack: { ...(stack as object), services: updated } },
+    findings: expanded.flatMap(([, { findings }]) => findings),
   };
 }
 
-function spared(
+function applySpares(
   data: object,
-  { architecture, spares }: Named,
+  { architecture, spares }: SparesShorthand,
   service: { readonly spares?: unknown },
-  path: readonly PathPart[],
-): Spared {
-  const { spares: said = spares } = service;
-  const whole = { ...data, architecture, service: { ...service, spares: said } };
-  if (said === spares) return { data: whole, findings: [] };
-  const message = `has ${spares} spares, and service.spares says ${said}; keep one of them`;
-  return { data: whole, findings: [{ path: [...path, "architecture"], message, suggestion: architecture }] };
+  path: readonly FieldPathSegment[],
+): ExpandedData {
+  const { spares: given = spares } = service;
+  const updated = { ...data, architecture, service: { ...service, spares: given } };
+  if (given === spares) return { data: updated, findings: [] };
+  const message = `has ${spares} spares, and service.spares says ${given}; keep one of them`;
+  return { data: updated, findings: [{ path: [...path, "architecture"], message, suggestion: architecture }] };
 }

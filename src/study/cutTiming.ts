@@ -1,36 +1,36 @@
-import { afterVolumeMoves } from "../cluster/failover/untilServing.js";
+import { createVolumeMoveDelayAdder } from "../cluster/failover/untilServing.js";
 import {
-  CUT_KINDS,
-  type CutKind,
-  type CutTimeline,
-  type PartitionHandling,
+  NODE_DISCONNECTION_KINDS,
+  type NodeDisconnectionKind,
+  type PartitionFailoverTiming,
+  type PlatformPartitionBehavior,
 } from "../cluster/membership/isolation/partitionHandling.js";
-import { oneRack } from "../cluster/membership/membershipPlan.js";
-import type { NetworkSpec, WireSpec } from "../cluster/network/networkSpec.js";
+import { createSingleRackNetwork } from "../cluster/membership/membershipPlan.js";
+import type { NetworkElementFailureSpec, NetworkSpec } from "../cluster/network/networkSpec.js";
 import type { PartitionKind } from "../cluster/network/partitions.js";
 import type { ClusterSpec } from "../cluster/spec.js";
-import type { Law } from "../kernel/distributions/law.js";
-import { BoundedCache, getOrCompute, remembered } from "../kernel/remembered.js";
+import type { Distribution } from "../kernel/distributions/law.js";
+import { BoundedCache, getOrCompute, memoize } from "../kernel/remembered.js";
 import type { FaultKind } from "../platforms/protocol.js";
-import { platformNamed } from "../platforms/registry.js";
-import { clientsIncident } from "../platforms/shared/clients/withClients.js";
-import type { PlatformInForce, RtoAt, Scenario } from "../scenario/scenario.js";
+import { getPlatform } from "../platforms/registry.js";
+import { createFailoverModelWithClients } from "../platforms/shared/clients/withClients.js";
+import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenario/scenario.js";
 import {
-  type CutModels,
-  type CutTiming,
-  distilCut,
-  distilResumption,
-  type SampledOutcome,
-  splitByOutcome,
+  derivePartitionResponseTiming,
+  derivePostPartitionResumeTime,
+  type PartitionIncidentModels,
+  type PartitionOutcomeShare,
+  type PartitionResponseTiming,
+  splitPartitionsByFailover,
 } from "../solvers/simulation/drill/distilCuts.js";
 
 /** A network fault that can occur in a scenario. */
 export interface NetworkFault {
-  readonly kind: CutKind;
+  readonly kind: NodeDisconnectionKind;
   /** How a partition divides the nodes; absent for a port, a switch or a link. */
   readonly shape?: PartitionKind | undefined;
   /** How long it lasts; absent if it never ends. */
-  readonly duration?: Law | undefined;
+  readonly duration?: Distribution | undefined;
 }
 
 /** Lists the faults of a scenario's `network:` section. */
@@ -44,77 +44,84 @@ export function listNetworkFaults({ network }: ClusterSpec): NetworkFault[] {
   ];
 }
 
-type Timing = Pick<PartitionHandling, "timelines" | "network" | "failsOver" | "recovery" | "restart" | "resumption">;
+type Timing = Pick<
+  PlatformPartitionBehavior,
+  "timelines" | "network" | "failsOver" | "recovery" | "restart" | "resumption"
+>;
 
-const timingOnce = new BoundedCache<CutTiming>();
-const outcomesOnce = new BoundedCache<SampledOutcome[] | undefined>();
-const resumptionOnce = new BoundedCache<PartitionHandling["resumption"]>();
+const timingCache = new BoundedCache<PartitionResponseTiming>();
+const outcomesCache = new BoundedCache<PartitionOutcomeShare[] | undefined>();
+const resumptionCache = new BoundedCache<PlatformPartitionBehavior["resumption"]>();
 
 /**
  * Samples how long a platform takes to handle these network faults, using the incident models of its drills.
  * @param faults must not be empty.
  */
-export function sampleCutTiming(
+export function sampleNetworkFaultTiming(
   { spec, objectives }: Scenario,
-  platform: PlatformInForce,
+  platform: ResolvedPlatform,
   faults: readonly NetworkFault[],
 ): Timing {
-  const about = [platform.name, platform.settings, objectives.rtoAt];
-  const models = (kind: CutKind) => buildModels(platform, objectives.rtoAt, kind);
-  const sample = (kind: CutKind) =>
-    getOrCompute(timingOnce, JSON.stringify([about, kind]), () => distilCut(models(kind)));
-  const withVolume = afterVolumeMoves(spec.volume);
-  const timelines: CutTimeline[][] = [];
-  const addTimelines = (set: readonly CutTimeline[]): number =>
-    timelines.push(set.map((one) => ({ ...one, recovery: withVolume(one.recovery) }))) - 1;
+  const cacheKey = [platform.name, platform.settings, objectives.rtoAt];
+  const models = (kind: NodeDisconnectionKind) => buildModels(platform, objectives.rtoAt, kind);
+  const sample = (kind: NodeDisconnectionKind) =>
+    getOrCompute(timingCache, JSON.stringify([cacheKey, kind]), () => derivePartitionResponseTiming(models(kind)));
+  const withVolume = createVolumeMoveDelayAdder(spec.volume);
+  const timelines: PartitionFailoverTiming[][] = [];
+  const addTimelines = (set: readonly PartitionFailoverTiming[]): number =>
+    timelines.push(set.map((timeline) => ({ ...timeline, recovery: withVolume(timeline.recovery) }))) - 1;
 
   // A kind of cut that does not occur is not sampled.
   const { kind: main } = faults[0]!;
-  for (const kind of CUT_KINDS)
+  for (const kind of NODE_DISCONNECTION_KINDS)
     addTimelines(sample(faults.some((fault) => fault.kind === kind) ? kind : main).timelines);
   const durations = new Map(
     faults.flatMap(({ duration }) => (duration ? [[JSON.stringify(duration), duration] as const] : [])),
   );
-  const outcomesFor = (kind: CutKind) =>
-    remembered((duration: string) =>
-      getOrCompute(outcomesOnce, JSON.stringify([about, kind, duration]), () =>
-        splitByOutcome(sample(kind), durations.get(duration)!),
+  const outcomesFor = (kind: NodeDisconnectionKind) =>
+    memoize((duration: string) =>
+      getOrCompute(outcomesCache, JSON.stringify([cacheKey, kind, duration]), () =>
+        splitPartitionsByFailover(sample(kind), durations.get(duration)!),
       )?.map((outcome) => ({
         ...outcome,
         timelines: addTimelines(outcome.timelines),
       })),
     );
   const outcomes = { partition: outcomesFor("partition"), linkDown: outcomesFor("linkDown") };
-  const network = mapWires(spec.network ?? oneRack(spec.nodes), (wire, kind) => ({
+  const network = mapWires(spec.network ?? createSingleRackNetwork(spec.nodes), (wire, kind) => ({
     ...wire,
     outcomes: outcomes[kind](JSON.stringify(wire.repair)),
   }));
 
   const timing = sample(main);
-  const [only, another] = timelines[CUT_KINDS.indexOf(main)]!;
+  const [only, another] = timelines[NODE_DISCONNECTION_KINDS.indexOf(main)]!;
   const recovery = another ? withVolume(timing.recovery) : only!.recovery;
   return {
     timelines,
     network,
     failsOver: timing.failsOver,
     recovery,
-    restart: platformNamed(platform.name).startsAsAfter ? undefined : recovery,
-    resumption: getOrCompute(resumptionOnce, JSON.stringify([about, main, [...durations.keys()]]), () =>
-      distilResumption(models(main), timing, [...durations.values()]),
+    restart: getPlatform(platform.name).startsAsAfter ? undefined : recovery,
+    resumption: getOrCompute(resumptionCache, JSON.stringify([cacheKey, main, [...durations.keys()]]), () =>
+      derivePostPartitionResumeTime(models(main), timing, [...durations.values()]),
     ),
   };
 }
 
-export function buildModels({ name, settings }: PlatformInForce, rtoAt: RtoAt, kind: FaultKind): CutModels {
-  const protocol = platformNamed(name);
+export function buildModels(
+  { name, settings }: ResolvedPlatform,
+  rtoAt: RtoMeasurementPoint,
+  kind: FaultKind,
+): PartitionIncidentModels {
+  const protocol = getPlatform(name);
   const servers = (lasts?: number) => protocol.incident(settings, kind, lasts);
   if (rtoAt === "server") return { servers, whole: servers, end: "restored" };
-  return { servers, whole: (lasts) => clientsIncident(protocol, settings, kind, lasts), end: "reached" };
+  return { servers, whole: (lasts) => createFailoverModelWithClients(protocol, settings, kind, lasts), end: "reached" };
 }
 
 function mapWires(
   network: NetworkSpec,
-  change: <Wire extends WireSpec>(wire: Wire, kind: CutKind) => Wire,
+  change: <Wire extends NetworkElementFailureSpec>(wire: Wire, kind: NodeDisconnectionKind) => Wire,
 ): NetworkSpec {
   return {
     ...network,

@@ -1,73 +1,73 @@
 import type { ClusterSpec } from "../cluster/spec.js";
-import { SERVICE_DOWN } from "../kernel/model.js";
-import type { Interval } from "../kernel/statistics/interval.js";
-import { meanInterval } from "../kernel/statistics/means/mean.js";
-import { exactFigures } from "../metrics/exact.js";
-import type { AcceleratedSample, Table } from "../metrics/sample.js";
-import type { DefaultThatMatters, Result } from "../results/result.js";
-import { orTooLarge } from "../solvers/markov/stateSpace/enumerate.js";
-import type { Pilot } from "../solvers/rareEvent/pilot.js";
-import { Column } from "../solvers/simulation/observers/observation.js";
-import { observationOf, type Question, sampleOf } from "./answer.js";
-import { AcceleratedRun, crudeEvents } from "./method/accelerated.js";
-import { type Ask, isOver } from "./method/ask.js";
-import { fewestStates, isWide } from "./method/wide.js";
+import { SERVICE_DOWN_REWARD_INDEX } from "../kernel/model.js";
+import type { ConfidenceInterval } from "../kernel/statistics/interval.js";
+import { meanConfidenceInterval } from "../kernel/statistics/means/mean.js";
+import { computeExactMetrics } from "../metrics/exact.js";
+import type { MonteCarloSampleTable, RareEventSample } from "../metrics/sample.js";
+import type { InfluentialDefault, RunResult } from "../results/result.js";
+import { nullIfTooLarge } from "../solvers/markov/stateSpace/enumerate.js";
+import type { RareEventPilotResult } from "../solvers/rareEvent/pilot.js";
+import { ReplicationResultColumn } from "../solvers/simulation/observers/observation.js";
+import { buildObservationSpec, type ScenarioWithDesign, simulateDesign } from "./answer.js";
+import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "./method/accelerated.js";
+import { isOutOfTime, type SolverRunOptions } from "./method/ask.js";
+import { estimateMinChainStates, hasLargeStateVector } from "./method/wide.js";
 
 /**
  * The largest chain to solve, as states times cells per world. These solve instantly; larger ones would be slow, since
  * a dozen are needed.
  */
-const MOST_CELLS = 20_000;
+const MAX_CELLS = 20_000;
 /**
  * The relative precision of each run. A short run is enough, because presets are uncertain by factors, not by percent.
  */
-const PRECISE = 0.15;
-const LEVEL = 0.9;
+const PRECISION = 0.15;
+const CONFIDENCE_LEVEL = 0.9;
 /** The relative precision that a short plain simulation reaches when outages are frequent. */
-const ROUGHLY = 0.5;
+const ROUGH_PRECISION = 0.5;
 /** The approximate number of activities that one fault causes. */
-const EACH_FAULT = 3;
+const EVENTS_PER_FAULT = 3;
 
 /** A default, and the query with that default at the unfavorable end of its range. */
-interface Worse {
+interface WorstCasePreset {
   readonly what: string;
   readonly value: string;
   readonly worst: string;
   /** Builds the query on demand: with thousands of nodes, a dozen models take a lot of memory. */
-  readonly contender: Made;
+  readonly build: QueryFactory;
 }
 
-type Made = () => Question;
+type QueryFactory = () => ScenarioWithDesign;
 
 /**
  * A query with its variations: all presets used at their favorable end, all at their unfavorable end, and one
  * unfavorable at a time.
  */
-export interface Varied {
-  readonly asked: Question;
+export interface PresetRangeVariants {
+  readonly baseline: ScenarioWithDesign;
   /** Null if the query uses no preset with a known range. */
-  readonly ends: { readonly good: Question; readonly bad: Question } | null;
-  readonly worse: readonly Worse[];
+  readonly extremes: { readonly good: ScenarioWithDesign; readonly bad: ScenarioWithDesign } | null;
+  readonly worstCases: readonly WorstCasePreset[];
 }
 
 /** The number of activities to simulate per variation. Each is more informative in a rare-event simulation. */
-const LOOK = { ordinary: 16_000, accelerated: 8_000 } as const;
+const EVENT_BUDGET = { plain: 16_000, accelerated: 8_000 } as const;
 /**
  * The replication counts at which a rare-event simulation checks its budget. At the first, it checks whether the
  * cluster is ever fully healthy.
  */
-const LOOKS = [2, 5, 10, 20, 40] as const;
+const CHECKPOINTS = [2, 5, 10, 20, 40] as const;
 /** A default that changes the downtime by less than this factor is not reported. */
-const SLIGHT = 1.05;
+const NEGLIGIBLE_FACTOR = 1.05;
 
 /** The estimated unavailability of one variation, with its lower confidence bound. */
-interface Seen {
+interface DownEstimate {
   readonly down: number;
   readonly atLeast: number;
 }
 
-const sure = (down: number): Seen => ({ down, atLeast: down });
-const NONE = sure(0);
+const exactEstimate = (down: number): DownEstimate => ({ down, atLeast: down });
+const ZERO = exactEstimate(0);
 
 /**
  * Analyzes how the uncertainty of the presets affects a result.
@@ -79,144 +79,164 @@ const NONE = sure(0);
  * All variations use one method: a Markov solution with exponential approximations if the chains are small, otherwise
  * short simulations of the result's kind with common random numbers.
  */
-export function inputUncertainty(
-  { asked, ends, worse }: Varied,
-  { method, perService, notes }: Pick<Result, "method" | "perService" | "notes">,
-  given: Ask,
-): Pick<Result, "inputUncertainty" | "defaultsThatMatter" | "notes"> {
+export function analyzeInputUncertainty(
+  { baseline, extremes, worstCases }: PresetRangeVariants,
+  { method, perService, notes }: Pick<RunResult, "method" | "perService" | "notes">,
+  given: SolverRunOptions,
+): Pick<RunResult, "inputUncertainty" | "defaultsThatMatter" | "notes"> {
   // Ignore the time limit except for the widest models: this takes a second or two, and a replay without a limit must
   // give the same result.
-  const ask = isWide(asked.design.model) ? given : { ...given, goOn: undefined, left: undefined };
-  if (ends === null) return { inputUncertainty: null, defaultsThatMatter: [], notes };
-  const all: readonly Made[] = [
-    () => asked,
-    () => ends.good,
-    () => ends.bad,
-    ...worse.map(({ contender }) => contender),
+  const options = hasLargeStateVector(baseline.design.model) ? given : { ...given, goOn: undefined, left: undefined };
+  if (extremes === null) return { inputUncertainty: null, defaultsThatMatter: [], notes };
+  const builders: readonly QueryFactory[] = [
+    () => baseline,
+    () => extremes.good,
+    () => extremes.bad,
+    ...worstCases.map(({ build }) => build),
   ];
-  const found = perService.unavailability.mean;
+  const reported = perService.unavailability.mean;
   const simulated = () =>
-    method === "accelerated" && found !== null
-      ? [sure(found), ...acceleratedAlike(asked, all.slice(1), ask)]
-      : inTime(all, ask, (one) => ordinarily(one(), ask));
-  const [now = NONE, good, bad, ...then] = solved(all, ask) ?? simulated();
+    method === "accelerated" && reported !== null
+      ? [exactEstimate(reported), ...simulateRareEvents(baseline, builders.slice(1), options)]
+      : mapWithinTimeLimit(builders, options, (build) => simulatePlain(build(), options));
+  const [base = ZERO, good, bad, ...varied] = solveAll(builders, options) ?? simulated();
   return {
-    inputUncertainty: good && bad ? spreadOf(now.down, [good.down, bad.down], found) : null,
-    defaultsThatMatter: thoseThatMatter(worse, now.down, then),
-    notes: then.length < worse.length ? [...notes, untold(then.length, worse.length)] : notes,
+    inputUncertainty: good && bad ? computeSpread(base.down, [good.down, bad.down], reported) : null,
+    defaultsThatMatter: rankInfluentialDefaults(worstCases, base.down, varied),
+    notes: varied.length < worstCases.length ? [...notes, formatTimeoutNote(varied.length, worstCases.length)] : notes,
   };
 }
 
-const untold = (looked: number, of: number): string =>
-  `the time was over before all presets were varied: ${looked} of ${of} were, one at a time (allow more --max-time)`;
+const formatTimeoutNote = (done: number, total: number): string =>
+  `the time was over before all presets were varied: ${done} of ${total} were, one at a time (allow more --max-time)`;
 
 /** Maps over items until the time limit is reached. */
-function inTime<One, Found>(all: readonly One[], ask: Ask, find: (one: One) => Found): Found[] {
-  const found: Found[] = [];
-  for (const one of all) {
-    if (isOver(ask)) break;
-    const next = find(one);
+function mapWithinTimeLimit<One, Found>(
+  items: readonly One[],
+  options: SolverRunOptions,
+  find: (item: One) => Found,
+): Found[] {
+  const results: Found[] = [];
+  for (const item of items) {
+    if (isOutOfTime(options)) break;
+    const next = find(item);
     // Discard a result that the time limit cut short.
-    if (isOver(ask)) break;
-    found.push(next);
+    if (isOutOfTime(options)) break;
+    results.push(next);
   }
-  return found;
+  return results;
 }
 
-function spreadOf(asked: number, [good, bad]: readonly [number, number], found: number | null) {
-  if (found === null || asked === 0 || (good === asked && bad === asked)) return null;
-  const around = [good, bad, asked].map((unavailability) => (unavailability / asked) * found);
+function computeSpread(base: number, [good, bad]: readonly [number, number], reported: number | null) {
+  if (reported === null || base === 0 || (good === base && bad === base)) return null;
+  const around = [good, bad, base].map((unavailability) => (unavailability / base) * reported);
   return { low: Math.min(...around), high: Math.min(1, Math.max(...around)) };
 }
 
-function thoseThatMatter(worse: readonly Worse[], now: number, then: readonly Seen[]): DefaultThatMatters[] {
-  if (now === 0) return [];
-  return worse
-    .slice(0, then.length)
-    .map(({ what, value, worst }, i) => ({ what, value, worst, factor: then[i]!.down / now }))
-    .filter((_, i) => then[i]!.atLeast > SLIGHT * now)
+function rankInfluentialDefaults(
+  worstCases: readonly WorstCasePreset[],
+  base: number,
+  varied: readonly DownEstimate[],
+): InfluentialDefault[] {
+  if (base === 0) return [];
+  return worstCases
+    .slice(0, varied.length)
+    .map(({ what, value, worst }, i) => ({ what, value, worst, factor: varied[i]!.down / base }))
+    .filter((_, i) => varied[i]!.atLeast > NEGLIGIBLE_FACTOR * base)
     .sort((a, b) => b.factor - a.factor);
 }
 
 /** Solves the chain of every variation; null if any is too large. */
-function solved(contenders: readonly Made[], ask: Ask): Seen[] | null {
-  const found: Seen[] = [];
-  for (const one of contenders) {
-    if (isOver(ask)) break;
-    const unavailability = solvedOne(one());
+function solveAll(builders: readonly QueryFactory[], options: SolverRunOptions): DownEstimate[] | null {
+  const estimates: DownEstimate[] = [];
+  for (const build of builders) {
+    if (isOutOfTime(options)) break;
+    const unavailability = solveOne(build());
     if (unavailability === null) return null;
-    found.push(sure(unavailability));
+    estimates.push(exactEstimate(unavailability));
   }
-  return found;
+  return estimates;
 }
 
-function solvedOne({ design: { model } }: Question): number | null {
-  const maxStates = Math.floor(MOST_CELLS / model.layout.size);
-  if (maxStates < fewestStates(model)) return null;
-  return orTooLarge(() => exactFigures(model, 0, { maxStates, insight: false }).perService.unavailability.mean ?? 0);
+function solveOne({ design: { model } }: ScenarioWithDesign): number | null {
+  const maxStates = Math.floor(MAX_CELLS / model.layout.size);
+  if (maxStates < estimateMinChainStates(model)) return null;
+  return nullIfTooLarge(
+    () => computeExactMetrics(model, 0, { maxStates, insight: false }).perService.unavailability.mean ?? 0,
+  );
 }
 
 /**
  * Estimates unavailability with a short plain simulation; common random numbers make up for the few replications. If
  * two replications would exceed the budget, it runs a single one of that length, since starting many nodes is work too.
  */
-function ordinarily({ scenario, design }: Question, ask: Ask): Seen {
-  const allowed = LOOK.ordinary / (EACH_FAULT * faultsPerSecond(scenario.spec));
+function simulatePlain({ scenario, design }: ScenarioWithDesign, options: SolverRunOptions): DownEstimate {
+  const allowed = EVENT_BUDGET.plain / (EVENTS_PER_FAULT * faultsPerSecond(scenario.spec));
   const horizon = Math.min(scenario.horizon, allowed);
   const replications = 2 * horizon > allowed ? 1 : "auto";
-  const asked = {
-    ...ask,
+  const shortRun = {
+    ...options,
     // Several replications are short, and must not depend on the time left.
     ...(replications === 1 ? {} : { left: undefined, goOn: undefined }),
     length: undefined,
-    precision: PRECISE,
+    precision: PRECISION,
     replications,
-    maxEvents: LOOK.ordinary,
+    maxEvents: EVENT_BUDGET.plain,
     progress: undefined,
     isUntimed: true,
   } as const;
-  return sure(meanDown(sampleOf({ ...scenario, horizon }, design, asked)).mean ?? 0);
+  return exactEstimate(estimateUnavailability(simulateDesign({ ...scenario, horizon }, design, shortRun)).mean ?? 0);
 }
 
 /** Returns the total rate of independent node faults. The higher it is, the less simulated time is needed. */
 const faultsPerSecond = ({ classes }: ClusterSpec): number =>
-  classes.reduce((sum, { count, modes }) => sum + count * perSecond(modes), 0);
+  classes.reduce((sum, { count, modes }) => sum + count * nodeFaultRate(modes), 0);
 
-const perSecond = (modes: ClusterSpec["classes"][number]["modes"]): number =>
+const nodeFaultRate = (modes: ClusterSpec["classes"][number]["modes"]): number =>
   modes.reduce((sum, { life, parts }) => sum + parts.count / life.mean, 0);
 
 /**
  * Estimates each variation by rare-event simulation, where common random numbers do not apply. The baseline's pilot
  * serves all, since they are similar. A variation that is rarely fully healthy uses plain Monte Carlo instead.
  */
-function acceleratedAlike(asked: Question, all: readonly Made[], ask: Ask): Seen[] {
-  const begin = ({ scenario, design }: Question, pilot?: Pilot) =>
-    new AcceleratedRun(design.model, observationOf(scenario), scenario.seed, undefined, pilot);
-  const { seen: pilot } = begin(asked);
-  return inTime(all, ask, (one) => {
-    const contender = one();
-    const run = begin(contender, pilot);
-    let seen = NONE;
-    for (const replications of LOOKS) {
-      const sample = run.until({ replications, precision: PRECISE, maxEvents: Number.POSITIVE_INFINITY, level: LEVEL });
-      const isFirst = replications === LOOKS[0];
-      if ("refused" in sample || (isFirst && isFrequent(sample))) return ordinarily(contender, ask);
-      const { mean, low } = meanDown(sample);
-      seen = { down: mean ?? 0, atLeast: low };
-      if (!isFirst && sample.events >= LOOK.accelerated) break;
+function simulateRareEvents(
+  baseline: ScenarioWithDesign,
+  builders: readonly QueryFactory[],
+  options: SolverRunOptions,
+): DownEstimate[] {
+  const begin = ({ scenario, design }: ScenarioWithDesign, pilot?: RareEventPilotResult) =>
+    new ImportanceSamplingRun(design.model, buildObservationSpec(scenario), scenario.seed, undefined, pilot);
+  const { pilot } = begin(baseline);
+  return mapWithinTimeLimit(builders, options, (build) => {
+    const query = build();
+    const run = begin(query, pilot);
+    let estimate = ZERO;
+    for (const replications of CHECKPOINTS) {
+      const sample = run.runUntil({
+        replications,
+        precision: PRECISION,
+        maxEvents: Number.POSITIVE_INFINITY,
+        level: CONFIDENCE_LEVEL,
+      });
+      const isFirst = replications === CHECKPOINTS[0];
+      if ("refused" in sample || (isFirst && isFrequent(sample))) return simulatePlain(query, options);
+      const { mean, low } = estimateUnavailability(sample);
+      estimate = { down: mean ?? 0, atLeast: low };
+      if (!isFirst && sample.events >= EVENT_BUDGET.accelerated) break;
     }
-    return seen;
+    return estimate;
   });
 }
 
 /** Checks whether the cluster is so rarely fully healthy that plain Monte Carlo is as precise with less work. */
-const isFrequent = (sample: AcceleratedSample): boolean =>
-  sample.events > LOOK.accelerated && crudeEvents(sample, sample.eventsPerSecond, ROUGHLY) < LOOK.ordinary;
+const isFrequent = (sample: RareEventSample): boolean =>
+  sample.events > EVENT_BUDGET.accelerated &&
+  predictMonteCarloEventsNeeded(sample, sample.eventsPerSecond, ROUGH_PRECISION) < EVENT_BUDGET.plain;
 
-function meanDown(sample: Table): Interval {
+function estimateUnavailability(sample: MonteCarloSampleTable): ConfidenceInterval {
   const { horizon } = sample.observation;
-  return meanInterval(
-    sample.column(Column.LEVELS + SERVICE_DOWN).map((seconds) => seconds / horizon),
-    LEVEL,
+  return meanConfidenceInterval(
+    sample.column(ReplicationResultColumn.REWARDS + SERVICE_DOWN_REWARD_INDEX).map((seconds) => seconds / horizon),
+    CONFIDENCE_LEVEL,
   );
 }

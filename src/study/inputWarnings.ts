@@ -1,24 +1,24 @@
-import type { Warning } from "../cluster/section.js";
-import { said } from "../input/format/said.js";
+import type { ScenarioWarning } from "../cluster/section.js";
+import { flattenAndDropFalsy } from "../input/format/said.js";
 import type { RpoResult, RtoResult } from "../objectives/results.js";
 import type { Scenario } from "../scenario/scenario.js";
 
 /** The warning code for values and names that have two meanings. */
-export const AMBIGUOUS_INPUT = "ambiguous-input";
+export const AMBIGUOUS_INPUT_WARNING_CODE = "ambiguous-input";
 
 /** Converts a scenario's input warnings to result warnings, each prefixed with the path of its field. */
-export const listInputWarnings = ({ inputWarnings = [] }: Scenario): Warning[] =>
-  inputWarnings.map(({ path, message }) => ({ code: AMBIGUOUS_INPUT, text: `${path}: ${message}` }));
+export const listInputWarnings = ({ inputWarnings = [] }: Scenario): ScenarioWarning[] =>
+  inputWarnings.map(({ path, message }) => ({ code: AMBIGUOUS_INPUT_WARNING_CODE, text: `${path}: ${message}` }));
 
 /**
  * Warns if an RTO or RPO is not met in the given share of incidents but is met in that share of years. Release 0.1.0 read
  * `compliance: 95%` as a share of years, so an older scenario may mean that.
  */
-export function warnOfComplianceByYears(
+export function warnIfRtoRpoMetOnlyPerYear(
   { objectives: { compliance }, assumptions }: Scenario,
   rto: RtoResult | null,
   rpo: RpoResult | null = null,
-): Warning[] {
+): ScenarioWarning[] {
   if (typeof compliance !== "number" || assumptions.some(({ what }) => what === "objectives.compliance")) return [];
   const wouldChange = (result: RtoResult | RpoResult | null): boolean =>
     result !== null &&
@@ -27,7 +27,7 @@ export function warnOfComplianceByYears(
       ({ objective, yearWithout, fewObservations }) =>
         objective !== 0 && yearWithout.low >= compliance && !fewObservations,
     );
-  const names = said(wouldChange(rto) && "the RTO", wouldChange(rpo) && "the RPO");
+  const names = flattenAndDropFalsy(wouldChange(rto) && "the RTO", wouldChange(rpo) && "the RPO");
   if (names.length === 0) return [];
   const share = `${Number((100 * compliance).toPrecision(12))}%`;
   const text = `compliance: ${share} is a share of incidents. As a share of years, ${names.join(" and ")} would be met: write compliance: {years: ${share}} if you mean that`;

@@ -1,29 +1,34 @@
-import type { Design } from "../architectures/architecture.js";
-import type { Figures } from "../metrics/figures.js";
-import { rpoResult } from "../objectives/loss/rpoResult.js";
-import type { Losing } from "../objectives/objective.js";
+import type { ClusterDesign } from "../architectures/architecture.js";
+import type { ModelMetrics } from "../metrics/figures.js";
+import { computeRpoResult } from "../objectives/loss/rpoResult.js";
+import type { DataLossRates } from "../objectives/objective.js";
 import type { RpoResult } from "../objectives/results.js";
-import { classesIn } from "../objectives/verdict.js";
+import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import type { Scenario } from "../scenario/scenario.js";
-import { checkpointAge } from "./work/checkpoints/interrupted.js";
+import { computeLostWorkDistribution } from "./work/checkpoints/interrupted.js";
 
 /** Collects how often a design loses data and, for a job, how much. */
-const losingOf = (
+const collectLossRates = (
   { spec }: Pick<Scenario, "spec">,
-  { model }: Design,
-  { incidents, dataLosses, splitBrain }: Pick<Figures, "incidents" | "dataLosses" | "splitBrain">,
-): Losing => ({
+  { model }: ClusterDesign,
+  { incidents, dataLosses, splitBrain }: Pick<ModelMetrics, "incidents" | "dataLosses" | "splitBrain">,
+): DataLossRates => ({
   incidents,
   dataLosses,
-  splits: splitBrain.incidentsPerYear,
-  interrupted: checkpointAge(spec.checkpoints, model),
+  splitBrains: splitBrain.incidentsPerYear,
+  lostWork: computeLostWorkDistribution(spec.checkpoints, model),
 });
 
 /** Evaluates the recovery point (RPO) of a design from its metrics. */
-export const rpoOf = (scenario: Scenario, design: Design, figures: Figures, onlyVerdict = false): RpoResult | null =>
-  rpoResult(
+export const evaluateRpo = (
+  scenario: Scenario,
+  design: ClusterDesign,
+  metrics: ModelMetrics,
+  onlyVerdict = false,
+): RpoResult | null =>
+  computeRpoResult(
     { ...scenario, onlyVerdict },
     design.recoveryPoint,
-    losingOf(scenario, design, figures),
-    classesIn(design.model),
+    collectLossRates(scenario, design, metrics),
+    listModeledDisruptionClasses(design.model),
   );

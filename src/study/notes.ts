@@ -1,51 +1,60 @@
-import type { Design } from "../architectures/architecture.js";
-import { designsFor, designsThat } from "../architectures/registry.js";
-import { PRICED_DOWN } from "../cluster/demands/priceProfile.js";
+import type { ClusterDesign } from "../architectures/architecture.js";
+import { createArchitectureLookup, listArchitectureNames } from "../architectures/registry.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD } from "../cluster/demands/priceProfile.js";
 import { isClusterModel } from "../cluster/model.js";
-import { spansSites } from "../cluster/traits.js";
-import { demandTurns } from "../cluster/work/demandTurns.js";
-import { said } from "../input/format/said.js";
+import { isMultiSiteArchitecture } from "../cluster/traits.js";
+import { hasVaryingSlotDemand } from "../cluster/work/demandTurns.js";
+import { flattenAndDropFalsy } from "../input/format/said.js";
 import { formatDuration } from "../input/units/duration.js";
-import type { Law } from "../kernel/distributions/law.js";
-import type { Figures } from "../metrics/figures.js";
-import { serviceHoursOf } from "../objectives/availability.js";
+import type { Distribution } from "../kernel/distributions/law.js";
+import type { ModelMetrics } from "../metrics/figures.js";
+import { resolveServiceHours } from "../objectives/availability.js";
 import type { Scenario } from "../scenario/scenario.js";
-import { goesByHours } from "./work/serviceHours.js";
+import { repairsOnlyInWorkingHours } from "./work/serviceHours.js";
 
 /** Notes on the data that a node failure loses, by where else the data is kept. */
-const WITH_A_NODE: Readonly<Partial<Record<Design["recoveryPoint"], string>>> = {
+const NODE_LOSS_NOTES: Readonly<Partial<Record<ClusterDesign["recoveryPoint"], string>>> = {
   shared: "recovery point: the data is assumed to be on storage that all nodes reach, so a node failure loses none",
   replicas: "recovery point: another member has every write that counts, so a node failure loses none",
   copy: "recovery point: each takeover loses what the copy that takes over lags behind",
 };
 
 /** Lists notes on a result: the modeling assumptions behind its metrics, other than defaults. */
-export function notesOf(scenario: Scenario, { recoveryPoint, model }: Design, figures: Figures): string[] {
+export function listModelingAssumptionNotes(
+  scenario: Scenario,
+  { recoveryPoint, model }: ClusterDesign,
+  metrics: ModelMetrics,
+): string[] {
   const { state, spec, platform } = scenario;
-  return said(
+  return flattenAndDropFalsy(
     platform?.notes ?? [],
-    untilServingNote(scenario),
-    figures.mttf === null && figures.method === "crude" && "mttf: too few replications reached a first outage",
+    explainVolumeRecovery(scenario),
+    metrics.mttf === null && metrics.method === "crude" && "mttf: too few replications reached a first outage",
     state === "stateless" && "stateless: nothing is lost with a node, so there is no recovery point",
-    state !== "stateless" && (recoveryPoint === "none" ? alone(spec) : WITH_A_NODE[recoveryPoint]),
+    state !== "stateless" &&
+      (recoveryPoint === "none" ? explainSingleServerLoss(spec) : NODE_LOSS_NOTES[recoveryPoint]),
     recoveryPoint === "checkpoint" && "recovery point: an interruption undoes what was done since the last checkpoint",
     model.services.count > 1 &&
       "objectives are judged per service; the cost of downtime is that of all services being down",
     spec.batch &&
       !spec.batch.startsOver &&
       "batch: what an outage interrupts goes on where it was; if it has to begin anew: startsOver: true",
-    inServiceHours(scenario),
-    explainPricing(scenario, model, figures),
-    spec.load && !model.services.marked && servedHow(spec),
-    isClusterModel(model) && demandTurns(model.cluster) && byTheHour(scenario, figures),
-    unmodelled(model),
+    explainServiceHours(scenario),
+    explainDowntimePricing(scenario, model, metrics),
+    spec.load && !model.services.marked && explainRequestModel(spec),
+    isClusterModel(model) && hasVaryingSlotDemand(model.cluster) && explainDemandPattern(scenario, metrics),
+    listUnmodeledMetrics(model),
   );
 }
 
 /** Returns notes on when downtime is priced higher, and on what else is priced like downtime. */
-export function explainPricing({ downtimeCost, spec }: Scenario, model: Design["model"], { work }: Figures): string[] {
-  const isHourly = model.levels.includes(PRICED_DOWN);
-  return said(
+export function explainDowntimePricing(
+  { downtimeCost, spec }: Scenario,
+  model: ClusterDesign["model"],
+  { work }: ModelMetrics,
+): string[] {
+  const isHourly = model.levels.includes(COST_WEIGHTED_DOWNTIME_REWARD);
+  return flattenAndDropFalsy(
     isHourly &&
       spec.workingHours?.prices &&
       "downtime is priced at the hour when it happens: busy hours and staff hours start with the repair crews' working day, from Monday on, and include holidays",
@@ -61,35 +70,38 @@ export function explainPricing({ downtimeCost, spec }: Scenario, model: Design["
 }
 
 /** Returns notes on how the metrics account for service hours. */
-function inServiceHours(scenario: Scenario): string[] {
+function explainServiceHours(scenario: Scenario): string[] {
   const { objectives, spec } = scenario;
-  if (!serviceHoursOf(objectives)) return [];
-  const isPutOff = spec.maintenance?.some(({ inQuietHours }) => inQuietHours);
-  return said(
-    goesByHours(scenario)
+  if (!resolveServiceHours(objectives)) return [];
+  const isDeferred = spec.maintenance?.some(({ inQuietHours }) => inQuietHours);
+  return flattenAndDropFalsy(
+    repairsOnlyInWorkingHours(scenario)
       ? "service hours: those who repair begin their day at 08:00, on Monday first; only a simulation tells what of an outage falls into the hours that count"
       : "service hours: outages come and end at any hour alike, so that each hour is down for the same share of the time",
-    isPutOff && "service hours: planned work that waits for quiet hours counts as if it came at any hour",
+    isDeferred && "service hours: planned work that waits for quiet hours counts as if it came at any hour",
   );
 }
 
 /** The architectures that rebuild a server after losing its disk. */
-const REBUILT = designsThat(({ strategy }) => strategy === "dr").join(", ");
+const DR_ARCHITECTURES = listArchitectureNames(({ strategy }) => strategy === "dr").join(", ");
 
 /** Explains what a lost disk means for a single server that is repaired and resumes. */
-const alone = ({ backup }: Scenario["spec"]): string =>
+const explainSingleServerLoss = ({ backup }: Scenario["spec"]): string =>
   backup.isKept
-    ? `recovery point: the last backup; how many failures take the disk along is not known, at most those that somebody has to mend, and a restore after these is not in the downtime (architecture: ${REBUILT})`
+    ? `recovery point: the last backup; how many failures take the disk along is not known, at most those that somebody has to mend, and a restore after these is not in the downtime (architecture: ${DR_ARCHITECTURES})`
     : "recovery point: there is no copy of the data; a lost disk is lost data";
 
 /** Returns notes on how a demand pattern affects the metrics. */
-function byTheHour({ spec, architecture, downtimeCost }: Scenario, { method }: Figures): string[] {
+function explainDemandPattern({ spec, architecture, downtimeCost }: Scenario, { method }: ModelMetrics): string[] {
   // The result is not exact if failures depend on the hour: when nodes stop failing during an outage, another site
   // takes over, or maintenance waits for quiet hours.
   const waits = spec.maintenance?.some(({ inQuietHours }) => inQuietHours);
   const isExact =
-    method === "exact" && spec.survivorsFailWhileDown && !spansSites(designsFor(architecture).design) && !waits;
-  return said(
+    method === "exact" &&
+    spec.survivorsFailWhileDown &&
+    !isMultiSiteArchitecture(createArchitectureLookup(architecture).design) &&
+    !waits;
+  return flattenAndDropFalsy(
     isExact &&
       "pattern: failures meet any hour and month alike, so that downtime and outages a year are exact whatever law stands in for how long these last",
     downtimeCost &&
@@ -99,7 +111,7 @@ function byTheHour({ spec, architecture, downtimeCost }: Scenario, { method }: F
 }
 
 /** Describes how the model serves a service's requests. */
-function servedHow({ requests, stream, pattern }: Scenario["spec"]): string {
+function explainRequestModel({ requests, stream, pattern }: Scenario["spec"]): string {
   if (requests) {
     const counted = requests.p99 === undefined ? "are not in it" : "only count as above what is asked";
     return `p99 latency${pattern ? ", in the busiest hour" : ""}: of requests that queue for the nodes which serve; those sent to a node that is lost and not yet missed ${counted}`;
@@ -109,7 +121,7 @@ function servedHow({ requests, stream, pattern }: Scenario["spec"]): string {
 }
 
 /** Returns a note on metrics that every result has but this model does not cover. */
-function unmodelled({ levels, plans }: Design["model"]): string[] {
+function listUnmodeledMetrics({ levels, plans }: ClusterDesign["model"]): string[] {
   const missing = [...(plans ? [] : ["planned downtime"]), ...(levels.includes("twoWriters") ? [] : ["split-brain"])];
   if (missing.length === 0) return [];
   if (missing.length === 1) return [`${missing[0]} is not modelled: its figure is unknown, not zero`];
@@ -117,20 +129,22 @@ function unmodelled({ levels, plans }: Design["model"]): string[] {
 }
 
 /** Explains the steps before a stateful service serves again: "of 95 s: 30 s start, 20 s attach, 45 s replay". */
-function untilServingNote({ spec: { volume, takeover, nodes }, platform }: Scenario): string[] {
+function explainVolumeRecovery({ spec: { volume, takeover, nodes }, platform }: Scenario): string[] {
   if (!volume) return [];
   const steps = Object.entries({ ...(platform ? {} : { start: takeover.law }), ...volume }).filter(
     ([, { mean }]) => mean > 0,
   );
-  const each = steps.map(([name, { mean }]) => `${formatDuration(mean)} ${name}`).join(", ");
-  const whole = formatDuration(steps.reduce((sum, [, { mean }]) => sum + mean, 0));
-  const again = volume.replay.mean > 0 ? `; a restart in place replays too, ${most(volume.replay)} at most` : "";
+  const breakdown = steps.map(([name, { mean }]) => `${formatDuration(mean)} ${name}`).join(", ");
+  const total = formatDuration(steps.reduce((sum, [, { mean }]) => sum + mean, 0));
+  const replayNote =
+    volume.replay.mean > 0 ? `; a restart in place replays too, ${formatMaximum(volume.replay)} at most` : "";
   if (nodes === 1)
-    return [`volume: a server that comes back serves after ${whole} on average, of which ${each}${again}`];
+    return [`volume: a server that comes back serves after ${total} on average, of which ${breakdown}${replayNote}`];
   const after = platform
-    ? `the data takes ${whole} on average after a takeover by ${platform.name}`
-    : `a takeover takes ${whole} on average`;
-  return [`volume: ${after}: ${each}${again}`];
+    ? `the data takes ${total} on average after a takeover by ${platform.name}`
+    : `a takeover takes ${total} on average`;
+  return [`volume: ${after}: ${breakdown}${replayNote}`];
 }
 
-const most = (law: Law): string => formatDuration(law.inverseHazard(Number.POSITIVE_INFINITY));
+const formatMaximum = (distribution: Distribution): string =>
+  formatDuration(distribution.inverseHazard(Number.POSITIVE_INFINITY));

@@ -1,8 +1,8 @@
-import type { Design } from "../architectures/architecture.js";
-import { designsFor } from "../architectures/registry.js";
-import { findPartitionRules } from "../platforms/partitionRules.js";
-import { platformNamed } from "../platforms/registry.js";
-import { requiresSafeguard, type Safeguard } from "../scenario/prices/safeguardsSchema.js";
+import type { ClusterDesign } from "../architectures/architecture.js";
+import { createArchitectureLookup } from "../architectures/registry.js";
+import { getPartitionServingRules } from "../platforms/partitionRules.js";
+import { getPlatform } from "../platforms/registry.js";
+import { type DataSafeguardKind, requiresDataSafeguard } from "../scenario/prices/safeguardsSchema.js";
 import type { Scenario } from "../scenario/scenario.js";
 
 /**
@@ -10,9 +10,9 @@ import type { Scenario } from "../scenario/scenario.js";
  * restarts their work.
  */
 export function hasFenceDevices({ spec, platform, architecture }: Scenario): boolean {
-  const { design } = designsFor(architecture);
+  const { design } = createArchitectureLookup(architecture);
   if (spec.nodes < 2 || design.majorityDecides) return false;
-  const rules = platform && findPartitionRules(platform.name, platform.settings, spec.nodes);
+  const rules = platform && getPartitionServingRules(platform.name, platform.settings, spec.nodes);
   return spec.fencing !== undefined || design.placesPods === true || rules?.usesFenceDevices === true;
 }
 
@@ -21,15 +21,15 @@ export function hasFenceDevices({ spec, platform, architecture }: Scenario): boo
  * them; otherwise the result holds only zeros.
  * @param terabytes the size of one service's data.
  */
-export function countSafeguardItems(
+export function countDataSafeguardPurchases(
   scenario: Scenario,
-  { buys, recoveryPoint }: Pick<Design, "buys" | "recoveryPoint">,
+  { buys, recoveryPoint }: Pick<ClusterDesign, "buys" | "recoveryPoint">,
   terabytes: number,
 ): Readonly<Record<string, number>> {
   const { spec, state, needs, platform } = scenario;
-  const requires = (safeguard: Safeguard): boolean =>
-    state === "stateful" && requiresSafeguard(needs?.safeguards, safeguard);
-  const copies = platform && platformNamed(platform.name).writtenEverywhere ? spec.nodes : buys.dataCopies;
+  const requires = (safeguard: DataSafeguardKind): boolean =>
+    state === "stateful" && requiresDataSafeguard(needs?.safeguards, safeguard);
+  const copies = platform && getPlatform(platform.name).writtenEverywhere ? spec.nodes : buys.dataCopies;
   // On shared storage each copy belongs to another service, and has a backup of its own.
   const services = recoveryPoint === "shared" ? buys.dataCopies : 1;
   return {

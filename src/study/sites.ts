@@ -1,17 +1,17 @@
 import type { ClusterSpec } from "../cluster/spec.js";
-import type { Law } from "../kernel/distributions/law.js";
-import { masterKey, Streams } from "../kernel/random/streams.js";
-import { quantiles } from "../metrics/quantiles.js";
-import type { Layout, Place, StepDone } from "../results/result.js";
+import type { Distribution } from "../kernel/distributions/law.js";
+import { deriveRngKeyFromSeed, NamedRandomStreams } from "../kernel/random/streams.js";
+import { summarizeDurations } from "../metrics/quantiles.js";
+import type { ClusterLayout, LayoutFailureDomain, SiteFailoverStep } from "../results/result.js";
 import type { Scenario } from "../scenario/scenario.js";
 
 /**
  * Describes the failure domains that a cluster's nodes are in and the links between racks; null if the scenario
  * specifies none.
  */
-export function layoutOf({ sites = [], network, nodes }: ClusterSpec): Layout | null {
+export function buildSiteLayout({ sites = [], network, nodes }: ClusterSpec): ClusterLayout | null {
   if (sites.length === 0 && (network?.racks.length ?? 1) === 1) return null;
-  const places: Place[] = sites.map(({ name, kind, first, end, within }) => ({
+  const places: LayoutFailureDomain[] = sites.map(({ name, kind, first, end, within }) => ({
     name,
     kind,
     first: first + 1,
@@ -24,8 +24,8 @@ export function layoutOf({ sites = [], network, nodes }: ClusterSpec): Layout | 
     next += count;
     const same = places.find((place) => place.first === first && place.last === last);
     if (same) return same.name;
-    const around = places.findLast((place) => place.first <= first && place.last >= last);
-    places.push({ name, kind: "rack", first, last, within: around?.name ?? null });
+    const parent = places.findLast((place) => place.first <= first && place.last >= last);
+    places.push({ name, kind: "rack", first, last, within: parent?.name ?? null });
     return name;
   });
   const links = (network?.links ?? []).map(({ between: [a, b], paths }) => ({
@@ -38,11 +38,11 @@ export function layoutOf({ sites = [], network, nodes }: ClusterSpec): Layout | 
 
 const TRIALS = 1000;
 
-interface Step {
+interface FailoverStep {
   readonly name: string;
-  readonly takes: Law;
+  readonly duration: Distribution;
   /** The probability that the step succeeds without an operator. */
-  readonly works: number;
+  readonly success: number;
 }
 
 /**
@@ -50,25 +50,25 @@ interface Step {
  * if no site takes over from another. An operator finishes a step that fails. It covers one disaster in isolation;
  * concurrent failures are in the overall metrics.
  */
-export function siteFailover({ spec: { recovery }, seed }: Scenario, level: number): StepDone[] | null {
+export function simulateSiteFailover({ spec: { recovery }, seed }: Scenario, level: number): SiteFailoverStep[] | null {
   if (!recovery) return null;
-  const steps: readonly Step[] = [
-    { name: "detect", takes: recovery.detect, works: 1 },
-    { name: "declare", takes: recovery.declare, works: 1 },
-    ...recovery.steps.map(({ name, takes, success, rush = success }) => ({ name, takes, works: rush })),
+  const steps: readonly FailoverStep[] = [
+    { name: "detect", duration: recovery.detect, success: 1 },
+    { name: "declare", duration: recovery.declare, success: 1 },
+    ...recovery.steps.map(({ name, takes: duration, success, rush = success }) => ({ name, duration, success: rush })),
   ];
   const purposes = steps.flatMap((_, i) => [`site failover/${i}/takes`, `site failover/${i}/works`]);
-  const streams = new Streams(masterKey(seed), purposes);
+  const streams = new NamedRandomStreams(deriveRngKeyFromSeed(seed), purposes);
   const done = steps.map(() => new Float64Array(TRIALS));
   for (let trial = 0; trial < TRIALS; trial++) {
-    streams.replication(trial);
+    streams.startReplication(trial);
     let now = 0;
-    for (const [i, { takes, works }] of steps.entries()) {
-      now += takes.sample(streams.of(2 * i));
-      const luck = streams.of(2 * i + 1);
-      if (works < 1 && luck.uniform() >= works) now += recovery.manual.sample(luck);
+    for (const [i, { duration, success }] of steps.entries()) {
+      now += duration.sample(streams.stream(2 * i));
+      const stream = streams.stream(2 * i + 1);
+      if (success < 1 && stream.uniform() >= success) now += recovery.manual.sample(stream);
       done[i]![trial] = now;
     }
   }
-  return steps.map(({ name }, i) => ({ step: name, done: quantiles(done[i]!, level) }));
+  return steps.map(({ name }, i) => ({ step: name, done: summarizeDurations(done[i]!, level) }));
 }

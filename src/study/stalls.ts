@@ -1,24 +1,27 @@
-import type { StallsSpec } from "../cluster/node/stallsSection.js";
+import type { TransientNodeStallSpec } from "../cluster/node/stallsSection.js";
 import type { FailureModeSpec } from "../cluster/spec.js";
-import { inTurn } from "../kernel/distributions/composite/sum.js";
+import { sumDistributions } from "../kernel/distributions/composite/sum.js";
 import { exponential } from "../kernel/distributions/exponential.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { BoundedCache, getOrCompute } from "../kernel/remembered.js";
-import { platformNamed } from "../platforms/registry.js";
-import { endingAfter, inTime } from "../platforms/shared/incident/endingAfter.js";
-import { inSteps } from "../platforms/shared/incident/steps.js";
+import { getPlatform } from "../platforms/registry.js";
+import { resumeIfUndetected, withTransientFault } from "../platforms/shared/incident/endingAfter.js";
+import { createSequentialFailoverModel } from "../platforms/shared/incident/steps.js";
 import type { Scenario } from "../scenario/scenario.js";
-import { type DistilledStalls, distilStalls } from "../solvers/simulation/drill/distilStalls.js";
+import {
+  simulateTransientFaultOutcomes,
+  type TransientFaultOutcomes,
+} from "../solvers/simulation/drill/distilStalls.js";
 import { buildModels } from "./cutTiming.js";
 
 /**
  * Adds a scenario's stalls to every node as two failure modes: stalls that end before the cluster reacts, and stalls
  * that cause a failover. Stalls are a Poisson process, so each kind is too, at its share of the rate.
  */
-export function withStalls(scenario: Scenario): Scenario {
+export function addStallFailureModes(scenario: Scenario): Scenario {
   const { spec } = scenario;
   if (!spec.stalls) return scenario;
-  const modes = modesOf(scenario, spec.stalls);
+  const modes = buildStallModes(scenario, spec.stalls);
   const classes = spec.classes.map((kind) => ({
     ...kind,
     modes: [...kind.modes.filter(({ passes }) => !passes), ...modes],
@@ -26,9 +29,9 @@ export function withStalls(scenario: Scenario): Scenario {
   return { ...scenario, spec: { ...spec, classes } };
 }
 
-function modesOf(scenario: Scenario, stalls: StallsSpec): FailureModeSpec[] {
+function buildStallModes(scenario: Scenario, stalls: TransientNodeStallSpec): FailureModeSpec[] {
   const { platform } = scenario;
-  const { riddenOut, actedOn } = distilled(scenario, stalls);
+  const { riddenOut, actedOn } = getDistilledStalls(scenario, stalls);
   const mode = (name: string, share: number) =>
     ({
       name,
@@ -40,32 +43,42 @@ function modesOf(scenario: Scenario, stalls: StallsSpec): FailureModeSpec[] {
       parts: { count: 1, need: 1, swap: immediate() },
     }) as const;
   // The stall goes undetected for its whole duration.
-  const unseen = riddenOut
+  const undetected = riddenOut
     ? [{ ...mode("stall", riddenOut.share), detection: riddenOut.outage, repair: immediate() }]
     : [];
-  if (!actedOn) return unseen;
+  if (!actedOn) return undetected;
   const { share, detection, recovery, left } = actedOn;
   const acted = { ...mode("stallPastTimeout", share), detection };
-  if (platform && platformNamed(platform.name).inPlace?.includes(stalls.kind))
-    return [...unseen, { ...acted, repair: recovery }];
+  if (platform && getPlatform(platform.name).inPlace?.includes(stalls.kind))
+    return [...undetected, { ...acted, repair: recovery }];
   const incidents = platform && [{ share: 1, detection, recovery }];
-  return [...unseen, { ...acted, recovery: "failover", incidents, repair: inTurn([left, stalls.rejoin]) }];
+  return [
+    ...undetected,
+    { ...acted, recovery: "failover", incidents, repair: sumDistributions([left, stalls.rejoin]) },
+  ];
 }
 
-const stallsCache = new BoundedCache<DistilledStalls>();
+const stallsCache = new BoundedCache<TransientFaultOutcomes>();
 
-function distilled({ platform, spec, objectives }: Scenario, { lasts, kind, detection }: StallsSpec): DistilledStalls {
+function getDistilledStalls(
+  { platform, spec, objectives }: Scenario,
+  { lasts, kind, detection }: TransientNodeStallSpec,
+): TransientFaultOutcomes {
   if (spec.nodes < 2) return { riddenOut: { share: 1, outage: lasts } };
   return getOrCompute(
     stallsCache,
     JSON.stringify([platform?.name, platform?.settings, objectives.rtoAt, lasts, kind, detection]),
     () => {
       if (!platform) {
-        const declared = inSteps([{ name: "detection", law: detection!, ends: "both" }]);
-        return distilStalls(lasts, (seconds) => endingAfter(seconds, declared, inTime), "restored");
+        const declared = createSequentialFailoverModel([{ name: "detection", law: detection!, ends: "both" }]);
+        return simulateTransientFaultOutcomes(
+          lasts,
+          (seconds) => withTransientFault(seconds, declared, resumeIfUndetected),
+          "restored",
+        );
       }
       const { whole, end } = buildModels(platform, objectives.rtoAt, kind);
-      return distilStalls(lasts, whole, end);
+      return simulateTransientFaultOutcomes(lasts, whole, end);
     },
   );
 }

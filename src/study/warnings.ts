@@ -1,112 +1,119 @@
-import type { Design } from "../architectures/architecture.js";
-import { designsFor } from "../architectures/registry.js";
-import { repairsAtATime } from "../cluster/repair/repairsAtATime.js";
-import type { Asked, Warning } from "../cluster/section.js";
-import { SECTIONS } from "../cluster/sections.js";
-import { formatDuration, writtenDuration } from "../input/units/duration.js";
-import { roundedDown } from "../input/units/rounded.js";
-import type { Figures } from "../metrics/figures.js";
-import { askedOf, timesIn } from "../objectives/byClass.js";
-import { findStaleCopy } from "../objectives/loss/schedule.js";
-import { classesIn } from "../objectives/verdict.js";
-import { absentText } from "../objectives/words.js";
-import { settingChangeText } from "../platforms/shared/settings/findings.js";
+import type { ClusterDesign } from "../architectures/architecture.js";
+import { createArchitectureLookup } from "../architectures/registry.js";
+import { meanConcurrentRepairs } from "../cluster/repair/repairsAtATime.js";
+import type { ScenarioWarning, ScenarioWarningContext } from "../cluster/section.js";
+import { SCENARIO_SECTIONS } from "../cluster/sections.js";
+import { formatDuration, serializeDuration } from "../input/units/duration.js";
+import { roundDurationDown } from "../input/units/rounded.js";
+import type { ModelMetrics } from "../metrics/figures.js";
+import { getRtoRpoForDisruption, listRtoRpoTargets } from "../objectives/byClass.js";
+import { findCopyOlderThanRpo } from "../objectives/loss/schedule.js";
+import { listModeledDisruptionClasses } from "../objectives/verdict.js";
+import { explainUnmodeledDisruption } from "../objectives/words.js";
+import { formatAdjustedSetting } from "../platforms/shared/settings/findings.js";
 import type { Scenario } from "../scenario/scenario.js";
 import { listInputWarnings } from "./inputWarnings.js";
-import { rpoOf } from "./lostData.js";
-import { shorterTimeout } from "./shorterTimeout.js";
-import { workWarnings } from "./work/accounts.js";
+import { evaluateRpo } from "./lostData.js";
+import { suggestShorterTimeout } from "./shorterTimeout.js";
+import { listWorkloadWarnings } from "./work/accounts.js";
 
-const sections = Object.values(SECTIONS);
+const sections = Object.values(SCENARIO_SECTIONS);
 
 /** Lists the warnings about common mistakes that the scenario shows without any evaluation. */
-export const warningsAtSight = (scenario: Scenario, design: Design): Warning[] => [
+export const listPreEvaluationWarnings = (scenario: Scenario, design: ClusterDesign): ScenarioWarning[] => [
   ...listInputWarnings(scenario),
-  ...settingsNotAsGiven(scenario),
+  ...warnOfChangedSettings(scenario),
   ...(scenario.platform?.warnings ?? []),
-  ...repairsPileUp(scenario),
-  ...saidInVain(scenario),
-  ...detectionBeyondRto(scenario),
-  ...undecidable(scenario, design),
-  ...overloadAfterOneLoss(scenario),
-  ...withoutCopy(scenario, design),
+  ...warnOfRepairBacklog(scenario),
+  ...warnOfUnusedSettings(scenario),
+  ...warnOfSlowDetection(scenario),
+  ...warnOfUnjudgedClasses(scenario, design),
+  ...warnOfNoHeadroom(scenario),
+  ...warnOfNoDataCopy(scenario, design),
   ...warnOfOrdinaryServers(scenario),
 ];
 
 /** Lists all warnings of a result, which are printed before its metrics. */
-export function warningsOf(scenario: Scenario, design: Design, figures: Figures): Warning[] {
+export function listResultWarnings(
+  scenario: Scenario,
+  design: ClusterDesign,
+  metrics: ModelMetrics,
+): ScenarioWarning[] {
   return [
-    ...warningsAtSight(scenario, design),
-    ...worthlessBackup(scenario, design, figures),
-    ...sectionWarnings(scenario, figures),
-    ...workWarnings(scenario, design),
-    ...figures.warnings,
+    ...listPreEvaluationWarnings(scenario, design),
+    ...warnOfStaleBackup(scenario, design, metrics),
+    ...listScenarioSectionWarnings(scenario, metrics),
+    ...listWorkloadWarnings(scenario, design),
+    ...metrics.warnings,
   ];
 }
 
-function settingsNotAsGiven({ platform }: Scenario): Warning[] {
+function warnOfChangedSettings({ platform }: Scenario): ScenarioWarning[] {
   return (platform?.changes ?? []).map((change) => ({
     code: "setting-not-as-given",
-    text: `platform ${platform?.name}: ${settingChangeText(change)}`,
+    text: `platform ${platform?.name}: ${formatAdjustedSetting(change)}`,
   }));
 }
 
 /** Warns that with too few crews a large cluster breaks down permanently, which no other metric would explain. */
-function repairsPileUp({ spec }: Scenario): Warning[] {
+function warnOfRepairBacklog({ spec }: Scenario): ScenarioWarning[] {
   const { crews, sites = [], network, autoscaling } = spec;
-  const places = [...sites, ...(network?.racks ?? [])];
-  const wanted = repairsAtATime(spec);
-  if (wanted < crews || autoscaling || places.some((place) => place.crews !== undefined)) return [];
-  const told = `${Number(wanted.toPrecision(2))} nodes would be in repair at a time, and there ${crews === 1 ? "is 1 crew" : `are ${crews} crews`}`;
+  const domains = [...sites, ...(network?.racks ?? [])];
+  const concurrent = meanConcurrentRepairs(spec);
+  if (concurrent < crews || autoscaling || domains.some((domain) => domain.crews !== undefined)) return [];
+  const summary = `${Number(concurrent.toPrecision(2))} nodes would be in repair at a time, and there ${crews === 1 ? "is 1 crew" : `are ${crews} crews`}`;
   return [
-    { code: "repairs-pile-up", text: `${told}: broken nodes become more and more (crews: ${Math.floor(wanted) + 1})` },
+    {
+      code: "repairs-pile-up",
+      text: `${summary}: broken nodes become more and more (crews: ${Math.floor(concurrent) + 1})`,
+    },
   ];
 }
 
 /** The warning code for a general `detection` or `repair` that every failure mode overrides. */
-export const IN_VAIN = "said-in-vain";
+export const OVERRIDDEN_SETTING_WARNING_CODE = "said-in-vain";
 
-function saidInVain({ general, spec, platform }: Scenario): Warning[] {
+function warnOfUnusedSettings({ general, spec, platform }: Scenario): ScenarioWarning[] {
   const mode = spec.classes[0]?.modes[0]?.name;
-  return Object.entries(general).flatMap(([field, isHeard]) => {
-    if (isHeard) return [];
+  return Object.entries(general).flatMap(([field, isUsed]) => {
+    if (isUsed) return [];
     const instead =
       platform && field === "detection"
         ? `${platform.name} finds failures as its settings say (platform.settings, --set)`
         : `each failure here has its own; say it there: failures: {${mode}: {${field}: …}}`;
-    return [{ code: IN_VAIN, text: `${field}: changes nothing, as ${instead}` }];
+    return [{ code: OVERRIDDEN_SETTING_WARNING_CODE, text: `${field}: changes nothing, as ${instead}` }];
   });
 }
 
-function detectionBeyondRto(scenario: Scenario): Warning[] {
+function warnOfSlowDetection(scenario: Scenario): ScenarioWarning[] {
   const { objectives, spec } = scenario;
   if (objectives.rtoFrom === "declaration") return [];
-  const found = new Map<string, string[]>();
+  const modesByText = new Map<string, string[]>();
   for (const { name, detection, disruption = "node" } of spec.classes.flatMap((kind) => kind.modes)) {
-    const rto = askedOf(objectives.rto, disruption);
+    const rto = getRtoRpoForDisruption(objectives.rto, disruption);
     if (rto === undefined || detection.mean <= rto) continue;
-    const times = `takes ${formatDuration(detection.mean)}, longer than the whole RTO of ${formatDuration(rto)}; ${whatWouldDo(scenario, name, rto)}`;
-    found.set(times, [...new Set([...(found.get(times) ?? []), name])]);
+    const times = `takes ${formatDuration(detection.mean)}, longer than the whole RTO of ${formatDuration(rto)}; ${suggestFix(scenario, name, rto)}`;
+    modesByText.set(times, [...new Set([...(modesByText.get(times) ?? []), name])]);
   }
-  return [...found].map(([times, names]) => {
+  return [...modesByText].map(([times, names]) => {
     return { code: "detection-exceeds-rto", text: `detecting a failure of ${names.join(" or ")} ${times}` };
   });
 }
 
-function whatWouldDo({ platform, spec, objectives }: Scenario, mode: string, rto: number): string {
+function suggestFix({ platform, spec, objectives }: Scenario, mode: string, rto: number): string {
   const fault = spec.nodes > 1 ? platform?.faults[mode] : undefined;
   if (platform && fault) {
-    const setting = shorterTimeout(platform, fault, rto, objectives.rtoAt);
+    const setting = suggestShorterTimeout(platform, fault, rto, objectives.rtoAt);
     return setting ? `--set ${setting} would do` : `no single setting of ${platform.name} is enough`;
   }
   const takeover = spec.nodes > 1 ? spec.takeover.law.mean : 0;
   if (takeover >= rto) return `the takeover of ${formatDuration(takeover)} has to be shorter too`;
-  const every = writtenDuration(roundedDown((rto - takeover) / 3));
+  const every = serializeDuration(roundDurationDown((rto - takeover) / 3));
   return `detection: {heartbeat: {every: ${every}, misses: 3}} is the slowest that fits`;
 }
 
 /** Warns that a lost disk loses the data, even if the user asks only about uptime. */
-function withoutCopy({ state, spec }: Scenario, { recoveryPoint }: Design): Warning[] {
+function warnOfNoDataCopy({ state, spec }: Scenario, { recoveryPoint }: ClusterDesign): ScenarioWarning[] {
   if (state !== "stateful" || recoveryPoint !== "none" || spec.backup.isKept) return [];
   return [
     {
@@ -117,7 +124,7 @@ function withoutCopy({ state, spec }: Scenario, { recoveryPoint }: Design): Warn
 }
 
 /** Warns when a training job runs on the failure rate of servers without GPUs. */
-function warnOfOrdinaryServers({ spec, assumptions }: Scenario): Warning[] {
+function warnOfOrdinaryServers({ spec, assumptions }: Scenario): ScenarioWarning[] {
   const isAssumed = assumptions.some(({ what }) => what === "failures.hardware.life");
   const hasGpus = spec.classes.some(({ modes }) => modes.some(({ name }) => /gpu/i.test(name)));
   if (spec.checkpoints === undefined || !isAssumed || hasGpus) return [];
@@ -128,21 +135,24 @@ function warnOfOrdinaryServers({ spec, assumptions }: Scenario): Warning[] {
 }
 
 /** Warns of objectives for disruption classes that the model lacks, which are neither met nor missed. */
-function undecidable({ objectives: { rto, rpo } }: Scenario, { model }: Design): Warning[] {
-  const stated = [...timesIn(rto), ...timesIn(rpo)].flatMap(({ of }) => of ?? []);
-  const present = classesIn(model);
+function warnOfUnjudgedClasses({ objectives: { rto, rpo } }: Scenario, { model }: ClusterDesign): ScenarioWarning[] {
+  const stated = [...listRtoRpoTargets(rto), ...listRtoRpoTargets(rpo)].flatMap(({ of }) => of ?? []);
+  const present = listModeledDisruptionClasses(model);
   return [...new Set(stated)]
     .filter((of) => !present.includes(of))
-    .map((of) => ({ code: "class-not-in-model", text: `what is asked for ${of} cannot be judged: ${absentText(of)}` }));
+    .map((of) => ({
+      code: "class-not-in-model",
+      text: `what is asked for ${of} cannot be judged: ${explainUnmodeledDisruption(of)}`,
+    }));
 }
 
 /**
  * Warns if losing one node causes overload. Applies only where nodes share the load; otherwise an idle spare replaces
  * the node.
  */
-function overloadAfterOneLoss({ spec, architecture }: Scenario): Warning[] {
+function warnOfNoHeadroom({ spec, architecture }: Scenario): ScenarioWarning[] {
   const { load, nodes, need } = spec;
-  if (!designsFor(architecture).design.sharesLoad) return [];
+  if (!createArchitectureLookup(architecture).design.sharesLoad) return [];
   const left = load ? (nodes - 1) * load.capacityPerNode : 0;
   if (load && left < load.demand) {
     const share = Math.round((100 * left) / load.demand);
@@ -157,13 +167,13 @@ function overloadAfterOneLoss({ spec, architecture }: Scenario): Warning[] {
  * Warns if a copy that some recovery relies on can be older than the RPO. It names the oldest, taken from the RPO
  * verdict.
  */
-function worthlessBackup(scenario: Scenario, design: Design, figures: Figures): Warning[] {
-  const rpo = scenario.objectives.rpo === undefined ? null : rpoOf(scenario, design, figures, true);
+function warnOfStaleBackup(scenario: Scenario, design: ClusterDesign, metrics: ModelMetrics): ScenarioWarning[] {
+  const rpo = scenario.objectives.rpo === undefined ? null : evaluateRpo(scenario, design, metrics, true);
   if (!rpo) return [];
   const judged = rpo.byClass ? Object.values(rpo.byClass) : [rpo];
-  const stale = judged.flatMap((one) => {
-    const copy = findStaleCopy(one);
-    return copy ? [{ ...copy, objective: one.objective! }] : [];
+  const stale = judged.flatMap((result) => {
+    const copy = findCopyOlderThanRpo(result);
+    return copy ? [{ ...copy, objective: result.objective! }] : [];
   });
   const worst = stale.sort((a, b) => b.maxAge - a.maxAge)[0];
   if (!worst) return [];
@@ -172,27 +182,27 @@ function worthlessBackup(scenario: Scenario, design: Design, figures: Figures): 
 }
 
 /** Collects the warnings of the individual scenario sections, which depend on the unavailability. */
-export function sectionWarnings(
+export function listScenarioSectionWarnings(
   { spec, architecture, state, platform }: Scenario,
   {
     perService,
     method,
-  }: Pick<Figures, "method"> & { readonly perService: Pick<Figures["perService"], "unavailability"> },
-): Warning[] {
+  }: Pick<ModelMetrics, "method"> & { readonly perService: Pick<ModelMetrics["perService"], "unavailability"> },
+): ScenarioWarning[] {
   const { mean, high } = perService.unavailability;
-  const asked: Asked = {
-    ...designsFor(architecture),
+  const context: ScenarioWarningContext = {
+    ...createArchitectureLookup(architecture),
     architecture,
     state,
     onPlatform: platform !== undefined,
     isSolved: method === "exact",
     unavailability: mean ?? high,
   };
-  return sections.flatMap((section) => section.warnings?.(spec, asked) ?? []);
+  return sections.flatMap((section) => section.warnings?.(spec, context) ?? []);
 }
 
 /** The risks to the newest copy of the data that the model omits, by recovery point. */
-const UNSAFE: Readonly<Record<Design["recoveryPoint"], string>> = {
+const UNMODELED_DATA_RISKS: Readonly<Record<ClusterDesign["recoveryPoint"], string>> = {
   shared: "failure of the shared storage, data lost by replication",
   replicas: "corruption and deletion, which replication carries along",
   copy: "corruption and deletion, which replication carries along",
@@ -201,18 +211,24 @@ const UNSAFE: Readonly<Record<Design["recoveryPoint"], string>> = {
   none: "a backup that cannot be read",
 };
 
-function unsafe({ corruption, storage, backup, disruptions }: Scenario["spec"], { recoveryPoint }: Design): string {
-  if (backup.success !== undefined && (corruption || UNSAFE[recoveryPoint] === UNSAFE.backup))
+function describeDataRisks(
+  { corruption, storage, backup, disruptions }: Scenario["spec"],
+  { recoveryPoint }: ClusterDesign,
+): string {
+  if (
+    backup.success !== undefined &&
+    (corruption || UNMODELED_DATA_RISKS[recoveryPoint] === UNMODELED_DATA_RISKS.backup)
+  )
     return "the further data that is lost when a restore has to use an older backup";
-  if (corruption) return UNSAFE.backup;
+  if (corruption) return UNMODELED_DATA_RISKS.backup;
   if (!storage && recoveryPoint === "shared" && disruptions?.some(({ mending }) => mending === "storage"))
     return "data lost on the shared storage or by replication";
   return storage && recoveryPoint === "shared"
     ? "corruption and deletion, of which no disk saves a copy"
-    : UNSAFE[recoveryPoint];
+    : UNMODELED_DATA_RISKS[recoveryPoint];
 }
 
 /** Lists what this run does not model. */
-export function notModelled({ spec }: Scenario, design: Design): string[] {
-  return [...sections.flatMap((section) => section.leavesOut?.(spec) ?? []), unsafe(spec, design)];
+export function listUnmodeledEffects({ spec }: Scenario, design: ClusterDesign): string[] {
+  return [...sections.flatMap((section) => section.omissions?.(spec) ?? []), describeDataRisks(spec, design)];
 }

@@ -1,16 +1,19 @@
 import { effect } from "@preact/signals";
 import { render } from "preact";
-import { type Sent, sentIn } from "./link.js";
-import { open, STARTER } from "./state/changes.js";
-import { shown } from "./state/player.js";
-import { Page } from "./view/page.js";
+import { decodeShareLink, type ShareLinkState } from "./link.js";
+import { DEFAULT_PLAYBACK_SCENARIO, restorePageState } from "./state/changes.js";
+import { currentPlayback } from "./state/player.js";
+import { ExplorePage } from "./view/page.js";
 
-const given: Sent = JSON.parse(document.getElementById("given")!.textContent) ?? { setting: STARTER };
-const openAddress = () => open(async () => (location.hash ? sentIn(location.hash) : given), given.setting);
+const initialState: ShareLinkState = JSON.parse(document.getElementById("given")!.textContent) ?? {
+  setting: DEFAULT_PLAYBACK_SCENARIO,
+};
+const openFromUrl = () =>
+  restorePageState(async () => (location.hash ? decodeShareLink(location.hash) : initialState), initialState.setting);
 
-openAddress();
-addEventListener("hashchange", openAddress);
+openFromUrl();
+addEventListener("hashchange", openFromUrl);
 effect(() => {
-  document.title = shown.value?.title ? `${shown.value.title} · hasim` : "hasim";
+  document.title = currentPlayback.value?.title ? `${currentPlayback.value.title} · hasim` : "hasim";
 });
-render(<Page />, document.getElementById("page")!);
+render(<ExplorePage />, document.getElementById("page")!);

@@ -1,41 +1,44 @@
-import type { Calls } from "./engine/worker.js";
+import type { EngineWorkerApi } from "./engine/worker.js";
 
 const source = JSON.parse(document.getElementById("engine")!.textContent);
-const ENGINE = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
+const ENGINE_URL = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
 
 /** Runs the engine in a Web Worker, which responds to calls in order. */
-export class Thread {
+export class EngineWorker {
   private worker: Worker | undefined;
-  private waiting: { resolve(value: never): void; reject(error: Error): void }[] = [];
+  private pending: { resolve(value: never): void; reject(error: Error): void }[] = [];
 
-  ask<Name extends keyof Calls>(name: Name, ...given: Parameters<Calls[Name]>): Promise<ReturnType<Calls[Name]>> {
-    this.worker ??= this.started();
-    this.worker.postMessage([name, given]);
-    return new Promise((resolve, reject) => this.waiting.push({ resolve, reject }));
+  call<Name extends keyof EngineWorkerApi>(
+    name: Name,
+    ...args: Parameters<EngineWorkerApi[Name]>
+  ): Promise<ReturnType<EngineWorkerApi[Name]>> {
+    this.worker ??= this.start();
+    this.worker.postMessage([name, args]);
+    return new Promise((resolve, reject) => this.pending.push({ resolve, reject }));
   }
 
   /**
    * Cancels all pending calls, whose promises never settle. A busy worker receives no messages, so it is terminated.
    */
-  abandon(): void {
-    if (this.waiting.length === 0) return;
+  cancel(): void {
+    if (this.pending.length === 0) return;
     this.worker?.terminate();
     this.worker = undefined;
-    this.waiting = [];
+    this.pending = [];
   }
 
-  private started(): Worker {
+  private start(): Worker {
     // Use a classic worker: in a page opened from disk, a module worker hangs without an error.
-    const worker = new Worker(ENGINE);
+    const worker = new Worker(ENGINE_URL);
     worker.onmessage = ({ data }) => {
       if (worker !== this.worker) return;
-      const { resolve, reject } = this.waiting.shift()!;
+      const { resolve, reject } = this.pending.shift()!;
       if ("problem" in data) reject(new Error(data.problem));
       else resolve(data.value as never);
     };
     worker.onerror = ({ message = "the browser does not let it start" }) => {
-      for (const { reject } of this.waiting) reject(new Error(`The engine has stopped: ${message}`));
-      this.abandon();
+      for (const { reject } of this.pending) reject(new Error(`The engine has stopped: ${message}`));
+      this.cancel();
     };
     return worker;
   }

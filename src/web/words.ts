@@ -1,10 +1,10 @@
-import { sum } from "../input/format/numbers.js";
-import { said } from "../input/format/said.js";
-import { roughDuration } from "../input/units/duration.js";
-import type { Figures } from "./engine/figures.js";
+import { formatMoneyAmount } from "../input/format/numbers.js";
+import { flattenAndDropFalsy } from "../input/format/said.js";
+import { formatRoughDuration } from "../input/units/duration.js";
+import type { WebAvailabilityMetrics } from "./engine/figures.js";
 
 /** Formats a playback time as "7.7 s" or, from one minute on, as "1:07.7" or "2:01:07.7". */
-export function clock(moment: number): string {
+export function formatPlaybackTime(moment: number): string {
   const tenths = Math.round(10 * moment);
   const seconds = ((tenths % 600) / 10).toFixed(1);
   const minutes = Math.floor(tenths / 600);
@@ -13,31 +13,32 @@ export function clock(moment: number): string {
   return `${front}:${seconds.padStart(4, "0")}`;
 }
 
-export const twoDigits = (value: number): number => Number(value.toPrecision(2));
+export const roundToTwoSignificantDigits = (value: number): number => Number(value.toPrecision(2));
 
 /** Describes how false failovers, downtime and cost differ between two designs. */
-export function difference(before: Figures, now: Figures): string {
+export function describeMetricsChange(before: WebAvailabilityMetrics, now: WebAvailabilityMetrics): string {
   if (Boolean(before.forecast?.isModeled) !== Boolean(now.forecast?.isModeled))
     return `the figures now ${now.forecast?.isModeled ? "include" : "leave out"} the environment`;
   const [was, is] = [before.downtimePerYear, now.downtimePerYear];
   const down = was.mean === null || is.mean === null ? 0 : is.mean - was.mean;
   const overlap = was.low <= is.high && is.low <= was.high;
   // Between rough estimates, not even the sign of a small difference is known.
-  const isEarly = overlap && !(before.printed && now.printed);
-  const doubt = overlap ? " (the intervals overlap)" : "";
+  const isInconclusive = overlap && !(before.printed && now.printed);
+  const caveat = overlap ? " (the intervals overlap)" : "";
   const failovers = now.falseFailovers - before.falseFailovers;
   // Designs with different numbers of services are compared per service, as their downtime is.
   const isPerService = now.services !== before.services;
-  const price = ({ cost, services }: Figures): number => cost.infrastructure / (isPerService ? services : 1);
+  const price = ({ cost, services }: WebAvailabilityMetrics): number =>
+    cost.infrastructure / (isPerService ? services : 1);
   const money = price(now) - price(before);
-  const parts = said(
+  const parts = flattenAndDropFalsy(
     Math.abs(failovers) >= 0.01 &&
-      `${twoDigits(Math.abs(failovers))} ${failovers > 0 ? "more" : "fewer"} false failovers a year`,
-    isEarly
+      `${roundToTwoSignificantDigits(Math.abs(failovers))} ${failovers > 0 ? "more" : "fewer"} false failovers a year`,
+    isInconclusive
       ? "downtime too close to tell yet"
-      : down !== 0 && `${roughDuration(Math.abs(down))} ${down > 0 ? "more" : "less"} downtime a year${doubt}`,
+      : down !== 0 && `${formatRoughDuration(Math.abs(down))} ${down > 0 ? "more" : "less"} downtime a year${caveat}`,
     Math.abs(money) >= 1 &&
-      `${sum(Math.abs(money), now.cost.currency)} a year ${money > 0 ? "more expensive" : "cheaper"}${isPerService ? " per service" : ""}`,
+      `${formatMoneyAmount(Math.abs(money), now.cost.currency)} a year ${money > 0 ? "more expensive" : "cheaper"}${isPerService ? " per service" : ""}`,
     now.services !== before.services && `services: ${now.services} instead of ${before.services}`,
   );
   return parts.join(", ") || "no difference seen";

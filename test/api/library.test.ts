@@ -43,9 +43,9 @@ describe("invalid input throws a ScenarioError that names it", () => {
     ["no drill", () => drill(PAIR), /^scenario: has no drill/],
     ["nothing to verify", () => verify(PAIR), /^scenario: has nothing to verify/],
     ["needs nobody has", () => plan({ needs: { places: 2 } }), /needs\.places: unknown key/],
-  ])("%s", (_, call, said) => {
+  ])("%s", (_, call, message) => {
     expect(call).toThrow(ScenarioError);
-    expect(call).toThrow(said);
+    expect(call).toThrow(message);
   });
 });
 
@@ -59,7 +59,7 @@ describe("the library functions", () => {
     const [single, pair] = [PAIR.replace("active-passive", "single"), PAIR];
     const { results, differences } = compare([single, pair], {}, EXACT);
     expect(results.map(({ unavailability }) => unavailability)).toEqual(
-      [single, pair].map((one) => solve(one).unavailability),
+      [single, pair].map((scenario) => solve(scenario).unavailability),
     );
     expect(results[1]!.unavailability.mean).toBeCloseTo(both, 12);
     expect(differences[0]!.downtimePerYear.mean).toBeLessThan(0);
@@ -75,8 +75,9 @@ describe("the library functions", () => {
   it("verify passes a correct expected value and fails a wrong one", { tags: "deep" }, () => {
     const expecting = (value: number) =>
       `${PAIR}\nhorizon: 1y\nexpect: [{figure: unavailability, value: ${value}, within: {relative: 1e-9}}]`;
-    const ask = { replications: 1000, mttfEvents: 1000 };
-    const verdict = (value: number) => verify(expecting(value), ["1"], ask).map((one) => [one.reading, one.verdict]);
+    const options = { replications: 1000, mttfEvents: 1000 };
+    const verdict = (value: number) =>
+      verify(expecting(value), ["1"], options).map((scenario) => [scenario.reading, scenario.verdict]);
     expect(verdict(both)).toEqual([
       ["exact", "pass"],
       ["simulated", "pass"],

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { inWords, rows, solve, table } from "../../src/index.js";
-import { hasim } from "../cli/hasim.js";
+import { runHasim } from "../cli/hasim.js";
 
 const FAST = { exact: { insight: false } };
 
@@ -14,16 +14,16 @@ interface Cell {
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const names = readdirSync(`${root}notebooks`).filter((file) => file.endsWith(".ipynb"));
-const cellsOf = (name: string): Cell[] => JSON.parse(readFileSync(`${root}notebooks/${name}`, "utf8")).cells;
-const shown = ({ outputs = [] }: Cell) => outputs.flatMap(({ data = {} }) => Object.values(data).flat()).join("");
+const readCells = (name: string): Cell[] => JSON.parse(readFileSync(`${root}notebooks/${name}`, "utf8")).cells;
+const outputText = ({ outputs = [] }: Cell) => outputs.flatMap(({ data = {} }) => Object.values(data).flat()).join("");
 
 describe("notebooks", () => {
   it.each(names)("%s opens with a question, has output in every code cell, and ends with an answer", (name) => {
-    const cells = cellsOf(name);
+    const cells = readCells(name);
     expect(cells[0]!.source[0]).toMatch(/^# .*\?\n$/);
     expect(cells.at(-2)!.source.join("")).toBe("## Answer");
     const code = cells.filter((cell) => cell.cell_type === "code");
-    for (const cell of code) expect(shown(cell)).not.toBe("");
+    for (const cell of code) expect(outputText(cell)).not.toBe("");
     expect(code.flatMap(({ outputs = [] }) => outputs.flatMap(({ data = {} }) => Object.keys(data)))).toContain(
       "image/png",
     );
@@ -32,10 +32,10 @@ describe("notebooks", () => {
 
   it("show the same values as the command line", async () => {
     const scenario = `${root}scenarios/training-on-16384-gpus.yaml`;
-    const { stdout } = await hasim(["run", scenario, "--method", "crude", "--replications", "2", "--json"]);
+    const { stdout } = await runHasim(["run", scenario, "--method", "crude", "--replications", "2", "--json"]);
     const { every, kept } = JSON.parse(stdout).checkpoints.best;
-    const told = cellsOf("checkpoints.ipynb").map(shown).join("");
-    expect(told).toContain(`<td>${inWords.duration(every)}</td><td>${inWords.share(kept)}</td>`);
+    const output = readCells("checkpoints.ipynb").map(outputText).join("");
+    expect(output).toContain(`<td>${inWords.duration(every)}</td><td>${inWords.share(kept)}</td>`);
   });
 });
 
@@ -51,9 +51,9 @@ describe("the notebook helpers", () => {
 
   it("table returns its records and displays them as escaped HTML", () => {
     const lines = [{ design: "<n+1>", nodes: 6 }];
-    const drawn = table(lines);
-    expect(drawn).toEqual(lines);
-    const display = Reflect.get(drawn, Symbol.for("Jupyter.display")) as () => Record<string, string>;
+    const displayed = table(lines);
+    expect(displayed).toEqual(lines);
+    const display = Reflect.get(displayed, Symbol.for("Jupyter.display")) as () => Record<string, string>;
     expect(display()["text/html"]).toContain("<td>&lt;n+1&gt;</td><td>6</td>");
   });
 });

@@ -1,10 +1,10 @@
-import type { Cluster } from "../../src/cluster/cluster.js";
+import type { CompiledCluster } from "../../src/cluster/cluster.js";
 import type { ClusterWorld } from "../../src/cluster/clusterWorld.js";
-import type { Plant } from "../../src/cluster/plant.js";
-import { Role } from "../../src/cluster/vocabulary.js";
+import type { ClusterConfig } from "../../src/cluster/plant.js";
+import { NodeRole } from "../../src/cluster/vocabulary.js";
 
 /** The counts and rewards of a cluster's world, recomputed from its nodes, components and slots. */
-export interface Counted {
+export interface RecountedState {
   readonly status: "up" | "degraded" | "out";
   /** True if too few nodes serve, regardless of anything that halts them all. */
   readonly isShort: boolean;
@@ -17,30 +17,33 @@ const countWhere = (cells: Int32Array, holds: (value: number, index: number) => 
   [...cells].filter(holds).length;
 
 /** Returns the state and the slot of each holder: per node, or per berth if nodes host several slots. */
-function holdings({ room }: Plant, world: ClusterWorld): { readonly doing: Int32Array; readonly held: Int32Array } {
+function getHoldings(
+  { room }: ClusterConfig,
+  world: ClusterWorld,
+): { readonly doing: Int32Array; readonly held: Int32Array } {
   if (room === undefined) return { doing: world.nodes.role, held: world.nodes.slotOf };
   return { doing: world.view("place", "state"), held: world.view("place", "slot") };
 }
 
 /** Computes the model's reward variables independently, by scanning every node. */
-export function countByScanning({ plant }: Cluster, world: ClusterWorld): Counted {
+export function countByScanning({ config }: CompiledCluster, world: ClusterWorld): RecountedState {
   const { role } = world.nodes;
-  const { doing, held } = holdings(plant, world);
-  const serving = countWhere(doing, (r) => r === Role.ACTIVE);
-  const unseen = countWhere(doing, (r, place) => r === Role.LOST && held[place] >= 0);
-  const { demand, capacityPerNode, minimum } = plant.load ?? { demand: plant.need, capacityPerNode: 1, minimum: 0 };
+  const { doing, held } = getHoldings(config, world);
+  const serving = countWhere(doing, (r) => r === NodeRole.ACTIVE);
+  const unseen = countWhere(doing, (r, berth) => r === NodeRole.LOST && held[berth] >= 0);
+  const { demand, capacityPerNode, minimum } = config.load ?? { demand: config.need, capacityPerNode: 1, minimum: 0 };
   const carried = Math.min(serving / Math.max(1, serving + unseen), (serving * capacityPerNode) / demand);
-  const each = plant.hosting === "each";
+  const each = config.hosting === "each";
   const isHalted = world.work.halted[0] > 0;
-  const served = isHalted ? 0 : each ? serving / plant.slots : carried;
+  const served = isHalted ? 0 : each ? serving / config.slots : carried;
   const cannotCarry = !each && serving * capacityPerNode < minimum * demand;
-  const isShort = serving < plant.need || cannotCarry;
+  const isShort = serving < config.need || cannotCarry;
   const status = isHalted || isShort ? "out" : served < 1 ? "degraded" : "up";
   return {
     status,
     isShort,
     served: each || status !== "out" ? served : 0,
     serviceDown: each ? 1 - served : status === "out" ? 1 : 0,
-    nodesUp: countWhere(role, (r) => r < Role.LOST),
+    nodesUp: countWhere(role, (r) => r < NodeRole.LOST),
   };
 }

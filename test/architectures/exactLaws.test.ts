@@ -3,23 +3,23 @@ import { describe, expect, it } from "vitest";
 import type { Architecture } from "../../src/architectures/architecture.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import type { Model } from "../../src/kernel/model.js";
-import { exactFigures } from "../../src/metrics/exact.js";
-import { simulatedFigures } from "../../src/metrics/simulated.js";
-import { levelVector } from "../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate, TooManyStates } from "../../src/solvers/markov/stateSpace/enumerate.js";
-import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
-import { replicate } from "../../src/study/method/replications.js";
+import { computeExactMetrics } from "../../src/metrics/exact.js";
+import { computeMonteCarloMetrics } from "../../src/metrics/simulated.js";
+import { getRewardVector } from "../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain, TooManyStatesError } from "../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
+import { runMonteCarloReplications } from "../../src/study/method/replications.js";
 import {
   baseDraft,
-  type Draft,
+  buildDraftModel,
+  buildSpec,
   exponentialDraft,
   HOUR,
   isCluster,
-  modelOf,
-  quicker,
-  runs,
+  runOptions,
   SEED,
-  specOf,
+  type SpecDraft,
+  speedUp,
   withModes,
 } from "./specs.js";
 
@@ -27,26 +27,30 @@ import {
  * Long enough for the longest-lived node to fail several times. With different classes, the initial slot assignment
  * fades slowly.
  */
-const FORGOTTEN = 20_000 * HOUR;
+const WARMUP = 20_000 * HOUR;
 
 /**
  * Returns the exact steady-state means of all rewards and causes. Returns null if the chain is too large for a test or
  * has no unique steady state, as when a slot that is only ever repaired in place stays on the first node that gets it.
  */
-function solved(model: Model): { readonly down: number; readonly all: Record<string, number> } | null {
+function solve(model: Model): { readonly down: number; readonly all: Record<string, number> } | null {
   try {
-    const chain = enumerate(model, { maxStates: isCluster(model) && model.cluster.plant.sites ? 1000 : 250 });
-    const pi = steadyState(chain);
-    const all = Object.fromEntries(chain.levelNames.map((name, i) => [name, longRunMean(pi, levelVector(chain, i))]));
+    const chain = generateMarkovChain(model, {
+      maxStates: isCluster(model) && model.cluster.config.sites ? 1000 : 250,
+    });
+    const pi = solveSteadyState(chain);
+    const all = Object.fromEntries(
+      chain.levelNames.map((name, i) => [name, steadyStateMean(pi, getRewardVector(chain, i))]),
+    );
     return { down: all.down, all };
   } catch (error) {
-    if (error instanceof TooManyStates || String(error).includes("no single long run")) return null;
+    if (error instanceof TooManyStatesError || String(error).includes("no single long run")) return null;
     throw error;
   }
 }
 
 /** Drops the counts by node class, since unlumped nodes each form their own class. */
-function ofTheWhole(all: Record<string, number>): Record<string, number> {
+function withoutClassCounts(all: Record<string, number>): Record<string, number> {
   return Object.fromEntries(Object.entries(all).filter(([name]) => !name.startsWith("failed:")));
 }
 
@@ -57,47 +61,47 @@ function expectSame(a: Record<string, number>, b: Record<string, number>, within
   }
 }
 
-type Improvement = (architecture: Architecture, draft: Draft, factor: number) => Draft | null;
+type Improvement = (architecture: Architecture, draft: SpecDraft, factor: number) => SpecDraft | null;
 
 const IMPROVEMENTS: Readonly<Record<string, Improvement>> = {
   "faster repair": (_, draft, factor) =>
-    withModes(draft, (mode) => ({ ...mode, repair: quicker(mode.repair, factor) })),
+    withModes(draft, (mode) => ({ ...mode, repair: speedUp(mode.repair, factor) })),
   "faster detection": (_, draft, factor) =>
-    withModes(draft, (mode) => ({ ...mode, detection: quicker(mode.detection, factor) })),
+    withModes(draft, (mode) => ({ ...mode, detection: speedUp(mode.detection, factor) })),
   "faster takeover": (_, draft, factor) => ({
     ...draft,
-    takeover: { ...draft.takeover, law: quicker(draft.takeover.law, factor) },
+    takeover: { ...draft.takeover, law: speedUp(draft.takeover.law, factor) },
   }),
   "faster manual recovery": (_, draft, factor) => ({
     ...draft,
-    takeover: { ...draft.takeover, manual: quicker(draft.takeover.manual, factor) },
+    takeover: { ...draft.takeover, manual: speedUp(draft.takeover.manual, factor) },
   }),
   "another crew": (_, draft) => ({ ...draft, crews: draft.crews + 1 }),
   "a further spare": withFurtherSpare,
 };
 
 /** Defines the property tests, each run on the given share of the sampled clusters. */
-const laws = (share: number) => (architecture: Architecture) => {
+const defineProperties = (share: number) => (architecture: Architecture) => {
   it("has the same availability when all times are doubled", () => {
     fc.assert(
       fc.property(exponentialDraft(architecture), (draft) => {
-        const once = solved(modelOf(architecture, draft));
+        const once = solve(buildDraftModel(architecture, draft));
         fc.pre(once !== null);
-        expectSame(once.all, solved(modelOf(architecture, draft, 2))!.all, 1e-9);
+        expectSame(once.all, solve(buildDraftModel(architecture, draft, 2))!.all, 1e-9);
       }),
-      runs(8 * share),
+      runOptions(8 * share),
     );
   });
 
   it("gives the same results when nodes are renamed so that they cannot be lumped", () => {
     fc.assert(
       fc.property(exponentialDraft(architecture), (draft) => {
-        const merged = solved(modelOf(architecture, draft));
-        const apart = merged && solved(modelOf(architecture, eachItsOwnClass(draft)));
+        const merged = solve(buildDraftModel(architecture, draft));
+        const apart = merged && solve(buildDraftModel(architecture, eachItsOwnClass(draft)));
         fc.pre(merged !== null && apart !== null);
-        expectSame(ofTheWhole(merged.all), ofTheWhole(apart.all), 1e-9);
+        expectSame(withoutClassCounts(merged.all), withoutClassCounts(apart.all), 1e-9);
       }),
-      runs(6 * share),
+      runOptions(6 * share),
     );
   });
 
@@ -110,12 +114,12 @@ const laws = (share: number) => (architecture: Architecture) => {
         fc.property(baseDraft(architecture), fc.constantFrom(1.1, 3, 100), (draft, factor) => {
           const improved = better(architecture, draft, factor);
           if (!improved) return;
-          const before = solved(modelOf(architecture, draft));
-          const after = solved(modelOf(architecture, improved));
+          const before = solve(buildDraftModel(architecture, draft));
+          const after = solve(buildDraftModel(architecture, improved));
           if (!before || !after) return;
           expect(after.down).toBeLessThanOrEqual(before.down * (1 + 1e-12));
         }),
-        runs(16 * share),
+        runOptions(16 * share),
       );
     });
   }
@@ -127,16 +131,21 @@ const laws = (share: number) => (architecture: Architecture) => {
     const drafts = fc.sample(exponentialDraft(architecture), { seed: SEED, numRuns: 60 });
     let compared = 0;
     for (const draft of drafts) {
-      const model = modelOf(architecture, draft);
-      if (compared === wanted || !forgetsItsStart(draft) || solved(model) === null) continue;
+      const model = buildDraftModel(architecture, draft);
+      if (compared === wanted || !forgetsItsStart(draft) || solve(model) === null) continue;
       compared++;
       // Site losses are rare and long, so Student's t intervals need more data to be valid.
       const [hours, replications] = draft.sites ? [20_000, 100] : [5_000, 40];
       const horizon = hours * HOUR;
-      const exact = exactFigures(model, 1, { insight: false });
-      const observation = { warmup: FORGOTTEN, horizon, rto: HOUR, rtoFrom: "disruption" } as const;
+      const exact = computeExactMetrics(model, 1, { insight: false });
+      const observation = { warmup: WARMUP, horizon, rto: HOUR, rtoFrom: "disruption" } as const;
       const plan = { seed: "agreement", replications, precision: 1, maxEvents: Infinity, level: 0.999 };
-      const simulated = simulatedFigures(model, replicate(model, observation, plan), null, 0.999);
+      const simulated = computeMonteCarloMetrics(
+        model,
+        runMonteCarloReplications(model, observation, plan),
+        null,
+        0.999,
+      );
       const pairs = {
         unavailability: [exact.unavailability, simulated.unavailability],
         outages: [exact.outagesPerYear, simulated.outagesPerYear],
@@ -156,18 +165,22 @@ const laws = (share: number) => (architecture: Architecture) => {
   });
 };
 
-describe.each(ARCHITECTURES)("$name satisfies the properties of the exact solver", laws(0.05));
-describe.each(ARCHITECTURES)("$name satisfies the same properties on more clusters", { tags: "deep" }, laws(1));
+describe.each(ARCHITECTURES)("$name satisfies the properties of the exact solver", defineProperties(0.05));
+describe.each(ARCHITECTURES)(
+  "$name satisfies the same properties on more clusters",
+  { tags: "deep" },
+  defineProperties(1),
+);
 
 /**
  * Returns false if a slot may stay on a node of another class whose redundant components make it fail only once in a
  * thousand years.
  */
-const forgetsItsStart = ({ classes }: Draft): boolean =>
+const forgetsItsStart = ({ classes }: SpecDraft): boolean =>
   classes.length === 1 || classes.every(({ modes }) => modes.every(({ parts }) => parts.count === 1));
 
 /** Returns the same cluster with a separate class for every node, so that no two are equivalent. */
-function eachItsOwnClass(draft: Draft): Draft {
+function eachItsOwnClass(draft: SpecDraft): SpecDraft {
   const apart = draft.classes.flatMap((kind) =>
     Array.from({ length: kind.count }, (_, i) => ({ ...kind, name: `renamed ${kind.name} ${i}`, count: 1 })),
   );
@@ -175,14 +188,14 @@ function eachItsOwnClass(draft: Draft): Draft {
 }
 
 /** Adds one node for the same services. Returns null if the design does not allow it. */
-function withFurtherSpare(architecture: Architecture, draft: Draft): Draft | null {
-  const model = modelOf(architecture, draft);
+function withFurtherSpare(architecture: Architecture, draft: SpecDraft): SpecDraft | null {
+  const model = buildDraftModel(architecture, draft);
   if (!isCluster(model)) return null;
-  const { need, slots, hosting, membership } = model.cluster.plant;
+  const { need, slots, hosting, membership } = model.cluster.config;
   // An extra voting member is not a spare, because it also raises the majority.
   if (membership?.quorum.policy === "majority") return null;
   const [kind] = draft.classes;
-  const further: Draft = {
+  const further: SpecDraft = {
     ...draft,
     nodes: draft.nodes + 1,
     classes: [{ ...kind, count: kind.count + 1 }],
@@ -190,8 +203,8 @@ function withFurtherSpare(architecture: Architecture, draft: Draft): Draft | nul
     spares: draft.nodes - slots + 1,
     sites: draft.sites?.map((site, i) => ({ ...site, end: site.end + i })),
   };
-  if (architecture.complaints(specOf(further)).length > 0) return null;
-  const after = modelOf(architecture, further);
-  const sameServices = isCluster(after) && (hosting === "shared" || after.cluster.plant.slots === slots);
+  if (architecture.complaints(buildSpec(further)).length > 0) return null;
+  const after = buildDraftModel(architecture, further);
+  const sameServices = isCluster(after) && (hosting === "shared" || after.cluster.config.slots === slots);
   return sameServices ? further : null;
 }

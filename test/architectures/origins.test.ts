@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { activeActive } from "../../src/architectures/activeActive.js";
-import { nPlusOne } from "../../src/architectures/nPlusOne.js";
+import { activeActiveArchitecture } from "../../src/architectures/activeActive.js";
+import { nPlusOneArchitecture } from "../../src/architectures/nPlusOne.js";
 import type { ClusterSpec, FailureModeSpec } from "../../src/cluster/spec.js";
 import { exponential } from "../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../src/kernel/distributions/immediate.js";
-import { exactFigures } from "../../src/metrics/exact.js";
+import { computeExactMetrics } from "../../src/metrics/exact.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;
@@ -38,8 +38,9 @@ describe("downtime is attributed to the fault that started it", () => {
   it("with two required servers, each failed one is charged for its own repair", () => {
     // Each node is independently up, in a long repair or in a short one, with probabilities p0, p1, p2 proportional to
     // 1, a = λ₁R₁ and b = λ₂R₂. When both are down, the time is split equally.
-    const figures = exactFigures(
-      activeActive.design({ ...specWith(2, [mode("long", 1000, 100), mode("short", 1000, 1)]), need: 2 }).model,
+    const metrics = computeExactMetrics(
+      activeActiveArchitecture.design({ ...specWith(2, [mode("long", 1000, 100), mode("short", 1000, 1)]), need: 2 })
+        .model,
       YEAR,
     );
     const a = 100 / 1000;
@@ -47,12 +48,12 @@ describe("downtime is attributed to the fault that started it", () => {
     const p = [1, a, b].map((x) => x / (1 + a + b));
     const long = 2 * p[0] * p[1] + p[1] * p[1] + 2 * p[1] * p[2] * 0.5;
     const short = 2 * p[0] * p[2] + p[2] * p[2] + 2 * p[1] * p[2] * 0.5;
-    expect(figures.downtimeByOrigin.long.mean).toBeCloseTo(long * YEAR, 3);
-    expect(figures.downtimeByOrigin.short.mean).toBeCloseTo(short * YEAR, 3);
+    expect(metrics.downtimeByOrigin.long.mean).toBeCloseTo(long * YEAR, 3);
+    expect(metrics.downtimeByOrigin.short.mean).toBeCloseTo(short * YEAR, 3);
   });
 
   it("n+1 rejects a need for more services than exist", () => {
-    expect(nPlusOne.complaints({ ...specWith(3, [mode("any", 1000, 10)]), need: 3 })).toEqual([
+    expect(nPlusOneArchitecture.complaints({ ...specWith(3, [mode("any", 1000, 10)]), need: 3 })).toEqual([
       { path: "service.need", message: "3 must serve, but only 2 do", suggestion: "2" },
     ]);
   });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { designOf } from "../../src/study/answer.js";
+import { buildDesignFromScenario } from "../../src/study/answer.js";
 import { evaluateLongRun } from "../scenario/answered.js";
-import { problems, scenario } from "../scenario/catalogue.js";
-import { solvedLevels } from "../solvers/solvedLevels.js";
+import { listScenarioProblems, parseValidScenario } from "../scenario/catalogue.js";
+import { solveRewards } from "../solvers/solvedLevels.js";
 
-const complaintsOf = (text: string): string => {
-  const found = designOf(scenario(text));
-  return "complaints" in found ? found.complaints.map(({ message }) => message).join("\n") : "";
+const getValidationErrors = (text: string): string => {
+  const found = buildDesignFromScenario(parseValidScenario(text));
+  return "validationErrors" in found ? found.validationErrors.map(({ message }) => message).join("\n") : "";
 };
 
 const MODES = `node:
@@ -30,24 +30,24 @@ function expectSame(pods: Record<string, number>, other: Record<string, number>)
 describe("pods on nodes with room for one each", () => {
   it.each([1, 2])("match n+m with %d spares to full precision", (spares) => {
     const services = `pods: {count: ${4 - spares}, perNode: 1, are: services}\n`;
-    const pods = solvedLevels(`architecture: orchestrated\nnodes: 4\n${services}${MODES}`);
-    expectSame(pods, solvedLevels(`architecture: n+m\nnodes: 4\nservice: {spares: ${spares}}\n${MODES}`));
+    const pods = solveRewards(`architecture: orchestrated\nnodes: 4\n${services}${MODES}`);
+    expectSame(pods, solveRewards(`architecture: n+m\nnodes: 4\nservice: {spares: ${spares}}\n${MODES}`));
   });
 
   it("match n+m under maintenance, including planned downtime", () => {
     const work = "maintenance: [{kind: patching, every: {exponential: 50h}, takes: {exponential: 5h}}]\n";
-    const pods = solvedLevels(
+    const pods = solveRewards(
       `architecture: orchestrated\nnodes: 3\npods: {count: 2, perNode: 1, are: services}\n${MODES}${work}`,
     );
     expect(pods["phase:planned"]).toBeGreaterThan(0.01);
-    expectSame(pods, solvedLevels(`architecture: n+m\nnodes: 3\nservice: {spares: 1}\n${MODES}${work}`));
+    expectSame(pods, solveRewards(`architecture: n+m\nnodes: 3\nservice: {spares: 1}\n${MODES}${work}`));
   });
 
   it("match k of n if every node has a pod", () => {
-    const pods = solvedLevels(
+    const pods = solveRewards(
       `architecture: orchestrated\nnodes: 3\nservice: {need: 2}\npods: {count: 3, perNode: 1}\n${MODES}`,
     );
-    expectSame(pods, solvedLevels(`architecture: active-active\nnodes: 3\nservice: {need: 2}\n${MODES}`));
+    expectSame(pods, solveRewards(`architecture: active-active\nnodes: 3\nservice: {need: 2}\n${MODES}`));
   });
 });
 
@@ -58,42 +58,44 @@ coverage: 100%
 crews: unlimited
 `;
   /** Returns the probability that fewer than `min` of 4 nodes work, if each is down a fifth of the time. */
-  const fewerThan = (least: number) =>
-    [1, 4, 6, 4].slice(0, least).reduce((sum, ways, up) => sum + ways * 0.8 ** up * 0.2 ** (4 - up), 0);
+  const fewerThan = (min: number) =>
+    [1, 4, 6, 4].slice(0, min).reduce((sum, combinations, up) => sum + combinations * 0.8 ** up * 0.2 ** (4 - up), 0);
 
   it.each([
     [6, 3, 2],
     [6, 2, 3],
     [4, 4, 1],
     [5, 2, 3],
-  ])("%d services with room for %d per node need any %d nodes", (count, perNode, least) => {
+  ])("%d services with room for %d per node need any %d nodes", (count, perNode, min) => {
     const pods = `pods: {count: ${count}, perNode: ${perNode}, are: services}\n`;
-    const { down } = solvedLevels(`architecture: orchestrated\nnodes: 4\n${pods}${instant}`);
-    expect(down! / fewerThan(least)).toBeCloseTo(1, 9);
+    const { down } = solveRewards(`architecture: orchestrated\nnodes: 4\n${pods}${instant}`);
+    expect(down! / fewerThan(min)).toBeCloseTo(1, 9);
   });
 
   it("wait if spreading is required and one of two zones is lost, and move if it is only preferred", () => {
     const zone = (name: string) =>
       `{name: ${name}, kind: zone, nodes: 2, life: {exponential: 100h}, repair: {exponential: 25h}, detection: immediate, restart: immediate}`;
     const down = (spread: string) =>
-      solvedLevels(`architecture: orchestrated\nnodes: 4\npods: {count: 4, perNode: 2, need: 3, spread: ${spread}}
+      solveRewards(`architecture: orchestrated\nnodes: 4\npods: {count: 4, perNode: 2, need: 3, spread: ${spread}}
 sites: [${zone("A")}, ${zone("B")}]
 node: {failures: {hardware: {life: {exponential: 1e12h}, repair: immediate}}}
 takeover: immediate\ncoverage: 100%\n`).down!;
     expect(down("required")).toBeCloseTo(1 - 0.8 ** 2, 6);
     expect(down("preferred")).toBeCloseTo(0.2 ** 2, 6);
-    expect(problems("architecture: orchestrated\npods: {perNode: 3, spread: required}\n")[0]).toContain("zones");
+    expect(listScenarioProblems("architecture: orchestrated\npods: {perNode: 3, spread: required}\n")[0]).toContain(
+      "zones",
+    );
   });
 
   it("keep a node's capacity free under admission control", () => {
     const text = (pods: string) => `architecture: orchestrated\nnodes: 4\npods: ${pods}\n`;
-    expect(complaintsOf(text("{count: 9, perNode: 3, reserve: 1}"))).toBe("");
-    expect(complaintsOf(text("{count: 10, perNode: 3, reserve: 1}"))).toContain(
+    expect(getValidationErrors(text("{count: 9, perNode: 3, reserve: 1}"))).toBe("");
+    expect(getValidationErrors(text("{count: 10, perNode: 3, reserve: 1}"))).toContain(
       "take 9 while the room of 1 is kept free",
     );
-    expect(complaintsOf(text("{count: 13, perNode: 3}"))).toContain("13 do not fit");
-    expect(complaintsOf(text("{perNode: 3, reserve: 4}"))).toContain("do not fit");
-    expect(problems("architecture: n+1\npods: {perNode: 3}\n")[0]).toContain(
+    expect(getValidationErrors(text("{count: 13, perNode: 3}"))).toContain("13 do not fit");
+    expect(getValidationErrors(text("{perNode: 3, reserve: 4}"))).toContain("do not fit");
+    expect(listScenarioProblems("architecture: n+1\npods: {perNode: 3}\n")[0]).toContain(
       "means nothing where a node holds one thing",
     );
   });

@@ -5,41 +5,50 @@ import type { Architecture } from "../../src/architectures/architecture.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import { withInvariantChecks } from "../../src/cluster/invariants.js";
 import type { ClusterModel } from "../../src/cluster/model.js";
-import { doesOneJob, spansSites } from "../../src/cluster/traits.js";
-import { Role } from "../../src/cluster/vocabulary.js";
-import { masterKey } from "../../src/kernel/random/streams.js";
-import { exactFigures } from "../../src/metrics/exact.js";
-import { simulatedFigures } from "../../src/metrics/simulated.js";
-import { levelVector } from "../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate, TooManyStates } from "../../src/solvers/markov/stateSpace/enumerate.js";
-import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
-import { Column } from "../../src/solvers/simulation/observers/observation.js";
-import { Simulation } from "../../src/solvers/simulation/simulation.js";
-import { replicate } from "../../src/study/method/replications.js";
-import { watchOf } from "../solvers/simulation/watchOf.js";
-import { type Draft, dividedDraft, POLICIES, type Policy, quicker, specOf, withModes, withTroubles } from "./specs.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../src/cluster/traits.js";
+import { NodeRole } from "../../src/cluster/vocabulary.js";
+import { deriveRngKeyFromSeed } from "../../src/kernel/random/streams.js";
+import { computeExactMetrics } from "../../src/metrics/exact.js";
+import { computeMonteCarloMetrics } from "../../src/metrics/simulated.js";
+import { getRewardVector } from "../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain, TooManyStatesError } from "../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
+import { ReplicationResultColumn } from "../../src/solvers/simulation/observers/observation.js";
+import { StepwiseSimulation } from "../../src/solvers/simulation/simulation.js";
+import { runMonteCarloReplications } from "../../src/study/method/replications.js";
+import { createReplicationRunner } from "../solvers/simulation/watchOf.js";
+import {
+  buildSpec,
+  type MembershipPolicy,
+  POLICIES,
+  partitionableDraft,
+  type SpecDraft,
+  speedUp,
+  withModes,
+  withNetworkFaults,
+} from "./specs.js";
 
 const HOUR = 3600;
 const EVENTS = 60;
 /** Chains larger than this are left to simulation. */
-const MOST_STATES = 600;
+const MAX_STATES = 600;
 
 interface Cell {
   readonly architecture: Architecture;
-  readonly policy: Policy;
+  readonly policy: MembershipPolicy;
 }
 
 /** A property to test. Where it does not hold, `unless` gives the reason. */
-interface Law {
-  readonly says: string;
+interface Property {
+  readonly title: string;
   readonly unless?: (cell: Cell) => string | undefined;
   /** Adapts a cell's clusters to the preconditions of the property. */
-  readonly given?: ((draft: Draft, cell: Cell) => Draft) | undefined;
+  readonly given?: ((draft: SpecDraft, cell: Cell) => SpecDraft) | undefined;
   readonly clusters: number;
   /** Returns whether the property holds, or undefined if the chain is too large to tell. */
   readonly holds: (
-    model: (draft: Draft, scale?: number) => ClusterModel,
-    draft: Draft,
+    model: (draft: SpecDraft, scale?: number) => ClusterModel,
+    draft: SpecDraft,
     cell: Cell,
   ) => boolean | undefined;
 }
@@ -47,38 +56,43 @@ interface Law {
 const IMMEDIATE = { law: "immediate", mean: 0 } as const;
 const NEVER = { law: "never", mean: 0 } as const;
 
-const isOf = (cell: Cell, ...names: string[]): boolean => names.includes(cell.architecture.name);
+const isArchitecture = (cell: Cell, ...names: string[]): boolean => names.includes(cell.architecture.name);
 
 /** Simulates the first events of a run, calling `onEvent` after each. */
-function play(model: ClusterModel, seen: (simulation: Simulation<ReturnType<ClusterModel["newWorld"]>>) => void): void {
-  const simulation = new Simulation(model, masterKey("policies"));
+function simulateEvents(
+  model: ClusterModel,
+  onEvent: (simulation: StepwiseSimulation<ReturnType<ClusterModel["newWorld"]>>) => void,
+): void {
+  const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("policies"));
   simulation.reset(0);
   for (let event = 0; event < EVENTS && simulation.due < Number.POSITIVE_INFINITY; event++) {
     simulation.step();
-    seen(simulation);
+    onEvent(simulation);
   }
 }
 
-const levelsOf = (model: ClusterModel, world: ReturnType<ClusterModel["newWorld"]>) => {
+const readRewards = (model: ClusterModel, world: ReturnType<ClusterModel["newWorld"]>) => {
   const levels = new Float64Array(model.levels.length);
   model.measure(world, levels);
   return (name: string): number => levels[model.levels.indexOf(name)]!;
 };
 
-function rowOf(model: ClusterModel, scale = 1): number[] {
+function runOneReplication(model: ClusterModel, scale = 1): number[] {
   const observation = { warmup: 50 * HOUR * scale, horizon: 500 * HOUR * scale, rto: HOUR * scale } as const;
-  const watch = watchOf(model, "rows", { ...observation, rtoFrom: "disruption" });
-  return [...watch.replicate(0)];
+  const runner = createReplicationRunner(model, "rows", { ...observation, rtoFrom: "disruption" });
+  return [...runner.replicate(0)];
 }
 
 /** Returns the steady-state mean of every reward, or null if the chain is too large or has no unique steady state. */
-function solved(model: ClusterModel, maxStates = MOST_STATES): Record<string, number> | null {
+function solve(model: ClusterModel, maxStates = MAX_STATES): Record<string, number> | null {
   try {
-    const chain = enumerate(model, { maxStates });
-    const pi = steadyState(chain);
-    return Object.fromEntries(chain.levelNames.map((name, i) => [name, longRunMean(pi, levelVector(chain, i))]));
+    const chain = generateMarkovChain(model, { maxStates });
+    const pi = solveSteadyState(chain);
+    return Object.fromEntries(
+      chain.levelNames.map((name, i) => [name, steadyStateMean(pi, getRewardVector(chain, i))]),
+    );
   } catch (error) {
-    if (error instanceof TooManyStates || String(error).includes("no single long run")) return null;
+    if (error instanceof TooManyStatesError || String(error).includes("no single long run")) return null;
     throw error;
   }
 }
@@ -89,20 +103,20 @@ function expectSame(a: Record<string, number>, b: Record<string, number>): void 
   }
 }
 
-const IMPROVEMENTS: Readonly<Record<string, (draft: Draft) => Draft>> = {
-  "faster repair": (draft) => withModes(draft, (mode) => ({ ...mode, repair: quicker(mode.repair, 3) })),
+const IMPROVEMENTS: Readonly<Record<string, (draft: SpecDraft) => SpecDraft>> = {
+  "faster repair": (draft) => withModes(draft, (mode) => ({ ...mode, repair: speedUp(mode.repair, 3) })),
   "faster takeover": (draft) => ({
     ...draft,
-    takeover: { ...draft.takeover, law: quicker(draft.takeover.law, 3), manual: quicker(draft.takeover.manual, 3) },
+    takeover: { ...draft.takeover, law: speedUp(draft.takeover.law, 3), manual: speedUp(draft.takeover.manual, 3) },
   }),
   "faster detection of failed nodes": (draft) =>
-    withModes(draft, (mode) => ({ ...mode, detection: quicker(mode.detection, 3) })),
+    withModes(draft, (mode) => ({ ...mode, detection: speedUp(mode.detection, 3) })),
 };
 
 /**
  * Simplifies a cluster so that its chain is small: short lifetimes, perfect coverage, and immediate membership actions.
  */
-function small(draft: Draft): Draft {
+function small(draft: SpecDraft): SpecDraft {
   const { network, quorum, fencing, takeover } = draft;
   const brief = withModes(draft, (mode) => ({
     ...mode,
@@ -121,11 +135,11 @@ function small(draft: Draft): Draft {
 }
 
 /** Keeps serving when quorum is lost, so that faster detection does not stop the work sooner. */
-const freezing = (draft: Draft, { policy }: Cell): Draft =>
+const freezing = (draft: SpecDraft, { policy }: Cell): SpecDraft =>
   policy.quorum === "none" ? small(draft) : { ...small(draft), quorum: { ...draft.quorum!, whenLost: "freeze" } };
 
-const improvement = ([change, better]: [string, (draft: Draft) => Draft]): Law => ({
-  says: `it is not down longer with ${change}`,
+const improvement = ([change, better]: [string, (draft: SpecDraft) => SpecDraft]): Property => ({
+  title: `it is not down longer with ${change}`,
   clusters: 2,
   given: change.includes("detection") ? freezing : small,
   unless: ({ policy }) =>
@@ -133,23 +147,23 @@ const improvement = ([change, better]: [string, (draft: Draft) => Draft]): Law =
       ? "whoever is ready sooner writes beside another one sooner, and their data has to be reconciled"
       : undefined,
   holds(model, draft) {
-    const before = solved(model(draft));
-    const after = before && solved(model(better(draft)));
+    const before = solve(model(draft));
+    const after = before && solve(model(better(draft)));
     return after ? after.down! <= before!.down! * (1 + 1e-12) : undefined;
   },
 });
 
-const LAWS: readonly Law[] = [
+const PROPERTIES: readonly Property[] = [
   {
-    says: "the same seed gives the same observations",
+    title: "the same seed gives the same observations",
     clusters: 2,
     holds(model, draft) {
-      const [first, second] = [rowOf(model(draft)), rowOf(model(draft))];
+      const [first, second] = [runOneReplication(model(draft)), runOneReplication(model(draft))];
       return String(first) === String(second);
     },
   },
   {
-    says: "without faults it is never down",
+    title: "without faults it is never down",
     clusters: 2,
     given: (draft) => {
       const { network, quorum } = draft;
@@ -159,37 +173,41 @@ const LAWS: readonly Law[] = [
       return { ...eternal, network: { ...network!, links }, quorum: { ...quorum!, witness } };
     },
     holds(model, draft) {
-      const row = rowOf(model(draft));
-      return row[Column.EVENTS] === 0 && row[Column.LEVELS] === 0 && row[Column.MISSION_DOWN] === 0;
+      const row = runOneReplication(model(draft));
+      return (
+        row[ReplicationResultColumn.EVENTS] === 0 &&
+        row[ReplicationResultColumn.REWARDS] === 0 &&
+        row[ReplicationResultColumn.MISSION_DOWN] === 0
+      );
     },
   },
   {
-    says: "it is up, degraded or down at every moment, and its world never contradicts itself",
+    title: "it is up, degraded or down at every moment, and its world never contradicts itself",
     clusters: 3,
     holds(model, draft) {
       const built = model(draft);
       const seconds = { up: 0, degraded: 0, down: 0 };
       let end = 0;
-      play(withInvariantChecks(built), ({ world, now, due }) => {
-        const level = levelsOf(built, world);
+      simulateEvents(withInvariantChecks(built), ({ world, now, due }) => {
+        const level = readRewards(built, world);
         const is = level("down") === 1 ? "down" : level("served") < 1 ? "degraded" : "up";
         expect(level("degraded")).toBe(is === "degraded" ? 1 : 0);
         if (due === Number.POSITIVE_INFINITY) return;
         seconds[is] += due - now;
         end = due;
       });
-      const simulation = new Simulation(built, masterKey("policies"));
+      const simulation = new StepwiseSimulation(built, deriveRngKeyFromSeed("policies"));
       simulation.reset(0);
       const beforeTheFirst = simulation.due;
       return Math.abs(beforeTheFirst + seconds.up + seconds.degraded + seconds.down - end) < 1e-6 * end;
     },
   },
   {
-    says: "there are never two writers",
+    title: "there are never two writers",
     clusters: 5,
     // If every node writes, a node that is cut off must stop at once for the property to hold.
     given: (draft, cell) =>
-      isOf(cell, "active-active")
+      isArchitecture(cell, "active-active")
         ? {
             ...draft,
             network: { ...draft.network!, detection: IMMEDIATE },
@@ -197,33 +215,34 @@ const LAWS: readonly Law[] = [
           }
         : draft,
     unless: (cell) => {
-      if (isOf(cell, "quorum")) return undefined;
-      if (isOf(cell, "active-active") && cell.policy.quorum === "none")
+      if (isArchitecture(cell, "quorum")) return undefined;
+      if (isArchitecture(cell, "active-active") && cell.policy.quorum === "none")
         return "both sides go on writing until one is off";
-      if (isOf(cell, "active-active") || cell.policy.fencing) return undefined;
+      if (isArchitecture(cell, "active-active") || cell.policy.fencing) return undefined;
       return "the one cut off may not have stopped yet when another takes over";
     },
     holds(model, draft) {
       const built = model(draft);
       let split = 0;
-      play(built, ({ world }) => {
-        split += levelsOf(built, world)("twoWriters");
+      simulateEvents(built, ({ world }) => {
+        split += readRewards(built, world)("twoWriters");
       });
       return split === 0;
     },
   },
   {
-    says: "who is promoted has quorum",
+    title: "who is promoted has quorum",
     clusters: 5,
     unless: ({ policy }) => (policy.quorum === "none" ? "none is asked for" : undefined),
     holds(model, draft) {
       const built = model(draft);
       let before: number[] = [];
       let wrong = 0;
-      play(built, ({ world }) => {
+      simulateEvents(built, ({ world }) => {
         const { may } = world.membership!;
         for (const [node, role] of world.nodes.role.entries()) {
-          const promoted = before[node] === Role.IDLE && (role === Role.TAKING || role === Role.CLAIMING);
+          const promoted =
+            before[node] === NodeRole.IDLE && (role === NodeRole.TAKING_OVER || role === NodeRole.CLAIMING);
           if (promoted && may[node] === 0) wrong++;
         }
         before = [...world.nodes.role];
@@ -233,44 +252,49 @@ const LAWS: readonly Law[] = [
   },
   ...Object.entries(IMPROVEMENTS).map(improvement),
   {
-    says: "nothing changes when nodes are renamed and no longer merged",
+    title: "nothing changes when nodes are renamed and no longer merged",
     clusters: 2,
     given: small,
     holds(model, draft) {
-      const merged = solved(model(draft));
+      const merged = solve(model(draft));
       const [kind] = draft.classes;
       const classes = Array.from({ length: draft.nodes }, (_, i) => ({ ...kind!, name: `renamed ${i}`, count: 1 }));
-      const apart = merged && solved(model({ ...draft, classes }), 3 * MOST_STATES);
+      const apart = merged && solve(model({ ...draft, classes }), 3 * MAX_STATES);
       if (!apart) return undefined;
       expectSame(merged!, apart);
       return true;
     },
   },
   {
-    says: "all times twice as long leave every share of time as it is",
+    title: "all times twice as long leave every share of time as it is",
     clusters: 2,
     given: small,
     holds(model, draft) {
-      const once = solved(model(draft));
-      const twice = once && solved(model(draft, 2));
+      const once = solve(model(draft));
+      const twice = once && solve(model(draft, 2));
       if (!twice) return undefined;
       expectSame(once!, twice);
-      const level = (row: number[]) => row[Column.LEVELS]!;
-      return level(rowOf(model(draft, 2), 2)) === 2 * level(rowOf(model(draft)));
+      const level = (row: number[]) => row[ReplicationResultColumn.REWARDS]!;
+      return level(runOneReplication(model(draft, 2), 2)) === 2 * level(runOneReplication(model(draft)));
     },
   },
   {
-    says: "it is simulated as it is solved",
+    title: "it is simulated as it is solved",
     clusters: 1,
     given: small,
     holds(model, draft) {
       const built = model(draft);
-      if (solved(built) === null) return undefined;
+      if (solve(built) === null) return undefined;
       const horizon = 1000 * HOUR;
-      const exact = exactFigures(built, HOUR);
+      const exact = computeExactMetrics(built, HOUR);
       const observation = { warmup: 1500 * HOUR, horizon, rto: HOUR, rtoFrom: "disruption" } as const;
       const plan = { seed: "policies", replications: 100, precision: 1, maxEvents: Infinity, level: 0.9999 };
-      const simulated = simulatedFigures(built, replicate(built, observation, plan), null, 0.9999);
+      const simulated = computeMonteCarloMetrics(
+        built,
+        runMonteCarloReplications(built, observation, plan),
+        null,
+        0.9999,
+      );
       for (const figure of ["unavailability", "served", "outagesPerYear"] as const) {
         const { low, high } = simulated[figure];
         expect(exact[figure].mean, `${figure} of ${JSON.stringify(draft)}`).toBeGreaterThanOrEqual(low);
@@ -280,20 +304,20 @@ const LAWS: readonly Law[] = [
     },
   },
   {
-    says: "its world survives copy and restore at any event",
+    title: "its world survives copy and restore at any event",
     clusters: 2,
     holds(model, draft) {
       const built = model(draft);
-      const copy = new Simulation(built, masterKey("policies"));
+      const copy = new StepwiseSimulation(built, deriveRngKeyFromSeed("policies"));
       copy.reset(0);
-      play(built, (original) => {
+      simulateEvents(built, (original) => {
         copy.restore(original.snapshot());
         expect(copy.due).toBe(original.due);
         expect([...copy.world.cells]).toEqual([...original.world.cells]);
       });
       // A copy of the last state continues exactly as the original does.
       let last: number[] = [];
-      play(built, (original) => {
+      simulateEvents(built, (original) => {
         last = [original.now, original.due, ...original.world.cells];
       });
       return String([copy.now, copy.due, ...copy.world.cells]) === String(last);
@@ -305,40 +329,45 @@ const LAWS: readonly Law[] = [
  * The designs whose nodes agree among themselves. In the others, sites take over from each other or a scheduler
  * decides.
  */
-const AGREEING = ARCHITECTURES.filter(
-  (design) => design.defaultNodes > 1 && !spansSites(design) && !design.placesPods && !doesOneJob(design),
+const MEMBERSHIP_DESIGNS = ARCHITECTURES.filter(
+  (design) =>
+    design.defaultNodes > 1 && !isMultiSiteArchitecture(design) && !design.placesPods && !runsSingleJob(design),
 );
 
 /** The meaningful combinations. Writes that need a majority need no other policy and no fencing. */
-const CELLS: readonly Cell[] = AGREEING.flatMap((architecture) =>
+const CELLS: readonly Cell[] = MEMBERSHIP_DESIGNS.flatMap((architecture) =>
   POLICIES.filter(
     ({ quorum, fencing }) => architecture.name !== "quorum" || (quorum.startsWith("majority") && !fencing),
   ).map((policy) => ({ architecture, policy })),
 );
 
 /** Checks a property on a cell's clusters until it has the required number of conclusive results. */
-function verdicts(law: Law, cell: Cell): boolean[] {
+function checkProperty(property: Property, cell: Cell): boolean[] {
   const { architecture, policy } = cell;
-  const model = (draft: Draft, scale = 1) => architecture.design(specOf(draft, scale)).model as ClusterModel;
-  const told: boolean[] = [];
-  for (const draft of fc.sample(dividedDraft(architecture, policy), { seed: 2026, numRuns: 6 * law.clusters })) {
-    const verdict = law.holds(model, law.given?.(draft, cell) ?? draft, cell);
-    if (verdict !== undefined) told.push(verdict);
+  const model = (draft: SpecDraft, scale = 1) => architecture.design(buildSpec(draft, scale)).model as ClusterModel;
+  const results: boolean[] = [];
+  for (const draft of fc.sample(partitionableDraft(architecture, policy), {
+    seed: 2026,
+    numRuns: 6 * property.clusters,
+  })) {
+    const verdict = property.holds(model, property.given?.(draft, cell) ?? draft, cell);
+    if (verdict !== undefined) results.push(verdict);
     // A property that holds for any cluster must also hold with partitions and false suspicions.
-    if (!law.given && draft.nodes > 1) told.push(law.holds(model, withTroubles(draft, told.length), cell) ?? true);
-    if (told.length >= law.clusters) break;
+    if (!property.given && draft.nodes > 1)
+      results.push(property.holds(model, withNetworkFaults(draft, results.length), cell) ?? true);
+    if (results.length >= property.clusters) break;
   }
-  return told;
+  return results;
 }
 
 describe.each(CELLS)("$architecture.name, quorum $policy.quorum, fencing $policy.fencing:", (cell) => {
-  for (const law of LAWS) {
-    const why = law.unless?.(cell);
+  for (const property of PROPERTIES) {
+    const why = property.unless?.(cell);
     if (why) continue;
-    it(law.says, () => {
-      const told = verdicts(law, cell);
-      expect(told.length).toBeGreaterThan(0);
-      expect(told.every((holds) => holds)).toBe(true);
+    it(property.title, () => {
+      const results = checkProperty(property, cell);
+      expect(results.length).toBeGreaterThan(0);
+      expect(results.every((holds) => holds)).toBe(true);
     });
   }
 });
@@ -346,8 +375,8 @@ describe.each(CELLS)("$architecture.name, quorum $policy.quorum, fencing $policy
 /** Finds counterexamples where a property is waived, to show that the reason given by `unless` is real. */
 describe("properties that do not hold under every policy", () => {
   const named = (name: string) => ARCHITECTURES.find((architecture) => architecture.name === name)!;
-  const law = (says: string) => LAWS.find((one) => one.says === says)!;
-  const neither: Policy = { quorum: "none", fencing: false };
+  const property = (title: string) => PROPERTIES.find((property) => property.title === title)!;
+  const neither: MembershipPolicy = { quorum: "none", fencing: false };
 
   it.each([
     [named("active-passive"), neither],
@@ -357,24 +386,24 @@ describe("properties that do not hold under every policy", () => {
     [named("n+m"), neither],
     [named("active-passive"), { quorum: "majority with witness", fencing: false } as const],
   ])("%o may have two writers under %o", (architecture, policy) => {
-    expect(verdicts({ ...law("there are never two writers"), clusters: 12 }, { architecture, policy })).toContain(
-      false,
-    );
+    expect(
+      checkProperty({ ...property("there are never two writers"), clusters: 12 }, { architecture, policy }),
+    ).toContain(false);
   });
 
   it("a pair without quorum or fencing may have more downtime with faster repair", () => {
-    const faster = { ...law("it is not down longer with faster repair"), given: undefined, clusters: 12 };
-    expect(verdicts(faster, { architecture: named("active-passive"), policy: neither })).toContain(false);
+    const faster = { ...property("it is not down longer with faster repair"), given: undefined, clusters: 12 };
+    expect(checkProperty(faster, { architecture: named("active-passive"), policy: neither })).toContain(false);
   });
 
   it("an extra voter raises the majority: four members have more downtime than three", () => {
     const three = fc
-      .sample(dividedDraft(named("quorum"), { quorum: "majority", fencing: false }), {
+      .sample(partitionableDraft(named("quorum"), { quorum: "majority", fencing: false }), {
         seed: 2026,
         numRuns: 20,
       })
       .find(({ nodes }) => nodes === 3)!;
-    const inOneRack = (nodes: number): Draft => ({
+    const inOneRack = (nodes: number): SpecDraft => ({
       ...small(three),
       nodes,
       classes: [{ ...small(three).classes[0]!, count: nodes }],
@@ -382,7 +411,7 @@ describe("properties that do not hold under every policy", () => {
       need: 1,
     });
     const down = (nodes: number) =>
-      solved(named("quorum").design(specOf(inOneRack(nodes))).model as ClusterModel)!.down!;
+      solve(named("quorum").design(buildSpec(inOneRack(nodes))).model as ClusterModel)!.down!;
     expect(down(4)).toBeGreaterThan(down(3));
   });
 });

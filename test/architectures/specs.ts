@@ -1,13 +1,17 @@
 import fc, { type Arbitrary } from "fast-check";
 import type { Architecture } from "../../src/architectures/architecture.js";
 import type { ClusterModel } from "../../src/cluster/model.js";
-import { against, bridged, isDrawn } from "../../src/cluster/network/partitions.js";
+import {
+  createBridgePartitionSides,
+  createSplitPartitionSides,
+  partitionHasRandomSides,
+} from "../../src/cluster/network/partitions.js";
 import type { ClusterSpec } from "../../src/cluster/spec.js";
-import { spansSites } from "../../src/cluster/traits.js";
+import { isMultiSiteArchitecture } from "../../src/cluster/traits.js";
 import { deterministic } from "../../src/kernel/distributions/deterministic.js";
 import { exponential } from "../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../src/kernel/distributions/immediate.js";
-import type { Law } from "../../src/kernel/distributions/law.js";
+import type { Distribution } from "../../src/kernel/distributions/law.js";
 import { lognormal } from "../../src/kernel/distributions/lognormal.js";
 import { uniform } from "../../src/kernel/distributions/uniform.js";
 import { weibull } from "../../src/kernel/distributions/weibull.js";
@@ -17,20 +21,24 @@ import type { Model } from "../../src/kernel/model.js";
  * A distribution as plain data, so that it can be printed, shrunk and rebuilt with all times scaled. Means are in
  * hours.
  */
-export interface LawDraft {
+export interface DistributionDraft {
   readonly law: "never" | "immediate" | "exponential" | "deterministic" | "uniform" | "weibull" | "lognormal";
   readonly mean: number;
 }
 
 /** The type `T` with every distribution replaced by a draft. */
-type Drafted<T> = T extends Law ? LawDraft : T extends object ? { readonly [K in keyof T]: Drafted<T[K]> } : T;
-export type Draft = Drafted<ClusterSpec>;
-export type ModeDraft = Draft["classes"][number]["modes"][number];
+type Drafted<T> = T extends Distribution
+  ? DistributionDraft
+  : T extends object
+    ? { readonly [K in keyof T]: Drafted<T[K]> }
+    : T;
+export type SpecDraft = Drafted<ClusterSpec>;
+export type ModeDraft = SpecDraft["classes"][number]["modes"][number];
 
 export const HOUR = 3600;
 
 /** Builds the specification that a draft describes, with all times multiplied by `scale`. */
-export function specOf(draft: Draft, scale = 1): ClusterSpec {
+export function buildSpec(draft: SpecDraft, scale = 1): ClusterSpec {
   const built = build(draft, scale) as ClusterSpec;
   return {
     ...built,
@@ -41,13 +49,14 @@ export function specOf(draft: Draft, scale = 1): ClusterSpec {
 function build(value: unknown, scale: number): unknown {
   if (Array.isArray(value)) return value.map((item) => build(item, scale));
   if (typeof value !== "object" || value === null) return value;
-  if (isLawDraft(value)) return lawOf(value, scale);
+  if (isDistributionDraft(value)) return buildDistribution(value, scale);
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, build(item, scale)]));
 }
 
-const isLawDraft = (value: object): value is LawDraft => "law" in value && typeof value.law === "string";
+const isDistributionDraft = (value: object): value is DistributionDraft =>
+  "law" in value && typeof value.law === "string";
 
-function lawOf({ law, mean: hours }: LawDraft, scale: number): Law {
+function buildDistribution({ law, mean: hours }: DistributionDraft, scale: number): Distribution {
   const mean = hours * HOUR * scale;
   switch (law) {
     case "never":
@@ -73,8 +82,8 @@ const hoursBetween = (low: number, high: number): Arbitrary<number> =>
     .double({ min: Math.log(low), max: Math.log(high), noNaN: true })
     .map((x) => Math.min(high, Math.max(low, Number(Math.exp(x).toPrecision(3)))));
 
-type Times = (low: number, high: number) => Arbitrary<LawDraft>;
-type Delays = (low: number, high: number) => Arbitrary<LawDraft>;
+type Times = (low: number, high: number) => Arbitrary<DistributionDraft>;
+type Delays = (low: number, high: number) => Arbitrary<DistributionDraft>;
 
 const exponentialTimes: Times = (low, high) =>
   fc.record({ law: fc.constant("exponential" as const), mean: hoursBetween(low, high) });
@@ -88,12 +97,12 @@ const orImmediate =
   (low, high) =>
     fc.oneof({ weight: 4, arbitrary: times(low, high) }, { weight: 1, arbitrary: fc.constant(IMMEDIATE) });
 
-const IMMEDIATE: LawDraft = { law: "immediate", mean: 0 };
+const IMMEDIATE: DistributionDraft = { law: "immediate", mean: 0 };
 
 /** The names of modes 0, 1, 2… of a class. */
 const MODE_NAMES = ["hardware", "os", "application"];
 
-function modes(times: Times, most: number): Arbitrary<ModeDraft[]> {
+function modes(times: Times, max: number): Arbitrary<ModeDraft[]> {
   const delays = orImmediate(times);
   const doubled = fc.record({
     count: fc.constant(2),
@@ -117,14 +126,14 @@ function modes(times: Times, most: number): Arbitrary<ModeDraft[]> {
     ),
   });
   return fc
-    .array(one, { minLength: 1, maxLength: most })
+    .array(one, { minLength: 1, maxLength: max })
     .map((list) => list.map((mode, i) => ({ name: MODE_NAMES[i], ...mode })));
 }
 
 /** Generates node classes with the given total number of nodes. */
-function classes(times: Times, nodes: number, most: number): Arbitrary<Draft["classes"]> {
+function classes(times: Times, nodes: number, max: number): Arbitrary<SpecDraft["classes"]> {
   const cut = nodes > 1 ? fc.integer({ min: 1, max: nodes }) : fc.constant(1);
-  return fc.tuple(cut, modes(times, most), modes(times, most)).map(([first, a, b]) =>
+  return fc.tuple(cut, modes(times, max), modes(times, max)).map(([first, a, b]) =>
     first === nodes
       ? [{ name: "a", count: nodes, modes: a }]
       : [
@@ -135,26 +144,31 @@ function classes(times: Times, nodes: number, most: number): Arbitrary<Draft["cl
 }
 
 /** Generates nodes and sites without maintenance, which would need too many states together with a network. */
-function undisturbed(architecture: Architecture, times: Times, nodes: number, mostModes: number): Arbitrary<Draft> {
+function withoutMaintenance(
+  architecture: Architecture,
+  times: Times,
+  nodes: number,
+  maxModes: number,
+): Arbitrary<SpecDraft> {
   return fc
-    .tuple(nodesAlone(times, nodes, mostModes), severalSites(architecture, times, nodes))
-    .map(([cluster, places]) => ({ ...cluster, ...places }));
+    .tuple(nodesAlone(times, nodes, maxModes), severalSites(architecture, times, nodes))
+    .map(([cluster, sites]) => ({ ...cluster, ...sites }));
 }
 
 /** Generates any combination of cluster settings. */
-function anyCluster(architecture: Architecture, times: Times, nodes: number, mostModes: number): Arbitrary<Draft> {
+function anyCluster(architecture: Architecture, times: Times, nodes: number, maxModes: number): Arbitrary<SpecDraft> {
   return fc
     .tuple(
-      nodesAlone(times, nodes, mostModes),
+      nodesAlone(times, nodes, maxModes),
       severalSites(architecture, times, nodes),
-      upkeep(architecture, times),
+      maintenancePlans(architecture, times),
       severalPods(architecture, nodes),
     )
-    .map(([cluster, places, maintenance, pods]) => ({ ...cluster, ...places, maintenance, ...pods }));
+    .map(([cluster, sites, maintenance, pods]) => ({ ...cluster, ...sites, maintenance, ...pods }));
 }
 
 /** Generates pods for the design that has them, and nothing for the others. */
-function severalPods(architecture: Architecture, nodes: number): Arbitrary<Partial<Draft>> {
+function severalPods(architecture: Architecture, nodes: number): Arbitrary<Partial<SpecDraft>> {
   if (!architecture.placesPods) return fc.constant({});
   const pods = fc.record({
     count: fc.integer({ min: 1, max: nodes }),
@@ -164,11 +178,11 @@ function severalPods(architecture: Architecture, nodes: number): Arbitrary<Parti
   return fc.record({ pods });
 }
 
-function nodesAlone(times: Times, nodes: number, mostModes: number): Arbitrary<Draft> {
+function nodesAlone(times: Times, nodes: number, maxModes: number): Arbitrary<SpecDraft> {
   const delays = orImmediate(times);
   return fc.record({
     nodes: fc.constant(nodes),
-    classes: classes(times, nodes, mostModes),
+    classes: classes(times, nodes, maxModes),
     need: fc.option(fc.integer({ min: 1, max: nodes }), { nil: undefined }),
     spares: fc.option(fc.integer({ min: 0, max: nodes - 1 }), { nil: undefined }),
     load: fc.option(
@@ -215,8 +229,8 @@ function nodesAlone(times: Times, nodes: number, mostModes: number): Arbitrary<D
  * Generates rolling maintenance, which may replace components. It is rare, and absent from multi-site designs, because
  * it multiplies the states and would leave too few small chains.
  */
-function upkeep(architecture: Architecture, times: Times): Arbitrary<Draft["maintenance"]> {
-  if (spansSites(architecture)) return fc.constant(undefined);
+function maintenancePlans(architecture: Architecture, times: Times): Arbitrary<SpecDraft["maintenance"]> {
+  if (isMultiSiteArchitecture(architecture)) return fc.constant(undefined);
   const plan = fc.record({
     origin: fc.constant("patching"),
     every: times(200, 2000),
@@ -230,8 +244,8 @@ function upkeep(architecture: Architecture, times: Times): Arbitrary<Draft["main
 }
 
 /** Generates two sites that can be destroyed or go down, and a recovery between them, for multi-site designs only. */
-function severalSites(architecture: Architecture, times: Times, nodes: number): Arbitrary<Partial<Draft>> {
-  if (!spansSites(architecture) || nodes < 2) return fc.constant({});
+function severalSites(architecture: Architecture, times: Times, nodes: number): Arbitrary<Partial<SpecDraft>> {
+  if (!isMultiSiteArchitecture(architecture) || nodes < 2) return fc.constant({});
   const delays = orImmediate(times);
   const fails = fc.record({
     life: times(500, 5000),
@@ -267,11 +281,11 @@ function severalSites(architecture: Architecture, times: Times, nodes: number): 
   });
   const sites = fc.tuple(site("main", 0, first), site("other", first, nodes));
   const drawn = architecture.secondSite ? fc.record({ sites, recovery }) : fc.record({ sites });
-  return drawn as Arbitrary<Partial<Draft>>;
+  return drawn as Arbitrary<Partial<SpecDraft>>;
 }
 
 /** Returns the draft without anything that takes down several nodes at once. */
-export const withoutShocks = (draft: Draft): Draft => ({
+export const withoutShocks = (draft: SpecDraft): SpecDraft => ({
   ...draft,
   commonCause: undefined,
   maintenance: undefined,
@@ -279,8 +293,8 @@ export const withoutShocks = (draft: Draft): Draft => ({
 });
 
 /** Returns whether an architecture accepts a draft, and the service is up when everything is new. */
-function fits(architecture: Architecture, draft: Draft): boolean {
-  const spec = specOf(draft);
+function fits(architecture: Architecture, draft: SpecDraft): boolean {
+  const spec = buildSpec(draft);
   return architecture.complaints(spec).length === 0 && servesWhenNew(architecture, spec);
 }
 
@@ -292,14 +306,14 @@ function servesWhenNew(architecture: Architecture, spec: ClusterSpec): boolean {
 }
 
 /** Generates clusters of an architecture with arbitrary distributions, for tests that only simulate. */
-export const anyDraft = (architecture: Architecture): Arbitrary<Draft> =>
-  nodesOf(architecture, 6)
+export const anyDraft = (architecture: Architecture): Arbitrary<SpecDraft> =>
+  nodeCounts(architecture, 6)
     .chain((nodes) => anyCluster(architecture, anyTimes, nodes, 3))
     .filter((draft) => fits(architecture, draft));
 
 /** Generates clusters of an architecture that are exact Markov chains. */
-export const exponentialDraft = (architecture: Architecture): Arbitrary<Draft> =>
-  nodesOf(architecture, 4)
+export const exponentialDraft = (architecture: Architecture): Arbitrary<SpecDraft> =>
+  nodeCounts(architecture, 4)
     .chain((nodes) => anyCluster(architecture, exponentialTimes, nodes, 2))
     .filter((draft) => fits(architecture, draft));
 
@@ -307,10 +321,10 @@ export const exponentialDraft = (architecture: Architecture): Arbitrary<Draft> =
  * Generates clusters with base semantics: one node class with one failure mode, hot spares and exponential
  * distributions.
  */
-export function baseDraft(architecture: Architecture, cluster = anyCluster): Arbitrary<Draft> {
+export function baseDraft(architecture: Architecture, cluster = anyCluster): Arbitrary<SpecDraft> {
   // Each failback costs an outage, so an improvement could increase downtime by causing more of them.
-  const stays = ({ recovery }: Draft) => recovery && { ...recovery, failback: undefined };
-  const plain = (draft: Draft): Draft => ({
+  const stays = ({ recovery }: SpecDraft) => recovery && { ...recovery, failback: undefined };
+  const plain = (draft: SpecDraft): SpecDraft => ({
     ...draft,
     recovery: stays(draft),
     // With several pods per node, pods spread out as nodes return, so a service that needs all of them depends on more
@@ -322,7 +336,7 @@ export function baseDraft(architecture: Architecture, cluster = anyCluster): Arb
     maintenance: undefined,
     survivorsFailWhileDown: true,
   });
-  return nodesOf(architecture, 5)
+  return nodeCounts(architecture, 5)
     .chain((nodes) => cluster(architecture, exponentialTimes, nodes, 1))
     .map(plain)
     .filter((draft) => fits(architecture, draft));
@@ -337,39 +351,39 @@ const ordinary = (mode: ModeDraft): ModeDraft => ({
 });
 
 /** Generates the node counts that an architecture accepts, up to `max`. */
-function nodesOf(architecture: Architecture, most: number): Arbitrary<number> {
-  const accepted = Array.from({ length: most }, (_, i) => i + 1).filter((nodes) => {
+function nodeCounts(architecture: Architecture, max: number): Arbitrary<number> {
+  const accepted = Array.from({ length: max }, (_, i) => i + 1).filter((nodes) => {
     const [draft] = fc.sample(anyCluster(architecture, exponentialTimes, nodes, 1), { seed: 1, numRuns: 1 });
     return (
-      architecture.complaints(specOf({ ...draft, need: undefined, spares: undefined, load: undefined })).length === 0
+      architecture.complaints(buildSpec({ ...draft, need: undefined, spares: undefined, load: undefined })).length === 0
     );
   });
   return fc.constantFrom(...accepted);
 }
 
 /** Returns a distribution draft with its mean divided by `factor`. */
-export function quicker(law: LawDraft, factor: number): LawDraft {
-  return { ...law, mean: law.mean / factor };
+export function speedUp(draft: DistributionDraft, factor: number): DistributionDraft {
+  return { ...draft, mean: draft.mean / factor };
 }
 
 /** Returns the draft with `change` applied to every failure mode. */
-export function withModes(draft: Draft, change: (mode: ModeDraft) => ModeDraft): Draft {
+export function withModes(draft: SpecDraft, change: (mode: ModeDraft) => ModeDraft): SpecDraft {
   return { ...draft, classes: draft.classes.map((kind) => ({ ...kind, modes: kind.modes.map(change) })) };
 }
 
 /** Which side may continue in a partitioned cluster, and whether lost nodes are fenced. */
-export interface Policy {
+export interface MembershipPolicy {
   readonly quorum: "none" | "majority" | "majority with witness" | "votequorum, waiting for all" | "dynamic";
   readonly fencing: boolean | "watchdog";
 }
 
 const QUORUMS = ["none", "majority", "majority with witness", "votequorum, waiting for all", "dynamic"] as const;
-export const POLICIES: readonly Policy[] = [
+export const POLICIES: readonly MembershipPolicy[] = [
   ...QUORUMS.flatMap((quorum) => [false, true].map((fencing) => ({ quorum, fencing }))),
   { quorum: "majority", fencing: "watchdog" },
 ];
 
-function counted({ quorum }: Policy): "none" | "majority" | "votequorum" | "dynamic" {
+function getQuorumPolicy({ quorum }: MembershipPolicy): "none" | "majority" | "votequorum" | "dynamic" {
   if (quorum === "none") return "none";
   if (quorum.startsWith("majority")) return "majority";
   return quorum.startsWith("dynamic") ? "dynamic" : "votequorum";
@@ -379,7 +393,7 @@ function counted({ quorum }: Policy): "none" | "majority" | "votequorum" | "dyna
  * Generates clusters of at most three nodes with base semantics and the given policy, in two racks whose link fails
  * often. Fencing is reliable: if an attempt fails, an operator confirms that the node is off.
  */
-export function dividedDraft(architecture: Architecture, policy: Policy): Arbitrary<Draft> {
+export function partitionableDraft(architecture: Architecture, policy: MembershipPolicy): Arbitrary<SpecDraft> {
   const delays = orImmediate(exponentialTimes);
   const divided = fc.record({
     link: fc.record({ life: exponentialTimes(50, 500), repair: exponentialTimes(0.5, 20) }),
@@ -392,7 +406,7 @@ export function dividedDraft(architecture: Architecture, policy: Policy): Arbitr
   });
   return fc
     .tuple(
-      baseDraft(architecture, undisturbed).filter(({ nodes }) => nodes <= 3),
+      baseDraft(architecture, withoutMaintenance).filter(({ nodes }) => nodes <= 3),
       divided,
     )
     .map(([draft, { link, notice, stop, delay, action, success, witness }]) => ({
@@ -408,7 +422,7 @@ export function dividedDraft(architecture: Architecture, policy: Policy): Arbitr
         resync: { law: "exponential" as const, mean: 1 },
       },
       quorum: {
-        policy: counted(policy),
+        policy: getQuorumPolicy(policy),
         votequorum: { window: IMMEDIATE, waitForAll: true },
         commits: false,
         whenLost: policy.quorum === "none" ? ("ignore" as const) : ("stop" as const),
@@ -434,16 +448,23 @@ export function dividedDraft(architecture: Architecture, policy: Policy): Arbitr
     }));
 }
 
-const TROUBLES = ["split", "one-way", "bridge", "one", "majority"] as const;
+const PARTITION_KINDS = ["split", "one-way", "bridge", "one", "majority"] as const;
 
 /** Adds a recurring partition, whose kind cycles with `i`, and false suspicions of live nodes. */
-export function withTroubles(draft: Draft, i: number): Draft {
-  const kinds = TROUBLES.filter((kind) => draft.nodes > 2 || (kind !== "bridge" && kind !== "majority"));
+export function withNetworkFaults(draft: SpecDraft, i: number): SpecDraft {
+  const kinds = PARTITION_KINDS.filter((kind) => draft.nodes > 2 || (kind !== "bridge" && kind !== "majority"));
   const kind = kinds[i % kinds.length]!;
   const sides =
-    kind === "bridge" ? bridged(draft.nodes, (node) => node === 1) : against(draft.nodes, (node) => node === 0);
+    kind === "bridge"
+      ? createBridgePartitionSides(draft.nodes, (node) => node === 1)
+      : createSplitPartitionSides(draft.nodes, (node) => node === 0);
   const hours = (mean: number) => ({ law: "exponential" as const, mean });
-  const partition = { kind, sides: isDrawn(kind) ? undefined : sides, life: hours(40), repair: hours(4) };
+  const partition = {
+    kind,
+    sides: partitionHasRandomSides(kind) ? undefined : sides,
+    life: hours(40),
+    repair: hours(4),
+  };
   const link = { lossGood: 0.1, lossBad: 0.1, toBad: 0.5, toGood: 0.5 };
   const suspicion = { first: hours(20), again: hours(20), heard: hours(0.2), link };
   return { ...draft, network: { ...draft.network!, partitions: [partition], suspicion } };
@@ -452,9 +473,9 @@ export function withTroubles(draft: Draft, i: number): Draft {
 export const SEED = 2026;
 
 /** Returns options for a property test with a fixed seed, so that it always tries the same drafts. */
-export const runs = (numRuns: number) => ({ seed: SEED, numRuns: Math.ceil(numRuns) });
+export const runOptions = (numRuns: number) => ({ seed: SEED, numRuns: Math.ceil(numRuns) });
 
-export const modelOf = (architecture: Architecture, draft: Draft, scale = 1): Model =>
-  architecture.design(specOf(draft, scale)).model;
+export const buildDraftModel = (architecture: Architecture, draft: SpecDraft, scale = 1): Model =>
+  architecture.design(buildSpec(draft, scale)).model;
 
 export const isCluster = (model: Model): model is ClusterModel => "cluster" in model;

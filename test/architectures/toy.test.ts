@@ -1,23 +1,23 @@
 import { describe, expect, it } from "vitest";
 import type { Architecture } from "../../src/architectures/architecture.js";
-import { clusterModel } from "../../src/cluster/model.js";
-import { Mark } from "../../src/cluster/vocabulary.js";
+import { buildClusterModel } from "../../src/cluster/model.js";
+import { ObserverEventKind } from "../../src/cluster/vocabulary.js";
 import { exponential } from "../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../src/kernel/distributions/immediate.js";
 import { lognormal } from "../../src/kernel/distributions/lognormal.js";
-import type { Declare, Model } from "../../src/kernel/model.js";
-import { fieldView, layOut, type World } from "../../src/kernel/world.js";
-import { exactFigures } from "../../src/metrics/exact.js";
-import { simulatedFigures } from "../../src/metrics/simulated.js";
-import { levelVector, riseRates } from "../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../src/solvers/markov/stateSpace/enumerate.js";
-import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
-import type { Observation } from "../../src/solvers/simulation/observers/observation.js";
-import { answer } from "../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../src/study/method/ask.js";
-import { replicate } from "../../src/study/method/replications.js";
-import { scenario } from "../scenario/catalogue.js";
-import { specOf } from "./specs.js";
+import type { ActivityScheduler, Model } from "../../src/kernel/model.js";
+import { createWorldStateLayout, getStateFieldView, type WorldState } from "../../src/kernel/world.js";
+import { computeExactMetrics } from "../../src/metrics/exact.js";
+import { computeMonteCarloMetrics } from "../../src/metrics/simulated.js";
+import { getRewardVector, rewardIncreaseRates } from "../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
+import type { SimulationMeasurementSpec } from "../../src/solvers/simulation/observers/observation.js";
+import { evaluateDesign } from "../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/ask.js";
+import { runMonteCarloReplications } from "../../src/study/method/replications.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
+import { buildSpec } from "./specs.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;
@@ -30,15 +30,15 @@ const YEAR = 8766 * HOUR;
 const toy = { life: 100 * HOUR, repair: 5 * HOUR, coffee: 3 * HOUR, thirst: 0.3 };
 
 const BREAKS = 0;
-const MENDED = 1;
+const REPAIRED = 1;
 const LOOKS_AROUND = 2;
 const COFFEE_OVER = 3;
 const THIRSTY = 0;
 const FREE = 0;
-const MENDING = 1;
+const REPAIRING = 1;
 const DRINKING = 2;
 
-interface Workshop extends World {
+interface Workshop extends WorldState {
   readonly broken: Int32Array;
   readonly turn: Int32Array;
   readonly repairman: Int32Array;
@@ -46,7 +46,7 @@ interface Workshop extends World {
 }
 
 function workshop(): Model<Workshop> {
-  const layout = layOut([
+  const layout = createWorldStateLayout([
     { name: "shop", size: 1, fields: { repairman: "value", tickets: "label" } },
     { name: "machine", size: 2, fields: { broken: "value", turn: "rank" } },
   ]);
@@ -55,12 +55,12 @@ function workshop(): Model<Workshop> {
   const coffee = exponential({ mean: toy.coffee });
   const atOnce = immediate();
 
-  function takeNext(world: Workshop, declare: Declare): void {
+  function takeNext(world: Workshop, scheduler: ActivityScheduler): void {
     const waiting = [0, 1].filter((m) => world.turn[m] > 0).sort((a, b) => world.turn[a] - world.turn[b]);
     if (world.repairman[0] !== FREE || waiting.length === 0) return;
     world.turn[waiting[0]] = 0;
-    world.repairman[0] = MENDING;
-    declare.start(MENDED, waiting[0], repair);
+    world.repairman[0] = REPAIRING;
+    scheduler.start(REPAIRED, waiting[0], repair);
   }
 
   return {
@@ -79,33 +79,33 @@ function workshop(): Model<Workshop> {
       const cells = new Int32Array(layout.size);
       return {
         cells,
-        broken: fieldView(layout, cells, "machine", "broken"),
-        turn: fieldView(layout, cells, "machine", "turn"),
-        repairman: fieldView(layout, cells, "shop", "repairman"),
-        tickets: fieldView(layout, cells, "shop", "tickets"),
+        broken: getStateFieldView(layout, cells, "machine", "broken"),
+        turn: getStateFieldView(layout, cells, "machine", "turn"),
+        repairman: getStateFieldView(layout, cells, "shop", "repairman"),
+        tickets: getStateFieldView(layout, cells, "shop", "tickets"),
       };
     },
-    begin(_, declare) {
-      for (const machine of [0, 1]) declare.start(BREAKS, machine, life);
+    begin(_, scheduler) {
+      for (const machine of [0, 1]) scheduler.start(BREAKS, machine, life);
     },
-    fire(activity, machine, world, declare) {
+    fire(activity, machine, world, scheduler) {
       if (activity === BREAKS) {
         world.broken[machine] = 1;
         world.turn[machine] = ++world.tickets[0];
-        declare.mark(Mark.FAULT, machine);
-      } else if (activity === MENDED) {
+        scheduler.mark(ObserverEventKind.FAULT, machine);
+      } else if (activity === REPAIRED) {
         world.broken[machine] = 0;
-        declare.start(BREAKS, machine, life);
-        declare.start(LOOKS_AROUND, 0, atOnce);
+        scheduler.start(BREAKS, machine, life);
+        scheduler.start(LOOKS_AROUND, 0, atOnce);
         return;
       } else if (activity === LOOKS_AROUND) {
-        const thirsty = declare.choose(THIRSTY, 0, [toy.thirst, 1 - toy.thirst]) === 0;
+        const thirsty = scheduler.choose(THIRSTY, 0, [toy.thirst, 1 - toy.thirst]) === 0;
         world.repairman[0] = thirsty ? DRINKING : FREE;
-        if (thirsty) declare.start(COFFEE_OVER, 0, coffee);
+        if (thirsty) scheduler.start(COFFEE_OVER, 0, coffee);
       } else {
         world.repairman[0] = FREE;
       }
-      takeNext(world, declare);
+      takeNext(world, scheduler);
     },
     measure(world, levels) {
       const broken = world.broken[0] + world.broken[1];
@@ -114,7 +114,7 @@ function workshop(): Model<Workshop> {
       levels[3] = 1 - broken / 2;
     },
     attribute(world, seconds, sums, from) {
-      sums[from + (world.repairman[0] === MENDING ? 0 : 1)] += seconds;
+      sums[from + (world.repairman[0] === REPAIRING ? 0 : 1)] += seconds;
     },
   };
 }
@@ -148,19 +148,21 @@ describe("a custom model that is not a cluster", () => {
   const known = byHand();
 
   it("is solved exactly, although state-space generation knows nothing about it", () => {
-    const chain = enumerate(workshop());
-    const pi = steadyState(chain);
+    const chain = generateMarkovChain(workshop());
+    const pi = solveSteadyState(chain);
     expect(chain.states).toBe(6);
     expect(chain.approximated).toEqual([]);
-    expect(longRunMean(pi, levelVector(chain, 0)) / known.down).toBeCloseTo(1, 12);
-    expect(longRunMean(pi, levelVector(chain, 2)) / known.degraded).toBeCloseTo(1, 12);
-    expect(longRunMean(pi, levelVector(chain, 3)) / known.served).toBeCloseTo(1, 12);
-    expect((longRunMean(pi, riseRates(chain, levelVector(chain, 0))) * YEAR) / known.outagesPerYear).toBeCloseTo(1, 12);
+    expect(steadyStateMean(pi, getRewardVector(chain, 0)) / known.down).toBeCloseTo(1, 12);
+    expect(steadyStateMean(pi, getRewardVector(chain, 2)) / known.degraded).toBeCloseTo(1, 12);
+    expect(steadyStateMean(pi, getRewardVector(chain, 3)) / known.served).toBeCloseTo(1, 12);
+    expect(
+      (steadyStateMean(pi, rewardIncreaseRates(chain, getRewardVector(chain, 0))) * YEAR) / known.outagesPerYear,
+    ).toBeCloseTo(1, 12);
   });
 
   it("is simulated with confidence intervals that contain the hand-computed values", () => {
     const model = workshop();
-    const observation: Observation = {
+    const observation: SimulationMeasurementSpec = {
       warmup: 200 * HOUR,
       horizon: YEAR,
       unseenOutage: toy.repair,
@@ -168,25 +170,25 @@ describe("a custom model that is not a cluster", () => {
       rtoFrom: "disruption",
     };
     const plan = { seed: "toy", replications: 200, precision: 1, maxEvents: Infinity, level: 0.999 };
-    const figures = simulatedFigures(model, replicate(model, observation, plan), null, 0.999);
-    expect(figures.unavailability.low).toBeLessThan(known.down);
-    expect(figures.unavailability.high).toBeGreaterThan(known.down);
-    expect(figures.outagesPerYear.low).toBeLessThan(known.outagesPerYear);
-    expect(figures.outagesPerYear.high).toBeGreaterThan(known.outagesPerYear);
-    expect(figures.degraded.low).toBeLessThan(known.degraded);
-    expect(figures.degraded.high).toBeGreaterThan(known.degraded);
-    expect(figures.served.low).toBeLessThan(known.served);
-    expect(figures.served.high).toBeGreaterThan(known.served);
-    expect(figures.downtimeByPhase.coffee.low).toBeLessThan(known.inCoffee);
-    expect(figures.downtimeByPhase.coffee.high).toBeGreaterThan(known.inCoffee);
-    expect(figures.outageDuration?.count).toBeGreaterThan(1000);
+    const metrics = computeMonteCarloMetrics(model, runMonteCarloReplications(model, observation, plan), null, 0.999);
+    expect(metrics.unavailability.low).toBeLessThan(known.down);
+    expect(metrics.unavailability.high).toBeGreaterThan(known.down);
+    expect(metrics.outagesPerYear.low).toBeLessThan(known.outagesPerYear);
+    expect(metrics.outagesPerYear.high).toBeGreaterThan(known.outagesPerYear);
+    expect(metrics.degraded.low).toBeLessThan(known.degraded);
+    expect(metrics.degraded.high).toBeGreaterThan(known.degraded);
+    expect(metrics.served.low).toBeLessThan(known.served);
+    expect(metrics.served.high).toBeGreaterThan(known.served);
+    expect(metrics.downtimeByPhase.coffee.low).toBeLessThan(known.inCoffee);
+    expect(metrics.downtimeByPhase.coffee.high).toBeGreaterThan(known.inCoffee);
+    expect(metrics.outageDuration?.count).toBeGreaterThan(1000);
   });
 
   it("gives all exact metrics of a study", () => {
-    const figures = exactFigures(workshop(), YEAR);
-    expect(figures.unavailability.mean ?? 0).toBeCloseTo(known.down, 12);
-    expect((figures.downtimeByPhase.coffee.mean ?? 0) / known.inCoffee).toBeCloseTo(1, 12);
-    expect(figures.mission?.unreliability.mean).toBeGreaterThan(0.9);
+    const metrics = computeExactMetrics(workshop(), YEAR);
+    expect(metrics.unavailability.mean ?? 0).toBeCloseTo(known.down, 12);
+    expect((metrics.downtimeByPhase.coffee.mean ?? 0) / known.inCoffee).toBeCloseTo(1, 12);
+    expect(metrics.mission?.unreliability.mean).toBeGreaterThan(0.9);
   });
 });
 
@@ -199,7 +201,7 @@ const mirroredPair: Architecture = {
   complaints: ({ nodes }) =>
     nodes === 2 ? [] : [{ path: "nodes", message: `a pair is 2 nodes, not ${nodes}`, suggestion: "leave nodes out" }],
   design: (spec) => ({
-    model: clusterModel({ ...spec, slots: 2, need: 1, hosting: "shared" }),
+    model: buildClusterModel({ ...spec, slots: 2, need: 1, hosting: "shared" }),
     understood: "2 mirrored nodes",
     recoveryPoint: "shared",
     buys: { clusteredNodes: 2, loadBalancers: 0, dataCopies: 1, backup: false, staffHours: 20 },
@@ -208,7 +210,7 @@ const mirroredPair: Architecture = {
 
 describe("a toy architecture as a plain object", () => {
   const at = (law: "exponential" | "immediate", mean = 0) => ({ law, mean });
-  const spec = specOf({
+  const spec = buildSpec({
     nodes: 2,
     classes: [
       {
@@ -243,19 +245,34 @@ describe("a toy architecture as a plain object", () => {
     const rho = 10 / 1000;
     const known = (2 * rho * rho) / (1 + 2 * rho + 2 * rho * rho);
     const { model } = mirroredPair.design(spec);
-    expect((exactFigures(model, YEAR).unavailability.mean ?? 0) / known).toBeCloseTo(1, 12);
-    const observation: Observation = { warmup: 200 * HOUR, horizon: 10 * YEAR, rto: HOUR, rtoFrom: "disruption" };
+    expect((computeExactMetrics(model, YEAR).unavailability.mean ?? 0) / known).toBeCloseTo(1, 12);
+    const observation: SimulationMeasurementSpec = {
+      warmup: 200 * HOUR,
+      horizon: 10 * YEAR,
+      rto: HOUR,
+      rtoFrom: "disruption",
+    };
     const plan = { seed: "pair", replications: 200, precision: 1, maxEvents: Infinity, level: 0.999 };
-    const { low, high } = simulatedFigures(model, replicate(model, observation, plan), null, 0.999).unavailability;
+    const { low, high } = computeMonteCarloMetrics(
+      model,
+      runMonteCarloReplications(model, observation, plan),
+      null,
+      0.999,
+    ).unavailability;
     expect(low).toBeLessThan(known);
     expect(high).toBeGreaterThan(known);
   });
 
   it("gets a full result, including costs and verdicts, without being registered", () => {
-    const asked = scenario("architecture: active-passive\nhorizon: 5y\nobjectives: {rto: 1h}\nseed: toy\n");
-    const design = mirroredPair.design(asked.spec);
-    const exact = answer(asked, design, { ...DEFAULT_ASK, method: "exact" });
-    const simulated = answer(asked, design, { ...DEFAULT_ASK, method: "crude", replications: 50, mttfEvents: 20_000 });
+    const input = parseValidScenario("architecture: active-passive\nhorizon: 5y\nobjectives: {rto: 1h}\nseed: toy\n");
+    const design = mirroredPair.design(input.spec);
+    const exact = evaluateDesign(input, design, { ...DEFAULT_RUN_OPTIONS, method: "exact" });
+    const simulated = evaluateDesign(input, design, {
+      ...DEFAULT_RUN_OPTIONS,
+      method: "crude",
+      replications: 50,
+      mttfEvents: 20_000,
+    });
     expect(exact.understood).toBe("2 mirrored nodes");
     expect(simulated.cost?.lines.length).toBeGreaterThan(0);
     expect(simulated.rto?.objective).toBe(HOUR);
@@ -268,6 +285,6 @@ describe("a toy architecture as a plain object", () => {
     const [mode] = kind.modes;
     const slowly = { ...mode, repair: lognormal({ mean: 10 * HOUR, sigma: 1 }) };
     const { model } = mirroredPair.design({ ...spec, classes: [{ ...kind, modes: [slowly] }] });
-    expect(exactFigures(model, YEAR).notes.join()).toContain("the lognormal law of repair");
+    expect(computeExactMetrics(model, YEAR).notes.join()).toContain("the lognormal law of repair");
   });
 });

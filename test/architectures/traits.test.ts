@@ -1,21 +1,21 @@
 import { expect, it } from "vitest";
-import { questionFrom } from "../../src/api/given.js";
+import { parseDesignScenario } from "../../src/api/given.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import type { ClusterModel } from "../../src/cluster/model.js";
-import { doesOneJob, spansSites } from "../../src/cluster/traits.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../src/cluster/traits.js";
 
 /** Other code relies on a design's declared traits, and would be silently wrong if its model behaved differently. */
 it.each(ARCHITECTURES)("$name declares the traits that its model has", (architecture) => {
-  const { scenario, design } = questionFrom({ architecture: architecture.name }, {});
-  const { plant } = (design.model as ClusterModel).cluster;
-  const { slots, hosting, membership, room, restart, recovery, rebuild } = plant;
+  const { scenario, design } = parseDesignScenario({ architecture: architecture.name }, {});
+  const { config } = (design.model as ClusterModel).cluster;
+  const { slots, hosting, membership, room, restart, recovery, rebuild } = config;
   const isMajority = membership?.quorum.commits ?? false;
   const declared = {
     failsOver: architecture.failsOver ?? false,
     majorityDecides: architecture.majorityDecides ?? false,
     placesPods: architecture.placesPods ?? false,
-    doesOneJob: doesOneJob(architecture),
-    spansSites: spansSites(architecture),
+    doesOneJob: runsSingleJob(architecture),
+    spansSites: isMultiSiteArchitecture(architecture),
     secondSite: architecture.secondSite !== undefined,
   };
   expect(declared, "as the plant has them").toEqual({

@@ -3,19 +3,19 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Resvg } from "@resvg/resvg-js";
 import { describe, expect, it } from "vitest";
-import { hasim } from "./hasim.js";
+import { runHasim } from "./hasim.js";
 
 const drill = ["drill", "--platform", "etcd", "--fault", "kill", "--trials", "20"];
 
-async function drawn(name: string, ...flags: string[]): Promise<Buffer> {
+async function writeChart(name: string, ...flags: string[]): Promise<Buffer> {
   const file = join(mkdtempSync(join(tmpdir(), "hasim-charts-")), name);
-  const { code, stderr } = await hasim([...drill, "--chart", file, ...flags]);
+  const { code, stderr } = await runHasim([...drill, "--chart", file, ...flags]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   return readFileSync(file);
 }
 
 /** Counts the dark and light pixels in the strip that contains the title. */
-function strip(png: Buffer) {
+function countTitlePixels(png: Buffer) {
   const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
   const image = `<image width="${width}" height="${height}" href="data:image/png;base64,${png.toString("base64")}"/>`;
   const { pixels } = new Resvg(
@@ -31,22 +31,22 @@ function strip(png: Buffer) {
 
 describe("--chart", () => {
   it.concurrent("renders a PNG with text, whatever fonts are installed", async () => {
-    const { dark, light } = strip(await drawn("c.png"));
+    const { dark, light } = countTitlePixels(await writeChart("c.png"));
     expect(dark).toBeGreaterThan(1000);
     expect(light).toBeGreaterThan(10 * dark);
   });
 
   it.concurrent("renders a dark theme with --dark", async () => {
-    const { dark, light } = strip(await drawn("c.png", "--dark"));
+    const { dark, light } = countTitlePixels(await writeChart("c.png", "--dark"));
     expect(light).toBeGreaterThan(1000);
     expect(dark).toBeGreaterThan(10 * light);
   });
 
   it.concurrent("writes a self-contained HTML page, and a Vega-Lite specification", async () => {
-    const page = String(await drawn("c.html"));
+    const page = String(await writeChart("c.html"));
     expect(page).toContain("prefers-color-scheme: dark");
     expect(page).not.toMatch(/<(script|link rel="stylesheet"|img)/);
-    expect(JSON.parse(String(await drawn("c.vl.json")))).toMatchObject({
+    expect(JSON.parse(String(await writeChart("c.vl.json")))).toMatchObject({
       $schema: expect.stringContaining("vega-lite"),
       title: { text: ["etcd, kill"] },
     });
@@ -55,15 +55,15 @@ describe("--chart", () => {
   it.concurrent.each([
     [["--chart", "c.jpg"], /^c\.jpg: is written as \.svg or \.png or \.html or \.vl\.json; try "c\.svg"/],
     [["--dark"], /^--dark: is about a chart, and none is asked for/],
-  ])("rejects %j before running the drill", async (flags, complaint) => {
-    const { code, stderr, files } = await hasim([...drill, ...flags]);
+  ])("rejects %j before running the drill", async (flags, message) => {
+    const { code, stderr, files } = await runHasim([...drill, ...flags]);
     expect({ code, files }).toEqual({ code: 2, files: [] });
-    expect(stderr).toMatch(complaint);
+    expect(stderr).toMatch(message);
   });
 
   it.concurrent("lists the available charts if the requested one does not exist", async () => {
-    const words = ["run", "--arch", "single", "--replications", "20", "--chart", "c.svg", "--draw", "layout"];
-    const { code, stderr } = await hasim(words);
+    const argv = ["run", "--arch", "single", "--replications", "20", "--chart", "c.svg", "--draw", "layout"];
+    const { code, stderr } = await runHasim(argv);
     expect(code).toBe(2);
     expect(stderr).toMatch(
       /^--draw: this answer has nothing for "layout"; try "causes or outages or years or forecast"/,

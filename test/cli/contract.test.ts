@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { hasim, hasimAlone } from "./hasim.js";
+import { runHasim, spawnHasim } from "./hasim.js";
 
 const scenario = (name: string) => fileURLToPath(new URL(`../../scenarios/${name}`, import.meta.url));
 
 describe("the command line's contract", () => {
   it.concurrent("the same seed gives identical output, and another seed different output", async () => {
-    const ask = (seed: string, by = hasim) => by(["run", "--arch", "active-passive", "--json", "--seed", seed]);
-    const [a, again, b] = await Promise.all([ask("a"), ask("a", hasimAlone), ask("b")]);
+    const run = (seed: string, by = runHasim) => by(["run", "--arch", "active-passive", "--json", "--seed", seed]);
+    const [a, again, b] = await Promise.all([run("a"), run("a", spawnHasim), run("b")]);
     expect(again.stdout).toBe(a.stdout);
     expect(b.stdout).not.toBe(a.stdout);
     expect(a.code).toBe(0);
@@ -17,32 +17,32 @@ describe("the command line's contract", () => {
   it.concurrent("a run stopped by its event limit can be reproduced with the replication count it prints", {
     tags: "deep",
   }, async () => {
-    const words = ["run", "--arch", "n+1", "--json", "--precision", "1%", "--max-events", "10000"];
-    const auto = JSON.parse((await hasim(words)).stdout);
-    const replayed = JSON.parse((await hasim([...words, "--replications", String(auto.replications)])).stdout);
+    const argv = ["run", "--arch", "n+1", "--json", "--precision", "1%", "--max-events", "10000"];
+    const auto = JSON.parse((await runHasim(argv)).stdout);
+    const replayed = JSON.parse((await runHasim([...argv, "--replications", String(auto.replications)])).stdout);
     expect(auto.cut).toBe(true);
     expect(replayed.unavailability).toEqual(auto.unavailability);
   });
 
   it.concurrent("a run stopped by its time limit can be reproduced byte for byte", { tags: "deep" }, async () => {
-    const words = ["run", "--arch", "n+1", "--precision", "0.1%", "--json"];
-    const timed = await hasim([...words, "--max-time", "1s"]);
+    const argv = ["run", "--arch", "n+1", "--precision", "0.1%", "--json"];
+    const timed = await runHasim([...argv, "--max-time", "1s"]);
     const { cut, replications } = JSON.parse(timed.stdout);
     expect(cut).toBe(true);
-    expect((await hasim([...words, "--replications", String(replications)])).stdout).toBe(timed.stdout);
+    expect((await runHasim([...argv, "--replications", String(replications)])).stdout).toBe(timed.stdout);
   });
 
   it.concurrent("exits with 1 if an objective is missed, and with 0 if it is met", async () => {
-    const judged = (rto: string) => hasim(["run", "--arch", "active-passive", "--rto", rto, "--json"]);
-    const [missed, met] = await Promise.all([judged("5s"), judged("4d")]);
+    const runWithRto = (rto: string) => runHasim(["run", "--arch", "active-passive", "--rto", rto, "--json"]);
+    const [missed, met] = await Promise.all([runWithRto("5s"), runWithRto("4d")]);
     expect([missed.code, JSON.parse(missed.stdout).rto.verdict]).toEqual([1, "missed"]);
     expect([met.code, JSON.parse(met.stdout).rto.verdict]).toEqual([0, "met"]);
   });
 
   it.concurrent("solve and run agree within the simulation's confidence interval", { tags: "deep" }, async () => {
     const [exact, simulated] = await Promise.all(
-      [["solve"], ["run", "--method", "crude"]].map(async (words) =>
-        JSON.parse((await hasim([...words, scenario("reference/L2.yaml"), "--json"])).stdout),
+      [["solve"], ["run", "--method", "crude"]].map(async (argv) =>
+        JSON.parse((await runHasim([...argv, scenario("reference/L2.yaml"), "--json"])).stdout),
       ),
     );
     expect(exact.unavailability.low).toBe(exact.unavailability.high);
@@ -52,7 +52,7 @@ describe("the command line's contract", () => {
 
   it.concurrent("never prints an availability of 100% or an estimate of 0 ± 0", async () => {
     const quiet = "architecture: active-passive\nnode: {failures: {hardware: {life: 900y, repair: 1h}}}\nhorizon: 1y\n";
-    const { stdout } = await hasim(["run", "s.yaml", "--replications", "30", "--json"], { "s.yaml": quiet });
+    const { stdout } = await runHasim(["run", "s.yaml", "--replications", "30", "--json"], { "s.yaml": quiet });
     const result = JSON.parse(stdout);
     expect(result.availability.mean).toBeNull();
     expect(result.availability.low).toBeLessThan(1);
@@ -61,8 +61,8 @@ describe("the command line's contract", () => {
   });
 
   it.concurrent("compare uses common random numbers for all designs and writes a chart", { tags: "deep" }, async () => {
-    const words = ["compare", "--arch", "active-passive,single", "--chart", "c.svg", "--csv", "c.csv", "--json"];
-    const { code, stdout, files } = await hasim(words);
+    const argv = ["compare", "--arch", "active-passive,single", "--chart", "c.svg", "--csv", "c.csv", "--json"];
+    const { code, stdout, files } = await runHasim(argv);
     const { results, differences } = JSON.parse(stdout);
     expect(code).toBe(0);
     expect(files).toEqual(["c.csv", "c.svg"]);
@@ -83,7 +83,7 @@ describe("the command line's contract", () => {
       "takeover: immediate",
       "coverage: 100%",
     ].join("\n");
-    const { stdout } = await hasim(["run", "s.yaml", "--method", "accelerated", "--json"], { "s.yaml": text });
+    const { stdout } = await runHasim(["run", "s.yaml", "--method", "accelerated", "--json"], { "s.yaml": text });
     const { method, unavailability } = JSON.parse(stdout);
     // With independent repair, only q = MTTR/(MTTF + MTTR) matters. U = Σ_{j>2} C(5, j) q^j (1 − q)^{5 − j}.
     const q = 1 / 8761;
@@ -96,11 +96,11 @@ describe("the command line's contract", () => {
 
   it.concurrent("--version prints the package's version without loading anything", async () => {
     const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
-    expect((await hasimAlone(["--version"])).stdout).toBe(`${version}\n`);
+    expect((await spawnHasim(["--version"])).stdout).toBe(`${version}\n`);
   });
 
   it.concurrent("nines gives 8.77 h a year for 99.9%, 52.6 min for 99.99% and 5.26 min for 99.999%", async () => {
-    const { rows } = JSON.parse((await hasim(["nines", "--json"])).stdout);
+    const { rows } = JSON.parse((await runHasim(["nines", "--json"])).stdout);
     const year = (share: number) =>
       rows.find((row: { availability: number }) => Math.abs(row.availability - share) < 1e-9);
     expect(year(0.999).perYear / 3600).toBeCloseTo(8.766, 9);

@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { hasim } from "./hasim.js";
+import { runHasim } from "./hasim.js";
 
 const folder = (name: string) => fileURLToPath(new URL(`../../scenarios/${name}/`, import.meta.url));
-const filesIn = (name: string) =>
+const listScenarios = (name: string) =>
   readdirSync(folder(name))
     .filter((file) => file.endsWith(".yaml"))
     .map((file) => folder(name) + file);
@@ -17,8 +17,8 @@ const ETCD_CLIENTS = ["clients.silenceTo", "clients.retry"];
 
 describe("hasim drill", () => {
   it.concurrent("needs no file, and gives identical output for the same seed", async () => {
-    const ask = (seed: string) => hasim([...kill, "--trials", "200", "--seed", seed, "--json"]);
-    const [a, again, b] = await Promise.all([ask("a"), ask("a"), ask("b")]);
+    const run = (seed: string) => runHasim([...kill, "--trials", "200", "--seed", seed, "--json"]);
+    const [a, again, b] = await Promise.all([run("a"), run("a"), run("b")]);
     expect(a.code).toBe(0);
     expect(again.stdout).toBe(a.stdout);
     expect(b.stdout).not.toBe(a.stdout);
@@ -38,8 +38,8 @@ describe("hasim drill", () => {
 
   it.concurrent("accepts individual settings, including nested ones", async () => {
     const [etcd, ring] = await Promise.all([
-      hasim([...kill, "--set", "heartbeat=500ms", "--set", "election=5s", "--trials", "50", "--json"]),
-      hasim([
+      runHasim([...kill, "--set", "heartbeat=500ms", "--set", "election=5s", "--trials", "50", "--json"]),
+      runHasim([
         "drill",
         "--platform",
         "pacemaker",
@@ -65,9 +65,9 @@ describe("hasim drill", () => {
   });
 
   it.concurrent("exits with 1 if a threshold fails, and writes JUnit XML", async () => {
-    const words = [...kill, "--trials", "300", "--threshold", "ttr p99 < 1s", "--threshold", "ttd max < 1h"];
+    const args = [...kill, "--trials", "300", "--threshold", "ttr p99 < 1s", "--threshold", "ttd max < 1h"];
     const junit = join(mkdtempSync(join(tmpdir(), "hasim-junit-")), "drill.xml");
-    const { code, stdout } = await hasim([...words, "--junit", junit]);
+    const { code, stdout } = await runHasim([...args, "--junit", junit]);
     expect(code).toBe(1);
     expect(stdout).toMatch(/✗ {2}ttr p99 < 1s/);
     expect(stdout).toMatch(/✓ {2}ttd max < 1h/);
@@ -77,8 +77,8 @@ describe("hasim drill", () => {
   it.concurrent("runs a scenario file, with flags overriding it", async () => {
     const file = `${folder("drills")}sentinel-default-timeout.yaml`;
     const [asIs, sooner] = await Promise.all([
-      hasim(["drill", file, "--json"]),
-      hasim(["drill", file, "--set", "downAfter=5s", "--rto", "10s", "--trials", "100", "--json"]),
+      runHasim(["drill", file, "--json"]),
+      runHasim(["drill", file, "--set", "downAfter=5s", "--rto", "10s", "--trials", "100", "--json"]),
     ]);
     expect([asIs.code, JSON.parse(asIs.stdout).thresholds[0].expression]).toEqual([1, "ttrClients p95 < 30s"]);
     expect([sooner.code, JSON.parse(sooner.stdout).thresholds[0].expression]).toEqual([0, "ttrClients p95 < 10s"]);
@@ -87,12 +87,12 @@ describe("hasim drill", () => {
   it.concurrent("reports when clients recover, using their own settings, and applies the RTO to them by default", {
     tags: "deep",
   }, async () => {
-    const words = ["drill", "--platform", "keepalived", "--fault", "stop", "--rto", "1s"];
-    const slow = [...words, "--set", "clients.retry=10s"];
+    const args = ["drill", "--platform", "keepalived", "--fault", "stop", "--rto", "1s"];
+    const slow = [...args, "--set", "clients.retry=10s"];
     const [clients, server, wrong] = await Promise.all([
-      hasim([...slow, "--json"]),
-      hasim([...slow, "--rto-at", "server", "--json"]),
-      hasim([...words, "--set", "clients.retryMost=500ms", "--set", "clients.rety=1s"]),
+      runHasim([...slow, "--json"]),
+      runHasim([...slow, "--rto-at", "server", "--json"]),
+      runHasim([...args, "--set", "clients.retryMost=500ms", "--set", "clients.rety=1s"]),
     ]);
     const [held, loose] = [JSON.parse(clients.stdout), JSON.parse(server.stdout)];
     expect([clients.code, server.code]).toEqual([1, 0]);
@@ -109,8 +109,8 @@ describe("hasim drill", () => {
 
   it.concurrent("reports the settings that the platform changes, and uses the changed values", async () => {
     const patroni = ["drill", "--platform", "patroni", "--fault", "kill"];
-    const words = [...patroni, "--set", "ttl=1s", "--set", "loopWait=1s", "--set", "retryTimeout=0s"];
-    const [text, json] = await Promise.all([hasim(words), hasim([...words, "--json"])]);
+    const args = [...patroni, "--set", "ttl=1s", "--set", "loopWait=1s", "--set", "retryTimeout=0s"];
+    const [text, json] = await Promise.all([runHasim(args), runHasim([...args, "--json"])]);
     expect(text.stdout).toMatch(
       /Settings not used as given\n.*retryTimeout 0s is used as 3s[\s\S]*ttl 1s is used as 20s/,
     );
@@ -132,8 +132,8 @@ describe("hasim drill", () => {
     const cut = ["drill", "--platform", "patroni", "--fault", "dcs-cut", "--for", "14.8s", "--json"];
     const set = (...settings: string[]) => settings.flatMap((setting) => ["--set", setting]);
     const [short, long] = await Promise.all([
-      hasim([...cut, ...set("ttl=30s", "loopWait=10s", "retryTimeout=30s")]),
-      hasim([...cut, ...set("ttl=60s", "loopWait=10s", "retryTimeout=20s")]),
+      runHasim([...cut, ...set("ttl=30s", "loopWait=10s", "retryTimeout=30s")]),
+      runHasim([...cut, ...set("ttl=60s", "loopWait=10s", "retryTimeout=20s")]),
     ]);
     const [demoted, ridden] = [JSON.parse(short.stdout), JSON.parse(long.stdout)];
     expect(demoted).toMatchObject({ fault: "dcsCut", lasts: 14.8, unharmed: 0, notRecovered: 0 });
@@ -142,7 +142,7 @@ describe("hasim drill", () => {
   });
 
   it.concurrent("run also warns about changed settings", { tags: "deep" }, async () => {
-    const words = [
+    const args = [
       "run",
       "--arch",
       "active-passive",
@@ -153,7 +153,7 @@ describe("hasim drill", () => {
       "--replications",
       "20",
     ];
-    const [text, json] = await Promise.all([hasim(words), hasim([...words, "--json"])]);
+    const [text, json] = await Promise.all([runHasim(args), runHasim([...args, "--json"])]);
     expect(text.stdout).toMatch(/warning: platform patroni: ttl 1s is used as 20s/);
     expect(
       JSON.parse(json.stdout)
@@ -163,7 +163,7 @@ describe("hasim drill", () => {
   });
 
   it.concurrent("models lists a platform's settings with their sources", async () => {
-    const { stdout } = await hasim(["models", "platforms.etcd", "--json"]);
+    const { stdout } = await runHasim(["models", "platforms.etcd", "--json"]);
     const ids = JSON.parse(stdout).map(({ id }: { id: string }) => id);
     const { rules } = JSON.parse(stdout).find(({ id }: { id: string }) => id === "platforms.etcd.election");
     expect(rules).toContainEqual({
@@ -181,7 +181,7 @@ describe("hasim drill", () => {
 
 describe("hasim verify on drills", () => {
   it.concurrent.each(["measured", "drills"])("passes scenarios/%s", { tags: "deep" }, async (name) => {
-    const { code, stdout, stderr } = await hasim(["verify", ...filesIn(name), "--json"]);
+    const { code, stdout, stderr } = await runHasim(["verify", ...listScenarios(name), "--json"]);
     const misses = JSON.parse(stdout).files.flatMap(
       ({ file, checks }: { file: string; checks: { verdict: string }[] }) =>
         checks.filter(({ verdict }) => verdict !== "pass").map((check) => ({ file, ...check })),
@@ -193,14 +193,14 @@ describe("hasim verify on drills", () => {
   it.concurrent("fails a wrong expected value", async () => {
     const text =
       "drill: {platform: keepalived, fault: stop, trials: 50}\nexpect: [{figure: timeToRecover.p50, between: [1s, 2s]}]\n";
-    const { code, stdout } = await hasim(["verify", "s.yaml"], { "s.yaml": text });
+    const { code, stdout } = await runHasim(["verify", "s.yaml"], { "s.yaml": text });
     expect(code).toBe(1);
     expect(stdout).toContain("miss timeToRecover.p50 (simulated): expected 1 to 2, is 0.6094");
   });
 });
 
 const drill = "drill: {platform: etcd, fault: kill}\n";
-const wrong: [what: string, words: string[], files: Record<string, string>, says: RegExp][] = [
+const INVALID_CASES: [what: string, words: string[], files: Record<string, string>, says: RegExp][] = [
   ["nothing to strike", ["drill"], {}, /^--platform: say what to strike/m],
   ["no fault", ["drill", "--platform", "etcd"], {}, /^--fault: say what befalls it/m],
   [
@@ -274,10 +274,10 @@ const wrong: [what: string, words: string[], files: Record<string, string>, says
 ];
 
 describe("invalid input gets a one-sentence error with its location, exit code 2 and no other output", () => {
-  for (const [what, words, files, says] of wrong) {
+  for (const [what, args, files, pattern] of INVALID_CASES) {
     it.concurrent(what, async () => {
-      const { code, stdout, stderr, files: left } = await hasim(words, files);
-      expect(stderr).toMatch(says);
+      const { code, stdout, stderr, files: left } = await runHasim(args, files);
+      expect(stderr).toMatch(pattern);
       expect(stderr).not.toMatch(/^\s+at /m);
       expect({ code, stdout, left }).toEqual({ code: 2, stdout: "", left: Object.keys(files) });
     });

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, it, test } from "vitest";
-import { somewhere } from "./hasim.js";
+import { createTempFolder } from "./hasim.js";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const start = (file: string) =>
@@ -26,13 +26,13 @@ describe("the hasim command", () => {
   it.each([
     ["installed", [], "Install it once more with them: npm install --ignore-scripts=false"],
     ["a clone", ["src"], "npm install --ignore-scripts && npm run build"],
-  ])("says what to do if the package was not built: %s", async (_, folders, says) => {
-    const folder = somewhere();
+  ])("says what to do if the package was not built: %s", async (_, folders, pattern) => {
+    const folder = createTempFolder();
     for (const name of folders) mkdirSync(join(folder, name));
     cpSync(join(root, "bin"), join(folder, "bin"), { recursive: true });
     const stderr = expect.stringMatching(/^hasim is installed but not built.*\n$/);
     const ended = await start(join(folder, "bin/hasim.js"));
     expect(ended).toMatchObject({ code: 3, stderr });
-    expect(ended).toMatchObject({ stderr: expect.stringContaining(says) });
+    expect(ended).toMatchObject({ stderr: expect.stringContaining(pattern) });
   });
 });

@@ -1,32 +1,32 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { hasim } from "./hasim.js";
+import { runHasim } from "./hasim.js";
 
 const scenario = (name: string) => fileURLToPath(new URL(`../../scenarios/${name}`, import.meta.url));
 
 describe("hasim export", () => {
   it.concurrent("prints a PRISM model, or writes it with a properties file", async () => {
-    const words = ["export", scenario("reference/L1.yaml"), "--to", "prism"];
-    const [printed, written] = await Promise.all([hasim(words), hasim([...words, "--out", "pair.sm"])]);
+    const args = ["export", scenario("reference/L1.yaml"), "--to", "prism"];
+    const [printed, written] = await Promise.all([runHasim(args), runHasim([...args, "--out", "pair.sm"])]);
     expect([printed.code, written.code, written.stdout]).toEqual([0, 0, ""]);
     expect(printed.stdout).toMatch(/^\/\/ One server works.*\nctmc\n.*^\/\/ "mttf": R\{"time"\}=\? \[ F "down" \];$/ms);
     expect(written.files).toEqual(["pair.props", "pair.sm"]);
   });
 
   it.concurrent("explains why a model cannot be exported readably, suggests an alternative, and writes nothing", async () => {
-    const words = ["export", scenario("old-and-new-servers.yaml"), "--to", "prism", "--out", "x.sm"];
-    const { code, stderr, files } = await hasim(words);
+    const args = ["export", scenario("old-and-new-servers.yaml"), "--to", "prism", "--out", "x.sm"];
+    const { code, stderr, files } = await runHasim(args);
     expect([code, files]).toEqual([2, []]);
     expect(stderr).toMatch(/2 classes.*--to prism-explicit --out/s);
   });
 
   it.concurrent("exports the explicit state space of any design, writing all files or none", async () => {
-    const words = ["export", scenario("backup-and-restore-nightly-report.yaml"), "--to", "prism-explicit"];
+    const args = ["export", scenario("backup-and-restore-nightly-report.yaml"), "--to", "prism-explicit"];
     const [all, blocked, nameless] = await Promise.all([
-      hasim([...words, "--out", "n"]),
-      hasim([...words, "--out", "no/n"]),
-      hasim(words),
+      runHasim([...args, "--out", "n"]),
+      runHasim([...args, "--out", "no/n"]),
+      runHasim(args),
     ]);
     expect(all.files).toEqual(["n.lab", "n.props", "n.sta", "n.tra", "n1.srew", "n2.srew", "n3.srew", "n4.srew"]);
     expect([blocked.code, blocked.files, nameless.code]).toEqual([2, [], 2]);
@@ -34,7 +34,7 @@ describe("hasim export", () => {
   });
 
   it.concurrent("prints the resolved scenario as JSON", async () => {
-    const { stdout } = await hasim(["export", scenario("reference/L4.yaml"), "--to", "json"]);
+    const { stdout } = await runHasim(["export", scenario("reference/L4.yaml"), "--to", "json"]);
     const { understood, spec } = JSON.parse(stdout);
     expect(understood).toBe("1 active + 1 standby");
     const takeover = { law: "exponential, mean 30 s", coverage: 0.95, manual: "exponential, mean 1 h" };
@@ -42,7 +42,7 @@ describe("hasim export", () => {
   });
 
   it.concurrent("shows in its help and in the PRISM docs how to check a metric", async () => {
-    const { stdout } = await hasim(["export", "--help"]);
+    const { stdout } = await runHasim(["export", "--help"]);
     const page = readFileSync(scenario("../docs/prism.md"), "utf8");
     for (const text of [stdout, page]) {
       expect(text).toContain("--to prism --out");

@@ -1,61 +1,71 @@
 import { describe, expect, it } from "vitest";
-import { type Asker, interview } from "../../src/cli/init/interview.js";
+import { type Prompter, runScenarioWizard } from "../../src/cli/init/interview.js";
 import { check, plan, simulate } from "../../src/index.js";
-import { hasim } from "./hasim.js";
+import { runHasim } from "./hasim.js";
 
 /**
  * Creates a prompter that answers questions containing a given phrase. Other questions get an empty answer or the first
  * choice.
  */
-function person(answers: Readonly<Record<string, string>>) {
-  const complaints: string[] = [];
+function createFakeUser(answers: Readonly<Record<string, string>>) {
+  const validationErrors: string[] = [];
   const answerTo = (question: string) => Object.entries(answers).find(([word]) => question.includes(word))?.[1];
-  const asker: Asker = {
+  const prompter: Prompter = {
     choose: async (question, options) => answerTo(question) ?? options[0]!.value,
-    write: async (question, example, complaint) => {
+    input: async (question, example, validate) => {
       const text = answerTo(question) ?? "";
-      const wrong = complaint(text);
-      if (wrong === undefined) return text;
-      complaints.push(wrong);
+      const error = validate(text);
+      if (error === undefined) return text;
+      validationErrors.push(error);
       return example;
     },
   };
-  return { asker, complaints };
+  return { asker: prompter, complaints: validationErrors };
 }
 
 describe("the interview for a scenario", () => {
   it("writes each answer with a comment, and the result can be planned", { tags: "deep" }, async () => {
-    const { asker, complaints } = person({ "how soon": "48h", "outage cost": "$20/h" });
-    const { aim, text } = await interview(asker);
-    expect([aim, complaints, check(text)]).toEqual(["plan", [], []]);
+    const { asker: prompter, complaints: validationErrors } = createFakeUser({
+      "how soon": "48h",
+      "outage cost": "$20/h",
+    });
+    const { aim, text } = await runScenarioWizard(prompter);
+    expect([aim, validationErrors, check(text)]).toEqual(["plan", [], []]);
     expect(text).toMatch(/rto: 48h # .*RTO/);
     expect(plan(text, { "needs.constraints.maxNodes": "2" }).recommendation?.strategy).toBe("dr");
   });
 
   it("asks about sites only if relevant, and asks for the platform", async () => {
-    const { asker, complaints } = person({
+    const { asker: prompter, complaints: validationErrors } = createFakeUser({
       "how soon": "1min",
       "how many sites": "2",
       "third place": "false",
       "cluster software": "patrony",
     });
-    const { text } = await interview(asker);
-    expect(complaints).toEqual([expect.stringMatching(/"patrony".*try patroni/)]);
+    const { text } = await runScenarioWizard(prompter);
+    expect(validationErrors).toEqual([expect.stringMatching(/"patrony".*try patroni/)]);
     expect(check(text)).toEqual([]);
     expect(text).toMatch(/max: 2 #/);
     expect(text).toMatch(/third: false #/);
     expect(text).not.toContain("automaticSiteFailover");
-    expect((await interview(person({ "how many sites": "1" }).asker)).text).not.toMatch(/third|cloud|platforms/);
+    expect((await runScenarioWizard(createFakeUser({ "how many sites": "1" }).asker)).text).not.toMatch(
+      /third|cloud|platforms/,
+    );
   });
 
   it("produces a valid scenario if every question is skipped", async () => {
-    const { text } = await interview(person({}).asker);
+    const { text } = await runScenarioWizard(createFakeUser({}).asker);
     expect(check(text)).toEqual([]);
   });
 
   it("produces a design that can be simulated", async () => {
-    const { asker } = person({ "want to know": "run", design: "n+1", servers: "6", "how soon": "2min" });
-    const { aim, text } = await interview(asker);
+    const { asker: prompter } = createFakeUser({
+      "want to know": "run",
+      design: "n+1",
+      servers: "6",
+      "how soon": "2min",
+    });
+    const { aim, text } = await runScenarioWizard(prompter);
     expect(aim).toBe("run");
     expect(simulate(text, {}, { maxEvents: 1000 })).toMatchObject({
       architecture: "n+1",
@@ -65,7 +75,8 @@ describe("the interview for a scenario", () => {
   });
 
   it("writes the environment, and which outages the RTO covers", async () => {
-    const answer = async (answers: Record<string, string>) => (await interview(person(answers).asker)).text;
+    const answer = async (answers: Record<string, string>) =>
+      (await runScenarioWizard(createFakeUser(answers).asker)).text;
     expect(await answer({ "Where does": "server-room" })).toMatch(/^environment: server-room #/m);
     const design = { "want to know": "run", "how soon": "2min" };
     expect(await answer({ ...design, "Where does": "cloud" })).toMatch(/^environment: cloud #.*covers: cluster #/ms);
@@ -73,31 +84,39 @@ describe("the interview for a scenario", () => {
   });
 
   it("explains an invalid answer at the question it belongs to", async () => {
-    const { asker, complaints } = person({ "how soon": "2 parsec", busiest: "4000/s", "one server carry": "" });
-    const { text } = await interview(asker);
-    expect(complaints).toHaveLength(2);
-    expect(complaints[0]).toContain("it takes an answer");
-    expect(complaints[1]).toContain('"2 parsec"');
+    const { asker: prompter, complaints: validationErrors } = createFakeUser({
+      "how soon": "2 parsec",
+      busiest: "4000/s",
+      "one server carry": "",
+    });
+    const { text } = await runScenarioWizard(prompter);
+    expect(validationErrors).toHaveLength(2);
+    expect(validationErrors[0]).toContain("it takes an answer");
+    expect(validationErrors[1]).toContain('"2 parsec"');
     expect(check(text)).toEqual([]);
   });
 
   it("rejects an impossible design during the interview", async () => {
-    const { asker, complaints } = person({ "want to know": "run", design: "active-passive", servers: "1" });
-    await interview(asker);
-    expect(complaints).toHaveLength(1);
+    const { asker: prompter, complaints: validationErrors } = createFakeUser({
+      "want to know": "run",
+      design: "active-passive",
+      servers: "1",
+    });
+    await runScenarioWizard(prompter);
+    expect(validationErrors).toHaveLength(1);
   });
 });
 
 describe("hasim init", () => {
   it("suggests an alternative if there is no terminal, and writes nothing", async () => {
-    const { code, stderr, stdout, files } = await hasim(["init"]);
+    const { code, stderr, stdout, files } = await runHasim(["init"]);
     expect([code, stdout, files]).toEqual([2, "", []]);
     expect(stderr).toContain("hasim plan --rto");
     expect(stderr.trim().split("\n")).toHaveLength(1);
   });
 
   it("never overwrites an existing file", async () => {
-    const { code, stderr } = await hasim(["init", "mine.yaml"], { "mine.yaml": "architecture: n+1" });
+    const { code, stderr } = await runHasim(["init", "mine.yaml"], { "mine.yaml": "architecture: n+1" });
     expect(code).toBe(2);
     expect(stderr).toContain("there already");
   });

@@ -5,15 +5,15 @@ import { join } from "node:path";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { example } from "../importers/read.js";
-import { hasim, somewhere } from "./hasim.js";
+import { readExampleFile } from "../importers/read.js";
+import { createTempFolder, runHasim } from "./hasim.js";
 
 const root = join(import.meta.dirname, "../..");
 
 describe("hasim mcp, called by the official MCP client", () => {
-  const cwd = somewhere();
+  const cwd = createTempFolder();
   const client = new Client({ name: "test", version: "1" });
-  const call = (name, given) => client.callTool({ name, arguments: given }, { timeout: 110_000 });
+  const call = (name, args) => client.callTool({ name, arguments: args }, { timeout: 110_000 });
   beforeAll(() =>
     client.connect(
       new StdioClientTransport({ command: process.execPath, args: [join(root, "bin/hasim.js"), "mcp"], cwd }),
@@ -39,9 +39,9 @@ describe("hasim mcp, called by the official MCP client", () => {
       fault: "kill",
       threshold: ["ttr p95 < 1s"],
     });
-    const words = ["drill", "etcd", "--fault", "kill", "--threshold", "ttr p95 < 1s"];
-    expect(content[0].text).toBe((await hasim(words)).stdout);
-    expect(JSON.parse((await hasim([...words, "--json"])).stdout).trials).toMatchObject(structuredContent.trials);
+    const args = ["drill", "etcd", "--fault", "kill", "--threshold", "ttr p95 < 1s"];
+    expect(content[0].text).toBe((await runHasim(args)).stdout);
+    expect(JSON.parse((await runHasim([...args, "--json"])).stdout).trials).toMatchObject(structuredContent.trials);
     expect(structuredContent.passed).toBe(false);
     expect(JSON.parse(content[1].text)).toEqual(structuredContent);
   });
@@ -55,11 +55,11 @@ describe("hasim mcp, called by the official MCP client", () => {
   it("truncates a long result and says what is missing", async () => {
     const deployment = (i) =>
       `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: app-${i}}\nspec: {template: {spec: {containers: [{image: x}]}}}\n`;
-    const answer = await call("check", { text: Array.from({ length: 150 }, (_, i) => deployment(i)).join("---\n") });
-    const { review, omitted, words } = answer.structuredContent;
-    expect(JSON.stringify(answer).length).toBeLessThan(64_000);
+    const result = await call("check", { text: Array.from({ length: 150 }, (_, i) => deployment(i)).join("---\n") });
+    const { review, omitted, words: args } = result.structuredContent;
+    expect(JSON.stringify(result).length).toBeLessThan(64_000);
     expect(omitted).toContainEqual({ path: "review.services", shown: review.services.length, total: 150 });
-    expect(words).toMatch(/\[Incomplete: \d+ more characters are omitted/);
+    expect(args).toMatch(/\[Incomplete: \d+ more characters are omitted/);
   });
 
   it.for([
@@ -68,14 +68,14 @@ describe("hasim mcp, called by the official MCP client", () => {
     ["compare", { arch: "single,active-passive" }, "differences.0.downtimePerYear"],
     ["plan", { rto: "48h" }, "recommendation.candidate.architecture"],
     ["drill", { files: [join(root, "scenarios/drills/keepalived-crash.yaml")] }, "trials.ttr.p95"],
-    ["check", { text: example("patroni.yml") }, "review.findings.0.effect"],
-    ["import", { text: example("patroni.yml") }, "scenario"],
-  ])("returns a short result for %s", { tags: "deep" }, async ([name, given, path]) => {
-    const answer = await call(name, given);
-    expect(answer).toHaveProperty(`structuredContent.${path}`);
-    expect(JSON.stringify(answer).length).toBeLessThan(24_000);
-    expect(answer.structuredContent.omitted).toBeUndefined();
-    expect(JSON.stringify(answer)).not.toContain("hunter2");
+    ["check", { text: readExampleFile("patroni.yml") }, "review.findings.0.effect"],
+    ["import", { text: readExampleFile("patroni.yml") }, "scenario"],
+  ])("returns a short result for %s", { tags: "deep" }, async ([name, args, path]) => {
+    const result = await call(name, args);
+    expect(result).toHaveProperty(`structuredContent.${path}`);
+    expect(JSON.stringify(result).length).toBeLessThan(24_000);
+    expect(result.structuredContent.omitted).toBeUndefined();
+    expect(JSON.stringify(result)).not.toContain("hunter2");
   });
 
   it("reports invalid input as the command does, and never writes a file", async () => {
@@ -98,7 +98,7 @@ describe("hasim mcp during a long call", () => {
     const client = new Client({ name: "test", version: "1" });
     await client.connect(transport);
     // The command blocks reading this named pipe, and a write to it fails once the command has exited.
-    const file = join(somewhere(), "scenario.yaml");
+    const file = join(createTempFolder(), "scenario.yaml");
     execFileSync("mkfifo", [file]);
     const values: number[] = [];
     const onprogress = ({ progress }) => values.push(progress);

@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
-import { hasim, hasimAlone, somewhere } from "./hasim.js";
+import { createTempFolder, runHasim, spawnHasim } from "./hasim.js";
 
 const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url));
 const PAIR = "architecture: active-passive # as it stands\n";
@@ -26,7 +26,7 @@ const toJson = (out: string) => ["export", "s.yaml", "--to", "json", "--out", ou
 
 /** Creates a folder that contains `files`. */
 function folderWith(files: Readonly<Record<string, string>>): string {
-  const folder = somewhere();
+  const folder = createTempFolder();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   return folder;
 }
@@ -35,7 +35,7 @@ const contents = (folder: string) =>
   Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), "utf8")]));
 
 describe("an output never overwrites a file that the same command reads or writes", () => {
-  const wrong: [what: string, words: string[], says: string][] = [
+  const cases: [what: string, words: string[], says: string][] = [
     [
       "the question",
       ["plan", "mine.yaml", "--out", "mine.yaml"],
@@ -61,7 +61,7 @@ describe("an output never overwrites a file that the same command reads or write
     ],
   ];
 
-  it.concurrent.each(wrong)("%s", async (_, words, says) => {
+  it.concurrent.each(cases)("%s", async (_, args, pattern) => {
     const folder = folderWith({
       "mine.yaml": NEEDS,
       "mine-out.yaml": "taken\n",
@@ -76,8 +76,8 @@ describe("an output never overwrites a file that the same command reads or write
     linkSync(join(folder, "mine.yaml"), join(folder, "twin.yaml"));
     symlinkSync("a.html", join(folder, "new.html"));
     const before = execFileSync("find", [folder, "-ls"], { encoding: "utf8" });
-    const { code, stdout, stderr } = await hasim(words, {}, folder);
-    expect(stderr).toContain(says);
+    const { code, stdout, stderr } = await runHasim(args, {}, folder);
+    expect(stderr).toContain(pattern);
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(execFileSync("find", [folder, "-ls"], { encoding: "utf8" })).toBe(before);
   });
@@ -91,7 +91,7 @@ describe("an output never overwrites a file that the same command reads or write
 });
 
 describe("a drill history file", () => {
-  const drill = (folder: string, by = hasim) => by(["drill", "d.yaml", "--history", "h.jsonl"], {}, folder);
+  const drill = (folder: string, by = runHasim) => by(["drill", "d.yaml", "--history", "h.jsonl"], {}, folder);
 
   it.concurrent("keeps its earlier lines, and those of all concurrent drills", { tags: "deep" }, async () => {
     const folder = folderWith({ "d.yaml": DRILL });
@@ -100,8 +100,10 @@ describe("a drill history file", () => {
     // Remove the final newline, as some editors do.
     const first = readFileSync(file, "utf8").trimEnd();
     writeFileSync(file, first);
-    const ends = await Promise.all(Array.from({ length: 6 }, () => drill(folder, hasimAlone)));
-    expect(ends.map(({ code, stderr }) => ({ code, stderr }))).toEqual(ends.map(() => ({ code: 0, stderr: "" })));
+    const outcomes = await Promise.all(Array.from({ length: 6 }, () => drill(folder, spawnHasim)));
+    expect(outcomes.map(({ code, stderr }) => ({ code, stderr }))).toEqual(
+      outcomes.map(() => ({ code: 0, stderr: "" })),
+    );
     const lines = readFileSync(file, "utf8")
       .split("\n")
       .filter((line) => line !== "");
@@ -128,7 +130,7 @@ describe("an existing output file", () => {
   it.concurrent("is rejected before the run if it is read-only", async () => {
     const folder = folderWith({ "s.yaml": PAIR, "a.csv": "mine\n" });
     chmodSync(join(folder, "a.csv"), 0o444);
-    const { code, stdout, stderr } = await hasim([...run, "--csv", "a.csv"], {}, folder);
+    const { code, stdout, stderr } = await runHasim([...run, "--csv", "a.csv"], {}, folder);
     expect(stderr).toBe('a.csv: is read-only, and stays as it is; try "chmod u+w a.csv"\n');
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(contents(folder)["a.csv"]).toBe("mine\n");
@@ -139,7 +141,7 @@ describe("an existing output file", () => {
     chmodSync(join(folder, "private.json"), 0o600);
     symlinkSync("private.json", join(folder, "link.json"));
     symlinkSync("later.json", join(folder, "dangling.json"));
-    for (const name of ["link.json", "dangling.json"]) expect((await hasim(toJson(name), {}, folder)).code).toBe(0);
+    for (const name of ["link.json", "dangling.json"]) expect((await runHasim(toJson(name), {}, folder)).code).toBe(0);
     const { "private.json": written, "later.json": later } = contents(folder);
     expect(JSON.parse(written!)).toEqual(JSON.parse(later!));
     expect(statSync(join(folder, "private.json")).mode & 0o777).toBe(0o600);
@@ -150,7 +152,7 @@ describe("an existing output file", () => {
   it.concurrent("keeps its hard links, and nothing of its longer previous content", async () => {
     const folder = folderWith({ "s.yaml": PAIR, "a.json": "x".repeat(100_000) });
     linkSync(join(folder, "a.json"), join(folder, "twin.json"));
-    await hasim(toJson("a.json"), {}, folder);
+    await runHasim(toJson("a.json"), {}, folder);
     const { "a.json": a, "twin.json": twin } = contents(folder);
     expect(a).toBe(twin);
     expect(JSON.parse(a!)).toMatchObject({ architecture: "active-passive" });
@@ -160,9 +162,9 @@ describe("an existing output file", () => {
 describe.skipIf(!existsSync("/dev/full"))("an output that is a device or a pipe", () => {
   it.concurrent("receives the output", async () => {
     const folder = folderWith({ "s.yaml": PAIR });
-    const printed = await hasim(toJson("/dev/stdout"), {}, folder);
+    const printed = await runHasim(toJson("/dev/stdout"), {}, folder);
     expect(JSON.parse(printed.stdout)).toMatchObject({ architecture: "active-passive" });
-    expect(await hasim(toJson("/dev/null"), {}, folder)).toMatchObject({ code: 0, stdout: "", stderr: "" });
+    expect(await runHasim(toJson("/dev/null"), {}, folder)).toMatchObject({ code: 0, stdout: "", stderr: "" });
     const program = `"${process.execPath}" "${entry}" ${toJson("p").join(" ")}`;
     const shell = `mkfifo p; timeout 60 cat p > got.json & sleep 0.1; ${program}; wait; rm p`;
     await promisify(execFile)("sh", ["-c", shell], { cwd: folder });
@@ -170,7 +172,7 @@ describe.skipIf(!existsSync("/dev/full"))("an output that is a device or a pipe"
   });
 
   it.concurrent("is reported after the result if it is full, and the other files are still written", async () => {
-    const { code, stdout, stderr, files } = await hasim([...run, "--csv", "/dev/full", "--report", "r.html"], {
+    const { code, stdout, stderr, files } = await runHasim([...run, "--csv", "/dev/full", "--report", "r.html"], {
       "s.yaml": PAIR,
     });
     expect(stdout).toContain("active-passive");

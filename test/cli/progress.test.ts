@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { endProgress, progressLine } from "../../src/cli/terminal/progress.js";
+import { clearProgressLine, createProgressLine } from "../../src/cli/terminal/progress.js";
 
 /** Creates a progress line with a fake terminal and a manual clock. */
-function seated(isTTY: boolean) {
+function setUp(isTTY: boolean) {
   const written: string[] = [];
   let now = 0;
   const terminal = { isTTY, write: (text: string) => written.push(text) };
-  const progress = progressLine("candidates", terminal, () => now);
+  const progress = createProgressLine("candidates", terminal, () => now);
   const at = (time: number, done: number) => {
     now = time;
     progress(done, 18);
@@ -16,7 +16,7 @@ function seated(isTTY: boolean) {
 
 describe("the progress line", () => {
   it("shows nothing in the first second, then refreshes at most five times a second", () => {
-    const { at, written } = seated(true);
+    const { at, written } = setUp(true);
     for (const [time, done] of [
       [0, 1],
       [999, 2],
@@ -34,15 +34,15 @@ describe("the progress line", () => {
     ]);
   });
   it("is erased when the work is done", () => {
-    const { at, written, terminal } = seated(true);
+    const { at, written, terminal } = setUp(true);
     at(2000, 1);
-    endProgress(terminal);
+    clearProgressLine(terminal);
     expect(written.at(-1)).toBe("\r\u001b[K");
   });
   it("is silent if stderr is not a terminal, as in pipes and CI", () => {
-    const { at, written, terminal } = seated(false);
+    const { at, written, terminal } = setUp(false);
     at(10_000, 1);
-    endProgress(terminal);
+    clearProgressLine(terminal);
     expect(written).toEqual([]);
   });
 });

@@ -1,34 +1,34 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { hasim } from "./hasim.js";
+import { runHasim } from "./hasim.js";
 
 const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
 
 const decision = fileURLToPath(new URL("../../scenarios/decisions/rebuild-script.yaml", import.meta.url));
 
 /** Returns the first plain code block that follows `command` in the README. */
-function shown(command: string): string {
+function readmeOutput(command: string): string {
   const after = readme.slice(readme.indexOf(command));
   return /\n\n```\n([\s\S]*?)\n```/.exec(after)?.[1] ?? "";
 }
 
 describe("README shows what the program prints", () => {
-  const isShown = async (command: string, words: readonly string[]) => {
-    const { stdout } = await hasim(words);
-    expect(shown(command)).toBe(stdout.trimEnd());
+  const expectInReadme = async (command: string, args: readonly string[]) => {
+    const { stdout } = await runHasim(args);
+    expect(readmeOutput(command)).toBe(stdout.trimEnd());
   };
   it("hasim run --arch n+1 --nodes 6", () =>
-    isShown("hasim run --arch n+1 --nodes 6", ["run", "--arch", "n+1", "--nodes", "6"]));
+    expectInReadme("hasim run --arch n+1 --nodes 6", ["run", "--arch", "n+1", "--nodes", "6"]));
   it("hasim check", { tags: "deep" }, async () => {
-    const { stdout } = await hasim(
+    const { stdout } = await runHasim(
       ["check", "corosync.conf", "cib.xml"],
       {},
       fileURLToPath(new URL("../../scenarios/files", import.meta.url)),
     );
-    expect(shown("hasim check corosync.conf")).toBe(stdout.trimEnd());
+    expect(readmeOutput("hasim check corosync.conf")).toBe(stdout.trimEnd());
   });
   it("hasim plan", { tags: "deep" }, () =>
-    isShown("hasim plan scenarios/decisions/rebuild-script.yaml", ["plan", decision]),
+    expectInReadme("hasim plan scenarios/decisions/rebuild-script.yaml", ["plan", decision]),
   );
 });

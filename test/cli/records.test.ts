@@ -4,25 +4,27 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, it } from "vitest";
-import { hasim } from "./hasim.js";
+import { runHasim } from "./hasim.js";
 
 const shutdown = fileURLToPath(new URL("../../scenarios/drills/node-shutdown.yaml", import.meta.url));
 const onCluster = ["drill", shutdown, "--trials", "2"];
 const onPlatform = ["drill", "--platform", "etcd", "--fault", "kill", "--trials", "20"];
-const somewhere = () => mkdtempSync(join(tmpdir(), "hasim-records-"));
+const tempFolder = () => mkdtempSync(join(tmpdir(), "hasim-records-"));
 const json = (file: string) => JSON.parse(readFileSync(file, "utf8"));
 
 const schema = async () =>
-  new Ajv2020({ strict: true, allowUnionTypes: true }).compile(JSON.parse((await hasim(["schema", "drill"])).stdout));
+  new Ajv2020({ strict: true, allowUnionTypes: true }).compile(
+    JSON.parse((await runHasim(["schema", "drill"])).stdout),
+  );
 
 describe.each([
   ["an experiment", onCluster, 2],
   ["a fault on a platform", onPlatform, 20],
-])("%s", (_, words, trials) => {
+])("%s", (_, args, trials) => {
   it.concurrent("writes evidence that matches the published schema, and a history that shows what changed", async () => {
-    const [evidence, history] = ["evidence.json", "history.jsonl"].map((name) => join(somewhere(), name));
-    const first = await hasim([...words, "--evidence", evidence, "--history", history, "--json"]);
-    const second = await hasim([...words, "--seed", "2", "--history", history]);
+    const [evidence, history] = ["evidence.json", "history.jsonl"].map((name) => join(tempFolder(), name));
+    const first = await runHasim([...args, "--evidence", evidence, "--history", history, "--json"]);
+    const second = await runHasim([...args, "--seed", "2", "--history", history]);
     const record = json(evidence);
     const validate = await schema();
     expect(first.stderr).toBe("");
@@ -36,27 +38,27 @@ describe.each([
 });
 
 it("a history file in PowerShell's UTF-16 is appended to in that encoding", async () => {
-  const history = join(somewhere(), "history.jsonl");
-  await hasim([...onPlatform, "--history", history]);
+  const history = join(tempFolder(), "history.jsonl");
+  await runHasim([...onPlatform, "--history", history]);
   writeFileSync(history, Buffer.from(`\uFEFF${readFileSync(history, "utf8")}`, "utf16le"));
-  await hasim([...onPlatform, "--history", history]);
-  const third = await hasim([...onPlatform, "--history", history]);
+  await runHasim([...onPlatform, "--history", history]);
+  const third = await runHasim([...onPlatform, "--history", history]);
   expect(third).toMatchObject({ stderr: "", stdout: expect.stringContaining("Trend: 3 drills kept") });
 });
 
 describe("hasim drill --chart", () => {
   it.concurrent("draws an experiment", async () => {
-    const chart = join(somewhere(), "drill.svg");
-    await hasim([...onCluster, "--chart", chart]);
+    const chart = join(tempFolder(), "drill.svg");
+    await runHasim([...onCluster, "--chart", chart]);
     expect(readFileSync(chart, "utf8")).toMatch(/^<svg .*not noticed.*<\/svg>\s*$/s);
-    await hasim([...onPlatform, "--chart", chart]);
+    await runHasim([...onPlatform, "--chart", chart]);
     expect(readFileSync(chart, "utf8")).toMatch(/^<svg .*95 % .*<\/svg>\s*$/s);
   });
 });
 
 describe("hasim trace", () => {
   it.concurrent("traces an experiment: the state before, the events and the state after", async () => {
-    const { code, stdout } = await hasim(["trace", shutdown, "--json"]);
+    const { code, stdout } = await runHasim(["trace", shutdown, "--json"]);
     const { before, story, after, outage, replication } = JSON.parse(stdout);
     expect({ code, outage, replication }).toEqual({ code: 0, outage: null, replication: 1 });
     expect([before.length, after.length].every((lines) => lines > 0)).toBe(true);
@@ -64,14 +66,14 @@ describe("hasim trace", () => {
   });
 
   it.concurrent("traces a chosen outage of a run", async () => {
-    const { code, stdout } = await hasim(["trace", "--arch", "n+1", "--nodes", "6", "--outage", "2"]);
+    const { code, stdout } = await runHasim(["trace", "--arch", "n+1", "--nodes", "6", "--outage", "2"]);
     expect(code).toBe(0);
     expect(stdout).toContain("is down");
   });
 });
 
 const LINE = '{"playedAt": "2026-01-02T03:04:05Z"}\n';
-const wrong: [what: string, words: string[], files: Record<string, string>, says: RegExp][] = [
+const INVALID_CASES: [what: string, words: string[], files: Record<string, string>, says: RegExp][] = [
   [
     "evidence into no folder",
     [...onCluster, "--evidence", "no/e.json"],
@@ -108,9 +110,9 @@ const wrong: [what: string, words: string[], files: Record<string, string>, says
 ];
 
 describe("invalid input leaves every file unchanged", () => {
-  it.concurrent.each(wrong)("%s", async (_, words, files, says) => {
-    const { code, stdout, stderr, files: left } = await hasim(words, files);
-    expect(stderr).toMatch(says);
+  it.concurrent.each(INVALID_CASES)("%s", async (_, args, files, pattern) => {
+    const { code, stdout, stderr, files: left } = await runHasim(args, files);
+    expect(stderr).toMatch(pattern);
     expect(stderr).not.toMatch(/^\s+at /m);
     expect({ code, stdout, left }).toEqual({ code: 2, stdout: "", left: Object.keys(files) });
   });

@@ -1,19 +1,19 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { hasim, somewhere } from "./hasim.js";
+import { createTempFolder, runHasim } from "./hasim.js";
 
 const LINE = "force-new-cluster: true";
 const ETCD = `name: a\ninitial-cluster: a=http://a:2380\n${LINE}\n`;
 
 async function check(text: string, file = "f") {
-  const folder = somewhere();
-  await hasim(["check", file, "--sarif", "out.sarif"], { f: text }, folder);
+  const folder = createTempFolder();
+  await runHasim(["check", file, "--sarif", "out.sarif"], { f: text }, folder);
   return JSON.parse(readFileSync(join(folder, "out.sarif"), "utf8")).runs[0];
 }
 
 const regions = ({ results }) => results.map(({ locations }) => locations[0].physicalLocation.region);
-const fingerprints = ({ results }) => results.map((one) => one.partialFingerprints.primaryLocationLineHash);
+const fingerprints = ({ results }) => results.map((result) => result.partialFingerprints.primaryLocationLineHash);
 
 describe("SARIF for GitHub code scanning", () => {
   it("describes each rule, spans the line, and keeps fingerprints when lines move", async () => {
@@ -30,8 +30,8 @@ describe("SARIF for GitHub code scanning", () => {
   });
 
   it("starts a problem at its column, and has a region for a missing file", async () => {
-    const wrong = await check("architecture: n+1\r\nnodes: many\r\n");
-    expect(regions(wrong)).toEqual([{ startLine: 2, startColumn: 8, endLine: 2, endColumn: 12 }]);
+    const invalid = await check("architecture: n+1\r\nnodes: many\r\n");
+    expect(regions(invalid)).toEqual([{ startLine: 2, startColumn: 8, endLine: 2, endColumn: 12 }]);
     expect(regions(await check("", "missing"))).toEqual([{ startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 }]);
   });
 });

@@ -1,26 +1,34 @@
 import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ARCHITECTURES, architectureNamed } from "../../src/architectures/registry.js";
+import { ARCHITECTURES, findArchitecture } from "../../src/architectures/registry.js";
 import type { ClusterWorld } from "../../src/cluster/clusterWorld.js";
 import { withInvariantChecks } from "../../src/cluster/invariants.js";
 import { type ClusterModel, isClusterModel } from "../../src/cluster/model.js";
-import { Role } from "../../src/cluster/vocabulary.js";
+import { NodeRole } from "../../src/cluster/vocabulary.js";
 import type { Model } from "../../src/kernel/model.js";
-import { masterKey } from "../../src/kernel/random/streams.js";
+import { deriveRngKeyFromSeed } from "../../src/kernel/random/streams.js";
 import type { Scenario } from "../../src/scenario/scenario.js";
-import { Simulation } from "../../src/solvers/simulation/simulation.js";
-import { designOf, type Question } from "../../src/study/answer.js";
-import { stage } from "../../src/study/drill/playing.js";
-import { modelOf as buildStackModel } from "../../src/study/stack/stackQuestion.js";
-import { anyDraft, dividedDraft, modelOf, POLICIES, runs, SEED, withTroubles } from "../architectures/specs.js";
-import { scenario } from "../scenario/catalogue.js";
-import { stackIn } from "../study/stack/ask.js";
+import { StepwiseSimulation } from "../../src/solvers/simulation/simulation.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../../src/study/answer.js";
+import { prepareChaosExperiment } from "../../src/study/drill/playing.js";
+import { buildWholeStackModel as buildStackModel } from "../../src/study/stack/stackQuestion.js";
+import {
+  anyDraft,
+  buildDraftModel,
+  POLICIES,
+  partitionableDraft,
+  runOptions,
+  SEED,
+  withNetworkFaults,
+} from "../architectures/specs.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
+import { parseStackQuery } from "../study/stack/ask.js";
 
 const STEPS = 40;
 
-function simulateSteps(model: Model, steps: number): Simulation {
-  const simulation = new Simulation(model, masterKey("invariants"));
+function simulateSteps(model: Model, steps: number): StepwiseSimulation {
+  const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("invariants"));
   simulation.reset(0);
   for (let step = 0; step < steps && simulation.due < Number.POSITIVE_INFINITY; step++) simulation.step();
   return simulation;
@@ -35,26 +43,27 @@ function addChecks(model: Model): ClusterModel {
   return withInvariantChecks(model);
 }
 
-function buildDesign(input: Scenario): Question {
-  const question = designOf(input);
-  if ("complaints" in question) throw new Error(question.complaints.map(({ message }) => message).join("\n"));
+function buildDesign(input: Scenario): ScenarioWithDesign {
+  const question = buildDesignFromScenario(input);
+  if ("validationErrors" in question)
+    throw new Error(question.validationErrors.map(({ message }) => message).join("\n"));
   return question;
 }
 
 describe("the invariants hold in random clusters", () => {
   it.each(ARCHITECTURES)("of the architecture $name", (architecture) => {
     const property = fc.property(anyDraft(architecture), (draft) =>
-      expectNoViolation(addChecks(modelOf(architecture, draft))),
+      expectNoViolation(addChecks(buildDraftModel(architecture, draft))),
     );
-    fc.assert(property, { ...runs(2), endOnFailure: true });
+    fc.assert(property, { ...runOptions(2), endOnFailure: true });
   });
 
-  const partitionable = ["active-passive", "active-active", "n+m"].map((name) => architectureNamed(name)!);
+  const partitionable = ["active-passive", "active-active", "n+m"].map((name) => findArchitecture(name)!);
   it.each(POLICIES)("with network partitions, quorum $quorum and fencing $fencing", (policy) => {
     const index = POLICIES.indexOf(policy);
     const architecture = partitionable[index % partitionable.length];
-    const [draft] = fc.sample(dividedDraft(architecture, policy), { seed: SEED + index, numRuns: 1 });
-    expectNoViolation(addChecks(modelOf(architecture, withTroubles(draft, index))));
+    const [draft] = fc.sample(partitionableDraft(architecture, policy), { seed: SEED + index, numRuns: 1 });
+    expectNoViolation(addChecks(buildDraftModel(architecture, withNetworkFaults(draft, index))));
   });
 });
 
@@ -66,23 +75,23 @@ describe("the invariants hold in the shipped scenario", () => {
     .filter(({ text }) => /^(architecture|stack):/m.test(text));
 
   function checkScenario(text: string): void {
-    const input = scenario(text);
+    const input = parseValidScenario(text);
     if (input.stack) {
-      const question = stackIn(text);
-      const clusters = question.clusters.map(
+      const query = parseStackQuery(text);
+      const clusters = query.clusters.map(
         (service) => service && { ...service, design: { ...service.design, model: addChecks(service.design.model) } },
       );
-      return expectNoViolation(buildStackModel({ ...question, clusters }));
+      return expectNoViolation(buildStackModel({ ...query, clusters }));
     }
     const { scenario: resolved, design } = buildDesign(input);
     // Each check scans every node, so large clusters get fewer steps.
     expectNoViolation(addChecks(design.model), input.spec.nodes > 100 ? 4 : STEPS);
     if (!resolved.experiment) return;
     // A drill runs the handlers itself, so a model whose handler does nothing checks the state after each of them.
-    const { model, reading } = stage(resolved, design, resolved.experiment);
+    const { model, solver } = prepareChaosExperiment(resolved, design, resolved.experiment);
     const checker = withInvariantChecks<ClusterModel>({ ...model, fire() {} });
-    reading.play(0, {
-      after: (activity, subject, world) => checker.fire(activity, subject, world, reading.simulation),
+    solver.runTrial(0, {
+      after: (activity, subject, world) => checker.fire(activity, subject, world, solver.simulation),
     });
   }
 
@@ -114,8 +123,8 @@ const CORRUPTIONS: [string, keyof typeof CLUSTERS, Record<string, number>][] = [
   ["cause of loss 0: counts its slots", "spares", { "origin.slots.0": 1 }],
   ["slot queue: counts the waiting slots", "spares", { "whole.waiting.0": 1 }],
   ["slot queue: has distinct, issued tickets", "spares", { "slot.turn.0": 1, "slot.turn.1": 1 }],
-  ["node 2: holds a slot as its role requires", "spares", { "node.role.2": Role.ACTIVE }],
-  ["node 1: holds a slot as its role requires", "spares", { "node.role.1": Role.BROKEN }],
+  ["node 2: holds a slot as its role requires", "spares", { "node.role.2": NodeRole.ACTIVE }],
+  ["node 1: holds a slot as its role requires", "spares", { "node.role.1": NodeRole.BROKEN }],
   ["node 1: has a fault exactly while it is down", "spares", { "node.fault.1": 0 }],
   ["node 2: is not idle while a slot waits", "spares", { "whole.waiting.0": 1 }],
   ["node 1: is up only with enough components", "spares", { "part.failed.1": 1 }],
@@ -126,14 +135,14 @@ const CORRUPTIONS: [string, keyof typeof CLUSTERS, Record<string, number>][] = [
   ["crew queue: has distinct, issued tickets", "spares", { "node.turn.3": 7 }],
   ["stock: is not negative", "spares", { "shelf.left.0": -1 }],
   ["node 1: counts its pods", "pods", { "node.held.1": 2 }],
-  ["node 2: is up exactly while its pods are", "pods", { "node.role.2": Role.LOST }],
+  ["node 2: is up exactly while its pods are", "pods", { "node.role.2": NodeRole.LOST }],
   ["node 0: has no room while a pod waits", "pods", { "whole.waiting.0": 1 }],
-  ["node 2: claims a slot only behind its holder", "quorum", { "node.role.2": Role.CLAIMING }],
+  ["node 2: claims a slot only behind its holder", "quorum", { "node.role.2": NodeRole.CLAIMING }],
   ["node 0: is followed only by a claimant or rival", "quorum", { "node.next.0": 1 }],
   ["node 0: serves without quorum only while stopping", "quorum", { "node.may.0": 0 }],
   ["node 3: counts the failed domains around it", "sites", { "node.dark.3": 1 }],
   ["node 2: is down in a failed domain", "sites", { "domain.down.1": 1 }],
-  ["node 1: is not idle while a slot waits", "sites", { "node.role.1": Role.IDLE, "whole.waiting.0": 1 }],
+  ["node 1: is not idle while a slot waits", "sites", { "node.role.1": NodeRole.IDLE, "whole.waiting.0": 1 }],
   ["node 0: serves only at the site in charge", "sites", { "recovery.charge.0": 1 }],
   ["storage: counts its missing units", "storage", { "storage.missing.0": 1 }],
   ["storage: counts the units in its queue", "storage", { "unit.turn.0": 1 }],
@@ -142,7 +151,7 @@ const CORRUPTIONS: [string, keyof typeof CLUSTERS, Record<string, number>][] = [
 ];
 
 const buildModel = (cluster: keyof typeof CLUSTERS): ClusterModel =>
-  buildDesign(scenario(NODE + CLUSTERS[cluster])).design.model as ClusterModel;
+  buildDesign(parseValidScenario(NODE + CLUSTERS[cluster])).design.model as ClusterModel;
 
 it("checking does not change the sample path", () => {
   const model = buildModel("quorum");
@@ -172,8 +181,8 @@ describe("a corrupted state is reported", () => {
     const model = buildModel("spares");
     const faulty: ClusterModel = {
       ...model,
-      fire(activity, subject, world, declare) {
-        model.fire(activity, subject, world, declare);
+      fire(activity, subject, world, scheduler) {
+        model.fire(activity, subject, world, scheduler);
         if (model.activities[activity].name === "repair") corrupt(world, { "shelf.left.0": -1 });
       },
     };

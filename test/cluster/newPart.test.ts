@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterPart } from "../../src/cluster/clusterPart.js";
-import { clusterModel } from "../../src/cluster/model.js";
-import type { Plant } from "../../src/cluster/plant.js";
-import { PARTS } from "../../src/cluster/wiring.js";
-import { halt } from "../../src/cluster/work/work.js";
+import type { ClusterMechanism } from "../../src/cluster/clusterPart.js";
+import { buildClusterModel } from "../../src/cluster/model.js";
+import type { ClusterConfig } from "../../src/cluster/plant.js";
+import { CLUSTER_MECHANISMS } from "../../src/cluster/wiring.js";
+import { haltService } from "../../src/cluster/work/work.js";
 import { exponential } from "../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../src/kernel/distributions/immediate.js";
-import { exactFigures } from "../../src/metrics/exact.js";
-import { simulatedFigures } from "../../src/metrics/simulated.js";
-import { levelVector } from "../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../src/solvers/markov/stateSpace/enumerate.js";
-import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
-import type { Observation } from "../../src/solvers/simulation/observers/observation.js";
-import { replicate } from "../../src/study/method/replications.js";
+import { computeExactMetrics } from "../../src/metrics/exact.js";
+import { computeMonteCarloMetrics } from "../../src/metrics/simulated.js";
+import { getRewardVector } from "../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
+import type { SimulationMeasurementSpec } from "../../src/solvers/simulation/observers/observation.js";
+import { runMonteCarloReplications } from "../../src/study/method/replications.js";
 import { powerFeed } from "./powerFeed.js";
 
 const HOUR = 3600;
@@ -22,7 +22,7 @@ const feed = { life: 400 * HOUR, repair: 20 * HOUR, reboot: 2 * HOUR };
 const never = exponential({ mean: Number.POSITIVE_INFINITY });
 
 /** One server that never fails by itself, so all its downtime comes from its power feeds. */
-const server: Plant = {
+const server: ClusterConfig = {
   classes: [
     {
       name: "server",
@@ -50,8 +50,8 @@ const server: Plant = {
 };
 
 /** Adding the mechanism takes only this list entry. */
-const parts = [
-  ...PARTS,
+const mechanisms = [
+  ...CLUSTER_MECHANISMS,
   powerFeed({
     rack: [0],
     life: exponential({ mean: feed.life }),
@@ -66,7 +66,7 @@ const parts = [
  * fault is repaired in place), and can fail again only once it works. The states (server up or off, feeds down) are u0
  * u1 u2 o0 o1 o2; u2 is reached only from o2.
  */
-function byHand() {
+function solveByHand() {
   const [a, m, g] = [1 / feed.life, 1 / feed.repair, 1 / feed.reboot];
   // The generator matrix over u0 u1 u2 o0 o1 o2, whose balance equations are solved by elimination.
   const q = [
@@ -106,19 +106,19 @@ function stationary(q: readonly (readonly number[])[]): number[] {
 }
 
 describe("a mechanism added from outside, in one file and one line", () => {
-  const model = clusterModel(server, parts);
-  const known = byHand();
+  const model = buildClusterModel(server, mechanisms);
+  const known = solveByHand();
 
   it("is part of the Markov chain, which matches the balance equations solved by hand", () => {
-    const chain = enumerate(model);
-    const pi = steadyState(chain);
-    expect(longRunMean(pi, levelVector(chain, 0)) / known.off).toBeCloseTo(1, 10);
-    expect(longRunMean(pi, levelVector(chain, model.levels.indexOf("dark"))) / known.dark).toBeCloseTo(1, 10);
+    const chain = generateMarkovChain(model);
+    const pi = solveSteadyState(chain);
+    expect(steadyStateMean(pi, getRewardVector(chain, 0)) / known.off).toBeCloseTo(1, 10);
+    expect(steadyStateMean(pi, getRewardVector(chain, model.levels.indexOf("dark"))) / known.dark).toBeCloseTo(1, 10);
     expect(known.dark / known.darkInClosedForm).toBeCloseTo(1, 12);
   });
 
   it("gives the same unavailability in simulation, with the downtime attributed to it", () => {
-    const observation: Observation = {
+    const observation: SimulationMeasurementSpec = {
       warmup: 1000 * HOUR,
       horizon: 20 * YEAR,
       unseenOutage: feed.reboot,
@@ -126,11 +126,11 @@ describe("a mechanism added from outside, in one file and one line", () => {
       rtoFrom: "disruption",
     };
     const plan = { seed: "feeds", replications: 60, precision: 1, maxEvents: Infinity, level: 0.999 };
-    const figures = simulatedFigures(model, replicate(model, observation, plan), null, 0.999);
-    expect(figures.unavailability.low).toBeLessThan(known.off);
-    expect(figures.unavailability.high).toBeGreaterThan(known.off);
-    const { power, hardware } = figures.downtimeByOrigin;
-    expect(power.mean! / (figures.unavailability.mean! * YEAR)).toBeCloseTo(1, 12);
+    const metrics = computeMonteCarloMetrics(model, runMonteCarloReplications(model, observation, plan), null, 0.999);
+    expect(metrics.unavailability.low).toBeLessThan(known.off);
+    expect(metrics.unavailability.high).toBeGreaterThan(known.off);
+    const { power, hardware } = metrics.downtimeByOrigin;
+    expect(power.mean! / (metrics.unavailability.mean! * YEAR)).toBeCloseTo(1, 12);
     expect(hardware?.mean ?? 0).toBe(0);
   });
 
@@ -143,15 +143,15 @@ describe("a mechanism added from outside, in one file and one line", () => {
   });
 
   it("throws if it halts the work without attributing the downtime", () => {
-    const halting: ClusterPart = {
+    const halting: ClusterMechanism = {
       name: "halting",
-      build: () => ({ bind: (bench) => ({ hears: { begin: () => halt(bench, 0) } }) }),
+      build: () => ({ bind: (context) => ({ onSignal: { begin: () => haltService(context, 0) } }) }),
     };
-    const halted = clusterModel(server, [...PARTS, halting]);
-    expect(() => exactFigures(halted, YEAR)).toThrow("does not say what the downtime is due to");
+    const halted = buildClusterModel(server, [...CLUSTER_MECHANISMS, halting]);
+    expect(() => computeExactMetrics(halted, YEAR)).toThrow("does not say what the downtime is due to");
   });
 
   it("throws if two mechanisms own the same state", () => {
-    expect(() => clusterModel(server, [...parts, parts.at(-1)!])).toThrow('two parts own "feed"');
+    expect(() => buildClusterModel(server, [...mechanisms, mechanisms.at(-1)!])).toThrow('two parts own "feed"');
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { answered } from "../scenario/answered.js";
-import { longRunMean } from "../solvers/markov/steadyState/plainSolver.js";
-import { solvedLevels } from "../solvers/solvedLevels.js";
+import { evaluateScenarioText } from "../scenario/answered.js";
+import { referenceSteadyStateMean } from "../solvers/markov/steadyState/plainSolver.js";
+import { solveRewards } from "../solvers/solvedLevels.js";
 
 /** Hourly rates for a pair whose standby does not fail while idle. */
 const RATES = { fails: 1 / 200, found: 10, taken: 2, byHand: 1 / 5, mended: 1 / 10 };
@@ -26,7 +26,7 @@ type State = "served" | "lost" | "waits" | "taken" | "by hand" | "taken up";
 type Other = "up" | "broken";
 
 /** Returns the transitions from a state, written by hand. */
-function ways(state: State, other: Other): [State, Other, number][] {
+function listTransitions(state: State, other: Other): [State, Other, number][] {
   const { fails, found, taken, byHand, mended } = RATES;
   const back = (next: State): [State, Other, number][] => (other === "broken" ? [[next, "up", mended]] : []);
   switch (state) {
@@ -51,32 +51,34 @@ function ways(state: State, other: Other): [State, Other, number][] {
 }
 
 /** Returns the fraction of time in which the work is not served. */
-function unserved(): number {
+function solveUnavailability(): number {
   const known = ["served up"];
   const edges: { from: number; to: number; rate: number }[] = [];
   for (let from = 0; from < known.length; from++) {
     const [, state, other] = known[from]!.match(/^(.*) (\w+)$/)!;
-    for (const [next, beside, rate] of ways(state as State, other as Other)) {
-      const name = `${next} ${beside}`;
+    for (const [next, nextOther, rate] of listTransitions(state as State, other as Other)) {
+      const name = `${next} ${nextOther}`;
       if (!known.includes(name)) known.push(name);
       edges.push({ from, to: known.indexOf(name), rate });
     }
   }
   const down = Float64Array.from(known, (name) => (name.startsWith("served") ? 0 : 1));
-  return longRunMean({ states: known.length, edges }, down);
+  return referenceSteadyStateMean({ states: known.length, edges }, down);
 }
 
 describe("a failed takeover", () => {
   it("ends when the original server returns, matching a hand-written Markov chain", () => {
-    expect(solvedLevels(pair()).down! / unserved()).toBeCloseTo(1, 9);
+    expect(solveRewards(pair()).down! / solveUnavailability()).toBeCloseTo(1, 9);
   });
 
   it("waits for an operator if the returning server may not take the work", () => {
-    expect(solvedLevels(pair("takeoverFailed: waits for a person\n")).down!).toBeGreaterThan(1.05 * unserved());
+    expect(solveRewards(pair("takeoverFailed: waits for a person\n")).down!).toBeGreaterThan(
+      1.05 * solveUnavailability(),
+    );
   });
 
   it("also ends with the server's return when it was refused because of replication lag", () => {
-    const { outageDuration } = answered(
+    const { outageDuration } = evaluateScenarioText(
       `architecture: active-passive
 nodes: 2
 node: {failures: {os: {life: 1y, repair: 5min}}}

@@ -2,21 +2,21 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { importFiles, reviewFiles, ScenarioError } from "../../src/index.js";
-import { hasim, somewhere } from "../cli/hasim.js";
-import { example } from "./read.js";
+import { createTempFolder, runHasim } from "../cli/hasim.js";
+import { readExampleFile } from "./read.js";
 
-const patroni = example("patroni.yml");
-const sound = patroni.replace("ttl: 25", "ttl: 30").replace("22:2379", "22:2379,192.0.2.23:2379");
+const patroni = readExampleFile("patroni.yml");
+const healthy = patroni.replace("ttl: 25", "ttl: 30").replace("22:2379", "22:2379,192.0.2.23:2379");
 const zoo =
   "tickTime=2000\ninitLimit=10\nsyncLimit=5\nserver.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n";
-const onZoo = sound.replace(/etcd3:\n.*/, "zookeeper:\n  hosts: [a:2181, b:2181, c:2181]");
-const files = { p: patroni, sound, zoo, onZoo };
-const json = async (...words) => JSON.parse((await hasim([...words, "--json"], files)).stdout);
+const onZoo = healthy.replace(/etcd3:\n.*/, "zookeeper:\n  hosts: [a:2181, b:2181, c:2181]");
+const files = { p: patroni, sound: healthy, zoo, onZoo };
+const json = async (...argv) => JSON.parse((await runHasim([...argv, "--json"], files)).stdout);
 const QUICK = ["--replications", "20", "--method", "crude"];
 
 describe("commands accept a cluster's config files", () => {
   it("first prints what was recognized, whatever the file name", async () => {
-    const { stdout, code } = await hasim(["drill", "p"], files);
+    const { stdout, code } = await runHasim(["drill", "p"], files);
     expect([code, stdout.split("\n")[0]]).toEqual([0, "p: Patroni on etcd, ttl 25 s, asynchronous, 2 nodes"]);
   });
 
@@ -37,9 +37,9 @@ describe("commands accept a cluster's config files", () => {
   });
 
   it("gives the same result as the scenario that import writes", { tags: "deep" }, async () => {
-    const folder = somewhere();
-    await hasim(["import", "p", "--out", "s.yaml"], files, folder);
-    const { stdout } = await hasim(["run", "s.yaml", ...QUICK, "--json"], {}, folder);
+    const folder = createTempFolder();
+    await runHasim(["import", "p", "--out", "s.yaml"], files, folder);
+    const { stdout } = await runHasim(["run", "s.yaml", ...QUICK, "--json"], {}, folder);
     expect(await json("run", "p", "--environment", "datacenter", ...QUICK)).toEqual(JSON.parse(stdout));
   });
 
@@ -62,14 +62,14 @@ describe("commands accept a cluster's config files", () => {
       terraform_version: "1.9.0",
       values: { root_module: { resources } },
     });
-    expect((await hasim(["plan", "tf", "--rto", "5min"], { tf })).stdout).toContain(
+    expect((await runHasim(["plan", "tf", "--rto", "5min"], { tf })).stdout).toContain(
       "Rent active-passive of 2 nodes, in 2 zones",
     );
   });
 
   it("writes no password to a report or evidence file", async () => {
-    const folder = somewhere();
-    await hasim(["drill", "p", "--evidence", "e.json", "--report", "r.html"], files, folder);
+    const folder = createTempFolder();
+    await runHasim(["drill", "p", "--evidence", "e.json", "--report", "r.html"], files, folder);
     for (const name of ["e.json", "r.html"]) {
       const kept = readFileSync(join(folder, name), "utf8");
       expect(kept).toContain("ttl: 25s");
@@ -78,14 +78,14 @@ describe("commands accept a cluster's config files", () => {
   });
 
   it("quotes nothing from an unrecognized file", async () => {
-    const { code, stdout } = await hasim(["check", "x", "--json"], { x: "user: me\npassword: hunter2\nport: 1\n" });
+    const { code, stdout } = await runHasim(["check", "x", "--json"], { x: "user: me\npassword: hunter2\nport: 1\n" });
     expect(code).toBe(2);
     expect(stdout).toContain("no file of a kind that hasim reads");
     expect(stdout).not.toContain("hunter2");
   });
 
   it("quotes no password from a file that looks like a scenario", async () => {
-    const { code, stdout } = await hasim(["check", "x", "--json"], {
+    const { code, stdout } = await runHasim(["check", "x", "--json"], {
       x: "architecture: replication\nauth: {password: hunter2}\n",
     });
     expect(code).toBe(2);
@@ -96,9 +96,9 @@ describe("commands accept a cluster's config files", () => {
     ["an old code page", Buffer.from(`# Größe\n${patroni}`, "latin1")],
     ["UTF-16", Buffer.from(`\ufeff${patroni}`, "utf16le")],
   ])("reads %s", async (_, bytes) => {
-    const folder = somewhere();
+    const folder = createTempFolder();
     writeFileSync(join(folder, "p"), bytes);
-    expect((await hasim(["import", "p"], {}, folder)).stdout).toContain("ttl: 25s");
+    expect((await runHasim(["import", "p"], {}, folder)).stdout).toContain("ttl: 25s");
   });
 
   it.each([
@@ -113,8 +113,8 @@ describe("commands accept a cluster's config files", () => {
     ],
     [["verify", "p"], "expects no figures"],
     [["check", "p", "--rto", "soon"], "--rto"],
-  ])("rejects %s", async (words, message) => {
-    const { code, stderr } = await hasim(words, { ...files, "p.yml": patroni });
+  ])("rejects %s", async (argv, message) => {
+    const { code, stderr } = await runHasim(argv, { ...files, "p.yml": patroni });
     expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
   });
 });
@@ -143,9 +143,9 @@ describe("the environment of an imported scenario", () => {
 
   it("can be overridden", async () => {
     expect(findLine(onEc2, "server-room")).toContain("environment: server-room #");
-    const { stdout } = await hasim(["import", "zoo", "--environment", "none", "--out", "s.yaml"], files);
+    const { stdout } = await runHasim(["import", "zoo", "--environment", "none", "--out", "s.yaml"], files);
     expect(stdout).toContain("environment: none (as requested)");
-    expect((await hasim(["import", "zoo", "--environment", "moon"], files)).code).toBe(2);
+    expect((await runHasim(["import", "zoo", "--environment", "moon"], files)).code).toBe(2);
     expect(() => findLine(zoo, "moon" as never)).toThrow('"moon" is not one of cloud, datacenter');
   });
 
@@ -155,19 +155,23 @@ describe("the environment of an imported scenario", () => {
   });
 
   it("is not part of the model when a command reads the files directly", async () => {
-    const { stdout } = await hasim(["run", "n", ...QUICK, "--json"], { n: node("") });
+    const { stdout } = await runHasim(["run", "n", ...QUICK, "--json"], { n: node("") });
     expect(JSON.parse(stdout).forecast).toMatchObject({ environment: "datacenter", isModeled: false });
   });
 });
 
 describe("findings", () => {
   it("set exit code 1, appear in SARIF with their lines, and are reported by --diff", async () => {
-    const folder = somewhere();
-    expect((await hasim(["check", "p", "--save", "kept.json"], { p: sound }, folder)).code).toBe(0);
-    const same = await hasim(["check", "p", "--diff", "kept.json"], { p: `# one line down\n${sound}` }, folder);
+    const folder = createTempFolder();
+    expect((await runHasim(["check", "p", "--save", "kept.json"], { p: healthy }, folder)).code).toBe(0);
+    const same = await runHasim(["check", "p", "--diff", "kept.json"], { p: `# one line down\n${healthy}` }, folder);
     expect(same.stdout).toContain("Nothing has moved");
-    const shorter = { p: sound.replace("ttl: 30", "ttl: 25") };
-    const { code, stdout } = await hasim(["check", "p", "--diff", "kept.json", "--sarif", "f.sarif"], shorter, folder);
+    const shorter = { p: healthy.replace("ttl: 30", "ttl: 25") };
+    const { code, stdout } = await runHasim(
+      ["check", "p", "--diff", "kept.json", "--sarif", "f.sarif"],
+      shorter,
+      folder,
+    );
     expect(code).toBe(1);
     expect(stdout).toContain("orders: platform.settings.ttl 30s → 25s");
     expect(stdout).toContain("new warning at p:12");
@@ -175,24 +179,24 @@ describe("findings", () => {
     expect(JSON.parse(readFileSync(join(folder, "f.sarif"), "utf8")).runs[0].results).toMatchObject([
       { ruleId: "setting-rewritten", level: "warning", locations: [{ physicalLocation }] },
     ]);
-    expect((await hasim(["check", "p", "--fail-on", "error"], {}, folder)).code).toBe(0);
+    expect((await runHasim(["check", "p", "--fail-on", "error"], {}, folder)).code).toBe(0);
   });
 
   it("suggest a timeout that meets the RTO once applied", () => {
-    const [late] = reviewFiles({ p: sound.replace("ttl: 30", "ttl: 120") }, "60s").findings;
+    const [late] = reviewFiles({ p: healthy.replace("ttl: 30", "ttl: 120") }, "60s").findings;
     expect(late).toMatchObject({ code: "failover-exceeds-rto", line: 11, change: "set ttl to 45" });
     // The leader key expires 75 s sooner, and nothing else changes.
     expect(late.effect.now.mean - late.effect.mended.mean).toBeCloseTo(75, 0);
-    expect(reviewFiles({ p: sound.replace("ttl: 30", "ttl: 45") }, "60s").findings).toEqual([]);
+    expect(reviewFiles({ p: healthy.replace("ttl: 30", "ttl: 45") }, "60s").findings).toEqual([]);
   });
 
   it("report that a paused cluster misses any RTO, also in a drill", async () => {
-    const paused = { p: sound.replace("ttl: 30", "pause: true") };
+    const paused = { p: healthy.replace("ttl: 30", "pause: true") };
     expect(reviewFiles(paused, "10min").findings.map(({ code }) => code)).toEqual([
       "no-automatic-failover",
       "failover-exceeds-rto",
     ]);
-    expect((await hasim(["drill", "p"], paused)).stdout).toContain("error at p:11: the cluster is paused");
+    expect((await runHasim(["drill", "p"], paused)).stdout).toContain("error at p:11: the cluster is paused");
   });
 
   it("shared by several services are reported once, and again for a service queried alone", {
@@ -202,7 +206,7 @@ describe("findings", () => {
       `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: ${name}}\nspec: {template: {spec: {containers: [{image: x, ports: [{containerPort: 80}]}]}}}\n`;
     const k = ["a", "b"].map(deployment).join("---\n");
     const unprobed = async (...flags) =>
-      JSON.parse((await hasim(["check", "k", "--json", ...flags], { k })).stdout).review.findings.filter(
+      JSON.parse((await runHasim(["check", "k", "--json", ...flags], { k })).stdout).review.findings.filter(
         ({ code }) => code === "no-probe",
       );
     expect(await unprobed()).toMatchObject([{ service: "a", text: expect.stringContaining("likewise b") }]);

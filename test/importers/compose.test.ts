@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
+import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
 
-const file = example("compose.yml");
+const file = readExampleFile("compose.yml");
 const SWARM = "services: {web: {deploy: {update_config: {order: start-first}}}}";
 const override = (text: string) => `services: {${text}}\n`;
 
 describe("Compose and stack files", () => {
-  lawsOfFormats("compose.yml", file);
+  testImporterProperties("compose.yml", file);
 
   it("puts all containers on one host", () => {
-    const { services, codes } = read(file);
+    const { services, codes } = importChecked(file);
     expect(services.map(({ name, values }) => [name, values.nodes])).toEqual([
       ["Docker host", 1],
       ["web", 2],
@@ -19,24 +19,24 @@ describe("Compose and stack files", () => {
   });
 
   it("a swarm restarts and moves containers that have no volume", () => {
-    const { values, codes } = read(file, SWARM);
+    const { values, codes } = importChecked(file, SWARM);
     expect(values).toMatchObject({ nodes: 3, "pods.count": 2 });
     expect(codes).toEqual(["volume-stays-behind", "single-replica"]);
   });
 
   it("follows extends and tolerates cycles", () => {
-    const { codes } = read(
+    const { codes } = importChecked(
       override("a: {image: x, restart: always, extends: b, depends_on: [b]}, b: {extends: a, depends_on: [a]}"),
     );
     expect(codes).toEqual(["one-host"]);
   });
 
   it("quantifies a missing restart policy: 4 crashes a year of 90 min each", { tags: "deep" }, () => {
-    const { now, mended } = read(override("a: {image: x}"))
+    const { now, mended: fixed } = importChecked(override("a: {image: x}"))
       .reviewed()
       .findings.find(({ code }) => code === "no-restart")!.effect!;
     expect(Math.abs(now.mean! - 4 * 90 * 60)).toBeLessThan(now.high - now.low);
-    expect(mended!.high).toBeLessThan(now.low);
+    expect(fixed!.high).toBeLessThan(now.low);
   });
 
   it.each([
@@ -46,13 +46,13 @@ describe("Compose and stack files", () => {
     ["even-voters", "zk1: {image: zookeeper}, zk2: {image: zookeeper}"],
     ["data-not-kept", "other: {image: mariadb}"],
   ])("finds %s", (code, more) => {
-    expect(read(file, override(more)).codes).toContain(code);
+    expect(importChecked(file, override(more)).codes).toContain(code);
   });
 
   it("omits containers that do not keep running", () => {
-    expect(read(file, override("debug: {image: x, profiles: [dev]}, off: {image: x, scale: 0}")).services).toHaveLength(
-      3,
-    );
+    expect(
+      importChecked(file, override("debug: {image: x, profiles: [dev]}, off: {image: x, scale: 0}")).services,
+    ).toHaveLength(3);
   });
 
   it.each([
@@ -60,7 +60,7 @@ describe("Compose and stack files", () => {
     [SWARM, "give the file that it adds to"],
     ["services:\n  - postgres\ntest:\n  image: node\n", "no file of a kind"],
   ])("rejects invalid input with the reason (%#)", (text, message) => {
-    expect(refusal(text)).toContain(message);
+    expect(getImportErrors(text)).toContain(message);
   });
 
   for (const [name, count, service, values, code] of [
@@ -70,8 +70,8 @@ describe("Compose and stack files", () => {
     ["anchors-thirty-two-services", 32, "postgres", { nodes: 1 }, "one-host"],
     ["postgres-replicas-mistakes", 7, "postgres-master", { nodes: 7, coverage: "0%" }, "not-for-a-swarm"],
   ] as const)
-    sample(`compose/${name}.yml`, (source) => {
-      const { services, codes } = read(source);
+    testWithRealSample(`compose/${name}.yml`, (source) => {
+      const { services, codes } = importChecked(source);
       expect(services).toHaveLength(count);
       expect(services.find((one) => one.name === service)?.values).toMatchObject(values);
       expect(codes).toContain(code);

@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
+import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
 
-const file = example("corosync.conf");
+const file = readExampleFile("corosync.conf");
 const node = (id: number) => `node {\nname: n${id}\nnodeid: ${id}\nring0_addr: 192.0.2.${id}\nring1_addr: b${id}\n}\n`;
 const ring = (nodes: number, quorum = "", totem = "") =>
   `totem {\n${totem}\n}\nnodelist {\n${Array.from({ length: nodes }, (_, i) => node(i + 1)).join("")}}\nquorum {\nprovider: corosync_votequorum\n${quorum}\n}\n`;
 const device = (host: string) => `device {\nmodel: net\nvotes: 1\nnet {\nhost: ${host}\n}\n}`;
 
 describe("corosync.conf", () => {
-  lawsOfFormats("corosync.conf", file);
+  testImporterProperties("corosync.conf", file);
 
   it("imports each value with its source line", () => {
-    const { values, scenario } = read(file);
+    const { values, scenario } = importChecked(file);
     expect(values).toMatchObject({ nodes: 2, "quorum.twoNode": true, "platform.name": "corosync" });
     expect(scenario).toContain("token: 5s # file1:6: token");
   });
@@ -24,7 +24,7 @@ describe("corosync.conf", () => {
     ["1 s (default of 1.x)", "compatibility: whitetank\ntotem {\n}"],
     ["2.2 s", ring(4, "", "token: 9000\ntoken: 2000\ntoken_coefficient: 100")],
   ])("has a token of %s", (token, text) => {
-    expect(read(text).services[0].understood).toContain(`token ${token},`);
+    expect(importChecked(text).services[0].understood).toContain(`token ${token},`);
   });
 
   it.each([
@@ -49,18 +49,20 @@ describe("corosync.conf", () => {
     [["single-link"], ring(3).replace(/ring1.*/g, "")],
     [["setting-refused"], ring(3, "", "consensus: 10\njoin: 30")],
   ])("finds %j (%#)", (codes, text) => {
-    expect(read(text).codes).toEqual(codes);
+    expect(importChecked(text).codes).toEqual(codes);
   });
 
   it("a quorum device on one of two nodes avoids half of the quorum outages", { tags: "deep" }, () => {
-    const [none, shared] = [ring(2), ring(2, device("n1"))].map((text) => read(text).reviewed().findings[0].effect);
+    const [none, shared] = [ring(2), ring(2, device("n1"))].map(
+      (text) => importChecked(text).reviewed().findings[0].effect,
+    );
     expect(shared.now.mean / none.now.mean).toBeGreaterThan(0.35);
     expect(shared.now.mean / none.now.mean).toBeLessThan(0.65);
     expect(shared.mended.mean).toBeLessThan(shared.now.mean / 5);
   });
 
   it("shortens the token until 2.2 times its value meets the RTO", { tags: "deep" }, () => {
-    expect(read(file).reviewed(5).findings[0].change).toBe("set token to 2000");
+    expect(importChecked(file).reviewed(5).findings[0].change).toBe("set token to 2000");
   });
 
   it.each([
@@ -68,7 +70,7 @@ describe("corosync.conf", () => {
     [file.slice(0, -2), "file1:24:1: this section has no }"],
     [`${file}}`, "closes no section"],
   ])("rejects invalid input with the reason (%#)", (text, message) => {
-    expect(refusal(text)).toContain(message);
+    expect(getImportErrors(text)).toContain(message);
   });
 
   for (const [name, understood, codes] of [
@@ -81,8 +83,8 @@ describe("corosync.conf", () => {
     ["five-nodes-no-quorum-section", "4.95 s (default of 3.1), no quorum, 5", ["quorum-ignored"]],
     ["knet-two-node", "3 s, two_node, 2", ["two-node-needs-fencing"]],
   ]) {
-    sample(`corosync/${name}.conf`, (source) => {
-      const found = read(source);
+    testWithRealSample(`corosync/${name}.conf`, (source) => {
+      const found = importChecked(source);
       expect(found.services[0].understood).toBe(`Corosync, token ${understood} nodes`);
       expect(found.codes).toEqual([...codes, "single-link"]);
     });

@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
-import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
+import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
 
-const [file, patroni] = [example("haproxy.cfg"), example("patroni.yml")];
+const [file, patroni] = [readExampleFile("haproxy.cfg"), readExampleFile("patroni.yml")];
 const web = (lines = "", each = "check") =>
   `backend web\n${lines}\nserver a 192.0.2.1:80 ${each}\nserver b 192.0.2.2:80 ${each}\n`;
-const backend = (...texts: string[]) => read(...texts).services[1].values;
+const backend = (...texts: string[]) => importChecked(...texts).services[1].values;
 
 describe("haproxy.cfg", () => {
-  lawsOfFormats("haproxy.cfg", file);
+  testImporterProperties("haproxy.cfg", file);
 
   it("merges with keepalived and Patroni files in any order", () => {
     const three = `${file}server db3 192.0.2.13:5432 check port 8008\n`;
-    const files = [three, example("keepalived-a.conf"), example("keepalived-b.conf"), patroni];
-    for (const { services, scenario, codes } of [read(...files), read(...files.toReversed())]) {
+    const files = [three, readExampleFile("keepalived-a.conf"), readExampleFile("keepalived-b.conf"), patroni];
+    for (const { services, scenario, codes } of [importChecked(...files), importChecked(...files.toReversed())]) {
       expect(services.map(({ name }) => name).sort()).toEqual(["keepalived", "orders"]);
       expect(scenario).toMatch(/dependsOn:\s+- orders/);
       expect(codes).not.toContain("single-balancer");
@@ -28,8 +28,8 @@ describe("haproxy.cfg", () => {
   });
 
   it("keeps its findings when Patroni's file replaces the backend", () => {
-    expect(read(file.replace(/on-marked.*/, ""), patroni).codes).toContain("sessions-not-cut");
-    expect(read(file.replace(/check port.*/g, ""), patroni).codes).toContain("no-health-check");
+    expect(importChecked(file.replace(/on-marked.*/, ""), patroni).codes).toContain("sessions-not-cut");
+    expect(importChecked(file.replace(/check port.*/g, ""), patroni).codes).toContain("no-health-check");
   });
 
   it.each([
@@ -65,25 +65,25 @@ describe("haproxy.cfg", () => {
     ["single-server", web().replace(/server b.*/, "")],
     ["does-not-start", `frontend in\ndefault_backend www\n${web()}`],
   ])("finds %s (%#)", (code, text) => {
-    expect(read(text).codes.filter((one) => one !== "single-balancer")).toEqual([code]);
+    expect(importChecked(text).codes.filter((one) => one !== "single-balancer")).toEqual([code]);
   });
 
   it("two unchecked servers have twice the downtime of one node", { tags: "deep" }, () => {
-    const { findings, services } = read(web("", "")).reviewed();
+    const { findings, services } = importChecked(web("", "")).reviewed();
     expect(findings[0].effect.now.mean / services[0].downtimePerYear.mean).toBeCloseTo(2, 0);
     expect(findings[0].effect.mended.mean).toBeLessThan(services[0].downtimePerYear.mean / 10);
   });
 
   it("handles more backends than a stack holds, and reports a note once", { tags: "deep" }, () => {
     const many = Array.from({ length: 120 }, (_, i) => `backend b${i}\nserver a a${i} check\nserver b b${i} check\n`);
-    const { codes, leftOut } = read(`defaults\nmode http\n${many.join("")}`);
+    const { codes, leftOut } = importChecked(`defaults\nmode http\n${many.join("")}`);
     expect(codes).toEqual(["single-balancer", "check-only-connects"]);
     expect(leftOut[0].text).toContain("after the first 99");
   });
 
   it("rejects a duration that HAProxy rejects, and does not recognize an nginx file", () => {
-    expect(refusal(web("", "check inter 1.5s"))).toContain('file1:3:1 inter: "1.5s" is not a whole number');
-    expect(refusal("upstream a {\nserver b:80;\n}\nserver {\nlisten 80;\n}")).toContain("no file of a kind");
+    expect(getImportErrors(web("", "check inter 1.5s"))).toContain('file1:3:1 inter: "1.5s" is not a whole number');
+    expect(getImportErrors("upstream a {\nserver b:80;\n}\nserver {\nlisten 80;\n}")).toContain("no file of a kind");
   });
 
   for (const [name, nodes, inter, codes] of [
@@ -95,8 +95,8 @@ describe("haproxy.cfg", () => {
     ["patroni-two-nodes", [2], 3, []],
     ["nextcloud-web-and-postgres", [3, 3], 2, ["no-role-check"]],
   ]) {
-    sample(`haproxy/${name}.cfg`, (source) => {
-      const found = read(source);
+    testWithRealSample(`haproxy/${name}.cfg`, (source) => {
+      const found = importChecked(source);
       expect(found.services.map(({ values }) => values.nodes)).toEqual([1, ...nodes]);
       expect(found.services[1].understood).toContain(`check every ${inter} s, fall 3`);
       expect(found.codes).toEqual(["single-balancer", ...codes]);

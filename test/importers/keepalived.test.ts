@@ -1,24 +1,24 @@
 import { describe, expect, it } from "vitest";
-import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
+import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
 
-const [first, b] = [example("keepalived-a.conf"), example("keepalived-b.conf")];
+const [first, b] = [readExampleFile("keepalived-a.conf"), readExampleFile("keepalived-b.conf")];
 const a = first.replace("150", "110");
 const positive = (text: string) => text.replace("-20", "20");
 const lvs = (check: string) =>
   `virtual_server 192.0.2.10 80 {\ndelay_loop 6\n${[1, 2].map((i) => `real_server 192.0.2.${i} 80 {\n${check}\n}\n`).join("")}}\n`;
 
 describe("keepalived.conf", () => {
-  lawsOfFormats("keepalived.conf", first + lvs("TCP_CHECK {\nconnect_timeout 3\n}"));
+  testImporterProperties("keepalived.conf", first + lvs("TCP_CHECK {\nconnect_timeout 3\n}"));
 
   it("merges two files into one pair, unless their addresses differ", () => {
-    const { services } = read(b.replace("100", "95"), a);
+    const { services } = importChecked(b.replace("100", "95"), a);
     expect(services).toMatchObject([{ values: { nodes: 2, "platform.settings.backupPriority": 95 }, assumed: [] }]);
-    expect(read(a, b.replace("2.10", "2.20")).services).toHaveLength(2);
+    expect(importChecked(a, b.replace("2.10", "2.20")).services).toHaveLength(2);
   });
 
   it("parses parameters, inline peers and a brace on the next line", () => {
     const text = `$EVERY=3\n${a.replace("advert_int 1", "advert_int $EVERY ! slow\nunicast_peer\n{ 192.0.2.2\n192.0.2.3 }")}`;
-    expect(read(text).values).toMatchObject({ nodes: 3, "platform.settings.advert": "3s" });
+    expect(importChecked(text).values).toMatchObject({ nodes: 3, "platform.settings.advert": "3s" });
   });
 
   it.each([
@@ -43,19 +43,19 @@ describe("keepalived.conf", () => {
     [["does-not-start"], [b.replace("virtual_router_id 51", "")]],
     [["no-health-check"], [b + lvs("")]],
   ])("finds %j (%#)", (codes, files) => {
-    const found = read(...files);
+    const found = importChecked(...files);
     expect(found.codes).toEqual(codes);
     expect(JSON.stringify(found)).not.toContain("hunter2");
   });
 
   it("removes a real server after three 2 s attempts, two 3 s pauses and an initial wait of up to 6 s", () => {
-    expect(read(lvs("HTTP_GET {\nconnect_timeout 2\nnb_get_retry 2\n}")).values.detection).toEqual({
+    expect(importChecked(lvs("HTTP_GET {\nconnect_timeout 2\nnb_get_retry 2\n}")).values.detection).toEqual({
       uniform: ["12s", "18s"],
     });
   });
 
   it("rejects a truncated file", () => {
-    expect(refusal(a.slice(0, -2))).toContain("file1:8:1: this block has no }");
+    expect(getImportErrors(a.slice(0, -2))).toContain("file1:8:1: this block has no }");
   });
 
   for (const [name, nodes, codes] of [
@@ -67,8 +67,8 @@ describe("keepalived.conf", () => {
     ["mysql-unicast-twice", [2], ["weight-unchecked"]],
     ["script-name-mismatch", [2], ["unknown-script"]],
   ]) {
-    sample(`keepalived/${name}.conf`, (source) => {
-      const found = read(source);
+    testWithRealSample(`keepalived/${name}.conf`, (source) => {
+      const found = importChecked(source);
       expect(found.services.map(({ values }) => values.nodes)).toEqual(nodes);
       expect(found).toMatchObject({ codes, values: { "platform.settings.advert": "1s" } });
     });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
+import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
 
-const file = example("kubernetes.yml");
-const sound = file.replace("minAvailable: 2", "maxUnavailable: 1");
-const withPod = (line: string, text = sound) => text.replace("terminationGracePeriodSeconds: 20", line);
-const replicas = (count: number) => sound.replace("replicas: 2", `replicas: ${count}`);
+const file = readExampleFile("kubernetes.yml");
+const healthy = file.replace("minAvailable: 2", "maxUnavailable: 1");
+const withPod = (line: string, text = healthy) => text.replace("terminationGracePeriodSeconds: 20", line);
+const replicas = (count: number) => healthy.replace("replicas: 2", `replicas: ${count}`);
 const list = (...items: object[]) => JSON.stringify({ apiVersion: "v1", items, kind: "List" });
 const node = (name: string, zone: string, spec = {}) => ({
   kind: "Node",
@@ -13,7 +13,7 @@ const node = (name: string, zone: string, spec = {}) => ({
   status: { allocatable: { cpu: "2", memory: "8388608Ki" }, nodeInfo: { kubeletVersion: "v1.30.1" } },
 });
 const nodes = list(node("n1", "a"), node("n2", "b"), node("n3", "c"));
-const apart = (app: string) =>
+const spread = (app: string) =>
   `topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: ${app}}}}]`;
 const claim = (mode: string) =>
   list({ kind: "PersistentVolumeClaim", metadata: { name: "d" }, spec: { accessModes: [mode] } });
@@ -26,10 +26,10 @@ const pod = (name: string, nodeName: string) => ({
 });
 
 describe("Kubernetes manifests", () => {
-  lawsOfFormats("kubernetes.yml", file);
+  testImporterProperties("kubernetes.yml", file);
 
   it("places a workload on the nodes of another file", () => {
-    expect(read(withPod(apart("web")), nodes).values).toMatchObject({
+    expect(importChecked(withPod(spread("web")), nodes).values).toMatchObject({
       nodes: 3,
       "pods.count": 2,
       "pods.minAvailable": 1,
@@ -43,13 +43,13 @@ describe("Kubernetes manifests", () => {
 
   it("counts a tainted node only for pods that tolerate it", () => {
     const tainted = list(node("n4", "a", { taints: [{ key: "gpu", effect: "NoSchedule" }] }));
-    expect(read(sound, nodes, tainted).values.nodes).toBe(3);
-    expect(read(withPod("tolerations: [{key: gpu, operator: Exists}]"), nodes, tainted).values.nodes).toBe(4);
+    expect(importChecked(healthy, nodes, tainted).values.nodes).toBe(3);
+    expect(importChecked(withPod("tolerations: [{key: gpu, operator: Exists}]"), nodes, tainted).values.nodes).toBe(4);
   });
 
   it("uses an autoscaler's minimum replica count", () => {
     const spec = { scaleTargetRef: { kind: "Deployment", name: "web" }, minReplicas: 4 };
-    expect(read(sound, list({ kind: "HorizontalPodAutoscaler", spec })).values["pods.count"]).toBe(4);
+    expect(importChecked(healthy, list({ kind: "HorizontalPodAutoscaler", spec })).values["pods.count"]).toBe(4);
   });
 
   // A node has room for four pods of 500m.
@@ -63,36 +63,36 @@ describe("Kubernetes manifests", () => {
     ["unschedulable", [replicas(13), nodes], [replicas(12), nodes]],
     ["unschedulable", [withPod("nodeSelector: {disk: ssd}"), nodes], [withPod("nodeSelector: {disk: ssd}")]],
     ["budget-blocks-drain", [file.replace("able: 2", "able: 51%")], [file.replace("able: 2", "able: 50%")]],
-    ["budget-blocks-drain", [sound.replace("able: 1", "able: 0")], [sound.replace("able: 1", "able: 1%")]],
-    ["single-replica", [replicas(1)], [sound]],
-    ["one-zone", [sound, list(node("n1", "a"), node("n2", "a"))], [sound, nodes]],
+    ["budget-blocks-drain", [healthy.replace("able: 1", "able: 0")], [healthy.replace("able: 1", "able: 1%")]],
+    ["single-replica", [replicas(1)], [healthy]],
+    ["one-zone", [healthy, list(node("n1", "a"), node("n2", "a"))], [healthy, nodes]],
     ["one-host", [mounted, claim("ReadWriteOnce")], [mounted, claim("ReadWriteMany")]],
-    ["one-host", [sound, list(node("n1", "a"))], [sound, nodes]],
+    ["one-host", [healthy, list(node("n1", "a"))], [healthy, nodes]],
     [
       "one-host",
-      [sound, list(pod("web-1", "n1"), pod("web-2", "n1"))],
-      [sound, list(pod("web-1", "n1"), pod("web-2", "n2"))],
+      [healthy, list(pod("web-1", "n1"), pod("web-2", "n1"))],
+      [healthy, list(pod("web-1", "n1"), pod("web-2", "n2"))],
     ],
-    ["not-spread", [sound], [withPod(apart("web"))]],
-    ["rule-selects-nothing", [withPod(apart("wbe"))], [withPod(apart("web"))]],
-    ["stays-on-lost-node", [withPod("tolerations: [{operator: Exists}]")], [sound]],
-    ["even-voters", [sound.replace("example/web", "etcd")], [replicas(3).replace("example/web", "etcd")]],
-    ["data-not-kept", [sound.replace("example/web", "mysql")], [mounted.replace("example/web", "mysql")]],
-    ["no-probe", [sound.replace("readinessProbe", "startupProbe")], [sound]],
-    ["no-budget", [sound.split("---")[0]!], [sound]],
+    ["not-spread", [healthy], [withPod(spread("web"))]],
+    ["rule-selects-nothing", [withPod(spread("wbe"))], [withPod(spread("web"))]],
+    ["stays-on-lost-node", [withPod("tolerations: [{operator: Exists}]")], [healthy]],
+    ["even-voters", [healthy.replace("example/web", "etcd")], [replicas(3).replace("example/web", "etcd")]],
+    ["data-not-kept", [healthy.replace("example/web", "mysql")], [mounted.replace("example/web", "mysql")]],
+    ["no-probe", [healthy.replace("readinessProbe", "startupProbe")], [healthy]],
+    ["no-budget", [healthy.split("---")[0]!], [healthy]],
   ])("finds %s", (code, wrong, right) => {
-    expect(read(...wrong).codes).toContain(code);
-    expect(read(...right).codes).not.toContain(code);
+    expect(importChecked(...wrong).codes).toContain(code);
+    expect(importChecked(...right).codes).not.toContain(code);
   });
 
   it("checks the toleration against the RTO for a single pod, but not for one of two", { tags: "deep" }, () => {
     const late = (text: string) =>
-      read(text)
+      importChecked(text)
         .reviewed(180)
         .findings.find(({ code }) => code === "failover-exceeds-rto");
     // Up to 55 s to become NotReady and 40 s to start leave room for 60 s, and at most 90 s in 95% of cases.
     expect(late(replicas(1))?.change).toMatch(/^set tolerationSeconds .* to [69]0$/);
-    expect(late(sound)).toBeUndefined();
+    expect(late(healthy)).toBeUndefined();
   });
 
   it.each([
@@ -101,7 +101,7 @@ describe("Kubernetes manifests", () => {
     ["apiVersion: v1\nkind: ConfigMap\ndata:\n  patroni.yml: |\n    loop_wait: 10\n", "it has ConfigMap"],
     ["apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec: {instances: 3}\n", "operator"],
   ])("rejects input with too little information (%#)", (text, message) => {
-    expect(refusal(text)).toContain(message);
+    expect(getImportErrors(text)).toContain(message);
   });
 
   for (const [name, count, codes] of [
@@ -109,8 +109,8 @@ describe("Kubernetes manifests", () => {
     ["nodes-cluster-info-dump", 2, ["node-not-ready"]],
     ["nodes-two-zones", 2, []],
   ])
-    sample(`kubernetes/${name}.json`, (source) =>
-      expect(read(source)).toMatchObject({ values: { nodes: count }, codes }),
+    testWithRealSample(`kubernetes/${name}.json`, (source) =>
+      expect(importChecked(source)).toMatchObject({ values: { nodes: count }, codes }),
     );
 
   for (const [name, pods, code] of [
@@ -121,14 +121,14 @@ describe("Kubernetes manifests", () => {
     ["mysql-zone-spread.yaml", [3], "no-budget"],
     ["helm-template-utf16.yaml", [1, 1, 2, 2, 2, 2, 2, 1, 1], "not-spread"],
   ])
-    sample(`kubernetes/${name}`, (source) => {
-      const { services, codes } = read(source);
+    testWithRealSample(`kubernetes/${name}`, (source) => {
+      const { services, codes } = importChecked(source);
       expect(services.map(({ values }) => values["pods.count"] ?? values.nodes)).toEqual(pods);
       expect(codes).toContain(code);
     });
 
-  sample("patroni/kubernetes-statefulset.yaml", (source) =>
-    expect(read(source)).toMatchObject({
+  testWithRealSample("patroni/kubernetes-statefulset.yaml", (source) =>
+    expect(importChecked(source)).toMatchObject({
       values: { nodes: 3, "platform.settings.store": "kubernetes", "platform.settings.ttl": "30s" },
       codes: ["not-spread", "no-budget"],
     }),

@@ -1,30 +1,32 @@
 import { describe, expect, it } from "vitest";
-import { linesOf, sourceOf } from "../../src/input/source/source.js";
-import { example, read, refusal } from "./read.js";
+import { createImportedTextFile, splitConfigLines } from "../../src/input/source/source.js";
+import { getImportErrors, importChecked, readExampleFile } from "./read.js";
 
 // At these sizes a quadratic parser needs many minutes, and a linear one a fraction of a second.
 describe("parsers take linear time", () => {
   it("in continued lines", () => {
     const count = 300_000;
-    const [line, next] = linesOf(sourceOf("f", `${"option=value \\\n".repeat(count)}end\nnext\n`));
+    const [line, next] = splitConfigLines(
+      createImportedTextFile("f", `${"option=value \\\n".repeat(count)}end\nnext\n`),
+    );
     expect(line!.text.split(/ +/)).toHaveLength(count + 1);
     expect(next).toEqual({ text: "next", at: { file: "f", line: count + 2 } });
   });
 
   it.each(["\n", "\r"])("in a run of %j", (end) => {
-    expect(refusal(`${end.repeat(1_000_000)}x`)).toContain("no file of a kind that hasim reads");
+    expect(getImportErrors(`${end.repeat(1_000_000)}x`)).toContain("no file of a kind that hasim reads");
   });
 
   it("in the terms of an Erlang configuration", () => {
     const count = 50_000;
-    const { scenario } = read(
+    const { scenario } = importChecked(
       `[{rabbit, [{cluster_nodes, {['r@a', 'r@b', 'r@c'], disc}}]}, {kernel, [\n${"{net_ticktime, 30},\n".repeat(count)}]}].`,
     );
     expect(scenario).toContain(`file1:${count + 1}`);
   });
 
   it("in the sections of an HAProxy configuration", () => {
-    const text = example("haproxy.cfg");
-    expect(read(text + "peers unused\n".repeat(200_000)).values).toEqual(read(text).values);
+    const text = readExampleFile("haproxy.cfg");
+    expect(importChecked(text + "peers unused\n".repeat(200_000)).values).toEqual(importChecked(text).values);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
+import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
 
-const [xml, ring] = [example("cib.xml"), example("corosync.conf")];
+const [xml, ring] = [readExampleFile("cib.xml"), readExampleFile("corosync.conf")];
 const fenced = xml.replace('"false"', '"true"');
 
 const crm = `node 1: nfs1
@@ -50,10 +50,10 @@ Cluster Properties: cib-bootstrap-options
 
 describe("Pacemaker's configuration", () => {
   for (const [name, text] of Object.entries({ xml: fenced, crm, oldPcs, newPcs })) {
-    lawsOfFormats(name, text);
+    testImporterProperties(name, text);
 
     it(`as ${name} merges with corosync.conf into one cluster`, () => {
-      const { services, values, codes } = read(text, ring);
+      const { services, values, codes } = importChecked(text, ring);
       expect(services).toHaveLength(1);
       expect(codes).toEqual([]);
       expect(values).toMatchObject({
@@ -67,23 +67,25 @@ describe("Pacemaker's configuration", () => {
   }
 
   it("reports two_node without fencing at its line, even after a shell prompt", () => {
-    expect(read(ring, `# cibadmin -Q\n<?xml version="1.0"?>\n${xml}# `).findings).toMatchObject([
+    expect(importChecked(ring, `# cibadmin -Q\n<?xml version="1.0"?>\n${xml}# `).findings).toMatchObject([
       { code: "two-node-without-fencing", at: { file: "file2", line: 9 } },
     ]);
   });
 
   it("imports the quorum device from pcs output", () => {
     const quorum = "Quorum:\n  Device:\n    votes: 1\n    Model: net\n      algorithm: lms\n      host: third\n";
-    expect(read(newPcs + quorum).values["quorum.device"]).toBe("lms");
+    expect(importChecked(newPcs + quorum).values["quorum.device"]).toBe("lms");
   });
 
   it("merges fragments and keeps different clusters separate", () => {
-    expect(read(crm, "property stonith-enabled=false").codes).toEqual(["two-node-without-fencing"]);
-    expect(read(ring, crm.replaceAll("nfs", "web").replace("files", "web")).services).toHaveLength(2);
+    expect(importChecked(crm, "property stonith-enabled=false").codes).toEqual(["two-node-without-fencing"]);
+    expect(importChecked(ring, crm.replaceAll("nfs", "web").replace("files", "web")).services).toHaveLength(2);
   });
 
   it.each(["120", "2min", "120000ms", "PT1M60S"])("parses the interval %s", (interval) => {
-    expect(read(crm.replace("20s", interval)).values).toEqual(read(crm.replace("20s", "120s")).values);
+    expect(importChecked(crm.replace("20s", interval)).values).toEqual(
+      importChecked(crm.replace("20s", "120s")).values,
+    );
   });
 
   it.each([
@@ -102,11 +104,11 @@ describe("Pacemaker's configuration", () => {
     ["even-voters", [crm, ring.replace("two_node: 1", "")]],
     ["files-disagree", [`${crm}node nfs3`, ring]],
   ])("finds %s (%#)", (code, files) => {
-    expect(read(...files).codes).toEqual([code]);
+    expect(importChecked(...files).codes).toEqual([code]);
   });
 
   it("rejects truncated XML", () => {
-    expect(refusal(xml.replace("</cib>", ""))).toContain("is it cut off?");
+    expect(getImportErrors(xml.replace("</cib>", ""))).toContain("is it cut off?");
   });
 
   for (const [name, nodes, fencing, codes] of [
@@ -118,8 +120,8 @@ describe("Pacemaker's configuration", () => {
     ["crm-lizardfs.xml", 2, "no fencing", ["two-node-without-fencing", "no-monitor", "stop-ignored"]],
     ["crm-sap-hana-aws.txt", 2, "by external/ec2", ["fence-race", "rejoins-by-hand"]],
   ]) {
-    sample(`pacemaker/${name}`, (source) => {
-      expect(read(source)).toMatchObject({
+    testWithRealSample(`pacemaker/${name}`, (source) => {
+      expect(importChecked(source)).toMatchObject({
         values: { nodes },
         codes,
         services: [{ understood: expect.stringContaining(fencing) }],

@@ -1,20 +1,20 @@
 import { describe, expect, it } from "vitest";
-import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
+import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
 
-const file = example("patroni.yml");
+const file = readExampleFile("patroni.yml");
 const withDcs = (line: string) => file.replace("    ttl: 25", `    ${line}`);
 
 describe("Patroni's files", () => {
-  lawsOfFormats("patroni.yml", file);
+  testImporterProperties("patroni.yml", file);
 
   it("imports each value with its source line", () => {
-    const { values, scenario } = read(file);
+    const { values, scenario } = importChecked(file);
     expect(values).toMatchObject({ architecture: "active-passive", nodes: 2, "replication.mode": "async" });
     expect(scenario).toContain("ttl: 25s # file1:11: ttl");
   });
 
   it("finds the loop_wait that the daemon rewrites to 25 − 2 × 10", () => {
-    expect(read(file).findings).toContainEqual(
+    expect(importChecked(file).findings).toContainEqual(
       expect.objectContaining({
         code: "setting-rewritten",
         at: { file: "file1", line: 12 },
@@ -24,17 +24,17 @@ describe("Patroni's files", () => {
   });
 
   it("prefers show-config output to the bootstrap settings", () => {
-    const { values, services } = read(file, "loop_wait: 5\nttl: 60\nsynchronous_mode: quorum\n");
+    const { values, services } = importChecked(file, "loop_wait: 5\nttl: 60\nsynchronous_mode: quorum\n");
     expect(services).toHaveLength(1);
     expect(values).toMatchObject({ "platform.settings.ttl": "60s", "replication.mode": "sync" });
   });
 
   it("reads the same from the REST API", () => {
-    expect(read('{"ttl": 45, "loop_wait": 5}').values["platform.settings.ttl"]).toBe("45s");
+    expect(importChecked('{"ttl": 45, "loop_wait": 5}').values["platform.settings.ttl"]).toBe("45s");
   });
 
   it("merges the files of several nodes into one cluster and reports conflicts", () => {
-    const { services, findings } = read(file, file.replace("db1", "db2").replace("ttl: 25", "ttl: 30"));
+    const { services, findings } = importChecked(file, file.replace("db1", "db2").replace("ttl: 25", "ttl: 30"));
     expect(services).toHaveLength(1);
     expect(findings.map(({ text }) => text)).toContain("ttl: 30s here, 25s in file1:11, which is taken");
   });
@@ -46,12 +46,14 @@ describe("Patroni's files", () => {
     ["no-watchdog", `${file}watchdog: {mode: off}\n`],
     ["single-voter", file.replace(",192.0.2.22:2379", "")],
   ])("finds %s", (code, text) => {
-    expect(read(file).codes).not.toContain(code);
-    expect(read(text).codes).toContain(code);
+    expect(importChecked(file).codes).not.toContain(code);
+    expect(importChecked(text).codes).toContain(code);
   });
 
   it("ignores placeholders in irrelevant settings", () => {
-    expect(read(file.replace("192.0.2.11:8008", "{{ ansible_host }}:8008")).values).toEqual(read(file).values);
+    expect(importChecked(file.replace("192.0.2.11:8008", "{{ ansible_host }}:8008")).values).toEqual(
+      importChecked(file).values,
+    );
   });
 
   it.each([
@@ -60,7 +62,7 @@ describe("Patroni's files", () => {
     ["ttl: soon", '"soon" is not a number of seconds'],
     ["{% if fast %}", "file1:11:1: is a template with a loop or a condition"],
   ])("rejects %s", (line, message) => {
-    expect(refusal(withDcs(line))).toContain(message);
+    expect(getImportErrors(withDcs(line))).toContain(message);
   });
 
   for (const [name, nodes, store, codes] of [
@@ -72,8 +74,8 @@ describe("Patroni's files", () => {
     ["watchdog-required.yml", 3, "etcd", []],
     ["format-of-2015.yml", 2, "etcd", []],
   ]) {
-    sample(`patroni/${name}`, (source) => {
-      const found = read(source);
+    testWithRealSample(`patroni/${name}`, (source) => {
+      const found = importChecked(source);
       expect(found.services[0].understood).toBe(`Patroni on ${store}, ttl 30 s, asynchronous, ${nodes} nodes`);
       expect(found.codes).toEqual(codes);
     });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
+import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
 
-const file = example("tfplan.json");
+const file = readExampleFile("tfplan.json");
 const state = (resources: Record<string, object | undefined>) =>
   JSON.stringify({
     version: 4,
@@ -13,10 +13,10 @@ const state = (resources: Record<string, object | undefined>) =>
   });
 
 describe("Terraform's plans and states", () => {
-  lawsOfFormats("tfplan.json", file);
+  testImporterProperties("tfplan.json", file);
 
   it("finds zones and health checks through a plan's references", () => {
-    const { services, codes } = read(file);
+    const { services, codes } = importChecked(file);
     expect(services[1]!.values).toMatchObject({
       nodes: 2,
       "platform.settings.interval": "60s",
@@ -26,21 +26,21 @@ describe("Terraform's plans and states", () => {
   });
 
   it("ignores a comment above the JSON", () => {
-    expect(read(`// staging\n${file}`).values).toEqual(read(file).values);
+    expect(importChecked(`// staging\n${file}`).values).toEqual(importChecked(file).values);
   });
 
   it("follows the variables of a module", () => {
     const plan = JSON.parse(file);
     const group = { type: "aws_autoscaling_group", name: "this", values: { min_size: 2 } };
-    const written = {
+    const declaration = {
       address: "aws_autoscaling_group.this",
       expressions: { vpc_zone_identifier: { references: ["var.subnets[1]", "var.subnets"] } },
     };
     plan.planned_values.root_module.child_modules = [{ address: "module.api", resources: [group] }];
     plan.configuration.root_module.module_calls = {
-      api: { expressions: { subnets: { references: ["aws_subnet.private"] } }, module: { resources: [written] } },
+      api: { expressions: { subnets: { references: ["aws_subnet.private"] } }, module: { resources: [declaration] } },
     };
-    expect(read(JSON.stringify(plan)).services[2]).toMatchObject({
+    expect(importChecked(JSON.stringify(plan)).services[2]).toMatchObject({
       name: "api",
       values: { sites: [{ name: "eu-west-1b", nodes: 2 }] },
     });
@@ -48,7 +48,7 @@ describe("Terraform's plans and states", () => {
 
   it("shortens the health check to the RTO: 3 × 15 s + 5 s", { tags: "deep" }, () => {
     expect(
-      read(file)
+      importChecked(file)
         .reviewed(60)
         .findings.map(({ change }) => change),
     ).toContain("set interval to 15");
@@ -66,7 +66,7 @@ describe("Terraform's plans and states", () => {
       ),
     ],
   ])("finds %s", (code, text) => {
-    expect(read(text).codes).toContain(code);
+    expect(importChecked(text).codes).toContain(code);
   });
 
   it.each([
@@ -128,7 +128,7 @@ describe("Terraform's plans and states", () => {
       },
     ],
   ])("reads %s in a state", (understood, codes, resources) => {
-    expect(read(state(resources))).toMatchObject({ services: [{ understood }], codes });
+    expect(importChecked(state(resources))).toMatchObject({ services: [{ understood }], codes });
   });
 
   it.each([
@@ -137,7 +137,7 @@ describe("Terraform's plans and states", () => {
     [state({ aws_vpc: {} }), "it has aws_vpc"],
     [file.slice(0, 400), "cut off"],
   ])("rejects invalid input with the reason (%#)", (text, message) => {
-    expect(refusal(text)).toContain(message);
+    expect(getImportErrors(text)).toContain(message);
   });
 
   for (const [name, understood, codes] of [
@@ -149,8 +149,8 @@ describe("Terraform's plans and states", () => {
     ["plan-regional-gke", ["GKE in 3 zones, 6 nodes"], []],
     ["plan-json-lines", ["EC2, 1 node", "EC2, 1 node"], ["single-replica"]],
   ])
-    sample(`terraform/${name}.json`, (source) => {
-      const found = read(source);
+    testWithRealSample(`terraform/${name}.json`, (source) => {
+      const found = importChecked(source);
       expect(found.services.map((one) => one.understood)).toEqual(understood);
       expect(found.codes).toEqual(codes);
     });

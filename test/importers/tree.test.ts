@@ -1,20 +1,21 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { stringify } from "yaml";
-import { hostOf, linesOf, sourceOf } from "../../src/input/source/source.js";
-import { treesOf } from "../../src/input/source/tree.js";
+import { createImportedTextFile, extractHost, splitConfigLines } from "../../src/input/source/source.js";
+import { parseYamlConfigDocuments } from "../../src/input/source/tree.js";
 
-const trees = (text) => treesOf(sourceOf("f", text));
-const leavesOf = (tree) => (tree.text === undefined ? [...tree.items, ...tree.entries].flatMap(leavesOf) : [tree.text]);
-const leavesIn = (value) =>
-  typeof value === "object" ? Object.values(value ?? {}).flatMap(leavesIn) : [String(value)];
+const trees = (text) => parseYamlConfigDocuments(createImportedTextFile("f", text));
+const treeLeaves = (tree) =>
+  tree.text === undefined ? [...tree.items, ...tree.entries].flatMap(treeLeaves) : [tree.text];
+const valueLeaves = (value) =>
+  typeof value === "object" ? Object.values(value ?? {}).flatMap(valueLeaves) : [String(value)];
 
 it("a tree has the same scalars as JSON.parse, from JSON or YAML", () => {
   fc.assert(
     fc.property(fc.json({ maxDepth: 4 }), (json) => {
       const value = { top: JSON.parse(json) };
       for (const text of [JSON.stringify(value, null, "\t"), stringify(value)])
-        expect(leavesOf(trees(text)[0])).toEqual(leavesIn(value));
+        expect(treeLeaves(trees(text)[0])).toEqual(valueLeaves(value));
     }),
     { seed: 1 },
   );
@@ -39,16 +40,21 @@ it.each([
 });
 
 it("joins continued lines, also across comments", () => {
-  expect(linesOf(sourceOf("f", "\na\\\n# not this\n b # nor this\nc")).map(({ text, at }) => [text, at.line])).toEqual([
+  expect(
+    splitConfigLines(createImportedTextFile("f", "\na\\\n# not this\n b # nor this\nc")).map(({ text, at }) => [
+      text,
+      at.line,
+    ]),
+  ).toEqual([
     ["a b", 2],
     ["c", 5],
   ]);
 });
 
 it("extracts only the host from an address", () => {
-  expect(["https://me:p@ss/w@DB1:2379/x", "[::1]:80", "a:2888:3888"].map(hostOf)).toEqual(["db1", "::1", "a"]);
+  expect(["https://me:p@ss/w@DB1:2379/x", "[::1]:80", "a:2888:3888"].map(extractHost)).toEqual(["db1", "::1", "a"]);
 });
 
 it("accepts unindented flow collections, as Docker and kubectl do", () => {
-  expect(leavesOf(trees('a:\n  command: [\n  "x]",\n"y"\n]\n  b: 1\n')[0])).toEqual(["x]", "y", "1"]);
+  expect(treeLeaves(trees('a:\n  command: [\n  "x]",\n"y"\n]\n  b: 1\n')[0])).toEqual(["x]", "y", "1"]);
 });

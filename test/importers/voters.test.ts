@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { example, lawsOfFormats, read, refusal, sample } from "./read.js";
+import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
 
 const NAMES = ["zoo.cfg", "etcd.conf", "sentinel.conf", "rs-conf.txt", "my.cnf", "rabbitmq.conf"];
-const [zoo, etcd, sentinel, mongo, galera, rabbit] = NAMES.map(example);
+const [zoo, etcd, sentinel, mongo, galera, rabbit] = NAMES.map(readExampleFile);
 
 /** Returns the imported values keyed by the last segment of their path. */
-const briefly = ({ values }) =>
+const shortenKeys = ({ values }) =>
   Object.fromEntries(Object.entries(values).map(([path, value]) => [path.split(".").at(-1), value]));
 
 describe("config files of quorum-based systems", () => {
-  for (const name of NAMES) lawsOfFormats(name, example(name));
+  for (const name of NAMES) testImporterProperties(name, readExampleFile(name));
 
   it.each([
     ["four voters", [zoo], { nodes: 4, tickTime: "2s", syncLimit: 5 }, ["even-voters"]],
@@ -79,8 +79,8 @@ describe("config files of quorum-based systems", () => {
       ["even-voters"],
     ],
   ])("reads %s", (_, files, values, codes) => {
-    const found = read(...files);
-    expect(briefly(found)).toMatchObject(values);
+    const found = importChecked(...files);
+    expect(shortenKeys(found)).toMatchObject(values);
     expect(found.codes).toEqual(codes);
   });
 
@@ -93,11 +93,11 @@ describe("config files of quorum-based systems", () => {
       /quorum: is a placeholder.*\n.*"5s" is not a number of milliseconds/,
     ],
   ])("rejects file %# with the reason", (text, cause) => {
-    expect(refusal(text)).toMatch(cause);
+    expect(getImportErrors(text)).toMatch(cause);
   });
 
   it("two sentinels never replace a master that is cut off with one of them, but three do", () => {
-    const [{ effect }] = read(sentinel).reviewed().findings;
+    const [{ effect }] = importChecked(sentinel).reviewed().findings;
     expect(Number.isFinite(effect.now.mean)).toBe(false);
     expect(effect.mended.mean).toBeGreaterThan(5);
     expect(effect.mended.mean).toBeLessThan(30);
@@ -135,9 +135,9 @@ describe("config files of quorum-based systems", () => {
     ["rabbitmq/pause-minority-three-nodes.conf", { nodes: 3 }, []],
     ["rabbitmq/consul-autoheal.conf", { nodes: 3 }, ["quorum-ignored"]],
   ]) {
-    sample(name, (source) => {
-      const found = read(source);
-      expect(briefly(found)).toMatchObject(values);
+    testWithRealSample(name, (source) => {
+      const found = importChecked(source);
+      expect(shortenKeys(found)).toMatchObject(values);
       expect([...new Set(found.codes)]).toEqual(codes);
     });
   }

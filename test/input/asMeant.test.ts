@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { formatProblem } from "../../src/input/diagnostics/problem.js";
-import { readYaml } from "../../src/input/yaml/yamlText.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
-import { catalogue, problems, scenario } from "../scenario/catalogue.js";
+import { formatInputError } from "../../src/input/diagnostics/problem.js";
+import { parseYaml } from "../../src/input/yaml/yamlText.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
+import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../scenario/catalogue.js";
 
 /** Strips the functions of distributions, which never compare equal. */
 const plain = (read: unknown): unknown =>
@@ -68,17 +68,17 @@ describe("equivalent spellings give the same scenario", () => {
     ["braces without a blank", "{architecture: n+1, nodes:3}", n1],
     ["groups with blanks", "architecture: training\nnodes: 16 000", "architecture: training\nnodes: 16000"],
     ["commas of JSON at the ends of lines", "architecture: n+1,\nnodes: 3,\n", n1],
-  ])("%s", (_, written, clean) => expect(plain(scenario(written))).toEqual(plain(scenario(clean))));
+  ])("%s", (_, variant, clean) => expect(plain(parseValidScenario(variant))).toEqual(plain(parseValidScenario(clean))));
 
   test("a custom failure mode stays custom even if its name abbreviates a preset", () => {
-    const { spec } = scenario(`${n1}node: {failures: {app: {life: 1y, repair: 3s, crew: no}}}`);
+    const { spec } = parseValidScenario(`${n1}node: {failures: {app: {life: 1y, repair: 3s, crew: no}}}`);
     expect(spec.classes[0]?.modes.map(({ name }) => name)).toEqual(["app"]);
   });
 
-  test("a numeric title keeps its digits", () => expect(scenario(`title: 2.10\n${n1}`).title).toBe("2.10"));
+  test("a numeric title keeps its digits", () => expect(parseValidScenario(`title: 2.10\n${n1}`).title).toBe("2.10"));
 
   test("a thousands separator inside braces does not split the amount", () => {
-    expect(readYaml("{flat: $5,500/h, after: {1d: $1,000,000/h}}", "x").data).toEqual({
+    expect(parseYaml("{flat: $5,500/h, after: {1d: $1,000,000/h}}", "x").data).toEqual({
       flat: "$5,500/h",
       after: { "1d": "$1,000,000/h" },
     });
@@ -115,11 +115,11 @@ describe("ambiguous or unknown input is rejected with its source location", () =
       "{title: “a, b”, architecture: n+1, nodes: 3}",
       "these quotes are those of a word processor",
     ],
-  ])("%s", (_, text, said) => expect(problems(text).join("\n")).toContain(said));
+  ])("%s", (_, text, message) => expect(listScenarioProblems(text).join("\n")).toContain(message));
 
   test("a new name, or a known name with a number, defines a custom failure mode", () => {
     expect(
-      problems(
+      listScenarioProblems(
         `${n1}node: {failures: {fan: {life: 5y}, hardware 2: {life: 5y}, wornHardware: {life: 5y}, disks: {life: 5y, repair: 1h}}}`,
       ),
     ).toEqual([]);
@@ -137,13 +137,13 @@ test("accepts any single line of text as a name", () => {
     "🙂, “a”: <b>",
     "x".repeat(200),
   ]) {
-    const { spec } = scenario(
+    const { spec } = parseValidScenario(
       `${n1}sites: [{name: ${JSON.stringify(name)}, nodes: 3}]\nnode: {failures: {${JSON.stringify(name)}: {life: 1y, repair: 1h}}}`,
     );
     expect([spec.sites?.[0]?.name, spec.classes[0]?.modes[0]?.name]).toEqual([name, name]);
   }
-  const said = problems(`${n1}sites: [{name: "a\\e[2J", nodes: 3}]`);
-  expect(said).toEqual([expect.stringContaining("a name is one line of text, of up to 200 letters")]);
+  const message = listScenarioProblems(`${n1}sites: [{name: "a\\e[2J", nodes: 3}]`);
+  expect(message).toEqual([expect.stringContaining("a name is one line of text, of up to 200 letters")]);
 });
 
 /** A variety of shipped scenarios, as plain data. */
@@ -151,11 +151,11 @@ const folder = `${import.meta.dirname}/../../scenarios`;
 const documents = ["", "/drills", "/decisions", "/stack"].flatMap((inner) =>
   readdirSync(folder + inner)
     .filter((name) => name.endsWith(".yaml"))
-    .map((name) => readYaml(readFileSync(`${folder}${inner}/${name}`, "utf8"), name).data),
+    .map((name) => parseYaml(readFileSync(`${folder}${inner}/${name}`, "utf8"), name).data),
 );
 
 /** Blocks whose keys are user-chosen names or quantities. */
-const FREE = new Set(["failures", "services", "zones", "in", "after", "below", "prices", "faults"]);
+const FREE_FORM_KEYS = new Set(["failures", "services", "zones", "in", "after", "below", "prices", "faults"]);
 /** Keys whose text is taken verbatim. */
 const PROSE = new Set([
   "title",
@@ -171,14 +171,14 @@ const PROSE = new Set([
 ]);
 
 /** Returns a document in a randomly different spelling. `next` draws an integer below its argument. */
-function respelt(data: unknown, next: (below: number) => number, key = ""): unknown {
-  if (Array.isArray(data)) return data.map((one) => respelt(one, next, key));
+function respell(data: unknown, next: (below: number) => number, key = ""): unknown {
+  if (Array.isArray(data)) return data.map((one) => respell(one, next, key));
   if (typeof data === "object" && data !== null) {
-    const own = FREE.has(key);
+    const own = FREE_FORM_KEYS.has(key);
     return Object.fromEntries(
       Object.entries(data).map(([inner, value]) => [
-        own ? inner : keyRespelt(inner, next(5)),
-        respelt(value, next, inner),
+        own ? inner : respellKey(inner, next(5)),
+        respell(value, next, inner),
       ]),
     );
   }
@@ -217,19 +217,19 @@ const KNOWN = new Set([
   "semi-sync",
 ]);
 
-const inWords = (key: string, between: string) => key.replace(/[A-Z]/g, (letter) => between + letter.toLowerCase());
-const keyRespelt = (key: string, way: number): string =>
-  [key, key.toUpperCase(), inWords(key, "_"), inWords(key, "-"), inWords(key, " ")][way]!;
+const splitWords = (key: string, between: string) => key.replace(/[A-Z]/g, (letter) => between + letter.toLowerCase());
+const respellKey = (key: string, style: number): string =>
+  [key, key.toUpperCase(), splitWords(key, "_"), splitWords(key, "-"), splitWords(key, " ")][style]!;
 
 test("a randomly respelled document parses like the original", { tags: "deep" }, () => {
   const read = (data: unknown) => {
-    const found = readScenario(JSON.stringify(data), "x.yaml", catalogue);
-    return "problems" in found ? found.problems.map(formatProblem) : found.scenario;
+    const result = parseScenario(JSON.stringify(data), "x.yaml", shippedCatalog);
+    return "problems" in result ? result.problems.map(formatInputError) : result.scenario;
   };
   fc.assert(
     fc.property(fc.constantFrom(...documents), fc.infiniteStream(fc.nat(59)), (document, draws) => {
       const next = (below: number) => draws.next().value % below;
-      expect(plain(read(respelt(document, next)))).toEqual(plain(read(document)));
+      expect(plain(read(respell(document, next)))).toEqual(plain(read(document)));
     }),
     { numRuns: 150, seed: 24 },
   );

@@ -1,19 +1,19 @@
 import { describe, expect, test } from "vitest";
-import { parseData, parseDataRate } from "../../src/input/units/data.js";
+import { parseDataRate, parseDataSize } from "../../src/input/units/data.js";
 import { parseDuration } from "../../src/input/units/duration.js";
 import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
-import type { Parsed } from "../../src/input/units/quantity.js";
-import { parseRate } from "../../src/input/units/rate.js";
-import { parseShare } from "../../src/input/units/share.js";
+import type { QuantityParseResult } from "../../src/input/units/quantity.js";
+import { parseEventRate } from "../../src/input/units/rate.js";
+import { parseFraction } from "../../src/input/units/share.js";
 import { YEAR } from "../../src/input/units/time.js";
-import { parseWorkRate } from "../../src/input/units/work.js";
+import { parseThroughput } from "../../src/input/units/work.js";
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;
 const euros = (amount: number) => ({ amount, currency: "EUR" });
 
 describe("parses unambiguous regional and industry notations", () => {
-  const rows: readonly [read: (text: string) => Parsed<unknown>, text: string, value: unknown][] = [
+  const rows: readonly [read: (text: string) => QuantityParseResult<unknown>, text: string, value: unknown][] = [
     [parseDuration, "1.2 million hours", 1.2e6 * HOUR],
     [parseDuration, "300k hours", 3e5 * HOUR],
     [parseDuration, "P1DT12H", 1.5 * DAY],
@@ -23,20 +23,20 @@ describe("parses unambiguous regional and industry notations", () => {
     [parseDuration, "2 jours", 2 * DAY],
     [parseDuration, "2 horas", 2 * HOUR],
     [parseDuration, "nightly", DAY],
-    [parseRate, "500 FIT", 500e-9 / HOUR],
-    [parseRate, "1 per 5 years", 1 / (5 * YEAR)],
-    [parseRate, "every 5 years", 1 / (5 * YEAR)],
-    [parseRate, "twice a year", 2 / YEAR],
-    [parseRate, "2 failures/year", 2 / YEAR],
-    [parseWorkRate, "40 lakh/day", 4e6 / DAY],
-    [parseWorkRate, "2 Mio. pro Tag", 2e6 / DAY],
-    [parseWorkRate, "4 Tsd/s", 4000],
+    [parseEventRate, "500 FIT", 500e-9 / HOUR],
+    [parseEventRate, "1 per 5 years", 1 / (5 * YEAR)],
+    [parseEventRate, "every 5 years", 1 / (5 * YEAR)],
+    [parseEventRate, "twice a year", 2 / YEAR],
+    [parseEventRate, "2 failures/year", 2 / YEAR],
+    [parseThroughput, "40 lakh/day", 4e6 / DAY],
+    [parseThroughput, "2 Mio. pro Tag", 2e6 / DAY],
+    [parseThroughput, "4 Tsd/s", 4000],
     [parseMoney, "5.000,- €", euros(5000)],
     [parseMoney, "2 Mio. €", euros(2e6)],
     [parseMoneyRate, "€900/Monat", { perSecond: 900 / (YEAR / 12), currency: "EUR" }],
-    [parseData, "500 Go", 5e11],
+    [parseDataSize, "500 Go", 5e11],
     [parseDataRate, "10GbE", 1.25e9],
-    [parseShare, "five 9s", 0.99999],
+    [parseFraction, "five 9s", 0.99999],
   ];
   test.each(rows)("%o parses %j", (read, text, value) => {
     const got = read(text);
@@ -56,5 +56,5 @@ test("a month is a twelfth of a year in every spelling", () => {
 
 test("rejects a bound in the wrong direction and suggests the bare value", () => {
   expect(parseDuration(">60s")).toMatchObject({ suggestion: "60s" });
-  expect(parseShare("<= 99.9%")).toMatchObject({ suggestion: "99.9%" });
+  expect(parseFraction("<= 99.9%")).toMatchObject({ suggestion: "99.9%" });
 });

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { commentedYaml } from "../../src/input/yaml/commentedYaml.js";
-import { readYaml } from "../../src/input/yaml/yamlText.js";
+import { formatCommentedYaml } from "../../src/input/yaml/commentedYaml.js";
+import { parseYaml } from "../../src/input/yaml/yamlText.js";
 
 /** Arbitrary text with the characters that are special to YAML and terminals. */
-const odd = fc
+const trickyText = fc
   .array(
     fc.constantFrom(
       ..."\n,\r,\r\n,\u0085,\u2028,\u2029,\t,\u001b[2J,\u0000,\u007f,\u202e,\ufeff,#, #,: ,- ,---,...,%YAML,[,{,',\",|,>,!,&a,*a,Zürich,shop,🛒".split(
@@ -20,14 +20,14 @@ const odd = fc
 
 it("any title, value or comment survives a round trip", () => {
   fc.assert(
-    fc.property(odd, odd, odd, (title, value, comment) => {
+    fc.property(trickyText, trickyText, trickyText, (title, value, comment) => {
       const fields = [
         { path: ["title"], value, comment },
         { path: ["sites", 0, "name"], value: title, comment },
         { path: ["nodes"], value: 3, comment: undefined },
       ];
-      const text = commentedYaml(fields, [`Asked: ${title}`, ""]);
-      expect(readYaml(text, "s.yaml")).toMatchObject({
+      const text = formatCommentedYaml(fields, [`Asked: ${title}`, ""]);
+      expect(parseYaml(text, "s.yaml")).toMatchObject({
         data: { title: value, sites: [{ name: title }], nodes: 3 },
       });
       expect(text).toMatch(/^# Asked:/);

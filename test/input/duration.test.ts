@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatDuration, parseDuration } from "../../src/input/units/duration.js";
-import { parseRate } from "../../src/input/units/rate.js";
+import { parseEventRate } from "../../src/input/units/rate.js";
 import { YEAR } from "../../src/input/units/time.js";
 
 const seconds = (text: string) => {
   const read = parseDuration(text);
   return "value" in read ? read.value : undefined;
 };
-const advice = (text: string) => {
+const suggestion = (text: string) => {
   const read = parseDuration(text);
   return "value" in read ? undefined : read.suggestion;
 };
@@ -65,16 +65,16 @@ describe("parsing a duration", () => {
     ["3 hors", "3 hours"],
     ["6 monhts", "6 months"],
     ["5min 1h", "1h 5min"],
-  ])("rejects %s and suggests %s", (text, meant) => {
+  ])("rejects %s and suggests %s", (text, expected) => {
     expect(seconds(text)).toBeUndefined();
-    expect(advice(text)).toBe(meant);
+    expect(suggestion(text)).toBe(expected);
   });
 
   test.each(["2 parsec", "-5s", "NaN", "Infinity", "", "five hours", "0x10s", "1h 1h", "1e400h", "1e16y", "2-5min"])(
     "rejects %s without a suggestion",
     (text) => {
       expect(seconds(text)).toBeUndefined();
-      expect(advice(text)).toBeUndefined();
+      expect(suggestion(text)).toBeUndefined();
     },
   );
 
@@ -144,7 +144,9 @@ describe("parsing a rate", () => {
     ["2.9% AFR", 0.029 / YEAR],
     ["1 a day", 1 / 86_400],
     ["24/y", 24 / YEAR],
-  ])("%s", (text, expected) => expect(parseRate(text)).toEqual({ value: expected }));
+  ])("%s", (text, expected) => expect(parseEventRate(text)).toEqual({ value: expected }));
 
-  test.each(["2", "2y", "-2/y", "/y", "2/"])("rejects %s", (text) => expect(parseRate(text)).toHaveProperty("message"));
+  test.each(["2", "2y", "-2/y", "/y", "2/"])("rejects %s", (text) =>
+    expect(parseEventRate(text)).toHaveProperty("message"),
+  );
 });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { readYaml } from "../../src/input/yaml/yamlText.js";
+import { parseYaml } from "../../src/input/yaml/yamlText.js";
 
 const words = fc.oneof(
   fc.string({ maxLength: 6 }),
@@ -38,7 +38,7 @@ it("the JSON fast path gives the same result as the YAML parser", () => {
     fc.property(fc.dictionary(words, value, { minKeys: 1, maxKeys: 4 }), (block) => {
       const text = JSON.stringify(block);
       // A trailing newline forces the YAML parser.
-      const [quick, parsed] = [text, `${text}\n`].map((one) => readYaml(one, "file"));
+      const [quick, parsed] = [text, `${text}\n`].map((one) => parseYaml(one, "file"));
       const finding = { path: Object.keys(block).slice(0, 1), message: "is wrong" };
       expect([quick.data, quick.problems, quick.locate(finding)]).toEqual([
         parsed.data,

@@ -1,9 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { describeLaw, describeLife, lawOf, lifeOf } from "../../src/input/distributions/law.js";
-import { law, life } from "../../src/input/distributions/lawNotation.js";
+import {
+  buildDistribution,
+  buildLifetimeDistribution,
+  describeDistribution,
+  describeLifetime,
+} from "../../src/input/distributions/law.js";
+import { distributionSchema, timeToFailureSchema } from "../../src/input/distributions/lawNotation.js";
 
-const of = (notation: unknown) => lawOf(law.parse(notation));
+const build = (notation: unknown) => buildDistribution(distributionSchema.parse(notation));
 const YEAR = 8766 * 3600;
 
 describe("distribution notation", () => {
@@ -53,22 +58,27 @@ describe("distribution notation", () => {
     [{ shifted: { by: "2s", law: { exponential: "3s" } } }, "shifted", 5, 9],
     [{ heartbeat: { every: "1s", misses: 4 } }, "uniform", 3.5, 1 / 12],
   ])("%j is %s", (notation, kind, mean, variance) => {
-    const made = of(notation);
-    expect(made.kind).toBe(kind);
-    expect(made.mean / (mean || 1)).toBeCloseTo(mean === 0 ? 0 : 1, 9);
-    expect(made.variance / (variance || 1)).toBeCloseTo(variance === 0 ? 0 : 1, 8);
+    const built = build(notation);
+    expect(built.kind).toBe(kind);
+    expect(built.mean / (mean || 1)).toBeCloseTo(mean === 0 ? 0 : 1, 9);
+    expect(built.variance / (variance || 1)).toBeCloseTo(variance === 0 ? 0 : 1, 8);
   });
 
   test("a lognormal given by p50 and p95 has those quantiles", () => {
-    const made = of({ lognormal: { p50: "30s", p95: "2min" } });
-    expect(made.cumulativeHazard(30)).toBeCloseTo(Math.LN2, 6);
-    expect(made.cumulativeHazard(120)).toBeCloseTo(-Math.log(0.05), 6);
+    const built = build({ lognormal: { p50: "30s", p95: "2min" } });
+    expect(built.cumulativeHazard(30)).toBeCloseTo(Math.LN2, 6);
+    expect(built.cumulativeHazard(120)).toBeCloseTo(-Math.log(0.05), 6);
   });
 
   test("a bare lifetime is an exponential mean, and a bare delay is deterministic", () => {
-    expect(lifeOf(life.parse("30y"))).toMatchObject({ kind: "exponential", mean: 30 * YEAR });
-    expect(lifeOf(life.parse({ weibull: { mean: "30y", shape: 0.7 } })).kind).toBe("weibull");
-    expect(of("30y").kind).toBe("deterministic");
+    expect(buildLifetimeDistribution(timeToFailureSchema.parse("30y"))).toMatchObject({
+      kind: "exponential",
+      mean: 30 * YEAR,
+    });
+    expect(buildLifetimeDistribution(timeToFailureSchema.parse({ weibull: { mean: "30y", shape: 0.7 } })).kind).toBe(
+      "weibull",
+    );
+    expect(build("30y").kind).toBe("deterministic");
   });
 
   test.each([
@@ -94,11 +104,11 @@ describe("distribution notation", () => {
     [null],
     [["8h"]],
     [true],
-  ])("rejects %j", (notation) => expect(law.safeParse(notation).success).toBe(false));
+  ])("rejects %j", (notation) => expect(distributionSchema.safeParse(notation).success).toBe(false));
 
   test("rejects a lifetime of zero", () => {
-    expect(life.safeParse("0s").success).toBe(false);
-    expect(life.safeParse("immediate").success).toBe(false);
+    expect(timeToFailureSchema.safeParse("0s").success).toBe(false);
+    expect(timeToFailureSchema.safeParse("immediate").success).toBe(false);
   });
 });
 
@@ -107,7 +117,7 @@ const duration = fc
   .tuple(fc.integer({ min: 1, max: 999 }), fc.constantFrom("ms", "s", "min", "h", "d"))
   .map(([n, unit]) => `${n}${unit}`);
 const shape = fc.double({ min: 0.3, max: 8, noNaN: true });
-const { anyLaw } = fc.letrec((tie) => ({
+const { anyLaw: anyDistribution } = fc.letrec((tie) => ({
   anyLaw: fc.oneof(
     { depthSize: "small" },
     duration,
@@ -132,23 +142,23 @@ const { anyLaw } = fc.letrec((tie) => ({
 describe("every valid notation", () => {
   test("builds a distribution with finite moments and a description", () => {
     fc.assert(
-      fc.property(anyLaw, (notation) => {
-        const parsed = law.parse(notation);
-        const made = lawOf(parsed);
-        expect(made.mean).toBeGreaterThanOrEqual(0);
-        expect(Number.isFinite(made.mean) && Number.isFinite(made.variance)).toBe(true);
-        expect(describeLaw(parsed)).not.toMatch(/NaN|undefined|object/);
+      fc.property(anyDistribution, (notation) => {
+        const parsed = distributionSchema.parse(notation);
+        const built = buildDistribution(parsed);
+        expect(built.mean).toBeGreaterThanOrEqual(0);
+        expect(Number.isFinite(built.mean) && Number.isFinite(built.variance)).toBe(true);
+        expect(describeDistribution(parsed)).not.toMatch(/NaN|undefined|object/);
       }),
     );
   });
 
   test("a shift adds to the mean, and a mixture weights the means", () => {
     fc.assert(
-      fc.property(anyLaw, anyLaw, (a, b) => {
-        const [first, second] = [of(a).mean, of(b).mean];
+      fc.property(anyDistribution, anyDistribution, (a, b) => {
+        const [first, second] = [build(a).mean, build(b).mean];
         const scale = 1 + first + second;
-        expect((of({ shifted: { by: "7s", law: a } }).mean - first - 7) / scale).toBeCloseTo(0, 9);
-        const mixed = of({
+        expect((build({ shifted: { by: "7s", law: a } }).mean - first - 7) / scale).toBeCloseTo(0, 9);
+        const mixed = build({
           mixture: [
             { weight: 1, law: a },
             { weight: 3, law: b },
@@ -181,8 +191,8 @@ describe("describing a distribution", () => {
     [{ shifted: { by: "2s", law: { exponential: "3s" } } }, "2 s, then exponential, mean 3 s"],
     [{ heartbeat: { every: "1s", misses: 3 } }, "heartbeat every 1 s, dead after 3 misses"],
     [{ empirical: ["1s", "2s"] }, "one of 2 measured durations"],
-  ])("%j", (notation, words) => expect(describeLaw(law.parse(notation))).toBe(words));
+  ])("%j", (notation, text) => expect(describeDistribution(distributionSchema.parse(notation))).toBe(text));
 
   test("describes a bare lifetime as exponential", () =>
-    expect(describeLife(life.parse("30y"))).toBe("exponential, mean 30 y"));
+    expect(describeLifetime(timeToFailureSchema.parse("30y"))).toBe("exponential, mean 30 y"));
 });

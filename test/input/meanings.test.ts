@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { parseData, parseDataRate } from "../../src/input/units/data.js";
+import { parseDataRate, parseDataSize } from "../../src/input/units/data.js";
 import { parseDistance } from "../../src/input/units/distance.js";
 import { parseDuration } from "../../src/input/units/duration.js";
-import { parseGrowth } from "../../src/input/units/growth.js";
+import { parseYearlyGrowth } from "../../src/input/units/growth.js";
 import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
-import type { Parsed } from "../../src/input/units/quantity.js";
-import { parseRate } from "../../src/input/units/rate.js";
-import { parseShare } from "../../src/input/units/share.js";
-import { parseWorkRate } from "../../src/input/units/work.js";
+import type { QuantityParseResult } from "../../src/input/units/quantity.js";
+import { parseEventRate } from "../../src/input/units/rate.js";
+import { parseFraction } from "../../src/input/units/share.js";
+import { parseThroughput } from "../../src/input/units/work.js";
 
 const DAY = 86_400;
 const YEAR = 365.25 * DAY;
@@ -29,8 +29,8 @@ const PERIODS = {
 const DATA = { GB: 1e9, gb: 1e9, tb: 1e12, TiB: 2 ** 40, kB: 1e3, KB: 1e3, megabytes: 1e6 };
 
 /** A kind of quantity: its templates, with # for the number and @ for the unit, and the value of 1 in each unit. */
-interface Written {
-  readonly read: (text: string) => Parsed<unknown>;
+interface Notation {
+  readonly read: (text: string) => QuantityParseResult<unknown>;
   readonly forms: readonly string[];
   readonly units: Readonly<Record<string, number>>;
 }
@@ -38,34 +38,34 @@ interface Written {
 const inverse = (units: Record<string, number>) =>
   Object.fromEntries(Object.entries(units).map(([word, seconds]) => [word, 1 / seconds]));
 const times = (units: Record<string, number>, by: number) =>
-  Object.fromEntries(Object.entries(units).map(([word, worth]) => [word, worth * by]));
+  Object.fromEntries(Object.entries(units).map(([word, factor]) => [word, factor * by]));
 
-const KINDS: readonly Written[] = [
+const KINDS: readonly Notation[] = [
   { read: parseDuration, forms: ["#@", "# @", " # @.", "~#@"], units: { ...TIMES, ...LONG_TIMES } },
-  { read: parseRate, forms: ["#/@", "# per @", "# a @", "# / @"], units: inverse(PERIODS) },
-  { read: parseRate, forms: ["#%/@", "# % per @"], units: times(inverse(PERIODS), 0.01) },
-  { read: parseWorkRate, forms: ["#/@", "# req/@", "# requests per @", "# orders a @"], units: inverse(PERIODS) },
-  { read: parseWorkRate, forms: ["#k/@", "# K/@", "# thousand/@", "#kreq/@"], units: times(inverse(PERIODS), 1e3) },
-  { read: parseWorkRate, forms: ["#m/@", "#M/@", "# million/@", "# mln a @"], units: times(inverse(PERIODS), 1e6) },
+  { read: parseEventRate, forms: ["#/@", "# per @", "# a @", "# / @"], units: inverse(PERIODS) },
+  { read: parseEventRate, forms: ["#%/@", "# % per @"], units: times(inverse(PERIODS), 0.01) },
+  { read: parseThroughput, forms: ["#/@", "# req/@", "# requests per @", "# orders a @"], units: inverse(PERIODS) },
+  { read: parseThroughput, forms: ["#k/@", "# K/@", "# thousand/@", "#kreq/@"], units: times(inverse(PERIODS), 1e3) },
+  { read: parseThroughput, forms: ["#m/@", "#M/@", "# million/@", "# mln a @"], units: times(inverse(PERIODS), 1e6) },
   { read: parseMoneyRate, forms: ["$#/@", "$ # per @", "# $/@", "# USD a @", "usd #/@"], units: inverse(PERIODS) },
   { read: parseMoneyRate, forms: ["€#k/@", "# k€ per @", "€ #K/@"], units: times(inverse(PERIODS), 1e3) },
   { read: parseMoney, forms: ["#@", "# @", "@#"], units: { $: 1, EUR: 1, usd: 1, "€": 1 } },
-  { read: parseData, forms: ["#@", "# @"], units: DATA },
+  { read: parseDataSize, forms: ["#@", "# @"], units: DATA },
   {
     read: parseDataRate,
     forms: ["#@/s", "# @ per second"],
     units: { MB: 1e6, GiB: 2 ** 30, Gb: 1.25e8, Mbit: 1.25e5 },
   },
   { read: parseDistance, forms: ["#@", "# @"], units: { km: 1e3, KM: 1e3, miles: 1609.344, m: 1 } },
-  { read: parseShare, forms: ["#@", "# @"], units: { "%": 0.01, percent: 0.01 } },
-  { read: parseGrowth, forms: ["#@", "# @ a year", "#@/y"], units: { "%": 0.01 } },
+  { read: parseFraction, forms: ["#@", "# @"], units: { "%": 0.01, percent: 0.01 } },
+  { read: parseYearlyGrowth, forms: ["#@", "# @ a year", "#@/y"], units: { "%": 0.01 } },
 ];
 
 /**
  * Lists every number that digits with separators can mean. The last mark may be the decimal point; all others must be
  * the same thousands separator.
  */
-function numbersIn(text: string): number[] {
+function listMeanings(text: string): number[] {
   const grouped = (whole: string) => {
     const groups = whole.split(/\D/);
     const isAlike = new Set(whole.replace(/\d/g, "")).size <= 1;
@@ -79,7 +79,7 @@ function numbersIn(text: string): number[] {
   return [...grouped(text), ...decimals].map(Number);
 }
 
-const figureOf = (read: Parsed<unknown>): number | undefined => {
+const toNumber = (read: QuantityParseResult<unknown>): number | undefined => {
   const value = "value" in read ? read.value : undefined;
   return typeof value === "object" && value !== null ? Number(Object.values(value)[0]) : (value as number | undefined);
 };
@@ -105,36 +105,36 @@ const digits = fc
 const typed = fc
   .tuple(digits, fc.constantFrom(...KINDS), fc.nat(), fc.nat())
   .map(([number, { read, forms, units }, form, unit]) => {
-    const [word, worth] = Object.entries(units)[unit % Object.keys(units).length]!;
+    const [word, factor] = Object.entries(units)[unit % Object.keys(units).length]!;
     const text = forms[form % forms.length]!.replace("@", () => word).replace("#", () => number);
-    return { text, read, meanings: numbersIn(number.replace(/[\u00a0\u202f]/g, " ")).map((one) => one * worth) };
+    return { text, read, meanings: listMeanings(number.replace(/[\u00a0\u202f]/g, " ")).map((one) => one * factor) };
   });
 
 const SEEDED = { seed: 20_260_101, numRuns: 4000 };
 
 test("an accepted value is a valid meaning of the text, and an ambiguous text lists valid meanings", () => {
-  let taken = 0;
+  let accepted = 0;
   fc.assert(
     fc.property(typed, ({ text, read, meanings }) => {
-      const found = read(text);
-      if ("value" in found) {
-        taken++;
-        expect(isOneOf(figureOf(found), meanings), `${text} → ${JSON.stringify(found)}`).toBe(true);
+      const result = read(text);
+      if ("value" in result) {
+        accepted++;
+        expect(isOneOf(toNumber(result), meanings), `${text} → ${JSON.stringify(result)}`).toBe(true);
         return;
       }
-      const named = / can mean (.*): write which/.exec(found.message)?.[1]?.split(" or ") ?? [];
-      for (const one of named) expect(isOneOf(figureOf(read(one)), meanings), `${text}: ${one}`).toBe(true);
+      const named = / can mean (.*): write which/.exec(result.message)?.[1]?.split(" or ") ?? [];
+      for (const one of named) expect(isOneOf(toNumber(read(one)), meanings), `${text}: ${one}`).toBe(true);
       // Fractions and growth have upper limits, so they may be rejected.
-      const isTooMuch = read === parseShare || read === parseGrowth;
-      expect(named.length > 1 || isTooMuch, `${text}: ${found.message}`).toBe(true);
+      const isTooMuch = read === parseFraction || read === parseYearlyGrowth;
+      expect(named.length > 1 || isTooMuch, `${text}: ${result.message}`).toBe(true);
     }),
     SEEDED,
   );
-  expect(taken).toBeGreaterThan(SEEDED.numRuns / 2);
+  expect(accepted).toBeGreaterThan(SEEDED.numRuns / 2);
 });
 
 /** Drops, doubles or transposes a letter. */
-const slip = (text: string, at: number, kind: number): string => {
+const addTypo = (text: string, at: number, kind: number): string => {
   const places = [...text.matchAll(/(?<=[a-z])[a-z](?=[a-z])/gi)].map(({ index }) => index);
   const i = places[at % places.length];
   if (i === undefined) return text;
@@ -146,11 +146,11 @@ test("a suggestion for a typo parses to the intended value", () => {
   let suggested = 0;
   fc.assert(
     fc.property(typed, fc.nat(), fc.nat(), ({ text, read, meanings }, at, kind) => {
-      const misspelt = read(slip(text, at, kind));
+      const misspelt = read(addTypo(text, at, kind));
       if ("value" in misspelt || misspelt.suggestion === undefined) return;
       suggested++;
       const { suggestion } = misspelt;
-      expect(isOneOf(figureOf(read(suggestion)), meanings), `${slip(text, at, kind)} → ${suggestion}`).toBe(true);
+      expect(isOneOf(toNumber(read(suggestion)), meanings), `${addTypo(text, at, kind)} → ${suggestion}`).toBe(true);
     }),
     SEEDED,
   );

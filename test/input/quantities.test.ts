@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { editDistance, nearest } from "../../src/input/diagnostics/nearest.js";
-import { parseData, parseDataRate } from "../../src/input/units/data.js";
+import { editDistance, findClosestMatch } from "../../src/input/diagnostics/nearest.js";
+import { parseDataRate, parseDataSize } from "../../src/input/units/data.js";
 import { parseDistance } from "../../src/input/units/distance.js";
 import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
-import { parseShare } from "../../src/input/units/share.js";
+import { parseFraction } from "../../src/input/units/share.js";
 import { YEAR } from "../../src/input/units/time.js";
-import { parseTimeShare } from "../../src/input/units/timeShare.js";
-import { parseWorkRate } from "../../src/input/units/work.js";
-import { parseFigure } from "../../src/scenario/prices/expectation.js";
+import { parseTimeFraction } from "../../src/input/units/timeShare.js";
+import { parseThroughput } from "../../src/input/units/work.js";
+import { parseExpectedMetricValue } from "../../src/scenario/prices/expectation.js";
 
 describe("parsing a fraction", () => {
   test.each([
@@ -20,7 +20,7 @@ describe("parsing a fraction", () => {
     ["0", 0],
     ["four nines", 0.9999],
     ["5 nines", 0.99999],
-  ])("%s", (text, expected) => expect(parseShare(text)).toEqual({ value: expected }));
+  ])("%s", (text, expected) => expect(parseFraction(text)).toEqual({ value: expected }));
 
   test.each([
     ["97.5", 0.975],
@@ -29,14 +29,14 @@ describe("parsing a fraction", () => {
     ["99.95 percent", 0.9995],
     ["99,999%", 0.99999],
     ["99.999%", 0.99999],
-  ])("%s is unambiguous", (text, value) => expect(parseShare(text)).toEqual({ value }));
+  ])("%s is unambiguous", (text, value) => expect(parseFraction(text)).toEqual({ value }));
 
   test.each(["101%", "200", "-5%", "NaN", "zero nines"])("rejects %s without a suggestion", (text) =>
-    expect(parseShare(text)).toEqual({ message: expect.any(String) }),
+    expect(parseFraction(text)).toEqual({ message: expect.any(String) }),
   );
 
   test("a bare 1 is ambiguous between 1% and 100%", () => {
-    expect(parseShare("1")).toMatchObject({ message: '"1" can mean 1% or 100%: write which' });
+    expect(parseFraction("1")).toMatchObject({ message: '"1" can mean 1% or 100%: write which' });
   });
 });
 
@@ -47,7 +47,7 @@ describe("parsing a fraction of time", () => {
     ["30min/d", 1 / 48],
     ["0.1%", 0.001],
     ["0", 0],
-  ])("%s", (text, value) => expect(parseTimeShare(text)).toEqual({ value }));
+  ])("%s", (text, value) => expect(parseTimeFraction(text)).toEqual({ value }));
 
   test.each([
     ["3h", "write 3h/month or 3h/y"],
@@ -56,8 +56,8 @@ describe("parsing a fraction of time", () => {
     ["10/month", "1h/month"],
     ["1h/parsec", "1h/month"],
     ["200%", "more than the whole"],
-  ])("rejects %s: %s", (text, why) =>
-    expect(parseTimeShare(text)).toMatchObject({ message: expect.stringContaining(why) }),
+  ])("rejects %s: %s", (text, message) =>
+    expect(parseTimeFraction(text)).toMatchObject({ message: expect.stringContaining(message) }),
   );
 });
 
@@ -104,8 +104,8 @@ describe("parsing money", () => {
     ["$5.000/min", "can mean $5/min or $5000/min"],
     ["$1.536/h", "can mean $1.5360/h or $1536/h"],
     ["$900/m", "can mean $900/min or $900/month"],
-  ])("rejects %s: %s", (text, why) =>
-    expect(parseMoneyRate(text)).toMatchObject({ message: expect.stringContaining(why) }),
+  ])("rejects %s: %s", (text, message) =>
+    expect(parseMoneyRate(text)).toMatchObject({ message: expect.stringContaining(message) }),
   );
 });
 
@@ -127,18 +127,19 @@ describe("parsing work rates and data", () => {
     ["4 messages/s", 4],
     ["4 kittens/s", 4],
     ["100MB/s", 1e8],
-  ])("%s", (text, expected) => expect(parseWorkRate(text)).toEqual({ value: expected }));
+  ])("%s", (text, expected) => expect(parseThroughput(text)).toEqual({ value: expected }));
   test.each(["1200", "1200 s", "-1/s", "1200/parsec", "4.000/s", "4kunits/s", "2B/d"])("rejects %s", (text) =>
-    expect(parseWorkRate(text)).toHaveProperty("message"),
+    expect(parseThroughput(text)).toHaveProperty("message"),
   );
   test("parses distances, data sizes and data rates", () => {
     expect(parseDistance("600km")).toEqual({ value: 6e5 });
     expect(parseDistance("1 mi")).toEqual({ value: 1609.344 });
     expect(parseDistance("400 KM")).toEqual({ value: 4e5 });
     expect(parseDistance("600")).toHaveProperty("message");
-    for (const stored of ["1 tb", "1TB", "1,000 GB", "1 terabyte"]) expect(parseData(stored)).toEqual({ value: 1e12 });
-    expect(parseData("500GB")).toEqual({ value: 5e11 });
-    expect(parseData("2 TiB")).toEqual({ value: 2 * 2 ** 40 });
+    for (const stored of ["1 tb", "1TB", "1,000 GB", "1 terabyte"])
+      expect(parseDataSize(stored)).toEqual({ value: 1e12 });
+    expect(parseDataSize("500GB")).toEqual({ value: 5e11 });
+    expect(parseDataSize("2 TiB")).toEqual({ value: 2 * 2 ** 40 });
     expect(parseDataRate("100MB/s")).toEqual({ value: 1e8 });
     for (const line of ["1Gbit/s", "1 Gbit/s", "1000Mbps", "1e9bit/s", "1 Gb/s", "1gbps"])
       expect(parseDataRate(line)).toEqual({ value: 125e6 });
@@ -146,10 +147,10 @@ describe("parsing work rates and data", () => {
       expect(parseDataRate(none)).toHaveProperty("message");
     // A lowercase prefix leaves bits and bytes ambiguous.
     expect(parseDataRate("100 mb/s")).toMatchObject({ message: expect.stringContaining("100MB/s or 100Mbit/s") });
-    expect(parseData("500")).toMatchObject({ message: expect.stringContaining("has no unit") });
+    expect(parseDataSize("500")).toMatchObject({ message: expect.stringContaining("has no unit") });
     expect(parseDataRate("100MB")).toHaveProperty("message");
     // Size divided by rate is a transfer time, which must stay finite for any accepted input.
-    expect(parseData("1e300GB")).toMatchObject({ message: expect.stringContaining("is not an amount of data") });
+    expect(parseDataSize("1e300GB")).toMatchObject({ message: expect.stringContaining("is not an amount of data") });
     expect(parseDataRate("1e-300MB/s")).toHaveProperty("message");
     expect(parseDataRate("0MB/s")).toEqual({ value: 0 });
   });
@@ -164,24 +165,24 @@ describe("parsing an expected value", () => {
     ["1.96e-5/h", (1.96e-5 / 3600) * YEAR],
     ["99.95%", 0.9995],
     ["$1200", 1200],
-  ])("%s", (text, expected) => expect(parseFigure(text)).toEqual({ value: expected }));
+  ])("%s", (text, expected) => expect(parseExpectedMetricValue(text)).toEqual({ value: expected }));
   test("converts money per time to a yearly amount", () => {
-    const read = parseFigure("$10/h");
+    const read = parseExpectedMetricValue("$10/h");
     expect("value" in read ? read.value : 0).toBeCloseTo(87_660, 6);
   });
 });
 
 test("no parser throws on any input", () => {
   const readers = [
-    parseShare,
+    parseFraction,
     parseMoney,
     parseMoneyRate,
-    parseWorkRate,
-    parseData,
+    parseThroughput,
+    parseDataSize,
     parseDataRate,
     parseDistance,
-    parseTimeShare,
-    parseFigure,
+    parseTimeFraction,
+    parseExpectedMetricValue,
   ];
   fc.assert(fc.property(fc.string(), (text) => readers.every((read) => typeof read(text) === "object")));
   for (const read of readers) expect(read("$1/".repeat(40_000))).toHaveProperty("message");
@@ -189,10 +190,10 @@ test("no parser throws on any input", () => {
 
 describe("did you mean", () => {
   test("suggests the closest word, counting a transposition as one edit", () => {
-    expect(nearest("hardwear", ["hardware", "os"])).toBe("hardware");
-    expect(nearest("ndoes", ["nodes", "node"])).toBe("nodes");
-    expect(nearest("nodee", ["nodes", "node"])).toBe("node");
-    expect(nearest("zebra", ["nodes", "node"])).toBeUndefined();
+    expect(findClosestMatch("hardwear", ["hardware", "os"])).toBe("hardware");
+    expect(findClosestMatch("ndoes", ["nodes", "node"])).toBe("nodes");
+    expect(findClosestMatch("nodee", ["nodes", "node"])).toBe("node");
+    expect(findClosestMatch("zebra", ["nodes", "node"])).toBeUndefined();
   });
 
   test("edit distance is symmetric, zero only for equal words, and at most the longer length", () => {

@@ -1,22 +1,22 @@
 import { describe, expect, it } from "vitest";
-import { loadCatalogue } from "../../src/api/catalogue.js";
-import { formatProblem } from "../../src/input/diagnostics/problem.js";
-import { parseWorkRate } from "../../src/input/units/work.js";
-import type { Overrides } from "../../src/scenario/overrides.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
-import { hasim } from "../cli/hasim.js";
+import { loadPresetCatalog } from "../../src/api/catalogue.js";
+import { formatInputError } from "../../src/input/diagnostics/problem.js";
+import { parseThroughput } from "../../src/input/units/work.js";
+import type { ScenarioOverrides } from "../../src/scenario/overrides.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
+import { runHasim } from "../cli/hasim.js";
 
 const PAIR = "architecture: active-passive\n";
 const DAY = 86_400;
 
 /** Parses a scenario (a pair by default) and separates its warnings from it. */
-function read(text: string, overrides: Overrides = {}) {
+function read(text: string, overrides: ScenarioOverrides = {}) {
   const whole = /^(stack|needs|architecture):/.test(text) ? text : PAIR + text;
-  const found = readScenario(whole, "x.yaml", loadCatalogue(), overrides);
-  if ("problems" in found) throw new Error(found.problems.map(formatProblem).join("\n"));
-  const { inputWarnings = [], ...scenario } = found.scenario;
+  const result = parseScenario(whole, "x.yaml", loadPresetCatalog(), overrides);
+  if ("problems" in result) throw new Error(result.problems.map(formatInputError).join("\n"));
+  const { inputWarnings = [], ...scenario } = result.scenario;
   // The functions of distributions never compare equal, but their parameters do.
-  return { scenario: JSON.parse(JSON.stringify(scenario)), warnings: inputWarnings.map(formatProblem) };
+  return { scenario: JSON.parse(JSON.stringify(scenario)), warnings: inputWarnings.map(formatInputError) };
 }
 
 /** Checks that two values mean the same in place of # in a template, and that the plain one has no warning. */
@@ -103,7 +103,7 @@ describe("an ambiguous value that 0.1.0 accepted keeps its meaning, and the warn
     ["drill --platform etcd --fault kill --trials 20 --threshold ttr<1.500h", "1500h"],
     ["sweep --arch active-passive --vary coverage=0,50%,100% --method exact", "0.50%,100%"],
   ])("hasim %s shows the warning once", async (command, other) => {
-    const { code, stdout, stderr } = await hasim(command.split(" "), files);
+    const { code, stdout, stderr } = await runHasim(command.split(" "), files);
     expect(code, stderr).toBe(0);
     expect((stdout + stderr).split("ambiguous-input")).toHaveLength(2);
     expect(stdout + stderr).toContain(other);
@@ -145,7 +145,7 @@ describe("a multiplier word in a work rate", () => {
     ["2 Mio. Anfragen/s", 2e6],
     ["4kreq/s", 4000],
   ])("applies the multiplier in %s", (text, perSecond) => {
-    expect(parseWorkRate(text)).toMatchObject({ value: expect.closeTo(perSecond, 6) });
+    expect(parseThroughput(text)).toMatchObject({ value: expect.closeTo(perSecond, 6) });
   });
 
   it.each([
@@ -157,7 +157,7 @@ describe("a multiplier word in a work rate", () => {
     "4 milion/d",
     "2 Bio/y",
     "2 requests million/s",
-  ])("rejects %s", (text) => expect(parseWorkRate(text)).not.toHaveProperty("value"));
+  ])("rejects %s", (text) => expect(parseThroughput(text)).not.toHaveProperty("value"));
 
   it("warns about an unknown word that may be a multiplier", () => {
     expect(expectSameMeaning(LOAD, "2 wan requests/s", "2 HTTP requests/s")).toEqual([
@@ -224,7 +224,7 @@ describe("informal ways of writing values", () => {
   ])("rejects %s as meaningless", (text, message) => expect(() => read(text)).toThrow(message));
 
   it("nines accepts an allowed downtime", async () => {
-    const [typed, plain] = await Promise.all(["43.83 min/month", "99.9%"].map((one) => hasim(["nines", one])));
+    const [typed, plain] = await Promise.all(["43.83 min/month", "99.9%"].map((one) => runHasim(["nines", one])));
     expect(typed).toEqual(plain);
   });
 });

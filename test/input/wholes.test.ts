@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../src/index.js";
-import { formatDayHours, parseDayHours } from "../../src/input/units/dayHours.js";
+import { formatDailyTimeRange, parseDailyTimeRange } from "../../src/input/units/dayHours.js";
 
 const pair = (text: string) => check(`architecture: active-passive\n${text}`).map(({ message }) => message);
 
@@ -25,11 +25,13 @@ describe("daily time ranges", () => {
     ["12pm-6pm", "12:00-18:00"],
     ["22:00-06:00", "22:00-06:00"],
   ])("parses %s as %s", (text, hours) => {
-    const read = parseDayHours(text);
-    expect("value" in read && formatDayHours(read.value)).toBe(hours);
+    const read = parseDailyTimeRange(text);
+    expect("value" in read && formatDailyTimeRange(read.value)).toBe(hours);
   });
 
   it("9-5 is ambiguous between a working day and a long night", () => {
-    expect(parseDayHours("9-5")).toMatchObject({ message: '"9-5" can mean 09:00-17:00 or 09:00-05:00: write which' });
+    expect(parseDailyTimeRange("9-5")).toMatchObject({
+      message: '"9-5" can mean 09:00-17:00 or 09:00-05:00: write which',
+    });
   });
 });

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { formatProblem } from "../../src/input/diagnostics/problem.js";
-import { readYaml } from "../../src/input/yaml/yamlText.js";
+import { formatInputError } from "../../src/input/diagnostics/problem.js";
+import { parseYaml } from "../../src/input/yaml/yamlText.js";
 
-const said = (text: string) => readYaml(text, "x.yaml").problems.map(formatProblem);
+const listProblems = (text: string) => parseYaml(text, "x.yaml").problems.map(formatInputError);
 
 describe("invalid YAML", () => {
   test.each([
@@ -20,31 +20,31 @@ describe("invalid YAML", () => {
     ["two documents", "a: 1\n---\nb: 2\n", "x.yaml:2:1: a second document begins here; give each a file of its own"],
     ["a NUL byte", "a: 1\nb: \0\n", "x.yaml:2:4: holds a NUL byte"],
     ["more than 1 MiB", "x".repeat(2 ** 20 + 1), "x.yaml:1:1: is larger than 1 MiB"],
-  ])("rejects %s with its source location", (_, text, expected) => expect(said(text)[0]).toContain(expected));
+  ])("rejects %s with its source location", (_, text, expected) => expect(listProblems(text)[0]).toContain(expected));
 
   test.each([
     ["tabs below one another", "a:\n\tb:\n\t\tc: 2\n", { a: { b: { c: 2 } } }],
     ["a blank of a web page after a colon", "a: 1\nb:\u00a02\n", { a: 1, b: 2 }],
     ["blanks of a web page before a key", "a:\n\u00a0\u00a0b: 2\n", { a: { b: 2 } }],
   ])("reads %s as spaces", (_, text, data) => {
-    expect(readYaml(text, "x.yaml")).toMatchObject({ data, problems: [] });
+    expect(parseYaml(text, "x.yaml")).toMatchObject({ data, problems: [] });
   });
 
   test("does not blame a harmless tab for another error", () => {
-    expect(said("a: {\n  \tb: 1 }\nc: [1\nd: 2\n")[0]).toMatch(/^x.yaml:4:1: flow sequence/);
+    expect(listProblems("a: {\n  \tb: 1 }\nc: [1\nd: 2\n")[0]).toMatch(/^x.yaml:4:1: flow sequence/);
   });
 
   test("accepts Windows and classic Mac line endings", () => {
     for (const end of ["\r\n", "\r"]) {
-      const read = readYaml(`a: 1${end}b: [x]${end}`, "x.yaml");
+      const read = parseYaml(`a: 1${end}b: [x]${end}`, "x.yaml");
       expect(read.data).toEqual({ a: 1, b: ["x"] });
       expect(read.locate({ path: ["b"], message: "" })).toMatchObject({ line: 2, column: 4 });
     }
   });
 
   test("reports all duplicate keys and keeps the last value", () => {
-    const read = readYaml("a: 1\na: 2\nb: {c: 1, c: 3}\n", "x.yaml");
-    expect(read.problems.map(formatProblem)).toEqual([
+    const read = parseYaml("a: 1\na: 2\nb: {c: 1, c: 3}\n", "x.yaml");
+    expect(read.problems.map(formatInputError)).toEqual([
       'x.yaml:2:1 a: "a" stands twice in this block; keep one of them',
       'x.yaml:3:11 b.c: "c" stands twice in this block; keep one of them',
     ]);
@@ -62,11 +62,11 @@ describe("names the cause of common YAML mistakes", () => {
     ["a path of Windows", 'title: "C:\\new\\path"\n', "try \"title: 'C:\\new\\path'\""],
     ["a template that nobody filled", "a: {{ name }}\n", "braces in braces"],
     ["JSON without a comma", '{"a": "q" "n": 3}', "x.yaml:1:11: a comma is missing before this"],
-  ])("%s", (_, text, expected) => expect(said(text)[0]).toContain(expected));
+  ])("%s", (_, text, expected) => expect(listProblems(text)[0]).toContain(expected));
 
   test("ignores comments before and inside JSON", () => {
     const text = '// a pair\n/* of **two** */ {"a": 1, // one\n "b": "x//y"}';
-    expect(readYaml(text, "x.json")).toMatchObject({ data: { a: 1, b: "x//y" }, problems: [] });
+    expect(parseYaml(text, "x.json")).toMatchObject({ data: { a: 1, b: "x//y" }, problems: [] });
   });
 });
 
@@ -86,7 +86,7 @@ describe("hostile YAML", () => {
     ["200 aliases", `a: &a 1\nb: [${"*a, ".repeat(200)}]`, "x.yaml:2:405: has more than 100 aliases"],
     ["an alias bomb", bomb.join("\n"), "x.yaml:2:8: aliases of aliases expand too far"],
     ["half a million parts", `[${"1,".repeat(250_000)}]`, "has too many parts"],
-  ])("rejects %s safely", (_, text, expected) => expect(said(text).join("\n")).toContain(expected));
+  ])("rejects %s safely", (_, text, expected) => expect(listProblems(text).join("\n")).toContain(expected));
 
   test("any text gives data or located problems, and never throws", () => {
     const piece = fc.constantFrom(
@@ -112,7 +112,7 @@ describe("hostile YAML", () => {
     );
     fc.assert(
       fc.property(fc.array(piece, { maxLength: 60 }), (pieces) => {
-        const read = readYaml(pieces.join(""), "x.yaml");
+        const read = parseYaml(pieces.join(""), "x.yaml");
         expect(read.data === undefined ? read.problems.length : 1).toBeGreaterThan(0);
         for (const { line = 0, column = 0 } of read.problems) expect(Math.min(line, column)).toBeGreaterThan(0);
       }),
@@ -122,16 +122,16 @@ describe("hostile YAML", () => {
 });
 
 test("parses JSON", () => {
-  expect(readYaml('{"a": [1, {"b": "8h"}]}', "x.json").data).toEqual({ a: [1, { b: "8h" }] });
+  expect(parseYaml('{"a": [1, {"b": "8h"}]}', "x.json").data).toEqual({ a: [1, { b: "8h" }] });
 });
 
 test("allows brackets and apostrophes in prose", () => {
-  const read = readYaml(`description: |\n  it's [[[ "fine"\n  'x\nnodes: 6 # [[[\n`, "x.yaml");
+  const read = parseYaml(`description: |\n  it's [[[ "fine"\n  'x\nnodes: 6 # [[[\n`, "x.yaml");
   expect(read.problems).toEqual([]);
 });
 
 test("does not apply YAML 1.1 implicit typing", () => {
-  expect(readYaml("a: yes\nb: 12:30\nc: 0o17\nd: 1e3", "x.yaml").data).toEqual({
+  expect(parseYaml("a: yes\nb: 12:30\nc: 0o17\nd: 1e3", "x.yaml").data).toEqual({
     a: "yes",
     b: "12:30",
     c: 15,

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Agenda } from "../../src/kernel/agenda.js";
-import { Stream } from "../../src/kernel/random/stream.js";
+import { PendingEventHeap } from "../../src/kernel/agenda.js";
+import { RandomStream } from "../../src/kernel/random/stream.js";
 
 /** A slow but obviously correct reference: a list that is kept sorted by time and stamp. */
 class SortedList {
@@ -27,20 +27,20 @@ class SortedList {
 
 describe("Agenda", () => {
   it("returns entries in time order, with their stamps", () => {
-    const agenda = new Agenda(4);
+    const agenda = new PendingEventHeap(4);
     agenda.schedule(30, 1, 100);
     agenda.schedule(10, 2, 200);
     agenda.schedule(20, 3, 300);
-    expect(agenda.earliest()).toBe(10);
+    expect(agenda.nextTime()).toBe(10);
     expect([agenda.take(), agenda.takenTime, agenda.takenStamp]).toEqual([2, 10, 200]);
     expect([agenda.take(), agenda.takenTime, agenda.takenStamp]).toEqual([3, 20, 300]);
     expect(agenda.size).toBe(1);
     expect([agenda.take(), agenda.takenTime, agenda.takenStamp]).toEqual([1, 30, 100]);
-    expect([agenda.size, agenda.earliest(), agenda.take()]).toEqual([0, Infinity, -1]);
+    expect([agenda.size, agenda.nextTime(), agenda.take()]).toEqual([0, Infinity, -1]);
   });
 
   it("orders equal times by stamp, regardless of insertion order", () => {
-    const agenda = new Agenda(2);
+    const agenda = new PendingEventHeap(2);
     for (let id = 0; id < 100; id++) agenda.schedule(5, id, (37 * id) % 100);
     const inOrder = Array.from({ length: 100 }, (_, stamp) => (73 * stamp) % 100);
     for (let stamp = 0; stamp < 50; stamp++) {
@@ -52,7 +52,7 @@ describe("Agenda", () => {
   });
 
   it("lets an owner cancel an entry by advancing its stamp", () => {
-    const agenda = new Agenda(2);
+    const agenda = new PendingEventHeap(2);
     const stampOf = [0, 0];
     agenda.schedule(1, 0, stampOf[0]);
     agenda.schedule(2, 1, stampOf[1]);
@@ -67,12 +67,12 @@ describe("Agenda", () => {
   });
 
   it("removes everything when cleared, including a vacant root", () => {
-    const agenda = new Agenda(2);
+    const agenda = new PendingEventHeap(2);
     agenda.schedule(1, 1, 0);
     agenda.schedule(2, 2, 0);
     agenda.take();
     agenda.clear();
-    expect([agenda.size, agenda.earliest(), agenda.take()]).toEqual([0, Infinity, -1]);
+    expect([agenda.size, agenda.nextTime(), agenda.take()]).toEqual([0, Infinity, -1]);
     agenda.schedule(7, 7, 0);
     expect([agenda.size, agenda.take()]).toEqual([1, 7]);
   });
@@ -87,16 +87,16 @@ describe("Agenda", () => {
     );
     fc.assert(
       fc.property(fc.array(action, { maxLength: 300, size: "max" }), (actions) => {
-        const agenda = new Agenda(1);
-        const twin = new SortedList();
+        const agenda = new PendingEventHeap(1);
+        const reference = new SortedList();
         for (const [n, step] of actions.entries()) {
           if (step === "clear") {
             agenda.clear();
-            twin.clear();
+            reference.clear();
           } else if (step === "earliest") {
-            expect(agenda.earliest()).toBe(twin.earliest());
+            expect(agenda.nextTime()).toBe(reference.earliest());
           } else if (step === "take") {
-            const expected = twin.take();
+            const expected = reference.take();
             const id = agenda.take();
             if (expected === undefined) expect(id).toBe(-1);
             else expect({ time: agenda.takenTime, id, stamp: agenda.takenStamp }).toEqual(expected);
@@ -104,9 +104,9 @@ describe("Agenda", () => {
             // Unique stamps in arbitrary order.
             const stamp = (97 * n) % 307;
             agenda.schedule(step.time, step.id, stamp);
-            twin.schedule(step.time, step.id, stamp);
+            reference.schedule(step.time, step.id, stamp);
           }
-          expect(agenda.size).toBe(twin.size);
+          expect(agenda.size).toBe(reference.size);
         }
       }),
       { seed: 1, numRuns: 300 },
@@ -114,8 +114,8 @@ describe("Agenda", () => {
   });
 
   it("keeps 100,000 entries in order under continuous insertion and removal", () => {
-    const agenda = new Agenda(16);
-    const stream = new Stream();
+    const agenda = new PendingEventHeap(16);
+    const stream = new RandomStream();
     stream.seed(1, 2, 3, 4);
     const pending = 100_000;
     for (let id = 0; id < pending; id++) agenda.schedule(stream.exponential(), id, 0);

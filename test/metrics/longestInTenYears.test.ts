@@ -5,14 +5,14 @@ import { simulate } from "../../src/index.js";
  * One server with exponential lifetimes and 10 h repairs, so that a fraction e^(−x/10 h) of its outages last longer
  * than x.
  */
-const serverOf = (life: string) => ({
+const buildServer = (life: string) => ({
   architecture: "single",
   state: "stateless",
   node: { failures: { hardware: { life: { exponential: life }, repair: { exponential: "10h" } } } },
   detection: "immediate",
   takeover: "immediate",
 });
-const SERVER = serverOf("1000h");
+const SERVER = buildServer("1000h");
 const PER_YEAR = 8766 / 1010;
 const HOUR = 3600;
 
@@ -31,7 +31,7 @@ it("is simulated alongside an exact result, which does not follow individual out
 });
 
 it("is null if outages are rarer than once in ten years", () => {
-  const rare = simulate(serverOf("200000h"), {}, { method: "crude" });
+  const rare = simulate(buildServer("200000h"), {}, { method: "crude" });
   expect(rare.outagesPerYear.mean).toBeLessThan(0.1);
   expect(rare.longestInTenYears).toBeNull();
 });

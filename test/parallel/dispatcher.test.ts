@@ -1,11 +1,16 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
-import { resultsOf, type Task, withPool } from "../../src/kernel/tasks/task.js";
-import { Dispatcher } from "../../src/parallel/dispatcher.js";
-import { type Hands, type Offer, type Reply, take } from "../../src/parallel/hands.js";
+import { type PureFunctionTask, withTaskPool, yieldTaskResultsInOrder } from "../../src/kernel/tasks/task.js";
+import { TaskDispatcher } from "../../src/parallel/dispatcher.js";
+import {
+  type ClaimableWorkerJob,
+  type ParallelTaskExecutor,
+  tryClaimJob,
+  type WorkerJobReply,
+} from "../../src/parallel/hands.js";
 
-const square = (n: number): Task<number> => ({
+const square = (n: number): PureFunctionTask<number> => ({
   name: "square",
   about: {},
   part: [n],
@@ -16,66 +21,69 @@ const square = (n: number): Task<number> => ({
 });
 
 /** An executor that claims every job at once and returns the given replies, latest first. */
-function hands(replies: (offer: Offer) => Reply["done"][]): Hands {
-  const sent: Reply[] = [];
+function fakeExecutor(replies: (job: ClaimableWorkerJob) => WorkerJobReply["done"][]): ParallelTaskExecutor {
+  const sent: WorkerJobReply[] = [];
   return {
-    count: () => 2,
-    offer: (offer) => take(offer) && sent.push(...replies(offer).map((done) => ({ id: offer.id, done }))),
+    capacity: () => 2,
+    submit: (job) => tryClaimJob(job) && sent.push(...replies(job).map((done) => ({ id: job.id, done }))),
     receive: () => sent.pop(),
     close: async () => {},
   };
 }
 
-const right = ({ part: [n = 0] }: Offer) => ({ result: n * n });
-const squares = (pool: Dispatcher, of = [1, 2, 3]) => withPool(pool, () => [...resultsOf(of.map(square))]);
+const correctResult = ({ part: [n = 0] }: ClaimableWorkerJob) => ({ result: n * n });
+const squares = (pool: TaskDispatcher, of = [1, 2, 3]) =>
+  withTaskPool(pool, () => [...yieldTaskResultsInOrder(of.map(square))]);
 
 it("a result that arrives twice is counted once", async () => {
-  const pool = new Dispatcher([hands((offer) => [right(offer), right(offer)])]);
+  const pool = new TaskDispatcher([fakeExecutor((job) => [correctResult(job), correctResult(job)])]);
   expect(await squares(pool)).toEqual([1, 4, 9]);
   expect(pool.counts).toMatchObject({ here: 0, elsewhere: 3 });
 });
 
 it("workers get plenty of jobs before this thread starts a task that may be long", async () => {
-  const offers: Offer[] = [];
-  const pool = new Dispatcher([{ ...hands(() => []), offer: (offer) => offers.push(offer) }]);
-  const tasks = Array.from({ length: 1000 }, (_, n) => ({ ...square(n), run: () => offers.length }));
-  const [offered] = await withPool(pool, () => [...resultsOf(tasks)]);
+  const jobs: ClaimableWorkerJob[] = [];
+  const pool = new TaskDispatcher([{ ...fakeExecutor(() => []), submit: (job) => jobs.push(job) }]);
+  const tasks = Array.from({ length: 1000 }, (_, n) => ({ ...square(n), run: () => jobs.length }));
+  const [offered] = await withTaskPool(pool, () => [...yieldTaskResultsInOrder(tasks)]);
   expect(offered).toBeGreaterThan(50);
   expect(offered).toBeLessThan(200);
 });
 
 it("workers that appear during the first task get the remaining ones", async () => {
   let count = 0;
-  const pool = new Dispatcher([{ ...hands((offer) => [right(offer)]), count: () => count }]);
+  const pool = new TaskDispatcher([{ ...fakeExecutor((job) => [correctResult(job)]), capacity: () => count }]);
   const first = {
     ...square(1),
     run() {
       count = 1;
-      pool.room();
+      pool.lookahead();
       return 1;
     },
   };
-  expect(await withPool(pool, () => [...resultsOf([first, square(2), square(3)])])).toEqual([1, 4, 9]);
+  expect(await withTaskPool(pool, () => [...yieldTaskResultsInOrder([first, square(2), square(3)])])).toEqual([
+    1, 4, 9,
+  ]);
   expect(pool.counts).toMatchObject({ here: 0, elsewhere: 2 });
 });
 
 it("a long first task is used to forecast the remaining work", async () => {
-  const count = vi.fn(() => 0);
-  const pool = new Dispatcher([{ ...hands(() => []), count }]);
+  const capacity = vi.fn(() => 0);
+  const pool = new TaskDispatcher([{ ...fakeExecutor(() => []), capacity }]);
   const now = vi.spyOn(performance, "now").mockReturnValue(0);
-  const first = { ...square(0), run: () => now.mockReturnValue(1000) && pool.room() };
-  await withPool(pool, () => resultsOf([first, square(2), square(3)]).next());
+  const first = { ...square(0), run: () => now.mockReturnValue(1000) && pool.lookahead() };
+  await withTaskPool(pool, () => yieldTaskResultsInOrder([first, square(2), square(3)]).next());
   now.mockRestore();
-  expect(count).toHaveBeenLastCalledWith(2000);
+  expect(capacity).toHaveBeenLastCalledWith(2000);
 });
 
 it("a task that fails on a worker is rerun here, and throws its error here", async () => {
-  expect(await squares(new Dispatcher([hands(() => [undefined])]))).toEqual([1, 4, 9]);
-  await expect(squares(new Dispatcher([hands(() => [undefined])]), [1, -1])).rejects.toThrow(RangeError);
+  expect(await squares(new TaskDispatcher([fakeExecutor(() => [undefined])]))).toEqual([1, 4, 9]);
+  await expect(squares(new TaskDispatcher([fakeExecutor(() => [undefined])]), [1, -1])).rejects.toThrow(RangeError);
 });
 
 it("a task that is claimed and never answered is run here", { tags: "deep" }, async () => {
-  const pool = new Dispatcher([hands((offer) => (offer.id === 1 ? [] : [right(offer)]))]);
+  const pool = new TaskDispatcher([fakeExecutor((job) => (job.id === 1 ? [] : [correctResult(job)]))]);
   expect(await squares(pool)).toEqual([1, 4, 9]);
   expect(pool.counts).toMatchObject({ here: 1, elsewhere: 2 });
 });
@@ -83,16 +91,16 @@ it("a task that is claimed and never answered is run here", { tags: "deep" }, as
 it("worker threads know every task and recipe, because the registering module loads them all", () => {
   const sources = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".ts"));
   const made = sources.flatMap((file) =>
-    [...readFileSync(`src/${file}`, "utf8").matchAll(/= (task|withRecipe)\(\s*"([^"]+)"/g)].map((found) =>
+    [...readFileSync(`src/${file}`, "utf8").matchAll(/= (defineTask|withRecipe)\(\s*"([^"]+)"/g)].map((found) =>
       found.slice(1),
     ),
   );
   // Registering a known name again throws.
   const program = `
     import "./dist/parallel/tasks.js";
-    import { task } from "./dist/kernel/tasks/task.js";
+    import { defineTask } from "./dist/kernel/tasks/task.js";
     import { withRecipe } from "./dist/kernel/tasks/recipes.js";
-    for (const [kind, name] of ${JSON.stringify(made)}) try { ({ task, withRecipe })[kind](name); console.log(name); } catch {}`;
+    for (const [kind, name] of ${JSON.stringify(made)}) try { ({ defineTask, withRecipe })[kind](name); console.log(name); } catch {}`;
   expect(made.length).toBeGreaterThan(25);
   expect(execFileSync(process.execPath, ["--input-type=module", "-e", program], { encoding: "utf8" })).toBe("");
 });

@@ -4,29 +4,38 @@ import { once } from "node:events";
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { packageFolder } from "../../src/api/catalogue.js";
-import { hasimAlone, somewhere } from "../cli/hasim.js";
-import { installed, listening, PASSWORD, PATIENT, postgres, proxy, redis, type Server } from "./queueServers.js";
+import { packageRootDir } from "../../src/api/catalogue.js";
+import { createTempFolder, spawnHasim } from "../cli/hasim.js";
+import {
+  createPostgresServer,
+  createRedisServer,
+  findExecutable,
+  LONG_WAIT,
+  listenOnFreePort,
+  startDelayProxy,
+  TEST_QUEUE_PASSWORD,
+  type TestQueueServer,
+} from "./queueServers.js";
 
-const runOf = (count: number) => `run n+1 --nodes 6 --method crude --json --replications ${count}`.split(" ");
-const RUN = runOf(2000);
-const ENDLESS = [...runOf(500_000), "--years", "100"];
-const PLAN = ["plan", join(packageFolder, "scenarios/decisions/payment-gateway-rto-10s.yaml")];
+const runArgs = (count: number) => `run n+1 --nodes 6 --method crude --json --replications ${count}`.split(" ");
+const RUN = runArgs(2000);
+const ENDLESS = [...runArgs(500_000), "--years", "100"];
+const PLAN = ["plan", join(packageRootDir, "scenarios/decisions/payment-gateway-rto-10s.yaml")];
 
 /** Starts hasim until the test ends, and then checks that it never printed the password. */
-function start(words: string[], queue: string, home = packageFolder) {
-  const cwd = somewhere();
+function start(args: string[], queue: string, home = packageRootDir) {
+  const cwd = createTempFolder();
   const env = { ...process.env, NO_COLOR: "1", NODE_PATH: "", HASIM_QUEUE: queue };
-  const child = spawn(process.execPath, [join(home, "dist/bin/hasim.js"), ...words], { cwd, env });
+  const child = spawn(process.execPath, [join(home, "dist/bin/hasim.js"), ...args], { cwd, env });
   const program = {
-    words,
+    words: args,
     stdout: "",
     stderr: "",
     code: once(child, "close").then(([code]) => code),
     file: (name: string) => readFileSync(join(cwd, name), "utf8"),
     times: (text: string) => program.stderr.split(text).length - 1,
     says: (text: string, times = 1): Promise<void> =>
-      vi.waitFor(() => expect(program.times(text), program.stderr).toBeGreaterThanOrEqual(times), PATIENT),
+      vi.waitFor(() => expect(program.times(text), program.stderr).toBeGreaterThanOrEqual(times), LONG_WAIT),
     end(signal: NodeJS.Signals): Promise<unknown> {
       child.kill(signal);
       return program.code;
@@ -43,73 +52,73 @@ function start(words: string[], queue: string, home = packageFolder) {
 
 type Program = ReturnType<typeof start>;
 
-async function working(queue: string, home?: string): Promise<Program> {
+async function startWorker(queue: string, home?: string): Promise<Program> {
   const worker = start(["work"], queue, home);
   await worker.says("waits for work with 1 thread");
   return worker;
 }
 
-const answers = new Map<string[], ReturnType<typeof hasimAlone>>();
+const expectedOutputs = new Map<string[], ReturnType<typeof spawnHasim>>();
 
-async function expectSameBytes(asker: Program): Promise<void> {
-  if (!answers.has(asker.words)) answers.set(asker.words, hasimAlone(asker.words));
-  const alone = await answers.get(asker.words)!;
-  expect([await asker.code, alone.code], asker.stderr).toEqual([0, 0]);
-  expect(asker.stdout).toBe(alone.stdout);
+async function expectSameBytes(client: Program): Promise<void> {
+  if (!expectedOutputs.has(client.words)) expectedOutputs.set(client.words, spawnHasim(client.words));
+  const alone = await expectedOutputs.get(client.words)!;
+  expect([await client.code, alone.code], client.stderr).toEqual([0, 0]);
+  expect(client.stdout).toBe(alone.stdout);
 }
 
-async function expectRefusal(program: Program, why: string): Promise<void> {
+async function expectRefusal(program: Program, reason: string): Promise<void> {
   expect([await program.code, program.stdout, program.times("\n")], program.stderr).toEqual([2, "", 1]);
-  expect(program.stderr).toContain(why);
+  expect(program.stderr).toContain(reason);
 }
 
-function shareOf({ stderr }: Program): number {
+function workerShare({ stderr }: Program): number {
   const [, done = 0, all = 1] = /workers did (\d+) of (\d+)/.exec(stderr) ?? [];
   return Number(done) / Number(all);
 }
 
 /** Creates another installation with some files changed. */
-function copy(files: Record<string, string> = {}): string {
-  const home = somewhere();
+function copyInstallation(files: Record<string, string> = {}): string {
+  const home = createTempFolder();
   for (const path of ["package.json", "dist/bin", "dist/build.txt", "dist/presets.json"])
-    cpSync(join(packageFolder, path), join(home, path), { recursive: true });
-  for (const path of ["node_modules", "models"]) symlinkSync(join(packageFolder, path), join(home, path));
+    cpSync(join(packageRootDir, path), join(home, path), { recursive: true });
+  for (const path of ["node_modules", "models"]) symlinkSync(join(packageRootDir, path), join(home, path));
   for (const [path, text] of Object.entries(files)) writeFileSync(join(home, path), text);
   onTestFinished(() => rmSync(home, { recursive: true }));
   return home;
 }
 
 describe.each([
-  ["Redis", "redis-server", redis],
-  ["PostgreSQL", "initdb", postgres],
+  ["Redis", "redis-server", createRedisServer],
+  ["PostgreSQL", "initdb", createPostgresServer],
 ])("a queue on %s", (name, program, make) => {
-  let server: Server;
+  let server: TestQueueServer;
   beforeAll(async () => {
-    if (!installed(program)) return;
+    if (!findExecutable(program)) return;
     server = await make();
     await server.start();
-  }, 2 * PATIENT.timeout);
+  }, 2 * LONG_WAIT.timeout);
   beforeEach(({ skip }) => {
-    skip(!installed(program), `${name} is not installed`);
+    skip(!findExecutable(program), `${name} is not installed`);
     server.empty();
   });
-  afterAll(() => server?.remove(), PATIENT.timeout);
+  afterAll(() => server?.remove(), LONG_WAIT.timeout);
 
   it("serves two clients with the same request, one of them over a slow connection", async () => {
-    const worker = await working(server.url());
-    const askers = [server.port, await proxy(server.port, 40)].map((port) => start(RUN, server.url(port)));
-    for (const asker of askers) {
-      await expectSameBytes(asker);
+    const worker = await startWorker(server.url());
+    const clients = [server.port, await startDelayProxy(server.port, 40)].map((port) => start(RUN, server.url(port)));
+    for (const client of clients) {
+      await expectSameBytes(client);
     }
     expect(worker.times("began")).toBe(2);
-    expect(Math.max(...askers.map(shareOf))).toBeGreaterThan(0.05);
+    expect(Math.max(...clients.map(workerShare))).toBeGreaterThan(0.05);
     expect(await worker.end("SIGINT")).toBe(0);
     expect(worker.stderr).toMatch(/stopped by SIGINT after [1-9]\d* blocks\n$/);
   });
 
   it("gives identical output while a worker is killed every 2 s", async () => {
-    let worker = await working(server.url());
-    const asker = start(RUN, server.url());
+    let worker = await startWorker(server.url());
+    const client = start(RUN, server.url());
     await worker.says("began");
     const replace = () => {
       void worker.end("SIGKILL");
@@ -117,67 +126,68 @@ describe.each([
     };
     replace();
     const timer = setInterval(replace, 2000);
-    await expectSameBytes(asker).finally(() => clearInterval(timer));
+    await expectSameBytes(client).finally(() => clearInterval(timer));
   });
 
   it("gives identical output when the server crashes or is flushed, and the worker waits for it to return", async () => {
-    const worker = await working(server.url());
-    const asker = start(RUN, server.url());
+    const worker = await startWorker(server.url());
+    const client = start(RUN, server.url());
     await worker.says("began");
     await server.stop();
     const late = start(RUN, server.url());
-    await Promise.all([expectSameBytes(asker), expectRefusal(late, "nothing listens")]).finally(server.start);
-    expect(asker.times("lost the queue")).toBe(1);
+    await Promise.all([expectSameBytes(client), expectRefusal(late, "nothing listens")]).finally(server.start);
+    expect(client.times("lost the queue")).toBe(1);
     await worker.says("is back");
     const next = start(RUN, server.url());
     await worker.says("began", 2);
-    await vi.waitFor(server.empty, PATIENT);
+    await vi.waitFor(server.empty, LONG_WAIT);
     await expectSameBytes(next);
     expect(await worker.end("SIGTERM")).toBe(0);
   });
 
   it("accepts a late worker, survives a flush, and keeps no data of a killed client", async () => {
-    const asker = start(ENDLESS, server.url());
-    await asker.says("no worker is there");
-    const worker = await working(server.url());
+    const client = start(ENDLESS, server.url());
+    await client.says("no worker is there");
+    const worker = await startWorker(server.url());
     await worker.says("began");
-    await vi.waitFor(server.empty, PATIENT);
-    await Promise.all([asker.says("is back"), worker.says("is back"), worker.says("began", 2)]);
-    expect([asker.times("no worker"), asker.times("lost the queue")]).toEqual([1, 1]);
+    await vi.waitFor(server.empty, LONG_WAIT);
+    await Promise.all([client.says("is back"), worker.says("is back"), worker.says("began", 2)]);
+    expect([client.times("no worker"), client.times("lost the queue")]).toEqual([1, 1]);
     expect(server.held()).toBeGreaterThan(0);
-    await asker.end("SIGKILL");
+    await client.end("SIGKILL");
     // Redis keys expire by themselves. PostgreSQL rows are swept by the remaining worker, which has two of its own.
-    if (make === postgres) await vi.waitFor(() => expect(server.held()).toBe(2), { ...PATIENT, interval: 500 });
+    if (make === createPostgresServer)
+      await vi.waitFor(() => expect(server.held()).toBe(2), { ...LONG_WAIT, interval: 500 });
     await worker.end("SIGTERM");
-    await vi.waitFor(() => expect(server.held()).toBe(0), PATIENT);
+    await vi.waitFor(() => expect(server.held()).toBe(0), LONG_WAIT);
   });
 
   it("rejects a wrong password, an old server and an installation without the packages", async () => {
-    const bare = copy();
+    const bare = copyInstallation();
     rmSync(join(bare, "node_modules"));
     await Promise.all([
       expectRefusal(start(["work"], server.url(server.port, "s3cret?")), "refuses this user or password"),
-      expectRefusal(start(RUN, server.url(await proxy(server.port, 0, server.aged))), "too old"),
+      expectRefusal(start(RUN, server.url(await startDelayProxy(server.port, 0, server.aged))), "too old"),
       expectRefusal(start(RUN, server.url(), bare), "npm install bullmq@6"),
     ]);
   });
 
   // The rest does not depend on the kind of server.
-  if (make !== redis) return;
+  if (make !== createRedisServer) return;
 
   it("takes part in a plan, and ignores workers of another build", async () => {
-    const other = copy({ "dist/build.txt": "0.1.0+other" });
-    const [foreign] = await Promise.all([working(server.url(), other), working(server.url())]);
-    const asker = start(PLAN, server.url());
-    await expectSameBytes(asker);
-    expect(shareOf(asker)).toBeGreaterThan(0.05);
-    expect([asker.times("0.1.0+other are left out"), foreign.times("began")]).toEqual([1, 0]);
+    const other = copyInstallation({ "dist/build.txt": "0.1.0+other" });
+    const [foreign] = await Promise.all([startWorker(server.url(), other), startWorker(server.url())]);
+    const client = start(PLAN, server.url());
+    await expectSameBytes(client);
+    expect(workerShare(client)).toBeGreaterThan(0.05);
+    expect([client.times("0.1.0+other are left out"), foreign.times("began")]).toEqual([1, 0]);
   });
 
   it("replaces a thread that dies", async () => {
     const dying =
       'import { workerData } from "node:worker_threads"; workerData.port.on("message", () => process.exit(1));';
-    const worker = await working(server.url(), copy({ "dist/bin/thread.js": dying }));
+    const worker = await startWorker(server.url(), copyInstallation({ "dist/bin/thread.js": dying }));
     await expectSameBytes(start(RUN, server.url()));
     await worker.says("a thread has died");
     start(ENDLESS, server.url());
@@ -186,16 +196,16 @@ describe.each([
   });
 
   it("does not appear in reports or shard files", async () => {
-    const url = `redis://127.0.0.1:${server.port}?password=${encodeURIComponent(PASSWORD)}`;
-    const report = start([...runOf(50), "--queue", url, "--report", "r.html"], "");
-    const part = start([...runOf(500), `--Queue=${url}`, "--shard", "1/2"], "");
+    const url = `redis://127.0.0.1:${server.port}?password=${encodeURIComponent(TEST_QUEUE_PASSWORD)}`;
+    const report = start([...runArgs(50), "--queue", url, "--report", "r.html"], "");
+    const part = start([...runArgs(500), `--Queue=${url}`, "--shard", "1/2"], "");
     expect([await report.code, await part.code], report.stderr + part.stderr).toEqual([0, 0]);
     expect(report.file("r.html") + part.file("part-1.json")).not.toMatch(/s3cret|redis:\/\//);
   });
 });
 
 it("gives up on a server that never responds", async () => {
-  const at = `me:s3cret@127.0.0.1:${await listening((socket) => socket.resume())}`;
+  const at = `me:s3cret@127.0.0.1:${await listenOnFreePort((socket) => socket.resume())}`;
   const programs = [start(["work"], `redis://${at}`), start(RUN, `postgres://${at}`)];
   for (const program of programs) await expectRefusal(program, "does not answer in time");
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { withoutSecrets } from "../../src/cli/terminal/secrets.js";
-import { addressOf, whyNot } from "../../src/parallel/queue/address.js";
-import { hasim } from "../cli/hasim.js";
+import { redactPasswordsInArgs } from "../../src/cli/terminal/secrets.js";
+import { describeJobQueueError, parseJobQueueUrl } from "../../src/parallel/queue/address.js";
+import { runHasim } from "../cli/hasim.js";
 
 describe("a queue URL", () => {
   it.each([
@@ -10,7 +10,7 @@ describe("a queue URL", () => {
     ["redis://:s3@cret@cache", "redis://cache"],
     ["postgresql://db/plans?password=s3cret", "postgresql://db/plans"],
     ["postgres:///plans?host=/run/postgresql", "postgres:///plans"],
-  ])("%j is shown as %s", (given, shown) => expect(addressOf(given).shown).toBe(shown));
+  ])("%j is shown as %s", (url, shown) => expect(parseJobQueueUrl(url).shown).toBe(shown));
 
   it.each([
     "redis://",
@@ -21,13 +21,13 @@ describe("a queue URL", () => {
     "redis://cache,password=s3cret",
     "postgres://me:1234/s3cret@db",
     "postgres://db/plans&password=s3cret",
-  ])("%s is rejected without being quoted", (given) =>
-    expect(() => addressOf(given)).toThrow(/^is not of the form (?!.*s3cret)/),
+  ])("%s is rejected without being quoted", (url) =>
+    expect(() => parseJobQueueUrl(url)).toThrow(/^is not of the form (?!.*s3cret)/),
   );
 
   it("has its secrets removed from server messages", () => {
-    const address = addressOf("redis://:s3%2Fcret@cache?password=other");
-    expect(whyNot(new Error("no s3/cret, s3%2Fcret, other"), address)).toBe("no ***, ***, ***");
+    const address = parseJobQueueUrl("redis://:s3%2Fcret@cache?password=other");
+    expect(describeJobQueueError(new Error("no s3/cret, s3%2Fcret, other"), address)).toBe("no ***, ***, ***");
   });
 });
 
@@ -53,15 +53,15 @@ describe("an invalid command line", () => {
     [["work", "host=127.0.0.1 password=s3cret"], "***"],
     [["work"], "needs --queue or HASIM_QUEUE"],
     [[url], "is no command"],
-  ])("%j is reported without the password", async (words, said) => {
-    const { code, stdout, stderr } = await hasim(words);
-    expect(stderr).toContain(said);
+  ])("%j is reported without the password", async (args, message) => {
+    const { code, stdout, stderr } = await runHasim(args);
+    expect(stderr).toContain(message);
     expect(stdout + stderr).not.toContain("s3cret");
     expect(code).toBe(2);
   });
 });
 
 it("redaction leaves arguments that are not queue URLs unchanged", () => {
-  const words = ["redis/sentinel.conf", "postgres//patroni.yml", "crash:leader@10s", "me@home", "https://wiki/ha"];
-  expect(withoutSecrets(words).words).toEqual(words);
+  const args = ["redis/sentinel.conf", "postgres//patroni.yml", "crash:leader@10s", "me@home", "https://wiki/ha"];
+  expect(redactPasswordsInArgs(args).redacted).toEqual(args);
 });

@@ -4,23 +4,24 @@ import { chownSync, existsSync, readdirSync, rmSync, writeFileSync } from "node:
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { delimiter, join } from "node:path";
 import { onTestFinished, vi } from "vitest";
-import { somewhere } from "../cli/hasim.js";
+import { createTempFolder } from "../cli/hasim.js";
 
 const HOST = "127.0.0.1";
-export const PASSWORD = "s3cret/@ #%word";
+export const TEST_QUEUE_PASSWORD = "s3cret/@ #%word";
 
 /** A generous timeout that only guards against hanging. */
-export const PATIENT = { timeout: 90_000, interval: 50 };
+export const LONG_WAIT = { timeout: 90_000, interval: 50 };
 
 const DEBIAN = "/usr/lib/postgresql";
 const FOLDERS = [
   ...(existsSync(DEBIAN) ? readdirSync(DEBIAN).map((version) => join(DEBIAN, version, "bin")) : []),
   ...(process.env.PATH ?? "").split(delimiter),
 ];
-export const installed = (name: string): string | undefined => FOLDERS.map((one) => join(one, name)).find(existsSync);
+export const findExecutable = (name: string): string | undefined =>
+  FOLDERS.map((one) => join(one, name)).find(existsSync);
 
 /** Listens on a free port until the test ends, and returns the port. */
-export async function listening(serve: (socket: Socket) => void): Promise<number> {
+export async function listenOnFreePort(serve: (socket: Socket) => void): Promise<number> {
   const server = createServer({ noDelay: true }, (socket) => serve(socket.on("error", () => {}))).listen(0, HOST);
   onTestFinished(() => void server.close());
   await once(server, "listening");
@@ -28,15 +29,15 @@ export async function listening(serve: (socket: Socket) => void): Promise<number
 }
 
 /** Starts a proxy to a server that delays or modifies its responses, and returns its port. */
-export const proxy = (port: number, delay: number, change = (text: string) => text): Promise<number> =>
-  listening((client) => {
+export const startDelayProxy = (port: number, delay: number, change = (text: string) => text): Promise<number> =>
+  listenOnFreePort((client) => {
     const server = connect({ port, host: HOST, noDelay: true }).on("error", () => {});
     client.on("close", () => server.destroy()).pipe(server);
     server.on("data", (data) => setTimeout(() => client.write(change(data.toString("latin1")), "latin1"), delay));
     server.on("close", () => setTimeout(() => client.end(), delay));
   });
 
-export async function freePort(): Promise<number> {
+export async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, HOST);
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
@@ -44,7 +45,7 @@ export async function freePort(): Promise<number> {
   return port;
 }
 
-export interface Server {
+export interface TestQueueServer {
   readonly port: number;
   url(port?: number, password?: string): string;
   start(): Promise<void>;
@@ -60,7 +61,7 @@ export interface Server {
 
 function daemon(
   name: string,
-  words: string[],
+  args: string[],
   options: SpawnOptions & { cwd: string },
   crash: NodeJS.Signals,
   ping: () => unknown,
@@ -70,51 +71,52 @@ function daemon(
   return {
     stop,
     async start() {
-      child = spawn(installed(name)!, words, { ...options, stdio: "ignore" });
-      await vi.waitFor(ping, PATIENT);
+      child = spawn(findExecutable(name)!, args, { ...options, stdio: "ignore" });
+      await vi.waitFor(ping, LONG_WAIT);
     },
     remove: () => stop().then(() => rmSync(options.cwd, { recursive: true })),
   };
 }
 
-const output = (name: string, words: string[], options = {}): string =>
-  execFileSync(installed(name)!, words, { encoding: "utf8", stdio: "pipe", ...options });
+const output = (name: string, args: string[], options = {}): string =>
+  execFileSync(findExecutable(name)!, args, { encoding: "utf8", stdio: "pipe", ...options });
 
-export async function redis(): Promise<Server> {
-  const port = await freePort();
-  const ask = (command: string) => output("redis-cli", ["-h", HOST, "-p", `${port}`, "-a", PASSWORD, command]);
-  const words = ["--bind", HOST, "--port", `${port}`, "--requirepass", PASSWORD, "--save", ""];
+export async function createRedisServer(): Promise<TestQueueServer> {
+  const port = await findFreePort();
+  const query = (command: string) =>
+    output("redis-cli", ["-h", HOST, "-p", `${port}`, "-a", TEST_QUEUE_PASSWORD, command]);
+  const args = ["--bind", HOST, "--port", `${port}`, "--requirepass", TEST_QUEUE_PASSWORD, "--save", ""];
   return {
-    ...daemon("redis-server", words, { cwd: somewhere() }, "SIGKILL", () => ask("ping")),
+    ...daemon("redis-server", args, { cwd: createTempFolder() }, "SIGKILL", () => query("ping")),
     port,
-    url: (at = port, password = PASSWORD) => `redis://:${encodeURIComponent(password)}@${HOST}:${at}`,
-    empty: () => ask("flushall"),
-    held: () => Number(ask("dbsize")),
+    url: (at = port, password = TEST_QUEUE_PASSWORD) => `redis://:${encodeURIComponent(password)}@${HOST}:${at}`,
+    empty: () => query("flushall"),
+    held: () => Number(query("dbsize")),
     aged: (text) => text.replace(/(redis|valkey)_version:\d\.\d/g, "$1_version:6.0"),
   };
 }
 
-export async function postgres(): Promise<Server> {
-  const [port, cwd] = [await freePort(), somewhere()];
+export async function createPostgresServer(): Promise<TestQueueServer> {
+  const [port, cwd] = [await findFreePort(), createTempFolder()];
   // PostgreSQL refuses to run as root.
   const nobody = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : undefined;
-  writeFileSync(join(cwd, "password"), PASSWORD);
+  writeFileSync(join(cwd, "password"), TEST_QUEUE_PASSWORD);
   if (nobody) for (const path of [cwd, join(cwd, "password")]) chownSync(path, nobody.uid, nobody.gid);
   const options = { cwd, ...nobody };
   output("initdb", "-D data -U team --pwfile password -A scram-sha-256 -E UTF8 --no-locale -N".split(" "), options);
-  const url = (at = port, password = PASSWORD) =>
+  const url = (at = port, password = TEST_QUEUE_PASSWORD) =>
     `postgres://team:${encodeURIComponent(password)}@${HOST}:${at}/postgres`;
-  const ask = (sql: string) => output("psql", ["-XAtc", sql, url()]);
-  const words = ["-D", "data", "-h", HOST, "-p", `${port}`, "-k", "", "-F"];
+  const query = (sql: string) => output("psql", ["-XAtc", sql, url()]);
+  const args = ["-D", "data", "-h", HOST, "-p", `${port}`, "-k", "", "-F"];
   const counts = ["node", "inbox", "subscription", "retained"].map(
     (one) => `(select count(*) from hasim.relay_${one})`,
   );
   return {
-    ...daemon("postgres", words, options, "SIGQUIT", () => ask("select")),
+    ...daemon("postgres", args, options, "SIGQUIT", () => query("select")),
     port,
     url,
-    empty: () => ask("drop schema if exists hasim cascade"),
-    held: () => Number(ask(`select ${counts.join(" + ")}`)),
+    empty: () => query("drop schema if exists hasim cascade"),
+    held: () => Number(query(`select ${counts.join(" + ")}`)),
     aged: (text) => (text.includes("num") ? text.replace(/\d\d(00\d\d)/, "12$1") : text),
   };
 }

@@ -1,26 +1,26 @@
 import { expect } from "vitest";
-import { type Pool, perform, withPool } from "../../src/kernel/tasks/task.js";
-import { sealed, unsealed } from "../../src/parallel/order.js";
-import { packed, unpacked } from "../../src/parallel/packing.js";
+import { runTaskByName, type TaskPool, withTaskPool } from "../../src/kernel/tasks/task.js";
+import { decodeTaskResult, encodeTaskResult } from "../../src/parallel/order.js";
+import { deserializeTaskInput, serializeTaskInput } from "../../src/parallel/packing.js";
 
 /**
  * Checks that a result is byte-identical when each task is rebuilt from its serialized input and its result is passed
  * back as bytes, as on a fresh remote worker.
  * @returns the names of the tasks.
  */
-export async function sameByStrangers(answer: () => unknown): Promise<Set<string>> {
+export async function expectSameWhenIsolated(compute: () => unknown): Promise<Set<string>> {
   const names = new Set<string>();
-  const strangers: Pool = {
-    room: () => 3,
-    begin: (task) => ({
+  const isolated: TaskPool = {
+    lookahead: () => 3,
+    submit: (task) => ({
       result() {
         names.add(task.name);
-        const found = perform({ ...task, about: unpacked(packed(task.about)) });
-        return unsealed("key", sealed("key", found))!.result as never;
+        const found = runTaskByName({ ...task, about: deserializeTaskInput(serializeTaskInput(task.about)) });
+        return decodeTaskResult("key", encodeTaskResult("key", found))!.result as never;
       },
       drop() {},
     }),
   };
-  expect(JSON.stringify(await withPool(strangers, answer), null, 1)).toBe(JSON.stringify(answer(), null, 1));
+  expect(JSON.stringify(await withTaskPool(isolated, compute), null, 1)).toBe(JSON.stringify(compute(), null, 1));
   return names;
 }

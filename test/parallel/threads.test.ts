@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { withPool } from "../../src/kernel/tasks/task.js";
-import { Dispatcher } from "../../src/parallel/dispatcher.js";
-import { cores, Threads } from "../../src/parallel/threads.js";
-import { Blocks } from "../../src/study/method/blocks.js";
+import { withTaskPool } from "../../src/kernel/tasks/task.js";
+import { TaskDispatcher } from "../../src/parallel/dispatcher.js";
+import { countAvailableCores, ThreadExecutor } from "../../src/parallel/threads.js";
+import { MonteCarloBatchScheduler } from "../../src/study/method/blocks.js";
 
 /** The mocked clock, in milliseconds. */
 let now = 0;
 
-let threads: Threads | undefined;
+let threads: ThreadExecutor | undefined;
 
 beforeEach(() => {
   vi.spyOn(performance, "now").mockImplementation(() => now);
@@ -21,54 +21,57 @@ afterEach(async () => {
 });
 
 it("explicitly requested threads start after half a second", () => {
-  threads = new Threads(2);
-  expect(threads.count(0)).toBe(0);
+  threads = new ThreadExecutor(2);
+  expect(threads.capacity(0)).toBe(0);
   now += 499;
-  expect(threads.count(0)).toBe(0);
+  expect(threads.capacity(0)).toBe(0);
   now += 2;
-  expect(threads.count(0)).toBe(1);
+  expect(threads.capacity(0)).toBe(1);
 });
 
-it.skipIf(cores() < 2)("by default, the second of two cores is left to the JIT compiler during warm-up", () => {
-  threads = new Threads(undefined);
-  threads.count(0);
-  now += 7999;
-  expect(threads.count(0)).toBe(0);
-  now += 2;
-  expect(threads.count(0)).toBe(1);
-});
+it.skipIf(countAvailableCores() < 2)(
+  "by default, the second of two cores is left to the JIT compiler during warm-up",
+  () => {
+    threads = new ThreadExecutor(undefined);
+    threads.capacity(0);
+    now += 7999;
+    expect(threads.capacity(0)).toBe(0);
+    now += 2;
+    expect(threads.capacity(0)).toBe(1);
+  },
+);
 
-it.skipIf(cores() < 2)("work that is forecast to be long starts threads at once", () => {
-  threads = new Threads(undefined);
-  const pool = new Dispatcher([threads]);
+it.skipIf(countAvailableCores() < 2)("work that is forecast to be long starts threads at once", () => {
+  threads = new ThreadExecutor(undefined);
+  const pool = new TaskDispatcher([threads]);
   const [short, long] = [{}, {}];
-  for (const work of [short, long]) pool.advanced(work, 0);
+  for (const work of [short, long]) pool.reportProgress(work, 0);
   now += 100;
-  pool.advanced(short, 0.2);
-  expect(pool.room()).toBe(0);
-  pool.advanced(long, 0.01);
-  expect(pool.room()).toBeGreaterThan(0);
+  pool.reportProgress(short, 0.2);
+  expect(pool.lookahead()).toBe(0);
+  pool.reportProgress(long, 0.01);
+  expect(pool.lookahead()).toBeGreaterThan(0);
 });
 
-describe.skipIf(cores() < 2)("replications", () => {
+describe.skipIf(countAvailableCores() < 2)("replications", () => {
   /**
    * Runs replications of a millisecond each, with a pause after each stopping check.
    * @returns whether a thread was started.
    */
-  function startsThread(looks: readonly { until: number; made: number }[], pause = 0): Promise<boolean> {
-    threads = new Threads(undefined);
-    vi.spyOn(threads, "offer").mockImplementation(() => {});
-    const pool = new Dispatcher([threads]);
-    const blocks = new Blocks(() => ({ name: "none", about: {}, part: [], run: () => null }));
-    return withPool(pool, () => {
+  function startsThread(checks: readonly { until: number; made: number }[], pause = 0): Promise<boolean> {
+    threads = new ThreadExecutor(undefined);
+    vi.spyOn(threads, "submit").mockImplementation(() => {});
+    const pool = new TaskDispatcher([threads]);
+    const blocks = new MonteCarloBatchScheduler(() => ({ name: "none", about: {}, part: [], run: () => null }));
+    return withTaskPool(pool, () => {
       let done = 0;
-      for (const { until, made } of looks) {
+      for (const { until, made } of checks) {
         blocks.until = until;
-        for (; done < made; done++, now++) blocks.after(done, 1000 * done);
+        for (; done < made; done++, now++) blocks.takeBlock(done, 1000 * done);
         blocks.drop();
         now += pause;
       }
-      return pool.room() > 0;
+      return pool.lookahead() > 0;
     });
   }
 
@@ -80,7 +83,7 @@ describe.skipIf(cores() < 2)("replications", () => {
   });
 
   it("do not appear slow because of other work between two stopping checks", async () => {
-    const looks = [100, 1200].map((until) => ({ until, made: until }));
-    expect(await startsThread(looks, 1000)).toBe(false);
+    const checks = [100, 1200].map((until) => ({ until, made: until }));
+    expect(await startsThread(checks, 1000)).toBe(false);
   });
 });

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import * as hasim from "../../src/index.js";
-import { somewhere } from "../cli/hasim.js";
+import { createTempFolder } from "../cli/hasim.js";
 
 const file = (name: string) => readFileSync(`scenarios/${name}.yaml`, "utf8");
 const pair = { architecture: "active-passive" };
@@ -17,9 +17,9 @@ it.each([
   ["verify", [file("reference/L4"), ["7"], SHORT]],
   ["plan", [{ needs: { constraints: { architectures: ["single"] } } }]],
   ["drill", [{ drill: { platform: "etcd", fault: "kill" } }]],
-] as const)("%sAsync returns the same result as the synchronous function", async (name, given) => {
-  const awaited = Reflect.apply({ ...hasim }[`${name}Async`], null, given);
-  expect(await awaited).toStrictEqual(Reflect.apply({ ...hasim }[name], null, given));
+] as const)("%sAsync returns the same result as the synchronous function", async (name, args) => {
+  const awaited = Reflect.apply({ ...hasim }[`${name}Async`], null, args);
+  expect(await awaited).toStrictEqual(Reflect.apply({ ...hasim }[name], null, args));
 });
 
 it("invalid input is rejected with all its problems", async () => {
@@ -31,7 +31,7 @@ it("invalid input is rejected with all its problems", async () => {
 });
 
 it("a call reports progress, can be aborted by a signal, and keeps its finished blocks", async () => {
-  const [ended, keep] = [new AbortController(), somewhere()];
+  const [ended, keep] = [new AbortController(), createTempFolder()];
   const progress = (done: number) => done > 2_000 && ended.abort(new Error("enough"));
   await expect(hasim.simulateAsync(pair, {}, { ...ENDLESS, progress }, { signal: ended.signal, keep })).rejects.toThrow(
     "enough",

@@ -1,25 +1,30 @@
-import { formatProblem } from "../../src/input/diagnostics/problem.js";
-import { named } from "../../src/planner/explanation/judged.js";
-import { chooseAdvice, plan } from "../../src/planner/plan.js";
+import { formatInputError } from "../../src/input/diagnostics/problem.js";
+import { extractCandidateIdentity } from "../../src/planner/explanation/judged.js";
+import { chooseRecommendation, createPlan } from "../../src/planner/plan.js";
 import type { PlanResult } from "../../src/results/plan.js";
-import type { Overrides } from "../../src/scenario/overrides.js";
-import { catalogue } from "../scenario/catalogue.js";
+import type { ScenarioOverrides } from "../../src/scenario/overrides.js";
+import { shippedCatalog } from "../scenario/catalogue.js";
 
-const known = new Map<string, PlanResult>();
+const cache = new Map<string, PlanResult>();
 
 /** Returns the plan for a valid scenario text, cached by text and overrides. */
-export function planOf(text: string, overrides: Overrides = {}): PlanResult {
+export function cachedPlan(text: string, overrides: ScenarioOverrides = {}): PlanResult {
   const key = JSON.stringify([text, overrides]);
-  const found = known.get(key) ?? freshPlanOf(text, overrides);
-  known.set(key, found);
-  return found;
+  const result = cache.get(key) ?? freshPlan(text, overrides);
+  cache.set(key, result);
+  return result;
 }
 
 /** Creates a plan for a valid scenario text, without an environment or safeguards unless the overrides specify them. */
-export function freshPlanOf(text: string, overrides: Overrides = {}): PlanResult {
-  const found = plan({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none", ...overrides } });
-  if ("problems" in found) throw new Error(found.problems.map(formatProblem).join("\n"));
-  return found;
+export function freshPlan(text: string, overrides: ScenarioOverrides = {}): PlanResult {
+  const result = createPlan({
+    text,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none", ...overrides },
+  });
+  if ("problems" in result) throw new Error(result.problems.map(formatInputError).join("\n"));
+  return result;
 }
 
 /** The part of a plan that says which candidate is recommended. */
@@ -28,20 +33,22 @@ export interface PlanChoice {
 }
 
 /** Makes the same choice as a full plan, without the sensitivity analysis and the search for relaxations, which take most of the time. */
-export function chooseCandidate(text: string, overrides: Overrides = {}): PlanChoice {
-  const choice = chooseAdvice({
+export function chooseCandidate(text: string, overrides: ScenarioOverrides = {}): PlanChoice {
+  const choice = chooseRecommendation({
     text,
     fileName: "x.yaml",
-    catalogue,
+    catalog: shippedCatalog,
     overrides: { environment: "none", ...overrides },
   });
-  if ("problems" in choice) throw new Error(choice.problems.map(formatProblem).join("\n"));
+  if ("problems" in choice) throw new Error(choice.problems.map(formatInputError).join("\n"));
   const candidate = choice.chosen?.candidate;
-  return { recommendation: candidate ? { candidate: named(candidate), strategy: candidate.strategy } : null };
+  return {
+    recommendation: candidate ? { candidate: extractCandidateIdentity(candidate), strategy: candidate.strategy } : null,
+  };
 }
 
 /** Describes the recommendation as "strategy: architecture of nodes", or "nothing". */
-export function advice({ recommendation }: PlanChoice): string {
+export function describeRecommendation({ recommendation }: PlanChoice): string {
   if (!recommendation) return "nothing";
   const { architecture, nodes, copies } = recommendation.candidate;
   return `${recommendation.strategy}: ${copies > 1 ? `${copies} x ` : ""}${architecture} of ${nodes}`;

@@ -1,19 +1,23 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, it } from "vitest";
-import { capacity } from "../../src/planner/capacity/capacity.js";
-import { nodesForZoneLoss, shareUnserved, tooFewUp } from "../../src/planner/capacity/kOfN.js";
-import { sparesFor } from "../../src/planner/capacity/sparesFor.js";
-import { readQuestion } from "../../src/planner/question.js";
-import { capacitySchema } from "../../src/results/capacity.js";
-import { jsonSchema } from "../../src/results/json.js";
-import { hasim } from "../cli/hasim.js";
-import { catalogue } from "../scenario/catalogue.js";
-import { planOf } from "./ask.js";
+import { planCapacity } from "../../src/planner/capacity/capacity.js";
+import {
+  kOutOfNUnavailability,
+  meanFractionOfServicesDown,
+  nodesForZoneLoss,
+} from "../../src/planner/capacity/kOfN.js";
+import { findMinSpares } from "../../src/planner/capacity/sparesFor.js";
+import { parsePlanRequest } from "../../src/planner/question.js";
+import { capacityResultSchema } from "../../src/results/capacity.js";
+import { buildResultJsonSchema } from "../../src/results/json.js";
+import { runHasim } from "../cli/hasim.js";
+import { shippedCatalog } from "../scenario/catalogue.js";
+import { cachedPlan } from "./ask.js";
 
 const YEAR = 8766 * 3600;
 
 /** Computes the k-out-of-n unavailability by enumerating all up/down states. */
-function byCounting(nodes: number, need: number, down: number): number {
+function byEnumeration(nodes: number, need: number, down: number): number {
   let probability = 0;
   for (let state = 0; state < 1 << nodes; state++) {
     const lost = state.toString(2).replaceAll("0", "").length;
@@ -24,7 +28,7 @@ function byCounting(nodes: number, need: number, down: number): number {
 
 const LOAD = ["--demand", "9/s", "--capacity-per-node", "5/s", "--availability", "99%"];
 
-const question = (services: string) => ({
+const buildRequest = (services: string) => ({
   text: `
 node: {failures: {hardware: {life: {exponential: 1y}}}}
 detection: immediate
@@ -33,7 +37,7 @@ repair: {exponential: 24h}
 crews: unlimited
 needs: {services: [{${services}}], horizon: 2y, objectives: {availability: 99.9%}}`,
   fileName: "x.yaml",
-  catalogue,
+  catalog: shippedCatalog,
 });
 
 describe("capacity formulas", () => {
@@ -43,7 +47,7 @@ describe("capacity formulas", () => {
     [8, 8, 0.3],
     [5, 1, 1e-6],
   ])("k-out-of-n unavailability of %i nodes with %i needed matches enumeration", (nodes, need, down) => {
-    expect(tooFewUp(nodes, need, down) / byCounting(nodes, need, down)).toBeCloseTo(1, 10);
+    expect(kOutOfNUnavailability(nodes, need, down) / byEnumeration(nodes, need, down)).toBeCloseTo(1, 10);
   });
 
   it.each([
@@ -55,7 +59,7 @@ describe("capacity formulas", () => {
       const lost = state.toString(2).replaceAll("0", "").length;
       share += (down ** lost * (1 - down) ** (nodes - lost) * Math.max(0, slots - nodes + lost)) / slots;
     }
-    expect(shareUnserved(nodes, slots, down) / share).toBeCloseTo(1, 10);
+    expect(meanFractionOfServicesDown(nodes, slots, down) / share).toBeCloseTo(1, 10);
   });
 
   it("finds the fewest nodes that survive the loss of a zone", () => {
@@ -71,31 +75,31 @@ describe("capacity formulas", () => {
   it("finds the same spare counts as an exhaustive search", () => {
     const enough = (need: number, spares: number) => need <= 4 * spares * spares;
     const tried = Array.from({ length: 30 }, (_, i) => [0, 1, 2, 3].find((spares) => enough(i + 2, spares)));
-    expect(sparesFor(2, 31, 3, enough)).toEqual(tried);
-    expect(sparesFor(2, 40, 3, enough)).toBeNull();
+    expect(findMinSpares(2, 31, 3, enough)).toEqual(tried);
+    expect(findMinSpares(2, 40, 3, enough)).toBeNull();
   });
 });
 
 describe("capacity planning for a growing demand", () => {
   it("adds the next node when the demand has doubled, and not before", () => {
-    const found = capacity(question("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%"), { zones: 3 });
-    if ("problems" in found) throw new Error(found.problems[0]!.message);
-    expect(found.steps.map(({ need }) => need)).toEqual([1, 2]);
-    expect(found.steps[1]!.after / YEAR).toBeCloseTo(1, 9);
+    const result = planCapacity(buildRequest("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%"), { zones: 3 });
+    if ("problems" in result) throw new Error(result.problems[0]!.message);
+    expect(result.steps.map(({ need }) => need)).toEqual([1, 2]);
+    expect(result.steps[1]!.after / YEAR).toBeCloseTo(1, 9);
     // With unlimited crews and exponential times this is the binomial sum, except that survivors do not fail during an
     // outage, an effect of order q = 0.003.
-    const { closedForm } = found.steps[1]!;
-    const { mean, high } = found.unavailability;
+    const { closedForm } = result.steps[1]!;
+    const { mean, high } = result.unavailability;
     const threeErrors = (3 / 1.96) * (high - mean!);
     expect(Math.abs(mean! - closedForm)).toBeLessThan(threeErrors + 0.003 * closedForm);
     const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(
-      jsonSchema("capacity", capacitySchema),
+      buildResultJsonSchema("capacity", capacityResultSchema),
     );
-    expect(validate(JSON.parse(JSON.stringify(found))), JSON.stringify(validate.errors)).toBe(true);
+    expect(validate(JSON.parse(JSON.stringify(result))), JSON.stringify(validate.errors)).toBe(true);
   });
 
   it("sizes for the busiest hour regardless of queueing, and says so", () => {
-    const plain = question("");
+    const plain = buildRequest("");
     const text = plain.text
       .replace("services: [{}], ", "")
       .replace(
@@ -103,18 +107,18 @@ describe("capacity planning for a growing demand", () => {
         "architecture: active-active\nnodes: 2\nservice: {demand: 160/s, capacityPerNode: 100/s}\nneeds:",
       );
     const hours = `pattern: {hours: [${Array(24).fill("10%").with(9, "100%").join(", ")}]}\nrequests: {takes: 10ms}`;
-    const [always, busy] = [text, `${text}\n${hours}`].map((text) => capacity({ ...plain, text }));
+    const [always, busy] = [text, `${text}\n${hours}`].map((text) => planCapacity({ ...plain, text }));
     if ("problems" in always! || "problems" in busy!) throw new Error(JSON.stringify([always, busy]));
     expect(busy!.steps).toEqual(always!.steps);
     expect(busy!.notes.join()).toContain("the busiest hour");
   });
 
   it("estimates the time short of capacity after a zone outage, with the range of the presets", () => {
-    const { text, ...rest } = question("demand: 4000/s, capacityPerNode: 2000/s");
-    const found = capacity({ text: text.replace("99.9%", "99%"), ...rest }, { zones: 3 });
-    if ("problems" in found) throw new Error(found.problems[0]!.message);
+    const { text, ...rest } = buildRequest("demand: 4000/s, capacityPerNode: 2000/s");
+    const result = planCapacity({ text: text.replace("99.9%", "99%"), ...rest }, { zones: 3 });
+    if ("problems" in result) throw new Error(result.problems[0]!.message);
     // Each of three zones fails every 10 years (25 at best, 4 at worst), for 3.8 h (1 h at best, 12 h at worst).
-    const { lossesPerYear, shortPerYear, launches } = found.zoneLoss!;
+    const { lossesPerYear, shortPerYear, launches } = result.zoneLoss!;
     expect(launches).toBe(1);
     expect(lossesPerYear).toEqual({ value: 3 / 10, low: 3 / 25, high: 3 / 4 });
     expect(shortPerYear.refused.low / 3600).toBeCloseTo(0.12, 9);
@@ -123,13 +127,13 @@ describe("capacity planning for a growing demand", () => {
   });
 
   it("agrees with a plan's purchase schedule", () => {
-    const { text, ...rest } = question("kind: stateless, demand: 500/s, capacityPerNode: 1000/s, growth: 100%");
-    const asked = text
+    const { text, ...rest } = buildRequest("kind: stateless, demand: 500/s, capacityPerNode: 1000/s, growth: 100%");
+    const input = text
       .replace("horizon: 2y", "horizon: 3y, constraints: {architectures: [active-active]}")
       .replace("99.9%", "99%");
-    const needed = capacity({ text: asked, ...rest });
+    const needed = planCapacity({ text: input, ...rest });
     if ("problems" in needed) throw new Error(needed.problems[0]!.message);
-    const { growing, candidate } = planOf(asked).recommendation!;
+    const { growing, candidate } = cachedPlan(input).recommendation!;
     // Each node is down 0.27% of the time: four of four miss the target, and three of three meet it.
     expect(needed.steps.map(({ nodes }) => nodes)).toEqual([2, 2, 3, 5]);
     const [, , third, fifth] = needed.steps;
@@ -155,42 +159,44 @@ describe("capacity planning for a growing demand", () => {
     ["quorum", [3, 6], 99.99, 0.02],
     ["single", [1, 2], 99, 1e-9],
   ])("adds nodes for each shard in %s", (architecture, nodes, availability, within) => {
-    const asked = question("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%");
+    const input = buildRequest("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%");
     const text = `architecture: ${architecture}
 coverage: 100%
 standby: {factor: 100%, latent: 0%}
 survivorsFailWhileDown: true
-${asked.text.replace("99.9%", `${availability}%`)}`;
-    const found = capacity({ ...asked, text });
-    if ("problems" in found) throw new Error(found.problems[0]!.message);
-    expect(found.steps.map((step) => step.nodes)).toEqual(nodes);
-    expect(Math.abs(found.unavailability.mean! / found.steps[1]!.closedForm - 1)).toBeLessThan(within);
+${input.text.replace("99.9%", `${availability}%`)}`;
+    const result = planCapacity({ ...input, text });
+    if ("problems" in result) throw new Error(result.problems[0]!.message);
+    expect(result.steps.map((step) => step.nodes)).toEqual(nodes);
+    expect(Math.abs(result.unavailability.mean! / result.steps[1]!.closedForm - 1)).toBeLessThan(within);
   });
 
   it("uses the peak demand at the end of the horizon", () => {
-    const asked = readQuestion(question("demand: 1000/s, capacityPerNode: 500/s, growth: 50%, season: 1.5, peak: 2"));
-    if ("problems" in asked) throw new Error(asked.problems[0]!.message);
-    expect(asked.base.spec.load?.demand).toBeCloseTo(1000 * 1.5 * 2 * 1.5 ** 2, 6);
-    expect(asked.nodesPerService).toBe(14);
+    const input = parsePlanRequest(
+      buildRequest("demand: 1000/s, capacityPerNode: 500/s, growth: 50%, season: 1.5, peak: 2"),
+    );
+    if ("problems" in input) throw new Error(input.problems[0]!.message);
+    expect(input.base.spec.load?.demand).toBeCloseTo(1000 * 1.5 * 2 * 1.5 ** 2, 6);
+    expect(input.nodesPerService).toBe(14);
   });
 
   it("rejects more than a thousand steps, and says when that limit is reached", () => {
-    const found = capacity(question("demand: 4000/s, capacityPerNode: 10/s, growth: 1000%"));
+    const result = planCapacity(buildRequest("demand: 4000/s, capacityPerNode: 10/s, growth: 1000%"));
     // From 400 nodes to 1400: log(3.5) / log(11) = 0.5224 years.
-    expect("problems" in found && found.problems[0]!.message).toMatch(
+    expect("problems" in result && result.problems[0]!.message).toMatch(
       /^takes more than 1000 nodes more, from 191 d on/,
     );
   });
 
   it("names the objectives that it ignores", async () => {
-    const { stdout } = await hasim(["capacity", ...LOAD, "--rto", "5min", "--rpo", "0s"]);
+    const { stdout } = await runHasim(["capacity", ...LOAD, "--rto", "5min", "--rpo", "0s"]);
     expect(stdout).toContain("sized for the availability alone, whatever is asked of the RTO, the RPO");
   });
 
   it("shows steps as dates", async () => {
     const load = ["--demand", "2000/s", "--capacity-per-node", "2000/s", "--availability", "99%"];
     const growth = ["--growth", "100%", "--horizon", "1.5y", "--from", "2027-01-01"];
-    const { code, stdout, stderr } = await hasim(["capacity", ...load, ...growth]);
+    const { code, stdout, stderr } = await runHasim(["capacity", ...load, ...growth]);
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(stdout).toMatch(/by 2028-01-01 it takes 3\./);
   });
@@ -208,7 +214,7 @@ ${asked.text.replace("99.9%", `${availability}%`)}`;
     [["--from", "soon"], "is no day"],
     [["--budget", "$5/y", ...LOAD], "--budget: is no flag of hasim capacity"],
   ])("rejects %j and says what is needed", async (flags, sentence) => {
-    const { code, stderr } = await hasim(["capacity", ...flags]);
+    const { code, stderr } = await runHasim(["capacity", ...flags]);
     expect(code).toBe(2);
     expect(stderr).toContain(sentence);
   });

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { expectRunToAgree, findAdvice } from "./advice.js";
-import { expectOneWriter, expectSafeguards, listCandidates } from "./safeDesign.js";
+import { expectRunToMatchPlan, findRecommendation } from "./advice.js";
+import { expectOneWriter, expectSafeguards, listExportedCandidates } from "./safeDesign.js";
 
 const folder = new URL("../../scenarios/decisions/", import.meta.url);
 
@@ -11,19 +11,19 @@ describe("a shipped decision is as expected and safe to build, and running its s
   it.each(readdirSync(folder))("%s", (name) => {
     const text = readFileSync(new URL(name, folder), "utf8");
     const expected: { figure: string; equals?: string }[] = parse(text).expect;
-    const advice = findAdvice(text);
+    const recommended = findRecommendation(text);
     const architecture = expected.find(({ figure }) => figure === "recommendation.candidate.architecture")?.equals;
-    expect(advice?.architecture).toBe(architecture);
-    if (advice) expectRunToAgree(advice);
+    expect(recommended?.architecture).toBe(architecture);
+    if (recommended) expectRunToMatchPlan(recommended);
 
     // Every candidate must have its safeguards, even if `environment: none` waives them by default.
-    const { candidates } = listCandidates(text, { "needs.safeguards.required": "true" });
+    const { candidates } = listExportedCandidates(text, { "needs.safeguards.required": "true" });
     const stateful = candidates.filter(({ scenario }) => scenario.state === "stateful");
     for (const candidate of stateful) expectSafeguards(candidate);
     const chosen = stateful.find(
-      ({ architecture, nodes }) => architecture === advice?.architecture && nodes === advice.nodes,
+      ({ architecture, nodes }) => architecture === recommended?.architecture && nodes === recommended.nodes,
     );
-    const isAsRecommended = advice?.safeguards?.required === true;
-    if (chosen) expectOneWriter(isAsRecommended ? { ...chosen, out: parse(advice.out) } : chosen);
+    const isAsRecommended = recommended?.safeguards?.required === true;
+    if (chosen) expectOneWriter(isAsRecommended ? { ...chosen, out: parse(recommended.out) } : chosen);
   });
 });

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { needs } from "../../src/scenario/prices/needsSchema.js";
-import { hasim } from "../cli/hasim.js";
+import { planRequirementsSchema } from "../../src/scenario/prices/needsSchema.js";
+import { runHasim } from "../cli/hasim.js";
 
 const QUICK = ["--architectures", "single,active-passive", "--repair-contracts", "four-hour", "--max-nodes", "2"];
 
 test("the budget and constraints can be given as flags alone", async () => {
-  const { stdout, code } = await hasim(["plan", "--budget", "$6000/y", "--environment", "none", ...QUICK, "--json"]);
+  const { stdout, code } = await runHasim(["plan", "--budget", "$6000/y", "--environment", "none", ...QUICK, "--json"]);
   expect(code).toBe(1);
   const plan = JSON.parse(stdout);
   expect(plan.candidates.map(({ id }: { id: string }) => id)).toEqual([
@@ -17,19 +17,25 @@ test("the budget and constraints can be given as flags alone", async () => {
 
 test("reports all invalid needs at once, each under its flag", async () => {
   const wrong = ["--budget", "soon", "--data-loss-cost", "1", "--data-size", "2", "--backup-takes", "3"];
-  const { stderr, code } = await hasim(["plan", ...wrong, "--max-nodes", "-1"]);
+  const { stderr, code } = await runHasim(["plan", ...wrong, "--max-nodes", "-1"]);
   expect(code).toBe(2);
   for (const flag of [...wrong.filter((word) => word.startsWith("--")), "--max-nodes"]) expect(stderr).toContain(flag);
-  const unknown = await hasim(["plan", "--architectures", "single,activ-passive", "--repair-contracts", "for-hours"]);
+  const unknown = await runHasim([
+    "plan",
+    "--architectures",
+    "single,activ-passive",
+    "--repair-contracts",
+    "for-hours",
+  ]);
   expect(unknown.code).toBe(2);
   expect(unknown.stderr).toMatch(/--architectures .*"activ-passive".*"active-passive"/);
   expect(unknown.stderr).toMatch(/--repair-contracts .*"for-hours".*"four-hour"/);
 });
 
 test("every scalar or list field of the needs has a flag", async () => {
-  const { stdout } = await hasim(["plan", "--help"]);
+  const { stdout } = await runHasim(["plan", "--help"]);
   const named = (name: string) => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} `;
-  const { services, objectives, data, backup, sites, constraints, slaCredit, ...simple } = needs.shape;
+  const { services, objectives, data, backup, sites, constraints, slaCredit, ...simple } = planRequirementsSchema.shape;
   const { max, third, ...ofSites } = sites.unwrap().shape;
   // The write rate plays no part in a plan.
   const ofData = ["--data-size ", "--restore-rate ", "--backup-every ", "--backup-takes "];

@@ -1,27 +1,31 @@
 import { describe, expect, test } from "vitest";
-import type { Flip, PlanResult } from "../../src/results/plan.js";
-import { advice, chooseCandidate, type PlanChoice, planOf } from "./ask.js";
+import type { BreakEvenPoint, PlanResult } from "../../src/results/plan.js";
+import { cachedPlan, chooseCandidate, describeRecommendation, type PlanChoice } from "./ask.js";
 
-const idOf = ({ recommendation }: PlanChoice) => recommendation?.candidate.id ?? null;
-const flipOf = (plan: PlanResult, input: Flip["input"], direction: Flip["direction"]): Flip => {
+const recommendedId = ({ recommendation }: PlanChoice) => recommendation?.candidate.id ?? null;
+const findBreakEven = (
+  plan: PlanResult,
+  input: BreakEvenPoint["input"],
+  direction: BreakEvenPoint["direction"],
+): BreakEvenPoint => {
   const found = plan.recommendation?.wouldChangeIf.find((one) => one.input === input && one.direction === direction);
   if (!found) throw new Error(`no flip of ${input} ${direction}`);
   return found;
 };
 
 /** The probability that fewer than `need` of `nodes` are up, as an explicit binomial sum. */
-function tooFew(nodes: number, need: number, down: number): number {
+function kOutOfN(nodes: number, need: number, down: number): number {
   let sum = 0;
   for (let lost = nodes - need + 1; lost <= nodes; lost++) {
-    let ways = 1;
-    for (let i = 1; i <= lost; i++) ways = (ways * (nodes - lost + i)) / i;
-    sum += ways * down ** lost * (1 - down) ** (nodes - lost);
+    let combinations = 1;
+    for (let i = 1; i <= lost; i++) combinations = (combinations * (nodes - lost + i)) / i;
+    sum += combinations * down ** lost * (1 - down) ** (nodes - lost);
   }
   return sum;
 }
 
 /** Nodes that fail and recover independently, with instant failover. */
-const alone = (life: string, repair: string) =>
+const independentNodes = (life: string, repair: string) =>
   `state: stateless
 node: {failures: {node: {life: {exponential: ${life}}, repair: {exponential: ${repair}}, crew: false, recovery: failover}}}
 detection: immediate
@@ -32,25 +36,25 @@ coverage: 100%
 describe("considers as many spares as needed", () => {
   test("thirty nodes that are down 4% of the time need six spares", { tags: "deep" }, () => {
     const down = 40 / 1040;
-    const enough = [30, 31, 32, 33, 34, 35, 36, 37, 38].find((nodes) => tooFew(nodes, 30, down) <= 0.001)!;
-    const plan = planOf(`${alone("1000h", "40h")}needs:
+    const enough = [30, 31, 32, 33, 34, 35, 36, 37, 38].find((nodes) => kOutOfN(nodes, 30, down) <= 0.001)!;
+    const plan = cachedPlan(`${independentNodes("1000h", "40h")}needs:
   services: [{kind: stateless, demand: 3000/s, capacityPerNode: 100/s}]
   objectives: {availability: 99.9%}
   constraints: {repairContracts: [four-hour]}`);
-    expect(advice(plan)).toBe(`ha: active-active of ${enough}`);
-    const { value } = flipOf(plan, "availability", "below");
-    expect((1 - value!) / tooFew(enough - 1, 30, down)).toBeCloseTo(1, 6);
+    expect(describeRecommendation(plan)).toBe(`ha: active-active of ${enough}`);
+    const { value } = findBreakEven(plan, "availability", "below");
+    expect((1 - value!) / kOutOfN(enough - 1, 30, down)).toBeCloseTo(1, 6);
   });
 
   test("adds spares to meet a limit on degraded time", { tags: "deep" }, () => {
     const down = 0.5 / 1000.5;
     const allowed = 10 / (60 * 24 * 30.4375);
-    const enough = [5, 6, 7].find((nodes) => tooFew(nodes, 5, down) <= allowed)!;
-    const plan = planOf(`${alone("1000h", "30min")}needs:
+    const enough = [5, 6, 7].find((nodes) => kOutOfN(nodes, 5, down) <= allowed)!;
+    const plan = cachedPlan(`${independentNodes("1000h", "30min")}needs:
   services: [{kind: stateless, demand: 500/s, capacityPerNode: 100/s, minimum: 40%}]
   objectives: {degraded: 10min/month}
   constraints: {repairContracts: [four-hour]}`);
-    expect(advice(plan)).toBe(`ha: active-active of ${enough}`);
+    expect(describeRecommendation(plan)).toBe(`ha: active-active of ${enough}`);
   });
 });
 
@@ -61,41 +65,41 @@ describe("work with a deadline", () => {
   const late = (perYear * (takes + lasts) * Math.exp(-slack / lasts)) / day;
   const inTime = Math.exp(-late);
   const planFor = (compliance: number) =>
-    planOf(`${alone("1000h", "1h")}batch: {takes: 6h, deadline: 7h}
+    cachedPlan(`${independentNodes("1000h", "1h")}batch: {takes: 6h, deadline: 7h}
 needs:
   objectives: {compliance: ${100 * compliance}%}
   constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}`);
 
   test("recommends one server only up to the compliance that it achieves", { tags: "deep" }, () => {
-    expect(advice(planFor(Number((inTime - 0.1).toFixed(2))))).toBe("none: single of 1");
+    expect(describeRecommendation(planFor(Number((inTime - 0.1).toFixed(2))))).toBe("none: single of 1");
     const plan = planFor(Number((inTime + 0.1).toFixed(2)));
-    expect(advice(plan)).toBe("ha: active-passive of 2");
+    expect(describeRecommendation(plan)).toBe("ha: active-passive of 2");
     expect(plan.recommendation?.because[0]).toMatchObject({ decides: "deadline" });
     expect(plan.options[0]?.objectives).toMatchObject([{ name: "deadline", verdict: "met" }]);
   });
 });
 
 describe("a request may omit what the planner chooses", () => {
-  const places = "sites: [{name: a, kind: rack}, {name: b, kind: rack}]\n";
+  const racks = "sites: [{name: a, kind: rack}, {name: b, kind: rack}]\n";
   const few = "constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}";
 
   test("node counts per site are optional", { tags: "deep" }, () => {
     const ids = ({ candidates }: PlanResult) => candidates.map(({ id }) => id);
-    const said = planOf(
-      `${places.replace("rack}", "rack, nodes: 1}").replace("rack}]", "rack, nodes: 0}]")}needs: {${few}}`,
+    const explicit = cachedPlan(
+      `${racks.replace("rack}", "rack, nodes: 1}").replace("rack}]", "rack, nodes: 0}]")}needs: {${few}}`,
     );
-    expect(ids(planOf(`${places}needs: {${few}}`))).toEqual(ids(said));
-    expect(ids(planOf(`${places.replaceAll("rack}", "rack, nodes: 1}")}needs: {${few}}`))).toEqual(ids(said));
+    expect(ids(cachedPlan(`${racks}needs: {${few}}`))).toEqual(ids(explicit));
+    expect(ids(cachedPlan(`${racks.replaceAll("rack}", "rack, nodes: 1}")}needs: {${few}}`))).toEqual(ids(explicit));
   });
 
   test("a network implies at least two nodes", { tags: "deep" }, () => {
-    expect(advice(chooseCandidate(`network: {}\nneeds: {objectives: {rto: 60s}, ${few}}`))).toBe(
+    expect(describeRecommendation(chooseCandidate(`network: {}\nneeds: {objectives: {rto: 60s}, ${few}}`))).toBe(
       "ha: active-passive of 2",
     );
   });
 
   test("the load in the needs also applies to request queueing", { tags: "deep" }, () => {
-    const plan = planOf(`state: stateless
+    const plan = cachedPlan(`state: stateless
 requests: {takes: 50ms}
 needs:
   services: [{kind: stateless, demand: 60/s, capacityPerNode: 20/s, peak: 1.5, latencyP99: 300ms}]
@@ -104,7 +108,7 @@ needs:
     // M/M/5 and M/M/6 with 90/s on nodes that handle 20/s: the Erlang C wait convolved with the service time.
     expect(p99(5)).toBeCloseTo(0.50249, 4);
     expect(p99(6)).toBeCloseTo(0.25909, 4);
-    expect(advice(plan)).toBe("ha: active-active of 6");
+    expect(describeRecommendation(plan)).toBe("ha: active-active of 6");
   });
 });
 
@@ -117,31 +121,31 @@ describe("the recommendation changes 5% beyond each reported break-even point", 
     ["below", "99.999%"],
   ] as const)("availability, %s %s", { tags: "deep" }, (direction, availability) => {
     const text = `needs: {objectives: {availability: ${availability}}, ${few}}`;
-    const plan = planOf(text);
-    const { value, to } = flipOf(plan, "availability", direction);
-    const asked = (times: number) =>
-      idOf(chooseCandidate(text, { "objectives.availability": `${100 * (1 - (1 - value!) * times)}%` }));
+    const plan = cachedPlan(text);
+    const { value, to } = findBreakEven(plan, "availability", direction);
+    const recommendAt = (times: number) =>
+      recommendedId(chooseCandidate(text, { "objectives.availability": `${100 * (1 - (1 - value!) * times)}%` }));
     const further = direction === "above" ? 0.95 : 1.05;
-    expect(asked(further)).toBe(to);
-    expect(asked(1 / further)).toBe(idOf(plan));
+    expect(recommendAt(further)).toBe(to);
+    expect(recommendAt(1 / further)).toBe(recommendedId(plan));
   });
 
   test("reports no failover success threshold beyond which restarting in place would win", { tags: "deep" }, () => {
     // Drills would raise the failover success rate.
-    const asItIs = few.replace("}", ", settings: false}");
-    const text = `takeoverFailed: waits for a person\nneeds: {downtimeCost: $50k/min, ${asItIs}}`;
-    const plan = planOf(text);
+    const untuned = few.replace("}", ", settings: false}");
+    const text = `takeoverFailed: waits for a person\nneeds: {downtimeCost: $50k/min, ${untuned}}`;
+    const plan = cachedPlan(text);
     // A failover takes 30 s, or 90 min if an operator has to finish it. Above 5% failures that is longer than a 5 min
     // restart.
-    const told = plan.recommendation?.wouldChangeIf.filter(({ input }) => input === "takeoversThatFail") ?? [];
-    for (const { value } of told) expect(value).toBeLessThan(0.05);
-    expect(idOf(chooseCandidate(text, { coverage: "94%" }))).toMatch(/restarted-in-place/);
+    const points = plan.recommendation?.wouldChangeIf.filter(({ input }) => input === "takeoversThatFail") ?? [];
+    for (const { value } of points) expect(value).toBeLessThan(0.05);
+    expect(recommendedId(chooseCandidate(text, { coverage: "94%" }))).toMatch(/restarted-in-place/);
   });
 });
 
 test("rolling patches on a pair cause one switchover per round, as in a run", { tags: "deep" }, () => {
   const plan =
-    planOf(`${alone("100000000h", "1h").replace("takeover: immediate", "takeover: 30s")}maintenance: [{kind: patching, every: 30d, takes: 30min}]
+    cachedPlan(`${independentNodes("100000000h", "1h").replace("takeover: immediate", "takeover: 30s")}maintenance: [{kind: patching, every: 30d, takes: 30min}]
 needs: {constraints: {architectures: [active-passive], repairContracts: [four-hour], maxNodes: 2}}`);
   // The standby is patched first, then the primary. The next round begins 30 days after the two half-hours.
   const [pair] = plan.candidates;
@@ -150,7 +154,7 @@ needs: {constraints: {architectures: [active-passive], repairContracts: [four-ho
 
 describe("accurate wording", () => {
   test("reports the cost as an upper bound if no downtime was observed", { tags: "deep" }, () => {
-    const plan = planOf(`state: stateless
+    const plan = cachedPlan(`state: stateless
 needs:
   services: [{kind: stateless, demand: 3000/s, capacityPerNode: 1000/s}]
   objectives: {availability: 99.9999%}
@@ -161,7 +165,7 @@ needs:
   });
 
   test("the nearest option within the budget can recover, if an RTO is given", { tags: "deep" }, () => {
-    const plan = planOf("needs: {objectives: {rto: 60s, rpo: 0s}, downtimeCost: $300/min, budget: $8k/y}");
+    const plan = cachedPlan("needs: {objectives: {rto: 60s, rpo: 0s}, downtimeCost: $300/min, budget: $8k/y}");
     const nearest = plan.options.find(({ is }) => is.includes("nearestInBudget"));
     expect(nearest?.architecture).toBe("backup-and-restore");
   });

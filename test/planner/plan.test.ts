@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { plan } from "../../src/planner/plan.js";
-import { planText } from "../../src/report/plan/planText.js";
-import { catalogue } from "../scenario/catalogue.js";
-import { advice, chooseCandidate, freshPlanOf, planOf } from "./ask.js";
-import { listCandidates } from "./safeDesign.js";
+import { createPlan } from "../../src/planner/plan.js";
+import { formatPlanDetails } from "../../src/report/plan/planText.js";
+import { shippedCatalog } from "../scenario/catalogue.js";
+import { cachedPlan, chooseCandidate, describeRecommendation, freshPlan } from "./ask.js";
+import { listExportedCandidates } from "./safeDesign.js";
 
 /** Few enough candidates to be quick. */
 const FEW =
@@ -13,15 +13,15 @@ const needs = (...fields: string[]) => `needs: {${[...fields, FEW].join(", ")}}`
 
 describe("the recommendations of the essay", () => {
   test("an RTO of 48 h gets backup and restore", () => {
-    const found = planOf(needs("objectives: {rto: 48h}"));
-    expect(advice(found)).toBe("dr: backup-and-restore of 1");
-    expect(found.candidates.find(({ architecture }) => architecture === "single")?.why[0]).toContain("no copy");
+    const result = cachedPlan(needs("objectives: {rto: 48h}"));
+    expect(describeRecommendation(result)).toBe("dr: backup-and-restore of 1");
+    expect(result.candidates.find(({ architecture }) => architecture === "single")?.why[0]).toContain("no copy");
   });
 
   test("an RTO of 60 s gets a pair", { tags: "deep" }, () => {
-    const found = planOf(`takeover: {lognormal: {mean: 20s, sigma: 0.4}}\n${needs("objectives: {rto: 60s}")}`);
-    expect(advice(found)).toBe("ha: active-passive of 2");
-    expect(found.candidates.find(({ architecture }) => architecture === "backup-and-restore")).toMatchObject({
+    const result = cachedPlan(`takeover: {lognormal: {mean: 20s, sigma: 0.4}}\n${needs("objectives: {rto: 60s}")}`);
+    expect(describeRecommendation(result)).toBe("ha: active-passive of 2");
+    expect(result.candidates.find(({ architecture }) => architecture === "backup-and-restore")).toMatchObject({
       feasible: false,
       rto: "missed",
     });
@@ -30,22 +30,22 @@ describe("the recommendations of the essay", () => {
   test("five similar services share one spare, and a single service gets a pair", { tags: "deep" }, () => {
     const text = (count: number) =>
       `coverage: 99.9%\n${needs(`services: [{count: ${count}}]`, "objectives: {rto: 5min}")}`;
-    expect(advice(chooseCandidate(text(5)))).toBe("ha: n+1 of 6");
-    expect(advice(chooseCandidate(text(1)))).toBe("ha: active-passive of 2");
+    expect(describeRecommendation(chooseCandidate(text(5)))).toBe("ha: n+1 of 6");
+    expect(describeRecommendation(chooseCandidate(text(1)))).toBe("ha: active-passive of 2");
   });
 
   test("an RTO of 48 h still gets a pair at $5000 a minute, and the reasons say that cost decides", {
     tags: "deep",
   }, () => {
-    const found = planOf(needs("objectives: {rto: 48h}", "downtimeCost: $5000/min"));
-    expect(advice(found)).toBe("ha: active-passive of 2");
-    expect(found.recommendation?.reasons.join("\n")).toMatch(/the money decides: backup-and-restore/);
+    const result = cachedPlan(needs("objectives: {rto: 48h}", "downtimeCost: $5000/min"));
+    expect(describeRecommendation(result)).toBe("ha: active-passive of 2");
+    expect(result.recommendation?.reasons.join("\n")).toMatch(/the money decides: backup-and-restore/);
   });
 
   test("without objectives, total cost decides: one server with no redundancy", () => {
-    const found = planOf(needs());
-    expect(advice(found)).toBe("none: single of 1");
-    expect(found.recommendation?.wouldChangeIf).toContainEqual(
+    const result = cachedPlan(needs());
+    expect(describeRecommendation(result)).toBe("none: single of 1");
+    expect(result.recommendation?.wouldChangeIf).toContainEqual(
       expect.objectContaining({ input: "rto", value: null, to: "backup-and-restore/1/next-business-day" }),
     );
   });
@@ -57,7 +57,7 @@ describe("break-even points", () => {
   test("the recommendation holds just below the break-even downtime cost and changes just above it", {
     tags: "deep",
   }, () => {
-    const flip = planOf(base).recommendation?.wouldChangeIf.find(({ input }) => input === "downtimeCost");
+    const flip = cachedPlan(base).recommendation?.wouldChangeIf.find(({ input }) => input === "downtimeCost");
     expect(flip?.to).toBe("active-passive/2/next-business-day");
     const at = (factor: number) =>
       chooseCandidate(base, { downtimeCost: `$${((flip?.value ?? 0) * factor).toFixed(9)}/s` }).recommendation
@@ -72,29 +72,35 @@ describe("infeasible plans", () => {
     tags: "deep",
   }, () => {
     const text = needs("objectives: {rto: 5s}");
-    const found = planOf(text);
-    expect(found.recommendation).toBeNull();
-    expect(found.obstacle?.excludes).toEqual([{ objective: "rto", candidates: found.candidates.length, unclear: 0 }]);
-    const [way] = found.obstacle?.relaxations ?? [];
-    expect(way?.objective).toBe("rto");
-    expect(chooseCandidate(text, { "objectives.rto": `${way?.value}s` }).recommendation?.candidate.id).toBe(way?.to);
+    const result = cachedPlan(text);
+    expect(result.recommendation).toBeNull();
+    expect(result.obstacle?.excludes).toEqual([{ objective: "rto", candidates: result.candidates.length, unclear: 0 }]);
+    const [relaxation] = result.obstacle?.relaxations ?? [];
+    expect(relaxation?.objective).toBe("rto");
+    expect(chooseCandidate(text, { "objectives.rto": `${relaxation?.value}s` }).recommendation?.candidate.id).toBe(
+      relaxation?.to,
+    );
   });
 
   test("reports the excess over a small budget, and the smallest sufficient budget", { tags: "deep" }, () => {
     const text = needs("objectives: {rto: 48h}", "budget: $6000/y");
-    const found = planOf(text);
-    expect(found.candidates.find(({ id }) => id === "backup-and-restore/1/next-business-day")?.why).toEqual([
+    const result = cachedPlan(text);
+    expect(result.candidates.find(({ id }) => id === "backup-and-restore/1/next-business-day")?.why).toEqual([
       "$6,640 a year is $640 over the budget of $6,000",
     ]);
     // server 12000/5 + power 660 + colocation 900 + backup storage 280 + 20 h at 100 + contract 400
-    expect(found.obstacle?.relaxations.find(({ objective }) => objective === "budget")?.value).toBeCloseTo(6640, 6);
-    expect(advice(chooseCandidate(text, { "needs.budget": "$6640/y" }))).toBe("dr: backup-and-restore of 1");
+    expect(result.obstacle?.relaxations.find(({ objective }) => objective === "budget")?.value).toBeCloseTo(6640, 6);
+    expect(describeRecommendation(chooseCandidate(text, { "needs.budget": "$6640/y" }))).toBe(
+      "dr: backup-and-restore of 1",
+    );
   });
 
   test("relaxes two objectives if one is not enough, and the result is feasible", { tags: "deep" }, () => {
     const text = needs("objectives: {rto: 5s}", "budget: $6000/y");
-    const [way] = planOf(text).obstacle?.relaxations ?? [];
-    const changes = Object.fromEntries([way, way?.after].map((change) => [change?.objective, change?.value ?? 0]));
+    const [relaxation] = cachedPlan(text).obstacle?.relaxations ?? [];
+    const changes = Object.fromEntries(
+      [relaxation, relaxation?.after].map((change) => [change?.objective, change?.value ?? 0]),
+    );
     const relaxed = {
       "objectives.rto": `${changes.rto}s`,
       "needs.budget": `$${Math.ceil(changes.budget ?? 0)}/y`,
@@ -104,16 +110,16 @@ describe("infeasible plans", () => {
 
   test("suggests a feasible availability if the target is unattainable", { tags: "deep" }, () => {
     const text = needs("objectives: {availability: 99.99999%}");
-    const found = planOf(text);
-    const [way] = found.obstacle?.relaxations ?? [];
-    expect(way?.objective).toBe("availability");
+    const result = cachedPlan(text);
+    const [relaxation] = result.obstacle?.relaxations ?? [];
+    expect(relaxation?.objective).toBe("availability");
     expect(
-      chooseCandidate(text, { "objectives.availability": String((way?.value ?? 0) - 1e-9) }).recommendation,
+      chooseCandidate(text, { "objectives.availability": String((relaxation?.value ?? 0) - 1e-9) }).recommendation,
     ).not.toBeNull();
   });
 
   test("an RPO shorter than the backup interval excludes backup and restore if settings are fixed", () => {
-    const found = planOf(
+    const result = cachedPlan(
       needs("objectives: {rpo: 1h}", "constraints: {architectures: [backup-and-restore], settings: false}").replace(
         `, ${FEW}`,
         "",
@@ -123,33 +129,33 @@ describe("infeasible plans", () => {
         "node.failures": "{hardware: {life: 1y}}",
       },
     );
-    expect(found.recommendation).toBeNull();
-    expect(found.candidates[0]?.why[0]).toContain("26 h old");
-    expect(found.obstacle?.relaxations[0]?.objective).toBe("rpo");
+    expect(result.recommendation).toBeNull();
+    expect(result.candidates[0]?.why[0]).toContain("26 h old");
+    expect(result.obstacle?.relaxations[0]?.objective).toBe("rpo");
   });
 
   test("has no candidates if the node limit is too low", () => {
-    const found = planOf("needs: {services: [{count: 5}], constraints: {maxNodes: 1}}");
-    expect(found).toMatchObject({ recommendation: null, candidates: [] });
-    expect(found.unfit.map(({ why }) => why)).toContain("5 nodes are more than the 1 allowed");
+    const result = cachedPlan("needs: {services: [{count: 5}], constraints: {maxNodes: 1}}");
+    expect(result).toMatchObject({ recommendation: null, candidates: [] });
+    expect(result.unfit.map(({ why }) => why)).toContain("5 nodes are more than the 1 allowed");
   });
 });
 
 describe("candidates", () => {
   test("a load that needs three nodes gets a load-sharing design", { tags: "deep" }, () => {
     const load = "services: [{kind: stateless, demand: 4000/s, capacityPerNode: 1500/s}]";
-    const found = planOf(
+    const result = cachedPlan(
       `needs: {${load}, objectives: {availability: 99.99%}, constraints: {repairContracts: [next-business-day]}}`,
     );
-    expect(advice(found)).toBe("ha: active-active of 4");
-    expect(found.candidates.map(({ nodes }) => nodes)).toEqual([3, 4, 5]);
-    expect(found.unfit.find(({ architecture }) => architecture === "single")?.why).toContain("cannot carry");
+    expect(describeRecommendation(result)).toBe("ha: active-active of 4");
+    expect(result.candidates.map(({ nodes }) => nodes)).toEqual([3, 4, 5]);
+    expect(result.unfit.find(({ architecture }) => architecture === "single")?.why).toContain("cannot carry");
   });
 
   test("repair contracts follow the price list", () => {
     const contracts = (prices: string) =>
       new Set(
-        listCandidates(`prices: ${prices}\nneeds: {}`, { environment: "none" }).candidates.map(
+        listExportedCandidates(`prices: ${prices}\nneeds: {}`, { environment: "none" }).candidates.map(
           ({ repairContract }) => repairContract,
         ),
       );
@@ -158,20 +164,20 @@ describe("candidates", () => {
   });
 
   test("a scenario's own repair times leave no contract to choose", () => {
-    const found = planOf("repair: 8h\ncrews: 1\nneeds: {}");
-    expect(new Set(found.candidates.map(({ repairContract }) => repairContract))).toEqual(new Set([null]));
+    const result = cachedPlan("repair: 8h\ncrews: 1\nneeds: {}");
+    expect(new Set(result.candidates.map(({ repairContract }) => repairContract))).toEqual(new Set([null]));
   });
 
   test("considers active-active for a stateful service only if the constraints name it", { tags: "deep" }, () => {
-    const found = planOf(
+    const result = cachedPlan(
       "needs: {constraints: {architectures: [active-active, active-passive], repairContracts: [four-hour]}}",
     );
-    expect(found.candidates.map(({ architecture }) => architecture)).toContain("active-active");
-    expect(planOf("needs: {}").candidates.map(({ architecture }) => architecture)).not.toContain("active-active");
+    expect(result.candidates.map(({ architecture }) => architecture)).toContain("active-active");
+    expect(cachedPlan("needs: {}").candidates.map(({ architecture }) => architecture)).not.toContain("active-active");
   });
 
   test("no candidate on the Pareto front is dominated in cost and downtime", () => {
-    const { candidates, pareto } = planOf("needs: {}");
+    const { candidates, pareto } = cachedPlan("needs: {}");
     const front = candidates.filter(({ id }) => pareto.includes(id));
     for (const one of front) {
       const beats = (other: (typeof candidates)[number]) =>
@@ -181,31 +187,42 @@ describe("candidates", () => {
   });
 
   test("sizes unequal services by the most demanding, and says so", () => {
-    const found = planOf(
+    const result = cachedPlan(
       needs(
         "services: [{demand: 10/s, capacityPerNode: 100/s}, {demand: 90/s, capacityPerNode: 100/s, kind: stateless}]",
       ),
     );
-    expect(found.services).toBe(2);
-    expect(found.notes[0]).toContain("the services differ");
+    expect(result.services).toBe(2);
+    expect(result.notes[0]).toContain("the services differ");
   });
 });
 
 describe("the interface", () => {
   test("is deterministic", { tags: "deep" }, () => {
     const text = needs("objectives: {rto: 5s}", "budget: $6000/y");
-    expect(JSON.stringify(freshPlanOf(text))).toBe(JSON.stringify(planOf(text)));
+    expect(JSON.stringify(freshPlan(text))).toBe(JSON.stringify(cachedPlan(text)));
   });
 
   test("returns input problems, attributing those of a flag to the flag", () => {
-    const found = plan({ text: "needs: {objectives: {rto: 2 parsec}}", fileName: "x.yaml", catalogue });
-    expect(found).toMatchObject({ problems: [{ file: "x.yaml", path: "needs.objectives.rto" }] });
-    const flagged = plan({ text: "needs: {}", fileName: "x.yaml", catalogue, overrides: { "objectives.rto": "soon" } });
+    const result = createPlan({
+      text: "needs: {objectives: {rto: 2 parsec}}",
+      fileName: "x.yaml",
+      catalog: shippedCatalog,
+    });
+    expect(result).toMatchObject({ problems: [{ file: "x.yaml", path: "needs.objectives.rto" }] });
+    const flagged = createPlan({
+      text: "needs: {}",
+      fileName: "x.yaml",
+      catalog: shippedCatalog,
+      overrides: { "objectives.rto": "soon" },
+    });
     expect(flagged).toMatchObject({ problems: [{ file: "--rto" }] });
   });
 
   test("the text starts with the recommendation", () => {
-    const [first] = planText(planOf(needs("objectives: {rto: 48h}")), { colour: false, width: 100 }).split("\n");
+    const [first] = formatPlanDetails(cachedPlan(needs("objectives: {rto: 48h}")), { color: false, width: 100 }).split(
+      "\n",
+    );
     expect(first).toBe("Buy backup-and-restore of 1 node, next-business-day repair: disaster recovery only.");
   });
 });
@@ -213,25 +230,25 @@ describe("the interface", () => {
 describe("properties", () => {
   // Own repair times and one failure mode: four candidates, each quick to solve.
   const small = "repair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: 1y}}}\n";
-  const ask = (rto: string, perHour: number) =>
-    planOf(`${small}needs: {objectives: {rto: ${rto}}, downtimeCost: $${perHour}/h}`);
-  const totalOf = (found: ReturnType<typeof planOf>) =>
-    found.candidates.find(({ id }) => id === found.recommendation?.candidate.id)?.total.mean ??
+  const planFor = (rto: string, perHour: number) =>
+    cachedPlan(`${small}needs: {objectives: {rto: ${rto}}, downtimeCost: $${perHour}/h}`);
+  const totalCost = (result: ReturnType<typeof cachedPlan>) =>
+    result.candidates.find(({ id }) => id === result.recommendation?.candidate.id)?.total.mean ??
     Number.POSITIVE_INFINITY;
-  const downOf = (found: ReturnType<typeof planOf>) =>
-    found.candidates.find(({ id }) => id === found.recommendation?.candidate.id)?.unavailability.mean ?? 0;
+  const unavailability = (result: ReturnType<typeof cachedPlan>) =>
+    result.candidates.find(({ id }) => id === result.recommendation?.candidate.id)?.unavailability.mean ?? 0;
 
   test("a longer RTO never raises the recommended cost", { tags: "deep" }, () => {
-    const totals = ["40s", "2min", "12h", "48h"].map((rto) => totalOf(ask(rto, 50)));
+    const totals = ["40s", "2min", "12h", "48h"].map((rto) => totalCost(planFor(rto, 50)));
     for (const [i, total] of totals.entries()) expect(total).toBeLessThanOrEqual(totals[Math.max(0, i - 1)] ?? 0);
   });
 
   test("a higher downtime cost never raises the recommended downtime", { tags: "deep" }, () => {
     const bare = (perHour: number) =>
-      planOf(`${small}state: stateless\nneeds: {objectives: {availability: 99%}, downtimeCost: $${perHour}/h}`);
+      cachedPlan(`${small}state: stateless\nneeds: {objectives: {availability: 99%}, downtimeCost: $${perHour}/h}`);
     const price = fc.integer({ min: 0, max: 100_000 });
     fc.assert(
-      fc.property(price, price, (a, b) => downOf(bare(Math.max(a, b))) <= downOf(bare(Math.min(a, b)))),
+      fc.property(price, price, (a, b) => unavailability(bare(Math.max(a, b))) <= unavailability(bare(Math.min(a, b)))),
       { seed: 1, numRuns: 4 },
     );
   });

@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { check, solve } from "../../src/index.js";
-import { savedPlan } from "../../src/planner/changes/savedPlan.js";
-import { changesText } from "../../src/report/plan/changesText.js";
-import { scenarioText } from "../../src/report/plan/scenarioText.js";
-import { jsonText } from "../../src/results/json.js";
+import { parseSavedPlan } from "../../src/planner/changes/savedPlan.js";
+import { formatPlanDiff } from "../../src/report/plan/changesText.js";
+import { formatRecommendedScenario } from "../../src/report/plan/scenarioText.js";
+import { formatJson } from "../../src/results/json.js";
 import type { PlanResult } from "../../src/results/plan.js";
-import { hasim } from "../cli/hasim.js";
-import { planOf } from "./ask.js";
+import { runHasim } from "../cli/hasim.js";
+import { cachedPlan } from "./ask.js";
 
 const decision = (name: string) =>
   readFileSync(new URL(`../../scenarios/decisions/${name}.yaml`, import.meta.url), "utf8");
@@ -15,7 +15,7 @@ const decision = (name: string) =>
 const chosen = ({ candidates, recommendation }: PlanResult) =>
   candidates.find(({ id }) => id === recommendation?.candidate.id)!;
 
-const style = { colour: false, width: 100 };
+const style = { color: false, width: 100 };
 
 /** Service fields that live under `needs:` in a request but elsewhere in a scenario. */
 const WEB = `
@@ -40,18 +40,18 @@ describe("the recommendation as a scenario", () => {
     ["a service with its load", WEB],
     ["data that is copied back", FROM_BACKUP],
   ])("reproduces the plan's metrics: %s", { tags: "deep" }, (_, text) => {
-    const planned = planOf(text);
-    const written = scenarioText(planned)!;
-    expect(check(written)).toEqual([]);
+    const planned = cachedPlan(text);
+    const exported = formatRecommendedScenario(planned)!;
+    expect(check(exported)).toEqual([]);
     // A plan solves with exponential distributions of the same means.
-    const solved = solve(written, {}, { exact: { onlyMeans: true } });
+    const solved = solve(exported, {}, { exact: { onlyMeans: true } });
     const { unavailability, infrastructure, copies } = chosen(planned);
     expect(solved.perService.unavailability.mean).toBeCloseTo(unavailability.mean!, 15);
     expect(copies * solved.cost.infrastructure).toBeCloseTo(infrastructure, 6);
   });
 
   it("the bill of materials adds up to the plan's infrastructure cost", { tags: "deep" }, () => {
-    const planned = planOf(WEB);
+    const planned = cachedPlan(WEB);
     const perYear = planned.recommendation!.purchases.map(
       ({ quantity, each, every }) => (quantity * each * 8766 * 3600) / every,
     );
@@ -68,16 +68,16 @@ describe("the recommendation as a scenario", () => {
 
 describe("the diff against an earlier plan", () => {
   it("names the changed requirements and their effect", () => {
-    const was = savedPlan(jsonText(planOf(decision("lowest-cost-no-objectives")))) as PlanResult;
-    const is = planOf(decision("lowest-cost-no-objectives"), { downtimeCost: "$1/h" });
-    const text = changesText(was, is, style);
+    const before = parseSavedPlan(formatJson(cachedPlan(decision("lowest-cost-no-objectives")))) as PlanResult;
+    const after = cachedPlan(decision("lowest-cost-no-objectives"), { downtimeCost: "$1/h" });
+    const text = formatPlanDiff(before, after, style);
     expect(text).toMatch(/^The advice is now single of 1 node.*it was active-passive of 2 nodes/s);
     expect(text).toContain("needs.downtimeCost: $750/h → $1/h");
   });
 
   it("says so if nothing changed", () => {
-    const planned = planOf(decision("lowest-cost-no-objectives"));
-    expect(changesText(planned, planned, style)).toMatch(/^The advice stays: .*the same as then/s);
+    const planned = cachedPlan(decision("lowest-cost-no-objectives"));
+    expect(formatPlanDiff(planned, planned, style)).toMatch(/^The advice stays: .*the same as then/s);
   });
 });
 
@@ -85,9 +85,9 @@ describe("hasim plan", () => {
   const files = { "x.yaml": decision("lowest-cost-no-objectives"), "old.json": "{}" };
 
   it("writes the recommended scenario and saves the plan", async () => {
-    const words = ["plan", "x.yaml", "--environment", "none", "--out", "plan.yaml", "--save", "new.json", "--buy"];
-    const { code, stdout, files: written } = await hasim(words, files);
-    expect([code, written]).toEqual([0, ["new.json", "old.json", "plan.yaml", "x.yaml"]]);
+    const args = ["plan", "x.yaml", "--environment", "none", "--out", "plan.yaml", "--save", "new.json", "--buy"];
+    const { code, stdout, files: exported } = await runHasim(args, files);
+    expect([code, exported]).toEqual([0, ["new.json", "old.json", "plan.yaml", "x.yaml"]]);
     expect(stdout).toMatch(/server +2 +\$12,000 +\$24,000/);
   });
 
@@ -96,7 +96,7 @@ describe("hasim plan", () => {
     [["--buy", "--json"], "as --json does"],
     [["--out", "plan.txt"], ".yaml"],
   ])("rejects %j with a message", async (flags, sentence) => {
-    const { code, stderr } = await hasim(["plan", "x.yaml", ...flags], files);
+    const { code, stderr } = await runHasim(["plan", "x.yaml", ...flags], files);
     expect(code).toBe(2);
     expect(stderr).toContain(sentence);
   });

@@ -1,30 +1,40 @@
 import { expect } from "vitest";
 import { simulate } from "../../src/index.js";
-import { formatProblem } from "../../src/input/diagnostics/problem.js";
-import { type Candidate, candidatesFor, type Unfit } from "../../src/planner/candidates/candidates.js";
-import type { Document } from "../../src/planner/document.js";
-import { scenarioOf } from "../../src/planner/purchase/scenarioOf.js";
-import { readQuestion } from "../../src/planner/question.js";
-import type { Overrides } from "../../src/scenario/overrides.js";
-import { infrastructureLines } from "../../src/study/cost.js";
-import { catalogue } from "../scenario/catalogue.js";
+import { formatInputError } from "../../src/input/diagnostics/problem.js";
+import {
+  generateCandidates,
+  type PlanCandidate,
+  type RejectedDesign,
+} from "../../src/planner/candidates/candidates.js";
+import type { RawScenarioFields } from "../../src/planner/document.js";
+import { exportCandidateScenario } from "../../src/planner/purchase/scenarioOf.js";
+import { parsePlanRequest } from "../../src/planner/question.js";
+import type { ScenarioOverrides } from "../../src/scenario/overrides.js";
+import { listInfrastructureCosts } from "../../src/study/cost.js";
+import { shippedCatalog } from "../scenario/catalogue.js";
 
 /** A candidate, with the scenario that `--out` would write for it. */
-export interface Listed extends Candidate {
-  readonly out: Document;
+export interface ExportedCandidate extends PlanCandidate {
+  readonly out: RawScenarioFields;
 }
 
 /** Lists the candidates of a request without evaluating any. */
-export function listCandidates(text: string, overrides: Overrides = {}): { candidates: Listed[]; unfit: Unfit[] } {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides });
-  if ("problems" in asked) throw new Error(asked.problems.map(formatProblem).join("\n"));
-  const { candidates, unfit } = candidatesFor(asked);
-  return { candidates: candidates.map((one) => ({ ...one, out: scenarioOf(asked, one) })), unfit };
+export function listExportedCandidates(
+  text: string,
+  overrides: ScenarioOverrides = {},
+): { candidates: ExportedCandidate[]; unfit: RejectedDesign[] } {
+  const context = parsePlanRequest({ text, fileName: "x.yaml", catalog: shippedCatalog, overrides });
+  if ("problems" in context) throw new Error(context.problems.map(formatInputError).join("\n"));
+  const { candidates, unfit } = generateCandidates(context);
+  return {
+    candidates: candidates.map((candidate) => ({ ...candidate, out: exportCandidateScenario(context, candidate) })),
+    unfit,
+  };
 }
 
 /** Asserts that a stateful candidate has all three safeguards in its scenario, and pays for them. */
-export function expectSafeguards({ id, scenario, design, safeguards, out }: Listed): void {
-  const paid = infrastructureLines(scenario, design).map(({ what }) => what.replace(/^.* × /, ""));
+export function expectSafeguards({ id, scenario, design, safeguards, out }: ExportedCandidate): void {
+  const paid = listInfrastructureCosts(scenario, design).map(({ what }) => what.replace(/^.* × /, ""));
   expect(safeguards.waived, id).toEqual([]);
   expect(out.backup, id).toHaveProperty("success");
   expect(paid, id).toEqual(expect.arrayContaining(["dataStorage", "backupStorage"]));
@@ -42,7 +52,7 @@ const SHORT_RUN = { method: "crude", maxEvents: 4000, mttfEvents: 100 } as const
 /**
  * Simulates a scenario with frequent partitions and link failures. Returns the split brains per year and the warnings.
  */
-export function runWithPartitions(out: Document): { splitBrains: number; warnings: string[] } {
+export function runWithPartitions(out: RawScenarioFields): { splitBrains: number; warnings: string[] } {
   const nodes = Number(out.nodes);
   const hasNetwork = nodes > 1 && !WITHOUT_NETWORK.includes(String(out.architecture));
   const network = {
@@ -61,7 +71,7 @@ export function runWithPartitions(out: Document): { splitBrains: number; warning
 const checked = new Set<string>();
 
 /** Asserts that network faults cause no split brain in a design, and that no warning names a missing safeguard. */
-export function expectOneWriter({ id, out }: Listed): void {
+export function expectOneWriter({ id, out }: ExportedCandidate): void {
   const { architecture, nodes, quorum, fencing, platform, takeover, detection } = out;
   const failover = JSON.stringify([architecture, nodes, quorum, fencing, platform, takeover, detection]);
   if (checked.has(failover)) return;

@@ -3,42 +3,48 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { simulate, solve } from "../../src/index.js";
-import { planReport } from "../../src/report/plan/planReport.js";
-import { briefPlan, planText } from "../../src/report/plan/planText.js";
-import { purchasesText } from "../../src/report/plan/purchasesText.js";
-import { hasim, somewhere } from "../cli/hasim.js";
-import { planOf } from "./ask.js";
-import { expectOneWriter, expectSafeguards, type Listed, listCandidates, runWithPartitions } from "./safeDesign.js";
+import { buildPlanReport } from "../../src/report/plan/planReport.js";
+import { formatPlanDetails, formatPlanSummary } from "../../src/report/plan/planText.js";
+import { formatBillOfMaterials } from "../../src/report/plan/purchasesText.js";
+import { createTempFolder, runHasim } from "../cli/hasim.js";
+import { cachedPlan } from "./ask.js";
+import {
+  type ExportedCandidate,
+  expectOneWriter,
+  expectSafeguards,
+  listExportedCandidates,
+  runWithPartitions,
+} from "./safeDesign.js";
 
 /** `cachedPlan` uses `environment: none`, which waives the safeguards by default. */
 const REQUIRED = { "needs.safeguards.required": "true" };
-const style = { colour: false, width: 200 };
+const style = { color: false, width: 200 };
 /** Own failure data, so that no environment is assumed. */
 const FAILURES = "node: {failures: {hardware: {life: 1y}}}\n";
 
 /** A request for some architectures, with additional scenario keys and needs. */
-const question = (architectures: string, scenario = "", needs = "", constraints = "maxNodes: 3"): string =>
+const buildRequest = (architectures: string, scenario = "", needs = "", constraints = "maxNodes: 3"): string =>
   `${FAILURES}${scenario}\nneeds: {${needs ? `${needs}, ` : ""}constraints: {architectures: [${architectures}], repairContracts: [four-hour], ${constraints}}}`;
 
-const findPair = (scenario = "", needs = ""): Listed =>
-  listCandidates(question("active-passive", scenario, needs, "maxNodes: 2")).candidates[0]!;
+const findPair = (scenario = "", needs = ""): ExportedCandidate =>
+  listExportedCandidates(buildRequest("active-passive", scenario, needs, "maxNodes: 2")).candidates[0]!;
 
 describe("every stateful candidate is safe", () => {
   it.each([
-    ["by default", question("single, backup-and-restore, active-passive, quorum")],
-    ["with an instant failover", question("active-passive", "detection: immediate\ntakeover: immediate")],
-    ["without a place for a witness", question("active-passive, quorum", "", "sites: {third: false}")],
-    ["with shared spares", question("n+1, n+m", "", "services: [{count: 3}]", "maxNodes: 5")],
-    ["across zones", question("active-passive, hot-standby", "", "objectives: {rto: {zone: 1h}}")],
-    ["on a SAN", question("active-passive", "storage: {kind: san}")],
-    ["with a quorum that is ignored", question("active-passive", "quorum: none")],
-    ["with a primary that stops slowly", question("active-passive", "quorum: {witness: node, stop: 5min}")],
+    ["by default", buildRequest("single, backup-and-restore, active-passive, quorum")],
+    ["with an instant failover", buildRequest("active-passive", "detection: immediate\ntakeover: immediate")],
+    ["without a place for a witness", buildRequest("active-passive, quorum", "", "sites: {third: false}")],
+    ["with shared spares", buildRequest("n+1, n+m", "", "services: [{count: 3}]", "maxNodes: 5")],
+    ["across zones", buildRequest("active-passive, hot-standby", "", "objectives: {rto: {zone: 1h}}")],
+    ["on a SAN", buildRequest("active-passive", "storage: {kind: san}")],
+    ["with a quorum that is ignored", buildRequest("active-passive", "quorum: none")],
+    ["with a primary that stops slowly", buildRequest("active-passive", "quorum: {witness: node, stop: 5min}")],
     [
       "with a network",
-      question("active-passive, quorum", "network: {racks: [{name: l, nodes: 1}, {name: r, nodes: 1}]}"),
+      buildRequest("active-passive, quorum", "network: {racks: [{name: l, nodes: 1}, {name: r, nodes: 1}]}"),
     ],
   ])("%s", (_, text) => {
-    const { candidates } = listCandidates(text);
+    const { candidates } = listExportedCandidates(text);
     expect(candidates.length).toBeGreaterThan(0);
     for (const candidate of candidates) {
       expectSafeguards(candidate);
@@ -48,8 +54,8 @@ describe("every stateful candidate is safe", () => {
 
   // One platform that fences, one without votes, and one that needs other settings.
   it.each(["pacemaker", "keepalived", "kubernetes"])("on %s", { tags: "deep" }, (platform) => {
-    const [pair] = listCandidates(
-      question("active-passive", "", "", `maxNodes: 2, platforms: [${platform}]`),
+    const [pair] = listExportedCandidates(
+      buildRequest("active-passive", "", "", `maxNodes: 2, platforms: [${platform}]`),
     ).candidates;
     expectSafeguards(pair!);
     expectOneWriter(pair!);
@@ -82,15 +88,18 @@ describe("safeguards", () => {
 
   it("put the storage into the failure domain of the nodes", () => {
     const sites = "nodes: 1\nsites: [{name: house, nodes: 1, destroys: true}]";
-    expect(listCandidates(question("single", sites)).candidates[0]!.out.storage).toHaveProperty("in", "house");
+    expect(listExportedCandidates(buildRequest("single", sites)).candidates[0]!.out.storage).toHaveProperty(
+      "in",
+      "house",
+    );
   });
 
   it("give three nodes an RTO compliance equal to the failover success rate", () => {
-    const { out } = listCandidates(question("active-passive", "objectives: {rto: 10min}")).candidates.find(
+    const { out } = listExportedCandidates(buildRequest("active-passive", "objectives: {rto: 10min}")).candidates.find(
       ({ nodes }) => nodes === 3,
     )!;
-    const ask = { method: "crude", level: 0.999, precision: 0.001, maxEvents: 60_000, mttfEvents: 100 } as const;
-    const { low, high } = simulate(JSON.stringify(out), {}, ask).rto!.kept;
+    const options = { method: "crude", level: 0.999, precision: 0.001, maxEvents: 60_000, mttfEvents: 100 } as const;
+    const { low, high } = simulate(JSON.stringify(out), {}, options).rto!.kept;
     expect(low).toBeGreaterThan(0.95);
     expect(high).toBeGreaterThan(0.975);
   });
@@ -111,7 +120,7 @@ describe("safeguards", () => {
   });
 
   it("are listed as changes to an existing cluster", () => {
-    const { options } = planOf(question("single", "", "today: {architecture: single}"), REQUIRED);
+    const { options } = cachedPlan(buildRequest("single", "", "today: {architecture: single}"), REQUIRED);
     expect(options.find(({ is }) => is.includes("today"))!.changes).toEqual([
       "make sure it has RAID storage and a daily backup",
     ]);
@@ -120,7 +129,7 @@ describe("safeguards", () => {
 
 describe("a waived safeguard", () => {
   it("is left out, and its risk is named in every output", () => {
-    const result = planOf(question("active-passive", "", "", "maxNodes: 2"), {
+    const result = cachedPlan(buildRequest("active-passive", "", "", "maxNodes: 2"), {
       ...REQUIRED,
       "needs.safeguards.waive": "[witness, backup]",
     });
@@ -130,16 +139,18 @@ describe("a waived safeguard", () => {
     ]);
     expect(purchases.filter(({ what }) => ["witness", "backupStorage"].includes(what))).toEqual([]);
     expect(safeguards!.waived.map(({ name }) => name)).toEqual(["fencing", "backup"]);
-    const outputs = [briefPlan, planText, purchasesText].map((format) => format(result, style));
-    for (const text of [...outputs, JSON.stringify(planReport(result))]) {
+    const outputs = [formatPlanSummary, formatPlanDetails, formatBillOfMaterials].map((format) =>
+      format(result, style),
+    );
+    for (const text of [...outputs, JSON.stringify(buildPlanReport(result))]) {
       expect(text).toContain("Includes: a synchronous replica");
       for (const { risk } of safeguards!.waived) expect(text).toContain(risk);
     }
   });
 
   it("is suggested if a constraint rules out a witness", () => {
-    const { recommendation, obstacle, unfit } = planOf(
-      question("quorum", "", "sites: {third: false}", "maxNodes: 2"),
+    const { recommendation, obstacle, unfit } = cachedPlan(
+      buildRequest("quorum", "", "sites: {third: false}", "maxNodes: 2"),
       REQUIRED,
     );
     expect(recommendation).toBeNull();
@@ -148,7 +159,7 @@ describe("a waived safeguard", () => {
   });
 
   it("must be one that exists", async () => {
-    const { code, stderr } = await hasim(["plan", "--waive", "bakup"]);
+    const { code, stderr } = await runHasim(["plan", "--waive", "bakup"]);
     expect(code).toBe(2);
     expect(stderr).toMatch(/--waive.*backup/s);
   });
@@ -167,9 +178,9 @@ it("a restore that can fail is retried, which lengthens the outage by that share
 it("plan --rto 60s --rpo 0s recommends a pair with a witness, a synchronous replica and a backup", {
   tags: "deep",
 }, async () => {
-  const folder = somewhere();
-  const words = ["plan", "--rto", "60s", "--rpo", "0s", "--repair-contracts", "next-business-day", "--max-nodes", "2"];
-  const { code, stdout } = await hasim([...words, "--out", "advice.yaml"], {}, folder);
+  const folder = createTempFolder();
+  const args = ["plan", "--rto", "60s", "--rpo", "0s", "--repair-contracts", "next-business-day", "--max-nodes", "2"];
+  const { code, stdout } = await runHasim([...args, "--out", "advice.yaml"], {}, folder);
   expect(code).toBe(0);
   expect(stdout).toContain("Includes: a witness, self-fencing, a synchronous replica, a daily backup");
   expect(parse(readFileSync(join(folder, "advice.yaml"), "utf8"))).toMatchObject({
@@ -178,5 +189,5 @@ it("plan --rto 60s --rpo 0s recommends a pair with a witness, a synchronous repl
     replication: { mode: "sync" },
     backup: { every: "24h" },
   });
-  expect((await hasim(["check", "advice.yaml"], {}, folder)).code).toBe(0);
+  expect((await runHasim(["check", "advice.yaml"], {}, folder)).code).toBe(0);
 });

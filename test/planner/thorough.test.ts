@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { plan } from "../../src/index.js";
-import { hasim } from "../cli/hasim.js";
+import { runHasim } from "../cli/hasim.js";
 
 /**
  * A repair time uniform up to 100 min is within 90.25 min in 90.25% of cases, a quarter of a point more than required.
@@ -14,10 +14,10 @@ needs: {objectives: {rto: 90.25min}, constraints: {architectures: [single, activ
 `;
 
 it("reports an inconclusive verdict, and resolves it with --thorough", { tags: "deep" }, async () => {
-  expect((await hasim(["plan", "s.yaml"], { "s.yaml": close })).stdout).toContain(
+  expect((await runHasim(["plan", "s.yaml"], { "s.yaml": close })).stdout).toContain(
     "Too close to tell (--thorough looks longer): single/1",
   );
-  expect((await hasim(["plan", "s.yaml", "--thorough"], { "s.yaml": close })).stdout).toMatch(/^Buy single/);
+  expect((await runHasim(["plan", "s.yaml", "--thorough"], { "s.yaml": close })).stdout).toMatch(/^Buy single/);
 });
 
 it("assumes that the current setup has the scenario's replication mode", { tags: "deep" }, () => {

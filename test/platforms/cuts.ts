@@ -1,50 +1,53 @@
-import { Mark, Role } from "../../src/cluster/vocabulary.js";
-import { masterKey } from "../../src/kernel/random/streams.js";
-import { scheduled, withoutClocks } from "../../src/solvers/simulation/drill/schedule.js";
-import { Simulation } from "../../src/solvers/simulation/simulation.js";
-import { designOf } from "../../src/study/answer.js";
-import { stage } from "../../src/study/drill/playing.js";
-import { scenario } from "../scenario/catalogue.js";
+import { NodeRole, ObserverEventKind } from "../../src/cluster/vocabulary.js";
+import { deriveRngKeyFromSeed } from "../../src/kernel/random/streams.js";
+import { withoutRandomFailures, withScheduledActivities } from "../../src/solvers/simulation/drill/schedule.js";
+import { StepwiseSimulation } from "../../src/solvers/simulation/simulation.js";
+import { buildDesignFromScenario } from "../../src/study/answer.js";
+import { prepareChaosExperiment } from "../../src/study/drill/playing.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
 
 /** Parses a scenario given as an object, and builds its design. */
-export function design(document) {
-  const fitted = designOf(scenario(JSON.stringify(document)));
-  if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-  return fitted;
+export function buildDesign(document) {
+  const resolved = buildDesignFromScenario(parseValidScenario(JSON.stringify(document)));
+  if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
+  return resolved;
 }
 
 /** Creates a simulation of the scenario's experiment. */
-export function experimentSimulation(document) {
-  const { scenario: read, design: built } = design(document);
-  return stage(read, built, read.experiment).reading.simulation;
+export function createExperimentSimulation(document) {
+  const { scenario: parsed, design: built } = buildDesign(document);
+  return prepareChaosExperiment(parsed, built, parsed.experiment).solver.simulation;
 }
 
 /**
  * Creates a simulation of the model that `run` and `solve` use, in which only the first link, port or partition fails,
  * once, at 0 s.
  */
-export function longRunSimulation(document, activity) {
-  const { model } = design(document).design;
+export function createLongRunSimulation(document, activity) {
+  const { model } = buildDesign(document).design;
   const index = model.activities.findIndex(({ name }) => name === activity);
   const once = { activity: index, subject: 0, at: 0, until: 0 };
-  return new Simulation(scheduled(withoutClocks(model), [once]), masterKey("cuts"));
+  return new StepwiseSimulation(
+    withScheduledActivities(withoutRandomFailures(model), [once]),
+    deriveRngKeyFromSeed("cuts"),
+  );
 }
 
 /** Runs one trial to its end, and reports what happened to node 1. Times are in seconds, and null means never. */
-export function observe(simulation, trial) {
+export function observeTrial(simulation, trial) {
   const seen = { detected: null, restored: null, promoted: null, failover: false, twoWriters: false };
   simulation.listener = {
-    heard(mark) {
-      if (mark === Mark.REGROUPED) seen.detected ??= simulation.now;
-      if (mark === Mark.RESTORED) seen.restored ??= simulation.now;
-      if (mark === Mark.PROMOTED) [seen.failover, seen.promoted] = [true, simulation.now];
-      if (mark === Mark.SPLIT) seen.twoWriters = true;
+    onMark(mark) {
+      if (mark === ObserverEventKind.REGROUPED) seen.detected ??= simulation.now;
+      if (mark === ObserverEventKind.RESTORED) seen.restored ??= simulation.now;
+      if (mark === ObserverEventKind.PROMOTED) [seen.failover, seen.promoted] = [true, simulation.now];
+      if (mark === ObserverEventKind.SPLIT_BRAIN) seen.twoWriters = true;
     },
   };
   simulation.reset(trial);
   while (simulation.due < Number.POSITIVE_INFINITY) simulation.step();
   const { role } = simulation.world.nodes;
-  return { ...seen, isHealthy: role.includes(Role.ACTIVE) && role.every((one) => one <= Role.ACTIVE) };
+  return { ...seen, isHealthy: role.includes(NodeRole.ACTIVE) && role.every((value) => value <= NodeRole.ACTIVE) };
 }
 
 /** Returns the mean of the values and its standard error. */

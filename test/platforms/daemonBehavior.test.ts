@@ -1,31 +1,31 @@
 import { describe, expect, it } from "vitest";
-import { type Platform, platformNamed } from "../../src/platforms/registry.js";
-import { clientsSettings } from "../../src/platforms/shared/clients/clientsSettings.js";
-import { clientsIncident } from "../../src/platforms/shared/clients/withClients.js";
-import { withDefaults } from "../../src/platforms/shared/settings/defaults.js";
+import { getPlatform, type PlatformName } from "../../src/platforms/registry.js";
+import { clientSettingsSchema } from "../../src/platforms/shared/clients/clientsSettings.js";
+import { createFailoverModelWithClients } from "../../src/platforms/shared/clients/withClients.js";
+import { mergeSettingDefaults } from "../../src/platforms/shared/settings/defaults.js";
 import { warnOfUnusedClientSettings } from "../../src/platforms/shared/settings/warnings.js";
-import { playDrill } from "../../src/study/drill/drill.js";
-import { onPlatform } from "../../src/study/onPlatform.js";
-import { hasim } from "../cli/hasim.js";
-import { problems, scenario } from "../scenario/catalogue.js";
-import { protocolOf } from "./protocolOf.js";
-import { incidents } from "./shared/clients/play.js";
+import { simulatePlatformDrill } from "../../src/study/drill/drill.js";
+import { applyPlatformFailoverTiming } from "../../src/study/onPlatform.js";
+import { runHasim } from "../cli/hasim.js";
+import { listScenarioProblems, parseValidScenario } from "../scenario/catalogue.js";
+import { getProtocol } from "./protocolOf.js";
+import { simulateClientIncidents } from "./shared/clients/play.js";
 
 const TRIALS = 400;
 
 /** Runs a drill. `faults` are written as on the command line: "hostLoss kill:monitor+60s". */
-function drill(platform: Platform, faults: string, settings = "") {
+function drill(platform: PlatformName, faults: string, settings = "") {
   const list = faults.split(" ").map((fault) => {
-    const [kind, target, lasts] = fault.split(/[:+]/);
-    return { kind, target, for: lasts };
+    const [kind, target, duration] = fault.split(/[:+]/);
+    return { kind, target, for: duration };
   });
-  const read = scenario(
+  const parsed = parseValidScenario(
     `drill: {platform: ${platform}, faults: ${JSON.stringify(list)}, settings: {${settings}}, trials: ${TRIALS}}`,
   );
-  return playDrill(read, read.drill!);
+  return simulatePlatformDrill(parsed, parsed.drill!);
 }
 
-type Case = [platform: Platform, faults: string, settings: string, min: number, max: number];
+type Case = [platform: PlatformName, faults: string, settings: string, min: number, max: number];
 
 /**
  * Checks a recovery time that is a sum of uniform times between these bounds: its mean is the midpoint, and its
@@ -53,9 +53,9 @@ describe("a requested failover", () => {
     ["orchestrator", "stop", "switchover: true", 1, 5],
     ["pg-auto-failover", "stop", "switchover: true", 2, 3.5],
     ["sentinel", "stop", "switchover: true", 1.05, 1.25],
-  ])("needs no detection: %s %s %s", (...asked) => {
-    expect(drill(asked[0], asked[1], asked[2]).timeToDetect.max).toBe(0);
-    expectRecovery(...asked);
+  ])("needs no detection: %s %s %s", (...testCase) => {
+    expect(drill(testCase[0], testCase[1], testCase[2]).timeToDetect.max).toBe(0);
+    expectRecovery(...testCase);
   });
 
   it.each([
@@ -63,7 +63,7 @@ describe("a requested failover", () => {
     ["repmgr", 5],
   ])("is used for planned work on %s", (platform, seconds) => {
     const text = `architecture: active-passive\nplatform: ${platform}\nobjectives: {rtoAt: server}`;
-    const [{ recovery }] = onPlatform(scenario(text)).spec.byPlatform!.stop.incidents!;
+    const [{ recovery }] = applyPlatformFailoverTiming(parseValidScenario(text)).spec.byPlatform!.stop.incidents!;
     expect(recovery.mean).toBeCloseTo(seconds, 0);
   });
 });
@@ -112,7 +112,7 @@ describe("a failover waits for its coordinator", () => {
     expect(Math.abs(mean! - measured.reduce((sum, time) => sum + time) / 4)).toBeLessThan(3);
   });
 
-  it.each<[Platform, string]>([
+  it.each<[PlatformName, string]>([
     ["pg-auto-failover", "hostLoss hostLoss:monitor"],
     ["vault", "kill hostLoss:server-2"],
     ["etcd", "hostLoss hostLoss:member-2"],
@@ -120,7 +120,7 @@ describe("a failover waits for its coordinator", () => {
 
   it("rejects a member target for a fault whose model has no members", () => {
     const faults = "[{kind: dcsCut, for: 1min}, {kind: kill, target: etcd-leader}]";
-    expect(problems(`drill: {platform: patroni, faults: ${faults}}`)[0]).toContain("is not modeled");
+    expect(listScenarioProblems(`drill: {platform: patroni, faults: ${faults}}`)[0]).toContain("is not modeled");
   });
 });
 
@@ -148,7 +148,7 @@ describe("a value that the daemon accepts", () => {
     expect(timeToDetect.max).toBeLessThan(120);
   });
 
-  it.each<[Platform, string]>([
+  it.each<[PlatformName, string]>([
     ["redis-cluster", "masters: 2"],
     ["redis-cluster", "masters: 1"],
     ["nginx", "failTimeout: 0s"],
@@ -157,7 +157,7 @@ describe("a value that the daemon accepts", () => {
   );
 });
 
-it.each<[Platform, string, string]>([
+it.each<[PlatformName, string, string]>([
   ["repmgr", "kill", "failover: manual"],
   ["orchestrator", "kill", "recovers: false"],
   ["akka", "kill", "splitBrainResolver: false"],
@@ -193,9 +193,9 @@ describe("a client setting that the user specified", () => {
     jitter: 0.5,
   };
 
-  it("has a test value here", () => expect(Object.keys(CHANGED)).toEqual(Object.keys(clientsSettings.shape)));
+  it("has a test value here", () => expect(Object.keys(CHANGED)).toEqual(Object.keys(clientSettingsSchema.shape)));
 
-  it.each<[Platform, object]>([
+  it.each<[PlatformName, object]>([
     ["kubernetes", {}],
     ["haproxy", {}],
     ["keepalived", {}],
@@ -206,17 +206,19 @@ describe("a client setting that the user specified", () => {
   ])(
     "has no effect if it is reported as unused, and otherwise changes the outcome of a kill: %s %j",
     (name, changes) => {
-      const base = withDefaults(protocolOf(name).defaults, changes);
+      const base = mergeSettingDefaults(getProtocol(name).defaults, changes);
       for (const fault of ["kill", "hostLoss"] as const) {
-        const play = (settings: object) =>
-          incidents(clientsIncident(platformNamed(name), settings, fault), 12).map(({ reached }) => reached);
-        const before = play(base);
+        const simulate = (settings: object) =>
+          simulateClientIncidents(createFailoverModelWithClients(getPlatform(name), settings, fault), 12).map(
+            ({ reached }) => reached,
+          );
+        const before = simulate(base);
         for (const [setting, value] of Object.entries(CHANGED)) {
           // silenceFrom needs a silenceTo.
           if (setting === "silenceFrom" && !base.clients?.silenceTo) continue;
-          const settings = withDefaults(base, { clients: { [setting]: value } });
+          const settings = mergeSettingDefaults(base, { clients: { [setting]: value } });
           const warnings = warnOfUnusedClientSettings({ name, settings, given: [`clients.${setting}`] }, [fault]);
-          const isUnchanged = play(settings).every((time, i) => time === before[i]);
+          const isUnchanged = simulate(settings).every((time, i) => time === before[i]);
           if (warnings.length > 0) expect(isUnchanged, `${fault} ${setting}`).toBe(true);
           else if (fault === "kill") expect(isUnchanged, `${fault} ${setting}`).toBe(false);
         }
@@ -224,7 +226,7 @@ describe("a client setting that the user specified", () => {
     },
   );
 
-  it.each<[Platform, string, string, string | undefined]>([
+  it.each<[PlatformName, string, string, string | undefined]>([
     ["cassandra", "stop", "ttl: 60s", "the service was never down"],
     ["keepalived", "hostLoss", "retry: 20s", "another wait decided"],
     ["keepalived", "kill", "retry: 20s", undefined],
@@ -235,20 +237,22 @@ describe("a client setting that the user specified", () => {
   });
 
   it("is reported with the reason, in a drill and in a long run", async () => {
-    const brief = await hasim(["drill", "--platform", "rds", "--fault", "kill", "--set", "clients.silenceTo=5min"]);
+    const brief = await runHasim(["drill", "--platform", "rds", "--fault", "kill", "--set", "clients.silenceTo=5min"]);
     expect(brief.stdout).toContain("clients.silenceTo has no effect on kill: requests fail at once");
     const text = "architecture: active-passive\nplatform: {name: kubernetes, settings: {clients: {connect: 1min}}}";
-    expect(scenario(text).platform?.warnings?.[0]?.text).toContain("set clients.silenceTo");
+    expect(parseValidScenario(text).platform?.warnings?.[0]?.text).toContain("set clients.silenceTo");
   });
 });
 
 it.each(["corosync", "pacemaker", "proxmox"])("%s accepts 384 nodes and rejects 385", (name) => {
   const text = (nodes: number) => `architecture: n+1\nnodes: ${nodes}\nplatform: ${name}`;
-  expect(scenario(text(384)).spec.nodes).toBe(384);
-  expect(problems(text(385))[0]).toContain("at most 384 nodes, not 385");
+  expect(parseValidScenario(text(384)).spec.nodes).toBe(384);
+  expect(listScenarioProblems(text(385))[0]).toContain("at most 384 nodes, not 385");
 });
 
 it("rejects a list that is too long, and states its length", () => {
   const faults = JSON.stringify(new Array(201).fill({ kind: "kill" }));
-  expect(problems(`drill: {platform: etcd, faults: ${faults}}`)[0]).toContain("may have at most 200 entries, not 201");
+  expect(listScenarioProblems(`drill: {platform: etcd, faults: ${faults}}`)[0]).toContain(
+    "may have at most 200 entries, not 201",
+  );
 });

@@ -1,21 +1,21 @@
 import { describe, expect, it } from "vitest";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { Platform } from "../../src/platforms/registry.js";
-import { playDrill } from "../../src/study/drill/drill.js";
-import { answered } from "../scenario/answered.js";
-import { problems, scenario } from "../scenario/catalogue.js";
-import { predict } from "./judge.js";
-import { protocolOf } from "./protocolOf.js";
+import type { PlatformName } from "../../src/platforms/registry.js";
+import { simulatePlatformDrill } from "../../src/study/drill/drill.js";
+import { evaluateScenarioText } from "../scenario/answered.js";
+import { listScenarioProblems, parseValidScenario } from "../scenario/catalogue.js";
+import { sampleIncidentTimes } from "./judge.js";
+import { getProtocol } from "./protocolOf.js";
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-function times(platform: Platform, fault: FaultKind, changes: object, incidents = 300) {
-  const { incident, defaults } = protocolOf(platform);
-  return predict(incident({ ...defaults, ...changes }, fault), incidents);
+function times(platform: PlatformName, fault: FaultKind, changes: object, incidents = 300) {
+  const { incident, defaults } = getProtocol(platform);
+  return sampleIncidentTimes(incident({ ...defaults, ...changes }, fault), incidents);
 }
 
 /** Bounds computed by hand from the settings. */
-const detections: readonly [Platform, FaultKind, settings: object, from: number, to: number][] = [
+const detections: readonly [PlatformName, FaultKind, settings: object, from: number, to: number][] = [
   ["kubernetes", "freeze", {}, 21, 31],
   ["kubernetes", "freeze", { probeTimeout: 15 }, 45, 55],
   ["pacemaker", "databaseFreeze", { timeout: 60 }, 60, 70],
@@ -47,19 +47,19 @@ it("a StatefulSet on Longhorn can recover in the observed 6 min 17 s", () => {
 });
 
 describe("a disk fault", () => {
-  const drilled = (text: string) => {
-    const read = scenario(`drill: {${text}, trials: 10}`);
-    return playDrill(read, read.drill!);
+  const runDrill = (text: string) => {
+    const parsed = parseValidScenario(`drill: {${text}, trials: 10}`);
+    return simulatePlatformDrill(parsed, parsed.drill!);
   };
 
   it("is described with its source, or labeled as assumed", () => {
-    expect(drilled("platform: consul, fault: diskSlow")).toMatchObject({
+    expect(runDrill("platform: consul, fault: diskSlow")).toMatchObject({
       failovers: 0,
       notRecovered: 10,
       oldLeader: null,
       reaction: expect.stringContaining("consul issue 22064"),
     });
-    expect(drilled("platform: rds, fault: diskSlow, for: 1min")).toMatchObject({
+    expect(runDrill("platform: rds, fault: diskSlow, for: 1min")).toMatchObject({
       failovers: 10,
       riddenOut: 0,
       oldLeader: expect.stringContaining("standby"),
@@ -68,7 +68,7 @@ describe("a disk fault", () => {
   });
 
   it("that the platform never detects lasts until an operator fails over", () => {
-    const { outageDuration } = answered(
+    const { outageDuration } = evaluateScenarioText(
       `architecture: active-passive\nmanualRecovery: 20min\ntakeover: 30s\ncoverage: 100%
 node: {failures: {disk: {life: 100d, repair: 2h, detection: 1min}}}\nplatform: {name: patroni, faults: {disk: diskFull}}`,
       { method: "crude", replications: 20, mttfEvents: 100 },
@@ -86,11 +86,11 @@ describe("health checks as a scenario's detection", () => {
     ["timeout: 5s, fixedRate: true", 30],
     ["timeout: 63s, fixedRate: true", 194],
   ])("with %s take %f s on average", (check, mean) => {
-    expect(scenario(pair(check)).spec.classes[0]!.modes[0]!.detection.mean).toBe(mean);
+    expect(parseValidScenario(pair(check)).spec.classes[0]!.modes[0]!.detection.mean).toBe(mean);
   });
 
   it("report a misspelled key at its path", () => {
-    expect(problems(pair("timout: 5s")).join()).toMatch(/detection\.check\.timout.*timeout/);
+    expect(listScenarioProblems(pair("timout: 5s")).join()).toMatch(/detection\.check\.timout.*timeout/);
   });
 });
 

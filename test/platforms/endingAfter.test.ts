@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import { predict } from "./judge.js";
-import { protocolOf } from "./protocolOf.js";
+import { sampleIncidentTimes } from "./judge.js";
+import { getProtocol } from "./protocolOf.js";
 
 const NEVER = Number.POSITIVE_INFINITY;
 const INCIDENTS = 1000;
 
 describe("a VRRP backup whose master is partitioned temporarily", () => {
-  const times = (lasts: number) =>
-    predict(
-      PLATFORMS.keepalived.incident({ ...PLATFORMS.keepalived.defaults, advert: 10 }, "partition", lasts),
+  const times = (duration: number) =>
+    sampleIncidentTimes(
+      PLATFORMS.keepalived.incident({ ...PLATFORMS.keepalived.defaults, advert: 10 }, "partition", duration),
       INCIDENTS,
     );
 
@@ -39,8 +39,11 @@ describe("a VRRP backup whose master is partitioned temporarily", () => {
 
 describe("a Corosync ring with a temporarily frozen node", () => {
   // With two nodes, the token is lost after 3 s minus the hold time, and the node is declared failed 3.6 s later.
-  const times = (lasts: number) =>
-    predict(PLATFORMS.corosync.incident({ ...PLATFORMS.corosync.defaults, nodes: 2 }, "freeze", lasts), INCIDENTS);
+  const times = (duration: number) =>
+    sampleIncidentTimes(
+      PLATFORMS.corosync.incident({ ...PLATFORMS.corosync.defaults, nodes: 2 }, "freeze", duration),
+      INCIDENTS,
+    );
 
   it("loses the token, and readmits the node before the consensus timeout", () => {
     const { ttd, ttr } = times(5);
@@ -59,15 +62,18 @@ describe("a Corosync ring with a temporarily frozen node", () => {
 
   it("continues without the node after a longer freeze", () => {
     expect(times(20)).toEqual(
-      predict(PLATFORMS.corosync.incident({ ...PLATFORMS.corosync.defaults, nodes: 2 }, "freeze"), INCIDENTS),
+      sampleIncidentTimes(
+        PLATFORMS.corosync.incident({ ...PLATFORMS.corosync.defaults, nodes: 2 }, "freeze"),
+        INCIDENTS,
+      ),
     );
   });
 });
 
 it("a large Redis Cluster detects a failure as fast as a small one, because pings are at most half the node timeout apart", () => {
-  const { defaults, incident } = protocolOf("redis-cluster");
+  const { defaults, incident } = getProtocol("redis-cluster");
   const times = (fault: FaultKind) =>
-    predict(incident({ ...defaults, nodeTimeout: 5, masters: 80, nodes: 160 } as object, fault), INCIDENTS);
+    sampleIncidentTimes(incident({ ...defaults, nodeTimeout: 5, masters: 80, nodes: 160 } as object, fault), INCIDENTS);
   // The last ping can be due half a timeout after the loss. redis issue 2336 reports 9 s.
   const { ttd } = times("kill");
   expect(ttd[0]).toBeGreaterThan(5);

@@ -1,19 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
-import { misses, predict } from "./judge.js";
-import { haproxyReading, judgedOf } from "./settings.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
+import { findMismatches, sampleIncidentTimes } from "./judge.js";
+import { compareWithMeasurements, MEASURED_HAPROXY } from "./settings.js";
 
-const times = (fault: FaultKind, changes: Partial<SettingsOf<"haproxy">> = {}) =>
-  predict(PLATFORMS.haproxy.incident({ ...PLATFORMS.haproxy.defaults, ...changes }, fault), 2000);
+const times = (fault: FaultKind, changes: Partial<PlatformSettings<"haproxy">> = {}) =>
+  sampleIncidentTimes(PLATFORMS.haproxy.incident({ ...PLATFORMS.haproxy.defaults, ...changes }, fault), 2000);
 
 /** Checks that all times lie within the bounds and come within 0.02 s of both. */
-function expectBetween(seen: readonly number[], least: number, most: number): void {
-  expect(seen[0]).toBeGreaterThanOrEqual(least);
-  expect(seen[0]).toBeLessThan(least + 0.02);
-  expect(seen.at(-1)).toBeLessThanOrEqual(most);
-  expect(seen.at(-1)).toBeGreaterThan(most - 0.02);
+function expectBetween(samples: readonly number[], min: number, max: number): void {
+  expect(samples[0]).toBeGreaterThanOrEqual(min);
+  expect(samples[0]).toBeLessThan(min + 0.02);
+  expect(samples.at(-1)).toBeLessThanOrEqual(max);
+  expect(samples.at(-1)).toBeGreaterThan(max - 0.02);
 }
 
 describe("an HAProxy health check", () => {
@@ -47,8 +47,8 @@ describe("an HAProxy health check", () => {
 });
 
 it("matches the measurements of HAProxy", () => {
-  const judged = judgedOf(haproxyReading);
-  expect(judged).toHaveLength(4);
+  const comparisons = compareWithMeasurements(MEASURED_HAPROXY);
+  expect(comparisons).toHaveLength(4);
   // The unresponsive backend falls in the upper half of its bounds. That is unexplained, but within the tolerance.
-  expect(misses(judged)).toEqual([]);
+  expect(findMismatches(comparisons)).toEqual([]);
 });

@@ -1,13 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { log } from "../../src/kernel/math/maths.js";
-import { type Judged, misses, type Times } from "./judge.js";
-import { etcdReading, judgedOf, keepalivedReading } from "./settings.js";
+import { type Comparison, findMismatches, type SampledTimes } from "./judge.js";
+import { compareWithMeasurements, MEASURED_ETCD, MEASURED_KEEPALIVED } from "./settings.js";
 
 /** Applies a distortion to the predicted times of each setting and fault. */
-function distorted(judged: readonly Judged[], change: (times: readonly number[], row: Judged) => number[]): Judged[] {
-  const changed = (times: readonly number[], row: Judged): number[] => [...change(times, row)].sort((a, b) => a - b);
-  return judged.map((row) => {
-    const predicted: Times = { ttd: changed(row.predicted.ttd, row), ttr: changed(row.predicted.ttr, row) };
+function distort(
+  comparisons: readonly Comparison[],
+  change: (times: readonly number[], row: Comparison) => number[],
+): Comparison[] {
+  const changed = (times: readonly number[], row: Comparison): number[] =>
+    [...change(times, row)].sort((a, b) => a - b);
+  return comparisons.map((row) => {
+    const predicted: SampledTimes = { ttd: changed(row.predicted.ttd, row), ttr: changed(row.predicted.ttr, row) };
     return { ...row, predicted };
   });
 }
@@ -23,32 +27,34 @@ const distortions: readonly [string, (times: readonly number[]) => number[]][] =
 ];
 
 describe.each([
-  ["etcd", judgedOf(etcdReading)],
-  ["keepalived", judgedOf(keepalivedReading)],
-] as const)("the goodness-of-fit test for %s", (_, judged) => {
+  ["etcd", compareWithMeasurements(MEASURED_ETCD)],
+  ["keepalived", compareWithMeasurements(MEASURED_KEEPALIVED)],
+] as const)("the goodness-of-fit test for %s", (_, comparisons) => {
   it("accepts the model", () => {
-    expect(judged.length).toBeGreaterThan(0);
-    expect(misses(judged)).toEqual([]);
+    expect(comparisons.length).toBeGreaterThan(0);
+    expect(findMismatches(comparisons)).toEqual([]);
   });
 
   it.each(distortions)("rejects %s", (_name, change) => {
-    expect(misses(distorted(judged, change))).not.toEqual([]);
+    expect(findMismatches(distort(comparisons, change))).not.toEqual([]);
   });
 
   it("accepts a difference below the measurement resolution", () => {
-    expect(misses(distorted(judged, (times) => times.map((time) => time + 0.03)))).toEqual([]);
+    expect(findMismatches(distort(comparisons, (times) => times.map((time) => time + 0.03)))).toEqual([]);
   });
 });
 
 it("the goodness-of-fit test for etcd rejects elections without split votes", () => {
-  const judged = judgedOf(etcdReading);
-  const once = distorted(judged, (times, { secondMode = 0 }) => times.filter((time) => time <= secondMode));
-  const rejected = misses(once).filter(({ what }) => what.startsWith("second mode"));
+  const comparisons = compareWithMeasurements(MEASURED_ETCD);
+  const once = distort(comparisons, (times, { secondMode = 0 }) => times.filter((time) => time <= secondMode));
+  const rejected = findMismatches(once).filter(({ what }) => what.startsWith("second mode"));
   expect(rejected.map(({ where }) => where)).toContain("n3_hb100_et1000 × sigkill_leader");
 });
 
 it("reports a mismatch if a measured event is never predicted", () => {
   const measured = { system: "x", setting: "a", fault: "b", ttd: [], ttr: Array.from({ length: 20 }, (_, i) => i) };
   const never = [Number.POSITIVE_INFINITY];
-  expect(misses([{ measured, predicted: { ttd: never, ttr: never } }]).map(({ where }) => where)).toContain("a × b");
+  expect(findMismatches([{ measured, predicted: { ttd: never, ttr: never } }]).map(({ where }) => where)).toContain(
+    "a × b",
+  );
 });

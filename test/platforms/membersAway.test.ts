@@ -2,13 +2,13 @@ import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
-import type { Absence } from "../../src/platforms/shared/incident/absences.js";
-import { problems, scenario } from "../scenario/catalogue.js";
-import { misses, predict } from "./judge.js";
-import { protocolOf } from "./protocolOf.js";
+import type { OtherMemberOutage } from "../../src/platforms/shared/incident/absences.js";
+import { listScenarioProblems, parseValidScenario } from "../scenario/catalogue.js";
+import { findMismatches, sampleIncidentTimes } from "./judge.js";
+import { getProtocol } from "./protocolOf.js";
 
-const never = (member: number): Absence => ({ member, kind: "kill", at: 0, lasts: undefined });
-const until = (member: number, lasts: number, kind: Absence["kind"] = "kill"): Absence => ({
+const downForever = (member: number): OtherMemberOutage => ({ member, kind: "kill", at: 0, lasts: undefined });
+const downFor = (member: number, lasts: number, kind: OtherMemberOutage["kind"] = "kill"): OtherMemberOutage => ({
   member,
   kind,
   at: 0,
@@ -17,8 +17,8 @@ const until = (member: number, lasts: number, kind: Absence["kind"] = "kill"): A
 
 /** Four sentinels: two must agree on ODOWN, and three must vote. */
 const four = { ...PLATFORMS.sentinel.defaults, sentinels: 4, quorum: 2, downAfter: 1, failoverTimeout: 10 };
-const sentinels = (absences: readonly Absence[], changes = {}, incidents = 2000) =>
-  predict(PLATFORMS.sentinel.incident({ ...four, ...changes }, "kill", undefined, absences), incidents);
+const sentinels = (absences: readonly OtherMemberOutage[], changes = {}, incidents = 2000) =>
+  sampleIncidentTimes(PLATFORMS.sentinel.incident({ ...four, ...changes }, "kill", undefined, absences), incidents);
 
 const rows = readFileSync(new URL("../fixtures/sentinelMembers.csv", import.meta.url), "utf8")
   .split("\n")
@@ -32,12 +32,12 @@ describe("four sentinels, of which two go down with the master and one returns",
     ["15", "killed"],
     ["15", "frozen"],
   ])("matches real daemons when it returns after %s s, %s", (back, how) => {
-    const seen = rows.filter((row) => row[0] === back && row[1] === how).map((row) => Number(row[2]));
-    expect(seen.length).toBeGreaterThanOrEqual(6);
-    const ttr = seen.sort((a, b) => a - b);
-    const absences = [until(2, Number(back), how === "killed" ? "kill" : "freeze"), never(3)];
+    const observed = rows.filter((row) => row[0] === back && row[1] === how).map((row) => Number(row[2]));
+    expect(observed.length).toBeGreaterThanOrEqual(6);
+    const ttr = observed.sort((a, b) => a - b);
+    const absences = [downFor(2, Number(back), how === "killed" ? "kill" : "freeze"), downForever(3)];
     const measured = { system: "sentinel", setting: back, fault: how, ttd: [], ttr };
-    expect(misses([{ measured, predicted: sentinels(absences) }])).toEqual([]);
+    expect(findMismatches([{ measured, predicted: sentinels(absences) }])).toEqual([]);
   });
 
   it("fails over only after it returns, and twice failover-timeout later if the replicas are too stale for it", {
@@ -46,7 +46,7 @@ describe("four sentinels, of which two go down with the master and one returns",
     // The first sentinel campaigns after 1 s + 2 to 4 ticks of at most 0.1 s, with a recorded start up to a second
     // later, and aborts. The one that returns at 100 s aborts its own failover at about 101.3 s, and none may retry for
     // 2 × 30 s from then.
-    const { ttr } = sentinels([until(2, 100), never(3)], { failoverTimeout: 30 });
+    const { ttr } = sentinels([downFor(2, 100), downForever(3)], { failoverTimeout: 30 });
     expect(ttr[0]).toBeGreaterThan(101 + 60);
     expect(ttr.filter((time) => time < 103 + 60 + 0.5).length / ttr.length).toBeGreaterThan(0.5);
     // The next round succeeds if one of the original sentinels campaigns first. The returned one would abort again.
@@ -54,13 +54,13 @@ describe("four sentinels, of which two go down with the master and one returns",
   });
 
   it("promotes at once if a sentinel restarts within nine times down-after, because it has no retry delay", () => {
-    const { ttr } = sentinels([until(2, 100), never(3)], { downAfter: 30, failoverTimeout: 180 });
+    const { ttr } = sentinels([downFor(2, 100), downForever(3)], { downAfter: 30, failoverTimeout: 180 });
     expect(ttr[0]).toBeGreaterThan(100 + 30);
     expect(ttr.at(-1)).toBeLessThan(100 + 30 + 1 + 7 * 0.1);
   });
 
   it("never recovers if none returns", () => {
-    const { ttd, ttr } = sentinels([never(2), never(3)], {}, 50);
+    const { ttd, ttr } = sentinels([downForever(2), downForever(3)], {}, 50);
     expect(ttd.at(-1)).toBeLessThan(1.3);
     expect(ttr[0]).toBe(Number.POSITIVE_INFINITY);
   });
@@ -68,18 +68,18 @@ describe("four sentinels, of which two go down with the master and one returns",
 
 it("five sentinels with one down and a quorum of two take as long as four", () => {
   const five = { ...PLATFORMS.sentinel.defaults, sentinels: 5, downAfter: 1 };
-  const with4 = predict(PLATFORMS.sentinel.incident({ ...five, sentinels: 4 }, "kill"), 4000);
-  const with5 = predict(PLATFORMS.sentinel.incident(five, "kill", undefined, [never(4)]), 4000);
+  const with4 = sampleIncidentTimes(PLATFORMS.sentinel.incident({ ...five, sentinels: 4 }, "kill"), 4000);
+  const with5 = sampleIncidentTimes(PLATFORMS.sentinel.incident(five, "kill", undefined, [downForever(4)]), 4000);
   const measured = { system: "sentinel", setting: "five", fault: "kill", ...with4 };
-  expect(misses([{ measured, predicted: with5 }])).toEqual([]);
+  expect(findMismatches([{ measured, predicted: with5 }])).toEqual([]);
 });
 
 describe("an etcd cluster that lost its leader and its majority", () => {
   const five = { ...PLATFORMS.etcd.defaults, members: 5 };
-  const away = (lasts: number) => [until(0, lasts), never(1)];
+  const away = (lasts: number) => [downFor(0, lasts), downForever(1)];
 
   it("elects a leader only after a member returns, and within the time of an election", () => {
-    const { ttr } = predict(PLATFORMS.etcd.incident(five, "kill", undefined, away(20)), 2000);
+    const { ttr } = sampleIncidentTimes(PLATFORMS.etcd.incident(five, "kill", undefined, away(20)), 2000);
     expect(ttr[0]).toBeGreaterThan(20);
     // Timeouts are 10 to 19 ticks of 100 ms, and each split vote adds one timeout.
     expect(ttr.filter((time) => time < 20 + 2).length / ttr.length).toBeGreaterThan(0.75);
@@ -87,12 +87,15 @@ describe("an etcd cluster that lost its leader and its majority", () => {
   });
 
   it("with one of five down elects like four members, and with two down never elects", () => {
-    const four = predict(PLATFORMS.etcd.incident({ ...PLATFORMS.etcd.defaults, members: 4 }, "kill"), 4000);
-    const oneAway = predict(PLATFORMS.etcd.incident(five, "kill", undefined, [never(0)]), 4000);
+    const four = sampleIncidentTimes(PLATFORMS.etcd.incident({ ...PLATFORMS.etcd.defaults, members: 4 }, "kill"), 4000);
+    const oneAway = sampleIncidentTimes(PLATFORMS.etcd.incident(five, "kill", undefined, [downForever(0)]), 4000);
     // Three followers are left in both, and all three must vote.
     const measured = { system: "etcd", setting: "four", fault: "kill", ...four };
-    expect(misses([{ measured, predicted: oneAway }])).toEqual([]);
-    const twoAway = predict(PLATFORMS.etcd.incident(five, "kill", undefined, [never(0), never(1)]), 50);
+    expect(findMismatches([{ measured, predicted: oneAway }])).toEqual([]);
+    const twoAway = sampleIncidentTimes(
+      PLATFORMS.etcd.incident(five, "kill", undefined, [downForever(0), downForever(1)]),
+      50,
+    );
     expect(twoAway.ttr[0]).toBe(Number.POSITIVE_INFINITY);
   });
 });
@@ -105,8 +108,8 @@ describe("every platform with members", () => {
   it.each(withMembers.map(({ name }) => name))(
     "%s terminates for any absences, and recovers if all members return",
     (name) => {
-      const protocol = protocolOf(name as keyof typeof PLATFORMS);
-      const { names, faults } = protocol.members!(protocol.defaults);
+      const platform = getProtocol(name as keyof typeof PLATFORMS);
+      const { names, faults } = platform.members!(platform.defaults);
       if (names.length === 0) return;
       const absence = fc.record({
         member: fc.nat({ max: names.length - 1 }),
@@ -116,7 +119,7 @@ describe("every platform with members", () => {
       });
       fc.assert(
         fc.property(fc.uniqueArray(absence, { selector: ({ member }) => member, maxLength: 3 }), (absences) => {
-          const { ttr } = predict(protocol.incident(protocol.defaults, "kill", undefined, absences), 3);
+          const { ttr } = sampleIncidentTimes(platform.incident(platform.defaults, "kill", undefined, absences), 3);
           const returns = absences.every(({ lasts }) => lasts !== undefined);
           if (returns) expect(ttr.at(-1)).toBeLessThan(Number.POSITIVE_INFINITY);
         }),
@@ -130,7 +133,7 @@ describe("member absences in a scenario", () => {
   const drill = (faults: string, platform = "sentinel") => `drill:\n  platform: ${platform}\n  faults: ${faults}\n`;
 
   it("name the member, the start and the duration", () => {
-    const { absences, fault } = scenario(
+    const { absences, fault } = parseValidScenario(
       drill("[{kind: hostLoss}, {kind: kill, target: sentinel-2, at: 10s, for: 1min}]"),
     ).drill!;
     expect(fault).toBe("hostLoss");
@@ -148,16 +151,18 @@ describe("member absences in a scenario", () => {
       "[{kind: kill}, {kind: kill, target: sentinel-2, for: 9s}, {kind: kill, target: sentinel-2, at: 3s}]",
       "is away already",
     ],
-  ])("rejects %s: %s", (faults, why) => expect(problems(drill(faults)).join("\n")).toContain(why));
+  ])("rejects %s: %s", (faults, why) => expect(listScenarioProblems(drill(faults)).join("\n")).toContain(why));
 
   it("are rejected on a platform whose other members are not modeled", () => {
-    expect(problems(drill("[{kind: kill}, {kind: kill, target: backup}]", "keepalived")).join("\n")).toContain(
-      "is not modeled for keepalived",
-    );
+    expect(
+      listScenarioProblems(drill("[{kind: kill}, {kind: kill, target: backup}]", "keepalived")).join("\n"),
+    ).toContain("is not modeled for keepalived");
   });
 
   it("need exactly one of fault and faults", () => {
-    expect(problems("drill: {platform: etcd}").join("\n")).toContain("is missing");
-    expect(problems("drill: {platform: etcd, fault: kill, faults: [{kind: kill}]}").join("\n")).toContain("keep one");
+    expect(listScenarioProblems("drill: {platform: etcd}").join("\n")).toContain("is missing");
+    expect(listScenarioProblems("drill: {platform: etcd, fault: kill, faults: [{kind: kill}]}").join("\n")).toContain(
+      "keep one",
+    );
   });
 });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
-import { misses, predict } from "./judge.js";
-import { judgedOf, pacemakerReading } from "./settings.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
+import { findMismatches, sampleIncidentTimes } from "./judge.js";
+import { compareWithMeasurements, MEASURED_PACEMAKER } from "./settings.js";
 
 const ring = { ...PLATFORMS.corosync.defaults, nodes: 2 };
-const times = (fault: FaultKind, changes: Partial<SettingsOf<"pacemaker">> = {}) =>
-  predict(
+const times = (fault: FaultKind, changes: Partial<PlatformSettings<"pacemaker">> = {}) =>
+  sampleIncidentTimes(
     PLATFORMS.pacemaker.incident(
       { ...PLATFORMS.pacemaker.defaults, ring, quorum: "two_node", fencing: 0, ...changes },
       fault,
@@ -18,7 +18,7 @@ const times = (fault: FaultKind, changes: Partial<SettingsOf<"pacemaker">> = {})
 describe("a Pacemaker resource", () => {
   it("starts elsewhere after the new ring membership, a second later in half of the trials", () => {
     const { ttd, ttr } = times("partition");
-    expect(ttd).toEqual(predict(PLATFORMS.corosync.incident(ring, "partition"), 2000).ttd);
+    expect(ttd).toEqual(sampleIncidentTimes(PLATFORMS.corosync.incident(ring, "partition"), 2000).ttd);
     // Two nodes: a token timeout of 3 s minus up to 561 ms of hold time, 3.6 s of consensus and 4 ms, then 0.14 to 0.23
     // s and the pause.
     expect(ttr[0]).toBeGreaterThan(3 - 0.562 + 3.6 + 0.144);
@@ -45,9 +45,9 @@ describe("a Pacemaker resource", () => {
 });
 
 it("matches the measurements of Pacemaker", () => {
-  const judged = judgedOf(pacemakerReading);
-  expect(judged.map(({ measured }) => measured.fault)).toEqual(["resource_vip_deleted"]);
-  expect(misses(judged)).toEqual([]);
+  const comparisons = compareWithMeasurements(MEASURED_PACEMAKER);
+  expect(comparisons.map(({ measured }) => measured.fault)).toEqual(["resource_vip_deleted"]);
+  expect(findMismatches(comparisons)).toEqual([]);
 });
 
 function mean(values: readonly number[]): number {

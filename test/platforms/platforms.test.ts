@@ -1,15 +1,18 @@
 import { describe, expect, it } from "vitest";
-import { masterKey, Streams } from "../../src/kernel/random/streams.js";
+import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../src/kernel/random/streams.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { Platform } from "../../src/platforms/registry.js";
-import { predict } from "./judge.js";
-import { protocolOf } from "./protocolOf.js";
+import type { PlatformName } from "../../src/platforms/registry.js";
+import { sampleIncidentTimes } from "./judge.js";
+import { getProtocol } from "./protocolOf.js";
 
 const INCIDENTS = 4000;
 
-const times = (platform: Platform, fault: FaultKind, changes: object = {}) => {
-  const protocol = protocolOf(platform);
-  return predict(protocol.incident({ ...protocol.defaults, ...changes }, fault), INCIDENTS);
+const times = (platform: PlatformName, fault: FaultKind, changes: object = {}) => {
+  const platformWithDefaults = getProtocol(platform);
+  return sampleIncidentTimes(
+    platformWithDefaults.incident({ ...platformWithDefaults.defaults, ...changes }, fault),
+    INCIDENTS,
+  );
 };
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -18,7 +21,7 @@ const mean = (values: readonly number[]): number => values.reduce((sum, value) =
  * Minimum and maximum seconds, computed by hand from the settings. If all steps are uniform, the mean is the midpoint.
  */
 interface Bounds {
-  readonly platform: Platform;
+  readonly platform: PlatformName;
   readonly fault: FaultKind;
   readonly settings?: object;
   readonly ttd: readonly [number, number];
@@ -26,7 +29,7 @@ interface Bounds {
 }
 
 const kubernetes = { platform: "kubernetes", fault: "hostLoss", ttd: [40, 55] } as const;
-const byHand: readonly Bounds[] = [
+const expectedBounds: readonly Bounds[] = [
   // 10 heartbeats of 1 s minus the elapsed part of one, a regroup of 0.5 to 2 s, and 5 to 30 s to come online.
   { platform: "windows", fault: "hostLoss", ttd: [9, 10], ttr: [14.5, 42] },
   { platform: "windows", fault: "hostLoss", settings: { delay: 2, threshold: 5 }, ttd: [8, 10], ttr: [13.5, 42] },
@@ -94,22 +97,21 @@ const byHand: readonly Bounds[] = [
 ];
 
 describe("times computed by hand", () => {
-  it.each(byHand.map((row) => [`${row.platform} ${row.fault} ${JSON.stringify(row.settings ?? {})}`, row] as const))(
-    "%s",
-    (_, { platform, fault, settings, ttd, ttr }) => {
-      const played = times(platform, fault, settings);
-      for (const [seen, [least, most]] of [
-        [played.ttd, ttd],
-        [played.ttr, ttr],
-      ] as const) {
-        expect(seen[0]).toBeGreaterThanOrEqual(least - 1e-9);
-        expect(seen.at(-1)).toBeLessThanOrEqual(most + 1e-9);
-        // A sum of uniforms between these bounds has a standard deviation of at most (max − min)/√12.
-        const error = (5 * (most - least)) / Math.sqrt(12 * INCIDENTS);
-        expect(Math.abs(mean(seen) - (least + most) / 2)).toBeLessThanOrEqual(error + 0.01);
-      }
-    },
-  );
+  it.each(
+    expectedBounds.map((row) => [`${row.platform} ${row.fault} ${JSON.stringify(row.settings ?? {})}`, row] as const),
+  )("%s", (_, { platform, fault, settings, ttd, ttr }) => {
+    const simulated = times(platform, fault, settings);
+    for (const [samples, [min, max]] of [
+      [simulated.ttd, ttd],
+      [simulated.ttr, ttr],
+    ] as const) {
+      expect(samples[0]).toBeGreaterThanOrEqual(min - 1e-9);
+      expect(samples.at(-1)).toBeLessThanOrEqual(max + 1e-9);
+      // A sum of uniforms between these bounds has a standard deviation of at most (max − min)/√12.
+      const error = (5 * (max - min)) / Math.sqrt(12 * INCIDENTS);
+      expect(Math.abs(mean(samples) - (min + max) / 2)).toBeLessThanOrEqual(error + 0.01);
+    }
+  });
 
   it.each([
     ["kubernetes", "hostLoss", { workload: "statefulset" }],
@@ -156,7 +158,7 @@ describe("times computed by hand", () => {
   });
 
   it("a two-node Pacemaker starts nothing without two_node or a quorum device", () => {
-    const ring = { ...(protocolOf("corosync").defaults as object), nodes: 2 };
+    const ring = { ...(getProtocol("corosync").defaults as object), nodes: 2 };
     expect(times("pacemaker", "hostLoss", { ring }).ttr[0]).toBe(Number.POSITIVE_INFINITY);
     for (const quorum of ["two_node", "qdevice"]) {
       expect(times("pacemaker", "hostLoss", { ring, quorum, fencing: 0 }).ttr.at(-1)).toBeLessThan(10);
@@ -173,20 +175,23 @@ describe("times computed by hand", () => {
 });
 
 /** Two-sample Kolmogorov-Smirnov test at the 0.001 level. */
-function expectAlike(played: readonly number[], twin: readonly number[]): void {
-  const below = (of: readonly number[], time: number) => of.filter((one) => one <= time).length / of.length;
-  const most = Math.max(
-    ...played.filter((_, i) => i % 20 === 0).map((time) => Math.abs(below(played, time) - below(twin, time))),
+function expectSameDistribution(simulated: readonly number[], reference: readonly number[]): void {
+  const below = (values: readonly number[], time: number) =>
+    values.filter((value) => value <= time).length / values.length;
+  const max = Math.max(
+    ...simulated
+      .filter((_, i) => i % 20 === 0)
+      .map((time) => Math.abs(below(simulated, time) - below(reference, time))),
   );
-  expect(most).toBeLessThan(1.95 * Math.sqrt(2 / INCIDENTS));
+  expect(max).toBeLessThan(1.95 * Math.sqrt(2 / INCIDENTS));
 }
 
 describe("elections match a simple reference implementation", { tags: "deep" }, () => {
-  const twin = (draw: (uniform: () => number) => number): number[] => {
-    const streams = new Streams(masterKey("twin"), ["all"]);
+  const reference = (draw: (uniform: () => number) => number): number[] => {
+    const streams = new NamedRandomStreams(deriveRngKeyFromSeed("twin"), ["all"]);
     return Array.from({ length: INCIDENTS }, (_, i) => {
-      streams.replication(i);
-      return draw(() => streams.of(0).uniform());
+      streams.startReplication(i);
+      return draw(() => streams.stream(0).uniform());
     }).sort((a, b) => a - b);
   };
 
@@ -206,7 +211,7 @@ describe("elections match a simple reference implementation", { tags: "deep" }, 
     tags: "deep",
   }, () => {
     const T = 5;
-    const byTimers = twin((uniform) => {
+    const expected = reference((uniform) => {
       const campaigns = (): number => {
         const heard = heartbeatAge(uniform);
         let end = -20 * T;
@@ -231,7 +236,7 @@ describe("elections match a simple reference implementation", { tags: "deep" }, 
         else otherAsks += T + T * uniform();
       }
     });
-    expectAlike(times("consul", "kill", { preVote: false }).ttd, byTimers);
+    expectSameDistribution(times("consul", "kill", { preVote: false }).ttd, expected);
   });
 
   it.each([
@@ -239,7 +244,7 @@ describe("elections match a simple reference implementation", { tags: "deep" }, 
     [5, 3],
   ])("consul with pre-vote: of %i servers, follower number %i to time out wins", (servers, wins) => {
     const T = 5;
-    const byTimers = twin((uniform) => {
+    const expected = reference((uniform) => {
       const misses = (): number => {
         const heard = heartbeatAge(uniform);
         let end = -20 * T;
@@ -248,7 +253,7 @@ describe("elections match a simple reference implementation", { tags: "deep" }, 
       };
       return Array.from({ length: servers - 1 }, misses).sort((a, b) => a - b)[wins - 1]! + 0.002;
     });
-    expectAlike(times("consul", "kill", { servers }).ttd, byTimers);
+    expectSameDistribution(times("consul", "kill", { servers }).ttd, expected);
   });
 
   it("vault with integrated storage elects its active server as fast as Consul elects a leader", () => {
@@ -257,50 +262,50 @@ describe("elections match a simple reference implementation", { tags: "deep" }, 
 
   it("mongodb: the first of two secondaries wins, an election timeout plus its offset after the last write", () => {
     const offset = (u: () => number) => 10 + Math.min(1.5 * u(), 1.5 * u()) + 0.01;
-    expectAlike(times("mongodb", "kill").ttd, twin(offset));
+    expectSameDistribution(times("mongodb", "kill").ttd, reference(offset));
     // A heartbeat to the unresponsive member was sent within 2 s and times out after 10 s. One sent after that takes
     // another 10 s.
-    const awaiting = twin((u) => {
+    const awaiting = reference((u) => {
       const [elected, givenUp] = [offset(u), 10 + 2 * u()];
       return (elected < givenUp ? givenUp : elected + 10) + 0.005;
     });
-    expectAlike(times("mongodb", "freeze").ttr, awaiting);
+    expectSameDistribution(times("mongodb", "freeze").ttr, awaiting);
   });
 
   it("a Kafka controller is elected at the first of two fetch timeouts, or at the second with pre-vote", () => {
     const fetches = (u: () => number) => [2 - 0.5 * u(), 2 - 0.5 * u()] as const;
     const ttd = (version: 3 | 4) => times("kafka", "kill", { struck: "controller", version }).ttd;
-    expectAlike(
+    expectSameDistribution(
       ttd(3).map((time) => Math.min(time, 2.002)),
-      twin((u) => Math.min(...fetches(u)) + 0.002),
+      reference((u) => Math.min(...fetches(u)) + 0.002),
     );
-    expectAlike(
+    expectSameDistribution(
       ttd(4),
-      twin((u) => Math.max(...fetches(u)) + 0.004),
+      reference((u) => Math.max(...fetches(u)) + 0.004),
     );
   });
 
   it("redis-cluster: both other masters detect the failure, then gossip, then the replica's election delay", () => {
-    const byHandOf = twin((u) => {
+    const expected = reference((u) => {
       const found = () => 5 * u() + 15 + 0.1 * u();
       return Math.max(found(), found()) + 2.5 * u();
     });
-    expectAlike(times("redis-cluster", "hostLoss").ttd, byHandOf);
+    expectSameDistribution(times("redis-cluster", "hostLoss").ttd, expected);
     const { ttd, ttr } = times("redis-cluster", "kill");
     expect(ttd).toEqual(times("redis-cluster", "hostLoss").ttd);
     expect(mean(ttr) - mean(ttd)).toBeCloseTo(0.8 + 0.05, 1);
   });
 
   it("serf: a member is dead after three suspicions or the minimum timeout, whichever is later", () => {
-    const byHandOf = twin((u) => {
+    const expected = reference((u) => {
       const turns = Array.from({ length: 9 }, () => 9 * u()).sort((a, b) => a - b);
       const first = turns[0]! + 1;
       // The timeout is 24 s without confirmation, 24 − 20 ln 2/ln 3 = 11.38 s with one, and 4 s with two.
       const two = Math.max(first + 4, turns[2]! + 1);
-      const one = Math.max(first + 24 - (20 * Math.LN2) / Math.log(3), turns[1]! + 1);
-      return Math.min(two, one, first + 24);
+      const value = Math.max(first + 24 - (20 * Math.LN2) / Math.log(3), turns[1]! + 1);
+      return Math.min(two, value, first + 24);
     });
-    expectAlike(times("serf", "hostLoss").ttd, byHandOf);
+    expectSameDistribution(times("serf", "hostLoss").ttd, expected);
     expect(times("serf", "kill", { members: 3 }).ttd[0]).toBeGreaterThanOrEqual(5);
   });
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
-import { misses, predict } from "./judge.js";
-import { judgedOf, sentinelReading } from "./settings.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
+import { findMismatches, sampleIncidentTimes } from "./judge.js";
+import { compareWithMeasurements, MEASURED_SENTINEL } from "./settings.js";
 
 const INCIDENTS = 2000;
 /** The timer periods are 1000/hz ms for hz from 10 to 19: 100, 90, 83, 76, 71, 66, 62, 58, 55 and 52 ms. */
@@ -14,8 +14,11 @@ const MEAN_TICK = 0.0713;
 const TO_NEXT_TICK = 53.099 / (2 * 713);
 const PROMOTION = 0.016;
 
-const times = (fault: FaultKind, changes: Partial<SettingsOf<"sentinel">> = {}) =>
-  predict(PLATFORMS.sentinel.incident({ ...PLATFORMS.sentinel.defaults, downAfter: 1, ...changes }, fault), INCIDENTS);
+const times = (fault: FaultKind, changes: Partial<PlatformSettings<"sentinel">> = {}) =>
+  sampleIncidentTimes(
+    PLATFORMS.sentinel.incident({ ...PLATFORMS.sentinel.defaults, downAfter: 1, ...changes }, fault),
+    INCIDENTS,
+  );
 
 describe("sentinels", () => {
   it("mark a killed master SDOWN after one tick, down-after and another tick", () => {
@@ -40,8 +43,8 @@ describe("sentinels", () => {
   });
 
   it("take longer with a larger quorum", () => {
-    const [one, two, three] = [1, 2, 3].map((quorum) => mean(times("freeze", { quorum }).ttr));
-    expect(one).toBeLessThan(two);
+    const [value, two, three] = [1, 2, 3].map((quorum) => mean(times("freeze", { quorum }).ttr));
+    expect(value).toBeLessThan(two);
     expect(two).toBeLessThan(three);
   });
 
@@ -67,9 +70,9 @@ it("a single sentinel matches the means of its timer within five standard errors
 });
 
 it("matches the measurements of Redis Sentinel", () => {
-  const judged = judgedOf(sentinelReading);
-  expect(judged).toHaveLength(3);
-  expect(misses(judged)).toEqual([]);
+  const comparisons = compareWithMeasurements(MEASURED_SENTINEL);
+  expect(comparisons).toHaveLength(3);
+  expect(findMismatches(comparisons)).toEqual([]);
 });
 
 function mean(values: readonly number[]): number {
@@ -78,12 +81,12 @@ function mean(values: readonly number[]): number {
 
 it("skipping ticks while a PING is unanswered does not change the distribution (Kolmogorov-Smirnov at 0.001)", () => {
   // With 0.01 s more, all ticks but those of the last second are skipped.
-  const [played, passedOver] = [1.99, 2].map((downAfter) => {
+  const [simulated, skipped] = [1.99, 2].map((downAfter) => {
     const { ttr } = times("partition", { downAfter });
     return ttr.map((time) => time - downAfter);
   });
-  const below = (of: readonly number[], time: number) => of.filter((one) => one <= time).length / INCIDENTS;
+  const below = (values: readonly number[], time: number) => values.filter((value) => value <= time).length / INCIDENTS;
   for (let time = 0.2; time < 2; time += 0.01) {
-    expect(Math.abs(below(played, time) - below(passedOver, time))).toBeLessThan(1.95 * Math.sqrt(2 / INCIDENTS));
+    expect(Math.abs(below(simulated, time) - below(skipped, time))).toBeLessThan(1.95 * Math.sqrt(2 / INCIDENTS));
   }
 });

@@ -1,28 +1,28 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
-import type { Platform } from "../../src/platforms/registry.js";
-import { platformNamed } from "../../src/platforms/registry.js";
-import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
-import { settingPaths, withDefaults } from "../../src/platforms/shared/settings/defaults.js";
-import { settingsInForce } from "../../src/platforms/shared/settings/settingsInForce.js";
-import { SETTINGS } from "../../src/platforms/shared/settings/written.js";
-import { protocolOf } from "./protocolOf.js";
+import type { PlatformName } from "../../src/platforms/registry.js";
+import { getPlatform } from "../../src/platforms/registry.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
+import { listSettingPaths, mergeSettingDefaults } from "../../src/platforms/shared/settings/defaults.js";
+import { applySettingRules } from "../../src/platforms/shared/settings/settingsInForce.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/written.js";
+import { getProtocol } from "./protocolOf.js";
 
-const platforms = Object.keys(PLATFORMS) as Platform[];
-const inForce = (platform: Platform, given: object) =>
-  settingsInForce(platformNamed(platform).rules, withDefaults(protocolOf(platform).defaults, given));
+const platforms = Object.keys(PLATFORMS) as PlatformName[];
+const applyRules = (platform: PlatformName, given: object) =>
+  applySettingRules(getPlatform(platform).rules, mergeSettingDefaults(getProtocol(platform).defaults, given));
 
 /** Returns, by setting name, the adjusted values and the nearest accepted values of the rejected ones. */
-function outcome(platform: Platform, given: object) {
-  const { changes, refusals } = inForce(platform, given);
+function outcome(platform: PlatformName, given: object) {
+  const { changes, refusals } = applyRules(platform, given);
   return {
     used: Object.fromEntries(changes.map(({ name, used }) => [name, used])),
     refused: Object.fromEntries(refusals.map(({ name, accepted }) => [name, accepted])),
   };
 }
 
-type Case = readonly [Platform, given: object, used: Record<string, number>, refused: Record<string, number>];
+type Case = readonly [PlatformName, given: object, used: Record<string, number>, refused: Record<string, number>];
 const none = {};
 
 /** Derived by hand from the sources that the rules cite. Two cases each come from etcd's and Consul's own tests. */
@@ -134,30 +134,30 @@ describe("how a platform adjusts or rejects a setting", () => {
   });
 
   it("reports two rules on one setting as one change with both reasons", () => {
-    const [change] = inForce("patroni", { ttl: 1.5 }).changes.filter(({ name }) => name === "ttl");
+    const [change] = applyRules("patroni", { ttl: 1.5 }).changes.filter(({ name }) => name === "ttl");
     expect(change).toMatchObject({ given: 1.5, used: 20, unit: "s" });
     expect(change?.why).toBe("it counts in whole seconds; ttl cannot be less than 20 s");
   });
 });
 
 describe.each(platforms)("the rules of %s", (platform) => {
-  const { defaults } = protocolOf(platform);
-  const paths = settingPaths(defaults).filter((path) => typeof at(defaults, path) === "number");
+  const { defaults } = getProtocol(platform);
+  const paths = listSettingPaths(defaults).filter((path) => typeof getAt(defaults, path) === "number");
 
   /**
    * The schema already requires a count to be an integer of at least 1. A duration needs a unit, so it does not parse
    * here.
    */
   const scaled = (path: string, value: number): number =>
-    SETTINGS[platform].safeParse(nested(path, 7)).success ? Math.max(1, Math.round(value)) : value;
+    PLATFORM_SETTING_SCHEMAS[platform].safeParse(nested(path, 7)).success ? Math.max(1, Math.round(value)) : value;
 
   it("leave its defaults unchanged", () => {
-    expect(inForce(platform, {})).toEqual({ settings: defaults, changes: [], refusals: [] });
+    expect(applyRules(platform, {})).toEqual({ settings: defaults, changes: [], refusals: [] });
   });
 
   it("refer only to its own settings", () => {
-    const schema = SETTINGS[platform];
-    for (const { setting } of platformNamed(platform).rules) {
+    const schema = PLATFORM_SETTING_SCHEMAS[platform];
+    for (const { setting } of getPlatform(platform).rules) {
       const unknown = schema
         .safeParse(nested(setting, "1s"))
         .error?.issues.some(({ code }) => code === "unrecognized_keys");
@@ -170,11 +170,11 @@ describe.each(platforms)("the rules of %s", (platform) => {
     fc.assert(
       fc.property(fc.array(factor, { minLength: paths.length, maxLength: paths.length }), (factors) => {
         const given = paths.reduce(
-          (tree, path, i) => withAt(tree, path, scaled(path, (at(defaults, path) as number) * factors[i]!)),
+          (tree, path, i) => withAt(tree, path, scaled(path, (getAt(defaults, path) as number) * factors[i]!)),
           defaults,
         );
-        const { settings } = settingsInForce(platformNamed(platform).rules, given);
-        const again = settingsInForce(platformNamed(platform).rules, settings);
+        const { settings } = applySettingRules(getPlatform(platform).rules, given);
+        const again = applySettingRules(getPlatform(platform).rules, settings);
         expect([...again.changes, ...again.refusals]).toEqual([]);
       }),
       { numRuns: 300, seed: 7 },
@@ -183,7 +183,7 @@ describe.each(platforms)("the rules of %s", (platform) => {
 });
 
 /** Line-by-line port of patroni/config.py, in whole seconds. */
-function adjustedByHand(ttl: number, loopWait: number, retryTimeout: number) {
+function referenceAdjustment(ttl: number, loopWait: number, retryTimeout: number) {
   const [loop, retry, life] = [Math.max(loopWait, 1), Math.max(retryTimeout, 3), Math.max(ttl, 20)];
   if (1 + 2 * retry > life) return { ttl: life, loopWait: 1, retryTimeout: Math.floor((life - 1) / 2) };
   if (loop + 2 * retry > life) return { ttl: life, loopWait: life - 2 * retry, retryTimeout: retry };
@@ -194,15 +194,15 @@ it("adjusts all combinations of Patroni's three timeouts as Patroni's own code d
   for (let ttl = 0; ttl <= 64; ttl += 3)
     for (let loopWait = 0; loopWait <= 40; loopWait++)
       for (let retryTimeout = 0; retryTimeout <= 40; retryTimeout++) {
-        const settings = inForce("patroni", { ttl, loopWait, retryTimeout }).settings as SettingsOf<"patroni">;
-        expect(settings).toMatchObject(adjustedByHand(ttl, loopWait, retryTimeout));
+        const settings = applyRules("patroni", { ttl, loopWait, retryTimeout }).settings as PlatformSettings<"patroni">;
+        expect(settings).toMatchObject(referenceAdjustment(ttl, loopWait, retryTimeout));
       }
 });
 
 /** Port of vrrp_complete_instance, in microseconds, for an interval that the parser accepted. */
-function roundedByHand(version: 2 | 3, microseconds: number): number {
-  const [unit, most] = version === 2 ? [1_000_000, 255] : [10_000, 4095];
-  if (microseconds >= (most + 1) * unit) return most * unit;
+function referenceRounding(version: 2 | 3, microseconds: number): number {
+  const [unit, max] = version === 2 ? [1_000_000, 255] : [10_000, 4095];
+  if (microseconds >= (max + 1) * unit) return max * unit;
   if (microseconds % unit === 0) return microseconds;
   const up = microseconds + unit / 2;
   return Math.max(unit, up - (up % unit));
@@ -214,15 +214,16 @@ it("rounds keepalived's interval as keepalived's own code does", () => {
       fc.constantFrom(2 as const, 3 as const),
       fc.integer({ min: 10_000, max: 255_000_000 }),
       (version, us) => {
-        const { advert } = inForce("keepalived", { version, advert: us / 1e6 }).settings as SettingsOf<"keepalived">;
-        expect(Math.round(advert * 1e6)).toBe(roundedByHand(version, us));
+        const { advert } = applyRules("keepalived", { version, advert: us / 1e6 })
+          .settings as PlatformSettings<"keepalived">;
+        expect(Math.round(advert * 1e6)).toBe(referenceRounding(version, us));
       },
     ),
     { numRuns: 2000, seed: 8 },
   );
 });
 
-function at(tree: object, path: string): unknown {
+function getAt(tree: object, path: string): unknown {
   return path.split(".").reduce<unknown>((inner, key) => (inner as Record<string, unknown>)[key], tree);
 }
 

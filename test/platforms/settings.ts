@@ -1,12 +1,12 @@
 import { PLATFORMS } from "../../src/api/platforms.js";
-import type { FaultKind, Protocol } from "../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
-import { type Judged, type Measured, measuredOf, predict } from "./judge.js";
+import type { FaultKind, PlatformFailoverModel } from "../../src/platforms/protocol.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
+import { type Comparison, loadMeasurements, type Measurement, sampleIncidentTimes } from "./judge.js";
 
 /** Maps the fixture rows of one measured system to the settings and faults of its model. */
-export interface Reading<Settings> {
+export interface MeasuredSystem<Settings> {
   readonly system: string;
-  readonly protocol: Protocol<Settings>;
+  readonly protocol: PlatformFailoverModel<Settings>;
   readonly settings: (name: string) => Settings;
   readonly faults: Readonly<Record<string, FaultKind>>;
   /** Returns where the second mode of the detection time begins, in seconds. */
@@ -17,28 +17,32 @@ export interface Reading<Settings> {
  * Pairs each measured setting and mapped fault of a system with its prediction. Rows need at least `min` trials
  * (default 20).
  */
-export function judgedOf<Settings>(reading: Reading<Settings>, incidents?: number, least?: number): Judged[] {
-  return measuredOf(reading.system, least).flatMap((measured) => judged(reading, measured, incidents));
+export function compareWithMeasurements<Settings>(
+  mapping: MeasuredSystem<Settings>,
+  incidents?: number,
+  min?: number,
+): Comparison[] {
+  return loadMeasurements(mapping.system, min).flatMap((measured) => compare(mapping, measured, incidents));
 }
 
-function judged<Settings>(reading: Reading<Settings>, measured: Measured, incidents?: number): Judged[] {
-  const fault = reading.faults[measured.fault];
+function compare<Settings>(mapping: MeasuredSystem<Settings>, measured: Measurement, incidents?: number): Comparison[] {
+  const fault = mapping.faults[measured.fault];
   if (fault === undefined) return [];
-  const settings = reading.settings(measured.setting);
-  const predicted = predict(reading.protocol.incident(settings, fault), incidents);
-  const secondMode = reading.secondMode?.(settings);
+  const settings = mapping.settings(measured.setting);
+  const predicted = sampleIncidentTimes(mapping.protocol.incident(settings, fault), incidents);
+  const secondMode = mapping.secondMode?.(settings);
   return [secondMode === undefined ? { measured, predicted } : { measured, predicted, secondMode }];
 }
 
 /** Returns the number after a prefix in a setting's name: numberAfter("n3_hb100_et1000", "hb") is 100. */
-function numberAfter(name: string, word: string): number {
-  const found = new RegExp(`(?:^|_)${word}(\\d+(?:\\.\\d+)?)`).exec(name);
-  if (!found) throw new RangeError(`"${name}" names no ${word}`);
-  return Number(found[1]);
+function numberAfter(name: string, prefix: string): number {
+  const match = new RegExp(`(?:^|_)${prefix}(\\d+(?:\\.\\d+)?)`).exec(name);
+  if (!match) throw new RangeError(`"${name}" names no ${prefix}`);
+  return Number(match[1]);
 }
 
 /** Settings are named like v2_adv1_prio150-100, with the master's and the backup's priority. */
-export const keepalivedReading: Reading<SettingsOf<"keepalived">> = {
+export const MEASURED_KEEPALIVED: MeasuredSystem<PlatformSettings<"keepalived">> = {
   system: "keepalived",
   protocol: PLATFORMS.keepalived,
   settings: (name) => ({
@@ -60,34 +64,34 @@ export const keepalivedReading: Reading<SettingsOf<"keepalived">> = {
  * Settings are named like n3_token1000_eff1650_cons1980. The effective token and consensus follow from the first two
  * values.
  */
-export const corosyncReading: Reading<SettingsOf<"corosync">> = {
+export const MEASURED_COROSYNC: MeasuredSystem<PlatformSettings<"corosync">> = {
   system: "corosync",
   protocol: PLATFORMS.corosync,
-  settings: ringOf,
+  settings: parseRing,
   faults: { sigkill_node: "kill", blackhole_node: "partition" },
 };
 
 /** Settings are named like n3_token1000_nostonith_monitor10s. */
-export const pacemakerReading: Reading<SettingsOf<"pacemaker">> = {
+export const MEASURED_PACEMAKER: MeasuredSystem<PlatformSettings<"pacemaker">> = {
   system: "pacemaker",
   protocol: PLATFORMS.pacemaker,
   settings: (name) => ({
     ...PLATFORMS.pacemaker.defaults,
-    ring: ringOf(name),
+    ring: parseRing(name),
     monitor: numberAfter(name, "monitor"),
     fencing: 0,
   }),
   faults: { node_death_cut_and_sigkill: "partition", resource_vip_deleted: "databaseKill" },
 };
 
-function ringOf(name: string): SettingsOf<"corosync"> {
+function parseRing(name: string): PlatformSettings<"corosync"> {
   const { ring } = PLATFORMS.pacemaker.defaults;
   const token = name.includes("tokendefault") ? ring.token : numberAfter(name, "token") / 1000;
   return { ...ring, nodes: numberAfter(name, "n"), token };
 }
 
 /** Settings are named like da1000_ft180000_q2of3. One sentinel runs on the master's host. */
-export const sentinelReading: Reading<SettingsOf<"sentinel">> = {
+export const MEASURED_SENTINEL: MeasuredSystem<PlatformSettings<"sentinel">> = {
   system: "redis_sentinel",
   protocol: PLATFORMS.sentinel,
   settings: (name) => ({
@@ -103,7 +107,7 @@ export const sentinelReading: Reading<SettingsOf<"sentinel">> = {
  * Settings are named like inter2000_fall3_rise2_tcp_redisp0. A tcp check only connects, and an http check waits for a
  * response.
  */
-export const haproxyReading: Reading<SettingsOf<"haproxy">> = {
+export const MEASURED_HAPROXY: MeasuredSystem<PlatformSettings<"haproxy">> = {
   system: "haproxy",
   protocol: PLATFORMS.haproxy,
   settings: (name) => ({
@@ -118,7 +122,7 @@ export const haproxyReading: Reading<SettingsOf<"haproxy">> = {
 /**
  * Settings are named like n3_hb100_et1000_pre-votetrue: members, `--heartbeat-interval` and `--election-timeout` in ms.
  */
-export const etcdReading: Reading<SettingsOf<"etcd">> = {
+export const MEASURED_ETCD: MeasuredSystem<PlatformSettings<"etcd">> = {
   system: "etcd",
   protocol: PLATFORMS.etcd,
   settings: (name) => ({
@@ -134,7 +138,7 @@ export const etcdReading: Reading<SettingsOf<"etcd">> = {
 };
 
 /** Settings are named like n3_tick2000_sync5_init10. */
-export const zookeeperReading: Reading<SettingsOf<"zookeeper">> = {
+export const MEASURED_ZOOKEEPER: MeasuredSystem<PlatformSettings<"zookeeper">> = {
   system: "zookeeper",
   protocol: PLATFORMS.zookeeper,
   settings: (name) => ({
@@ -146,7 +150,7 @@ export const zookeeperReading: Reading<SettingsOf<"zookeeper">> = {
 };
 
 /** Settings are named like ttl30_loop10_retry10_async2node. */
-export const patroniReading: Reading<SettingsOf<"patroni">> = {
+export const MEASURED_PATRONI: MeasuredSystem<PlatformSettings<"patroni">> = {
   system: "patroni",
   protocol: PLATFORMS.patroni,
   settings: (name) => ({

@@ -1,28 +1,31 @@
 import { describe, expect, it } from "vitest";
-import { masterKey } from "../../src/kernel/random/streams.js";
+import { deriveRngKeyFromSeed } from "../../src/kernel/random/streams.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import { PLATFORMS, type Platform, platformNamed } from "../../src/platforms/registry.js";
-import { clientsIncident } from "../../src/platforms/shared/clients/withClients.js";
-import { playIncident } from "../../src/solvers/simulation/drill/incident.js";
-import { Simulation } from "../../src/solvers/simulation/simulation.js";
-import { protocolOf } from "./protocolOf.js";
-import { incidents } from "./shared/clients/play.js";
+import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../src/platforms/registry.js";
+import { createFailoverModelWithClients } from "../../src/platforms/shared/clients/withClients.js";
+import { simulateFailoverIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { StepwiseSimulation } from "../../src/solvers/simulation/simulation.js";
+import { getProtocol } from "./protocolOf.js";
+import { simulateClientIncidents } from "./shared/clients/play.js";
 
 const INCIDENTS = 500;
 
 /** Returns the number of incidents without a failover, and the latest time at which the service was restored. */
-function short(platform: Platform, fault: FaultKind, lasts: number, changes: object = {}) {
-  const { incident, defaults } = protocolOf(platform);
-  const simulation = new Simulation(incident({ ...defaults, ...changes }, fault, lasts), masterKey("short"));
-  const played = Array.from({ length: INCIDENTS }, (_, i) => playIncident(simulation, i));
+function simulateTransient(platform: PlatformName, fault: FaultKind, lasts: number, changes: object = {}) {
+  const { incident, defaults } = getProtocol(platform);
+  const simulation = new StepwiseSimulation(
+    incident({ ...defaults, ...changes }, fault, lasts),
+    deriveRngKeyFromSeed("short"),
+  );
+  const results = Array.from({ length: INCIDENTS }, (_, i) => simulateFailoverIncident(simulation, i));
   return {
-    kept: played.filter(({ kept }) => kept).length,
-    latest: Math.max(...played.map(({ restored }) => restored)),
+    kept: results.filter(({ kept }) => kept).length,
+    latest: Math.max(...results.map(({ restored }) => restored)),
   };
 }
 
 /** Computed by hand: the longest fault that never causes a failover, and the shortest that always does. */
-const bounds: readonly [Platform, FaultKind, settings: object, never: number, always: number][] = [
+const bounds: readonly [PlatformName, FaultKind, settings: object, never: number, always: number][] = [
   // No follower campaigns within an election timeout minus a tick. All have after two timeouts, plus some ticks for the
   // votes.
   ["etcd", "partition", {}, 0.89, 3],
@@ -56,62 +59,71 @@ const bounds: readonly [Platform, FaultKind, settings: object, never: number, al
 describe("a transient fault", () => {
   it.each(bounds)(
     "%s, %s, %j: no failover up to %f s, and always from %f s on",
-    (platform, fault, set, never, always) => {
-      const ridden = short(platform, fault, never, set);
-      expect(ridden.kept).toBe(INCIDENTS);
-      expect(ridden.latest).toBeCloseTo(never, 9);
-      expect(short(platform, fault, always, set).kept).toBe(0);
+    (platform, fault, settings, never, always) => {
+      const tolerated = simulateTransient(platform, fault, never, settings);
+      expect(tolerated.kept).toBe(INCIDENTS);
+      expect(tolerated.latest).toBeCloseTo(never, 9);
+      expect(simulateTransient(platform, fault, always, settings).kept).toBe(0);
     },
   );
 
   it("makes a Patroni primary that demoted itself restart its database", () => {
-    const { kept, latest } = short("patroni", "partition", 17.2);
+    const { kept, latest } = simulateTransient("patroni", "partition", 17.2);
     expect(kept).toBe(INCIDENTS);
     expect(latest).toBeGreaterThan(17.2 + 2);
     expect(latest).toBeLessThan(17.2 + 2.7);
   });
 
-  it.each(Object.keys(PLATFORMS) as Platform[])("on %s always ends with the clients recovered", (platform) => {
-    const { ending = [], faults } = platformNamed(platform);
-    expect(ending).toEqual(
-      expect.arrayContaining(faults.filter((fault) => ["partition", "freeze", "linkDown"].includes(fault))),
-    );
-    const protocol = protocolOf(platform);
-    for (const fault of ending)
-      for (const lasts of [0.1, 12, 1000])
-        for (const { restored, reached } of incidents(clientsIncident(protocol, protocol.defaults, fault, lasts), 3))
-          expect(reached, `${fault} for ${lasts} s`).toBeGreaterThanOrEqual(restored);
-  });
+  it.each(Object.keys(PLATFORM_REGISTRY) as PlatformName[])(
+    "on %s always ends with the clients recovered",
+    (platform) => {
+      const { ending = [], faults } = getPlatform(platform);
+      expect(ending).toEqual(
+        expect.arrayContaining(faults.filter((fault) => ["partition", "freeze", "linkDown"].includes(fault))),
+      );
+      const platformWithDefaults = getProtocol(platform);
+      for (const fault of ending)
+        for (const lasts of [0.1, 12, 1000])
+          for (const { restored, reached } of simulateClientIncidents(
+            createFailoverModelWithClients(platformWithDefaults, platformWithDefaults.defaults, fault, lasts),
+            3,
+          ))
+            expect(reached, `${fault} for ${lasts} s`).toBeGreaterThanOrEqual(restored);
+    },
+  );
 
   it.each(["sentinel", "rds"] as const)("on %s leaves waiting clients to be answered when it resumes", (platform) => {
-    const protocol = protocolOf(platform);
-    const played = incidents(clientsIncident(protocol, protocol.defaults, "freeze", 0.5), 20);
-    expect(new Set(played.map(({ reached }) => reached))).toEqual(new Set([0.5]));
+    const platformWithDefaults = getProtocol(platform);
+    const results = simulateClientIncidents(
+      createFailoverModelWithClients(platformWithDefaults, platformWithDefaults.defaults, "freeze", 0.5),
+      20,
+    );
+    expect(new Set(results.map(({ reached }) => reached))).toEqual(new Set([0.5]));
   });
 
   it("makes a VRRP master whose link was down give up its address, however soon it returns", () => {
-    const { kept, latest } = short("keepalived", "linkDown", 12, { advert: 10 });
+    const { kept, latest } = simulateTransient("keepalived", "linkDown", 12, { advert: 10 });
     expect(kept).toBe(0);
     expect(latest).toBeCloseTo(30.6, 0);
   });
 
   it("ends when the node returns if there is no failover", () => {
     const back = { kept: INCIDENTS, latest: 900 };
-    expect(short("kubernetes", "partition", 900, { workload: "statefulset" })).toEqual(back);
-    expect(short("redis-cluster", "partition", 900, { replicaAway: 1000 })).toEqual(back);
-    expect(short("sentinel", "freeze", 8, { downAfter: 1, quorum: 4 }).kept).toBe(INCIDENTS);
+    expect(simulateTransient("kubernetes", "partition", 900, { workload: "statefulset" })).toEqual(back);
+    expect(simulateTransient("redis-cluster", "partition", 900, { replicaAway: 1000 })).toEqual(back);
+    expect(simulateTransient("sentinel", "freeze", 8, { downAfter: 1, quorum: 4 }).kept).toBe(INCIDENTS);
   });
 
   it("does not revive a process that exited on a full disk", () => {
-    expect(short("etcd", "diskFull", 0.1).kept).toBe(0);
+    expect(simulateTransient("etcd", "diskFull", 0.1).kept).toBe(0);
   });
 
   it("behaves like a permanent one if it lasts long enough", () => {
-    const { incident, defaults } = protocolOf("zookeeper");
-    const played = [undefined, 1e6].map((lasts) => {
-      const simulation = new Simulation(incident(defaults, "partition", lasts), masterKey("long"));
-      return Array.from({ length: 50 }, (_, i) => playIncident(simulation, i));
+    const { incident, defaults } = getProtocol("zookeeper");
+    const results = [undefined, 1e6].map((lasts) => {
+      const simulation = new StepwiseSimulation(incident(defaults, "partition", lasts), deriveRngKeyFromSeed("long"));
+      return Array.from({ length: 50 }, (_, i) => simulateFailoverIncident(simulation, i));
     });
-    expect(played[1]).toEqual(played[0]);
+    expect(results[1]).toEqual(results[0]);
   });
 });

@@ -1,38 +1,41 @@
 import { describe, expect, it } from "vitest";
-import { masterKey } from "../../src/kernel/random/streams.js";
+import { deriveRngKeyFromSeed } from "../../src/kernel/random/streams.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { Platform } from "../../src/platforms/registry.js";
-import { type Incident, playIncident } from "../../src/solvers/simulation/drill/incident.js";
-import { Simulation } from "../../src/solvers/simulation/simulation.js";
-import { problems } from "../scenario/catalogue.js";
-import { protocolOf } from "./protocolOf.js";
+import type { PlatformName } from "../../src/platforms/registry.js";
+import { type FailoverMilestoneTimes, simulateFailoverIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { StepwiseSimulation } from "../../src/solvers/simulation/simulation.js";
+import { listScenarioProblems } from "../scenario/catalogue.js";
+import { getProtocol } from "./protocolOf.js";
 
 const INCIDENTS = 1000;
 
-type Asked = [platform: Platform, fault: FaultKind, settings: object];
+type Case = [platform: PlatformName, fault: FaultKind, settings: object];
 
-function played(...[platform, fault, settings, lasts]: [...Asked, lasts?: number]): Incident[] {
-  const { incident, defaults } = protocolOf(platform);
-  const simulation = new Simulation(incident({ ...defaults, ...settings }, fault, lasts), masterKey("standbys"));
-  return Array.from({ length: INCIDENTS }, (_, i) => playIncident(simulation, i));
+function simulate(...[platform, fault, settings, lasts]: [...Case, lasts?: number]): FailoverMilestoneTimes[] {
+  const { incident, defaults } = getProtocol(platform);
+  const simulation = new StepwiseSimulation(
+    incident({ ...defaults, ...settings }, fault, lasts),
+    deriveRngKeyFromSeed("standbys"),
+  );
+  return Array.from({ length: INCIDENTS }, (_, i) => simulateFailoverIncident(simulation, i));
 }
 
 /**
  * Checks a sum of uniform times between these bounds: its mean is the midpoint, and its standard deviation at most (max
  * − min)/√12.
  */
-function expectRestored(incidents: readonly Incident[], least: number, most: number): void {
+function expectRestored(incidents: readonly FailoverMilestoneTimes[], min: number, max: number): void {
   const times = incidents.map(({ restored }) => restored);
-  expect(Math.min(...times)).toBeGreaterThan(least - 1e-6);
-  expect(Math.max(...times)).toBeLessThan(most + 1e-6);
+  expect(Math.min(...times)).toBeGreaterThan(min - 1e-6);
+  expect(Math.max(...times)).toBeLessThan(max + 1e-6);
   const mean = times.reduce((sum, time) => sum + time, 0) / INCIDENTS;
-  expect(Math.abs(mean - (least + most) / 2)).toBeLessThan((4 * (most - least)) / Math.sqrt(12 * INCIDENTS) + 1e-6);
+  expect(Math.abs(mean - (min + max) / 2)).toBeLessThan((4 * (max - min)) / Math.sqrt(12 * INCIDENTS) + 1e-6);
 }
 
 const noBoot = { bootFrom: 0, bootTo: 0 };
 
 describe("the time to the first write matches a hand calculation from the sources", () => {
-  it.each<[...Asked, least: number, most: number]>([
+  it.each<[...Case, least: number, most: number]>([
     // Ten heartbeats and a regroup, or a check every second and 5 s of restart, then 5 to 30 s to come online.
     ["sql-server", "hostLoss", {}, 14.5, 42],
     ["sql-server", "kill", {}, 10, 36],
@@ -66,24 +69,24 @@ describe("the time to the first write matches a hand calculation from the source
     ["proxmox", "stop", { ...noBoot, shutdown: 25 }, 75, 95],
     ["proxmox", "stop", { shutdownPolicy: "migrate" }, 0, 0],
     ["proxmox", "kill", noBoot, 0, 10],
-  ])("%s %s %j", (platform, fault, settings, least, most) =>
-    expectRestored(played(platform, fault, settings), least, most),
+  ])("%s %s %j", (platform, fault, settings, min, max) =>
+    expectRestored(simulate(platform, fault, settings), min, max),
   );
 
-  it.each<Asked>([
+  it.each<Case>([
     ["sql-server", "hostLoss", { commit: "asynchronous" }],
     ["sql-server", "diskLoss", {}],
     ["cloudnativepg", "diskFull", {}],
     ["orchestrator", "kill", { recovers: false }],
     ["proxmox", "hostLoss", { nodes: 2 }],
     ["proxmox", "freeze", {}],
-  ])("%s %s %j waits for an operator", (...asked) => {
-    expect(played(...asked).every(({ restored }) => Number.isNaN(restored))).toBe(true);
+  ])("%s %s %j waits for an operator", (...testCase) => {
+    expect(simulate(...testCase).every(({ restored }) => Number.isNaN(restored))).toBe(true);
   });
 });
 
 describe("a transient fault", () => {
-  it.each<[...Asked, lasts: number, kept: boolean, least: number, most: number]>([
+  it.each<[...Case, lasts: number, kept: boolean, least: number, most: number]>([
     ["sql-server", "freeze", {}, 4, true, 4, 4],
     ["sql-server", "freeze", { restart: 20 }, 15, true, 20, 45],
     ["sql-server", "freeze", {}, 17, false, 15, 46],
@@ -101,10 +104,10 @@ describe("a transient fault", () => {
     ["proxmox", "partition", { nodes: 2 }, 100, true, 160, 410],
     ["ceph", "freeze", {}, 19, true, 19, 19],
     ["ceph", "freeze", { struck: "monitor" }, 11, true, 11.1, 11.6],
-  ])("%s %s %j lasting %d s: restored in place is %s", (platform, fault, settings, lasts, kept, least, most) => {
-    const incidents = played(platform, fault, settings, lasts);
-    expect(incidents.every((one) => one.kept === kept)).toBe(true);
-    expectRestored(incidents, least, most);
+  ])("%s %s %j lasting %d s: restored in place is %s", (platform, fault, settings, lasts, kept, min, max) => {
+    const incidents = simulate(platform, fault, settings, lasts);
+    expect(incidents.every((incident) => incident.kept === kept)).toBe(true);
+    expectRestored(incidents, min, max);
   });
 });
 
@@ -117,6 +120,8 @@ it.each([
   ["orchestrator", "poll: 200ms", 'try "1s"'],
   ["ceph", "reporters: 3", "fewer than hosts"],
   ["proxmox", "bootFrom: 10min", "must not be more than bootTo"],
-])("%s rejects %s", (platform, setting, says) => {
-  expect(problems(`drill: {platform: ${platform}, fault: hostLoss, settings: {${setting}}}`)[0]).toContain(says);
+])("%s rejects %s", (platform, setting, message) => {
+  expect(listScenarioProblems(`drill: {platform: ${platform}, fault: hostLoss, settings: {${setting}}}`)[0]).toContain(
+    message,
+  );
 });

@@ -1,18 +1,18 @@
 import { expect, it } from "vitest";
-import { misses, predict } from "./judge.js";
-import { protocolOf } from "./protocolOf.js";
-import { series } from "./standbysMeasured.js";
+import { findMismatches, sampleIncidentTimes } from "./judge.js";
+import { getProtocol } from "./protocolOf.js";
+import { STANDBY_MEASUREMENTS } from "./standbysMeasured.js";
 
 it("each setting and fault has at least 8 trials", () => {
-  expect(series.filter(({ measured }) => measured.ttr.length < 8)).toEqual([]);
+  expect(STANDBY_MEASUREMENTS.filter(({ measured }) => measured.ttr.length < 8)).toEqual([]);
 });
 
-it.each([...new Set(series.map(({ measured }) => measured.system))])("%s matches its model", (system) => {
-  const judged = series
-    .filter(({ measured }) => measured.system === system)
-    .map(({ measured, drill, lasts }) => ({
+it.each([...new Set(STANDBY_MEASUREMENTS.map(({ measured }) => measured.system))])("%s matches its model", (system) => {
+  const comparisons = STANDBY_MEASUREMENTS.filter(({ measured }) => measured.system === system).map(
+    ({ measured, drill, lasts }) => ({
       measured,
-      predicted: predict(protocolOf(drill.platform).incident(drill.settings, drill.fault, lasts), 1000),
-    }));
-  expect(misses(judged)).toEqual([]);
+      predicted: sampleIncidentTimes(getProtocol(drill.platform).incident(drill.settings, drill.fault, lasts), 1000),
+    }),
+  );
+  expect(findMismatches(comparisons)).toEqual([]);
 });

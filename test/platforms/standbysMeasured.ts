@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import type { Platform } from "../../src/platforms/registry.js";
-import { scenario } from "../scenario/catalogue.js";
+import type { PlatformName } from "../../src/platforms/registry.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
 
 type Row = [system: string, setting: string, fault: string, lasts: string, detected: string, restored: string];
 
@@ -9,15 +9,15 @@ const rows = readFileSync(new URL("../fixtures/standbys.csv", import.meta.url), 
   .filter((line) => line !== "" && !line.startsWith("#"))
   .slice(1)
   .map((line) => line.split(",") as Row);
-const nameOf = (row: Row) => row.slice(0, 4).join();
+const rowName = (row: Row) => row.slice(0, 4).join();
 
 /** The measured times of each setting and fault in the fixture, with the drill that reproduces them. */
-export const series = [...new Set(rows.map(nameOf))].map((name) => {
-  const trials = rows.filter((row) => nameOf(row) === name);
+export const STANDBY_MEASUREMENTS = [...new Set(rows.map(rowName))].map((name) => {
+  const trials = rows.filter((row) => rowName(row) === name);
   const [system, setting, fault, lasts] = trials[0]!;
-  const platform = system.split(" ")[0] as Platform;
-  const written = setting.replaceAll(" ", ", ").replaceAll("=", ": ");
-  const drill = scenario(`drill: {platform: ${platform}, fault: ${fault}, settings: {${written}}}`).drill!;
+  const platform = system.split(" ")[0] as PlatformName;
+  const yaml = setting.replaceAll(" ", ", ").replaceAll("=", ": ");
+  const drill = parseValidScenario(`drill: {platform: ${platform}, fault: ${fault}, settings: {${yaml}}}`).drill!;
   const column = (at: number) => trials.flatMap((row) => (row[at] ? [Number(row[at])] : [])).sort((a, b) => a - b);
   return {
     measured: { system, setting, fault, ttd: column(4), ttr: column(5) },

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
-import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
-import { misses, predict } from "./judge.js";
-import { corosyncReading, judgedOf } from "./settings.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
+import { findMismatches, sampleIncidentTimes } from "./judge.js";
+import { compareWithMeasurements, MEASURED_COROSYNC } from "./settings.js";
 
 const RECOVERY = 0.004;
-const times = (changes: Partial<SettingsOf<"corosync">>) =>
-  predict(PLATFORMS.corosync.incident({ ...PLATFORMS.corosync.defaults, ...changes }, "kill"), 2000);
+const times = (changes: Partial<PlatformSettings<"corosync">>) =>
+  sampleIncidentTimes(PLATFORMS.corosync.incident({ ...PLATFORMS.corosync.defaults, ...changes }, "kill"), 2000);
 
 describe("a Corosync ring that loses a node", () => {
   it("detects token loss within one hold time before the token timeout", () => {
@@ -34,7 +34,7 @@ describe("a Corosync ring that loses a node", () => {
 });
 
 it("matches the measurements of Corosync", () => {
-  const judged = judgedOf(corosyncReading);
-  expect(judged).toHaveLength(3);
-  expect(misses(judged)).toEqual([]);
+  const comparisons = compareWithMeasurements(MEASURED_COROSYNC);
+  expect(comparisons).toHaveLength(3);
+  expect(findMismatches(comparisons)).toEqual([]);
 });

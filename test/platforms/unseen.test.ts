@@ -1,20 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { clopperPearson } from "../../src/kernel/statistics/shares/clopperPearson.js";
+import { clopperPearsonInterval } from "../../src/kernel/statistics/shares/clopperPearson.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { Platform } from "../../src/platforms/registry.js";
-import { predict } from "./judge.js";
-import { protocolOf } from "./protocolOf.js";
+import type { PlatformName } from "../../src/platforms/registry.js";
+import { sampleIncidentTimes } from "./judge.js";
+import { getProtocol } from "./protocolOf.js";
 
 /**
  * Samples a platform with held-out settings. These were measured on the machine of test/fixtures/failovers.csv, but
  * only notes were kept, not the trials. The models must match them without being fitted to them.
  */
-const times = (platform: Platform, fault: FaultKind, changes: object = {}) => {
-  const protocol = protocolOf(platform);
-  return predict(protocol.incident({ ...protocol.defaults, ...changes }, fault));
+const times = (platform: PlatformName, fault: FaultKind, changes: object = {}) => {
+  const platformWithDefaults = getProtocol(platform);
+  return sampleIncidentTimes(platformWithDefaults.incident({ ...platformWithDefaults.defaults, ...changes }, fault));
 };
-const shareBeyond = (of: readonly number[], time: number) => of.filter((one) => one > time).length / of.length;
-const last = (of: readonly number[]) => of.at(-1)!;
+const shareBeyond = (values: readonly number[], time: number) =>
+  values.filter((value) => value > time).length / values.length;
+const last = (values: readonly number[]) => values.at(-1)!;
 
 describe("held-out settings", () => {
   it.each([
@@ -33,9 +34,9 @@ describe("held-out settings", () => {
 
   it("etcd with pre-vote fits 40 trials of 3 members within 1.85 timeouts, and one of 3.55 s in 25 trials of 5 members at 2 s", () => {
     const three = times("etcd", "kill", { preVote: true }).ttd;
-    expect(shareBeyond(three, 1.85)).toBeLessThan(clopperPearson(0, 40, 0.99).high);
+    expect(shareBeyond(three, 1.85)).toBeLessThan(clopperPearsonInterval(0, 40, 0.99).high);
     const five = times("etcd", "kill", { members: 5, heartbeat: 0.2, election: 2, preVote: true }).ttd;
-    expect(shareBeyond(five, 3.5)).toBeLessThan(clopperPearson(1, 25, 0.99).high);
+    expect(shareBeyond(five, 3.5)).toBeLessThan(clopperPearsonInterval(1, 25, 0.99).high);
     expect(last(five)).toBeGreaterThan(3.55);
   });
 
@@ -72,13 +73,13 @@ describe("held-out settings", () => {
   });
 
   it("Patroni at its minimum ttl takes 15 to 20.5 s, and two seconds more if the old host is unresponsive", () => {
-    const least = { ttl: 20, loopWait: 5, retryTimeout: 5 };
-    const killed = times("patroni", "kill", least);
+    const min = { ttl: 20, loopWait: 5, retryTimeout: 5 };
+    const killed = times("patroni", "kill", min);
     expect(killed.ttd[0]).toBeGreaterThan(15);
     expect(last(killed.ttd)).toBeLessThan(20.5);
-    const cut = times("patroni", "partition", least);
+    const cut = times("patroni", "partition", min);
     for (const [i, time] of cut.ttr.entries()) expect(time - killed.ttr[i]!).toBeCloseTo(2, 9);
-    expect(last(times("patroni", "databaseKill", least).ttr)).toBeLessThan(5 + 2.7);
+    expect(last(times("patroni", "databaseKill", min).ttr)).toBeLessThan(5 + 2.7);
   });
 
   it("HAProxy at other intervals detects refusing and unresponsive servers as measured", () => {

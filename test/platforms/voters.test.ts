@@ -1,25 +1,28 @@
 import { describe, expect, it } from "vitest";
-import { masterKey } from "../../src/kernel/random/streams.js";
+import { deriveRngKeyFromSeed } from "../../src/kernel/random/streams.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { Platform } from "../../src/platforms/registry.js";
-import { playIncident } from "../../src/solvers/simulation/drill/incident.js";
-import { Simulation } from "../../src/solvers/simulation/simulation.js";
-import { problems } from "../scenario/catalogue.js";
-import { protocolOf } from "./protocolOf.js";
+import type { PlatformName } from "../../src/platforms/registry.js";
+import { simulateFailoverIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { StepwiseSimulation } from "../../src/solvers/simulation/simulation.js";
+import { listScenarioProblems } from "../scenario/catalogue.js";
+import { getProtocol } from "./protocolOf.js";
 import { mean } from "./shared/clients/play.js";
 
 const INCIDENTS = 1000;
 /** Seconds that the hand calculations omit for an election's messages. */
 const MESSAGES = 0.01;
 
-function played(platform: Platform, fault: FaultKind, changes: object, lasts?: number) {
-  const { incident, defaults } = protocolOf(platform);
-  const simulation = new Simulation(incident({ ...defaults, ...changes }, fault, lasts), masterKey("voters"));
-  return Array.from({ length: INCIDENTS }, (_, i) => playIncident(simulation, i));
+function simulate(platform: PlatformName, fault: FaultKind, changes: object, lasts?: number) {
+  const { incident, defaults } = getProtocol(platform);
+  const simulation = new StepwiseSimulation(
+    incident({ ...defaults, ...changes }, fault, lasts),
+    deriveRngKeyFromSeed("voters"),
+  );
+  return Array.from({ length: INCIDENTS }, (_, i) => simulateFailoverIncident(simulation, i));
 }
 
 describe("the mean time to recover matches a hand calculation", () => {
-  it.each<[Platform, FaultKind, settings: object, seconds: number, lasts?: number]>([
+  it.each<[PlatformName, FaultKind, settings: object, seconds: number, lasts?: number]>([
     // The first of n uniform timers fires after 1/(n + 1) of their range on average.
     ["nats", "kill", {}, 4 + 5 / 3],
     ["nats", "partition", { replicas: 5 }, 4 + 5 / 5],
@@ -45,14 +48,14 @@ describe("the mean time to recover matches a hand calculation", () => {
     ["vault", "hostLoss", { forwards: true }, 30.55],
     ["vault", "freeze", { forwards: true, performanceMultiplier: 1 }, 12.55, 12],
   ])("%s, %s, %j", (platform, fault, settings, seconds, lasts = undefined) => {
-    const times = played(platform, fault, settings, lasts).map(({ restored }) => restored);
+    const times = simulate(platform, fault, settings, lasts).map(({ restored }) => restored);
     const center = mean(times);
     const error = Math.sqrt(mean(times.map((time) => (time - center) ** 2)) / INCIDENTS);
     expect(Math.abs(center - seconds)).toBeLessThan(4 * error + MESSAGES);
   });
 });
 
-it.each<[Platform, settings: object, never: number, always: number]>([
+it.each<[PlatformName, settings: object, never: number, always: number]>([
   ["nats", {}, 3.95, 9.05],
   ["rabbitmq", {}, 5, 11.2],
   ["cockroachdb", {}, 2, 5.2],
@@ -62,7 +65,8 @@ it.each<[Platform, settings: object, never: number, always: number]>([
   ["elasticsearch", { struck: "data" }, 32, 33],
   ["elasticsearch", {}, 64, 66.7],
 ])("%s, %j: a freeze causes no failover up to %f s, and always from %f s on", (platform, settings, never, always) => {
-  const kept = (lasts: number) => played(platform, "freeze", settings, lasts).filter((one) => one.kept).length;
+  const kept = (lasts: number) =>
+    simulate(platform, "freeze", settings, lasts).filter((incident) => incident.kept).length;
   expect([kept(never), kept(always)]).toEqual([INCIDENTS, 0]);
 });
 
@@ -77,6 +81,8 @@ it.each([
   ["nomad", "startFrom: 1min", "less than startTo"],
   ["nomad-servers", "raftMultiplier: 11", "between 1 and 10"],
   ["opensearch", "checkInterval: 50ms", "100 ms at least"],
-])("%s rejects %s", (platform, setting, why) => {
-  expect(problems(`drill: {platform: ${platform}, fault: kill, settings: {${setting}}}`).join()).toContain(why);
+])("%s rejects %s", (platform, setting, message) => {
+  expect(listScenarioProblems(`drill: {platform: ${platform}, fault: kill, settings: {${setting}}}`).join()).toContain(
+    message,
+  );
 });

@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { masterKey } from "../../src/kernel/random/streams.js";
-import { clopperPearson } from "../../src/kernel/statistics/shares/clopperPearson.js";
+import { deriveRngKeyFromSeed } from "../../src/kernel/random/streams.js";
+import { clopperPearsonInterval } from "../../src/kernel/statistics/shares/clopperPearson.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { Platform } from "../../src/platforms/registry.js";
-import { playIncident } from "../../src/solvers/simulation/drill/incident.js";
-import { Simulation } from "../../src/solvers/simulation/simulation.js";
-import { scenario } from "../scenario/catalogue.js";
-import { misses, predict } from "./judge.js";
-import { protocolOf } from "./protocolOf.js";
+import type { PlatformName } from "../../src/platforms/registry.js";
+import { simulateFailoverIncident } from "../../src/solvers/simulation/drill/incident.js";
+import { StepwiseSimulation } from "../../src/solvers/simulation/simulation.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
+import { findMismatches, sampleIncidentTimes } from "./judge.js";
+import { getProtocol } from "./protocolOf.js";
 import { mean } from "./shared/clients/play.js";
 
 const INCIDENTS = 1000;
@@ -21,9 +21,10 @@ const rows = readFileSync(new URL("../fixtures/voters.csv", import.meta.url), "u
   .slice(1)
   .map((line) => {
     const [system, , setting, fault, lasts, until, seconds] = line.split(",");
-    const given = setting.replaceAll(" ", ", ").replaceAll("=", ": ");
-    const { settings } = scenario(`drill: {platform: ${system}, fault: ${fault}, settings: {${given}}}`).drill!;
-    const model = protocolOf(system as Platform).incident(
+    const yaml = setting.replaceAll(" ", ", ").replaceAll("=", ": ");
+    const { settings } = parseValidScenario(`drill: {platform: ${system}, fault: ${fault}, settings: {${yaml}}}`)
+      .drill!;
+    const model = getProtocol(system as PlatformName).incident(
       settings,
       fault as FaultKind,
       lasts ? Number(lasts) : undefined,
@@ -35,7 +36,7 @@ const rows = readFileSync(new URL("../fixtures/voters.csv", import.meta.url), "u
  * Known mismatches in the goodness-of-fit test, which resolves 0.1 s. In all of them the daemon was slower than
  * predicted.
  */
-const KNOWN: Readonly<Record<string, readonly string[]>> = {
+const KNOWN_MISMATCHES: Readonly<Record<string, readonly string[]>> = {
   // By 0.15 s, with a write attempted every 0.1 s.
   "nats replicas=3, stop": ["p50", "p95"],
   "nats replicas=5, stop": ["p50", "p95", "later"],
@@ -51,25 +52,33 @@ describe("consensus daemons measured on loopback", () => {
   it.each(rows.filter(({ lasts }) => !lasts))(
     "$system $setting, $fault",
     ({ system, setting, fault, until, model, trials }) => {
-      const figure = until === "detected" ? "ttd" : "ttr";
-      const seen = trials.map(Number).sort((a, b) => a - b);
-      const predicted = predict(model, INCIDENTS);
-      const error = Math.sqrt(Math.max(variance(predicted[figure]), variance(seen)) / seen.length);
-      expect(Math.abs(mean(seen) - mean(predicted[figure]))).toBeLessThan(RESOLUTION + 3 * error);
-      const found = misses([{ measured: { system, setting, fault, ttd: [], ttr: [], [figure]: seen }, predicted }]);
+      const metric = until === "detected" ? "ttd" : "ttr";
+      const observed = trials.map(Number).sort((a, b) => a - b);
+      const predicted = sampleIncidentTimes(model, INCIDENTS);
+      const error = Math.sqrt(Math.max(variance(predicted[metric]), variance(observed)) / observed.length);
+      expect(Math.abs(mean(observed) - mean(predicted[metric]))).toBeLessThan(RESOLUTION + 3 * error);
+      const mismatches = findMismatches([
+        { measured: { system, setting, fault, ttd: [], ttr: [], [metric]: observed }, predicted },
+      ]);
       expect(
-        found.map(({ what }) => what.split(" ")[1]),
-        JSON.stringify(found),
-      ).toEqual(KNOWN[`${system} ${setting}, ${fault}`] ?? []);
+        mismatches.map(({ what }) => what.split(" ")[1]),
+        JSON.stringify(mismatches),
+      ).toEqual(KNOWN_MISMATCHES[`${system} ${setting}, ${fault}`] ?? []);
     },
   );
 
   it.each(rows.filter(({ lasts }) => lasts))(
     "$system $setting tolerates a freeze of $lasts s as often as measured",
     ({ model, trials }) => {
-      const simulation = new Simulation(model, masterKey("short"));
-      const kept = mean(Array.from({ length: INCIDENTS }, (_, i) => Number(playIncident(simulation, i).kept)));
-      const { low, high } = clopperPearson(trials.filter((trial) => trial.endsWith("k")).length, trials.length, 0.99);
+      const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("short"));
+      const kept = mean(
+        Array.from({ length: INCIDENTS }, (_, i) => Number(simulateFailoverIncident(simulation, i).kept)),
+      );
+      const { low, high } = clopperPearsonInterval(
+        trials.filter((trial) => trial.endsWith("k")).length,
+        trials.length,
+        0.99,
+      );
       expect(kept).toBeGreaterThanOrEqual(low);
       expect(kept).toBeLessThanOrEqual(high);
     },

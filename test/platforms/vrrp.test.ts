@@ -2,12 +2,15 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
-import { misses, predict } from "./judge.js";
-import { judgedOf, keepalivedReading } from "./settings.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
+import { findMismatches, sampleIncidentTimes } from "./judge.js";
+import { compareWithMeasurements, MEASURED_KEEPALIVED } from "./settings.js";
 
-const times = (fault: FaultKind, changes: Partial<SettingsOf<"keepalived">> = {}, incidents = 2000) =>
-  predict(PLATFORMS.keepalived.incident({ ...PLATFORMS.keepalived.defaults, ...changes }, fault), incidents);
+const times = (fault: FaultKind, changes: Partial<PlatformSettings<"keepalived">> = {}, incidents = 2000) =>
+  sampleIncidentTimes(
+    PLATFORMS.keepalived.incident({ ...PLATFORMS.keepalived.defaults, ...changes }, fault),
+    incidents,
+  );
 
 describe("a VRRP backup", () => {
   it("takes over after only its skew time from a master that advertises priority 0", () => {
@@ -16,13 +19,13 @@ describe("a VRRP backup", () => {
 
   it("waits three advertisements and its skew time for a master that goes silent", () => {
     // At most 3.61 s for priority 100 and 3.5 s for priority 128, and at least one advertisement interval less.
-    for (const [backupPriority, most] of [
+    for (const [backupPriority, max] of [
       [100, 3.609],
       [128, 3.5],
     ]) {
       const { ttd } = times("partition", { backupPriority });
-      expect(ttd[0]).toBeCloseTo(most - 1, 2);
-      expect(ttd.at(-1)).toBeCloseTo(most, 2);
+      expect(ttd[0]).toBeCloseTo(max - 1, 2);
+      expect(ttd.at(-1)).toBeCloseTo(max, 2);
     }
   });
 
@@ -62,7 +65,12 @@ it("the time without a master is uniform between missed − 1 and missed interva
 });
 
 it("matches the measurements of keepalived", () => {
-  const judged = judgedOf(keepalivedReading);
-  expect(judged.map(({ measured }) => measured.fault).sort()).toEqual(["blackhole", "linkdown", "sigkill", "sigterm"]);
-  expect(misses(judged)).toEqual([]);
+  const comparisons = compareWithMeasurements(MEASURED_KEEPALIVED);
+  expect(comparisons.map(({ measured }) => measured.fault).sort()).toEqual([
+    "blackhole",
+    "linkdown",
+    "sigkill",
+    "sigterm",
+  ]);
+  expect(findMismatches(comparisons)).toEqual([]);
 });

@@ -1,51 +1,67 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platforms.js";
-import type { Declare } from "../../src/kernel/model.js";
+import type { ActivityScheduler } from "../../src/kernel/model.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
 import { createIncidentWorld } from "../../src/platforms/shared/incident/incidentModel.js";
-import type { SettingsOf } from "../../src/platforms/shared/settings/defaults.js";
-import { voteArrived, ZooActivity } from "../../src/platforms/zookeeper/zooElection.js";
-import { ZooState, type ZooWorld, zooLayout } from "../../src/platforms/zookeeper/zooWorld.js";
-import { misses, predict } from "./judge.js";
-import { judgedOf, zookeeperReading } from "./settings.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
+import { onZooKeeperVoteReceived, ZooKeeperEventKind } from "../../src/platforms/zookeeper/zooElection.js";
+import {
+  createZooKeeperStateLayout,
+  type ZooKeeperModelState,
+  ZooKeeperServerState,
+} from "../../src/platforms/zookeeper/zooWorld.js";
+import { findMismatches, sampleIncidentTimes } from "./judge.js";
+import { compareWithMeasurements, MEASURED_ZOOKEEPER } from "./settings.js";
 
-const times = (fault: FaultKind, changes: Partial<SettingsOf<"zookeeper">> = {}, incidents = 1000) =>
-  predict(PLATFORMS.zookeeper.incident({ ...PLATFORMS.zookeeper.defaults, ...changes }, fault), incidents);
+const times = (fault: FaultKind, changes: Partial<PlatformSettings<"zookeeper">> = {}, incidents = 1000) =>
+  sampleIncidentTimes(PLATFORMS.zookeeper.incident({ ...PLATFORMS.zookeeper.defaults, ...changes }, fault), incidents);
 
 /** Delivers `vote` to one of two surviving servers, 0 and 1, from the other. */
-function heard(server: number, state: number, proposal: number, vote: number) {
-  const world = createIncidentWorld<ZooWorld>(zooLayout(2));
+function receiveVote(server: number, state: number, proposal: number, vote: number) {
+  const world = createIncidentWorld<ZooKeeperModelState>(createZooKeeperStateLayout(2));
   world.state[server] = state;
   world.proposal[server] = proposal;
   world.patience[server] = 1;
   const link = (1 - server) * 2 + server;
   world.sent[link] = vote;
   let repeats = 0;
-  const declare: Declare = {
+  const scheduler: ActivityScheduler = {
     start(activity) {
-      if (activity === ZooActivity.VOTE) repeats++;
+      if (activity === ZooKeeperEventKind.VOTE) repeats++;
     },
     cancel() {},
     scale() {},
     choose: () => 0,
     mark() {},
   };
-  voteArrived(world, declare, link, 2);
+  onZooKeeperVoteReceived(world, scheduler, link, 2);
   return { state: world.state[server], proposal: world.proposal[server], repeats };
 }
 
 describe("a ZooKeeper election", () => {
   it("a server adopts and broadcasts a better vote, and starts the finalize wait once it has a quorum", () => {
-    expect(heard(0, ZooState.LOOKING, 0, 1)).toEqual({ state: ZooState.FINALISING, proposal: 1, repeats: 1 });
+    expect(receiveVote(0, ZooKeeperServerState.LOOKING, 0, 1)).toEqual({
+      state: ZooKeeperServerState.FINALIZING,
+      proposal: 1,
+      repeats: 1,
+    });
   });
 
   it("a worse vote changes nothing and gets no reply", () => {
-    expect(heard(1, ZooState.LOOKING, 1, 0)).toEqual({ state: ZooState.LOOKING, proposal: 1, repeats: 0 });
+    expect(receiveVote(1, ZooKeeperServerState.LOOKING, 1, 0)).toEqual({
+      state: ZooKeeperServerState.LOOKING,
+      proposal: 1,
+      repeats: 0,
+    });
   });
 
   it("a server that is still following drops an early vote", () => {
-    expect(heard(0, ZooState.FOLLOWING, 0, 1)).toEqual({ state: ZooState.FOLLOWING, proposal: 0, repeats: 0 });
+    expect(receiveVote(0, ZooKeeperServerState.FOLLOWING, 0, 1)).toEqual({
+      state: ZooKeeperServerState.FOLLOWING,
+      proposal: 0,
+      repeats: 0,
+    });
   });
 
   it("ends one 200 ms poll later if the better server's first vote was dropped", () => {
@@ -87,7 +103,7 @@ describe("a ZooKeeper election", () => {
 });
 
 it("matches the measurements of ZooKeeper: 40 kills and 15 partitions", () => {
-  const judged = judgedOf(zookeeperReading, 4000, 15);
-  expect(judged.map(({ measured }) => measured.fault)).toEqual(["sigkill_leader", "partition_leader"]);
-  expect(misses(judged)).toEqual([]);
+  const comparisons = compareWithMeasurements(MEASURED_ZOOKEEPER, 4000, 15);
+  expect(comparisons.map(({ measured }) => measured.fault)).toEqual(["sigkill_leader", "partition_leader"]);
+  expect(findMismatches(comparisons)).toEqual([]);
 });

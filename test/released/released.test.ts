@@ -3,18 +3,18 @@ import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { beforeAll, describe, expect, it } from "vitest";
-import { FORMATS } from "../../src/results/formats.js";
-import { hasim } from "../cli/hasim.js";
+import { FILE_FORMAT_VERSION_HISTORY } from "../../src/results/formats.js";
+import { runHasim } from "../cli/hasim.js";
 
 const root = join(import.meta.dirname, "../..");
-const releases = readdirSync(import.meta.dirname, { withFileTypes: true }).filter((one) => one.isDirectory());
-const linesOf = (file: string): string[] => readFileSync(file, "utf8").trim().split("\n");
+const releases = readdirSync(import.meta.dirname, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+const readLines = (file: string): string[] => readFileSync(file, "utf8").trim().split("\n");
 
 /** The folder with this build's interface, recorded in the same form as a release's. */
 const now = join(root, ".cache/released/now");
-function node(...words: string[]): void {
-  const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd: root, encoding: "utf8" });
-  if (status !== 0) throw new Error(`node ${words.join(" ")}\n${stdout}${stderr}`);
+function node(...args: string[]): void {
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
+  if (status !== 0) throw new Error(`node ${args.join(" ")}\n${stdout}${stderr}`);
 }
 beforeAll(() => {
   mkdirSync(now, { recursive: true });
@@ -22,8 +22,8 @@ beforeAll(() => {
 });
 
 /** Lists each command with each of its flags, and each flag with each of its choices. */
-function flagsIn(folder: string): string[] {
-  return linesOf(join(folder, "flags.txt")).flatMap((line) => {
+function listFlags(folder: string): string[] {
+  return readLines(join(folder, "flags.txt")).flatMap((line) => {
     const [command, ...flags] = line.split(" ");
     return flags.flatMap((flag) => {
       const [name, choices] = flag.split("=");
@@ -34,8 +34,11 @@ function flagsIn(folder: string): string[] {
 
 describe("formats that changed since the last release", () => {
   const last = join(import.meta.dirname, releases.at(-1)!.name);
-  const formats = linesOf(join(last, "flags.txt")).find((line) => line.startsWith("schema "))!;
-  const published = formats.split(" ")[1]!.replace("of=", "").split("|") as (keyof typeof FORMATS)[];
+  const formats = readLines(join(last, "flags.txt")).find((line) => line.startsWith("schema "))!;
+  const published = formats
+    .split(" ")[1]!
+    .replace("of=", "")
+    .split("|") as (keyof typeof FILE_FORMAT_VERSION_HISTORY)[];
 
   it.each(published)("%s has a new format version if it changed", (format) => {
     const file = format === "scenario" ? "keys.txt" : `schemas/${format}.json`;
@@ -43,18 +46,18 @@ describe("formats that changed since the last release", () => {
       const text = readFileSync(join(folder, file), "utf8");
       return file.endsWith(".json") ? JSON.parse(text) : text;
     };
-    const { since } = FORMATS[format].at(-1)!;
+    const { since } = FILE_FORMAT_VERSION_HISTORY[format].at(-1)!;
     const isReleased = releases.some(({ name }) => name === since);
     if (isReleased) expect(shape(now), `a new version of ${format} in formats.ts is missing`).toEqual(shape(last));
   });
 });
 
-const outcomes = new Map<string, ReturnType<typeof hasim>>();
+const outcomes = new Map<string, ReturnType<typeof runHasim>>();
 
 /** Runs a command, unless an earlier release has run the same one on the same files. */
-function runOnce(words: readonly string[], files: Readonly<Record<string, string>>): ReturnType<typeof hasim> {
-  const key = JSON.stringify(words.map((word) => [word, files[word]]));
-  if (!outcomes.has(key)) outcomes.set(key, hasim(words, files));
+function runOnce(args: readonly string[], files: Readonly<Record<string, string>>): ReturnType<typeof runHasim> {
+  const key = JSON.stringify(args.map((word) => [word, files[word]]));
+  if (!outcomes.has(key)) outcomes.set(key, runHasim(args, files));
   return outcomes.get(key)!;
 }
 
@@ -63,41 +66,41 @@ describe.each(releases.map(({ name }) => name))("the interface of release %s", (
   const files = Object.fromEntries(
     readdirSync(join(folder, "files")).map((name) => [name, readFileSync(join(folder, "files", name), "utf8")]),
   );
-  const commands = linesOf(join(folder, "commands.txt"))
+  const commands = readLines(join(folder, "commands.txt"))
     .filter((line) => !line.startsWith("#"))
     .map((line) => line.split(/ +/))
-    .map(([exit, schema, ...words]) => ({ exit: Number(exit), schema: schema!, words, typed: words.join(" ") }));
+    .map(([exit, schema, ...args]) => ({ exit: Number(exit), schema: schema!, words: args, typed: args.join(" ") }));
 
   it("still has every command, flag and choice", () => {
-    const offered = new Set(flagsIn(now));
-    expect(flagsIn(folder).filter((flag) => !offered.has(flag))).toEqual([]);
+    const offered = new Set(listFlags(now));
+    expect(listFlags(folder).filter((flag) => !offered.has(flag))).toEqual([]);
   });
 
   it("still has every scenario key", () => {
-    const known = new Set(linesOf(join(now, "keys.txt")));
-    expect(linesOf(join(folder, "keys.txt")).filter((key) => !known.has(key))).toEqual([]);
+    const known = new Set(readLines(join(now, "keys.txt")));
+    expect(readLines(join(folder, "keys.txt")).filter((key) => !known.has(key))).toEqual([]);
   });
 
   it("has every flag exercised by a command below", () => {
-    const typed = new Set(commands.flatMap(({ words }) => words));
-    const flags = new Set(flagsIn(folder).map((flag) => flag.split(" ")[1]!));
-    const idle = [...flags].filter((flag) => /^--(?!help|version)/.test(flag) && !typed.has(flag));
-    expect(idle).toEqual([]);
+    const typed = new Set(commands.flatMap(({ words: args }) => args));
+    const flags = new Set(listFlags(folder).map((flag) => flag.split(" ")[1]!));
+    const untested = [...flags].filter((flag) => /^--(?!help|version)/.test(flag) && !typed.has(flag));
+    expect(untested).toEqual([]);
   });
 
-  const keepsWorking = async ({ exit, schema, words }: (typeof commands)[number]) => {
-    const { code, stdout, stderr } = await runOnce(words, files);
+  const keepsWorking = async ({ exit, schema, words: args }: (typeof commands)[number]) => {
+    const { code, stdout, stderr } = await runOnce(args, files);
     expect(code, stderr).toBe(exit);
     if (schema === "-") return;
-    const answer: unknown = JSON.parse(stdout);
+    const output: unknown = JSON.parse(stdout);
     if (schema === "json") return;
     const published = JSON.parse(readFileSync(join(folder, "schemas", `${schema}.json`), "utf8")) as object;
     const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(published);
-    expect(validate(answer), JSON.stringify(validate.errors)).toBe(true);
+    expect(validate(output), JSON.stringify(validate.errors)).toBe(true);
   };
   const isQuick = ({ words: [command = ""] }: (typeof commands)[number]) => /^(check|nines|models)$/.test(command);
   it.concurrent.each(commands.filter(isQuick))("hasim $typed", keepsWorking);
-  it.concurrent.each(commands.filter((one) => !isQuick(one)))("hasim $typed", { tags: "deep" }, keepsWorking);
+  it.concurrent.each(commands.filter((entry) => !isQuick(entry)))("hasim $typed", { tags: "deep" }, keepsWorking);
 });
 
 it("the programs that use each release's whole library still compile and run", { tags: "deep" }, () => {

@@ -1,13 +1,13 @@
 import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { savedPlan } from "../../src/planner/changes/savedPlan.js";
-import { readHistory } from "../../src/report/drill/evidence.js";
-import { jsonText } from "../../src/results/json.js";
-import { reviewSchema } from "../../src/results/review.js";
-import { play } from "../../src/web/engine/play.js";
-import { sentIn } from "../../src/web/link.js";
-import { hasim, somewhere } from "../cli/hasim.js";
+import { parseSavedPlan } from "../../src/planner/changes/savedPlan.js";
+import { parseDrillHistory } from "../../src/report/drill/evidence.js";
+import { formatJson } from "../../src/results/json.js";
+import { configReviewSchema } from "../../src/results/review.js";
+import { simulateExperimentPlayback } from "../../src/web/engine/play.js";
+import { decodeShareLink } from "../../src/web/link.js";
+import { createTempFolder, runHasim } from "../cli/hasim.js";
 
 const releases = readdirSync(import.meta.dirname).filter((name) => existsSync(join(import.meta.dirname, name, "keep")));
 
@@ -31,25 +31,26 @@ describe.each(releases)("files that %s stored", (release) => {
     readdirSync(join(folder, "files")).map((name) => [name, readFileSync(join(folder, "files", name), "utf8")]),
   );
   const parse = (name: string) => JSON.parse(files[name]!);
-  const run = (command: string, cwd?: string, others = {}) => hasim(command.split(" "), { ...files, ...others }, cwd);
+  const run = (command: string, cwd?: string, others = {}) =>
+    runHasim(command.split(" "), { ...files, ...others }, cwd);
 
   it("a saved plan opens with all its content", () => {
-    expect(JSON.parse(jsonText(savedPlan(files["plan.json"]!)!))).toMatchObject(parse("plan.json"));
+    expect(JSON.parse(formatJson(parseSavedPlan(files["plan.json"]!)!))).toMatchObject(parse("plan.json"));
   });
 
   it("a drill history keeps its lines and accepts another", async () => {
-    const cwd = somewhere();
+    const cwd = createTempFolder();
     const { code, stderr } = await run("drill drill.yaml --history history.jsonl", cwd);
     expect([code, stderr]).toEqual([0, ""]);
     const text = readFileSync(join(cwd, "history.jsonl"), "utf8");
     const stored = files["history.jsonl"]!.trim().split("\n");
     expect(text.startsWith(files["history.jsonl"]!)).toBe(true);
-    expect(readHistory(text).lines).toHaveLength(stored.length + 1);
-    expect(stored.map((line) => JSON.parse(line))).toMatchObject(readHistory(text).lines.slice(0, -1));
+    expect(parseDrillHistory(text).entries).toHaveLength(stored.length + 1);
+    expect(stored.map((line) => JSON.parse(line))).toMatchObject(parseDrillHistory(text).entries.slice(0, -1));
   });
 
   it("the drill in an evidence file replays, and its evidence has the same keys and types", async () => {
-    const [stored, cwd] = [parse("evidence.json"), somewhere()];
+    const [stored, cwd] = [parse("evidence.json"), createTempFolder()];
     const replayed = await run(`drill s.yaml --seed ${stored.seed} --evidence new.json`, cwd, {
       "s.yaml": stored.scenario.text,
     });
@@ -73,16 +74,16 @@ describe.each(releases)("files that %s stored", (release) => {
 
   it("a saved check opens with all its content, and --diff finds its services again", async () => {
     const { review } = parse("check.json");
-    expect(reviewSchema.parse(review)).toMatchObject(review);
+    expect(configReviewSchema.parse(review)).toMatchObject(review);
     const { moved } = JSON.parse((await run("check patroni.yml --rto 30s --diff check.json --json")).stdout);
     expect(moved.filter((line: string) => /is new|is gone/.test(line))).toEqual([]);
   });
 
   it("a page link opens with all its content, and its faults play", async () => {
     const { link, sent } = parse("link.json");
-    const opened = await sentIn(link.slice(link.indexOf("#")));
+    const opened = await decodeShareLink(link.slice(link.indexOf("#")));
     expect(opened).toEqual(sent);
-    expect(play(opened.setting)!.faults.map(({ fault }) => fault)).toEqual(sent.setting.faults);
+    expect(simulateExperimentPlayback(opened.setting)!.faults.map(({ fault }) => fault)).toEqual(sent.setting.faults);
   });
 
   it.each(Object.entries(SHARDED))("the shards of a %s merge into today's result", async (name, command) => {
@@ -95,7 +96,7 @@ describe.each(releases)("files that %s stored", (release) => {
   });
 
   it("one of its shards merges with one from this build", async () => {
-    const cwd = somewhere();
+    const cwd = createTempFolder();
     await run(`${SWEEP} --shard 2/2`, cwd);
     const merged = await run("merge sweep-part-1.json part-2.json --json", cwd);
     expect(merged.stderr).toContain("wrote 1 of 2 parts");
@@ -103,7 +104,7 @@ describe.each(releases)("files that %s stored", (release) => {
   });
 
   it("a --keep folder is accepted and left intact, and none of its results is reused", async () => {
-    const cwd = somewhere();
+    const cwd = createTempFolder();
     cpSync(join(folder, "keep"), join(cwd, "keep"), { recursive: true });
     const first = await run(`${SWEEP} --keep keep --json`, cwd);
     expect([first.code, first.stderr]).toEqual([0, "keep: blocks: 0 found, 2 computed\n"]);

@@ -1,32 +1,35 @@
 import { describe, expect, it } from "vitest";
-import { briefCompare, compareText } from "../../src/report/comparison.js";
-import type { Comparison } from "../../src/results/comparison.js";
-import { purchaseOf } from "../../src/study/compare/purchases.js";
-import { about, missed, nothingSeen, simulated } from "./samples.js";
+import { formatComparisonDetails, formatComparisonSummary } from "../../src/report/comparison.js";
+import type { ComparisonResult } from "../../src/results/comparison.js";
+import { evaluateIdenticalClusters } from "../../src/study/compare/purchases.js";
+import { estimateAround, missedObjectivesResult, noOutageResult, simulatedResult } from "./samples.js";
 
-const results = [simulated, missed, nothingSeen].map((result) => ({ ...result, warnings: [] }));
-const work: Pick<Comparison, "unit" | "purchases"> = {
+const results = [simulatedResult, missedObjectivesResult, noOutageResult].map((result) => ({
+  ...result,
+  warnings: [],
+}));
+const work: Pick<ComparisonResult, "unit" | "purchases"> = {
   unit: { services: 5, because: "what n+1 of 6 nodes carries" },
   purchases: [
-    { design: 0, copies: 1, each: 5, alternative: false },
-    { design: 1, copies: 5, each: 1, alternative: false },
-    { design: 2, copies: 5, each: 1, alternative: false },
-    { design: 1, copies: 3, each: 1, alternative: true },
-  ].map((bought) => purchaseOf(bought, results)),
+    { design: 0, copies: 1, servicesPerCopy: 5, alternative: false },
+    { design: 1, copies: 5, servicesPerCopy: 1, alternative: false },
+    { design: 2, copies: 5, servicesPerCopy: 1, alternative: false },
+    { design: 1, copies: 3, servicesPerCopy: 1, alternative: true },
+  ].map((bought) => evaluateIdenticalClusters(bought, results)),
 };
-const comparison: Comparison = {
+const comparison: ComparisonResult = {
   ...work,
   results,
   differences: [
     {
       architecture: "active-passive",
       against: "n+1",
-      downtimePerYear: about(6900),
+      downtimePerYear: estimateAround(6900),
       outagesPerYear: { mean: -0.02, low: -0.05, high: 0.01, level: 0.95 },
     },
   ],
 };
-const text = (width: number, colour = false) => compareText(comparison, { colour, width });
+const text = (width: number, color = false) => formatComparisonDetails(comparison, { color, width });
 
 describe("the detailed output of compare", () => {
   it("has one row of per-service metrics for each architecture", () => {
@@ -72,12 +75,15 @@ describe("the detailed output of compare", () => {
   it("prints each warning once before the table, with the designs it applies to", () => {
     const warnings = [{ code: "overload", text: "too few are left" }];
     const results = [
-      { ...simulated, warnings },
-      { ...missed, warnings },
-      { ...nothingSeen, warnings: [{ code: "warmup", text: "too short" }] },
+      { ...simulatedResult, warnings },
+      { ...missedObjectivesResult, warnings },
+      { ...noOutageResult, warnings: [{ code: "warmup", text: "too short" }] },
     ];
     const named = results.map((result, i) => ({ ...result, architecture: ["n+1", "active-passive", "n+m"][i]! }));
-    const lines = compareText({ ...work, results: named, differences: [] }, { colour: false, width: 200 }).split("\n");
+    const lines = formatComparisonDetails(
+      { ...work, results: named, differences: [] },
+      { color: false, width: 200 },
+    ).split("\n");
     expect(lines.slice(2, 6)).toEqual([
       "warning: n+1, active-passive: too few are left [overload]",
       "warning: n+m: too short [warmup]",
@@ -101,29 +107,32 @@ describe("the detailed output of compare", () => {
 });
 
 describe("objectives in a comparison", () => {
-  const style = { colour: false, width: 100 };
-  const [availability, rto] = [missed.objectives[0]!, missed.objectives[1]!];
+  const style = { color: false, width: 100 };
+  const [availability, rto] = [missedObjectivesResult.objectives[0]!, missedObjectivesResult.objectives[1]!];
   const objectives = [[availability], [availability, rto], [{ ...availability, verdict: "undecided" as const }]];
-  const judged = { ...comparison, results: results.map((one, i) => ({ ...one, objectives: objectives[i]! })) };
+  const withObjectives = {
+    ...comparison,
+    results: results.map((result, i) => ({ ...result, objectives: objectives[i]! })),
+  };
 
   it("come first: the designs that meet all, then what the others miss", () => {
-    expect(briefCompare(judged, style).split("\n").slice(2, 5)).toEqual([
+    expect(formatComparisonSummary(withObjectives, style).split("\n").slice(2, 5)).toEqual([
       "MET  n+1",
       "MISSED  active-passive (rto)",
       "UNDECIDED  active-active (availability)",
     ]);
   });
   it("are listed individually in the details", () => {
-    expect(compareText(judged, style)).toMatch(
+    expect(formatComparisonDetails(withObjectives, style)).toMatch(
       /undecided +active-active: availability +asked 99.9% +got 99.966% to 99.97%/,
     );
   });
   it("leave room for the last line, however many designs there are", () => {
-    const many = { ...judged, purchases: [...work.purchases, ...work.purchases, ...work.purchases] };
-    expect(briefCompare(many, style)).toMatch(/--json for all of it\n$/);
+    const many = { ...withObjectives, purchases: [...work.purchases, ...work.purchases, ...work.purchases] };
+    expect(formatComparisonSummary(many, style)).toMatch(/--json for all of it\n$/);
   });
   it("are not mentioned if there are none", () => {
-    const open = { ...comparison, results: results.map((one) => ({ ...one, objectives: [] })) };
-    expect(briefCompare(open, style) + compareText(open, style)).not.toMatch(/MET|Objectives/);
+    const open = { ...comparison, results: results.map((result) => ({ ...result, objectives: [] })) };
+    expect(formatComparisonSummary(open, style) + formatComparisonDetails(open, style)).not.toMatch(/MET|Objectives/);
   });
 });

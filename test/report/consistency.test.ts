@@ -1,27 +1,27 @@
 import { describe, expect, it } from "vitest";
 import { compare, plan, simulate } from "../../src/index.js";
-import { costChart } from "../../src/report/charts/comparison.js";
-import { comparisonReport } from "../../src/report/comparison.js";
-import type { Result } from "../../src/results/result.js";
-import { figuresOf, ROUGH } from "../../src/web/engine/figures.js";
-import { difference } from "../../src/web/words.js";
+import { createCostComparisonChart } from "../../src/report/charts/comparison.js";
+import { buildComparisonReport } from "../../src/report/comparison.js";
+import type { RunResult } from "../../src/results/result.js";
+import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/figures.js";
+import { describeMetricsChange } from "../../src/web/words.js";
 
 const QUICK = { method: "crude", replications: 10, mttfEvents: 1_000 } as const;
-const run = (yaml: string): Result => simulate(yaml, {}, QUICK);
+const run = (yaml: string): RunResult => simulate(yaml, {}, QUICK);
 
 describe("a comparison of single servers, pairs and n+1", () => {
   const designs = [{ architecture: "single" }, { architecture: "active-passive" }, { architecture: "n+1", nodes: 6 }];
   const comparison = compare(designs, {}, QUICK);
 
   it("draws the cost of five services for each design, as its table does", () => {
-    const chart = JSON.stringify(costChart(comparison));
+    const chart = JSON.stringify(createCostComparisonChart(comparison));
     const pair = comparison.results[1]!.cost.infrastructure;
     expect(chart).toContain(`{"row":"5 × active-passive","text":"$${(5 * pair).toLocaleString("en-US")}"}`);
     expect(chart).not.toContain(`$${pair.toLocaleString("en-US")}`);
   });
 
   it("lists the loss of all data for the server that it warns about", () => {
-    const report = comparisonReport(comparison);
+    const report = buildComparisonReport(comparison);
     expect(JSON.stringify(report.warnings)).toContain("lost for good");
     expect(JSON.stringify(report.sections.state)).toContain('["single","all data');
   });
@@ -31,10 +31,10 @@ describe("a comparison of single servers, pairs and n+1", () => {
   });
 
   it("is priced per service in the page's side panel too", () => {
-    const pair = figuresOf("architecture: active-passive", ROUGH);
-    const pool = figuresOf("architecture: n+1\nnodes: 6", ROUGH);
+    const pair = computeWebAvailabilityMetrics("architecture: active-passive", QUICK_ESTIMATE_RUN_OPTIONS);
+    const pool = computeWebAvailabilityMetrics("architecture: n+1\nnodes: 6", QUICK_ESTIMATE_RUN_OPTIONS);
     const saved = pair.cost.infrastructure - pool.cost.infrastructure / 5;
-    expect(difference(pair, pool)).toContain(`$${saved.toLocaleString("en-US")} a year cheaper per service`);
+    expect(describeMetricsChange(pair, pool)).toContain(`$${saved.toLocaleString("en-US")} a year cheaper per service`);
   });
 });
 

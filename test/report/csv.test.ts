@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { resultCsv } from "../../src/report/csv.js";
-import { missed, nothingSeen, simulated } from "./samples.js";
+import { formatResultsCsv } from "../../src/report/csv.js";
+import { missedObjectivesResult, noOutageResult, simulatedResult } from "./samples.js";
 
 const rows = (text: string) => text.trimEnd().split("\n");
 
 describe("CSV output", () => {
   it("has one row per metric, named by its path in --json", () => {
-    const lines = rows(resultCsv([missed]));
+    const lines = rows(formatResultsCsv([missedObjectivesResult]));
     expect(lines[0]).toBe("scenario,architecture,figure,mean,low,high,level");
     expect(lines).toContain("two-node database,active-passive,nodes,2,,,");
     expect(lines).toContain("two-node database,active-passive,outageDuration.p99,5400,4860,6480,0.95");
@@ -14,14 +14,16 @@ describe("CSV output", () => {
     expect(lines.filter((line) => line.includes("rto.withinShare"))).toHaveLength(1);
   });
   it("leaves unknown values empty", () => {
-    const lines = rows(resultCsv([nothingSeen]));
+    const lines = rows(formatResultsCsv([noOutageResult]));
     expect(lines).toContain("nothing seen,active-active,planned,,0,,1");
     expect(lines).toContain("nothing seen,active-active,outagesPerYear,,0,0.003,0.95");
     expect(lines.join()).not.toMatch(/Infinity|NaN|null/);
   });
   it("lists several results under one header", () => {
-    const both = rows(resultCsv([simulated, missed]));
-    expect(both).toHaveLength(rows(resultCsv([simulated])).length + rows(resultCsv([missed])).length - 1);
+    const both = rows(formatResultsCsv([simulatedResult, missedObjectivesResult]));
+    expect(both).toHaveLength(
+      rows(formatResultsCsv([simulatedResult])).length + rows(formatResultsCsv([missedObjectivesResult])).length - 1,
+    );
   });
   it.each([
     ["=1+1", "'=1+1"],
@@ -37,10 +39,12 @@ describe("CSV output", () => {
     ["\u001b[2J", "␛[2J"],
     ["plain", "plain"],
   ])("does not turn a scenario named %s into a formula", (scenario, cell) => {
-    expect(rows(resultCsv([{ ...simulated, scenario }]))[1]).toBe(`${cell},n+1,nodes,6,,,`);
+    expect(rows(formatResultsCsv([{ ...simulatedResult, scenario }]))[1]).toBe(`${cell},n+1,nodes,6,,,`);
   });
   it("does not escape negative numbers", () => {
-    const negative = { ...simulated, figures: { drift: { mean: -1, low: -2, high: -0.5, level: 0.95 } } };
-    expect(rows(resultCsv([negative]))).toContain(`"five services, one spare",n+1,figures.drift,-1,-2,-0.5,0.95`);
+    const negative = { ...simulatedResult, figures: { drift: { mean: -1, low: -2, high: -0.5, level: 0.95 } } };
+    expect(rows(formatResultsCsv([negative]))).toContain(
+      `"five services, one spare",n+1,figures.drift,-1,-2,-0.5,0.95`,
+    );
   });
 });

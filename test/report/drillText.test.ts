@@ -1,20 +1,20 @@
 import { describe, expect, it } from "vitest";
-import { junitXml } from "../../src/report/drill/evidence.js";
-import { drillText } from "../../src/report/drill/platformText.js";
-import type { DrillResult } from "../../src/results/drill.js";
+import { formatJunitXml } from "../../src/report/drill/evidence.js";
+import { formatPlatformDrillDetails } from "../../src/report/drill/platformText.js";
+import type { PlatformDrillResult } from "../../src/results/drill.js";
 
-const seen = (mean: number) => ({ mean, low: mean * 0.98, high: mean * 1.02, level: 0.95 });
+const estimate = (mean: number) => ({ mean, low: mean * 0.98, high: mean * 1.02, level: 0.95 });
 const quantiles = {
-  mean: seen(1.3),
-  p5: seen(1),
-  p50: seen(1.25),
-  p95: seen(2.25),
-  p99: seen(2.6),
+  mean: estimate(1.3),
+  p5: estimate(1),
+  p50: estimate(1.25),
+  p95: estimate(2.25),
+  p99: estimate(2.6),
   max: 3.1,
   count: 100,
 };
 
-const result: DrillResult = {
+const result: PlatformDrillResult = {
   formatVersion: "1.0",
   scenario: 'A "leader" & <its> loss\u0001',
   platform: "etcd",
@@ -55,7 +55,7 @@ const result: DrillResult = {
 };
 
 describe("the text output of a platform drill", () => {
-  const lines = drillText(result, { colour: false, width: 100 }).split("\n");
+  const lines = formatPlatformDrillDetails(result, { color: false, width: 100 }).split("\n");
 
   it("shows the thresholds first, then a trial, the distribution, the histogram and the assumptions", () => {
     const heads = ["Thresholds", "A typical trial (number 7 of 100)", "From the fault", "Trials by time to recover"];
@@ -75,7 +75,7 @@ describe("the text output of a platform drill", () => {
 
   it("uses color only on request, and never marks a verdict by color alone", () => {
     expect(lines.join("")).not.toContain("\u001b");
-    const red = drillText(result, { colour: true, width: 100 })
+    const red = formatPlatformDrillDetails(result, { color: true, width: 100 })
       .split("\n")
       .find((line) => line.includes("\u001b[31m"));
     expect(red).toContain("✗");
@@ -84,7 +84,7 @@ describe("the text output of a platform drill", () => {
 
 describe("JUnit XML", () => {
   it("has one test case per threshold, with all text escaped", () => {
-    expect(junitXml(result)).toBe(`<?xml version="1.0" encoding="UTF-8"?>
+    expect(formatJunitXml(result)).toBe(`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites tests="2" failures="1" errors="0" skipped="0">
   <testsuite name="A &quot;leader&quot; &amp; &lt;its&gt; loss␁" tests="2" failures="1" errors="0" skipped="0">
     <testcase classname="etcd.kill" name="ttr p95 &lt; 5s"/>

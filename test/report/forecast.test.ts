@@ -1,31 +1,39 @@
 import { describe, expect, it } from "vitest";
 import { compare, rows, stack } from "../../src/index.js";
 import { YEAR } from "../../src/input/units/time.js";
-import { chartsOfResult } from "../../src/report/charts/chartsOf.js";
-import { briefCompare, compareText, comparisonReport } from "../../src/report/comparison.js";
-import { resultCsv } from "../../src/report/csv.js";
-import { describeDifference } from "../../src/report/forecast/designs.js";
-import { formatAvailability } from "../../src/report/forecast/words.js";
-import { MOST_LINES } from "../../src/report/format/tenSeconds.js";
-import { resultReport } from "../../src/report/html/resultReport.js";
-import { briefText } from "../../src/report/run/briefText.js";
-import { resultText } from "../../src/report/run/resultText.js";
-import { briefStack, stackReport, stackText } from "../../src/report/stack.js";
-import { sweepCsv, sweepText } from "../../src/report/sweep.js";
-import type { Forecast } from "../../src/results/forecast.js";
-import type { Result } from "../../src/results/result.js";
-import { rowsOf } from "../../src/results/rows.js";
-import { withControl } from "../../src/web/engine/controls.js";
-import { figuresOf, ROUGH } from "../../src/web/engine/figures.js";
-import { play } from "../../src/web/engine/play.js";
-import { missed, simulated } from "./samples.js";
+import { createResultCharts } from "../../src/report/charts/chartsOf.js";
+import {
+  buildComparisonReport,
+  formatComparisonDetails,
+  formatComparisonSummary,
+} from "../../src/report/comparison.js";
+import { formatResultsCsv } from "../../src/report/csv.js";
+import { describeDesignForecastGap } from "../../src/report/forecast/designs.js";
+import { formatImpliedAvailability } from "../../src/report/forecast/words.js";
+import { MAX_SUMMARY_LINES } from "../../src/report/format/tenSeconds.js";
+import { buildRunResultReport } from "../../src/report/html/resultReport.js";
+import { formatRunResultSummary } from "../../src/report/run/briefText.js";
+import { formatRunResultDetails } from "../../src/report/run/resultText.js";
+import {
+  buildServiceStackReport,
+  formatServiceStackDetails,
+  formatServiceStackSummary,
+} from "../../src/report/stack.js";
+import { formatSweepCsv, formatSweepText } from "../../src/report/sweep.js";
+import type { ProductionForecast } from "../../src/results/forecast.js";
+import type { RunResult } from "../../src/results/result.js";
+import { toNamedRunResults } from "../../src/results/rows.js";
+import { applyControlToScenarioText } from "../../src/web/engine/controls.js";
+import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/figures.js";
+import { simulateExperimentPlayback } from "../../src/web/engine/play.js";
+import { missedObjectivesResult, simulatedResult } from "./samples.js";
 
 const HOUR = 3600;
-const STYLE = { colour: false, width: 80 };
+const STYLE = { color: false, width: 80 };
 const QUICK = { method: "crude", replications: 2, mttfEvents: 100 } as const;
 
 /** Creates a forecast of `hours` of downtime per year, of which the cluster causes 52.6 min. */
-function createForecast(hours: number, changes: Partial<Forecast> = {}): Forecast {
+function createForecast(hours: number, changes: Partial<ProductionForecast> = {}): ProductionForecast {
   const [mean, low, high] = [hours * HOUR, (hours * HOUR) / 10, hours * HOUR * 10];
   const downtime = {
     downtimePerYear: { mean, low, high },
@@ -46,16 +54,16 @@ function createForecast(hours: number, changes: Partial<Forecast> = {}): Forecas
   };
 }
 
-const result: Result = { ...simulated, forecast: createForecast(8.8) };
-const atRisk: Result = {
+const result: RunResult = { ...simulatedResult, forecast: createForecast(8.8) };
+const atRisk: RunResult = {
   ...result,
-  objectives: [missed.objectives[0]!],
+  objectives: [missedObjectivesResult.objectives[0]!],
   forecast: createForecast(8.8, { atRisk: [{ name: "availability", asked: "99.9%", expected: "99.8996 %" }] }),
 };
 
 describe("the forecast of a cluster", () => {
   it("opens the summary with the downtime alone and in production, untruncated at 80 columns", () => {
-    expect(briefText(result, STYLE).split("\n").slice(3, 7)).toEqual([
+    expect(formatRunResultSummary(result, STYLE).split("\n").slice(3, 7)).toEqual([
       "Downtime, cluster alone  53 min/year per service (99.990%)",
       "Expected in production   8.8 h/year (99.89%), 90% range 53 min to 88 h",
       "  Largest causes         releases 50%, dependencies 25%, zone 15%",
@@ -64,7 +72,7 @@ describe("the forecast of a cluster", () => {
   });
 
   it("is wrapped on a narrow terminal", () => {
-    const text = briefText(result, { ...STYLE, width: 40 });
+    const text = formatRunResultSummary(result, { ...STYLE, width: 40 });
     expect(text.replace(/\s+/g, " ")).toContain(
       "Expected in production: 8.8 h/year (99.89%), 90% range 53 min to 88 h",
     );
@@ -79,54 +87,63 @@ describe("the forecast of a cluster", () => {
     [YEAR, "0%"],
     [0, "over 99.99999999%"],
   ])("rounds the availability of %d s a year down to %s", (seconds, text) => {
-    expect(formatAvailability(seconds)).toBe(text);
+    expect(formatImpliedAvailability(seconds)).toBe(text);
   });
 
   it("marks a target as at risk and keeps its verdict", () => {
-    for (const text of [briefText(atRisk, STYLE), resultText(atRisk, STYLE)])
+    for (const text of [formatRunResultSummary(atRisk, STYLE), formatRunResultDetails(atRisk, STYLE)])
       expect(text).toMatch(/met +availability.*\n *AT RISK {2}availability: in production, expect 99\.89%/i);
-    expect(resultReport(atRisk).verdict).toEqual({
-      standing: "open",
+    expect(buildRunResultReport(atRisk).verdict).toEqual({
+      status: "open",
       text: "Every objective is met: availability. At risk in production: availability (expect 99.89%).",
     });
   });
 
   it("replaces the warning about correlated failures, and leaves room for other warnings", () => {
     const warnings = ["no-common-cause", "first", "second"].map((code) => ({ code, text: "word ".repeat(20) }));
-    const text = briefText({ ...atRisk, warnings }, STYLE);
+    const text = formatRunResultSummary({ ...atRisk, warnings }, STYLE);
     expect(text.match(/(?<=\[)[\w-]+(?=\])/g)).toEqual(["first", "second"]);
-    expect(text.trimEnd().split("\n").length).toBeLessThanOrEqual(MOST_LINES);
-    expect(briefText({ ...simulated, warnings }, STYLE)).toContain("[no-common-cause]");
+    expect(text.trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_SUMMARY_LINES);
+    expect(formatRunResultSummary({ ...simulatedResult, warnings }, STYLE)).toContain("[no-common-cause]");
   });
 
   it("displaces the lines about presets before it displaces warnings", () => {
     const matters = { what: "coverage", value: "97.5 %", worst: "90 %", factor: 3 };
-    const busy = { ...atRisk, defaultsThatMatter: [matters], objectives: Array(3).fill(missed.objectives[0]) };
-    expect(briefText(busy, STYLE)).toContain("defaults that matter");
-    const text = briefText({ ...busy, warnings: [{ code: "long", text: "word ".repeat(20) }] }, STYLE);
+    const busy = {
+      ...atRisk,
+      defaultsThatMatter: [matters],
+      objectives: Array(3).fill(missedObjectivesResult.objectives[0]),
+    };
+    expect(formatRunResultSummary(busy, STYLE)).toContain("defaults that matter");
+    const text = formatRunResultSummary({ ...busy, warnings: [{ code: "long", text: "word ".repeat(20) }] }, STYLE);
     expect(text).toMatch(/\[long\].*seed hasim/s);
     expect(text).not.toContain("defaults that matter");
   });
 
   it("says what the metrics and a missed RTO cover when the environment is modeled", () => {
-    const format = (covers: Forecast["covers"]) =>
-      briefText({ ...missed, forecast: createForecast(8.8, { isModeled: true, covers }) }, STYLE);
+    const format = (covers: ProductionForecast["covers"]) =>
+      formatRunResultSummary(
+        { ...missedObjectivesResult, forecast: createForecast(8.8, { isModeled: true, covers }) },
+        STYLE,
+      );
     expect(format("all")).toMatch(/cluster alone {2}53 min.*in all figures.*\{covers: cluster\}.*Figures with the/s);
     expect(format("cluster")).toContain("included in all but the RTO and RPO");
     expect(format("cluster")).not.toContain("{covers: cluster}");
   });
 
   it("lists every cause and assumption in the details, the report and the chart", () => {
-    expect(resultText(result, STYLE)).toMatch(/the cluster +10% +53 min\/year.*disruption\.release\.every 9 months/s);
-    const { facts, sections } = resultReport(result);
+    expect(formatRunResultDetails(result, STYLE)).toMatch(
+      /the cluster +10% +53 min\/year.*disruption\.release\.every 9 months/s,
+    );
+    const { facts, sections } = buildRunResultReport(result);
     expect(facts[1]).toEqual(["expected in production", "8.8 h/year (99.89%), 90% range 53 min to 88 h"]);
     expect(sections.forecast).toContainEqual({ chart: "forecast" });
     expect(JSON.stringify(sections.assumptions)).toContain("disruption.release.every");
-    expect(JSON.stringify(chartsOfResult(result).get("forecast"))).toContain('"text":"50%, 4.4 h","mean":4.4');
+    expect(JSON.stringify(createResultCharts(result).get("forecast"))).toContain('"text":"50%, 4.4 h","mean":4.4');
   });
 
   it("is one row of the CSV, with its range", () => {
-    expect(resultCsv([{ ...result, forecast: createForecast(1) }])).toContain(
+    expect(formatResultsCsv([{ ...result, forecast: createForecast(1) }])).toContain(
       "forecast.downtimePerYear,3600,360,36000,0.9\n",
     );
   });
@@ -140,10 +157,10 @@ describe("the forecasts of several designs", () => {
     [28, "In production the choice matters: b is down 28 h/year, 3.5 times as long as a (8 h)."],
   ])("are compared in one sentence: %d h against 8 h", (hours, sentence) => {
     const results = [
-      { ...simulated, architecture: "b", forecast: createForecast(hours) },
-      { ...simulated, architecture: "a", forecast: createForecast(8) },
+      { ...simulatedResult, architecture: "b", forecast: createForecast(hours) },
+      { ...simulatedResult, architecture: "a", forecast: createForecast(8) },
     ];
-    expect(describeDifference(rowsOf({ results }))).toBe(sentence);
+    expect(describeDesignForecastGap(toNamedRunResults({ results }))).toBe(sentence);
   });
 
   it("appear next to each design in a comparison", () => {
@@ -151,12 +168,12 @@ describe("the forecasts of several designs", () => {
     const seconds = comparison.results.map(({ forecast }) => forecast!.perService.downtimePerYear.mean);
     const hours = `${Number((seconds[0]! / HOUR).toPrecision(2))} h`;
     expect(rows(comparison).map(({ forecast }) => forecast)).toEqual(seconds);
-    for (const format of [briefCompare, compareText]) {
+    for (const format of [formatComparisonSummary, formatComparisonDetails]) {
       const text = format(comparison, STYLE);
       expect(text).toMatch(new RegExp(`in production.*\\n +single .* min.* ${hours}`));
       expect(text).toMatch(/In production the choice.*typical datacenter assumed/s);
     }
-    expect(comparisonReport(comparison).verdict.text).toContain("In production the choice");
+    expect(buildComparisonReport(comparison).verdict.text).toContain("In production the choice");
   });
 
   it("count a modeled environment once for all copies of a design", { tags: "deep" }, () => {
@@ -171,13 +188,16 @@ describe("the forecasts of several designs", () => {
   });
 
   it("add one column to a sweep, and three to its CSV", () => {
-    const points = [{ ...atRisk, forecast: { ...createForecast(1), atRisk: atRisk.forecast!.atRisk } }, simulated];
+    const points = [
+      { ...atRisk, forecast: { ...createForecast(1), atRisk: atRisk.forecast!.atRisk } },
+      simulatedResult,
+    ];
     const sweep = {
       vary: [{ name: "environment", values: ["0", "1"] }],
       points: points.map((result, i) => ({ at: { environment: String(i) }, result, why: null })),
     };
-    expect(sweepText(sweep, STYLE)).toMatch(/in production.*\n.* 1 h .*met, at risk\n.* – /);
-    const [head, ...lines] = sweepCsv(sweep)
+    expect(formatSweepText(sweep, STYLE)).toMatch(/in production.*\n.* 1 h .*met, at risk\n.* – /);
+    const [head, ...lines] = formatSweepCsv(sweep)
       .trim()
       .split("\n")
       .map((line) => line.split(","));
@@ -188,23 +208,23 @@ describe("the forecasts of several designs", () => {
 });
 
 it("the forecast of a stack opens its text output and its report", () => {
-  const found = stack("stack: {services: {api: {availability: 99.99%}}}\nobjectives: {availability: 99.98%}");
-  for (const format of [briefStack, stackText])
-    expect(format(found, STYLE)).toMatch(/stack alone +53 min\/year.*Expected in production.*AT RISK/s);
-  expect(stackReport(found).facts[0]).toEqual(["downtime, stack alone", "53 min/year (99.990%)"]);
+  const result = stack("stack: {services: {api: {availability: 99.99%}}}\nobjectives: {availability: 99.98%}");
+  for (const format of [formatServiceStackSummary, formatServiceStackDetails])
+    expect(format(result, STYLE)).toMatch(/stack alone +53 min\/year.*Expected in production.*AT RISK/s);
+  expect(buildServiceStackReport(result).facts[0]).toEqual(["downtime, stack alone", "53 min/year (99.990%)"]);
 });
 
 it("choosing an environment on the web page changes the scenario and its forecast, but not the playback", () => {
   const scenario = "architecture: active-passive\n";
-  const before = play({ scenario })!;
+  const before = simulateExperimentPlayback({ scenario })!;
   const choose = (text: string, value: string) =>
-    withControl(text, undefined, before.drill, "environment", value).scenario;
+    applyControlToScenarioText(text, undefined, before.drill, "environment", value).scenario;
   const inCloud = choose(scenario, "cloud");
-  expect(figuresOf(inCloud, ROUGH).forecast).toMatchObject({
+  expect(computeWebAvailabilityMetrics(inCloud, QUICK_ESTIMATE_RUN_OPTIONS).forecast).toMatchObject({
     context: expect.stringContaining("typical cloud"),
     isModeled: true,
   });
-  const after = play({ scenario: inCloud })!;
+  const after = simulateExperimentPlayback({ scenario: inCloud })!;
   const control = after.controls.find(({ name }) => name === "environment")!;
   expect([control.value, after.drill]).toEqual(["cloud", before.drill]);
   expect(choose(inCloud, control.options![0]!)).not.toContain("environment");

@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from "vitest";
 import { parseMoneyRate } from "../../src/input/units/money.js";
-import { ninesTable, ninesText } from "../../src/report/nines.js";
+import { buildNinesTable, formatNinesTable } from "../../src/report/nines.js";
 
-const PLAIN = { colour: false, width: 100 };
+const PLAIN = { color: false, width: 100 };
 
 // The annual downtimes given in the essay on high availability, with its rounding. It uses a year of 8,766 hours.
 test.each([
@@ -11,12 +11,12 @@ test.each([
   [0.9999, 52.6 * 60, 0.05 * 60],
   [0.99999, 5.26 * 60, 0.005 * 60],
 ])("an availability of %d gives the annual downtime in the essay", (availability, seconds, rounding) => {
-  expect(Math.abs((ninesTable(availability).rows[0]?.perYear ?? 0) - seconds)).toBeLessThanOrEqual(rounding);
+  expect(Math.abs((buildNinesTable(availability).rows[0]?.perYear ?? 0) - seconds)).toBeLessThanOrEqual(rounding);
 });
 
 describe("nines", () => {
   it("prints a table from two nines to six", () => {
-    expect(ninesText(ninesTable(), PLAIN)).toBe(
+    expect(formatNinesTable(buildNinesTable(), PLAIN)).toBe(
       [
         "  availability  nines  down a year  a month   a day",
         "  99 %          2      87.7 h       7.3 h     14.4 min",
@@ -31,17 +31,17 @@ describe("nines", () => {
   it("adds the cost for one availability: 99.95% at $5000 a minute", () => {
     const cost = parseMoneyRate("$5000/min");
     if (!("value" in cost)) throw new Error(cost.message);
-    const table = ninesTable(0.9995, cost.value);
+    const table = buildNinesTable(0.9995, cost.value);
     // 0.0005 · 8 766 h · 60 min/h · $5000/min
     expect(table.rows[0]?.costPerYear).toBeCloseTo(1_314_900, 6);
     expect(table.rows[0]?.costPerMonth).toBeCloseTo(109_575, 6);
-    expect(ninesText(table, PLAIN)).toContain("$1,314,900    $109,575");
+    expect(formatNinesTable(table, PLAIN)).toContain("$1,314,900    $109,575");
   });
   it("gives integers for whole nines, and null for a service that never fails", () => {
-    expect(ninesTable().rows.map(({ nines }) => nines)).toEqual([2, 3, 4, 5, 6]);
-    expect(ninesTable(1).rows[0]).toMatchObject({ nines: null, perYear: 0 });
+    expect(buildNinesTable().rows.map(({ nines }) => nines)).toEqual([2, 3, 4, 5, 6]);
+    expect(buildNinesTable(1).rows[0]).toMatchObject({ nines: null, perYear: 0 });
   });
   it.each([-0.1, 1.1, Number.NaN])("rejects %d", (availability) => {
-    expect(() => ninesTable(availability)).toThrow(RangeError);
+    expect(() => buildNinesTable(availability)).toThrow(RangeError);
   });
 });

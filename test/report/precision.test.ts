@@ -1,8 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { chance, duration, money, plain, rate, share } from "../../src/input/format/numbers.js";
-import { formatShare } from "../../src/input/units/share.js";
-import { exactly } from "../../src/kernel/statistics/estimates.js";
+import {
+  formatDurationEstimate,
+  formatMoneyEstimate,
+  formatPercentEstimate,
+  formatProbabilityEstimate,
+  formatRateEstimate,
+  formatUnitlessEstimate,
+} from "../../src/input/format/numbers.js";
+import { formatPercent } from "../../src/input/units/share.js";
+import { exactEstimate } from "../../src/kernel/statistics/estimates.js";
 
 const probability = fc.oneof(
   fc.double({ min: 0, max: 1, noNaN: true }),
@@ -25,23 +32,25 @@ const digitsIn = (number: string) =>
 
 describe("no value is printed more precisely than it is known", () => {
   it("a probability near one is shown by its complement", () => {
-    expect(chance(exactly(0.99999999999999588))).toBe("more than 99.9999 %");
-    expect(chance(exactly(0.99995))).toBe("all but 0.005 %");
-    expect(chance({ mean: 0.9995, low: 0.9993, high: 0.9997, level: 0.95 })).toBe("all but 0.050 % (0.030–0.070)");
-    expect(chance(exactly(0.37))).toBe("37 %");
+    expect(formatProbabilityEstimate(exactEstimate(0.99999999999999588))).toBe("more than 99.9999 %");
+    expect(formatProbabilityEstimate(exactEstimate(0.99995))).toBe("all but 0.005 %");
+    expect(formatProbabilityEstimate({ mean: 0.9995, low: 0.9993, high: 0.9997, level: 0.95 })).toBe(
+      "all but 0.050 % (0.030–0.070)",
+    );
+    expect(formatProbabilityEstimate(exactEstimate(0.37))).toBe("37 %");
   });
 
   it("a fraction is never rounded to 0% or 100%", () => {
     fc.assert(
       fc.property(probability, (p) => {
-        const text = formatShare(p);
+        const text = formatPercent(p);
         if (p > 0 && p < 1) {
           expect(text).not.toMatch(/^(0|100)(\.0*)?%$/);
           expect(text.length).toBeLessThan(32);
         }
-        const told = Number(text.replace(/^(less|more) than /, "").slice(0, -1)) / 100;
+        const shown = Number(text.replace(/^(less|more) than /, "").slice(0, -1)) / 100;
         const missing = Math.min(p, 1 - p);
-        expect(Math.abs(told - p)).toBeLessThanOrEqual(missing * 0.006 + 1.1e-13);
+        expect(Math.abs(shown - p)).toBeLessThanOrEqual(missing * 0.006 + 1.1e-13);
       }),
     );
   });
@@ -50,7 +59,7 @@ describe("no value is printed more precisely than it is known", () => {
     fc.assert(
       fc.property(probability, (p) => {
         if (p === 0 || p === 1) return;
-        const text = chance(exactly(p));
+        const text = formatProbabilityEstimate(exactEstimate(p));
         expect(text).not.toMatch(/(^|[^-.\d])100(\.0+)? %|(^|[^-.\d])0(\.0+)? %/);
         for (const number of numbers(text)) expect(digitsIn(number)).toBeLessThanOrEqual(14);
       }),
@@ -61,20 +70,20 @@ describe("no value is printed more precisely than it is known", () => {
   const width = fc.double({ min: -5, max: -0.05, noNaN: true }).map((x) => 10 ** x);
 
   it.each([
-    ["plain", plain],
-    ["rate", rate],
-    ["duration", (e: Parameters<typeof money>[0]) => duration(e)],
-    ["money", (e: Parameters<typeof money>[0]) => money(e, "USD")],
+    ["plain", formatUnitlessEstimate],
+    ["rate", formatRateEstimate],
+    ["duration", (e: Parameters<typeof formatMoneyEstimate>[0]) => formatDurationEstimate(e)],
+    ["money", (e: Parameters<typeof formatMoneyEstimate>[0]) => formatMoneyEstimate(e, "USD")],
   ] as const)(
     "%s: the printed mean lies within the printed interval, with at most two digits beyond its half-width",
     (_, format) => {
       fc.assert(
         fc.property(size, width, (mean, relative) => {
           const estimate = { mean, low: mean * (1 - relative), high: mean * (1 + relative), level: 0.95 };
-          const [told, low, high] = numbers(format(estimate)).map(Number);
+          const [shown, low, high] = numbers(format(estimate)).map(Number);
           if (high === undefined) return;
-          expect(low).toBeLessThanOrEqual(told!);
-          expect(told!).toBeLessThanOrEqual(high);
+          expect(low).toBeLessThanOrEqual(shown!);
+          expect(shown!).toBeLessThanOrEqual(high);
           // The last printed digit is no finer than a hundredth of the printed half-width.
           const step = Math.min(...numbers(format(estimate)).slice(0, 1).map(lastDigit));
           expect(step).toBeGreaterThanOrEqual(((high - low!) / 2) * 0.009);
@@ -89,11 +98,11 @@ describe("no value is printed more precisely than it is known", () => {
         const p = 10 ** x;
         const small = { mean: p, low: p * (1 - relative), high: p * (1 + relative), level: 0.95 };
         const estimate = isNearOne ? { ...small, mean: 1 - p, low: 1 - small.high, high: 1 - small.low } : small;
-        const [told, low, high] = numbers(share(estimate)).map(Number);
+        const [shown, low, high] = numbers(formatPercentEstimate(estimate)).map(Number);
         if (high === undefined) return;
-        expect(low).toBeLessThanOrEqual(told!);
-        expect(told!).toBeLessThanOrEqual(high);
-        expect(told).not.toBe(100);
+        expect(low).toBeLessThanOrEqual(shown!);
+        expect(shown!).toBeLessThanOrEqual(high);
+        expect(shown).not.toBe(100);
       }),
     );
   });

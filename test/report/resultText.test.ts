@@ -1,14 +1,14 @@
 import { describe, expect, it, test } from "vitest";
-import { briefText } from "../../src/report/run/briefText.js";
-import { resultText } from "../../src/report/run/resultText.js";
-import type { Result } from "../../src/results/result.js";
-import { answer, designOf } from "../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../src/study/method/ask.js";
-import { scenario } from "../scenario/catalogue.js";
-import { about, exact, missed, nothingSeen, simulated } from "./samples.js";
+import { formatRunResultSummary } from "../../src/report/run/briefText.js";
+import { formatRunResultDetails } from "../../src/report/run/resultText.js";
+import type { RunResult } from "../../src/results/result.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/ask.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
+import { estimateAround, exactResult, missedObjectivesResult, noOutageResult, simulatedResult } from "./samples.js";
 
-const PLAIN = { colour: false, width: 100 };
-const told = (result: Result) => resultText(result, PLAIN);
+const PLAIN = { color: false, width: 100 };
+const format = (result: RunResult) => formatRunResultDetails(result, PLAIN);
 
 /** Returns one section of a text, from its heading to the next blank line. */
 function section(text: string, heading: string): string {
@@ -17,17 +17,17 @@ function section(text: string, heading: string): string {
 }
 
 test("the detailed output begins with the modeled design and has its sections in reading order", () => {
-  const text = told(missed);
-  const places = ["active-passive: 1 active + 1 standby, 2 nodes", "warning:", "Objectives", "Figures", "Durations"]
+  const text = format(missedObjectivesResult);
+  const offsets = ["active-passive: 1 active + 1 standby, 2 nodes", "warning:", "Objectives", "Figures", "Durations"]
     .concat(["Causes of downtime", "Cost a year", "Assumed", "Not modelled", "Notes", "Made by"])
-    .map((words) => text.indexOf(words));
-  expect(places).not.toContain(-1);
-  expect(places).toEqual([...places].sort((a, b) => a - b));
+    .map((heading) => text.indexOf(heading));
+  expect(offsets).not.toContain(-1);
+  expect(offsets).toEqual([...offsets].sort((a, b) => a - b));
 });
 
 describe("objectives", () => {
   it("shows the verdict, target and result of each", () => {
-    expect(section(told(missed), "Objectives")).toBe(
+    expect(section(format(missedObjectivesResult), "Objectives")).toBe(
       [
         "Objectives",
         "  met     availability  asked 99.9%                          got 99.966% to 99.97%",
@@ -38,17 +38,17 @@ describe("objectives", () => {
     );
   });
   it("names the recovery time one could promise if there is no RTO", () => {
-    expect(told(simulated)).toContain("95 % of outages end within 1.25 min, 99 % within 1.5 h");
+    expect(format(simulatedResult)).toContain("95 % of outages end within 1.25 min, 99 % within 1.5 h");
   });
   it("promises no recovery time if no outage was observed", () => {
-    expect(told(nothingSeen)).toContain("none from this run, in which no outage was seen");
-    expect(told(exact)).toContain("the exact reading follows no single outages");
+    expect(format(noOutageResult)).toContain("none from this run, in which no outage was seen");
+    expect(format(exactResult)).toContain("the exact reading follows no single outages");
   });
 });
 
 describe("metrics", () => {
   it("are shown per service and combined, with confidence intervals", () => {
-    expect(section(told(simulated), "Figures").split("\n").slice(0, 7).join("\n")).toBe(
+    expect(section(format(simulatedResult), "Figures").split("\n").slice(0, 7).join("\n")).toBe(
       [
         "Figures  with 95 % intervals",
         "                       each service                 all 5 up",
@@ -62,22 +62,22 @@ describe("metrics", () => {
   });
   it("state how many services must be up", () => {
     const text = `architecture: n+1\nnodes: 3\nservice: {need: 1}\n`;
-    const found = designOf(scenario(text));
-    if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-    const result = answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "exact" });
-    expect(told(result)).toMatch(/each service +1 of 2 up/);
-    expect(briefText(result, PLAIN)).toMatch(/each service +1 of 2 up/);
+    const resolved = buildDesignFromScenario(parseValidScenario(text));
+    if ("validationErrors" in resolved) throw new Error(JSON.stringify(resolved.validationErrors));
+    const result = evaluateDesign(resolved.scenario, resolved.design, { ...DEFAULT_RUN_OPTIONS, method: "exact" });
+    expect(format(result)).toMatch(/each service +1 of 2 up/);
+    expect(formatRunResultSummary(result, PLAIN)).toMatch(/each service +1 of 2 up/);
   });
   it("are shown once if there is one service", () => {
-    expect(told(missed)).not.toContain("each service");
+    expect(format(missedObjectivesResult)).not.toContain("each service");
   });
   it("have no confidence interval if they are exact", () => {
-    expect(section(told(exact), "Figures")).not.toMatch(/–\d/);
+    expect(section(format(exactResult), "Figures")).not.toMatch(/–\d/);
   });
   it("say in their heading if distributions were approximated", () => {
     const note = (activity: string, by: string) =>
       `replaced: the lognormal law of ${activity} by ${by} with the same mean (--phases ${activity}=10 comes nearer)`;
-    const head = (...notes: string[]) => section(told({ ...exact, notes }), "Figures").split("\n")[0];
+    const head = (...notes: string[]) => section(format({ ...exactResult, notes }), "Figures").split("\n")[0];
     expect(head()).toBe("Figures  exact");
     expect(head(note("repair", "exponential"))).toBe("Figures  exact for exponential stand-ins of 1 law (Notes)");
     expect(head(note("repair", "exponential"), note("detect", "Erlang with 9 phases"))).toBe(
@@ -85,27 +85,27 @@ describe("metrics", () => {
     );
   });
   it("are shown as bounds if no event was observed", () => {
-    const figures = section(told(nothingSeen), "Figures");
-    expect(figures).toContain("availability         at least 99.99986 %");
-    expect(figures).toContain("none seen; at most 44 s");
+    const metrics = section(format(noOutageResult), "Figures");
+    expect(metrics).toContain("availability         at least 99.99986 %");
+    expect(metrics).toContain("none seen; at most 44 s");
   });
   it("are omitted if they are not modeled", () => {
-    expect(told(simulated)).not.toContain("not known");
-    expect(told(simulated)).not.toContain("two writers");
+    expect(format(simulatedResult)).not.toContain("not known");
+    expect(format(simulatedResult)).not.toContain("two writers");
   });
   it("show the range of downtime that the presets allow", () => {
-    expect(told(missed)).toContain("anything from 57.9 min to 8.59 h a year");
-    const alike = { ...missed, inputUncertainty: { low: 1.5e-5, high: 1.5000001e-5 } };
-    expect(told(alike)).not.toContain("anything from");
-    expect(briefText(alike, PLAIN)).not.toContain("anything from");
+    expect(format(missedObjectivesResult)).toContain("anything from 57.9 min to 8.59 h a year");
+    const alike = { ...missedObjectivesResult, inputUncertainty: { low: 1.5e-5, high: 1.5000001e-5 } };
+    expect(format(alike)).not.toContain("anything from");
+    expect(formatRunResultSummary(alike, PLAIN)).not.toContain("anything from");
   });
 });
 
 test('a yearly quantile of zero is shown as "no downtime", not as "none in this model"', () => {
   const zero = { mean: 0, low: 0, high: 0, level: 0.95 };
   const rare = { mean: 12, low: 0, high: 30, level: 0.95 };
-  const yearlyDowntime = { without: about(0.9), within: [], quantiles: { p50: zero, p95: zero, p99: rare } };
-  const years = section(told({ ...simulated, yearlyDowntime }), "Single years");
+  const yearlyDowntime = { without: estimateAround(0.9), within: [], quantiles: { p50: zero, p95: zero, p99: rare } };
+  const years = section(format({ ...simulatedResult, yearlyDowntime }), "Single years");
   expect(years).toContain("95 % of years within  no downtime\n");
   expect(years).toContain("99 % of years within  12 s (0–30)");
 });
@@ -113,7 +113,7 @@ test('a yearly quantile of zero is shown as "no downtime", not as "none in this 
 test("durations that are all zero are shown as 0 s, not as absent", () => {
   const zero = { mean: 0, low: 0, high: 0, level: 0.95 };
   const timeToDetect = { mean: zero, p5: zero, p50: zero, p95: zero, p99: zero, max: 0, count: 22_426 };
-  const durations = section(told({ ...simulated, timeToDetect }), "Durations");
+  const durations = section(format({ ...simulatedResult, timeToDetect }), "Durations");
   expect(durations).not.toContain("none in this model");
   expect(durations).toMatch(/^ {2}mean +0 s /m);
 });
@@ -121,7 +121,7 @@ test("durations that are all zero are shown as 0 s, not as absent", () => {
 describe("causes", () => {
   it("are sorted, with tiny ones merged", () => {
     expect(
-      section(told(simulated), "Causes")
+      section(format(simulatedResult), "Causes")
         .split("\n")
         .slice(1, 5)
         .map((line) => line.slice(0, 48).trimEnd()),
@@ -133,39 +133,44 @@ describe("causes", () => {
     ]);
   });
   it("are omitted if there was no downtime", () => {
-    expect(told(nothingSeen)).not.toContain("Causes");
+    expect(format(noOutageResult)).not.toContain("Causes");
   });
 });
 
 test("costs are totaled, and the cost of a bad year is shown", () => {
-  const cost = section(told(missed), "Cost");
+  const cost = section(format(missedObjectivesResult), "Cost");
   expect(cost).toContain("outages                    $52,600 (48,900–56,300)");
   expect(cost).toContain("1 year in 20 costs         $310,000 (280,000–340,000) or more");
-  expect(told(simulated)).toContain("not priced: say what they cost (--downtime-cost)");
+  expect(format(simulatedResult)).toContain("not priced: say what they cost (--downtime-cost)");
 });
 
 test("a seed with spaces is quoted in the replay command", () => {
-  expect(told(missed)).toContain("--seed 'a seed with blanks' --replications 1840");
-  expect(told(exact)).not.toContain("--seed");
+  expect(format(missedObjectivesResult)).toContain("--seed 'a seed with blanks' --replications 1840");
+  expect(format(exactResult)).not.toContain("--seed");
 });
 
 describe("for every sample result", () => {
-  const samples = Object.entries({ simulated, missed, exact, nothingSeen });
+  const samples = Object.entries({
+    simulated: simulatedResult,
+    missed: missedObjectivesResult,
+    exact: exactResult,
+    nothingSeen: noOutageResult,
+  });
   it.each(samples)("%s: never prints 100 %%, ± 0, NaN or infinity", (_, result) => {
-    expect(told(result)).not.toMatch(/(^|[^\d.])100(\.0*)? %|± 0|NaN|Infinity|undefined|null/m);
+    expect(format(result)).not.toMatch(/(^|[^\d.])100(\.0*)? %|± 0|NaN|Infinity|undefined|null/m);
   });
   it.each(samples)("%s: color adds escape codes and nothing else", (_, result) => {
-    const coloured = resultText(result, { ...PLAIN, colour: true });
-    expect(coloured).not.toBe(told(result));
+    const colored = formatRunResultDetails(result, { ...PLAIN, color: true });
+    expect(colored).not.toBe(format(result));
     expect(
-      coloured
+      colored
         .split("\u001b[")
         .map((part, i) => (i === 0 ? part : part.replace(/^\d+m/, "")))
         .join(""),
-    ).toBe(told(result));
+    ).toBe(format(result));
   });
   it.each(samples)("%s: prose stays within the width", (_, result) => {
-    const lines = resultText(result, { colour: false, width: 60 }).split("\n");
+    const lines = formatRunResultDetails(result, { color: false, width: 60 }).split("\n");
     const prose = lines.slice(lines.indexOf("Assumed"), lines.indexOf("Made by"));
     for (const line of prose) expect(line.length, line).toBeLessThanOrEqual(60);
   });

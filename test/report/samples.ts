@@ -1,25 +1,38 @@
-import { complement, exactly, nines, times, UNKNOWN } from "../../src/kernel/statistics/estimates.js";
-import { foundBy, toldOf } from "../../src/metrics/list.js";
-import { NOBODY } from "../../src/metrics/reader.js";
-import type { Estimate, Quantiles, Result } from "../../src/results/result.js";
+import {
+  complementEstimate,
+  exactEstimate,
+  scaleEstimate,
+  UNKNOWN_ESTIMATE,
+  unavailabilityToNines,
+} from "../../src/kernel/statistics/estimates.js";
+import { measureNonDerivedMetrics, withDerivedMetrics } from "../../src/metrics/list.js";
+import { EMPTY_SOLVER_RESULT_READER } from "../../src/metrics/reader.js";
+import type { DurationQuantiles, Estimate, RunResult } from "../../src/results/result.js";
 
 const YEAR = 8766 * 3600;
 
 /** Creates an estimate with a 95% confidence interval of ± `relative` times the mean. */
-export const about = (mean: number, relative = 0.07): Estimate => ({
+export const estimateAround = (mean: number, relative = 0.07): Estimate => ({
   mean,
   low: mean * (1 - relative),
   high: mean * (1 + relative),
   level: 0.95,
 });
 
-export const noneSeen = (high: number): Estimate => ({ mean: null, low: 0, high, level: 0.95 });
+export const unobservedEstimate = (high: number): Estimate => ({ mean: null, low: 0, high, level: 0.95 });
 
-const quantiles = (p5: number, p50: number, p95: number, p99: number, max: number, count: number): Quantiles => ({
-  mean: about(p50 * 1.2),
-  p5: about(p5, 0.02),
-  p50: about(p50, 0.02),
-  p95: about(p95, 0.03),
+const quantiles = (
+  p5: number,
+  p50: number,
+  p95: number,
+  p99: number,
+  max: number,
+  count: number,
+): DurationQuantiles => ({
+  mean: estimateAround(p50 * 1.2),
+  p5: estimateAround(p5, 0.02),
+  p50: estimateAround(p50, 0.02),
+  p95: estimateAround(p95, 0.03),
   p99: { mean: p99, low: p99 * 0.9, high: p99 * 1.2, level: 0.95 },
   max,
   count,
@@ -28,24 +41,24 @@ const quantiles = (p5: number, p50: number, p95: number, p99: number, max: numbe
 /** Returns the metrics that follow from the unavailability. */
 function fromUnavailability(each: Estimate, all: Estimate, services: number, outages: Estimate) {
   return {
-    availability: complement(all),
-    nines: nines(all),
+    availability: complementEstimate(all),
+    nines: unavailabilityToNines(all),
     unavailability: all,
-    downtimePerYear: times(all, YEAR),
-    downtimePerMonth: times(all, YEAR / 12),
-    outagesPerYear: times(outages, services),
+    downtimePerYear: scaleEstimate(all, YEAR),
+    downtimePerMonth: scaleEstimate(all, YEAR / 12),
+    outagesPerYear: scaleEstimate(outages, services),
     perService: {
       services,
       needed: services,
       unavailability: each,
-      downtimePerYear: times(each, YEAR),
+      downtimePerYear: scaleEstimate(each, YEAR),
       outagesPerYear: outages,
     },
   };
 }
 
 /** A simulated result for five services and a spare, without objectives. Each service is down 52.596 min a year. */
-export const simulated: Result = {
+export const simulatedResult: RunResult = {
   formatVersion: "1.0",
   scenario: "five services, one spare",
   architecture: "n+1",
@@ -59,22 +72,34 @@ export const simulated: Result = {
   cut: false,
   effectiveSampleSize: 1612.4,
   // Placeholder values for all other metrics.
-  ...toldOf(foundBy({ ...NOBODY, share: () => about(0.5), secondsOf: () => about(1), often: () => about(1) })),
-  ...fromUnavailability(about(1e-4), about(4.9e-4), 5, about(0.42)),
-  served: complement(about(1e-4)),
-  degraded: exactly(0),
+  ...withDerivedMetrics(
+    measureNonDerivedMetrics({
+      ...EMPTY_SOLVER_RESULT_READER,
+      share: () => estimateAround(0.5),
+      secondsPerYear: () => estimateAround(1),
+      frequency: () => estimateAround(1),
+    }),
+  ),
+  ...fromUnavailability(estimateAround(1e-4), estimateAround(4.9e-4), 5, estimateAround(0.42)),
+  served: complementEstimate(estimateAround(1e-4)),
+  degraded: exactEstimate(0),
   downtimeByPhase: {
-    detection: about(2_800),
-    failover: about(6_900),
-    manualRecovery: about(5_700, 0.2),
-    capacityLost: about(55, 0.6),
-    restart: about(20, 0.9),
+    detection: estimateAround(2_800),
+    failover: estimateAround(6_900),
+    manualRecovery: estimateAround(5_700, 0.2),
+    capacityLost: estimateAround(55, 0.6),
+    restart: estimateAround(20, 0.9),
   },
-  downtimeByOrigin: { hardware: about(4_000), os: about(8_000), application: about(3_400) },
-  planned: UNKNOWN,
-  unplanned: UNKNOWN,
-  mttf: about(14_900_000, 0.04),
-  mission: { horizon: 10 * YEAR, downtime: about(154_000), outages: about(20.9), unreliability: noneSeenFailure() },
+  downtimeByOrigin: { hardware: estimateAround(4_000), os: estimateAround(8_000), application: estimateAround(3_400) },
+  planned: UNKNOWN_ESTIMATE,
+  unplanned: UNKNOWN_ESTIMATE,
+  mttf: estimateAround(14_900_000, 0.04),
+  mission: {
+    horizon: 10 * YEAR,
+    downtime: estimateAround(154_000),
+    outages: estimateAround(20.9),
+    unreliability: almostCertain(),
+  },
   timeToDetect: quantiles(2.1, 2.5, 2.95, 2.99, 3, 38_000),
   timeToRecover: quantiles(11, 26, 66, 5_400, 41_000, 38_000),
   outageDuration: quantiles(13, 29, 75, 5_400, 41_000, 38_000),
@@ -83,8 +108,12 @@ export const simulated: Result = {
   promise: { rto95: 75, rto99: 5400 },
   objectives: [],
   warnings: [],
-  splitBrain: { incidentsPerYear: UNKNOWN, secondsPerYear: UNKNOWN },
-  figures: { nodesUp: about(5.991, 0.0001), slotsServed: complement(about(1e-4)), belowFull: about(4.9e-4) },
+  splitBrain: { incidentsPerYear: UNKNOWN_ESTIMATE, secondsPerYear: UNKNOWN_ESTIMATE },
+  figures: {
+    nodesUp: estimateAround(5.991, 0.0001),
+    slotsServed: complementEstimate(estimateAround(1e-4)),
+    belowFull: estimateAround(4.9e-4),
+  },
   notes: ["planned downtime and split-brain are not modelled: their figures are unknown, not zero"],
   settingChanges: [],
   assumptions: [
@@ -123,27 +152,27 @@ export const simulated: Result = {
 };
 
 /** Returns the probability estimate for an event seen in every replication: high, but not known to be certain. */
-function noneSeenFailure(): Estimate {
+function almostCertain(): Estimate {
   return { mean: null, low: 0.998, high: 1, level: 0.95 };
 }
 
 /** A result for a pair that misses its RTO, with priced outages. */
-export const missed: Result = {
-  ...simulated,
+export const missedObjectivesResult: RunResult = {
+  ...simulatedResult,
   scenario: "two-node database",
   architecture: "active-passive",
   nodes: 2,
   understood: "1 active + 1 standby",
   seed: "a seed with blanks",
-  ...fromUnavailability(about(3.2e-4), about(3.2e-4), 1, about(2.1)),
+  ...fromUnavailability(estimateAround(3.2e-4), estimateAround(3.2e-4), 1, estimateAround(2.1)),
   rto: {
     objective: 60,
     from: "disruption",
     at: null,
-    violationsPerYear: about(0.31, 0.1),
-    yearWithout: about(0.73, 0.03),
-    withinShare: about(0.852, 0.01),
-    kept: about(0.852, 0.01),
+    violationsPerYear: estimateAround(0.31, 0.1),
+    yearWithout: estimateAround(0.73, 0.03),
+    withinShare: estimateAround(0.852, 0.01),
+    kept: estimateAround(0.852, 0.01),
     verdict: "missed",
   },
   objectives: [
@@ -163,41 +192,46 @@ export const missed: Result = {
   ],
   inputUncertainty: { low: 1.1e-4, high: 9.8e-4 },
   cost: {
-    ...simulated.cost,
+    ...simulatedResult.cost,
     infrastructure: 9_520,
-    outage: about(52_600),
+    outage: estimateAround(52_600),
     total: { mean: 62_120, low: 58_438, high: 65_802, level: 0.95 },
-    total95: about(310_000, 0.1),
-    shortfall95: about(820_000, 0.2),
+    total95: estimateAround(310_000, 0.1),
+    shortfall95: estimateAround(820_000, 0.2),
     perMinuteDown: 5_000,
   },
 };
 
 /** An exact result for five services and a spare, without confidence intervals or outage durations. */
-export const exact: Result = {
-  ...simulated,
+export const exactResult: RunResult = {
+  ...simulatedResult,
   method: "exact",
   choice: { asked: "exact", why: "as asked", fellBack: false },
   effectiveSampleSize: null,
   replications: 0,
   simulatedYears: 0,
-  ...fromUnavailability(exactly(1.00274e-4), exactly(4.99e-4), 5, exactly(0.0312)),
-  served: exactly(1 - 1.00274e-4),
-  downtimeByPhase: { detection: exactly(3_000), failover: exactly(12_747) },
-  downtimeByOrigin: { hardware: exactly(15_747) },
-  mttf: exactly(14_912_000),
-  mission: { horizon: 10 * YEAR, downtime: exactly(157_000), outages: exactly(1.56), unreliability: exactly(0.79) },
+  ...fromUnavailability(exactEstimate(1.00274e-4), exactEstimate(4.99e-4), 5, exactEstimate(0.0312)),
+  served: exactEstimate(1 - 1.00274e-4),
+  downtimeByPhase: { detection: exactEstimate(3_000), failover: exactEstimate(12_747) },
+  downtimeByOrigin: { hardware: exactEstimate(15_747) },
+  mttf: exactEstimate(14_912_000),
+  mission: {
+    horizon: 10 * YEAR,
+    downtime: exactEstimate(157_000),
+    outages: exactEstimate(1.56),
+    unreliability: exactEstimate(0.79),
+  },
   timeToDetect: null,
   timeToRecover: null,
   outageDuration: null,
   promise: { rto95: null, rto99: null },
-  figures: { nodesUp: exactly(5.9912), slotsServed: exactly(1 - 1e-4), belowFull: exactly(4.99e-4) },
+  figures: { nodesUp: exactEstimate(5.9912), slotsServed: exactEstimate(1 - 1e-4), belowFull: exactEstimate(4.99e-4) },
   notes: ["the chain has 133 states after merging nodes that are alike"],
 };
 
 /** A result from a run too short to observe an outage. */
-export const nothingSeen: Result = {
-  ...simulated,
+export const noOutageResult: RunResult = {
+  ...simulatedResult,
   scenario: "nothing seen",
   architecture: "active-active",
   nodes: 3,
@@ -205,13 +239,18 @@ export const nothingSeen: Result = {
   replications: 100,
   simulatedYears: 1000,
   cut: true,
-  ...fromUnavailability(noneSeen(1.4e-6), noneSeen(1.4e-6), 1, noneSeen(0.003)),
-  served: complement(noneSeen(1.4e-6)),
-  degraded: about(2.3e-4),
+  ...fromUnavailability(unobservedEstimate(1.4e-6), unobservedEstimate(1.4e-6), 1, unobservedEstimate(0.003)),
+  served: complementEstimate(unobservedEstimate(1.4e-6)),
+  degraded: estimateAround(2.3e-4),
   downtimeByPhase: {},
   downtimeByOrigin: {},
   mttf: null,
-  mission: { horizon: 10 * YEAR, downtime: noneSeen(900), outages: noneSeen(0.03), unreliability: noneSeen(0.036) },
+  mission: {
+    horizon: 10 * YEAR,
+    downtime: unobservedEstimate(900),
+    outages: unobservedEstimate(0.03),
+    unreliability: unobservedEstimate(0.036),
+  },
   timeToDetect: null,
   timeToRecover: null,
   outageDuration: null,

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
-import { textStyle } from "../../src/cli/flags/outputFlags.js";
-import { fitted } from "../../src/report/format/tenSeconds.js";
+import { detectTerminalStyle } from "../../src/cli/flags/outputFlags.js";
+import { fitTableToWidth } from "../../src/report/format/tenSeconds.js";
 
 describe("a terminal", () => {
   const { columns } = process.stdout;
@@ -13,9 +13,9 @@ describe("a terminal", () => {
     [undefined, 100],
     [40, 40],
     [240, 100],
-  ])("that reports %s columns gets output %s columns wide", (given, width) => {
-    process.stdout.columns = given as number;
-    expect(textStyle().width).toBe(width);
+  ])("that reports %s columns gets output %s columns wide", (reported, width) => {
+    process.stdout.columns = reported as number;
+    expect(detectTerminalStyle().width).toBe(width);
   });
 });
 
@@ -27,7 +27,7 @@ describe("a table that is too wide", () => {
   ];
 
   it("truncates only its last column if that is enough", () => {
-    expect(fitted(rows, 80)).toEqual([
+    expect(fitTableToWidth(rows, 80)).toEqual([
       "     candidate                           infrastructure  down a year",
       "  →  active-passive/2/next-business-day  $14,120         3.62 min     the advice",
       "     single/1                            $5,280          15.35 min    no second…",
@@ -35,7 +35,7 @@ describe("a table that is too wide", () => {
   });
 
   it("becomes wrapped text if values would be cut off", () => {
-    expect(fitted(rows, 40)).toEqual([
+    expect(fitTableToWidth(rows, 40)).toEqual([
       "  → active-passive/2/next-business-day:",
       "    infrastructure $14,120, down a year",
       "    3.62 min",

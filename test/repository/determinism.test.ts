@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
-import { impurities } from "./impurities.js";
+import { findNondeterminism } from "./impurities.js";
 
 const src = resolve(import.meta.dirname, "../../src");
 const sources = readdirSync(src, { recursive: true, encoding: "utf8" })
@@ -42,7 +42,7 @@ describe("code below the command line does not depend on the date, the machine o
     ["the alphabet", "a.localeCompare(b);", "localeCompare", "locale"],
     ["Intl", 'new Intl.NumberFormat("de");', "Intl", "locale"],
   ])("detects %s: %s", (_, text, found, instead) => {
-    const seen = impurities(`\n${text}`);
+    const seen = findNondeterminism(`\n${text}`);
     expect(seen).toEqual([{ line: 2, found, instead: expect.stringContaining(instead) }]);
   });
 
@@ -55,7 +55,7 @@ describe("code below the command line does not depend on the date, the machine o
     ["members that share a name", "const o = { process: 1 }; o.process; interface I { Date: string; console(): void }"],
     ["packages", 'import { z } from "zod"; import { log } from "../kernel/maths.js";'],
   ])("allows %s", (_, text) => {
-    expect(impurities(text)).toEqual([]);
+    expect(findNondeterminism(text)).toEqual([]);
   });
 
   it("exempts only paths that match a file", () => {
@@ -65,7 +65,7 @@ describe("code below the command line does not depend on the date, the machine o
   it("holds in every file of the layers below src/cli", () => {
     expect(pure.length).toBeGreaterThan(30);
     const seen = pure.flatMap((file) =>
-      impurities(readFileSync(join(src, file), "utf8"), file).map(
+      findNondeterminism(readFileSync(join(src, file), "utf8"), file).map(
         ({ line, found, instead }) => `src/${file}:${line} ${found}: ${instead}`,
       ),
     );

@@ -6,7 +6,7 @@ const exactMath = new Set(
   "abs ceil clz32 floor fround imul max min round sign sqrt trunc E LN10 LN2 LOG10E LOG2E PI SQRT1_2 SQRT2".split(" "),
 );
 
-const insteadOfGlobal: Record<string, string> = {
+const GLOBAL_ADVICE: Record<string, string> = {
   Date: "take the time as an argument",
   performance: "count events; stopwatches live in src/cli",
   console: "return text and let src/cli print it",
@@ -16,7 +16,7 @@ const insteadOfGlobal: Record<string, string> = {
   Intl: "write the digits out: the locale belongs to the machine",
 };
 
-export interface Impurity {
+export interface Nondeterminism {
   readonly line: number;
   readonly found: string;
   readonly instead: string;
@@ -27,15 +27,15 @@ export interface Impurity {
  * clocks, the environment, the locale, and math that engines round differently. It reads the syntax tree, so comments
  * and strings do not count.
  */
-export function impurities(source: string, file = "source.ts"): Impurity[] {
+export function findNondeterminism(source: string, file = "source.ts"): Nondeterminism[] {
   const tree = ts.createSourceFile(file, source, ts.ScriptTarget.ES2022, true);
-  const found: Impurity[] = [];
+  const found: Nondeterminism[] = [];
   const note = (node: ts.Node, instead: string): void => {
     const { line } = tree.getLineAndCharacterOfPosition(node.getStart(tree));
     found.push({ line: line + 1, found: node.getText(tree), instead });
   };
   const visit = (node: ts.Node): void => {
-    const instead = insteadOf(node);
+    const instead = checkNode(node);
     if (instead !== undefined) note(node, instead);
     ts.forEachChild(node, visit);
   };
@@ -44,9 +44,9 @@ export function impurities(source: string, file = "source.ts"): Impurity[] {
 }
 
 /** Returns advice on what to write instead of this node, or undefined if the node is fine. */
-function insteadOf(node: ts.Node): string | undefined {
-  if (ts.isBinaryExpression(node)) return insteadOfPower(node);
-  if (ts.isIdentifier(node)) return insteadOfName(node);
+function checkNode(node: ts.Node): string | undefined {
+  if (ts.isBinaryExpression(node)) return checkPower(node);
+  if (ts.isIdentifier(node)) return checkName(node);
   if (ts.isStringLiteral(node) && isModuleName(node) && isBuiltin(node.text)) {
     return "take the data as an argument; node modules belong to src/cli";
   }
@@ -54,17 +54,17 @@ function insteadOf(node: ts.Node): string | undefined {
 }
 
 /** Allows literal integer exponents, which are exact where it matters. Negative ones are allowed only for base 2. */
-function insteadOfPower(node: ts.BinaryExpression): string | undefined {
+function checkPower(node: ts.BinaryExpression): string | undefined {
   const { AsteriskAsteriskToken, AsteriskAsteriskEqualsToken } = ts.SyntaxKind;
   const kind = node.operatorToken.kind;
   if (kind !== AsteriskAsteriskToken && kind !== AsteriskAsteriskEqualsToken) return undefined;
-  const whole = node.left.getText() === "2" ? /^-?\d+$/ : /^\d+$/;
-  return whole.test(node.right.getText())
+  const allowed = node.left.getText() === "2" ? /^-?\d+$/ : /^\d+$/;
+  return allowed.test(node.right.getText())
     ? undefined
     : "use pow of src/kernel/math/maths.ts: engines round ** differently";
 }
 
-function insteadOfName(node: ts.Identifier): string | undefined {
+function checkName(node: ts.Identifier): string | undefined {
   const { parent, text } = node;
   if (ts.isPropertyAccessExpression(parent) && parent.name === node) {
     if (/^toLocale|^localeCompare$/.test(text))
@@ -72,11 +72,11 @@ function insteadOfName(node: ts.Identifier): string | undefined {
     return undefined;
   }
   if (isMemberName(node)) return undefined;
-  if (text === "Math") return insteadOfMath(node);
-  return Object.hasOwn(insteadOfGlobal, text) ? insteadOfGlobal[text] : undefined;
+  if (text === "Math") return checkMath(node);
+  return Object.hasOwn(GLOBAL_ADVICE, text) ? GLOBAL_ADVICE[text] : undefined;
 }
 
-function insteadOfMath(node: ts.Identifier): string | undefined {
+function checkMath(node: ts.Identifier): string | undefined {
   const { parent } = node;
   if (!ts.isPropertyAccessExpression(parent)) return "write Math.name in full, so that this test can judge it";
   if (exactMath.has(parent.name.text)) return undefined;

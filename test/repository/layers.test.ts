@@ -26,16 +26,16 @@ function cruise(tree: string): Cruise {
 }
 
 /** The folders of src/cluster, lowest layer first. */
-const rooms = rules.flatMap(({ name }) => /^cluster-(\w+)-imports-down-only$/.exec(name)?.[1] ?? []);
+const clusterLayers = rules.flatMap(({ name }) => /^cluster-(\w+)-imports-down-only$/.exec(name)?.[1] ?? []);
 
 const INDEX = `export { a } from "./cli/a.js"; export { lib } from "./report/framed.js";`;
 
 /** One violation of each rule: the rule, the file that breaks it, and that file's text. */
 const planted: [rule: string, file: string, text: string][] = [
-  ...rooms.map((room, i): [string, string, string] => [
-    `cluster-${room}-imports-down-only`,
-    `cluster/${room}/up.ts`,
-    `export type { A } from "../${i + 1 < rooms.length ? `${rooms[i + 1]}/a` : "model"}.js";`,
+  ...clusterLayers.map((layer, i): [string, string, string] => [
+    `cluster-${layer}-imports-down-only`,
+    `cluster/${layer}/up.ts`,
+    `export type { A } from "../${i + 1 < clusterLayers.length ? `${clusterLayers[i + 1]}/a` : "model"}.js";`,
   ]),
   ["cluster-root-imports-types-only", "cluster/plant.ts", `export { a } from "./node/a.js";`],
   ["every-cluster-folder-in-a-layer", "cluster/strange.ts", `export type { A } from "./elsewhere/a.js";`],
@@ -76,7 +76,7 @@ const planted: [rule: string, file: string, text: string][] = [
   ["src-is-self-contained", "study/tested.ts", `export { a } from "../../test/a.js";`],
 ];
 
-const innocent: [file: string, text: string][] = [
+const validFiles: [file: string, text: string][] = [
   ["src/cluster/model.ts", "export type A = number;"],
   ...[
     "cluster",
@@ -92,8 +92,8 @@ const innocent: [file: string, text: string][] = [
     "cli",
     "elsewhere",
     "cluster/elsewhere",
-    ...rooms.map((room) => `cluster/${room}`),
-  ].map((floor): [string, string] => [`src/${floor}/a.ts`, `export type A = number; export const a = 1;`]),
+    ...clusterLayers.map((layer) => `cluster/${layer}`),
+  ].map((folder): [string, string] => [`src/${folder}/a.ts`, `export type A = number; export const a = 1;`]),
   ["src/study/ring2.ts", `import { one } from "./ring.js"; export const two = () => one;`],
   ["src/scenario/down.ts", `import { a } from "../architectures/a.js"; export const registered = a;`],
   [
@@ -111,7 +111,7 @@ describe("the layers of src", () => {
   describe("on a tree with one violation of each rule", () => {
     let seen: Cruise["summary"]["violations"];
     beforeAll(() => {
-      for (const [file, text] of [...planted.map(([, file, text]) => [`src/${file}`, text]), ...innocent]) {
+      for (const [file, text] of [...planted.map(([, file, text]) => [`src/${file}`, text]), ...validFiles]) {
         mkdirSync(dirname(join(tree, file)), { recursive: true });
         writeFileSync(join(tree, file), `${text}\n`);
       }

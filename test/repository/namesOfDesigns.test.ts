@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
-import { namesOfDesigns } from "./namesOfDesigns.js";
+import { findArchitectureNames } from "./namesOfDesigns.js";
 
 const src = resolve(import.meta.dirname, "../../src");
 const names = ARCHITECTURES.map(({ name }) => name);
@@ -18,11 +18,11 @@ describe("only src/architectures refers to architectures by name", () => {
     ["a key", 'const steps = { "warm-standby": ["scaleUp"] };', '"warm-standby"'],
     ["a template", "f(`n+m`);", "`n+m`"],
   ])("detects %s: %s", (_, text, found) => {
-    expect(namesOfDesigns(`\n${text}`, names)).toEqual([{ line: 2, found }]);
+    expect(findArchitectureNames(`\n${text}`, names)).toEqual([{ line: 2, found }]);
   });
 
   it("detects each name in a list", () => {
-    expect(namesOfDesigns('const ALONE = ["single", "backup-and-restore"];', names)).toHaveLength(2);
+    expect(findArchitectureNames('const ALONE = ["single", "backup-and-restore"];', names)).toHaveLength(2);
   });
 
   it.each([
@@ -32,7 +32,7 @@ describe("only src/architectures refers to architectures by name", () => {
     ["an example", 'throw inputProblem("--arch", "say what to look at", "--arch n+1");'],
     ["a comment", '/* "n+1" and "n+m" */ const a = 1;'],
   ])("allows %s: %s", (_, text) => {
-    expect(namesOfDesigns(text, names)).toEqual([]);
+    expect(findArchitectureNames(text, names)).toEqual([]);
   });
 
   it("holds in every other file of src", () => {
@@ -41,7 +41,7 @@ describe("only src/architectures refers to architectures by name", () => {
       .filter((file) => file.endsWith(".ts") && !file.startsWith("architectures/"));
     expect(files.length).toBeGreaterThan(300);
     const seen = files.flatMap((file) =>
-      namesOfDesigns(readFileSync(join(src, file), "utf8"), names, file).map(
+      findArchitectureNames(readFileSync(join(src, file), "utf8"), names, file).map(
         ({ line, found }) => `src/${file}:${line} knows ${found} by name: ${INSTEAD}`,
       ),
     );

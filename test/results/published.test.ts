@@ -1,27 +1,27 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, it, test } from "vitest";
-import { plan } from "../../src/planner/plan.js";
-import { ninesTable } from "../../src/report/nines.js";
-import { compareSchema } from "../../src/results/comparison.js";
-import { inJson, jsonSchema, jsonText } from "../../src/results/json.js";
-import { ninesSchema } from "../../src/results/nines.js";
-import { planSchema } from "../../src/results/plan.js";
-import { problemsJson, problemsSchema } from "../../src/results/problems.js";
-import { sweepSchema } from "../../src/results/sweep.js";
-import { verifySchema } from "../../src/results/verify.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
-import { designOf } from "../../src/study/answer.js";
-import { compare } from "../../src/study/compare/compare.js";
-import { sweep } from "../../src/study/compare/sweep.js";
-import { DEFAULT_ASK } from "../../src/study/method/ask.js";
-import { verifyScenario } from "../../src/study/verify/verifyScenario.js";
-import { catalogue, scenario } from "../scenario/catalogue.js";
+import { createPlan } from "../../src/planner/plan.js";
+import { buildNinesTable } from "../../src/report/nines.js";
+import { comparisonResultSchema } from "../../src/results/comparison.js";
+import { buildResultJsonSchema, createJsonFormatter, formatJson } from "../../src/results/json.js";
+import { ninesResultSchema } from "../../src/results/nines.js";
+import { planResultSchema } from "../../src/results/plan.js";
+import { checkResultSchema, formatProblemsJson } from "../../src/results/problems.js";
+import { sweepResultSchema } from "../../src/results/sweep.js";
+import { verifyResultSchema } from "../../src/results/verify.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
+import { buildDesignFromScenario } from "../../src/study/answer.js";
+import { compareDesigns } from "../../src/study/compare/compare.js";
+import { runParameterSweep } from "../../src/study/compare/sweep.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/ask.js";
+import { verifyScenarioExpectations } from "../../src/study/verify/verifyScenario.js";
+import { parseValidScenario, shippedCatalog } from "../scenario/catalogue.js";
 
-const planned = (text: string) => plan({ text, fileName: "s.yaml", catalogue });
-const contender = (text: string) => {
-  const fitted = designOf(scenario(text));
-  if ("complaints" in fitted) throw new Error("does not fit");
-  return fitted;
+const planned = (text: string) => createPlan({ text, fileName: "s.yaml", catalog: shippedCatalog });
+const resolveQuery = (text: string) => {
+  const resolved = buildDesignFromScenario(parseValidScenario(text));
+  if ("validationErrors" in resolved) throw new Error("does not fit");
+  return resolved;
 };
 const PAIR = [
   "architecture: active-passive",
@@ -33,22 +33,22 @@ const PAIR = [
 /** The JSON output of each command, produced as the command does. */
 const printed: Readonly<Record<string, readonly [schema: object, outputs: () => readonly string[]]>> = {
   plan: [
-    jsonSchema("plan", planSchema),
+    buildResultJsonSchema("plan", planResultSchema),
     () => {
       const few = "constraints: {repairContracts: [next-business-day], architectures: [single]}";
       return [
         `objectives: {availability: 99%}, downtimeCost: $1/min`,
         "objectives: {availability: 99.99999%}, budget: $1/y",
-      ].map((asked) => jsonText(planned(`needs: {${asked}, ${few}}`)));
+      ].map((input) => formatJson(planned(`needs: {${input}, ${few}}`)));
     },
   ],
   compare: [
-    jsonSchema("compare", compareSchema),
+    buildResultJsonSchema("compare", comparisonResultSchema),
     () =>
       (["exact", "crude"] as const).map((method) =>
-        inJson(compareSchema)(
-          compare([contender(PAIR), contender(PAIR.replace("active-passive", "single"))], {
-            ...DEFAULT_ASK,
+        createJsonFormatter(comparisonResultSchema)(
+          compareDesigns([resolveQuery(PAIR), resolveQuery(PAIR.replace("active-passive", "single"))], {
+            ...DEFAULT_RUN_OPTIONS,
             method,
             replications: 3,
           }),
@@ -56,36 +56,46 @@ const printed: Readonly<Record<string, readonly [schema: object, outputs: () => 
       ),
   ],
   sweep: [
-    jsonSchema("sweep", sweepSchema),
+    buildResultJsonSchema("sweep", sweepResultSchema),
     () => {
-      const questions = [contender(PAIR), { problems: [{ file: "s.yaml", path: "", message: "cannot be" }] }];
-      const ask = { ...DEFAULT_ASK, method: "crude", replications: 3, mttfEvents: 1000 } as const;
-      return [inJson(sweepSchema)(sweep([{ name: "nodes", values: ["2", "x"] }], questions, ask))];
+      const queries = [resolveQuery(PAIR), { problems: [{ file: "s.yaml", path: "", message: "cannot be" }] }];
+      const options = { ...DEFAULT_RUN_OPTIONS, method: "crude", replications: 3, mttfEvents: 1000 } as const;
+      return [
+        createJsonFormatter(sweepResultSchema)(
+          runParameterSweep([{ name: "nodes", values: ["2", "x"] }], queries, options),
+        ),
+      ];
     },
   ],
   verify: [
-    jsonSchema("verify", verifySchema),
+    buildResultJsonSchema("verify", verifyResultSchema),
     () => {
       const expected =
         "expect: [{figure: unavailability, value: 1}, {figure: mttf, value: 1h}, {figure: seed, equals: x}]";
-      const { scenario: asked, design } = contender(`${PAIR}\nhorizon: 1y\n${expected}`);
-      const checks = verifyScenario(asked, design, ["1"], { ...DEFAULT_ASK, replications: 3, mttfEvents: 1000 });
-      return [jsonText({ formatVersion: "1.0", files: [{ file: "s.yaml", checks }] })];
+      const { scenario: input, design } = resolveQuery(`${PAIR}\nhorizon: 1y\n${expected}`);
+      const checks = verifyScenarioExpectations(input, design, ["1"], {
+        ...DEFAULT_RUN_OPTIONS,
+        replications: 3,
+        mttfEvents: 1000,
+      });
+      return [formatJson({ formatVersion: "1.0", files: [{ file: "s.yaml", checks }] })];
     },
   ],
   nines: [
-    jsonSchema("nines", ninesSchema),
+    buildResultJsonSchema("nines", ninesResultSchema),
     () => [
-      inJson(ninesSchema)(ninesTable()),
-      inJson(ninesSchema)(ninesTable(0.999, { perSecond: 1, currency: "USD" })),
+      createJsonFormatter(ninesResultSchema)(buildNinesTable()),
+      createJsonFormatter(ninesResultSchema)(buildNinesTable(0.999, { perSecond: 1, currency: "USD" })),
     ],
   ],
   check: [
-    jsonSchema("check", problemsSchema),
+    buildResultJsonSchema("check", checkResultSchema),
     () => {
-      const read = readScenario("nodes: [x]\ntakeover: 2 huors\nnoodles: 3\na: [\n", "s.yaml", catalogue);
-      const other = readScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", catalogue);
-      return [read, other].map((one) => problemsJson("problems" in one ? one.problems : [])).concat(problemsJson([]));
+      const parsed = parseScenario("nodes: [x]\ntakeover: 2 huors\nnoodles: 3\na: [\n", "s.yaml", shippedCatalog);
+      const other = parseScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", shippedCatalog);
+      return [parsed, other]
+        .map((output) => formatProblemsJson("problems" in output ? output.problems : []))
+        .concat(formatProblemsJson([]));
     },
   ],
 };
@@ -94,7 +104,7 @@ describe.each(Object.entries(printed))("%s --json", (_, [schema, outputs]) => {
   it("matches its published schema, which rejects other documents", () => {
     const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(schema);
     const parsed = outputs().map((output) => JSON.parse(output) as object);
-    for (const one of parsed) expect(validate(one), JSON.stringify(validate.errors)).toBe(true);
+    for (const output of parsed) expect(validate(output), JSON.stringify(validate.errors)).toBe(true);
     expect(validate({ ...parsed[0], formatVersion: "2.0" })).toBe(false);
     const [key = ""] = Object.keys(parsed[0]!).slice(-1);
     expect(validate({ ...parsed[0], [key]: 1 }), key).toBe(false);
@@ -102,8 +112,8 @@ describe.each(Object.entries(printed))("%s --json", (_, [schema, outputs]) => {
 });
 
 test("a problem in JSON includes the offending value and a suggestion", () => {
-  const read = readScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", catalogue);
-  expect(JSON.parse(problemsJson("problems" in read ? read.problems : []))).toEqual({
+  const parsed = parseScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", shippedCatalog);
+  expect(JSON.parse(formatProblemsJson("problems" in parsed ? parsed.problems : []))).toEqual({
     formatVersion: "1.0",
     problems: [
       {

@@ -2,14 +2,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { expect, it } from "vitest";
-import { hasim } from "../cli/hasim.js";
+import { runHasim } from "../cli/hasim.js";
 
 const examples = readdirSync("scenarios")
   .map((name) => `scenarios/${name}`)
   .filter((file) => file.endsWith(".yaml") && /^expect:/m.test(readFileSync(file, "utf8")));
 
 it.each(examples)("%s meets its expectations", async (file) => {
-  const { stdout, code } = await hasim(["verify", resolve(file)]);
+  const { stdout, code } = await runHasim(["verify", resolve(file)]);
   expect(stdout).toMatch(/^ok /);
   expect(code).toBe(0);
 });

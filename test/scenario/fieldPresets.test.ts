@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { type Estimate, simulate, solve } from "../../src/index.js";
-import { lawOf } from "../../src/input/distributions/law.js";
-import { defaultsFrom } from "../../src/input/presets/defaults.js";
-import { catalogue } from "./catalogue.js";
+import { buildDistribution } from "../../src/input/distributions/law.js";
+import { createPresetDefaultsTracker } from "../../src/input/presets/defaults.js";
+import { shippedCatalog } from "./catalogue.js";
 
 const HOUR = 3600;
 const HOURS_PER_YEAR = 8766;
@@ -22,7 +22,7 @@ describe("GPU servers", () => {
   });
 
   it("are repaired within the recorded median of 33 hours half of the time", () => {
-    const repair = lawOf(defaultsFrom(catalogue).law("repair", "failures.gpu.repair"));
+    const repair = buildDistribution(createPresetDefaultsTracker(shippedCatalog).law("repair", "failures.gpu.repair"));
     expect(Math.exp(-repair.cumulativeHazard(32.6 * HOUR))).toBeCloseTo(0.5, 1);
   });
 

@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { ARCHITECTURES, architectureNamed } from "../../src/architectures/registry.js";
-import { ACTIVITIES } from "../../src/cluster/trace/lawNames.js";
-import { formatProblem } from "../../src/input/diagnostics/problem.js";
-import { OWN, ownLevels } from "../../src/metrics/own.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
+import { ARCHITECTURES, findArchitecture } from "../../src/architectures/registry.js";
+import { TIMED_ACTIVITY_NAMES } from "../../src/cluster/trace/lawNames.js";
+import { formatInputError } from "../../src/input/diagnostics/problem.js";
+import { DESIGN_SPECIFIC_METRICS, filterRewardsShownAsMetrics } from "../../src/metrics/own.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
 import type { Scenario } from "../../src/scenario/scenario.js";
-import { accountsOf } from "../../src/study/work/accounts.js";
+import { buildWorkloadTrackers } from "../../src/study/work/accounts.js";
 import fixture from "../fixtures/exactCases.json" with { type: "json" };
-import { catalogue } from "./catalogue.js";
+import { shippedCatalog } from "./catalogue.js";
 
 const root = new URL("../../scenarios/", import.meta.url);
 const files = readdirSync(root, { recursive: true, encoding: "utf8" })
@@ -19,53 +19,53 @@ const files = readdirSync(root, { recursive: true, encoding: "utf8" })
 const inFolder = (folder: string) => files.filter((file) => file.startsWith(`${folder}/`));
 const everyday = files.filter((file) => !file.includes("/"));
 
-const textOf = (file: string) => readFileSync(new URL(file, root), "utf8");
+const readText = (file: string) => readFileSync(new URL(file, root), "utf8");
 
-function scenarioIn(file: string): Scenario {
-  const read = readScenario(textOf(file), file, catalogue);
-  if ("problems" in read) throw new Error(read.problems.map(formatProblem).join("\n"));
+function loadScenario(file: string): Scenario {
+  const read = parseScenario(readText(file), file, shippedCatalog);
+  if ("problems" in read) throw new Error(read.problems.map(formatInputError).join("\n"));
   return read.scenario;
 }
 
 describe("every shipped scenario", () => {
   it.each(files)("%s parses without problems, and its architecture accepts it", (file) => {
-    const { architecture, spec, needs } = scenarioIn(file);
+    const { architecture, spec, needs } = loadScenario(file);
     if (file.startsWith("decisions/")) expect(needs).toBeDefined();
-    if (needs === undefined) expect(architectureNamed(architecture)?.complaints(spec)).toEqual([]);
+    if (needs === undefined) expect(findArchitecture(architecture)?.complaints(spec)).toEqual([]);
   });
 
   it("has only activities with a display name and a --phases name", () => {
     const models = files.flatMap((file) => {
-      const { architecture, spec, needs } = scenarioIn(file);
-      return needs ? [] : [architectureNamed(architecture)!.design(spec).model];
+      const { architecture, spec, needs } = loadScenario(file);
+      return needs ? [] : [findArchitecture(architecture)!.design(spec).model];
     });
     const names = new Set(models.flatMap(({ activities }) => activities.map(({ name }) => name)));
-    const untold = [...names].filter((name) => !ACTIVITIES.includes(name));
-    expect(untold, "say in src/cluster/trace/lawNames.ts what each of these is called").toEqual([]);
+    const unnamed = [...names].filter((name) => !TIMED_ACTIVITY_NAMES.includes(name));
+    expect(unnamed, "say in src/cluster/trace/lawNames.ts what each of these is called").toEqual([]);
   });
 
   it("has only metrics with a documented name and meaning", () => {
     const figures = files.flatMap((file) => {
-      const scenario = scenarioIn(file);
+      const scenario = loadScenario(file);
       if (scenario.needs) return [];
-      const design = architectureNamed(scenario.architecture)!.design(scenario.spec);
+      const design = findArchitecture(scenario.architecture)!.design(scenario.spec);
       return [
-        ...ownLevels(design.model.levels),
-        ...accountsOf(scenario, design).flatMap((account) => Object.keys(account.figures)),
+        ...filterRewardsShownAsMetrics(design.model.levels),
+        ...buildWorkloadTrackers(scenario, design).flatMap((account) => Object.keys(account.metrics)),
       ];
     });
-    const untold = [...new Set(figures)].filter((name) => !(name in OWN));
-    expect(untold, "say in src/metrics/own.ts what each of these is").toEqual([]);
+    const unnamed = [...new Set(figures)].filter((name) => !(name in DESIGN_SPECIFIC_METRICS));
+    expect(unnamed, "say in src/metrics/own.ts what each of these is").toEqual([]);
   });
 
   it.each(files)("%s starts with a comment on what it teaches, and has a title", (file) => {
-    const text = textOf(file);
+    const text = readText(file);
     expect(text).toMatch(/^# .+\n#\n# .+/);
     expect(text).toMatch(/^title: .+$/m);
   });
 
   it("covers every architecture", () => {
-    const shown = new Set(everyday.map((file) => scenarioIn(file).architecture));
+    const shown = new Set(everyday.map((file) => loadScenario(file).architecture));
     const missing = ARCHITECTURES.map(({ name }) => name).filter((name) => !shown.has(name));
     expect(missing, "give each of these a scenario in scenarios/ that teaches what it is for").toEqual([]);
     expect(everyday.length).toBeGreaterThanOrEqual(9);
@@ -99,12 +99,12 @@ describe("the reference scenarios", () => {
   it.each(Object.entries(fixture.cases))(
     "%s expects every metric that is known exactly",
     (name, { parameters, exact }) => {
-      const { expect: expected, horizon } = scenarioIn(`reference/${name}.yaml`);
+      const { expect: expected, horizon } = loadScenario(`reference/${name}.yaml`);
       expect(horizon).toBe(parameters.T * HOUR);
       expect(expected).toHaveLength(Object.keys(exact).length);
       for (const [symbol, value] of Object.entries(exact)) {
         const [figure, unit] = NAMES[symbol];
-        const entry = expected.find((one) => one.figure === figure);
+        const entry = expected.find((expectation) => expectation.figure === figure);
         expect(entry?.within, figure).toEqual({ relative: 1e-9 });
         expect(Math.abs((entry?.value ?? Number.NaN) / (value * unit) - 1), figure).toBeLessThan(1e-14);
       }
@@ -112,7 +112,8 @@ describe("the reference scenarios", () => {
   );
 
   it("include the closed forms, of which only the exponential ones constrain the exact solver", () => {
-    const within = (name: string) => scenarioIn(`reference/${name}.yaml`).expect.map((one) => one.within?.relative);
+    const within = (name: string) =>
+      loadScenario(`reference/${name}.yaml`).expect.map((expectation) => expectation.within?.relative);
     for (const standby of ["hot", "cold"]) {
       expect(within(`${standby}-exponential`)).toEqual([1e-9]);
       expect(within(`${standby}-deterministic`)).toEqual([undefined]);
@@ -122,23 +123,23 @@ describe("the reference scenarios", () => {
 
 describe("the decision scenarios", () => {
   it.each(inFolder("decisions"))("%s states the expected recommendation or obstacle", (file) => {
-    const figures = scenarioIn(file).expect.map(({ figure }) => figure);
+    const figures = loadScenario(file).expect.map(({ figure }) => figure);
     const advice = ["recommendation.strategy", "recommendation.candidate.architecture"];
     const obstacle = ["obstacle.relaxations.0.objective"];
     expect(figures).toEqual(expect.arrayContaining(figures[0]?.startsWith("obstacle") ? obstacle : advice));
   });
 
-  const documentOf = (file: string): Record<string, unknown> => parse(textOf(file));
+  const loadDocument = (file: string): Record<string, unknown> => parse(readText(file));
   /** Each scenario that is a variant of another, paired with that other. */
   const TWINS = inFolder("decisions").flatMap((file) => {
-    const [, other] = /^# Variant of ([\w-]+\.yaml) with one input changed/.exec(textOf(file)) ?? [];
+    const [, other] = /^# Variant of ([\w-]+\.yaml) with one input changed/.exec(readText(file)) ?? [];
     return other ? [[file, `decisions/${other}`] as const] : [];
   });
 
   it.each(TWINS)("%s and %s differ in exactly one input, and in the result", (twin, question) => {
-    const [one, other] = [documentOf(twin), documentOf(question)];
-    const asked = (document: object) => ({ ...document, title: null, expect: null });
-    expect(differences(asked(one), asked(other))).toBe(1);
+    const [one, other] = [loadDocument(twin), loadDocument(question)];
+    const inputs = (document: object) => ({ ...document, title: null, expect: null });
+    expect(countDifferences(inputs(one), inputs(other))).toBe(1);
     expect(one.expect).not.toEqual(other.expect);
   });
 
@@ -148,10 +149,10 @@ describe("the decision scenarios", () => {
 });
 
 /** Counts the differences between two documents. A part that only one has counts once. */
-function differences(one: unknown, other: unknown): number {
+function countDifferences(one: unknown, other: unknown): number {
   const isBlock = (part: unknown) => typeof part === "object" && part !== null;
   if (!isBlock(one) || !isBlock(other)) return one === other ? 0 : 1;
   const [these, those] = [one, other] as Record<string, unknown>[];
   const names = new Set([...Object.keys(these!), ...Object.keys(those!)]);
-  return [...names].reduce((sum, name) => sum + differences(these![name], those![name]), 0);
+  return [...names].reduce((sum, name) => sum + countDifferences(these![name], those![name]), 0);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { problems } from "./catalogue.js";
+import { listScenarioProblems } from "./catalogue.js";
 
 it.each([
   [
@@ -17,7 +17,7 @@ it.each([
     "needs: {services: [{name: shop}, {name: model, kind: training}]}",
     "needs.services[1].kind: is a job, and what else is asked for is a service",
   ],
-])("a plan rejects %s", (_, text, said) => expect(problems(text).join("\n")).toContain(said));
+])("a plan rejects %s", (_, text, message) => expect(listScenarioProblems(text).join("\n")).toContain(message));
 
 it.each([
   [
@@ -29,4 +29,4 @@ it.each([
     "how a second site takes over, which some designs have",
     "recovery: {declare: 30min}\nneeds: {objectives: {rto: {region: 2h}}}",
   ],
-])("a plan accepts %s", (_, text) => expect(problems(text)).toEqual([]));
+])("a plan accepts %s", (_, text) => expect(listScenarioProblems(text)).toEqual([]));

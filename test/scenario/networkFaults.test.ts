@@ -1,12 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { problems, scenario } from "./catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "./catalogue.js";
 
 const head = "architecture: quorum\nnodes: 5\n";
 const beats = "detection: {heartbeat: {every: 1s, misses: 3}}\n";
 const rooms = "racks: [{name: here, nodes: 3}, {name: there, nodes: 2}, {name: empty, nodes: 0}]";
 
 /** Returns the problems of a `network` section written after the heartbeat settings, on line 4. */
-const of = (network: string, more = beats) => problems(`${head}${more}network: {${network}}\n`);
+const networkProblems = (network: string, more = beats) =>
+  listScenarioProblems(`${head}${more}network: {${network}}\n`);
 
 describe("impossible partitions are rejected with a source location and a suggestion", () => {
   it.each([
@@ -51,30 +52,31 @@ describe("impossible partitions are rejected with a source location and a sugges
       ["network.partitions[0].nodes: leaves nobody on one of the two sides"],
     ],
     ["partitions: [{kind: split, nodes: [node-1], repare: 5min}]", ["network.partitions[0].repare: is not known"]],
-  ])("%s", (network, said) => {
-    const found = of(network);
-    expect(found).toHaveLength(said.length);
-    for (const [i, text] of said.entries()) expect(found[i]).toContain(text.split("is not known")[0]);
+  ])("%s", (network, expected) => {
+    const found = networkProblems(network);
+    expect(found).toHaveLength(expected.length);
+    for (const [i, text] of expected.entries()) expect(found[i]).toContain(text.split("is not known")[0]);
   });
 
   it("rejects a ring of 3 or 1,000 nodes, and a majority partition of 2", () => {
-    expect(problems(`architecture: quorum\nnodes: 3\nnetwork: {partitions: [{kind: ring}]}\n`)[0]).toContain(
-      "takes 4 to 300 nodes, not 3: on a smaller ring everybody reaches everybody (such as kind: one)",
-    );
-    expect(problems(`architecture: quorum\nnodes: 1000\nnetwork: {partitions: [{kind: ring}]}\n`)[0]).toContain(
-      "takes 4 to 300 nodes, not 1000",
-    );
-    expect(problems(`architecture: active-active\nnodes: 10000\nnetwork: {partitions: [{kind: majority}]}\n`)).toEqual(
-      [],
-    );
     expect(
-      problems(`architecture: active-passive\nnodes: 2\nnetwork: {partitions: [{kind: majority}]}\n`)[0],
+      listScenarioProblems(`architecture: quorum\nnodes: 3\nnetwork: {partitions: [{kind: ring}]}\n`)[0],
+    ).toContain("takes 4 to 300 nodes, not 3: on a smaller ring everybody reaches everybody (such as kind: one)");
+    expect(
+      listScenarioProblems(`architecture: quorum\nnodes: 1000\nnetwork: {partitions: [{kind: ring}]}\n`)[0],
+    ).toContain("takes 4 to 300 nodes, not 1000");
+    expect(
+      listScenarioProblems(`architecture: active-active\nnodes: 10000\nnetwork: {partitions: [{kind: majority}]}\n`),
+    ).toEqual([]);
+    expect(
+      listScenarioProblems(`architecture: active-passive\nnodes: 2\nnetwork: {partitions: [{kind: majority}]}\n`)[0],
     ).toContain("divides at least 3 nodes, not 2");
   });
 
   it("assigns sides by racks, by named nodes or by halves, and none for random partitions", () => {
     const sides = (partition: string) =>
-      scenario(`${head}network: {${rooms}, partitions: [${partition}]}\n`).spec.network!.partitions![0]!.sides;
+      parseValidScenario(`${head}network: {${rooms}, partitions: [${partition}]}\n`).spec.network!.partitions![0]!
+        .sides;
     expect(sides("{kind: split, between: [there, here]}")).toEqual([2, 2, 2, 1, 1]);
     expect(sides("{kind: one-way, nodes: [node-4]}")).toEqual([2, 2, 2, 1, 2]);
     expect(sides("{kind: bridge}")).toEqual([1, 1, 0, 2, 2]);
@@ -126,14 +128,14 @@ describe("rejects loss and latency that are impossible or have no effect", () =>
       beats,
       "network.jitter: stands beside a law of latency, which says it itself",
     ],
-  ])("%s", (network, more, said) => {
-    const found = of(network, more);
+  ])("%s", (network, more, expected) => {
+    const found = networkProblems(network, more);
     expect(found.length).toBeGreaterThan(0);
-    expect(found.join("\n")).toContain(said);
+    expect(found.join("\n")).toContain(expected);
   });
 
   it("in an experiment, only a partition may have a shape", () => {
-    const fault = (text: string) => problems(`${head}experiment: {faults: [{at: 1s, ${text}}]}\n`);
+    const fault = (text: string) => listScenarioProblems(`${head}experiment: {faults: [{at: 1s, ${text}}]}\n`);
     expect(fault("kind: freeze, shape: one-way")[0]).toContain("shape: belongs to partition, not to freeze");
     expect(fault("kind: partition, target: majorities-ring, shape: bridge")[0]).toContain(
       "a ring has a shape of its own",

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { formatProblem } from "../../src/input/diagnostics/problem.js";
-import { withOwnContracts } from "../../src/scenario/prices/ownContracts.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
-import { planOf } from "../planner/ask.js";
-import { catalogue } from "./catalogue.js";
+import { formatInputError } from "../../src/input/diagnostics/problem.js";
+import { withCustomRepairContracts } from "../../src/scenario/prices/ownContracts.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
+import { cachedPlan } from "../planner/ask.js";
+import { shippedCatalog } from "./catalogue.js";
 
-const read = (text) => readScenario(text, "s.yaml", catalogue);
-const problemsOf = (text) => read(text).problems.map(formatProblem);
+const read = (text) => parseScenario(text, "s.yaml", shippedCatalog);
+const listProblems = (text) => read(text).problems.map(formatInputError);
 
 describe("a custom repair contract", () => {
   it("has its own repair time and price, and inherits the rest", () => {
@@ -20,9 +20,9 @@ describe("a custom repair contract", () => {
   });
 
   it("overrides a preset of the same name", () => {
-    const own = withOwnContracts(catalogue, { repairContracts: { "four-hour": { price: "$5000/y" } } });
+    const own = withCustomRepairContracts(shippedCatalog, { repairContracts: { "four-hour": { price: "$5000/y" } } });
     expect(own.presets.get("repair.four-hour.price").value).toBe("$5000/y");
-    expect(own.presets.get("repair.four-hour.law")).toEqual(catalogue.presets.get("repair.four-hour.law"));
+    expect(own.presets.get("repair.four-hour.law")).toEqual(shippedCatalog.presets.get("repair.four-hour.law"));
   });
 
   it("is matched case-insensitively", () => {
@@ -32,19 +32,19 @@ describe("a custom repair contract", () => {
 
   it("is rejected if invalid, without follow-on errors", () => {
     const text = "architecture: single\nrepairContract: gold\nrepairContracts: {gold: {like: for-hour}}";
-    expect(problemsOf(text)).toEqual([
+    expect(listProblems(text)).toEqual([
       's.yaml:3:32 repairContracts.gold.like: "for-hour" is not one of four-hour, next-business-day, spare-on-shelf, cloud-replace, gold; try "four-hour"',
     ]);
     const unpriced = "architecture: single\nrepairContract: gold\nrepairContracts: {gold: {price: much}}";
-    expect(problemsOf(unpriced)).toEqual([expect.stringContaining('repairContracts.gold.price: "much" is not')]);
-    expect(problemsOf(unpriced.replace("single", "simple"))).toEqual([
+    expect(listProblems(unpriced)).toEqual([expect.stringContaining('repairContracts.gold.price: "much" is not')]);
+    expect(listProblems(unpriced.replace("single", "simple"))).toEqual([
       expect.stringContaining('architecture: "simple" is not one of'),
       expect.stringContaining('repairContracts.gold.price: "much" is not'),
     ]);
   });
 
   it("is recommended by a plan if it is the cheapest that meets the requirements", () => {
-    const plan = planOf(
+    const plan = cachedPlan(
       "repairContracts: {gold: {like: four-hour, price: $100/y}}\nneeds: {objectives: {availability: 99.99%}}",
     );
     expect(plan.recommendation.candidate).toMatchObject({ architecture: "single", repairContract: "gold" });

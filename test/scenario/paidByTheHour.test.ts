@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { scenario } from "./catalogue.js";
+import { parseValidScenario } from "./catalogue.js";
 
 const perHour = (staff: string) =>
   3600 *
-  scenario(`architecture: single\ndowntimeCost: {staff: {people: 25, idle: 60%, ${staff}}}`).downtimeCost!.perSecond;
+  parseValidScenario(`architecture: single\ndowntimeCost: {staff: {people: 25, idle: 60%, ${staff}}}`).downtimeCost!
+    .perSecond;
 
 /** 52 weeks of 40 h, as a fraction of all hours in a year. */
 const WORKED = 2080 / 8766;

@@ -1,26 +1,30 @@
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
-import { loadCatalogue } from "../../src/api/catalogue.js";
+import { loadPresetCatalog } from "../../src/api/catalogue.js";
 import { PLATFORMS } from "../../src/api/platforms.js";
-import { quotingPresets } from "../../src/input/presets/presets.js";
-import { type Platform, platformNamed } from "../../src/platforms/registry.js";
-import { defaultsOf, settingPaths, withDefaults } from "../../src/platforms/shared/settings/defaults.js";
-import { settingChangeText } from "../../src/platforms/shared/settings/findings.js";
-import { SETTINGS } from "../../src/platforms/shared/settings/written.js";
-import { protocolOf } from "../platforms/protocolOf.js";
-import { problems, scenario } from "./catalogue.js";
+import { expandPresetPlaceholders } from "../../src/input/presets/presets.js";
+import { getPlatform, type PlatformName } from "../../src/platforms/registry.js";
+import {
+  getPlatformDefaults,
+  listSettingPaths,
+  mergeSettingDefaults,
+} from "../../src/platforms/shared/settings/defaults.js";
+import { formatAdjustedSetting } from "../../src/platforms/shared/settings/findings.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/written.js";
+import { getProtocol } from "../platforms/protocolOf.js";
+import { listScenarioProblems, parseValidScenario } from "./catalogue.js";
 
-const platforms = Object.keys(PLATFORMS) as Platform[];
-const { presets } = loadCatalogue();
+const platforms = Object.keys(PLATFORMS) as PlatformName[];
+const { presets } = loadPresetCatalog();
 /** Returns the id of the preset that names the release from which a platform's defaults come. */
-const releaseOf = (platform: Platform) => `platforms.${platform}.release`;
-const presetsOf = (platform: Platform) =>
-  [...presets.values()].filter(({ id }) => id.startsWith(`platforms.${platform}.`) && id !== releaseOf(platform));
+const releaseId = (platform: PlatformName) => `platforms.${platform}.release`;
+const listPresets = (platform: PlatformName) =>
+  [...presets.values()].filter(({ id }) => id.startsWith(`platforms.${platform}.`) && id !== releaseId(platform));
 
 /** Returns a platform's presets as a scenario block, in the notation of their file. */
-function written(platform: Platform): object {
+function buildSettingsBlock(platform: PlatformName): object {
   const block: Record<string, Record<string, unknown>> = {};
-  for (const { id, value } of presetsOf(platform)) {
+  for (const { id, value } of listPresets(platform)) {
     const path = id.split(".").slice(2);
     if (path.length === 1) Object.assign(block, { [path[0]]: value });
     else block[path[0]] = { ...block[path[0]], [path[1]]: value };
@@ -29,22 +33,24 @@ function written(platform: Platform): object {
 }
 
 describe.each(platforms)("the platform %s", (platform) => {
-  const protocol = protocolOf(platform);
+  const platformWithDefaults = getProtocol(platform);
 
   it("has a preset for each setting, and for each one quoted in its descriptions", () => {
-    expect(settingPaths(protocol.defaults).length).toBe(presetsOf(platform).length);
-    expect(presets.get(releaseOf(platform))?.value).toMatch(/./);
-    const texts = JSON.stringify(z.toJSONSchema(SETTINGS[platform], { io: "input" }));
-    expect(quotingPresets(texts, loadCatalogue())).not.toMatch(/\{(default|platforms)/);
+    expect(listSettingPaths(platformWithDefaults.defaults).length).toBe(listPresets(platform).length);
+    expect(presets.get(releaseId(platform))?.value).toMatch(/./);
+    const texts = JSON.stringify(z.toJSONSchema(PLATFORM_SETTING_SCHEMAS[platform], { io: "input" }));
+    expect(expandPresetPlaceholders(texts, loadPresetCatalog())).not.toMatch(/\{(default|platforms)/);
   });
 
   it("accepts each of its faults, with defaults explicit or omitted", () => {
-    for (const fault of protocol.faults) {
-      const asked = { platform, fault };
-      const bare = scenario(JSON.stringify({ drill: asked })).drill;
-      expect(bare).toMatchObject({ ...asked, trials: 1000, settings: protocol.defaults, alone: true });
-      const full = scenario(JSON.stringify({ drill: { ...asked, settings: written(platform) } })).drill;
-      expect(full?.settings).toEqual(protocol.defaults);
+    for (const fault of platformWithDefaults.faults) {
+      const request = { platform, fault };
+      const bare = parseValidScenario(JSON.stringify({ drill: request })).drill;
+      expect(bare).toMatchObject({ ...request, trials: 1000, settings: platformWithDefaults.defaults, alone: true });
+      const full = parseValidScenario(
+        JSON.stringify({ drill: { ...request, settings: buildSettingsBlock(platform) } }),
+      ).drill;
+      expect(full?.settings).toEqual(platformWithDefaults.defaults);
     }
   });
 });
@@ -55,11 +61,11 @@ it("every platform preset belongs to an existing platform", () => {
 });
 
 it("a platform's aliases are accepted wherever it can be named", () => {
-  for (const { name, otherNames = [], faults } of platforms.map(platformNamed)) {
+  for (const { name, otherNames = [], faults } of platforms.map(getPlatform)) {
     for (const other of otherNames) {
-      expect(scenario(`drill: {platform: ${other}, fault: ${faults[0]}}`).drill?.platform).toBe(name);
-      expect(scenario(`architecture: active-passive\nplatform: ${other}`).platform?.name).toBe(name);
-      const { needs } = scenario(`needs: {constraints: {platforms: [${other.toUpperCase()}]}}`);
+      expect(parseValidScenario(`drill: {platform: ${other}, fault: ${faults[0]}}`).drill?.platform).toBe(name);
+      expect(parseValidScenario(`architecture: active-passive\nplatform: ${other}`).platform?.name).toBe(name);
+      const { needs } = parseValidScenario(`needs: {constraints: {platforms: [${other.toUpperCase()}]}}`);
       expect(needs?.constraints?.platforms).toEqual([name]);
     }
   }
@@ -67,22 +73,24 @@ it("a platform's aliases are accepted wherever it can be named", () => {
 
 it("presets that do not match the settings are reported with their file", () => {
   const without = new Map([...presets].filter(([id]) => id !== "platforms.etcd.election"));
-  expect(() => defaultsOf("etcd", { presets: without })).toThrow(
+  expect(() => getPlatformDefaults("etcd", { presets: without })).toThrow(
     "models/platforms/etcd.yaml: platforms.etcd.election is missing",
   );
   const misspelt = new Map([
     ...presets,
     ["x", { ...presets.get("platforms.etcd.election")!, id: "platforms.etcd.elektion" }],
   ]);
-  expect(() => defaultsOf("etcd", { presets: misspelt })).toThrow(/etcd\.yaml: platforms\.etcd\.elektion unknown key/);
+  expect(() => getPlatformDefaults("etcd", { presets: misspelt })).toThrow(
+    /etcd\.yaml: platforms\.etcd\.elektion unknown key/,
+  );
 });
 
 it("a given setting overrides only its own default, also in a nested block", () => {
   const { defaults } = PLATFORMS.pacemaker;
   const changed = { ...defaults, ring: { ...defaults.ring, token: 1 } };
-  expect(withDefaults(defaults, { ring: { token: 1 } })).toEqual(changed);
+  expect(mergeSettingDefaults(defaults, { ring: { token: 1 } })).toEqual(changed);
   const text = "drill: {platform: pacemaker, fault: kill, settings: {ring: {token: 1s}}}";
-  expect(scenario(text).drill?.settings).toEqual(changed);
+  expect(parseValidScenario(text).drill?.settings).toEqual(changed);
 });
 
 describe("settings that the software rewrites", () => {
@@ -90,7 +98,7 @@ describe("settings that the software rewrites", () => {
   const used = { ttl: 20, loopWait: 1, retryTimeout: 3 };
 
   it("take effect in a drill, and are reported", () => {
-    const { drill } = scenario(`drill: {platform: patroni, fault: kill, settings: ${patroni}}`);
+    const { drill } = parseValidScenario(`drill: {platform: patroni, fault: kill, settings: ${patroni}}`);
     expect(drill?.settings).toMatchObject(used);
     expect(drill?.changes.map(({ name, given, used: now }) => [name, given, now])).toEqual([
       ["retryTimeout", 0, 3],
@@ -99,26 +107,28 @@ describe("settings that the software rewrites", () => {
   });
 
   it("take effect in a long-run simulation, and are reported", () => {
-    const { platform } = scenario(`architecture: active-passive\nplatform: {name: patroni, settings: ${patroni}}`);
+    const { platform } = parseValidScenario(
+      `architecture: active-passive\nplatform: {name: patroni, settings: ${patroni}}`,
+    );
     expect(platform?.settings).toMatchObject(used);
-    expect(platform?.changes.map(settingChangeText)[1]).toMatch(
+    expect(platform?.changes.map(formatAdjustedSetting)[1]).toMatch(
       /^ttl 1s is used as 20s: ttl cannot be less than 20 s \(Patroni 3\.2/,
     );
   });
 
   it("a transient fault has an optional duration", () => {
-    expect(scenario("drill: {platform: patroni, fault: dcsCut, for: 14.8s}").drill?.lasts).toBe(14.8);
-    expect(scenario("drill: {platform: patroni, fault: dcsCut}").drill?.lasts).toBeUndefined();
+    expect(parseValidScenario("drill: {platform: patroni, fault: dcsCut, for: 14.8s}").drill?.lasts).toBe(14.8);
+    expect(parseValidScenario("drill: {platform: patroni, fault: dcsCut}").drill?.lasts).toBeUndefined();
   });
 
   it("a failure mode cannot map to a fault that affects no node", () => {
     const text = "architecture: active-passive\nplatform: {name: patroni, faults: {os: dcsCut}}";
-    expect(problems(text)[0]).toContain('"dcsCut" is not one of kill, stop');
+    expect(listScenarioProblems(text)[0]).toContain('"dcsCut" is not one of kill, stop');
   });
 });
 
 describe("an invalid drill", () => {
-  const drill = (text: string) => problems(`drill: {${text}}`);
+  const drill = (text: string) => listScenarioProblems(`drill: {${text}}`);
   const cases: [text: string, says: string][] = [
     ["platform: etdc, fault: kill", 'x.yaml:1:19 drill.platform: "etdc" is not one of etcd, consul, zookeeper'],
     ["fault: kill", "drill.platform: is missing: one of etcd,"],
@@ -181,23 +191,27 @@ describe("an invalid drill", () => {
       'drill.thresholds[0]: "ttr below 3s" is not a threshold',
     ],
   ];
-  it.each(cases)("%s", (text, says) => {
+  it.each(cases)("%s", (text, message) => {
     expect(drill(text)).toHaveLength(1);
-    expect(drill(text)[0]).toContain(says);
+    expect(drill(text)[0]).toContain(message);
   });
 
   it("may count recovery only from the fault", () => {
     const text = "drill: {platform: etcd, fault: kill}\nobjectives: {rto: 5s, rtoFrom: declaration}";
-    expect(problems(text)[0]).toMatch(/^x\.yaml:2:\d+ objectives\.rtoFrom: a drill counts recovery from the fault/);
+    expect(listScenarioProblems(text)[0]).toMatch(
+      /^x\.yaml:2:\d+ objectives\.rtoFrom: a drill counts recovery from the fault/,
+    );
   });
 });
 
 it("ttrClients is available for a platform drill but not for a cluster experiment", () => {
   const drill = "drill: {platform: etcd, fault: kill, thresholds: [ttrClients p95 < 3s]}";
-  expect(problems(drill)).toEqual([]);
+  expect(listScenarioProblems(drill)).toEqual([]);
   const experiment = `architecture: active-passive
 experiment: {faults: [{at: 1min, kind: kill, target: primary}], lasts: 10min, thresholds: [ttrClients p95 < 3s]}`;
-  expect(problems(experiment)).toEqual([expect.stringContaining("ttrClients belongs to a fault on a platform")]);
+  expect(listScenarioProblems(experiment)).toEqual([
+    expect.stringContaining("ttrClients belongs to a fault on a platform"),
+  ]);
 });
 
 it.each([
@@ -205,11 +219,11 @@ it.each([
   ["{retry: 2s, retryMost: 1s}", "clients.retry (2 s) exceeds clients.retryMost (1 s)"],
   ["{rety: 2s}", 'clients.rety: unknown key; try "retry"'],
   ["{jitter: 300%}", "clients.jitter"],
-])("rejects invalid client settings: %s", (clients, says) => {
+])("rejects invalid client settings: %s", (clients, message) => {
   for (const block of [
     "architecture: active-passive\nplatform: {name: etcd,",
     "drill: {platform: etcd, fault: kill,",
   ]) {
-    expect(problems(`${block} settings: {clients: ${clients}}}`).join("\n")).toContain(says);
+    expect(listScenarioProblems(`${block} settings: {clients: ${clients}}}`).join("\n")).toContain(message);
   }
 });

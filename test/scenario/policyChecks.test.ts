@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { problems, scenario } from "./catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "./catalogue.js";
 
 const text = (nodes: number, quorum: string, more = "", architecture = "active-passive") =>
   `architecture: ${architecture}\nnodes: ${nodes}\n${more}quorum: {policy: votequorum, ${quorum}}\n`;
@@ -26,14 +26,14 @@ describe("incompatible Corosync options", () => {
     ["witness: node", 2, "quorum.witness: is for policy: majority or dynamic"],
     ["tieBreaker: rack", 2, "quorum.tieBreaker: is a rack, for policy: majority"],
   ])("%s", (quorum, nodes, message) => {
-    const found = problems(text(nodes, quorum));
+    const found = listScenarioProblems(text(nodes, quorum));
     expect(found).toHaveLength(1);
     expect(found[0]).toMatch(/^x\.yaml:3:/);
     expect(found[0]).toContain(message);
   });
 
   it("every votequorum option is rejected under another policy", () => {
-    const found = problems(
+    const found = listScenarioProblems(
       "architecture: active-passive\nquorum: {twoNode: true, waitForAll: true, device: lms, lastManStanding: true}\n",
     );
     expect(found).toHaveLength(4);
@@ -42,18 +42,20 @@ describe("incompatible Corosync options", () => {
 
   it("lastManStanding requires one vote per node", () => {
     const racks = "network: {racks: [{name: a, nodes: 1, votes: 2}, {name: b, nodes: 2}]}\n";
-    expect(problems(text(3, "lastManStanding: true", racks)).join()).toContain("needs one vote a node");
+    expect(listScenarioProblems(text(3, "lastManStanding: true", racks)).join()).toContain("needs one vote a node");
   });
 
   it("votequorum is limited to 384 nodes", () => {
-    expect(problems(text(385, "waitForAll: true", "", "n+1")).join()).toContain(
+    expect(listScenarioProblems(text(385, "waitForAll: true", "", "n+1")).join()).toContain(
       "quorum.policy: counts up to 384 nodes",
     );
-    expect(problems(text(384, "waitForAll: true", "", "n+1"))).toEqual([]);
+    expect(listScenarioProblems(text(384, "waitForAll: true", "", "n+1"))).toEqual([]);
   });
 
   it("the quorum architecture rejects votequorum, as it needs a majority for every write", () => {
-    expect(problems(text(3, "waitForAll: true", "", "quorum")).join()).toContain("need a majority for every write");
+    expect(listScenarioProblems(text(3, "waitForAll: true", "", "quorum")).join()).toContain(
+      "need a majority for every write",
+    );
   });
 });
 
@@ -72,32 +74,32 @@ describe("options that are meaningless with dynamic quorum", () => {
     ["architecture: quorum\nquorum: dynamic\n", "2:9 quorum: dynamic counts for a cluster whose nodes serve"],
     [`${head}quorum: {policy: dynamic, twoNode: true}\n`, "is an option of corosync"],
   ])("%s", (text, message) => {
-    const found = problems(text);
+    const found = listScenarioProblems(text);
     expect(found).toHaveLength(1);
     expect(found[0]).toContain(message);
   });
 });
 
 describe("a votequorum policy", () => {
-  const quorumOf = (nodes: number, quorum: string) => scenario(text(nodes, quorum)).spec.quorum!;
+  const parseQuorum = (nodes: number, quorum: string) => parseValidScenario(text(nodes, quorum)).spec.quorum!;
 
   it("converts node names, counted from 1, to indexes counted from 0", () => {
-    expect(quorumOf(4, "autoTieBreaker: [node-3, node-1]").votequorum!.autoTieBreaker).toEqual([2, 0]);
-    expect(quorumOf(4, "autoTieBreaker: node-2").votequorum!.autoTieBreaker).toEqual([1]);
+    expect(parseQuorum(4, "autoTieBreaker: [node-3, node-1]").votequorum!.autoTieBreaker).toEqual([2, 0]);
+    expect(parseQuorum(4, "autoTieBreaker: node-2").votequorum!.autoTieBreaker).toEqual([1]);
   });
 
   it("includes the votes of its device, which fails like a witness of its kind", () => {
-    const { votequorum, witness } = quorumOf(4, "device: {algorithm: lms, kind: cloud, tieBreaker: highest}");
+    const { votequorum, witness } = parseQuorum(4, "device: {algorithm: lms, kind: cloud, tieBreaker: highest}");
     expect(votequorum!.device).toEqual({ algorithm: "lms", tieBreaker: "highest" });
     expect(witness).toMatchObject({ votes: 3, life: { mean: 180 * 86400 } });
-    expect(quorumOf(4, "device: ffsplit").witness!.votes).toBe(1);
+    expect(parseQuorum(4, "device: ffsplit").witness!.votes).toBe(1);
   });
 
   it("defaults to Corosync's last-man-standing window, and lists it as an assumption", () => {
-    const read = scenario(text(4, "lastManStanding: true"));
+    const read = parseValidScenario(text(4, "lastManStanding: true"));
     expect(read.spec.quorum!.votequorum!.window.mean).toBe(10);
     expect(read.assumptions.map(({ preset }) => preset)).toContain("quorum.lastManStandingWindow");
-    expect(scenario(text(4, "waitForAll: true")).assumptions.map(({ preset }) => preset)).not.toContain(
+    expect(parseValidScenario(text(4, "waitForAll: true")).assumptions.map(({ preset }) => preset)).not.toContain(
       "quorum.lastManStandingWindow",
     );
   });

@@ -1,26 +1,31 @@
 import { describe, expect, test } from "vitest";
-import { defaultsFrom } from "../../src/input/presets/defaults.js";
-import { namesUnder, presetText, readCatalogue, withPreset } from "../../src/input/presets/presets.js";
-import { readYaml } from "../../src/input/yaml/yamlText.js";
-import { priceListOf, priceOf } from "../../src/scenario/prices/prices.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
-import { catalogue } from "./catalogue.js";
+import { createPresetDefaultsTracker } from "../../src/input/presets/defaults.js";
+import {
+  formatPresetValue,
+  listPresetNames,
+  overridePreset,
+  parsePresetCatalog,
+} from "../../src/input/presets/presets.js";
+import { parseYaml } from "../../src/input/yaml/yamlText.js";
+import { presetToPrice, resolvePriceList } from "../../src/scenario/prices/prices.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
+import { shippedCatalog } from "./catalogue.js";
 
-const ids = [...catalogue.presets.keys()];
+const ids = [...shippedCatalog.presets.keys()];
 
 describe("the shipped presets", () => {
   test("each has a source and a grade", () => {
     expect(ids.length).toBeGreaterThan(40);
-    for (const { source, grade } of catalogue.presets.values()) {
+    for (const { source, grade } of shippedCatalog.presets.values()) {
       expect(source.length).toBeGreaterThan(5);
       expect(["measured", "vendor", "assumed"]).toContain(grade);
     }
   });
 
   test("there are four repair contracts, each with a repair distribution and crews", () => {
-    const contracts = namesUnder(catalogue, "repair");
+    const contracts = listPresetNames(shippedCatalog, "repair");
     expect(contracts).toEqual(["four-hour", "next-business-day", "spare-on-shelf", "cloud-replace"]);
-    const defaults = defaultsFrom(catalogue);
+    const defaults = createPresetDefaultsTracker(shippedCatalog);
     for (const name of contracts) {
       expect(defaults.law("repair", `repair.${name}.law`)).toBeDefined();
       expect(defaults.crews("crews", `repair.${name}.crews`)).toBeGreaterThanOrEqual(1);
@@ -28,10 +33,11 @@ describe("the shipped presets", () => {
   });
 
   test("prices are valid, in one currency per list, and within their range", () => {
-    for (const list of namesUnder(catalogue, "prices")) expect(priceListOf(catalogue, list).currency).toBe("USD");
-    for (const preset of catalogue.presets.values()) {
+    for (const list of listPresetNames(shippedCatalog, "prices"))
+      expect(resolvePriceList(shippedCatalog, list).currency).toBe("USD");
+    for (const preset of shippedCatalog.presets.values()) {
       if (!/^prices|\.price$/.test(preset.id)) continue;
-      const at = (value: unknown) => priceOf({ ...preset, value }).amount;
+      const at = (value: unknown) => presetToPrice({ ...preset, value }).amount;
       const { value, low = value, high = value } = preset;
       expect(at(low) <= at(value) && at(value) <= at(high), preset.id).toBe(true);
     }
@@ -40,7 +46,7 @@ describe("the shipped presets", () => {
   // `low` and `high` are parsed only when a default is described, so a typo in one would otherwise surface only for a
   // user.
   test.each(ids.filter((id) => !/^prices|\.price$/.test(id)))("%s works at its low and its high", (id) => {
-    const { low, high } = catalogue.presets.get(id) ?? {};
+    const { low, high } = shippedCatalog.presets.get(id) ?? {};
     const text = `architecture: n+1
 nodes: 6
 standby: {latent: ${id === "standby.latent" ? "5%" : "10%"}}
@@ -52,7 +58,7 @@ repairContract: ${id.startsWith("repair.") ? id.split(".")[1] : "four-hour"}
 `;
     for (const end of [low, high]) {
       if (end === undefined) continue;
-      expect(readScenario(text, "x.yaml", withPreset(catalogue, id, end))).toHaveProperty("scenario");
+      expect(parseScenario(text, "x.yaml", overridePreset(shippedCatalog, id, end))).toHaveProperty("scenario");
     }
   });
 
@@ -82,9 +88,9 @@ commonCause: {}
 node: {failures: {gray: {}, flapping: {}}}
 recovery: {steps: [${STEPS.map((name) => `{name: ${name}}`).join(", ")}], tests: {every: 90d}}
 `;
-    const { value, low = value, high = value } = catalogue.presets.get(id) ?? {};
+    const { value, low = value, high = value } = shippedCatalog.presets.get(id) ?? {};
     for (const end of [value, low, high]) {
-      const read = readScenario(text, "x.yaml", withPreset(catalogue, id, end));
+      const read = parseScenario(text, "x.yaml", overridePreset(shippedCatalog, id, end));
       expect(read).toHaveProperty("scenario");
       const { assumptions } = "scenario" in read ? read.scenario : { assumptions: [] };
       expect(assumptions.map(({ preset }) => preset)).toContain(id);
@@ -96,16 +102,16 @@ describe("replication presets", () => {
   test.each(ids.filter((id) => id.startsWith("replication.")))(
     "%s is valid at its value, its low and its high",
     (id) => {
-      const { value, low = value, high = value } = catalogue.presets.get(id) ?? {};
+      const { value, low = value, high = value } = shippedCatalog.presets.get(id) ?? {};
       const text = `architecture: active-passive\nnodes: 2\nreplication: {mode: ${id.split(".")[1]}}`;
       for (const end of [value, low, high])
-        expect(readScenario(text, "x.yaml", withPreset(catalogue, id, end))).toHaveProperty("scenario");
+        expect(parseScenario(text, "x.yaml", overridePreset(shippedCatalog, id, end))).toHaveProperty("scenario");
     },
   );
 });
 
 describe("invalid presets", () => {
-  const read = (text: string) => () => readCatalogue([{ name: "models/x.yaml", text }]);
+  const read = (text: string) => () => parsePresetCatalog([{ name: "models/x.yaml", text }]);
   test.each([
     ["no source", "a: {b: {value: 1, grade: assumed}}", "models/x.yaml:1:8 a.b.source: is missing"],
     [
@@ -139,17 +145,17 @@ describe("invalid presets", () => {
   ])("%s is rejected with its source location", (_, text, expected) => expect(read(text)).toThrow(expected));
 
   test("the error for a missing preset names it", () => {
-    expect(() => defaultsFrom(readCatalogue([])).law("takeover", "operations.takeover")).toThrow(
+    expect(() => createPresetDefaultsTracker(parsePresetCatalog([])).law("takeover", "operations.takeover")).toThrow(
       'the presets lack "operations.takeover"',
     );
-    expect(() => withPreset(catalogue, "operations.takover", "1s")).toThrow('no preset "operations.takover"');
+    expect(() => overridePreset(shippedCatalog, "operations.takover", "1s")).toThrow('no preset "operations.takover"');
   });
 });
 
 test("every preset is formatted so that it can be pasted into a scenario", () => {
-  for (const { id, value, low, high } of catalogue.presets.values()) {
+  for (const { id, value, low, high } of shippedCatalog.presets.values()) {
     for (const shown of [value, low, high]) {
-      if (shown !== undefined) expect(readYaml(presetText(shown), id).data, id).toEqual(shown);
+      if (shown !== undefined) expect(parseYaml(formatPresetValue(shown), id).data, id).toEqual(shown);
     }
   }
 });

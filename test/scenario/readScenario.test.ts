@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { withPreset } from "../../src/input/presets/presets.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
-import { catalogue, problems, scenario } from "./catalogue.js";
+import { overridePreset } from "../../src/input/presets/presets.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
+import { listScenarioProblems, parseValidScenario, shippedCatalog } from "./catalogue.js";
 
 const YEAR = 8766 * 3600;
 
 describe("a two-line scenario", () => {
-  const { spec, assumptions, ...rest } = scenario("architecture: n+1\nnodes: 6\n");
+  const { spec, assumptions, ...rest } = parseValidScenario("architecture: n+1\nnodes: 6\n");
 
   test("is completed from presets", () => {
     expect(spec.classes).toHaveLength(1);
@@ -38,14 +38,18 @@ describe("a two-line scenario", () => {
   });
 
   test("an assumption can be set to its low end", () => {
-    const low = withPreset(catalogue, "operations.coverage", catalogue.presets.get("operations.coverage")?.low);
-    const read = readScenario("architecture: n+1\nnodes: 6\n", "x.yaml", low);
+    const low = overridePreset(
+      shippedCatalog,
+      "operations.coverage",
+      shippedCatalog.presets.get("operations.coverage")?.low,
+    );
+    const read = parseScenario("architecture: n+1\nnodes: 6\n", "x.yaml", low);
     expect("scenario" in read && read.scenario.spec.takeover.coverage).toBe(0.9);
   });
 });
 
 test("specified values are not listed as assumptions: benchmark problem B", () => {
-  const { spec, assumptions, contract } = scenario(`
+  const { spec, assumptions, contract } = parseValidScenario(`
     architecture: n+1
     nodes: 6
     node: {failures: {hardware: {life: 4380h}}}
@@ -66,7 +70,7 @@ test("specified values are not listed as assumptions: benchmark problem B", () =
   });
   expect(contract).toBeUndefined();
   const assumed = assumptions.map(({ what }) => what);
-  for (const said of [
+  for (const messages of [
     "takeover",
     "coverage",
     "detection",
@@ -76,13 +80,13 @@ test("specified values are not listed as assumptions: benchmark problem B", () =
     "horizon",
     "repairContract",
   ]) {
-    expect(assumed).not.toContain(said);
+    expect(assumed).not.toContain(messages);
   }
 });
 
 describe("valid input", () => {
   test("a known failure mode uses its preset, and any other name is a custom mode", () => {
-    const { spec } = scenario(`
+    const { spec } = parseValidScenario(`
       architecture: n+1
       nodes: 2
       node:
@@ -99,7 +103,7 @@ describe("valid input", () => {
   });
 
   test("the counts of node classes add up to the number of nodes", () => {
-    const { spec } = scenario(`
+    const { spec } = parseValidScenario(`
       architecture: n+1
       nodeClasses:
         - {name: old, count: 2, failures: {hardware: {life: 5y}}}
@@ -113,22 +117,22 @@ describe("valid input", () => {
   });
 
   test("the node count defaults from the architecture, or from its sites or racks", () => {
-    expect(scenario("architecture: active-passive").spec.nodes).toBe(2);
+    expect(parseValidScenario("architecture: active-passive").spec.nodes).toBe(2);
     const rooms = "[{name: a, inside: [{name: b, kind: rack, nodes: 3}]}, {name: c, nodes: 4}]";
-    expect(scenario(`architecture: n+1\nsites: ${rooms}`).spec.nodes).toBe(7);
+    expect(parseValidScenario(`architecture: n+1\nsites: ${rooms}`).spec.nodes).toBe(7);
     const racks = "{racks: [{name: a, nodes: 2}, {name: b, nodes: 3}]}";
-    expect(scenario(`architecture: quorum\nnetwork: ${racks}`).spec.nodes).toBe(5);
+    expect(parseValidScenario(`architecture: quorum\nnetwork: ${racks}`).spec.nodes).toBe(5);
   });
 
   test("a repair contract supplies crews, repair time and price", () => {
-    const { spec, contract } = scenario("architecture: n+1\nnodes: 6\nrepairContract: cloud-replace");
+    const { spec, contract } = parseValidScenario("architecture: n+1\nnodes: 6\nrepairContract: cloud-replace");
     expect(spec.crews).toBe(Number.POSITIVE_INFINITY);
     expect(spec.classes[0].modes[0].repair.mean).toBe(300);
     expect(contract).toMatchObject({ name: "cloud-replace", price: { amount: 0, unit: "money/year" } });
   });
 
   test("load, objectives, money, standby, shocks and backups", () => {
-    const read = scenario(`
+    const read = parseValidScenario(`
       architecture: n+m
       nodes: 6
       service: {demand: 4000/s, capacityPerNode: 1500/s, minimum: 80%, need: 3, spares: 2}
@@ -169,7 +173,9 @@ describe("valid input", () => {
   });
 
   test("converts prices to euros given an exchange rate", () => {
-    const read = scenario("architecture: single\ndowntimeCost: €100/h\nprices: {like: own-hardware, exchange: €0.5}\n");
+    const read = parseValidScenario(
+      "architecture: single\ndowntimeCost: €100/h\nprices: {like: own-hardware, exchange: €0.5}\n",
+    );
     expect(read.prices).toMatchObject({
       currency: "EUR",
       items: { server: { amount: 6000 }, writtenOff: { amount: 5 * YEAR } },
@@ -178,7 +184,7 @@ describe("valid input", () => {
   });
 
   test("expected values use the units in which metrics are printed", () => {
-    const read = scenario(`
+    const read = parseValidScenario(`
       architecture: single
       expect:
         - {figure: mission.downtime, value: 276.26s, within: 1e-9, source: K1}
@@ -198,7 +204,7 @@ describe("valid input", () => {
   });
 
   test("a plan's needs require no architecture", () => {
-    const read = scenario(`
+    const read = parseValidScenario(`
       needs:
         services: [{name: crm, kind: stateful, demand: 50/s, capacityPerNode: 100/s, count: 5}]
         objectives: {rto: 48h, rpo: 24h}
@@ -217,7 +223,7 @@ describe("valid input", () => {
   });
 
   test("flags override the file, and work without one", () => {
-    const read = scenario("architecture: n+1\nnodes: 6\nstandby: cold\n", {
+    const read = parseValidScenario("architecture: n+1\nnodes: 6\nstandby: cold\n", {
       nodes: "4",
       "objectives.rto": "60s",
       takeover: "{exponential: 10s}",
@@ -227,7 +233,7 @@ describe("valid input", () => {
     expect(read.objectives.rto).toBe(60);
     expect(read.spec.takeover.law).toMatchObject({ kind: "exponential", mean: 10 });
     expect(read.spec.standby.latent).toBe(0.1);
-    expect(scenario("", { architecture: "n+1", nodes: "6" }).spec.nodes).toBe(6);
+    expect(parseValidScenario("", { architecture: "n+1", nodes: "6" }).spec.nodes).toBe(6);
   });
 });
 
@@ -411,21 +417,23 @@ describe("errors are reported with a source location and a fix", () => {
     ],
     ["hours from and to", `${n1}workingHours: {hours: 9-17}`, '"9-17" is not a duration but a range', ""],
     ["crews by word", `${n1}crews: many`, 'x.yaml:3:8 crews: "many" is not a number of crews', ""],
-  ])("%s", (_, text, place, wayOut) => {
-    const said = problems(text);
-    expect(said).toHaveLength(1);
-    expect(said[0]).toContain(place);
-    expect(said[0]).toContain(wayOut);
+  ])("%s", (_, text, location, hint) => {
+    const messages = listScenarioProblems(text);
+    expect(messages).toHaveLength(1);
+    expect(messages[0]).toContain(location);
+    expect(messages[0]).toContain(hint);
   });
 
   test("continues past a block that is unusable without its malformed part", () => {
-    const said = problems("architecture: active-passive\nstack: {services: 3}\ncheckpoints: {every: 1h}\n");
-    expect(said.map((line) => line.split(" ")[1])).toEqual(["stack.services:", "checkpoints:"]);
+    const messages = listScenarioProblems(
+      "architecture: active-passive\nstack: {services: 3}\ncheckpoints: {every: 1h}\n",
+    );
+    expect(messages.map((line) => line.split(" ")[1])).toEqual(["stack.services:", "checkpoints:"]);
   });
 
   test("reports all errors at once, in source order", () => {
     expect(
-      problems(`architecture: n+1
+      listScenarioProblems(`architecture: n+1
 nodes: 6
 takeover: 2 parsec
 service: {need: 7}
@@ -459,8 +467,8 @@ experiment:
   thresholds: [ttr below 3, p99 latency < 3s]
   steadyState: [ttd < 1s]
 `;
-    const places = (said: string[]) => said.map((line) => line.split(" ").slice(0, 2).join(" "));
-    expect(places(problems(text))).toEqual([
+    const locations = (messages: string[]) => messages.map((line) => line.split(" ").slice(0, 2).join(" "));
+    expect(locations(listScenarioProblems(text))).toEqual([
       "x.yaml:4:10 experiment.lasts:",
       "x.yaml:6:24 experiment.faults[0].kind:",
       "x.yaml:7:24 experiment.faults[1].kind:",
@@ -471,19 +479,21 @@ experiment:
       "x.yaml:12:29 experiment.thresholds[1]:",
       "x.yaml:13:17 experiment.steadyState[0]:",
     ]);
-    expect(problems(text)[4]).toContain("faults[2] took it");
-    expect(places(problems(`${text}service: {demand: many}\n`))).not.toContain(
+    expect(listScenarioProblems(text)[4]).toContain("faults[2] took it");
+    expect(locations(listScenarioProblems(`${text}service: {demand: many}\n`))).not.toContain(
       "x.yaml:12:29 experiment.thresholds[1]:",
     );
     const missing = "architecture: n+1\nexperiment: {thresholds: [p99 latency < 3s]}\n";
-    expect(places(problems(missing))).toEqual([
+    expect(locations(listScenarioProblems(missing))).toEqual([
       "x.yaml:2:13 experiment.faults:",
       "x.yaml:2:27 experiment.thresholds[0]:",
     ]);
   });
 
   test("attributes an invalid flag to the flag, not the file", () => {
-    expect(problems("nodes: 3", { nodes: "0", "objectives.rto": "sixty", architecture: "n+x", seed: "[" })).toEqual([
+    expect(
+      listScenarioProblems("nodes: 3", { nodes: "0", "objectives.rto": "sixty", architecture: "n+x", seed: "[" }),
+    ).toEqual([
       expect.stringContaining("--seed: flow sequence"),
       "--nodes nodes: must be at least 1, not 0",
       expect.stringContaining('--rto objectives.rto: "sixty" is not a duration'),
@@ -492,20 +502,20 @@ experiment:
   });
 
   test("an architecture's own errors get a source location", () => {
-    const read = readScenario("architecture: n+1\nnodes: 1\n", "x.yaml", catalogue);
+    const read = parseScenario("architecture: n+1\nnodes: 1\n", "x.yaml", shippedCatalog);
     const finding = { path: ["nodes"], message: "n+1 needs at least 2 nodes", suggestion: "nodes: 2" };
-    expect("problemAt" in read && read.problemAt(finding)).toMatchObject({ line: 2, column: 8, path: "nodes" });
-    const flagged = readScenario("architecture: n+1\n", "x.yaml", catalogue, { nodes: "1" });
-    expect("problemAt" in flagged && flagged.problemAt(finding)).toMatchObject({ file: "--nodes" });
+    expect("toProblem" in read && read.toProblem(finding)).toMatchObject({ line: 2, column: 8, path: "nodes" });
+    const flagged = parseScenario("architecture: n+1\n", "x.yaml", shippedCatalog, { nodes: "1" });
+    expect("toProblem" in flagged && flagged.toProblem(finding)).toMatchObject({ file: "--nodes" });
   });
 
   test("20,000 unknown keys are capped at about 100 problems", { tags: "deep" }, () => {
     const text = Array.from({ length: 20_000 }, (_, i) => `k${i}: 1`).join("\n");
-    expect(problems(text).length).toBeLessThanOrEqual(102);
+    expect(listScenarioProblems(text).length).toBeLessThanOrEqual(102);
   });
 
   test("errors in JSON have source locations too", () => {
-    expect(problems('{\n  "architecture": "n+1",\n  "nodes": "six"\n}')).toEqual([
+    expect(listScenarioProblems('{\n  "architecture": "n+1",\n  "nodes": "six"\n}')).toEqual([
       'x.yaml:3:12 nodes: must be a number, not "six"',
     ]);
   });
@@ -544,7 +554,7 @@ expect: [{figure: nines, value: 3.5, within: 1e-3}]
   fc.assert(
     fc.property(fc.array(edit, { minLength: 1, maxLength: 3 }), (edits) => {
       const mutated = edits.reduce((now, [at, cut, put]) => now.slice(0, at) + put + now.slice(at + cut), text);
-      const read = readScenario(mutated, "x.yaml", catalogue);
+      const read = parseScenario(mutated, "x.yaml", shippedCatalog);
       if ("scenario" in read) expect(read.scenario.spec.nodes).toBeGreaterThan(0);
       else {
         expect(read.problems.length).toBeGreaterThan(0);

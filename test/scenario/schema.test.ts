@@ -1,8 +1,8 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, test } from "vitest";
-import { scenarioJsonSchema, scenarioSchema } from "../../src/scenario/schema.js";
+import { buildScenarioJsonSchema, scenarioSchema } from "../../src/scenario/schema.js";
 
-const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(scenarioJsonSchema());
+const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(buildScenarioJsonSchema());
 
 /** Documents that both the JSON Schema and the parser must accept. */
 const good: unknown[] = [
@@ -68,7 +68,7 @@ describe("the published JSON Schema and the parser agree", () => {
 
 test("the schema is JSON Schema 2020-12 and describes every scenario field", () => {
   type Field = { description?: string; $ref?: string };
-  const schema = scenarioJsonSchema() as {
+  const schema = buildScenarioJsonSchema() as {
     $schema: string;
     properties: Record<string, Field>;
     $defs: Record<string, Field>;

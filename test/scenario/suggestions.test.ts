@@ -2,16 +2,16 @@ import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { loadCatalogue } from "../../src/api/catalogue.js";
-import { InputProblems } from "../../src/api/inputProblems.js";
-import { questionIn, stackIn } from "../../src/api/question.js";
-import type { PathPart, Problem } from "../../src/input/diagnostics/problem.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
+import { loadPresetCatalog } from "../../src/api/catalogue.js";
+import { InputError } from "../../src/api/inputProblems.js";
+import { toDesignQuery, toStackQuery } from "../../src/api/question.js";
+import type { FieldPathSegment, Problem } from "../../src/input/diagnostics/problem.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
 
-type Path = readonly PathPart[];
-type Block = Record<PathPart, unknown>;
+type Path = readonly FieldPathSegment[];
+type Block = Record<FieldPathSegment, unknown>;
 
-const CATALOGUE = loadCatalogue();
+const CATALOGUE = loadPresetCatalog();
 const LARGEST = 1800;
 const DOCUMENTS = readdirSync("scenarios", { recursive: true, encoding: "utf8" })
   .filter((name) => name.endsWith(".yaml"))
@@ -21,15 +21,15 @@ const DOCUMENTS = readdirSync("scenarios", { recursive: true, encoding: "utf8" }
   .map((text) => parse(text) as Block);
 
 /** Returns all problems of a scenario, including those that its architecture reports. */
-function problemsOf(data: unknown): readonly Problem[] {
-  const read = readScenario(stringify(data), "x.yaml", CATALOGUE);
+function listProblems(data: unknown): readonly Problem[] {
+  const read = parseScenario(stringify(data), "x.yaml", CATALOGUE);
   if ("problems" in read) return read.problems;
   if (read.isForPlan || read.scenario.drill?.alone) return [];
   try {
-    stackIn(read) ?? questionIn(read);
+    toStackQuery(read) ?? toDesignQuery(read);
     return [];
   } catch (error) {
-    if (error instanceof InputProblems) return error.problems;
+    if (error instanceof InputError) return error.problems;
     throw error;
   }
 }
@@ -39,7 +39,7 @@ const valueAt = (data: unknown, path: Path): unknown =>
   path.reduce((block: unknown, part) => (isBlock(block) ? block[part] : undefined), data);
 
 /** Returns a copy with a new value or key at a path, or with the path removed if the value is undefined. */
-function changed(data: unknown, path: Path, value: unknown, name = path.at(-1)!): unknown {
+function replaceAt(data: unknown, path: Path, value: unknown, name = path.at(-1)!): unknown {
   if (path.length === 0) return value;
   const copy = structuredClone(data);
   const block = valueAt(copy, path.slice(0, -1));
@@ -47,7 +47,7 @@ function changed(data: unknown, path: Path, value: unknown, name = path.at(-1)!)
   if (value === undefined || name !== path.at(-1)) delete block[path.at(-1)!];
   if (value !== undefined) block[name] = value;
   return Array.isArray(block)
-    ? changed(
+    ? replaceAt(
         copy,
         path.slice(0, -1),
         block.filter(() => true),
@@ -55,10 +55,10 @@ function changed(data: unknown, path: Path, value: unknown, name = path.at(-1)!)
     : copy;
 }
 
-function pathsIn(data: unknown, above: Path = []): Path[] {
+function listPaths(data: unknown, above: Path = []): Path[] {
   if (!isBlock(data)) return [above];
   const below = Object.entries(data).flatMap(([key, value]) =>
-    pathsIn(value, [...above, Array.isArray(data) ? Number(key) : key]),
+    listPaths(value, [...above, Array.isArray(data) ? Number(key) : key]),
   );
   return above.length === 0 ? below : [above, ...below];
 }
@@ -85,42 +85,42 @@ const VALUES = [
 ];
 
 /** Corrupts a scenario with a typo in a key, a wrong value, a missing block or a block from another scenario. */
-function spoilt(data: Block, draw: fc.GeneratorValue): unknown {
+function corrupt(data: Block, draw: fc.GeneratorValue): unknown {
   const pick = <T>(list: readonly T[]): T => draw(fc.constantFrom<T[]>, ...list);
-  const path = pick(pathsIn(data));
+  const path = pick(listPaths(data));
   const key = path.at(-1)!;
   const other = pick(DOCUMENTS);
   const block = pick(Object.keys(other));
   return pick([
     () =>
-      changed(
+      replaceAt(
         data,
         path,
         valueAt(data, path),
         typeof key === "string" ? key.slice(0, -1) + key.slice(-1).repeat(2) : key,
       ),
-    () => changed(data, path, pick(VALUES)),
-    () => changed(data, path, undefined),
+    () => replaceAt(data, path, pick(VALUES)),
+    () => replaceAt(data, path, undefined),
     () => ({ ...data, [block]: other[block] }),
   ])();
 }
 
 /** Yields the scenario with a suggestion applied: as the value, as the key, or as fields of any enclosing block. */
-function* typedIn(
+function* applySuggestion(
   data: unknown,
-  { path: place, suggestion }: Problem,
+  { path: field, suggestion }: Problem,
 ): Generator<readonly [data: unknown, at: string]> {
-  const path = [...place.matchAll(/\[(\d+)\]|([^.[\]]+)/g)].map(([, index, key]) => (index ? Number(index) : key!));
-  const meant: unknown = parse(suggestion!);
-  yield [changed(data, path, meant), place];
-  if (typeof meant === "string") {
-    const around = place.slice(0, place.length - String(path.at(-1)).length);
-    yield [changed(data, path, valueAt(data, path), meant), around + meant];
+  const path = [...field.matchAll(/\[(\d+)\]|([^.[\]]+)/g)].map(([, index, key]) => (index ? Number(index) : key!));
+  const suggested: unknown = parse(suggestion!);
+  yield [replaceAt(data, path, suggested), field];
+  if (typeof suggested === "string") {
+    const parent = field.slice(0, field.length - String(path.at(-1)).length);
+    yield [replaceAt(data, path, valueAt(data, path), suggested), parent + suggested];
   }
-  for (let depth = path.length; isBlock(meant) && depth >= 0; depth--) {
+  for (let depth = path.length; isBlock(suggested) && depth >= 0; depth--) {
     const block = valueAt(data, path.slice(0, depth));
     if (isBlock(block) && !Array.isArray(block))
-      yield [changed(data, path.slice(0, depth), { ...block, ...meant }), place];
+      yield [replaceAt(data, path.slice(0, depth), { ...block, ...suggested }), field];
   }
 }
 
@@ -130,12 +130,12 @@ test(
   () => {
     let tried = 0;
     const holds = fc.property(fc.constantFrom(...DOCUMENTS), fc.gen(), (document, draw) => {
-      const data = spoilt(document, draw);
-      for (const problem of problemsOf(data)) {
+      const data = corrupt(document, draw);
+      for (const problem of listProblems(data)) {
         if (problem.suggestion === undefined) continue;
         tried++;
-        const isAccepted = [...typedIn(data, problem)].some(([mended, at]) =>
-          problemsOf(mended).every(
+        const isAccepted = [...applySuggestion(data, problem)].some(([fixed, at]) =>
+          listProblems(fixed).every(
             ({ path, message }) => path !== at && (path !== problem.path || message !== problem.message),
           ),
         );

@@ -1,13 +1,15 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { keeps, parseThreshold, rtoThreshold } from "../../src/scenario/drill/threshold.js";
+import { createRtoThreshold, meetsThreshold, parseDrillThreshold } from "../../src/scenario/drill/threshold.js";
 
 it("a threshold is a metric, a statistic, an operator and a duration", () => {
   const threshold = { expression: "ttr p95 < 30s", metric: "ttr", statistic: "p95", operator: "<", limit: 30 };
-  expect(parseThreshold("ttr p95 < 30s")).toEqual({ value: threshold });
-  expect(parseThreshold("  ttr   p95<30 s ")).toEqual({ value: threshold });
-  expect(rtoThreshold(30)).toEqual(threshold);
-  expect(parseThreshold("ttd max <= 1h30m")).toMatchObject({ value: { metric: "ttd", operator: "<=", limit: 5400 } });
+  expect(parseDrillThreshold("ttr p95 < 30s")).toEqual({ value: threshold });
+  expect(parseDrillThreshold("  ttr   p95<30 s ")).toEqual({ value: threshold });
+  expect(createRtoThreshold(30)).toEqual(threshold);
+  expect(parseDrillThreshold("ttd max <= 1h30m")).toMatchObject({
+    value: { metric: "ttd", operator: "<=", limit: 5400 },
+  });
 });
 
 it.each([
@@ -22,13 +24,13 @@ it.each([
   ["data_loss<5 secs", { metric: "dataLoss", limit: 5 }, "dataLoss < 5s"],
   ["TTR(P95) < 30s", { metric: "ttr", statistic: "p95", limit: 30 }, "ttr p95 < 30s"],
 ])("parses %j", (text, parts, expression) => {
-  expect(parseThreshold(text)).toMatchObject({ value: { ...parts, expression } });
+  expect(parseDrillThreshold(text)).toMatchObject({ value: { ...parts, expression } });
 });
 
 it("compares with the given operator", () => {
   const holds = (text: string, value: number) => {
-    const read = parseThreshold(text);
-    return "value" in read && keeps(value, read.value);
+    const read = parseDrillThreshold(text);
+    return "value" in read && meetsThreshold(value, read.value);
   };
   expect([holds("ttr < 1s", 1), holds("ttr <= 1s", 1), holds("ttr < 1s", 0.5)]).toEqual([false, true, true]);
   expect([holds("availability > 99%", 0.99), holds("availability >= 99%", 0.99)]).toEqual([false, true]);
@@ -38,8 +40,8 @@ it("compares with the given operator", () => {
 it("the expression preserves the limit at full precision", () => {
   fc.assert(
     fc.property(fc.double({ min: 1e-6, max: 1e6, noNaN: true }), (limit) => {
-      const { expression } = rtoThreshold(limit);
-      expect(parseThreshold(expression)).toMatchObject({ value: { limit, expression } });
+      const { expression } = createRtoThreshold(limit);
+      expect(parseDrillThreshold(expression)).toMatchObject({ value: { limit, expression } });
     }),
     { seed: 3 },
   );
@@ -59,7 +61,7 @@ it.each([
   ["ttr p95 < 30", '"30" has no unit'],
   ["ttr p95 < -30s", "is negative"],
   ["ttr p95 < 30s and so on", "is not a duration"],
-])("rejects %j", (text, why) => {
-  const read = parseThreshold(text);
-  expect("message" in read && read.message).toContain(why);
+])("rejects %j", (text, message) => {
+  const read = parseDrillThreshold(text);
+  expect("message" in read && read.message).toContain(message);
 });

@@ -1,19 +1,19 @@
 import fc, { type Arbitrary } from "fast-check";
-import { problems } from "../scenario/catalogue.js";
+import { listScenarioProblems } from "../scenario/catalogue.js";
 
 /** A raw section of a scenario. It is written as JSON, which is valid YAML. */
-type Written = Record<string, unknown>;
+type RawSection = Record<string, unknown>;
 
 /** Generates distributions with means between two values in hours, log-uniformly. */
-type Between = (low: number, high: number) => Arbitrary<unknown>;
+type DistributionGenerator = (low: number, high: number) => Arbitrary<unknown>;
 
 const hours = (low: number, high: number): Arbitrary<string> =>
   fc
     .noBias(fc.integer({ min: 0, max: 100 }))
     .map((x) => `${Number((low * (high / low) ** (x / 100)).toPrecision(2))}h`);
 
-const exponential: Between = (low, high) => hours(low, high).map((mean) => ({ exponential: mean }));
-const skewed: Between = (low, high) =>
+const exponential: DistributionGenerator = (low, high) => hours(low, high).map((mean) => ({ exponential: mean }));
+const skewed: DistributionGenerator = (low, high) =>
   fc.oneof(
     hours(low, high).map((mean) => ({ weibull: { mean, shape: 2 } })),
     hours(low, high).map((mean) => ({ gamma: { mean, shape: 0.5 } })),
@@ -21,25 +21,25 @@ const skewed: Between = (low, high) =>
   );
 
 /** The distributions to generate for lifetimes and for all other durations. */
-interface Laws {
-  readonly life: Between;
-  readonly time: Between;
+interface Distributions {
+  readonly life: DistributionGenerator;
+  readonly time: DistributionGenerator;
 }
 
 /** Distributions that a Markov chain represents exactly. */
-export const WITHOUT_MEMORY: Laws = { life: exponential, time: exponential };
+export const EXPONENTIAL_ONLY: Distributions = { life: exponential, time: exponential };
 
-const fixed: Between = (low, high) => hours(low, high).map((mean) => ({ deterministic: mean }));
+const fixed: DistributionGenerator = (low, high) => hours(low, high).map((mean) => ({ deterministic: mean }));
 
 /** Distributions of any kind. */
-export const OF_ANY_KIND: Laws = {
+export const ANY_DISTRIBUTIONS: Distributions = {
   life: (low, high) => fc.oneof(exponential(low, high), skewed(low, high), fixed(low, high)),
   time: (low, high) => fc.oneof(exponential(low, high), skewed(low, high), hours(low, high)),
 };
 
-const seldom = <T>(value: Arbitrary<T>): Arbitrary<T | undefined> =>
+const sometimes = <T>(value: Arbitrary<T>): Arbitrary<T | undefined> =>
   fc.oneof({ weight: 3, arbitrary: fc.constant(undefined) }, { weight: 1, arbitrary: value });
-const someOf = (fields: Record<string, Arbitrary<unknown>>): Arbitrary<Written> => fc.record(fields);
+const section = (fields: Record<string, Arbitrary<unknown>>): Arbitrary<RawSection> => fc.record(fields);
 
 const DESIGNS = [
   { architecture: "single", nodes: 1 },
@@ -61,7 +61,7 @@ const DESIGNS = [
 ] as const;
 
 /** The sections that each architecture always gets, so that their distributions are random too. */
-const SAID: Readonly<Record<string, readonly string[]>> = {
+const REQUIRED_SECTIONS: Readonly<Record<string, readonly string[]>> = {
   "multi-site": ["sites"],
   "pilot-light": ["sites", "recovery"],
   "warm-standby": ["sites", "recovery"],
@@ -71,36 +71,37 @@ const SAID: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Generates one failure mode of a node. */
-function mode({ life, time }: Laws): Arbitrary<Written> {
+function mode({ life, time }: Distributions): Arbitrary<RawSection> {
   const restarts = fc.record({ restart: time(0.01, 0.1), tries: fc.constant(2), helps: fc.constantFrom("0%", "60%") });
-  const parts = fc.record({ count: fc.constant(2), swap: time(2, 50), nodeDown: seldom(time(0.1, 2)) });
-  return someOf({
+  const parts = fc.record({ count: fc.constant(2), swap: time(2, 50), nodeDown: sometimes(time(0.1, 2)) });
+  return section({
     life: life(200, 5000),
     detection: time(0.01, 0.5),
     repair: time(0.5, 30),
     crew: fc.boolean(),
-    recovery: seldom(fc.oneof(fc.constant("in-place"), restarts)),
-    repeats: seldom(fc.record({ probability: fc.constant("30%"), after: life(5, 50) })),
-    parts: seldom(parts),
-  }).filter((one) => !(one.parts && isFixed(one.life)));
+    recovery: sometimes(fc.oneof(fc.constant("in-place"), restarts)),
+    repeats: sometimes(fc.record({ probability: fc.constant("30%"), after: life(5, 50) })),
+    parts: sometimes(parts),
+  }).filter((raw) => !(raw.parts && isFixed(raw.life)));
 }
 
 /**
  * Two parts with a fixed lifetime that were once renewed together never fail separately again, and reaching that state
  * takes decades.
  */
-const isFixed = (law: unknown): boolean => typeof law === "object" && law !== null && "deterministic" in law;
+const isFixed = (distribution: unknown): boolean =>
+  typeof distribution === "object" && distribution !== null && "deterministic" in distribution;
 
 /** The optional sections that can be added to a cluster independently of each other. */
-const features = ({ life, time }: Laws): Record<string, Arbitrary<unknown>> => ({
-  standby: someOf({
+const features = ({ life, time }: Distributions): Record<string, Arbitrary<unknown>> => ({
+  standby: section({
     factor: fc.constantFrom("0%", "50%", "100%"),
     latent: fc.constantFrom("0%", "30%"),
     test: time(20, 500),
   }),
   commonCause: fc.oneof(
     fc.constant({ beta: "10%" }),
-    someOf({
+    section({
       every: life(500, 5000),
       perNode: fc.constantFrom("50%", "100%"),
       detection: time(0.01, 0.5),
@@ -108,11 +109,11 @@ const features = ({ life, time }: Laws): Record<string, Arbitrary<unknown>> => (
       crew: fc.boolean(),
     }),
   ),
-  autoscaling: someOf({ launch: time(0.05, 2), capacityError: fc.constantFrom("0%", "20%"), retry: time(0.5, 5) }),
-  operator: someOf({ error: fc.constantFrom("5%", "20%"), detection: time(0.01, 0.5), repair: time(0.1, 5) }),
-  workingHours: someOf({ days: fc.constantFrom(5, 7), hours: fc.constantFrom("8h", "16h"), holidays: fc.constant(0) }),
-  spareParts: someOf({ stock: fc.constantFrom(1, 2), reorder: time(20, 300) }),
-  storage: someOf({
+  autoscaling: section({ launch: time(0.05, 2), capacityError: fc.constantFrom("0%", "20%"), retry: time(0.5, 5) }),
+  operator: section({ error: fc.constantFrom("5%", "20%"), detection: time(0.01, 0.5), repair: time(0.1, 5) }),
+  workingHours: section({ days: fc.constantFrom(5, 7), hours: fc.constantFrom("8h", "16h"), holidays: fc.constant(0) }),
+  spareParts: section({ stock: fc.constantFrom(1, 2), reorder: time(20, 300) }),
+  storage: section({
     kind: fc.constant("raid"),
     units: fc.constant(3),
     survives: fc.constant(1),
@@ -122,43 +123,43 @@ const features = ({ life, time }: Laws): Record<string, Arbitrary<unknown>> => (
     restore: time(2, 50),
     head: fc.constant("none"),
   }),
-  disruptions: someOf({
+  disruptions: section({
     kind: fc.constantFrom("power", "release"),
     every: life(500, 5000),
     found: time(0.01, 0.5),
     mended: time(0.2, 10),
-    perNode: seldom(fc.constant("50%")),
-  }).map((one) => [one]),
-  corruption: someOf({ every: life(1000, 9000), found: time(0.1, 2), restore: time(0.5, 10) }),
+    perNode: sometimes(fc.constant("50%")),
+  }).map((raw) => [raw]),
+  corruption: section({ every: life(1000, 9000), found: time(0.1, 2), restore: time(0.5, 10) }),
   cascade: fc.constant({ power: 1 }),
-  maintenance: someOf({
+  maintenance: section({
     kind: fc.constant("patching"),
     every: fc.oneof(hours(300, 2000), time(300, 2000)),
     takes: time(0.2, 4),
-    moves: seldom(time(0.01, 0.5)),
-    rolling: seldom(fc.constant(false)),
-  }).map((one) => [one]),
-  sites: someOf({
+    moves: sometimes(time(0.01, 0.5)),
+    rolling: sometimes(fc.constant(false)),
+  }).map((raw) => [raw]),
+  sites: section({
     life: life(1000, 9000),
     repair: time(1, 50),
     detection: time(0.01, 0.5),
     restart: time(0.01, 0.5),
-    destroys: seldom(fc.constant(true)),
+    destroys: sometimes(fc.constant(true)),
   }),
-  network: someOf({
-    nic: seldom(someOf({ life: life(300, 5000), repair: time(0.5, 20) })),
+  network: section({
+    nic: sometimes(section({ life: life(300, 5000), repair: time(0.5, 20) })),
     partitions: fc
       .record({ kind: fc.constantFrom("one", "majority"), life: life(200, 3000), repair: time(0.3, 10) })
-      .map((one) => [one]),
+      .map((raw) => [raw]),
     detection: time(0.01, 0.3),
     resync: time(0.1, 2),
   }),
-  quorum: someOf({
+  quorum: section({
     policy: fc.constantFrom("majority", "votequorum"),
     stop: time(0.005, 0.2),
-    noQuorumPolicy: seldom(fc.constant("freeze")),
+    noQuorumPolicy: sometimes(fc.constant("freeze")),
   }),
-  fencing: someOf({
+  fencing: section({
     action: time(0.005, 0.3),
     success: fc.constantFrom("80%", "100%"),
     attempts: fc.constantFrom(1, 2),
@@ -166,15 +167,15 @@ const features = ({ life, time }: Laws): Record<string, Arbitrary<unknown>> => (
     reboot: time(0.05, 0.5),
   }),
   replication: fc.oneof(
-    someOf({ mode: fc.constant("async"), lag: time(0.005, 0.5) }),
-    someOf({
+    section({ mode: fc.constant("async"), lag: time(0.005, 0.5) }),
+    section({
       mode: fc.constant("sync"),
       stall: time(0.005, 0.1),
-      line: seldom(someOf({ life: life(200, 4000), repair: time(0.5, 20) })),
+      line: sometimes(section({ life: life(200, 4000), repair: time(0.5, 20) })),
     }),
   ),
   pattern: fc.constant({ hours: Array.from({ length: 24 }, (_, hour) => (hour < 8 ? "40%" : "100%")) }),
-  stragglers: someOf({
+  stragglers: section({
     every: life(200, 3000),
     speed: fc.constant("50%"),
     found: time(0.2, 10),
@@ -183,73 +184,77 @@ const features = ({ life, time }: Laws): Record<string, Arbitrary<unknown>> => (
 });
 
 /** The sections that only some architectures have, and always need. */
-const ownSections = ({ time }: Laws): Record<string, Arbitrary<unknown>> => ({
-  recovery: someOf({
+const architectureSections = ({ time }: Distributions): Record<string, Arbitrary<unknown>> => ({
+  recovery: section({
     detect: time(0.01, 0.3),
     declare: time(0.05, 1),
-    steps: someOf({
+    steps: section({
       name: fc.constant("scaleUp"),
       takes: time(0.02, 1),
       success: fc.constantFrom("80%", "100%"),
-    }).map((one) => [one]),
+    }).map((raw) => [raw]),
     manual: time(0.3, 3),
-    failback: fc.oneof(fc.constant("never"), someOf({ after: time(0.2, 20), takes: time(0.005, 0.3) })),
+    failback: fc.oneof(fc.constant("never"), section({ after: time(0.2, 20), takes: time(0.005, 0.3) })),
     comeBack: time(0.05, 1),
   }),
-  backup: someOf({
+  backup: section({
     every: fc.constant("24h"),
     takes: fc.constant("1h"),
     declare: time(0.1, 2),
     provision: time(0.1, 2),
     restore: time(0.2, 5),
   }),
-  checkpoints: someOf({ every: fc.constant("1h"), takes: fc.constant("1min"), restart: time(0.02, 0.5) }),
+  checkpoints: section({ every: fc.constant("1h"), takes: fc.constant("1min"), restart: time(0.02, 0.5) }),
 });
 
 /** Generates the YAML of a small cluster with the given number of extra sections, chosen among those valid for it. */
-export function randomCluster(laws: Laws, sections: number, platforms: readonly string[] = []): Arbitrary<string> {
-  const all = features(laws);
+export function randomCluster(
+  distributions: Distributions,
+  sections: number,
+  platforms: readonly string[] = [],
+): Arbitrary<string> {
+  const all = features(distributions);
   const names = Object.keys(all);
   return fc
     .record({
       design: fc.constantFrom(...DESIGNS),
-      failures: fc.record({ hardware: mode(laws), application: seldom(mode(laws)) }),
-      rest: someOf({
-        detection: laws.time(0.01, 0.5),
-        takeover: laws.time(0.005, 0.5),
+      failures: fc.record({ hardware: mode(distributions), application: sometimes(mode(distributions)) }),
+      rest: section({
+        detection: distributions.time(0.01, 0.5),
+        takeover: distributions.time(0.005, 0.5),
         coverage: fc.constantFrom("80%", "100%"),
-        manualRecovery: laws.time(0.5, 5),
+        manualRecovery: distributions.time(0.5, 5),
         takeoverFailed: fc.constantFrom("goes back", "waits for a person"),
         crews: fc.constantFrom(1, "unlimited"),
       }),
       platform: platforms.length > 0 ? fc.constantFrom(undefined, ...platforms) : fc.constant(undefined),
       inTurn: fc.shuffledSubarray(names, { minLength: names.length }),
-      drawn: fc.record({ ...all, ...ownSections(laws) }),
+      drawn: fc.record({ ...all, ...architectureSections(distributions) }),
     })
     .map(({ design, failures, rest, platform, inTurn, drawn }) => {
       const sectionOf = (name: string) =>
-        name === "sites" ? halves(design.nodes, drawn.sites as Written) : drawn[name as keyof typeof drawn];
-      const own = (SAID[design.architecture] ?? []).map((name) => [name, sectionOf(name)]);
-      const written: Written = { ...design, node: { failures }, ...rest, ...Object.fromEntries(own) };
-      if (platform !== undefined) written.platform = { name: platform };
+        name === "sites" ? twoSites(design.nodes, drawn.sites as RawSection) : drawn[name as keyof typeof drawn];
+      const own = (REQUIRED_SECTIONS[design.architecture] ?? []).map((name) => [name, sectionOf(name)]);
+      const raw: RawSection = { ...design, node: { failures }, ...rest, ...Object.fromEntries(own) };
+      if (platform !== undefined) raw.platform = { name: platform };
       let missing = sections;
       for (const name of inTurn) {
         if (missing === 0) break;
-        if (name in written || problems(textOf({ ...written, [name]: sectionOf(name) })).length > 0) continue;
-        written[name] = sectionOf(name);
+        if (name in raw || listScenarioProblems(toYaml({ ...raw, [name]: sectionOf(name) })).length > 0) continue;
+        raw[name] = sectionOf(name);
         missing--;
       }
-      return textOf(written);
+      return toYaml(raw);
     });
 }
 
-const textOf = (written: Written): string =>
-  Object.entries(written)
+const toYaml = (raw: RawSection): string =>
+  Object.entries(raw)
     .map(([key, value]) => `${key}: ${JSON.stringify(value)}\n`)
     .join("");
 
 /** Returns two sites with identical failures, with the nodes divided between them. */
-function halves(nodes: number, site: Written): Written[] {
+function twoSites(nodes: number, site: RawSection): RawSection[] {
   const first = Math.ceil(nodes / 2);
   return [
     { name: "east", nodes: first, ...site },

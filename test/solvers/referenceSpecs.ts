@@ -1,10 +1,10 @@
-import type { Plant } from "../../src/cluster/plant.js";
-import type { DomainSpec } from "../../src/cluster/site/sitesSpec.js";
+import type { ClusterConfig } from "../../src/cluster/plant.js";
+import type { FailureDomainSpec } from "../../src/cluster/site/sitesSpec.js";
 import type { FailureModeSpec, TakeoverSpec } from "../../src/cluster/spec.js";
-import type { StorageSpec } from "../../src/cluster/storage/storageSection.js";
+import type { SharedStorageSpec } from "../../src/cluster/storage/storageSection.js";
 import { exponential } from "../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../src/kernel/distributions/immediate.js";
-import type { Law } from "../../src/kernel/distributions/law.js";
+import type { Distribution } from "../../src/kernel/distributions/law.js";
 
 /** Rates per hour, as the reference models give them. */
 export type Parameters = Readonly<Record<string, number>>;
@@ -13,29 +13,29 @@ const HOUR = 3600;
 const atRate = (perHour: number) => exponential({ mean: perHour > 0 ? HOUR / perHour : Number.POSITIVE_INFINITY });
 
 /** Builds the cluster configuration for a case of the reference models (kofn, nplus1, slots, dr2site, mttdl). */
-export function referencePlant(model: string, p: Parameters): Plant {
+export function buildReferenceConfig(model: string, p: Parameters): ClusterConfig {
   if (model === "kofn") return kOfN(p);
   if (model === "dr2site") return twoSites(p);
   if (model === "mttdl") return disks(p);
   return model === "nplus1" ? nPlusOne(p) : slots(p);
 }
 
-function slots(p: Parameters): Plant {
-  return plant(p.nodes, p.slots, {
+function slots(p: Parameters): ClusterConfig {
+  return buildConfig(p.nodes, p.slots, {
     ...p,
     detection: atRate(p.det),
     takeover: { law: atRate(p.fo), coverage: p.c, manual: atRate(p.man), waitsForPerson: true },
   });
 }
 
-function nPlusOne(p: Parameters): Plant {
-  return plant(p.N + p.SP, p.N, { ...p, crews: p.CR, need: p.K, takeover: surely(atRate(p.sigma)) });
+function nPlusOne(p: Parameters): ClusterConfig {
+  return buildConfig(p.N + p.SP, p.N, { ...p, crews: p.CR, need: p.K, takeover: reliableTakeover(atRate(p.sigma)) });
 }
 
-function kOfN(p: Parameters): Plant {
+function kOfN(p: Parameters): ClusterConfig {
   const shock = { every: atRate(p.beta * p.lam), detection: immediate(), repair: atRate(p.mu), needsCrew: true };
   return {
-    ...plant(p.N, p.N, { ...p, crews: p.CR, need: p.K }),
+    ...buildConfig(p.N, p.N, { ...p, crews: p.CR, need: p.K }),
     hosting: "shared",
     survivorsFailWhileDown: p.susp === 0,
     commonCause: p.beta > 0 ? shock : undefined,
@@ -43,8 +43,8 @@ function kOfN(p: Parameters): Plant {
 }
 
 /** Disks behind a server that never fails. */
-function disks(p: Parameters): Plant {
-  const storage: StorageSpec = {
+function disks(p: Parameters): ClusterConfig {
+  const storage: SharedStorageSpec = {
     kind: "raid",
     units: p.N,
     survives: p.M,
@@ -54,12 +54,12 @@ function disks(p: Parameters): Plant {
     unreadable: p.pu,
     restore: exponential({ mean: 10 * HOUR }),
   };
-  return { ...plant(1, 1, {}), storage };
+  return { ...buildConfig(1, 1, {}), storage };
 }
 
 /** Each site is destroyed with everything in it and rebuilt. The second takes over once a disaster is declared. */
-function twoSites(p: Parameters): Plant {
-  const site = (name: string, first: number, end: number, disasters: number): DomainSpec => ({
+function twoSites(p: Parameters): ClusterConfig {
+  const site = (name: string, first: number, end: number, disasters: number): FailureDomainSpec => ({
     name,
     kind: "site",
     first,
@@ -75,7 +75,7 @@ function twoSites(p: Parameters): Plant {
     },
   });
   return {
-    ...plant(p.N1 + p.N2, p.N1, { ...p, need: p.K1 }),
+    ...buildConfig(p.N1 + p.N2, p.N1, { ...p, need: p.K1 }),
     hosting: "shared",
     sites: [site("main", 0, p.N1, p.d1), site("other", p.N1, p.N1 + p.N2, p.d2)],
     recovery: {
@@ -90,25 +90,30 @@ function twoSites(p: Parameters): Plant {
   };
 }
 
-const surely = (law: Law): TakeoverSpec => ({ law, coverage: 1, manual: immediate(), waitsForPerson: true });
+const reliableTakeover = (distribution: Distribution): TakeoverSpec => ({
+  law: distribution,
+  coverage: 1,
+  manual: immediate(),
+  waitsForPerson: true,
+});
 
 /** The settings that the reference models specify; the rest keep their defaults. */
-interface Said {
+interface ReferenceSettings {
   readonly lam?: number;
   readonly mu?: number;
   readonly alpha?: number;
   readonly crews?: number;
   readonly need?: number;
-  readonly detection?: Law;
+  readonly detection?: Distribution;
   readonly takeover?: TakeoverSpec;
 }
 
-function plant(nodes: number, slots: number, said: Said): Plant {
+function buildConfig(nodes: number, slots: number, settings: ReferenceSettings): ClusterConfig {
   const hardware: FailureModeSpec = {
     name: "hardware",
-    life: atRate(said.lam ?? 0),
-    detection: said.detection ?? immediate(),
-    repair: atRate(said.mu ?? 0),
+    life: atRate(settings.lam ?? 0),
+    detection: settings.detection ?? immediate(),
+    repair: atRate(settings.mu ?? 0),
     needsCrew: true,
     recovery: "failover",
     parts: { count: 1, need: 1, swap: immediate() },
@@ -116,11 +121,11 @@ function plant(nodes: number, slots: number, said: Said): Plant {
   return {
     classes: [{ name: "node", count: nodes, modes: [hardware] }],
     slots,
-    need: said.need ?? slots,
+    need: settings.need ?? slots,
     hosting: "each",
-    crews: said.crews ?? 1,
-    takeover: said.takeover ?? surely(immediate()),
-    standby: { factor: said.alpha ?? 1, latent: 0, test: immediate() },
+    crews: settings.crews ?? 1,
+    takeover: settings.takeover ?? reliableTakeover(immediate()),
+    standby: { factor: settings.alpha ?? 1, latent: 0, test: immediate() },
     survivorsFailWhileDown: true,
   };
 }

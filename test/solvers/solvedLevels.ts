@@ -1,14 +1,14 @@
-import { levelVector } from "../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../src/solvers/markov/stateSpace/enumerate.js";
-import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
-import { designOf } from "../../src/study/answer.js";
-import { scenario } from "../scenario/catalogue.js";
+import { getRewardVector } from "../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
+import { buildDesignFromScenario } from "../../src/study/answer.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
 
 /** Solves a scenario and returns the steady-state mean of every reward and cause. */
-export function solvedLevels(text: string): Record<string, number> {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  const chain = enumerate(found.design.model);
-  const pi = steadyState(chain);
-  return Object.fromEntries(chain.levelNames.map((name, i) => [name, longRunMean(pi, levelVector(chain, i))]));
+export function solveRewards(text: string): Record<string, number> {
+  const found = buildDesignFromScenario(parseValidScenario(text));
+  if ("validationErrors" in found) throw new Error(JSON.stringify(found.validationErrors));
+  const chain = generateMarkovChain(found.design.model);
+  const pi = solveSteadyState(chain);
+  return Object.fromEntries(chain.levelNames.map((name, i) => [name, steadyStateMean(pi, getRewardVector(chain, i))]));
 }

@@ -1,9 +1,9 @@
-import type { Chain, Transitions } from "../../src/solvers/markov/stateSpace/chain.js";
+import type { MarkovChain, SparseRateMatrix } from "../../src/solvers/markov/stateSpace/chain.js";
 
 export type Edge = readonly [from: number, to: number, rate: number];
 
 /** Builds a rate matrix from a number of states and a list of transitions. */
-export function transitions(states: number, edges: readonly Edge[]): Transitions {
+export function buildRateMatrix(states: number, edges: readonly Edge[]): SparseRateMatrix {
   const sorted = edges.toSorted((a, b) => a[0] - b[0]);
   const firstEdge = new Int32Array(states + 1);
   for (const [from] of sorted) firstEdge[from + 1]++;
@@ -17,7 +17,7 @@ export function transitions(states: number, edges: readonly Edge[]): Transitions
 }
 
 /** Builds a Markov chain from a rate matrix and a predicate for its down states. */
-export function chainOf(moves: Transitions, isDown: (state: number) => boolean): Chain {
+export function buildChainWithDownStates(moves: SparseRateMatrix, isDown: (state: number) => boolean): MarkovChain {
   return {
     ...moves,
     levels: Float64Array.from({ length: moves.states }, (_, s) => (isDown(s) ? 1 : 0)),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { simulate, solve } from "../../src/index.js";
-import type { Result } from "../../src/results/result.js";
-import { hasim } from "../cli/hasim.js";
+import type { RunResult } from "../../src/results/result.js";
+import { runHasim } from "../cli/hasim.js";
 
 const PAIR = `architecture: active-passive
 nodes: 2
@@ -11,8 +11,8 @@ takeover: immediate
 `;
 const ZONES = "sites: [{name: a, kind: zone, nodes: 1}, {name: b, kind: zone, nodes: 1}]\n";
 
-const glance = (text: string): Result => simulate(text, {}, { method: "crude", replications: 2, mttfEvents: 100 });
-const assumed = (text: string): string[] => glance(text).assumptions.map(({ what }) => what);
+const quickRun = (text: string): RunResult => simulate(text, {}, { method: "crude", replications: 2, mttfEvents: 100 });
+const assumed = (text: string): string[] => quickRun(text).assumptions.map(({ what }) => what);
 
 describe("a default that affects a result is listed among its assumptions", () => {
   it.each([
@@ -33,8 +33,8 @@ describe("a default that affects a result is listed among its assumptions", () =
   });
 
   it("the result says how much takeoverFailed matters", async () => {
-    const { defaultsThatMatter }: Result = JSON.parse(
-      (await hasim(["solve", "s.yaml", "--json"], { "s.yaml": PAIR })).stdout,
+    const { defaultsThatMatter }: RunResult = JSON.parse(
+      (await runHasim(["solve", "s.yaml", "--json"], { "s.yaml": PAIR })).stdout,
     );
     const [waits, goesBack] = [`${PAIR}takeoverFailed: waits for a person`, PAIR].map(
       (text) => solve(text).unavailability.mean!,
@@ -43,7 +43,7 @@ describe("a default that affects a result is listed among its assumptions", () =
   });
 
   it("a warning says that autoscaling launches nothing for a lost zone", () => {
-    const codes = (text: string) => glance(text).warnings.map(({ code }) => code);
+    const codes = (text: string) => quickRun(text).warnings.map(({ code }) => code);
     expect(codes(`${PAIR + ZONES}autoscaling: {capacityError: 0%}`)).toContain("no-launch-while-domain-lost");
     expect(codes(`${PAIR}autoscaling: {}`)).not.toContain("no-launch-while-domain-lost");
   });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { compare, simulate, solve } from "../../src/index.js";
 import type { Estimate } from "../../src/results/result.js";
-import { expectRunToAgree, findAdvice } from "../planner/advice.js";
+import { expectRunToMatchPlan, findRecommendation } from "../planner/advice.js";
 
 const HOURS = 8766;
 const WEEK = 168;
-const ASK = { level: 0.999, maxEvents: 300_000, mttfEvents: 1000 };
+const OPTIONS = { level: 0.999, maxEvents: 300_000, mttfEvents: 1000 };
 
 function expectWithin({ low, high, mean }: Estimate, value: number): void {
   expect(value).toBeGreaterThanOrEqual(low);
@@ -60,7 +60,7 @@ describe("where repairs wait for working hours", () => {
       (hour, elapsed) => (elapsed < 24 ? busyPrice(8, 5)(hour) : 660),
     ],
   ])("a run prices %s", (_, cost, price) =>
-    expectWithin(simulate(office(cost), {}, ASK).cost.outage!, integrate(price)),
+    expectWithin(simulate(office(cost), {}, OPTIONS).cost.outage!, integrate(price)),
   );
 
   it("the exact solver prices each repair's working hour at the busy rate", () => {
@@ -71,7 +71,11 @@ describe("where repairs wait for working hours", () => {
   });
 
   it("a comparison uses hourly prices too, including for the cost of a bad year", () => {
-    const { results } = compare([office(BUSY), office(BUSY).replace("Contract: office", "Contract: oncall")], {}, ASK);
+    const { results } = compare(
+      [office(BUSY), office(BUSY).replace("Contract: office", "Contract: oncall")],
+      {},
+      OPTIONS,
+    );
     const { outage, total95, infrastructure } = results[0]!.cost;
     expectWithin(outage!, integrate(busyPrice(8, 5)));
     // With about eight outages a year, one year in twenty has thirteen or more.
@@ -82,16 +86,16 @@ describe("where repairs wait for working hours", () => {
   const CONSTRAINTS = "constraints: {architectures: [single], repairContracts: [office, oncall]}";
 
   it("a plan does not buy on-call repairs for downtime at night", () => {
-    const advice = findAdvice(`${SERVER}needs: {downtimeCost: ${BUSY}, ${CONSTRAINTS}}`)!;
-    expect(advice.repairContract).toBe("office");
-    expectWithin(advice.outageCost!, integrate(busyPrice(8, 5)));
-    expectRunToAgree(advice);
+    const recommended = findRecommendation(`${SERVER}needs: {downtimeCost: ${BUSY}, ${CONSTRAINTS}}`)!;
+    expect(recommended.repairContract).toBe("office");
+    expectWithin(recommended.outageCost!, integrate(busyPrice(8, 5)));
+    expectRunToMatchPlan(recommended);
   });
 
   it("a plan does not buy on-call repairs for an availability that counts only in service hours", () => {
     // 7.9 h of 2087 service hours are down, giving 99.62%. Over all hours it is 98.5%.
     const objectives = 'objectives: {availability: 99.5%, hours: "08:00-16:00", days: 5}';
-    expect(findAdvice(`${SERVER}needs: {${objectives}, ${CONSTRAINTS}}`)!.repairContract).toBe("office");
+    expect(findRecommendation(`${SERVER}needs: {${objectives}, ${CONSTRAINTS}}`)!.repairContract).toBe("office");
   });
 });
 

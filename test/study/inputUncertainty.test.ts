@@ -1,32 +1,40 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../src/results/result.js";
-import { assumptionsOf, designOf } from "../../src/study/answer.js";
-import { inputUncertainty } from "../../src/study/inputUncertainty.js";
-import { DEFAULT_ASK } from "../../src/study/method/ask.js";
-import { scenario } from "../scenario/catalogue.js";
+import type { RunResult } from "../../src/results/result.js";
+import { buildDesignFromScenario, listDefaultsUsedByDesign } from "../../src/study/answer.js";
+import { analyzeInputUncertainty } from "../../src/study/inputUncertainty.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/ask.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
 
-function contender(text: string) {
-  const fitted = designOf(scenario(text));
-  if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-  return fitted;
+function toQuery(text: string) {
+  const resolved = buildDesignFromScenario(parseValidScenario(text));
+  if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
+  return resolved;
 }
 
 const server = (repair: string, nodes = 1) =>
-  contender(
+  toQuery(
     `architecture: ${nodes === 1 ? "single" : "n+1"}\nnodes: ${nodes}\nnode: {failures: {hardware: {life: 1000h, repair: ${repair}}}}\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n`,
   );
-const answered = (mean: number | null, method: Result["method"] = "crude") => {
+const fakeResult = (mean: number | null, method: RunResult["method"] = "crude") => {
   const found = { mean, low: 0, high: 1 };
   return { method, perService: { unavailability: found }, notes: [] as string[] } as Pick<
-    Result,
+    RunResult,
     "method" | "perService" | "notes"
   >;
 };
-const rangeOf = (three: readonly ReturnType<typeof server>[], found: number | null) => {
-  const [asked, good, bad] = three as [ReturnType<typeof server>, ReturnType<typeof server>, ReturnType<typeof server>];
-  return inputUncertainty({ asked, ends: { good, bad }, worse: [] }, answered(found), DEFAULT_ASK).inputUncertainty;
+const computeRange = (three: readonly ReturnType<typeof server>[], found: number | null) => {
+  const [baseline, good, bad] = three as [
+    ReturnType<typeof server>,
+    ReturnType<typeof server>,
+    ReturnType<typeof server>,
+  ];
+  return analyzeInputUncertainty(
+    { baseline, extremes: { good, bad }, worstCases: [] },
+    fakeResult(found),
+    DEFAULT_RUN_OPTIONS,
+  ).inputUncertainty;
 };
-const [asked, good, bad] = ["10h", "2h", "50h"].map((mean) => server(`{exponential: {mean: ${mean}}}`)) as [
+const [baseline, good, bad] = ["10h", "2h", "50h"].map((mean) => server(`{exponential: {mean: ${mean}}}`)) as [
   ReturnType<typeof server>,
   ReturnType<typeof server>,
   ReturnType<typeof server>,
@@ -35,7 +43,7 @@ const [asked, good, bad] = ["10h", "2h", "50h"].map((mean) => server(`{exponenti
 describe("input uncertainty", () => {
   it("scales the reported unavailability by the factors at both extremes: r/(1000 h + r) for one server", () => {
     const found = 0.0098;
-    const range = rangeOf([asked, good, bad], found)!;
+    const range = computeRange([baseline, good, bad], found)!;
     const factor = (repair: number) => repair / (1000 + repair) / (10 / 1010);
     expect(range.low).toBeCloseTo(found * factor(2), 9);
     expect(range.high).toBeCloseTo(found * factor(50), 9);
@@ -43,7 +51,7 @@ describe("input uncertainty", () => {
 
   it("brackets the reported value if the chain is too large to solve, and never exceeds one", () => {
     const many = ["{exponential: {mean: 10h}}", "{exponential: {mean: 2h}}", "{lognormal: {mean: 500h, sigma: 1}}"];
-    const range = rangeOf(
+    const range = computeRange(
       many.map((repair) => server(repair, 30)),
       0.4,
     )!;
@@ -52,17 +60,21 @@ describe("input uncertainty", () => {
   });
 
   it("is null if both extremes are equal or no outage was observed", () => {
-    expect(rangeOf([asked, asked, asked], 0.01)).toBeNull();
-    expect(rangeOf([asked, good, bad], null)).toBeNull();
+    expect(computeRange([baseline, baseline, baseline], 0.01)).toBeNull();
+    expect(computeRange([baseline, good, bad], null)).toBeNull();
   });
 
   it("ranks defaults by the downtime with each alone at its worst, and omits negligible ones", () => {
-    const worse = [
+    const worstCases = [
       ["a", "{exponential: {mean: 20h}}"],
       ["b", "{exponential: {mean: 50h}}"],
       ["c", "{exponential: {mean: 10.1h}}"],
-    ].map(([what, repair]) => ({ what: what!, value: "", worst: "", contender: () => server(repair!) }));
-    const { defaultsThatMatter } = inputUncertainty({ asked, ends: { good, bad }, worse }, answered(0.01), DEFAULT_ASK);
+    ].map(([what, repair]) => ({ what: what!, value: "", worst: "", build: () => server(repair!) }));
+    const { defaultsThatMatter } = analyzeInputUncertainty(
+      { baseline, extremes: { good, bad }, worstCases },
+      fakeResult(0.01),
+      DEFAULT_RUN_OPTIONS,
+    );
     expect(defaultsThatMatter.map(({ what }) => what)).toEqual(["b", "a"]);
     expect(defaultsThatMatter[0]!.factor).toBeCloseTo(50 / 1050 / (10 / 1010), 9);
   });
@@ -72,14 +84,18 @@ describe("input uncertainty", () => {
     const modes = (life: number) =>
       ["a", "b", "c", "d", "e", "f"].map((name) => `${name}: {life: ${life}h, repair: {exponential: 1h}}`).join(", ");
     const seven = (life: number) =>
-      contender(
+      toQuery(
         `architecture: active-active\nnodes: 8\nservice: {need: 7}\ncrews: unlimited\nnode: {failures: {${modes(life)}}}\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n`,
       );
-    const ends = { good: seven(4e6), bad: seven(1e6) };
+    const extremes = { good: seven(4e6), bad: seven(1e6) };
     // Two of eight nodes are down, each for 1 h in 2e6/6 h.
     const two = 28 * (6 / 2e6) ** 2;
-    const found = answered(two, "accelerated");
-    const { inputUncertainty: range } = inputUncertainty({ asked: seven(2e6), ends, worse: [] }, found, DEFAULT_ASK);
+    const found = fakeResult(two, "accelerated");
+    const { inputUncertainty: range } = analyzeInputUncertainty(
+      { baseline: seven(2e6), extremes, worstCases: [] },
+      found,
+      DEFAULT_RUN_OPTIONS,
+    );
     // Each estimate uses about two thousand excursions, nearly all biased into an outage.
     expect(Math.abs(Math.log(range!.low / (two / 4)))).toBeLessThan(0.3);
     expect(Math.abs(Math.log(range!.high / (4 * two)))).toBeLessThan(0.3);
@@ -87,10 +103,10 @@ describe("input uncertainty", () => {
 });
 
 it("lists the default for latent standby failures for spares, but not for quorum members, which monitor each other", () => {
-  const leansOn = (architecture: string) => {
-    const { scenario: read, design } = contender(`architecture: ${architecture}\nnodes: 5\n`);
-    return assumptionsOf(read, design).map(({ what }) => what);
+  const listAssumed = (architecture: string) => {
+    const { scenario: read, design } = toQuery(`architecture: ${architecture}\nnodes: 5\n`);
+    return listDefaultsUsedByDesign(read, design).map(({ what }) => what);
   };
-  expect(leansOn("quorum")).not.toContain("standby.latent");
-  expect(leansOn("active-passive")).toContain("standby.latent");
+  expect(listAssumed("quorum")).not.toContain("standby.latent");
+  expect(listAssumed("active-passive")).toContain("standby.latent");
 });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { architectureNamed } from "../../src/architectures/registry.js";
-import type { Result } from "../../src/results/result.js";
-import { levelVector } from "../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../src/solvers/markov/stateSpace/enumerate.js";
-import { longRunMean, steadyState } from "../../src/solvers/markov/steadyState/steadyState.js";
-import { answer } from "../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../src/study/method/ask.js";
+import { findArchitecture } from "../../src/architectures/registry.js";
+import type { RunResult } from "../../src/results/result.js";
+import { getRewardVector } from "../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
+import { evaluateDesign } from "../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/ask.js";
 import { evaluateLongRun } from "../scenario/answered.js";
-import { scenario } from "../scenario/catalogue.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
 
-function simulated(text: string, replications = 40): Result {
+function simulated(text: string, replications = 40): RunResult {
   return evaluateLongRun(text, { method: "crude", replications });
 }
 
@@ -26,8 +26,8 @@ ${more}`;
  * The lease and grace period take 40 to 50 s, the next check up to 5 s, the toleration 300 s, and pod startup 5 to 30
  * s.
  */
-const LEAST = 40 + 300 + 5;
-const MOST = 50 + 5 + 300 + 30;
+const MIN = 40 + 300 + 5;
+const MAX = 50 + 5 + 300 + 30;
 
 describe("gotcha 1: recovery of a pod whose node is lost, from presets alone:", () => {
   it.each([
@@ -35,10 +35,10 @@ describe("gotcha 1: recovery of a pod whose node is lost, from presets alone:", 
     // The detach time counts from the pod's deletion, which here happens at the usual eviction time.
     ["volume, freedBy: podDeleted, freedAfter: 300s", 360],
   ])("%s", (workload, detach) => {
-    const { outageDuration: lasts } = simulated(pod(workload));
-    expect(lasts!.count).toBeGreaterThan(100);
-    expect(lasts!.p5.mean).toBeGreaterThan(LEAST + detach);
-    expect(lasts!.p95.mean).toBeLessThan(MOST + detach);
+    const { outageDuration: duration } = simulated(pod(workload));
+    expect(duration!.count).toBeGreaterThan(100);
+    expect(duration!.p5.mean).toBeGreaterThan(MIN + detach);
+    expect(duration!.p95.mean).toBeLessThan(MAX + detach);
   });
 
   it.each(["statefulset", "volume"])(
@@ -46,10 +46,10 @@ describe("gotcha 1: recovery of a pod whose node is lost, from presets alone:", 
     (workload) => {
       const untilBack = simulated(pod(workload, "manualRecovery: 1000h\nrepair: 5h\ntakeover: 20s\n"));
       expect(untilBack.outageDuration!.p50.mean).toBeCloseTo(5 * 3600 + 47.5 + 20, -1);
-      const untilTold = simulated(pod(workload, "manualRecovery: 1h\nrepair: 5h\ntakeover: 20s\n"));
-      expect(untilTold.outageDuration!.p50.mean).toBeCloseTo(3600 + 47.5 + 20, -1);
+      const untilOperator = simulated(pod(workload, "manualRecovery: 1h\nrepair: 5h\ntakeover: 20s\n"));
+      expect(untilOperator.outageDuration!.p50.mean).toBeCloseTo(3600 + 47.5 + 20, -1);
       // Other nodes are on standby, so the wait is for the operator, and for capacity only if a second node is lost.
-      const { downtimeByPhase: phases, downtimePerYear: down } = untilTold;
+      const { downtimeByPhase: phases, downtimePerYear: down } = untilOperator;
       expect(phases.manualRecovery!.mean! / down.mean!).toBeCloseTo(3600 / (3600 + 47.5 + 20), 2);
     },
   );
@@ -57,20 +57,23 @@ describe("gotcha 1: recovery of a pod whose node is lost, from presets alone:", 
 
 describe("evictions that stop when half of four nodes are lost", () => {
   const failures = "{hardware: {life: {exponential: 100h}, detection: {exponential: 1h}, repair: {exponential: 20h}}}";
-  const laws = "service: {spares: 2}\ntakeover: {exponential: 1h}\nmanualRecovery: {exponential: 5h}\ncrews: 1\n";
-  const alike = `architecture: n+m\nnodes: 4\nnode: {failures: ${failures}}\n${laws}`;
+  const distributions =
+    "service: {spares: 2}\ntakeover: {exponential: 1h}\nmanualRecovery: {exponential: 5h}\ncrews: 1\n";
+  const alike = `architecture: n+m\nnodes: 4\nnode: {failures: ${failures}}\n${distributions}`;
   const apart = [1, 2, 3, 4].map((node) => `{name: n${node}, count: 1, failures: ${failures}}`).join(", ");
 
   function down(text: string, stops: boolean): number {
     const evictions = stops ? { always: 1, share: 0.5, largest: 50, pause: 10, slowPause: 100 } : undefined;
-    const chain = enumerate(architectureNamed("n+m")!.design({ ...scenario(text).spec, evictions }).model);
-    return longRunMean(steadyState(chain), levelVector(chain, 0));
+    const chain = generateMarkovChain(
+      findArchitecture("n+m")!.design({ ...parseValidScenario(text).spec, evictions }).model,
+    );
+    return steadyStateMean(solveSteadyState(chain), getRewardVector(chain, 0));
   }
 
   it("keep services down that could have moved, whichever nodes are lost", () => {
     const stopped = down(alike, true);
     expect(stopped).toBeGreaterThan(1.2 * down(alike, false));
-    expect(down(`architecture: n+m\nnodeClasses: [${apart}]\n${laws}`, true) / stopped).toBeCloseTo(1, 9);
+    expect(down(`architecture: n+m\nnodeClasses: [${apart}]\n${distributions}`, true) / stopped).toBeCloseTo(1, 9);
   });
 });
 
@@ -105,16 +108,16 @@ warmup: 0h`;
     "are evicted one every 10 s, %s: with one pod each, the last recovers that much after the first",
     (_, sites, after) => {
       const text = cluster(sites);
-      const { spec } = scenario(text);
+      const { spec } = parseValidScenario(text);
       const evictions = { always: 2, share: 0.55, largest: 50, pause: 10, slowPause: 100 };
-      const design = architectureNamed("orchestrated")!.design({ ...spec, evictions });
-      const { outageDuration: lasts } = answer(scenario(text), design, {
-        ...DEFAULT_ASK,
+      const design = findArchitecture("orchestrated")!.design({ ...spec, evictions });
+      const { outageDuration: duration } = evaluateDesign(parseValidScenario(text), design, {
+        ...DEFAULT_RUN_OPTIONS,
         method: "crude",
         replications: 300,
       });
-      expect(lasts!.count).toBeGreaterThan(100);
-      expect([lasts!.p5.mean, lasts!.max]).toEqual([60, 60 + after]);
+      expect(duration!.count).toBeGreaterThan(100);
+      expect([duration!.p5.mean, duration!.max]).toEqual([60, 60 + after]);
     },
   );
 });
@@ -130,10 +133,10 @@ objectives: {rtoAt: server}
 platform: {name: kubernetes, settings: {startFrom: 10s, startTo: 30s}}
 ${more}`;
   const never = "node: {failures: {hardware: {life: {exponential: 1000000000h}}}}";
-  const within = ({ outageDuration: lasts }: Result, least: number, most: number) => {
-    expect(lasts!.count).toBeGreaterThan(100);
-    expect(lasts!.p5.low).toBeGreaterThanOrEqual(least);
-    expect(lasts!.p95.high).toBeLessThanOrEqual(most);
+  const within = ({ outageDuration: duration }: RunResult, min: number, max: number) => {
+    expect(duration!.count).toBeGreaterThan(100);
+    expect(duration!.p5.low).toBeGreaterThanOrEqual(min);
+    expect(duration!.p95.high).toBeLessThanOrEqual(max);
   };
 
   it("and restart there if it returns sooner", () => {
@@ -166,7 +169,7 @@ ${more}`;
 
 it("a cluster that can be partitioned waits just as long before failing over", () => {
   const divided = "network: {}\nquorum: {}";
-  const { outageDuration: lasts } = simulated(pod("deployment", divided));
-  expect(lasts!.p5.mean).toBeGreaterThan(LEAST);
-  expect(lasts!.p50.mean).toBeLessThan(MOST);
+  const { outageDuration: duration } = simulated(pod("deployment", divided));
+  expect(duration!.p5.mean).toBeGreaterThan(MIN);
+  expect(duration!.p50.mean).toBeLessThan(MAX);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../src/results/result.js";
+import type { RunResult } from "../../src/results/result.js";
 import { evaluateLongRun } from "../scenario/answered.js";
 
 /** Three nodes that never fail by themselves, with one pod running on one of them. */
@@ -26,15 +26,15 @@ const CAUSES = {
 
 const KUBERNETES = "{name: kubernetes, settings: {startFrom: 10s, startTo: 30s}}";
 
-function answered(text: string, method: "crude" | "exact" = "crude"): Result {
+function evaluate(text: string, method: "crude" | "exact" = "crude"): RunResult {
   return evaluateLongRun(text, { method, replications: 60, level: 0.999 });
 }
 
 /** Outage durations are symmetric here, so their median equals their mean. */
-function expectHalfWithin({ outageDuration: lasts }: Result, seconds: number): void {
-  expect(lasts!.count).toBeGreaterThan(300);
-  expect(lasts!.p50.low).toBeLessThanOrEqual(seconds);
-  expect(lasts!.p50.high).toBeGreaterThanOrEqual(seconds);
+function expectMedian({ outageDuration: duration }: RunResult, seconds: number): void {
+  expect(duration!.count).toBeGreaterThan(300);
+  expect(duration!.p50.low).toBeLessThanOrEqual(seconds);
+  expect(duration!.p50.high).toBeGreaterThanOrEqual(seconds);
 }
 
 describe.each(Object.entries(CAUSES))("a node that is lost through %s", (_, cause) => {
@@ -46,7 +46,7 @@ describe.each(Object.entries(CAUSES))("a node that is lost through %s", (_, caus
     // Only an operator can evict the pod of a StatefulSet; startup is U(5, 30).
     ["{name: kubernetes, settings: {workload: statefulset}}", 45 + 2.5 + 3600 + 17.5],
   ])("is handled by the platform like any lost host: %s", { tags: "deep" }, (platform, mean) => {
-    expectHalfWithin(answered(`${NODES}${cause}\nplatform: ${platform}`), mean);
+    expectMedian(evaluate(`${NODES}${cause}\nplatform: ${platform}`), mean);
   });
 });
 
@@ -54,18 +54,18 @@ it("the platform does not detect a fault that needs a person to notice it, such 
   tags: "deep",
 }, () => {
   const cause = "disruptions: [{kind: wonky-rack, every: {exponential: 10h}, perNode: 1%, found: 30min, mended: 10h}]";
-  expectHalfWithin(answered(`${NODES}${cause}\nplatform: ${KUBERNETES}`), 1800 + 20);
+  expectMedian(evaluate(`${NODES}${cause}\nplatform: ${KUBERNETES}`), 1800 + 20);
 });
 
 it("planned work moves a node's workload the way the platform does", { tags: "deep" }, () => {
   const work = "maintenance: [{kind: patching, every: 30d, takes: 10min}]";
-  const { outageDuration: lasts, ...moved } = answered(`${NODES}${work}\nplatform: ${KUBERNETES}`);
-  expectHalfWithin({ ...moved, outageDuration: lasts }, 20);
-  expect(lasts!.max).toBeLessThanOrEqual(30);
+  const { outageDuration: duration, ...moved } = evaluate(`${NODES}${work}\nplatform: ${KUBERNETES}`);
+  expectMedian({ ...moved, outageDuration: duration }, 20);
+  expect(duration!.max).toBeLessThanOrEqual(30);
   // Redis Cluster has no graceful stop.
-  expect(answered(`${NODES}${work}\nplatform: {name: redis-cluster}`).outageDuration!.max).toBe(1);
+  expect(evaluate(`${NODES}${work}\nplatform: {name: redis-cluster}`).outageDuration!.max).toBe(1);
   // vSphere migrates machines live.
-  expect(answered(`${NODES}${work}\nplatform: {name: vsphere}`).outageDuration).toBeNull();
+  expect(evaluate(`${NODES}${work}\nplatform: {name: vsphere}`).outageDuration).toBeNull();
 });
 
 it("an Auto Scaling group launches new nodes as autoscaling: specifies, whatever the failure mode", () => {
@@ -80,7 +80,7 @@ autoscaling: {launch: 2h, capacityError: 50%, retry: 10h}`;
   // checks.
   const gone = 2 + 10 + 50 / 3600;
   for (const mode of ["hardware", "application"]) {
-    const { mean } = answered(text(mode), "exact").figures.nodesUp!;
+    const { mean } = evaluate(text(mode), "exact").figures.nodesUp!;
     expect(2 - mean!).toBeCloseTo((2 * gone) / (1000 + gone), 4);
   }
 });
@@ -88,8 +88,8 @@ autoscaling: {launch: 2h, capacityError: 50%, retry: 10h}`;
 it("the exact solver agrees with the simulation on zone losses", () => {
   const pair = "architecture: active-passive\nnodes: 2\ncoverage: 100%\nnode: {failures: {hardware: {}}}";
   const text = `${pair}\nsites: [${["a", "b"].map(zone).join(", ")}]\nplatform: {name: patroni}`;
-  const exact = answered(text, "exact").downtimeByPhase;
-  const seen = answered(text).downtimeByPhase;
+  const exact = evaluate(text, "exact").downtimeByPhase;
+  const seen = evaluate(text).downtimeByPhase;
   for (const phase of ["detection", "failover"] as const) {
     expect(seen[phase]!.low).toBeLessThan(exact[phase]!.mean!);
     expect(seen[phase]!.high).toBeGreaterThan(exact[phase]!.mean!);

@@ -1,34 +1,40 @@
 import { describe, expect, it } from "vitest";
-import { loadCatalogue } from "../../src/api/catalogue.js";
+import { loadPresetCatalog } from "../../src/api/catalogue.js";
 import type { FaultKind } from "../../src/platforms/protocol.js";
-import type { Platform } from "../../src/platforms/registry.js";
-import type { Result } from "../../src/results/result.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
+import type { PlatformName } from "../../src/platforms/registry.js";
+import type { RunResult } from "../../src/results/result.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
 import type { Scenario } from "../../src/scenario/scenario.js";
-import { answer, designOf } from "../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../src/study/method/ask.js";
-import { platformIncidents } from "../platforms/shared/clients/play.js";
-import { problems } from "../scenario/catalogue.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/ask.js";
+import { simulatePlatformClients } from "../platforms/shared/clients/play.js";
+import { listScenarioProblems } from "../scenario/catalogue.js";
 
 const ONE_MODE = "node: {failures: {application: {life: 30d, repair: 1h, crew: false, recovery: failover}}}";
 
-function fitted(text: string) {
-  const read = readScenario(text, "x.yaml", loadCatalogue());
+function toQuery(text: string) {
+  const read = parseScenario(text, "x.yaml", loadPresetCatalog());
   if ("problems" in read) throw new Error(JSON.stringify(read.problems));
-  const found = designOf(read.scenario);
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  const found = buildDesignFromScenario(read.scenario);
+  if ("validationErrors" in found) throw new Error(JSON.stringify(found.validationErrors));
   return found;
 }
 
-function simulated(text: string): Result {
-  const { scenario: read, design } = fitted(text);
-  return answer(read, design, { ...DEFAULT_ASK, method: "crude", replications: 60, level: 0.999, mttfEvents: 1000 });
+function simulated(text: string): RunResult {
+  const { scenario: read, design } = toQuery(text);
+  return evaluateDesign(read, design, {
+    ...DEFAULT_RUN_OPTIONS,
+    method: "crude",
+    replications: 60,
+    level: 0.999,
+    mttfEvents: 1000,
+  });
 }
 
-const modeOf = ({ spec }: Scenario, name: string) => spec.classes[0]!.modes.find((mode) => mode.name === name)!;
+const findMode = ({ spec }: Scenario, name: string) => spec.classes[0]!.modes.find((mode) => mode.name === name)!;
 
 describe("long-run simulation on a platform", () => {
-  const faults: [Platform, FaultKind][] = [
+  const faults: [PlatformName, FaultKind][] = [
     ["etcd", "kill"],
     ["sentinel", "hostLoss"],
     ["patroni", "hostLoss"],
@@ -43,8 +49,9 @@ describe("long-run simulation on a platform", () => {
       const text = `architecture: active-passive\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}
 platform: {name: ${platform}, faults: {application: ${fault}}}\nobjectives: {rtoAt: ${end}}`;
       const { timeToDetect, outageDuration } = simulated(text);
-      const played = platformIncidents(platform, fault, {}, 20_000);
-      const times = (of: "detected" | "restored" | "reached") => played.map((one) => one[of]).sort((a, b) => a - b);
+      const played = simulatePlatformClients(platform, fault, {}, 20_000);
+      const times = (of: "detected" | "restored" | "reached") =>
+        played.map((incident) => incident[of]).sort((a, b) => a - b);
       const [ttd, ttr] = [times("detected"), times(end === "clients" ? "reached" : "restored")];
       // A client that retries on its own schedule offsets an earlier detection. Within a class of incidents the two are
       // treated as independent, so their sum is blurred by the width of a class.
@@ -71,11 +78,11 @@ platform: {name: ${platform}, faults: {application: ${fault}}}\nobjectives: {rto
   );
 
   it("the exact solver and the simulation agree, including incident classes", { tags: "deep" }, () => {
-    const { scenario: read, design } = fitted(`architecture: active-passive\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}
+    const { scenario: read, design } = toQuery(`architecture: active-passive\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}
 platform: {name: sentinel, faults: {application: hostLoss}}`);
-    const { unavailability, notes } = answer(read, design, { ...DEFAULT_ASK, method: "exact" });
-    const crude = answer(read, design, {
-      ...DEFAULT_ASK,
+    const { unavailability, notes } = evaluateDesign(read, design, { ...DEFAULT_RUN_OPTIONS, method: "exact" });
+    const crude = evaluateDesign(read, design, {
+      ...DEFAULT_RUN_OPTIONS,
       method: "crude",
       replications: 200,
       level: 0.999,
@@ -89,11 +96,11 @@ platform: {name: sentinel, faults: {application: hostLoss}}`);
 
 describe("applying a platform", () => {
   it("replaces detection and failover according to each mode's fault: a lost host or a killed process", () => {
-    const { scenario: read } = fitted("architecture: active-passive\nplatform: {name: haproxy}");
+    const { scenario: read } = toQuery("architecture: active-passive\nplatform: {name: haproxy}");
     // A refused connection takes U(0, 2 s) + 2 × 2 s. A silent host adds three times 2 s.
-    expect(modeOf(read, "application").detection.mean).toBeCloseTo(5, 12);
-    expect(modeOf(read, "hardware").detection.mean).toBeCloseTo(11, 12);
-    expect(modeOf(read, "application").recovery).toBe("failover");
+    expect(findMode(read, "application").detection.mean).toBeCloseTo(5, 12);
+    expect(findMode(read, "hardware").detection.mean).toBeCloseTo(11, 12);
+    expect(findMode(read, "application").recovery).toBe("failover");
     expect(read.assumptions.map(({ what }) => what)).toContain("platform.settings.inter");
     expect(read.assumptions.map(({ what }) => what)).not.toContain("detection");
     expect(read.assumptions.map(({ what }) => what)).not.toContain("failures.application.recovery");
@@ -101,8 +108,8 @@ describe("applying a platform", () => {
 
   it("keeps a mode that it does not model, and notes that", () => {
     const modes = "node: {failures: {hardware: {}, nic: {life: 20y}}}";
-    const { scenario: read } = fitted(`architecture: active-passive\nplatform: {name: keepalived}\n${modes}`);
-    expect(modeOf(read, "nic").incidents).toBeUndefined();
+    const { scenario: read } = toQuery(`architecture: active-passive\nplatform: {name: keepalived}\n${modes}`);
+    expect(findMode(read, "nic").incidents).toBeUndefined();
     expect(read.platform?.notes?.join("\n")).toContain(
       "nic: detection and takeover stay the scenario's, for nobody says what it is to keepalived (platform.faults: {nic: kill})",
     );
@@ -110,18 +117,18 @@ describe("applying a platform", () => {
   });
 
   it("adds the wait for an operator to a failure that it never detects", () => {
-    const { scenario: read } = fitted(
+    const { scenario: read } = toQuery(
       `architecture: active-active\nplatform: {name: haproxy, faults: {application: freeze}}`,
     );
-    expect(modeOf(read, "application").detection.mean).toBe(1 + read.spec.takeover.manual.mean);
+    expect(findMode(read, "application").detection.mean).toBe(1 + read.spec.takeover.manual.mean);
     expect(read.platform?.notes?.join("\n")).toContain("freeze is never detected by haproxy");
   });
 
   it("replaces the repair if the service restarts in place", () => {
-    const { scenario: read } = fitted(
+    const { scenario: read } = toQuery(
       "architecture: active-passive\nplatform: {name: patroni, faults: {application: databaseKill}}",
     );
-    const { recovery, repair, incidents } = modeOf(read, "application");
+    const { recovery, repair, incidents } = findMode(read, "application");
     expect(recovery).toBe("in-place");
     // The restart takes 2 to 2.7 s, the proxy's checks U(0, 3 s) + 3 s, and a connection attempt U(0, 1 s).
     expect(repair.mean).toBeCloseTo(2.35 + 4.5 + 0.5, 1);
@@ -129,10 +136,10 @@ describe("applying a platform", () => {
   });
 
   it("excludes client recovery if an outage ends when the server is back", () => {
-    const { scenario: read } = fitted(
+    const { scenario: read } = toQuery(
       "architecture: active-passive\nplatform: {name: patroni, faults: {application: databaseKill}}\nobjectives: {rtoAt: server}",
     );
-    expect(modeOf(read, "application").repair.mean).toBeCloseTo(2.35, 1);
+    expect(findMode(read, "application").repair.mean).toBeCloseTo(2.35, 1);
     expect(read.platform?.notes?.join("\n")).toMatch(
       /until it serves again, as rtoAt says \(it serves again after 7\.\d+ s, its clients are back after 12\.\d+ s, on average\)/,
     );
@@ -151,24 +158,24 @@ describe("applying a platform", () => {
 
   it("keeps a mode's recovery if the scenario specifies it", () => {
     const modes = "node: {failures: {application: {recovery: in-place}}}";
-    const { scenario: read } = fitted(`architecture: active-passive\nplatform: {name: etcd}\n${modes}`);
-    expect(modeOf(read, "application").recovery).toBe("in-place");
-    expect(modeOf(read, "application").detection.mean).toBeCloseTo(1.29, 1);
+    const { scenario: read } = toQuery(`architecture: active-passive\nplatform: {name: etcd}\n${modes}`);
+    expect(findMode(read, "application").recovery).toBe("in-place");
+    expect(findMode(read, "application").detection.mean).toBeCloseTo(1.29, 1);
   });
 
   it("uses manual recovery if the platform never recovers by itself", () => {
-    const { scenario: read } = fitted(
+    const { scenario: read } = toQuery(
       "architecture: active-passive\nplatform: {name: kubernetes, settings: {workload: statefulset}}",
     );
-    const { detection, incidents } = modeOf(read, "hardware");
+    const { detection, incidents } = findMode(read, "hardware");
     expect(detection.mean).toBeCloseTo(47.5, 0);
     expect(incidents?.[0]?.recovery).toBe(read.spec.takeover.manual);
     expect(read.platform?.notes?.join("\n")).toContain("hostLoss is never recovered from by kubernetes itself");
   });
 
   it("changes nothing on a single node", () => {
-    const { scenario: read } = fitted("architecture: single\nplatform: {name: etcd}");
-    expect(modeOf(read, "os").detection.mean).toBe(2.5);
+    const { scenario: read } = toQuery("architecture: single\nplatform: {name: etcd}");
+    expect(findMode(read, "os").detection.mean).toBe(2.5);
     expect(read.platform?.notes).toEqual(["platform etcd: has nothing to do on one node"]);
   });
 });
@@ -179,19 +186,21 @@ it.each([
   ["{name: etcd, settings: {members: 2}}", "platform.settings: a new leader needs 3 members, not 2"],
   ["{name: etcd, faults: {os: databaseKill}}", 'platform.faults.os: "databaseKill" is not one of kill, stop, hostLoss'],
   ["{name: etcd, faults: {hardwear: kill}}", 'platform.faults.hardwear: no node fails by "hardwear"'],
-])("rejects an invalid platform: %s", (platform, says) => {
-  const found = problems(`architecture: active-passive\nplatform: ${platform}`);
+])("rejects an invalid platform: %s", (platform, message) => {
+  const found = listScenarioProblems(`architecture: active-passive\nplatform: ${platform}`);
   expect(found).toHaveLength(1);
-  expect(found[0]).toContain(says);
+  expect(found[0]).toContain(message);
 });
 
 it("rejects rtoAt without a platform, where clients and server are not distinguished", () => {
-  expect(problems("architecture: active-passive\nobjectives: {rto: 1min, rtoAt: server}")).toEqual([
+  expect(listScenarioProblems("architecture: active-passive\nobjectives: {rto: 1min, rtoAt: server}")).toEqual([
     expect.stringContaining(
       "objectives.rtoAt: belongs to a platform; without one an outage is over when the takeover is",
     ),
   ]);
   expect(
-    problems("architecture: active-passive\nobjectives: {rto: 1min, rtoAt: server}\nplatform: {name: etcd}"),
+    listScenarioProblems(
+      "architecture: active-passive\nobjectives: {rto: 1min, rtoAt: server}\nplatform: {name: etcd}",
+    ),
   ).toEqual([]);
 });

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { RpoResult } from "../../src/objectives/results.js";
-import { briefText } from "../../src/report/run/briefText.js";
-import type { Result } from "../../src/results/result.js";
-import { designOf } from "../../src/study/answer.js";
-import { answered } from "../scenario/answered.js";
-import { scenario } from "../scenario/catalogue.js";
+import { formatRunResultSummary } from "../../src/report/run/briefText.js";
+import type { RunResult } from "../../src/results/result.js";
+import { buildDesignFromScenario } from "../../src/study/answer.js";
+import { evaluateScenarioText } from "../scenario/answered.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
 
 const NODE = `node: {failures: {board: {life: {exponential: 1000h}, repair: {exponential: 1h}}}}
 detection: immediate
@@ -34,10 +34,10 @@ const scenarios = fc
     ({ architecture, rpo, availability, ...more }) =>
       `architecture: ${architecture}\n${NODE}${Object.values(more).join("\n")}\nobjectives: {availability: ${availability}, rpo: ${rpo}}`,
   )
-  .filter((text) => !("complaints" in designOf(scenario(text))));
+  .filter((text) => !("validationErrors" in buildDesignFromScenario(parseValidScenario(text))));
 
 /** Lists each RPO objective with the row that reports it. */
-function judged({ rpo, objectives }: Result) {
+function listRpoVerdicts({ rpo, objectives }: RunResult) {
   const rows = objectives.filter(({ name }) => name.startsWith("rpo"));
   const results: Pick<RpoResult, "objective" | "verdict" | "causes">[] = !rpo
     ? []
@@ -51,10 +51,10 @@ function judged({ rpo, objectives }: Result) {
 it("warnings, verdicts, text and metrics agree with one another", { tags: "deep" }, () => {
   fc.assert(
     fc.property(scenarios, (text) => {
-      const result = answered(text, { method: "exact" });
-      const brief = briefText(result, { width: 200, colour: false });
+      const result = evaluateScenarioText(text, { method: "exact" });
+      const brief = formatRunResultSummary(result, { width: 200, color: false });
       const codes = result.warnings.map(({ code }) => code);
-      const times = judged(result);
+      const times = listRpoVerdicts(result);
       for (const { row, verdict, causes } of times) {
         expect(row.verdict).toBe(verdict);
         const losses = Object.values(causes);

@@ -1,19 +1,19 @@
 import { describe, expect, it, test } from "vitest";
-import { answer, designOf } from "../../src/study/answer.js";
-import { playExperiment } from "../../src/study/drill/experiment.js";
-import { DEFAULT_ASK } from "../../src/study/method/ask.js";
-import { scenario } from "../scenario/catalogue.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../src/study/answer.js";
+import { simulateChaosExperiment } from "../../src/study/drill/experiment.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/ask.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
 
-const ASK = { ...DEFAULT_ASK, method: "crude", replications: 5, mttfEvents: 1000 } as const;
+const OPTIONS = { ...DEFAULT_RUN_OPTIONS, method: "crude", replications: 5, mttfEvents: 1000 } as const;
 
-function answered(text: string) {
-  const fitted = designOf(scenario(text));
-  if (!("design" in fitted)) throw new Error(JSON.stringify(fitted.complaints));
-  return answer(fitted.scenario, fitted.design, ASK);
+function evaluate(text: string) {
+  const resolved = buildDesignFromScenario(parseValidScenario(text));
+  if (!("design" in resolved)) throw new Error(JSON.stringify(resolved.validationErrors));
+  return evaluateDesign(resolved.scenario, resolved.design, OPTIONS);
 }
 
 describe("the steps of a site failover", () => {
-  const { siteFailover } = answered(`architecture: warm-standby
+  const { siteFailover } = evaluate(`architecture: warm-standby
 nodes: 4
 sites: [{name: here, nodes: 2}, {name: there, nodes: 2}]
 recovery:
@@ -35,7 +35,7 @@ recovery:
   });
 
   it("are reported only if a site takes over from another", () => {
-    expect(answered("{architecture: n+1, nodes: 3}")).toMatchObject({
+    expect(evaluate("{architecture: n+1, nodes: 3}")).toMatchObject({
       siteFailover: null,
       layout: null,
       checkpoints: null,
@@ -44,7 +44,7 @@ recovery:
 });
 
 test("the checkpoint curve peaks at the best interval and passes through the requested one", () => {
-  const { checkpoints, figures } = answered(`architecture: training
+  const { checkpoints, figures } = evaluate(`architecture: training
 nodes: 8
 checkpoints: {every: 6h, takes: 2min}
 `);
@@ -55,7 +55,7 @@ checkpoints: {every: 6h, takes: 2min}
 });
 
 test("the layout nests racks in their sites and counts the links of all rings", () => {
-  const { layout } = answered(`architecture: quorum
+  const { layout } = evaluate(`architecture: quorum
 nodes: 5
 sites: [{name: west, kind: site, nodes: 3}, {name: east, kind: site, nodes: 2}]
 network: {rings: 2, racks: [{name: a, nodes: 1}, {name: b, nodes: 2}, {name: c, nodes: 2}]}
@@ -80,9 +80,13 @@ takeover: 5s
 coverage: 100%
 experiment: {faults: [{at: 1min, kind: partition, target: primary, for: 2min}], lasts: 10min}
 `;
-  const fitted = designOf(scenario(text));
-  if (!("design" in fitted)) throw new Error("no design");
-  const { lanes, splitBrainSeconds } = playExperiment(fitted.scenario, fitted.design, scenario(text).experiment!);
+  const resolved = buildDesignFromScenario(parseValidScenario(text));
+  if (!("design" in resolved)) throw new Error("no design");
+  const { lanes, splitBrainSeconds } = simulateChaosExperiment(
+    resolved.scenario,
+    resolved.design,
+    parseValidScenario(text).experiment!,
+  );
   expect(lanes.map(({ name }) => name)).toEqual(["node-1", "node-2", "network", "writers"]);
   for (const { spans } of lanes) {
     expect(spans.map(({ from }) => from)).toEqual([0, ...spans.slice(0, -1).map(({ to }) => to)]);

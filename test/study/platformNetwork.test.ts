@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Role } from "../../src/cluster/vocabulary.js";
-import { masterKey } from "../../src/kernel/random/streams.js";
-import { Simulation } from "../../src/solvers/simulation/simulation.js";
-import { playExperiment } from "../../src/study/drill/experiment.js";
-import { design } from "../platforms/cuts.js";
+import { NodeRole } from "../../src/cluster/vocabulary.js";
+import { deriveRngKeyFromSeed } from "../../src/kernel/random/streams.js";
+import { StepwiseSimulation } from "../../src/solvers/simulation/simulation.js";
+import { simulateChaosExperiment } from "../../src/study/drill/experiment.js";
+import { buildDesign } from "../platforms/cuts.js";
 import { evaluateLongRun } from "../scenario/answered.js";
 
 const NEVER_FAILS = { failures: { hardware: { life: "10000y", repair: "8h" } } };
@@ -12,8 +12,8 @@ const cut = (more = {}) => ({ at: "1min", kind: "partition", target: "primary", 
 
 function drill(platform, fault, more = {}) {
   const document = { architecture: "active-passive", nodes: 3, platform, coverage: "100%", ...more };
-  const { scenario, design: built } = design({ ...document, experiment: { faults: [fault].flat(), trials: 50 } });
-  return playExperiment(scenario, built, scenario.experiment);
+  const { scenario, design: built } = buildDesign({ ...document, experiment: { faults: [fault].flat(), trials: 50 } });
+  return simulateChaosExperiment(scenario, built, scenario.experiment);
 }
 
 const run = (document, how = {}) =>
@@ -219,7 +219,7 @@ describe("network faults on a platform in the long run", () => {
         const network = { racks, link, nic, switch: switches, partitions: [{ kind: "one", ...partition }] };
         const node = { failures: { hardware: { life: "2h", repair: "10min" }, application: { life: "1h" } } };
         const more = architecture === "quorum" ? {} : extra;
-        const { model } = design({
+        const { model } = buildDesign({
           platform,
           architecture,
           nodes,
@@ -228,19 +228,19 @@ describe("network faults on a platform in the long run", () => {
           manualRecovery: "5min",
           ...more,
         }).design;
-        const simulation = new Simulation(model, masterKey("overlap"));
+        const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("overlap"));
         const { nodes: state, work, membership } = simulation.world;
-        const fences = model.cluster.plant.membership.handling.oldPrimary === "stops" && !more.fencing;
+        const fences = model.cluster.config.membership.handling.oldPrimary === "stops" && !more.fencing;
         simulation.reset(0);
         for (let event = 0; event < 1500; event++) {
           simulation.step();
-          const serving = [...state.role.keys()].filter((one) => state.role[one] === Role.ACTIVE);
+          const serving = [...state.role.keys()].filter((one) => state.role[one] === NodeRole.ACTIVE);
           const broken = [
             work.origin.filter((origin) => origin < 0).length !== serving.length &&
               "the slots served are not those of active nodes",
             serving.some((one) => membership.isolation.reach[one] !== 0) && "a node serves that clients cannot reach",
             fences && membership.split[0] === 1 && "two writers on a platform that fences",
-            membership.isolation.interruption.some((is, one) => is > 0 && state.role[one] !== Role.STOPPED) &&
+            membership.isolation.interruption.some((is, one) => is > 0 && state.role[one] !== NodeRole.STOPPED) &&
               "a stale interruption",
           ].find(Boolean);
           if (broken) throw new Error(`${broken} at event ${event}`);

@@ -1,16 +1,16 @@
 import { expect, it } from "vitest";
-import { loadCatalogue } from "../../src/api/catalogue.js";
-import { questionFrom } from "../../src/api/given.js";
+import { loadPresetCatalog } from "../../src/api/catalogue.js";
+import { parseDesignScenario } from "../../src/api/given.js";
 import { YEAR } from "../../src/input/units/time.js";
-import { answer } from "../../src/study/answer.js";
-import { type Ask, DEFAULT_ASK } from "../../src/study/method/ask.js";
-import { hasim } from "../cli/hasim.js";
-import { streamOf } from "../kernel/statistics/coverage.js";
-import { impossible } from "./possible.js";
+import { evaluateDesign } from "../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../src/study/method/ask.js";
+import { runHasim } from "../cli/hasim.js";
+import { seededStream } from "../kernel/statistics/coverage.js";
+import { findImpossibleValues } from "./possible.js";
 
-loadCatalogue();
+loadPresetCatalog();
 
-const random = streamOf(41);
+const random = seededStream(41);
 const oneOf = <T>(...of: readonly T[]): T => of[Math.floor(random.uniform() * of.length)]!;
 
 /** Generates a cluster that is down often, seldom or never, or a job that is constantly interrupted. */
@@ -34,7 +34,7 @@ function scenario(): string {
   return [`architecture: ${architecture}`, `nodes: ${nodes}`, ...lines].join("\n");
 }
 
-const WAYS: readonly Partial<Ask>[] = [
+const OPTION_SETS: readonly Partial<SolverRunOptions>[] = [
   { method: "crude", replications: 2 },
   { method: "crude", replications: 7 },
   { method: "crude", maxEvents: 20_000 },
@@ -46,10 +46,12 @@ it("no metric or confidence bound of a result is outside its possible range", { 
   const found: string[] = [];
   for (let i = 0; i < 40; i++) {
     const text = scenario();
-    const { scenario: asked, design } = questionFrom(text, { horizon: oneOf("3d", "1y", "10y") });
-    const way = WAYS[i % WAYS.length]!;
-    const wrong = impossible(answer(asked, design, { ...DEFAULT_ASK, mttfEvents: 2_000, ...way }));
-    if (wrong.length > 0) found.push([text, JSON.stringify(way), ...wrong].join("\n"));
+    const { scenario: resolved, design } = parseDesignScenario(text, { horizon: oneOf("3d", "1y", "10y") });
+    const options = OPTION_SETS[i % OPTION_SETS.length]!;
+    const wrong = findImpossibleValues(
+      evaluateDesign(resolved, design, { ...DEFAULT_RUN_OPTIONS, mttfEvents: 2_000, ...options }),
+    );
+    if (wrong.length > 0) found.push([text, JSON.stringify(options), ...wrong].join("\n"));
   }
   expect(found.join("\n\n")).toBe("");
 });
@@ -85,7 +87,7 @@ experiment:
 };
 
 /** Commands other than `run` of one cluster, on clusters that are down half of the time or almost never. */
-const OTHERS = [
+const OTHER_COMMANDS = [
   "compare often.yaml seldom.yaml --method crude --max-events 20000",
   "sweep often.yaml --vary nodes=2..3 --vary coverage=0%,100% --max-events 20000",
   "solve often.yaml",
@@ -99,14 +101,14 @@ const OTHERS = [
   "drill experiment.yaml",
 ];
 
-it.each(OTHERS)("no metric is outside its possible range in hasim %s", { tags: "deep" }, async (words) => {
-  const { stdout, stderr } = await hasim([...words.split(" "), "--json"], FILES);
+it.each(OTHER_COMMANDS)("no metric is outside its possible range in hasim %s", { tags: "deep" }, async (command) => {
+  const { stdout, stderr } = await runHasim([...command.split(" "), "--json"], FILES);
   expect(stdout, stderr).toMatch(/^\{/);
-  expect(impossible(JSON.parse(stdout))).toEqual([]);
+  expect(findImpossibleValues(JSON.parse(stdout))).toEqual([]);
 });
 
 it("long replications are split into many short ones, and a job interrupted every 15 minutes is up for half of its ten years", () => {
-  const { scenario: asked, design } = questionFrom(
+  const { scenario: resolved, design } = parseDesignScenario(
     `
 architecture: training
 nodes: 1
@@ -118,7 +120,7 @@ checkpoints: {every: optimal, takes: 5min, restart: 10min, work: 500h}
 `,
     {},
   );
-  const result = answer(asked, design, { ...DEFAULT_ASK, maxEvents: 500_000 });
+  const result = evaluateDesign(resolved, design, { ...DEFAULT_RUN_OPTIONS, maxEvents: 500_000 });
   const { downtime, horizon } = result.mission!;
   expect(result.replications).toBeGreaterThanOrEqual(20);
   expect(horizon).toBe(10 * YEAR);

@@ -3,27 +3,27 @@ import { YEAR } from "../../src/input/units/time.js";
 const SHARES =
   /^(availability|unavailability|served|degraded|unreliability|yearWithout|withinShare|probability|without|slotsServed|belowFull|effectiveTime|checkpointTime|lostTime|ofOptimum|missionDataLoss|missionSiteFailover|onRecoverySite|timeAboveLatency|behind|dataLost|ceiling|share|withinYears|coverage|compliance|dataLossShare|lossShare|survives)$/;
 /** Matches the metrics that are in seconds per year. */
-const OF_A_YEAR = /^(downtimePerYear|planned|unplanned|wouldSave|secondsPerYear)$/;
+const SECONDS_PER_YEAR = /^(downtimePerYear|planned|unplanned|wouldSave|secondsPerYear)$/;
 /** Matches the metrics that may be negative: differences between designs, and savings. */
 const SIGNED = /^(differences|purchases|wouldChangeIf|because|reasons|levers|saves|change)$/;
 
-type Part = Readonly<Record<string, unknown>>;
+type Fields = Readonly<Record<string, unknown>>;
 
 /** The limits that the enclosing result sets for a metric. */
-interface Within {
+interface Limits {
   readonly horizon: number;
   readonly nodes: number;
 }
 
 /** Returns the largest possible value of a metric, given its path in the result. */
-function most(path: readonly string[], { horizon, nodes }: Within): number {
+function findUpperBound(path: readonly string[], { horizon, nodes }: Limits): number {
   const [key = "", before = ""] = [path.at(-1), path.at(-2)];
   if (before === "mission" && key === "downtime") return horizon;
   // Under `requests`, "served" is a rate per second, not a share.
   if (SHARES.test(key)) return path[0] === "requests" ? Infinity : 1;
   if (key === "nodesUp") return nodes;
   if (key === "downtimePerMonth") return YEAR / 12;
-  if (OF_A_YEAR.test(key) || /^downtimeBy/.test(before) || path.join(".").includes("yearlyDowntime.quantiles"))
+  if (SECONDS_PER_YEAR.test(key) || /^downtimeBy/.test(before) || path.join(".").includes("yearlyDowntime.quantiles"))
     return YEAR;
   return Number.POSITIVE_INFINITY;
 }
@@ -32,31 +32,31 @@ function most(path: readonly string[], { horizon, nodes }: Within): number {
  * Lists the impossible values in any command's result, with their paths. It checks estimates, and numbers recognized by
  * their name.
  */
-export function impossible(answer: unknown): string[] {
+export function findImpossibleValues(result: unknown): string[] {
   const found: string[] = [];
-  const wrong = (path: readonly string[], what: string) => found.push(`${path.join(".")}: ${what}`);
-  const walk = (x: unknown, path: readonly string[], within: Within): void => {
-    const highest = most(path, within) * (1 + 1e-12);
+  const report = (path: readonly string[], what: string) => found.push(`${path.join(".")}: ${what}`);
+  const walk = (x: unknown, path: readonly string[], limits: Limits): void => {
+    const highest = findUpperBound(path, limits) * (1 + 1e-12);
     const isSigned = path.some((key) => SIGNED.test(key));
     if (typeof x === "number" && (Number.isNaN(x) || (!isSigned && (x > highest || (x < 0 && highest < Infinity)))))
-      wrong(path, String(x));
+      report(path, String(x));
     if (typeof x !== "object" || x === null) return;
     if (!("low" in x && "high" in x && "mean" in x)) {
-      const { nodes, horizon } = x as Part;
+      const { nodes, horizon } = x as Fields;
       const inside = {
-        nodes: typeof nodes === "number" ? nodes : within.nodes,
-        horizon: typeof horizon === "number" ? horizon : within.horizon,
+        nodes: typeof nodes === "number" ? nodes : limits.nodes,
+        horizon: typeof horizon === "number" ? horizon : limits.horizon,
       };
-      for (const [key, one] of Object.entries(x)) walk(one, [...path, key], inside);
+      for (const [key, child] of Object.entries(x)) walk(child, [...path, key], inside);
       return;
     }
     const [mean, low, high] = [x.mean, x.low ?? 0, x.high ?? Infinity] as [number | null, number, number];
     if (mean === null && low === 0 && high === Infinity) return;
     // Sums are rounded, so the last digits may differ.
-    const room = 1e-9 * Math.abs(mean ?? 0);
-    const isInOrder = low <= high && (mean === null || (low <= mean + room && mean <= high + room));
-    if (!isInOrder || (!isSigned && (!(low >= 0) || high > highest))) wrong(path, `${mean} (${low} to ${high})`);
+    const tolerance = 1e-9 * Math.abs(mean ?? 0);
+    const isInOrder = low <= high && (mean === null || (low <= mean + tolerance && mean <= high + tolerance));
+    if (!isInOrder || (!isSigned && (!(low >= 0) || high > highest))) report(path, `${mean} (${low} to ${high})`);
   };
-  walk(answer, [], { horizon: Infinity, nodes: Infinity });
+  walk(result, [], { horizon: Infinity, nodes: Infinity });
   return found;
 }

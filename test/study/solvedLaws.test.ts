@@ -1,24 +1,24 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { loadCatalogue } from "../../src/api/catalogue.js";
-import { questionIn } from "../../src/api/question.js";
-import { exactFigures } from "../../src/metrics/exact.js";
-import { readScenario } from "../../src/scenario/readScenario.js";
-import type { PhaseChoice } from "../../src/solvers/markov/stateSpace/standIns.js";
+import { loadPresetCatalog } from "../../src/api/catalogue.js";
+import { toDesignQuery } from "../../src/api/question.js";
+import { computeExactMetrics } from "../../src/metrics/exact.js";
+import { parseScenario } from "../../src/scenario/readScenario.js";
+import type { ErlangPhaseCountByActivity } from "../../src/solvers/markov/stateSpace/standIns.js";
 
 const MEAN = 10;
 
-function asked(text: string) {
-  const read = readScenario(text, "asked.yaml", loadCatalogue());
+function toQuery(text: string) {
+  const read = parseScenario(text, "asked.yaml", loadPresetCatalog());
   if ("problems" in read) throw new Error(JSON.stringify(read.problems));
-  return questionIn(read);
+  return toDesignQuery(read);
 }
 
 /** Extracts from the notes the percentage by which the downtime may be off. */
-const farOff = (notes: readonly string[]) =>
+const parseStatedError = (notes: readonly string[]) =>
   Number(notes.map((note) => /may differ by ([\d.]+) %/.exec(note)?.[1]).find((share) => share !== undefined));
 
-function solvedPair(repair: string, standby: string, perHour: number, phases: PhaseChoice = {}) {
+function solvedPair(repair: string, standby: string, perHour: number, phases: ErlangPhaseCountByActivity = {}) {
   const text = `architecture: active-passive
 node: {failures: {hardware: {life: {exponential: ${1 / perHour}h}, repair: ${repair}}}}
 standby: ${standby}
@@ -26,8 +26,8 @@ crews: 1
 detection: immediate
 takeover: immediate
 coverage: 100%`;
-  const { design, scenario } = asked(text);
-  const { unavailability, notes } = exactFigures(design.model, scenario.horizon, { phases });
+  const { design, scenario } = toQuery(text);
+  const { unavailability, notes } = computeExactMetrics(design.model, scenario.horizon, { phases });
   return { down: unavailability.mean!, notes };
 }
 
@@ -61,7 +61,7 @@ const weibullOfHalf = (s: number): number => {
 const downCold = (load: number, g: number) => 1 - 1 / (load + g);
 const downHot = (load: number, g: number) => 1 - (2 - g) / (2 * load + g);
 
-const LAWS: [string, transform: (s: number) => number, within: number][] = [
+const DISTRIBUTIONS: [string, transform: (s: number) => number, within: number][] = [
   ["{lognormal: {mean: 10h, cv: 0.2}}", lognormal(0.2), 1e-6],
   ["{lognormal: {mean: 10h, cv: 0.5}}", lognormal(0.5), 1e-6],
   ["{lognormal: {mean: 10h, cv: 0.8}}", lognormal(0.8), 1e-6],
@@ -90,14 +90,14 @@ const LAWS: [string, transform: (s: number) => number, within: number][] = [
   ],
 ];
 
-describe.each(LAWS)("a pair whose repairs last %s", (law, transform, within) => {
+describe.each(DISTRIBUTIONS)("a pair whose repairs last %s", (distribution, transform, within) => {
   it.each([0.1, 0.01, 0.0001])(
     "matches the closed-form unavailability, with %d failures an hour",
     { tags: "deep" },
     (perHour) => {
       const g = transform(perHour);
-      const cold = solvedPair(law, "cold", perHour);
-      const hot = solvedPair(law, "{factor: 100%, latent: 0%}", perHour);
+      const cold = solvedPair(distribution, "cold", perHour);
+      const hot = solvedPair(distribution, "{factor: 100%, latent: 0%}", perHour);
       const load = perHour * MEAN;
       // At the smallest load the closed form loses some digits.
       const slack = within + 1e-13 / (load * load);
@@ -112,16 +112,16 @@ it("the stated error of the phase-type approximation is realistic when several l
   // Two crews, four of eight nodes lost, and one repair in twenty lasts two days. Simulation gives 20% less downtime
   // than two phases per repair.
   const text = readFileSync(new URL("../../scenarios/gpu-inference-latency.yaml", import.meta.url), "utf8");
-  const { design, scenario } = asked(text);
-  const told = farOff(exactFigures(design.model, scenario.horizon, {}).notes);
-  expect(told).toBeGreaterThan(10);
-  expect(told).toBeLessThan(40);
+  const { design, scenario } = toQuery(text);
+  const stated = parseStatedError(computeExactMetrics(design.model, scenario.horizon, {}).notes);
+  expect(stated).toBeGreaterThan(10);
+  expect(stated).toBeLessThan(40);
 });
 
 it("the stated error of user-chosen phases matches the real one", () => {
   const { down, notes } = solvedPair("{lognormal: {mean: 10h, cv: 1.5}}", "cold", 0.01, { repair: 10 });
-  const told = farOff(notes);
+  const stated = parseStatedError(notes);
   const known = downCold(0.1, lognormal(1.5)(0.01)) / down - 1;
   expect(known).toBeGreaterThan(1);
-  expect(told / 100 / known).toBeCloseTo(1, 1);
+  expect(stated / 100 / known).toBeCloseTo(1, 1);
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../src/input/units/time.js";
-import { onPlatform } from "../../src/study/onPlatform.js";
-import { hasim } from "../cli/hasim.js";
+import { applyPlatformFailoverTiming } from "../../src/study/onPlatform.js";
+import { runHasim } from "../cli/hasim.js";
 import { evaluateLongRun } from "../scenario/answered.js";
-import { problems, scenario } from "../scenario/catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "../scenario/catalogue.js";
 
 const WEEK = 7 * 86_400;
 const PAIR = "architecture: active-passive\nnode: {failures: {os: {life: 1000000y}}}\nhorizon: 10y";
@@ -34,7 +34,7 @@ platform: {name: keepalived, settings: {advert: ${advert}s}}`;
     const taken = Math.exp(-timeout / 5);
     const text = `${PAIR}\nstalls: {lasts: {exponential: 5s}, every: 7d}\ndetection: ${timeout}s\ntakeover: 30s\ncoverage: 100%`;
     expectCostOfAStall(text, 5 * (1 - taken) + 30 * taken);
-    const late = onPlatform(scenario(text)).spec.classes[0]!.modes.at(-1)!;
+    const late = applyPlatformFailoverTiming(parseValidScenario(text)).spec.classes[0]!.modes.at(-1)!;
     expect(WEEK / late.life.mean / taken).toBeCloseTo(1, 2);
   });
 
@@ -54,17 +54,17 @@ platform: {name: keepalived, settings: {advert: ${advert}s}}`;
     ["{lasts: 7d, every: 5s}", "stalls.lasts: must be shorter than the time between two stalls"],
     ["{lasts: 5s, every: {deterministic: 7d}}", "stalls.every: is a mean time or a rate"],
     ["{lasts: 5s}", "stalls.every"],
-  ])("rejects %s", (stalls, says) => {
-    expect(problems(`${PAIR}\nstalls: ${stalls}`).join()).toContain(says);
+  ])("rejects %s", (stalls, message) => {
+    expect(listScenarioProblems(`${PAIR}\nstalls: ${stalls}`).join()).toContain(message);
   });
 });
 
 describe("a sweep over the timeout", { tags: "deep" }, () => {
   const swept = async (...more: string[]) => {
-    const words = "sweep --arch active-passive --platform keepalived --stalls 5s/week --vary advert=1s,120s,3s".split(
+    const argv = "sweep --arch active-passive --platform keepalived --stalls 5s/week --vary advert=1s,120s,3s".split(
       " ",
     );
-    return (await hasim([...words, ...more])).stdout.replace(/\s+/g, " ");
+    return (await runHasim([...argv, ...more])).stdout.replace(/\s+/g, " ");
   };
 
   it("names the timeout with the least downtime", async () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { InputProblems } from "../../src/api/inputProblems.js";
-import { variedOf } from "../../src/cli/flags/varyFlags.js";
-import { placesOf } from "../../src/study/compare/sweep.js";
-import { hasim } from "../cli/hasim.js";
+import { InputError } from "../../src/api/inputProblems.js";
+import { parseSweepAxisFlags } from "../../src/cli/flags/varyFlags.js";
+import { listSweepPoints } from "../../src/study/compare/sweep.js";
+import { runHasim } from "../cli/hasim.js";
 
 const files = {
   "x.yaml": [
@@ -16,7 +16,7 @@ const files = {
 describe("hasim sweep", () => {
   it("evaluates every combination as a run does, with the last name changing fastest", async () => {
     const vary = ["--vary", "nodes=2..3", "--vary", "crews=1,unlimited"];
-    const { stdout, files: after } = await hasim(
+    const { stdout, files: after } = await runHasim(
       ["sweep", "x.yaml", ...vary, "--method", "exact", "--json", "--csv", "s.csv"],
       files,
     );
@@ -27,32 +27,32 @@ describe("hasim sweep", () => {
       "3,1",
       "3,unlimited",
     ]);
-    const alone = await hasim(["solve", "x.yaml", "--nodes", "3", "--crews", "1", "--json"], files);
+    const alone = await runHasim(["solve", "x.yaml", "--nodes", "3", "--crews", "1", "--json"], files);
     expect(points[2].result.unavailability).toEqual(JSON.parse(alone.stdout).unavailability);
     expect(after).toEqual(["s.csv", "x.yaml"]);
   });
 
   it("reports an invalid combination and evaluates the others", async () => {
-    const words = ["sweep", "x.yaml", "--vary", "need=2,5", "--vary", "years=1", "--nodes", "3"];
-    const { code, stdout } = await hasim(words, files);
+    const argv = ["sweep", "x.yaml", "--vary", "need=2,5", "--vary", "years=1", "--nodes", "3"];
+    const { code, stdout } = await runHasim(argv, files);
     expect(code).toBe(0);
     expect(stdout).toMatch(/Not possible\n {2}- need 5, years 1: /);
   });
 
   it("reports the scenario's problem if no combination is valid", async () => {
-    const { code, stderr } = await hasim(["sweep", "--arch", "n+1", "--vary", "repair=2 parsec"]);
+    const { code, stderr } = await runHasim(["sweep", "--arch", "n+1", "--vary", "repair=2 parsec"]);
     expect([code, stderr]).toEqual([2, expect.stringContaining('"2 parsec" is not')]);
   });
 });
 
 describe("--vary", () => {
   it("accepts ranges, lists, and distributions that contain commas", () => {
-    const vary = variedOf(["nodes=3..5,8", "repair=4h,{lognormal: {mean: 4h, sigma: 0.5}}"]);
+    const vary = parseSweepAxisFlags(["nodes=3..5,8", "repair=4h,{lognormal: {mean: 4h, sigma: 0.5}}"]);
     expect(vary.map(({ values }) => values)).toEqual([
       ["3", "4", "5", "8"],
       ["4h", "{lognormal: {mean: 4h, sigma: 0.5}}"],
     ]);
-    expect(placesOf(vary)).toHaveLength(8);
+    expect(listSweepPoints(vary)).toHaveLength(8);
   });
 
   it.each([
@@ -64,5 +64,5 @@ describe("--vary", () => {
     "nodes=1..99999",
     "nodes=1,,2",
     ["nodes=1", "nodes=2"],
-  ])("rejects %j", (given) => expect(() => variedOf(given)).toThrow(InputProblems));
+  ])("rejects %j", (given) => expect(() => parseSweepAxisFlags(given)).toThrow(InputError));
 });

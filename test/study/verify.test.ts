@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Check } from "../../src/results/verify.js";
-import type { Expectation } from "../../src/scenario/prices/expectation.js";
-import { checkExpectations } from "../../src/study/verify/verify.js";
+import type { ExpectedMetricCheck } from "../../src/results/verify.js";
+import type { MetricExpectation } from "../../src/scenario/prices/expectation.js";
+import { checkExpectedMetricValues } from "../../src/study/verify/verify.js";
 
 const exactly = (mean: number) => ({ mean, low: mean, high: mean, level: 1 });
 const between = (low: number, mean: number | null, high: number) => ({ mean, low, high, level: 0.999 });
@@ -28,10 +28,12 @@ const simulated = {
   figures: { nodesUp: between(1.97, 1.98, 1.99) },
 };
 
-const verdicts = (checks: readonly Check[]) => checks.map(({ reading, verdict }) => `${reading} ${verdict}`);
-const check = (expectation: Expectation, approximated = false) =>
-  checkExpectations([expectation], solved, simulated, approximated);
-const only = (expectation: Expectation, result: object) => checkExpectations([expectation], result, null)[0];
+const verdicts = (checks: readonly ExpectedMetricCheck[]) =>
+  checks.map(({ reading, verdict }) => `${reading} ${verdict}`);
+const check = (expectation: MetricExpectation, approximated = false) =>
+  checkExpectedMetricValues([expectation], solved, simulated, approximated);
+const only = (expectation: MetricExpectation, result: object) =>
+  checkExpectedMetricValues([expectation], result, null)[0];
 
 describe("an expected metric", () => {
   it("passes in both solvers", () => {
@@ -57,9 +59,9 @@ describe("an expected metric", () => {
 
   it("can be checked against only one solver", () => {
     const expectation = { figure: "unavailability", value: 2e-4 };
-    expect(verdicts(checkExpectations([expectation], solved, null))).toEqual(["exact pass"]);
-    expect(verdicts(checkExpectations([expectation], null, simulated))).toEqual(["simulated pass"]);
-    expect(checkExpectations([expectation], null, null)).toEqual([]);
+    expect(verdicts(checkExpectedMetricValues([expectation], solved, null))).toEqual(["exact pass"]);
+    expect(verdicts(checkExpectedMetricValues([expectation], null, simulated))).toEqual(["simulated pass"]);
+    expect(checkExpectedMetricValues([expectation], null, null)).toEqual([]);
   });
 
   it("is checked against an approximate solution only if it has its own tolerance", () => {
@@ -76,7 +78,7 @@ describe("an expected metric", () => {
   });
 
   it("needs to meet only one of its two tolerances", () => {
-    const exact = (within: Expectation["within"]) => check({ figure: "mttf", value: 1.9e8, within })[0].verdict;
+    const exact = (within: MetricExpectation["within"]) => check({ figure: "mttf", value: 1.9e8, within })[0].verdict;
     expect(exact({ relative: 1e-9, absolute: 2e7 })).toBe("pass");
     expect(exact({ relative: 0.06, absolute: 1 })).toBe("pass");
     expect(exact({ absolute: 1e6 })).toBe("miss");
@@ -101,7 +103,8 @@ describe("an expected metric", () => {
 
   it("with no observed event is checked against its upper bound", () => {
     const quiet = { unavailability: between(0, null, 1e-7) };
-    const verdict = (value: number) => checkExpectations([{ figure: "unavailability", value }], null, quiet)[0].verdict;
+    const verdict = (value: number) =>
+      checkExpectedMetricValues([{ figure: "unavailability", value }], null, quiet)[0].verdict;
     expect(verdict(5e-8)).toBe("pass");
     expect(verdict(2e-7)).toBe("miss");
   });
@@ -117,7 +120,7 @@ describe("an expected metric", () => {
   it("that is NaN fails", () => {
     const lost = { u: { mean: Number.NaN, low: Number.NaN, high: Number.NaN, level: 0.999 } };
     expect(only({ figure: "u", value: 1 }, lost).verdict).toBe("miss");
-    expect(checkExpectations([{ figure: "u", value: 1 }], null, lost)[0].verdict).toBe("miss");
+    expect(checkExpectedMetricValues([{ figure: "u", value: 1 }], null, lost)[0].verdict).toBe("miss");
   });
 });
 
@@ -173,7 +176,9 @@ describe("the checks of arbitrary metrics", () => {
     fc.assert(
       fc.property(number, number, number, (a, b, value) => {
         const [low, high] = [Math.min(a, b), Math.max(a, b)];
-        const [result] = checkExpectations([{ figure: "u", value }], null, { u: between(low, (low + high) / 2, high) });
+        const [result] = checkExpectedMetricValues([{ figure: "u", value }], null, {
+          u: between(low, (low + high) / 2, high),
+        });
         expect(result.verdict === "pass").toBe(low <= value && value <= high);
       }),
     );
@@ -191,7 +196,7 @@ describe("the checks of arbitrary metrics", () => {
     );
     fc.assert(
       fc.property(fc.array(fc.record({ figure: known, value: number })), fc.boolean(), (expectations, approximated) => {
-        const checks = checkExpectations(expectations, solved, simulated, approximated);
+        const checks = checkExpectedMetricValues(expectations, solved, simulated, approximated);
         const expected = expectations.flatMap(({ figure }) => [`${figure} exact`, `${figure} simulated`]);
         expect(checks.map(({ figure, reading }) => `${figure} ${reading}`)).toEqual(expected);
         for (const { why } of checks) expect(why).not.toBe("");
@@ -203,7 +208,7 @@ describe("the checks of arbitrary metrics", () => {
 describe("a metric expected within a range", () => {
   const seen = { p50: between(3, 3.5, 4), count: 1000, word: "met", none: between(5, null, Number.POSITIVE_INFINITY) };
   const verdict = (figure: string, range: readonly [number, number]) =>
-    checkExpectations([{ figure, between: range }], null, seen)[0];
+    checkExpectedMetricValues([{ figure, between: range }], null, seen)[0];
 
   it("passes if the estimate's mean is in the range, whatever its interval", () => {
     expect(verdict("p50", [3.4, 3.6])).toMatchObject({ verdict: "pass", expected: "3.4 to 3.6", got: 3.5 });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { exactly } from "../../src/kernel/statistics/estimates.js";
-import { exactFigures } from "../../src/metrics/exact.js";
-import type { Figures } from "../../src/metrics/figures.js";
+import { exactEstimate } from "../../src/kernel/statistics/estimates.js";
+import { computeExactMetrics } from "../../src/metrics/exact.js";
+import type { ModelMetrics } from "../../src/metrics/figures.js";
 import type { Estimate } from "../../src/results/result.js";
-import { designOf } from "../../src/study/answer.js";
-import { warningsAtSight, warningsOf } from "../../src/study/warnings.js";
-import { scenario } from "../scenario/catalogue.js";
+import { buildDesignFromScenario } from "../../src/study/answer.js";
+import { listPreEvaluationWarnings, listResultWarnings } from "../../src/study/warnings.js";
+import { parseValidScenario } from "../scenario/catalogue.js";
 
 /** Returns the warning codes for two or more nodes in two racks. */
-function warned(nodes: number, quorum: string): string[] {
-  const read = scenario(`architecture: active-passive
+function listQuorumWarnings(nodes: number, quorum: string): string[] {
+  const read = parseValidScenario(`architecture: active-passive
 nodes: ${nodes}
 node: {failures: {hardware: {life: 100h, repair: {exponential: 1h}}}}
 detection: immediate
@@ -18,38 +18,50 @@ coverage: 100%
 network: {racks: [{name: a, nodes: ${nodes - 1}}, {name: b, nodes: 1}], link: {life: 100h, repair: {exponential: 1h}}, resync: 1h}
 ${quorum}
 `);
-  const fitted = designOf(read);
-  if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-  const single = designOf(scenario("architecture: single\ndetection: immediate\n"));
+  const resolved = buildDesignFromScenario(read);
+  if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
+  const single = buildDesignFromScenario(parseValidScenario("architecture: single\ndetection: immediate\n"));
   if (!("design" in single)) throw new Error("no design");
-  const figures = exactFigures(single.design.model, 3600);
-  return warningsOf(read, fitted.design, figures).map(({ code }) => code);
+  const metrics = computeExactMetrics(single.design.model, 3600);
+  return listResultWarnings(read, resolved.design, metrics).map(({ code }) => code);
 }
 
 /** Returns the warning codes for a scenario text, given the unavailability per service. */
-function warnedAt(text: string, perService: Estimate): string[] {
-  const read = scenario(text);
-  const fitted = designOf(read);
-  if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-  const figures = { perService: { unavailability: perService }, unavailability: exactly(1e-2), warnings: [] };
-  return warningsOf(fitted.scenario, fitted.design, figures as unknown as Figures).map(({ code }) => code);
+function listWarningCodes(text: string, perService: Estimate): string[] {
+  const read = parseValidScenario(text);
+  const resolved = buildDesignFromScenario(read);
+  if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
+  const figures = { perService: { unavailability: perService }, unavailability: exactEstimate(1e-2), warnings: [] };
+  return listResultWarnings(resolved.scenario, resolved.design, figures as unknown as ModelMetrics).map(
+    ({ code }) => code,
+  );
 }
 
 describe("more than five nines without a common cause", () => {
   const six = "architecture: n+1\nnodes: 6\n";
   const none = (high: number): Estimate => ({ mean: null, low: 0, high, level: 0.95 });
   it.each([
-    ["of each service, though not of all together", six, exactly(6.9e-6), ["no-common-cause"]],
-    ["not reached", six, exactly(1.1e-5), []],
+    ["of each service, though not of all together", six, exactEstimate(6.9e-6), ["no-common-cause"]],
+    ["not reached", six, exactEstimate(1.1e-5), []],
     ["in a bound", six, none(1e-7), ["no-common-cause"]],
     ["not known from a bound", six, none(1e-4), []],
-    ["with one", `${six}commonCause: {every: 10y}\n`, exactly(6.9e-6), []],
-    ["with a beta factor", `${six}commonCause: {}\n`, exactly(6.9e-6), []],
-    ["with a blip of the name service", `${six}disruptions: [{kind: dns}]\n`, exactly(6.9e-6), ["no-common-cause"]],
-    ["with what people do, but not the power", `${six}corruption: {}\n`, exactly(6.9e-6), ["no-common-cause"]],
-    ["with the power, but not people", `${six}disruptions: [{kind: power}]\n`, exactly(6.9e-6), ["no-common-cause"]],
-    ["with both", `${six}disruptions: [{kind: power}, {kind: release}]\n`, exactly(6.9e-6), []],
-  ])("%s", (_, text, estimate, codes) => expect(warnedAt(text, estimate)).toEqual(codes));
+    ["with one", `${six}commonCause: {every: 10y}\n`, exactEstimate(6.9e-6), []],
+    ["with a beta factor", `${six}commonCause: {}\n`, exactEstimate(6.9e-6), []],
+    [
+      "with a blip of the name service",
+      `${six}disruptions: [{kind: dns}]\n`,
+      exactEstimate(6.9e-6),
+      ["no-common-cause"],
+    ],
+    ["with what people do, but not the power", `${six}corruption: {}\n`, exactEstimate(6.9e-6), ["no-common-cause"]],
+    [
+      "with the power, but not people",
+      `${six}disruptions: [{kind: power}]\n`,
+      exactEstimate(6.9e-6),
+      ["no-common-cause"],
+    ],
+    ["with both", `${six}disruptions: [{kind: power}, {kind: release}]\n`, exactEstimate(6.9e-6), []],
+  ])("%s", (_, text, estimate, codes) => expect(listWarningCodes(text, estimate)).toEqual(codes));
 });
 
 describe("a detection or repair time given for all failure modes", () => {
@@ -60,7 +72,9 @@ describe("a detection or repair time given for all failure modes", () => {
     ["has one where some have not", "architecture: single\ndetection: 20s\nrepair: 3h", []],
     ["has one on something else that happens", `${crashes}repair: 3h\ncommonCause: {every: 1y}`, []],
     ["is not meant for a platform", "architecture: n+1\nplatform: {name: keepalived}\ndetection: 20s", [code]],
-  ])("%s", (_, text, codes) => expect(warnedAt(text, exactly(1e-3)).filter((one) => one === code)).toEqual(codes));
+  ])("%s", (_, text, codes) =>
+    expect(listWarningCodes(text, exactEstimate(1e-3)).filter((one) => one === code)).toEqual(codes),
+  );
 });
 
 describe("a failover pair that does not model partitions", () => {
@@ -73,15 +87,17 @@ describe("a failover pair that does not model partitions", () => {
     ["architecture: active-passive\nstate: stateless", []],
     ["architecture: active-passive\nfencing: {}", []],
     ["architecture: active-passive\nplatform: {name: patroni}", []],
-  ])("%s: %j", (text, codes) => expect(warnedAt(text, exactly(1e-3))).toEqual(codes));
+  ])("%s: %j", (text, codes) => expect(listWarningCodes(text, exactEstimate(1e-3))).toEqual(codes));
 });
 
 it("warns if age-based replacement is solved as if it happened at random times", () => {
   const codes = (text: string, method: string) => {
-    const fitted = designOf(scenario(text));
-    if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-    const figures = { perService: { unavailability: exactly(1e-2) }, warnings: [], method };
-    return warningsOf(fitted.scenario, fitted.design, figures as unknown as Figures).map(({ code }) => code);
+    const resolved = buildDesignFromScenario(parseValidScenario(text));
+    if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
+    const figures = { perService: { unavailability: exactEstimate(1e-2) }, warnings: [], method };
+    return listResultWarnings(resolved.scenario, resolved.design, figures as unknown as ModelMetrics).map(
+      ({ code }) => code,
+    );
   };
   const patched = (every: string, more = ", replaces: [hardware]") =>
     `architecture: active-passive\nmaintenance: [{kind: patching, every: ${every}, takes: 30min${more}}]`;
@@ -96,9 +112,9 @@ describe("a cascade", () => {
     ["n+1", ["cascade-without-shared-load"]],
     ["active-active", []],
   ])("in %s: %j", (design, codes) =>
-    expect(warnedAt(`architecture: ${design}\nnodes: 4\nservice: {need: 3}\ncascade: {}`, exactly(1e-3))).toEqual(
-      codes,
-    ),
+    expect(
+      listWarningCodes(`architecture: ${design}\nnodes: 4\nservice: {need: 3}\ncascade: {}`, exactEstimate(1e-3)),
+    ).toEqual(codes),
   );
 });
 
@@ -109,7 +125,7 @@ describe("too few surviving nodes", () => {
     ["service: {demand: 100/s, capacityPerNode: 40/s, minimum: 70%}", ["overload"]],
     ["service: {demand: 100/s, capacityPerNode: 50/s, minimum: 70%}", []],
   ])("three active nodes, %s: %j", (service, codes) => {
-    expect(warnedAt(`architecture: active-active\nnodes: 3\n${service}\n`, exactly(1e-3))).toEqual(codes);
+    expect(listWarningCodes(`architecture: active-active\nnodes: 3\n${service}\n`, exactEstimate(1e-3))).toEqual(codes);
   });
 });
 
@@ -125,14 +141,14 @@ describe("warnings of split-brain risks", () => {
     [5, "quorum: {policy: votequorum, lastManStanding: true}", ["last-man-not-alone"]],
     [5, "quorum: {policy: votequorum, lastManStanding: true, waitForAll: true}\nfencing: {}", []],
   ])("%i nodes, %s: %j", (nodes, quorum, codes) => {
-    expect(warned(nodes, quorum)).toEqual(codes);
+    expect(listQuorumWarnings(nodes, quorum)).toEqual(codes);
   });
 });
 
 describe("repair crews that cannot keep up", () => {
   // 365 nodes that each fail once in 365 days give one failure a day. Repairs take two days, so two are under way at a
   // time.
-  const park = (more: string, repair = "2d") => `architecture: n+m
+  const fleet = (more: string, repair = "2d") => `architecture: n+m
 nodes: 365
 service: {spares: 5}
 node: {failures: {hardware: {life: {exponential: 365d}, repair: ${repair}}}}
@@ -146,7 +162,7 @@ ${more}`;
     ["one for repairs of an hour", "crews: 1", "1h", false],
     ["one where new nodes are launched", "crews: 1\nautoscaling: {launch: 2min}", "2d", false],
   ])("cause a warning or not: %s", (_, crews, repair, isWarned) => {
-    expect(warnedAt(park(crews, repair), exactly(1e-2)).includes("repairs-pile-up")).toBe(isWarned);
+    expect(listWarningCodes(fleet(crews, repair), exactEstimate(1e-2)).includes("repairs-pile-up")).toBe(isWarned);
   });
 });
 
@@ -156,27 +172,29 @@ it("warns of a p99 latency limit below that of requests that never queue", () =>
 nodes: 3
 service: {demand: 90/s, capacityPerNode: 100/s}
 requests: {takes: 100ms, p99: ${p99}}`;
-  const isWarned = (p99: string) => warnedAt(asking(p99), exactly(1e-2)).includes("latency-out-of-reach");
+  const isWarned = (p99: string) => listWarningCodes(asking(p99), exactEstimate(1e-2)).includes("latency-out-of-reach");
   expect([isWarned("460ms"), isWarned("461ms")]).toEqual([true, false]);
 });
 
 describe("data without a copy", () => {
-  const figure = exactly(1e-3);
+  const figure = exactEstimate(1e-3);
   it.each([
     ["on a single server", "architecture: single\n", ["no-copy"]],
     ["with a backup", "architecture: single\nbackup: {}\n", []],
     ["that nobody misses", "architecture: single\nstate: stateless\n", []],
     ["on storage that a pair shares", "architecture: active-passive\n", []],
   ])("%s", (_, text, codes) => {
-    expect(warnedAt(text, figure).filter((code) => code === "no-copy")).toEqual(codes);
+    expect(listWarningCodes(text, figure).filter((code) => code === "no-copy")).toEqual(codes);
   });
 });
 
 it("merges failure modes with the same slow detection into one warning", () => {
-  const read = scenario("architecture: active-passive\nobjectives: {rto: 2s}\n");
-  const fitted = designOf(read);
-  if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-  const late = warningsAtSight(fitted.scenario, fitted.design).filter(({ code }) => code === "detection-exceeds-rto");
+  const read = parseValidScenario("architecture: active-passive\nobjectives: {rto: 2s}\n");
+  const resolved = buildDesignFromScenario(read);
+  if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
+  const late = listPreEvaluationWarnings(resolved.scenario, resolved.design).filter(
+    ({ code }) => code === "detection-exceeds-rto",
+  );
   expect(late.map(({ text }) => text)).toEqual([
     "detecting a failure of hardware or os takes 2.5 s, longer than the whole RTO of 2 s; the takeover of 30 s has to be shorter too",
   ]);
@@ -192,7 +210,11 @@ it.each([
   ],
   // Patroni's ttl is never less than 20 s.
   ["platform: {name: patroni}, objectives: {rto: 10s}", "no single setting of patroni is enough"],
-])("a warning of detection longer than the RTO suggests a fix: %s", (fields, way) => {
-  const { scenario: asked, design } = designOf(scenario(`{architecture: active-passive, ${fields}}`));
-  expect(warningsAtSight(asked, design).find(({ code }) => code === "detection-exceeds-rto").text).toContain(way);
+])("a warning of detection longer than the RTO suggests a fix: %s", (fields, advice) => {
+  const { scenario: resolved, design } = buildDesignFromScenario(
+    parseValidScenario(`{architecture: active-passive, ${fields}}`),
+  );
+  expect(
+    listPreEvaluationWarnings(resolved, design).find(({ code }) => code === "detection-exceeds-rto").text,
+  ).toContain(advice);
 });

@@ -3,30 +3,30 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import { YEAR } from "../../src/input/units/time.js";
-import { rewritten } from "../../src/scenario/rewritten.js";
-import { Axis } from "../../src/web/axis.js";
-import { withControl } from "../../src/web/engine/controls.js";
-import { draftOf } from "../../src/web/engine/draft.js";
-import { figuresOf, ROUGH } from "../../src/web/engine/figures.js";
-import { play } from "../../src/web/engine/play.js";
-import { difference } from "../../src/web/words.js";
-import { hasim } from "../cli/hasim.js";
+import { serializeScenario } from "../../src/scenario/rewritten.js";
+import { PlaybackTimeScale } from "../../src/web/axis.js";
+import { applyControlToScenarioText } from "../../src/web/engine/controls.js";
+import { parseScenarioUnvalidated } from "../../src/web/engine/draft.js";
+import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/figures.js";
+import { simulateExperimentPlayback } from "../../src/web/engine/play.js";
+import { describeMetricsChange } from "../../src/web/words.js";
+import { runHasim } from "../cli/hasim.js";
 
 const SCENARIOS = join(import.meta.dirname, "../../scenarios");
-const textOf = (name: string) => readFileSync(join(SCENARIOS, name), "utf8");
+const readScenario = (name: string) => readFileSync(join(SCENARIOS, name), "utf8");
 const PAIR = "architecture: active-passive\ndetection: {heartbeat: {every: 1s, misses: 3}}\ntakeover: 5s\n";
-const set = (scenario: string, name: string, value: string, service?: string) =>
-  withControl(scenario, service, play({ scenario, service }).drill, name, value);
+const setControl = (scenario: string, name: string, value: string, service?: string) =>
+  applyControlToScenarioText(scenario, service, simulateExperimentPlayback({ scenario, service }).drill, name, value);
 
 describe("a playback", () => {
   it.each(ARCHITECTURES.map(({ name }) => name))(
     "of %s keeps its earlier events when a later fault is added",
     (name) => {
-      const { scenario } = set(PAIR, "architecture", name);
-      const first = play({ scenario });
+      const { scenario } = setControl(PAIR, "architecture", name);
+      const first = simulateExperimentPlayback({ scenario });
       const past = ({ actors }) => actors.map(({ spans }) => spans.filter(({ to }) => to < 700));
-      const kind = first.divisible ? "partition" : "freeze";
-      const later = play({
+      const kind = first.canPartition ? "partition" : "freeze";
+      const later = simulateExperimentPlayback({
         scenario,
         faults: [first.faults[0].fault, { at: "700s", kind, target: "node-1", for: "1min" }],
       });
@@ -36,25 +36,25 @@ describe("a playback", () => {
   );
 
   it("has the same timeline as drill for a scenario's own experiment", async () => {
-    const scenario = textOf("drills/zone-down.yaml");
-    const { stdout } = await hasim(["drill", "own.yaml", "--json"], { "own.yaml": scenario });
-    const { result, actors } = play({ scenario });
+    const scenario = readScenario("drills/zone-down.yaml");
+    const { stdout } = await runHasim(["drill", "own.yaml", "--json"], { "own.yaml": scenario });
+    const { result, actors } = simulateExperimentPlayback({ scenario });
     expect(result.timeline).toEqual(JSON.parse(stdout).timeline);
     expect(actors.map(({ places }) => places[0].name).join("")).toBe("aabbcc");
   });
 
   it("works for a cluster with correlated failures", () => {
-    expect(play({ scenario: textOf("common-cause.yaml") }).result.faults).toHaveLength(1);
+    expect(simulateExperimentPlayback({ scenario: readScenario("common-cause.yaml") }).result.faults).toHaveLength(1);
   });
 
   it("drops faults whose target node no longer exists", () => {
     const faults = ["node-3", "node-2"].map((target) => ({ at: "2s", kind: "freeze", target, for: "5s" }));
-    expect(play({ scenario: PAIR, faults }).result.faults).toMatchObject([{ target: "node-2" }]);
+    expect(simulateExperimentPlayback({ scenario: PAIR, faults }).result.faults).toMatchObject([{ target: "node-2" }]);
   });
 
   it("does not report normal service for a fault injected during an outage", () => {
     const faults = [1, 2].map((node) => ({ at: `${node}s`, kind: "shutdown", target: `node-${node}`, for: "1min" }));
-    expect(play({ scenario: PAIR, faults }).outcome.text).not.toContain("goes on");
+    expect(simulateExperimentPlayback({ scenario: PAIR, faults }).outcome.text).not.toContain("goes on");
   });
 
   it("works for the shipped scenarios, which survive serialization unchanged", { tags: "deep" }, () => {
@@ -63,60 +63,74 @@ describe("a playback", () => {
     );
     expect(names.length).toBeGreaterThan(60);
     for (const name of names) {
-      const scenario = textOf(name);
-      expect(draftOf(rewritten(draftOf(scenario), scenario)), name).toEqual(draftOf(scenario));
-      expect(play({ scenario })?.actors.length, name).not.toBe(0);
+      const scenario = readScenario(name);
+      expect(parseScenarioUnvalidated(serializeScenario(parseScenarioUnvalidated(scenario), scenario)), name).toEqual(
+        parseScenarioUnvalidated(scenario),
+      );
+      expect(simulateExperimentPlayback({ scenario })?.actors.length, name).not.toBe(0);
     }
   });
 });
 
 describe("a design control", () => {
   it("distributes nodes over the sites", () => {
-    const { sites } = draftOf(set(set(PAIR, "sites", "3").scenario, "nodes", "5").scenario);
+    const { sites } = parseScenarioUnvalidated(
+      setControl(setControl(PAIR, "sites", "3").scenario, "nodes", "5").scenario,
+    );
     expect(sites.map(({ nodes }) => nodes)).toEqual([2, 2, 1]);
   });
 
   it("restores a site that had lost its last node", () => {
-    const three = set(PAIR, "sites", "3").scenario;
-    expect(set(set(three, "nodes", "2").scenario, "sites", "3").scenario).toBe(three);
+    const three = setControl(PAIR, "sites", "3").scenario;
+    expect(setControl(setControl(three, "nodes", "2").scenario, "sites", "3").scenario).toBe(three);
   });
 
   it("names the sections that another architecture does not support", () => {
-    expect(set(set(PAIR, "guard", "on").scenario, "architecture", "single").dropped).toEqual(["quorum", "fencing"]);
+    expect(setControl(setControl(PAIR, "guard", "on").scenario, "architecture", "single").dropped).toEqual([
+      "quorum",
+      "fencing",
+    ]);
   });
 
   it("changes only the displayed service of a stack", () => {
-    const stack = textOf("stack/shop-in-three-zones.yaml");
-    const { scenario } = set(stack, "nodes", "3", "database");
-    expect(play({ scenario, service: "database" }).actors).toHaveLength(3);
-    expect(draftOf(scenario).stack.services.web).toEqual(draftOf(stack).stack.services.web);
+    const stack = readScenario("stack/shop-in-three-zones.yaml");
+    const { scenario } = setControl(stack, "nodes", "3", "database");
+    expect(simulateExperimentPlayback({ scenario, service: "database" }).actors).toHaveLength(3);
+    expect(parseScenarioUnvalidated(scenario).stack.services.web).toEqual(
+      parseScenarioUnvalidated(stack).stack.services.web,
+    );
   });
 
   it("rejects an invalid value, and leaves no trace when cleared", () => {
-    expect(() => set(PAIR, "takeover", "soon")).toThrow("the input is wrong");
-    expect(set(set(PAIR, "network.loss", "1%").scenario, "network.loss", "").scenario).toBe(PAIR);
+    expect(() => setControl(PAIR, "takeover", "soon")).toThrow("the input is wrong");
+    expect(setControl(setControl(PAIR, "network.loss", "1%").scenario, "network.loss", "").scenario).toBe(PAIR);
   });
 
   it("counts stalls that outlast the timeout as false failovers", () => {
-    const { falseFailovers } = figuresOf(set(PAIR, "stalls", "every 7d").scenario, ROUGH);
+    const { falseFailovers } = computeWebAvailabilityMetrics(
+      setControl(PAIR, "stalls", "every 7d").scenario,
+      QUICK_ESTIMATE_RUN_OPTIONS,
+    );
     // The fraction of stalls, with a mean of 3 s, that outlast a detection time of 2 to 3 s.
     const share = 3 * (Math.exp(-2 / 3) - Math.exp(-1));
     expect(falseFailovers / (365.25 / 7)).toBeCloseTo(share, 1);
   });
 
   it("reports the false failovers that a longer timeout avoids", () => {
-    const lossy = set(PAIR, "network.loss", "0.5%").scenario;
-    const [three, four] = [lossy, set(lossy, "timeout", "4").scenario].map((text) => figuresOf(text, ROUGH));
+    const lossy = setControl(PAIR, "network.loss", "0.5%").scenario;
+    const [three, four] = [lossy, setControl(lossy, "timeout", "4").scenario].map((text) =>
+      computeWebAvailabilityMetrics(text, QUICK_ESTIMATE_RUN_OPTIONS),
+    );
     // One heartbeat arrives, and the next three are lost.
     expect(three.falseFailovers).toBeCloseTo(YEAR * 0.995 * 0.005 ** 3, 3);
-    expect(difference(three, four)).toContain("3.9 fewer false failovers");
+    expect(describeMetricsChange(three, four)).toContain("3.9 fewer false failovers");
   });
 });
 
 it("the playback axis gives a year no more room than a minute, and maps positions back to times", () => {
-  const axis = new Axis([[2, 3, 63, YEAR].map((at) => ({ at, what: "fault" }))]);
-  expect(axis.placeOf(3) - axis.placeOf(2)).toBeCloseTo(1);
-  expect(axis.placeOf(YEAR) - axis.placeOf(63)).toBeCloseTo(axis.placeOf(63) - axis.placeOf(3));
+  const axis = new PlaybackTimeScale([[2, 3, 63, YEAR].map((at) => ({ at, what: "fault" }))]);
+  expect(axis.toPosition(3) - axis.toPosition(2)).toBeCloseTo(1);
+  expect(axis.toPosition(YEAR) - axis.toPosition(63)).toBeCloseTo(axis.toPosition(63) - axis.toPosition(3));
   expect(axis.jumps().map(({ from }) => from)).toEqual([3, 63]);
-  for (const moment of [0, 2.5, 63, 1e6]) expect(axis.momentAt(axis.placeOf(moment))).toBeCloseTo(moment);
+  for (const moment of [0, 2.5, 63, 1e6]) expect(axis.toMoment(axis.toPosition(moment))).toBeCloseTo(moment);
 });

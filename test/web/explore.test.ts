@@ -1,37 +1,37 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { hasim, somewhere } from "../cli/hasim.js";
+import { createTempFolder, runHasim } from "../cli/hasim.js";
 
-const pageOf = ({ stdout }) => readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
+const readPage = ({ stdout }) => readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
 
 describe("hasim explore", () => {
   it("writes one file, under 500 kB compressed, whose policy forbids loading anything", async () => {
-    const outcome = await hasim(["explore"]);
+    const outcome = await runHasim(["explore"]);
     expect(outcome).toMatchObject({ code: 0, files: ["hasim.html"] });
-    expect(gzipSync(pageOf(outcome)).length).toBeLessThan(500_000);
-    const [, policy] = /Content-Security-Policy" content="(.*)"/.exec(pageOf(outcome));
+    expect(gzipSync(readPage(outcome)).length).toBeLessThan(500_000);
+    const [, policy] = /Content-Security-Policy" content="(.*)"/.exec(readPage(outcome));
     expect(policy).toMatch(/^default-src 'none'/);
     expect(policy).not.toContain("unsafe-");
   });
 
   it("applies flags over the scenario file", async () => {
-    const outcome = await hasim(["explore", "a.yaml", "--nodes", "5", "--out", "b c.html"], {
+    const outcome = await runHasim(["explore", "a.yaml", "--nodes", "5", "--out", "b c.html"], {
       "a.yaml": "architecture: quorum",
     });
-    const [, given] = /id="given">(.*?)<\/script>/.exec(pageOf(outcome));
-    expect(JSON.parse(given)).toEqual({ setting: { scenario: "architecture: quorum\nnodes: 5\n" } });
+    const [, state] = /id="given">(.*?)<\/script>/.exec(readPage(outcome));
+    expect(JSON.parse(state)).toEqual({ setting: { scenario: "architecture: quorum\nnodes: 5\n" } });
   });
 
-  it.each([["a.yaml"], ["missing.yaml"], ["--out", "page.txt"]])("writes nothing for %s", async (...words) => {
-    const outcome = await hasim(["explore", ...words], { "a.yaml": "architecture: single\nnodes: 3\n" });
+  it.each([["a.yaml"], ["missing.yaml"], ["--out", "page.txt"]])("writes nothing for %s", async (...args) => {
+    const outcome = await runHasim(["explore", ...args], { "a.yaml": "architecture: single\nnodes: 3\n" });
     expect(outcome).toMatchObject({ code: 2, files: ["a.yaml"] });
   });
 
   it("overwrites its own page without --out, but no other file", async () => {
-    const folder = somewhere();
-    await hasim(["explore"], {}, folder);
-    expect((await hasim(["explore"], {}, folder)).code).toBe(0);
-    expect((await hasim(["explore"], { "hasim.html": "mine" })).stderr).toContain("so it stays");
+    const folder = createTempFolder();
+    await runHasim(["explore"], {}, folder);
+    expect((await runHasim(["explore"], {}, folder)).code).toBe(0);
+    expect((await runHasim(["explore"], { "hasim.html": "mine" })).stderr).toContain("so it stays");
   });
 });

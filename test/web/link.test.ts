@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { hashOf, sentIn } from "../../src/web/link.js";
+import { decodeShareLink, encodeShareLink } from "../../src/web/link.js";
 
 const scenario = "title: Zürich\narchitecture: quorum\nseed: 7\n";
-const SENT = {
+const STATE = {
   setting: { scenario, faults: [{ at: "2s", kind: "freeze", target: "node-1", for: "5s" }] },
   before: { scenario },
   moment: 3.5,
@@ -17,18 +17,23 @@ const LINKS = [
 
 describe("a share link", () => {
   it("opens in every version, and every version has a sample here", async () => {
-    const today = await hashOf(SENT);
+    const today = await encodeShareLink(STATE);
     expect(today.split(".")[0]).toBe(LINKS.at(-1).split(".")[0]);
-    for (const link of [...LINKS, today]) expect(await sentIn(link)).toEqual(SENT);
+    for (const link of [...LINKS, today]) expect(await decodeShareLink(link)).toEqual(STATE);
   });
 
   it("opens with trailing punctuation, as in an email", async () => {
-    expect(await sentIn(LINKS[0].concat(")."))).toEqual(SENT);
+    expect(await decodeShareLink(LINKS[0].concat(")."))).toEqual(STATE);
   });
 
   it("is reported if it is damaged or from a later release", async () => {
-    for (const link of [LINKS[0].slice(0, -20), "#top", await hashOf(null), await hashOf({ ...SENT, kept: [1] })])
-      await expect(sentIn(link)).rejects.toThrow("cut short or damaged");
-    await expect(sentIn("#v99.abc")).rejects.toThrow("a later hasim");
+    for (const link of [
+      LINKS[0].slice(0, -20),
+      "#top",
+      await encodeShareLink(null),
+      await encodeShareLink({ ...STATE, kept: [1] }),
+    ])
+      await expect(decodeShareLink(link)).rejects.toThrow("cut short or damaged");
+    await expect(decodeShareLink("#v99.abc")).rejects.toThrow("a later hasim");
   });
 });

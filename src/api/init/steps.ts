@@ -1,38 +1,38 @@
 import { ARCHITECTURES } from "../../architectures/registry.js";
-import type { PathPart } from "../../input/diagnostics/problem.js";
+import type { FieldPathSegment } from "../../input/diagnostics/problem.js";
 
 /** The answers so far, keyed by field path, such as `needs.downtimeCost`. */
 type Answers = ReadonlyMap<string, string>;
 
 /** One choice of a multiple-choice question in `hasim init`. */
-export interface Option {
+export interface InitQuestionOption {
   readonly value: string;
   readonly label: string;
 }
 
 /** A question of `hasim init` about one scenario field. */
-export interface Step {
-  readonly path: readonly PathPart[];
+export interface InitQuestion {
+  readonly path: readonly FieldPathSegment[];
   readonly question: string;
   /** The comment written next to the field in the scenario file. */
   readonly comment: string;
   /** The choices, or an example of a valid free-text answer. */
-  readonly answer: readonly Option[] | string;
+  readonly answer: readonly InitQuestionOption[] | string;
   /** The question is asked only if this returns true. */
   readonly when?: (answers: Answers) => boolean;
   /** The question cannot be skipped. */
-  readonly needed?: true;
+  readonly required?: true;
 }
 
 /** The goals that `hasim init` offers. Each value is the command that will run the scenario. */
-export const AIMS = [
+export const INIT_GOALS = [
   { value: "plan", label: "What should I build?" },
   { value: "run", label: "How available is the design I have in mind?" },
-] as const satisfies readonly Option[];
+] as const satisfies readonly InitQuestionOption[];
 
-export type Aim = (typeof AIMS)[number]["value"];
+export type InitGoal = (typeof INIT_GOALS)[number]["value"];
 
-const service = (field: string): readonly PathPart[] => ["needs", "services", 0, field];
+const servicePath = (field: string): readonly FieldPathSegment[] => ["needs", "services", 0, field];
 
 /** A question shared by plans and designs, which store the answer under different paths. */
 const RTO = {
@@ -47,7 +47,7 @@ const AVAILABILITY = {
 };
 const DOWNTIME_COST = { question: "What does an outage cost?", comment: "per time of it", answer: "$500/h" };
 
-const ENVIRONMENT: Step = {
+const ENVIRONMENT: InitQuestion = {
   path: ["environment"],
   question: "Where does it run?",
   comment: "where it runs: adds site, network and release outages",
@@ -59,24 +59,24 @@ const ENVIRONMENT: Step = {
   ],
 };
 
-const KIND = "needs.services.0.kind";
-const MOST_SITES = "needs.sites.max";
+const KIND_PATH = "needs.services.0.kind";
+const MAX_SITES_PATH = "needs.sites.max";
 
 /** Questions about sites and platforms, each asked only if earlier answers make it relevant. */
-const CONSTRAINTS: readonly Step[] = [
+const CONSTRAINT_QUESTIONS: readonly InitQuestion[] = [
   {
     path: ["needs", "sites", "max"],
     question: "In how many sites could it stand?",
     comment: "most sites with servers: regions, zones or buildings",
     answer: "2",
-    when: (answers) => answers.get(KIND) !== "batch",
+    when: (answers) => answers.get(KIND_PATH) !== "batch",
   },
   {
     path: ["needs", "sites", "distances", 0],
     question: "How far apart are they?",
     comment: "a write that waits for a copy there takes 14 µs a kilometre",
     answer: "400km",
-    when: (answers) => answers.get(MOST_SITES) === "2" && answers.get(KIND) !== "stateless",
+    when: (answers) => answers.get(MAX_SITES_PATH) === "2" && answers.get(KIND_PATH) !== "stateless",
   },
   {
     path: ["needs", "sites", "third"],
@@ -86,7 +86,7 @@ const CONSTRAINTS: readonly Step[] = [
       { value: "true", label: "yes, a small machine can stand there" },
       { value: "false", label: "no" },
     ],
-    when: (answers) => answers.get(MOST_SITES) === "2" && answers.get(KIND) !== "stateless",
+    when: (answers) => answers.get(MAX_SITES_PATH) === "2" && answers.get(KIND_PATH) !== "stateless",
   },
   {
     path: ["needs", "constraints", "automaticSiteFailover"],
@@ -96,7 +96,7 @@ const CONSTRAINTS: readonly Step[] = [
       { value: "true", label: "yes" },
       { value: "false", label: "no, a person has to declare that a site is lost" },
     ],
-    when: (answers) => Number(answers.get(MOST_SITES)) > 1 && answers.get("needs.sites.third") !== "false",
+    when: (answers) => Number(answers.get(MAX_SITES_PATH)) > 1 && answers.get("needs.sites.third") !== "false",
   },
   {
     path: ["needs", "constraints", "cloud"],
@@ -106,20 +106,20 @@ const CONSTRAINTS: readonly Step[] = [
       { value: "true", label: "yes" },
       { value: "false", label: "no, there is no cloud" },
     ],
-    when: (answers) => Number(answers.get(MOST_SITES)) > 1,
+    when: (answers) => Number(answers.get(MAX_SITES_PATH)) > 1,
   },
   {
     path: ["needs", "constraints", "platforms", 0],
     question: "Which cluster software does it have to run on?",
     comment: "fails over with its timeouts; hasim models platforms has them",
     answer: "patroni",
-    when: (answers) => answers.has("needs.objectives.rto") && answers.get(KIND) !== "batch",
+    when: (answers) => answers.has("needs.objectives.rto") && answers.get(KIND_PATH) !== "batch",
   },
 ];
 
-const PLAN: readonly Step[] = [
+const PLAN_QUESTIONS: readonly InitQuestion[] = [
   {
-    path: service("kind"),
+    path: servicePath("kind"),
     question: "What kind of service is it?",
     comment: "stateless, stateful, batch or training",
     answer: [
@@ -130,24 +130,24 @@ const PLAN: readonly Step[] = [
   },
   ENVIRONMENT,
   {
-    path: service("count"),
+    path: servicePath("count"),
     question: "How many such services are there?",
     comment: "so many alike; several can share a spare",
     answer: "1",
   },
   {
-    path: service("demand"),
+    path: servicePath("demand"),
     question: "How much is asked of one at its busiest?",
     comment: "requests or work at the busiest time",
     answer: "4000/s",
   },
   {
-    path: service("capacityPerNode"),
+    path: servicePath("capacityPerNode"),
     question: "How much of that does one server carry?",
     comment: "what one server carries",
     answer: "1500/s",
     when: (answers) => answers.has("needs.services.0.demand"),
-    needed: true,
+    required: true,
   },
   {
     path: ["needs", "objectives", "rto"],
@@ -174,10 +174,10 @@ const PLAN: readonly Step[] = [
     comment: "servers, repair contract and what else is paid whether anything fails or not",
     answer: "$50k/y",
   },
-  ...CONSTRAINTS,
+  ...CONSTRAINT_QUESTIONS,
 ];
 
-const RUN: readonly Step[] = [
+const RUN_QUESTIONS: readonly InitQuestion[] = [
   {
     path: ["architecture"],
     question: "Which design is it?",
@@ -212,4 +212,7 @@ const RUN: readonly Step[] = [
   { path: ["downtimeCost"], ...DOWNTIME_COST },
 ];
 
-export const STEPS: Readonly<Record<Aim, readonly Step[]>> = { plan: PLAN, run: RUN };
+export const INIT_QUESTIONS: Readonly<Record<InitGoal, readonly InitQuestion[]>> = {
+  plan: PLAN_QUESTIONS,
+  run: RUN_QUESTIONS,
+};

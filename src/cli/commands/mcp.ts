@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { Exit } from "../terminal/exit.js";
+import { ExitCode } from "../terminal/exit.js";
 
 export const command = "mcp";
 export const describe = "serve run, compare, plan, drill, check and import to an assistant, over stdio";
@@ -8,9 +8,9 @@ export const builder = (yargs: Argv): Argv => yargs;
 
 /** Starts the MCP server. The process keeps running until its input ends. */
 export async function handler(): Promise<number> {
-  const { serve } = await import("../mcp/server.js");
+  const { startMcpServer } = await import("../mcp/server.js");
   if (process.stdin.isTTY)
     process.stderr.write("hasim mcp waits for an MCP client, which starts it by itself; Ctrl-C ends it\n");
-  serve();
-  return Exit.DONE;
+  startMcpServer();
+  return ExitCode.DONE;
 }

@@ -1,9 +1,9 @@
 import type { Argv } from "yargs";
-import { loadCatalogue } from "../../api/catalogue.js";
-import { inputProblem } from "../../api/inputProblems.js";
-import { type Preset, presetText } from "../../input/presets/presets.js";
-import { PLATFORMS, type Platform, platformNamed } from "../../platforms/registry.js";
-import { Exit } from "../terminal/exit.js";
+import { loadPresetCatalog } from "../../api/catalogue.js";
+import { createInputError } from "../../api/inputProblems.js";
+import { formatPresetValue, type Preset } from "../../input/presets/presets.js";
+import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
+import { ExitCode } from "../terminal/exit.js";
 
 export const command = "models [prefix]";
 export const describe = "list the presets: value, range, grade and source, and what a platform makes of another value";
@@ -15,12 +15,12 @@ export const builder = (yargs: Argv): Argv =>
 
 export async function handler(flags: Record<string, unknown>): Promise<number> {
   const prefix = (flags.prefix as string | undefined) ?? "";
-  const presets = [...loadCatalogue().presets.values()]
+  const presets = [...loadPresetCatalog().presets.values()]
     .filter((preset) => preset.id.startsWith(prefix))
-    .map((preset): Listed => ({ ...preset, ...rulesAbout(preset.id) }));
-  if (presets.length === 0) throw inputProblem("models", `no preset begins with "${prefix}"`, "hasim models");
-  process.stdout.write(flags.json ? `${JSON.stringify(presets, null, 2)}\n` : presets.map(entryText).join(""));
-  return Exit.DONE;
+    .map((preset): ListedPreset => ({ ...preset, ...findRules(preset.id) }));
+  if (presets.length === 0) throw createInputError("models", `no preset begins with "${prefix}"`, "hasim models");
+  process.stdout.write(flags.json ? `${JSON.stringify(presets, null, 2)}\n` : presets.map(formatEntry).join(""));
+  return ExitCode.DONE;
 }
 
 interface Rule {
@@ -29,18 +29,18 @@ interface Rule {
   readonly source: string;
 }
 /** A preset and, for a platform setting, the rules for how the platform treats invalid values. */
-type Listed = Preset & { readonly rules?: readonly Rule[] };
+type ListedPreset = Preset & { readonly rules?: readonly Rule[] };
 
-function rulesAbout(id: string): { rules?: Rule[] } {
+function findRules(id: string): { rules?: Rule[] } {
   const [, platform = "", setting = ""] = /^platforms\.([^.]+)\.(.+)$/.exec(id) ?? [];
-  if (!Object.hasOwn(PLATFORMS, platform)) return {};
-  const rules = platformNamed(platform as Platform).rules.filter((rule) => rule.setting === setting);
+  if (!Object.hasOwn(PLATFORM_REGISTRY, platform)) return {};
+  const rules = getPlatform(platform as PlatformName).rules.filter((rule) => rule.setting === setting);
   return { rules: rules.map(({ otherwise, why, source }) => ({ otherwise, why, source })) };
 }
 
-function entryText({ id, value, low, high, grade, source, note, per, rules = [] }: Listed): string {
-  const range = low === undefined ? "" : `  (${presetText(low)} to ${presetText(high)})`;
-  const lines = [`${id}: ${presetText(value)}${per ? ` per ${per}` : ""}${range}`, `    ${grade}: ${source}`];
+function formatEntry({ id, value, low, high, grade, source, note, per, rules = [] }: ListedPreset): string {
+  const range = low === undefined ? "" : `  (${formatPresetValue(low)} to ${formatPresetValue(high)})`;
+  const lines = [`${id}: ${formatPresetValue(value)}${per ? ` per ${per}` : ""}${range}`, `    ${grade}: ${source}`];
   if (note) lines.push(`    ${note}`);
   for (const { otherwise, why, source: where } of rules)
     lines.push(`    ${otherwise === "used" ? "changed" : "refused"} otherwise: ${why} (${where})`);

@@ -1,13 +1,13 @@
 import type { Argv } from "yargs";
-import { inputProblem } from "../../api/inputProblems.js";
+import { createInputError } from "../../api/inputProblems.js";
 import { parseMoneyRate } from "../../input/units/money.js";
 import { parseAvailability } from "../../input/units/timeShare.js";
-import { ninesTable, ninesText } from "../../report/nines.js";
-import { inJson } from "../../results/json.js";
-import { ninesSchema } from "../../results/nines.js";
-import { type Flags, parseFlag } from "../flags/given.js";
-import { textStyle } from "../flags/outputFlags.js";
-import { Exit } from "../terminal/exit.js";
+import { buildNinesTable, formatNinesTable } from "../../report/nines.js";
+import { createJsonFormatter } from "../../results/json.js";
+import { ninesResultSchema } from "../../results/nines.js";
+import { type Flags, parseQuantityFlag } from "../flags/given.js";
+import { detectTerminalStyle } from "../flags/outputFlags.js";
+import { ExitCode } from "../terminal/exit.js";
 
 export const command = "nines [availability]";
 export const describe = "what an availability means in time, and in money with --downtime-cost";
@@ -19,17 +19,20 @@ export const builder = (yargs: Argv): Argv =>
     .option("json", { type: "boolean", describe: "print as JSON" });
 
 export async function handler(flags: Flags): Promise<number> {
-  const table = ninesTable(availabilityOf(flags.availability), costOf(flags["downtime-cost"]));
-  process.stdout.write(flags.json ? inJson(ninesSchema)(table) : ninesText(table, textStyle()));
-  return Exit.DONE;
+  const table = buildNinesTable(parseAvailabilityArg(flags.availability), parseCostFlag(flags["downtime-cost"]));
+  process.stdout.write(
+    flags.json ? createJsonFormatter(ninesResultSchema)(table) : formatNinesTable(table, detectTerminalStyle()),
+  );
+  return ExitCode.DONE;
 }
 
-function availabilityOf(text: unknown): number | undefined {
+function parseAvailabilityArg(text: unknown): number | undefined {
   if (text === undefined) return undefined;
-  const read = parseAvailability(String(text));
-  if (!("value" in read)) throw inputProblem("availability", read.message, read.suggestion);
-  if (read.value < 1) return read.value;
-  throw inputProblem("availability", `"${text}" leaves no downtime to speak of`, "99.95%");
+  const parsed = parseAvailability(String(text));
+  if (!("value" in parsed)) throw createInputError("availability", parsed.message, parsed.suggestion);
+  if (parsed.value < 1) return parsed.value;
+  throw createInputError("availability", `"${text}" leaves no downtime to speak of`, "99.95%");
 }
 
-const costOf = (text: unknown) => (text === undefined ? undefined : parseFlag("--downtime-cost", parseMoneyRate, text));
+const parseCostFlag = (text: unknown) =>
+  text === undefined ? undefined : parseQuantityFlag("--downtime-cost", parseMoneyRate, text);

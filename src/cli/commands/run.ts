@@ -1,44 +1,44 @@
 import type { Argv } from "yargs";
-import { eachAwaited, inputProblem } from "../../api/inputProblems.js";
-import { pool } from "../../kernel/tasks/task.js";
-import { resultCsv } from "../../report/csv.js";
-import { replayFlags } from "../../report/format/groundsText.js";
-import type { Style } from "../../report/format/layout.js";
-import { againstText } from "../../report/history.js";
-import { briefText } from "../../report/run/briefText.js";
-import { resultText } from "../../report/run/resultText.js";
-import { withSloText } from "../../report/slo.js";
-import { briefStack, stackText } from "../../report/stack.js";
-import { inJson } from "../../results/json.js";
-import { type Result, resultSchema } from "../../results/result.js";
-import { willDo } from "../../results/rows.js";
-import { stackSchema } from "../../results/stack.js";
-import { answer } from "../../study/answer.js";
-import { inputUncertainty, type Varied } from "../../study/inputUncertainty.js";
-import { type Ask, withPart } from "../../study/method/ask.js";
-import { addSlo, addStackSlo } from "../../study/slo/assessSlo.js";
-import { answerStack } from "../../study/stack/stackAnswer.js";
-import { askOf, withAskFlags } from "../flags/askFlags.js";
-import { historyNamed, withHistoryBeside } from "../flags/historyFlags.js";
+import { createInputError, runAllValidationsAsync } from "../../api/inputProblems.js";
+import { currentTaskPool } from "../../kernel/tasks/task.js";
+import { formatResultsCsv } from "../../report/csv.js";
+import { listReproductionFlags } from "../../report/format/groundsText.js";
+import type { TerminalStyle } from "../../report/format/layout.js";
+import { formatModelVsOutageHistory } from "../../report/history.js";
+import { formatRunResultSummary } from "../../report/run/briefText.js";
+import { formatRunResultDetails } from "../../report/run/resultText.js";
+import { withSloTextSection } from "../../report/slo.js";
+import { formatServiceStackDetails, formatServiceStackSummary } from "../../report/stack.js";
+import { createJsonFormatter } from "../../results/json.js";
+import { type RunResult, runResultSchema } from "../../results/result.js";
+import { meetsAllObjectives } from "../../results/rows.js";
+import { stackResultSchema } from "../../results/stack.js";
+import { evaluateDesign } from "../../study/answer.js";
+import { analyzeInputUncertainty, type PresetRangeVariants } from "../../study/inputUncertainty.js";
+import { type SolverRunOptions, withShareOfRemainingTime } from "../../study/method/ask.js";
+import { addSloAssessment, addStackSloAssessment } from "../../study/slo/assessSlo.js";
+import { evaluateStack } from "../../study/stack/stackAnswer.js";
+import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/askFlags.js";
+import { readOutageHistoryFileFlag, withOutageComparisonFlags } from "../flags/historyFlags.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
-import { overridesOf, withScenarioFlags } from "../flags/scenarioFlags.js";
+import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
 import { withSloFlags } from "../flags/sloFlags.js";
-import { conclude, told } from "../outputs/conclude.js";
-import { fileToWrite } from "../outputs/fileToWrite.js";
-import { writeWhole } from "../outputs/write.js";
-import { picturesAsked, writePictures } from "../pictures.js";
-import { stackOrCluster } from "../question.js";
-import { Exit } from "../terminal/exit.js";
-import { endProgress } from "../terminal/progress.js";
+import { formatCommandOutput, writeFilesAndPrint } from "../outputs/conclude.js";
+import { validateOutputPathFlag } from "../outputs/fileToWrite.js";
+import { writeFileAtomically } from "../outputs/write.js";
+import { parseChartAndReportFlags, writeChartAndReportFiles } from "../pictures.js";
+import { loadStackOrClusterScenario } from "../question.js";
+import { ExitCode } from "../terminal/exit.js";
+import { clearProgressLine } from "../terminal/progress.js";
 
 export const command = "run [scenario]";
-export const about = "stack";
+export const scope = "stack";
 export const isLong = true;
 export const describe = "simulate one architecture: availability, downtime and why, recovery times, cost";
 
 /** The names of the charts of `run`. A stack has "services" and some of the others. */
-export const CHARTS = [
+export const RUN_CHART_NAMES = [
   "causes",
   "outages",
   "years",
@@ -50,74 +50,103 @@ export const CHARTS = [
   "forecast",
 ];
 
-export const builder = (yargs: Argv): Argv => withShardFlags(withRunFlags(yargs));
+export const builder = (yargs: Argv): Argv => withShardFlags(withRunCommandFlags(yargs));
 
-export const withRunFlags = (yargs: Argv): Argv =>
-  withOutputFlags(withHistoryBeside(withAskFlags(withSloFlags(withScenarioFlags(yargs)))), CHARTS);
+export const withRunCommandFlags = (yargs: Argv): Argv =>
+  withOutputFlags(
+    withOutageComparisonFlags(withEvaluationMethodFlags(withSloFlags(withScenarioFlags(yargs)))),
+    RUN_CHART_NAMES,
+  );
 
 /**
  * The share of a time limit spent on the main result. The rest goes to analyzing input uncertainty or finding single
  * points of failure.
  */
-const FOR_THE_ANSWER = 0.75;
+const MAIN_TIME_SHARE = 0.75;
 
-const UNCOUNTED = "shards cannot see together when it is precise enough; say how many --replications";
-const OF_A_STACK = "what a stack simulates depends on what it has found so far; use --queue instead";
+const SHARD_NEEDS_COUNT = "shards cannot see together when it is precise enough; say how many --replications";
+const SHARD_REJECTS_STACK = "what a stack simulates depends on what it has found so far; use --queue instead";
 
-export function asked(flags: Record<string, unknown>) {
+export function parseCommandInputs(flags: Record<string, unknown>) {
   // `drill` writes its `--history` file, but here it is one of the inputs.
   const named = { ...flags, history: undefined, others: flags.history };
-  return eachAwaited(
-    () => stackOrCluster(flags.scenario as string | undefined, overridesOf(flags)),
-    () => askOf(flags),
-    () => fileToWrite(named, "csv", [".csv"]),
-    () => picturesAsked(named),
+  return runAllValidationsAsync(
+    () => loadStackOrClusterScenario(flags.scenario as string | undefined, readScenarioOverrides(flags)),
+    () => parseEvaluationMethodFlags(flags),
+    () => validateOutputPathFlag(named, "csv", [".csv"]),
+    () => parseChartAndReportFlags(named),
     async () => {
-      const history = historyNamed(flags);
-      return history === undefined ? undefined : (await import("../history.js")).addingHistory(history, flags);
+      const history = readOutageHistoryFileFlag(flags);
+      return history === undefined
+        ? undefined
+        : (await import("../history.js")).prepareOutageHistoryComparison(history, flags);
     },
   );
 }
 
 /** Evaluates a cluster or a stack. The exit code says whether its objectives are met. */
 export async function handler(flags: Record<string, unknown>): Promise<number> {
-  const [question, ask, csv, pictures, withHistory] = await asked(flags);
+  const [request, options, csv, visuals, withHistory] = await parseCommandInputs(flags);
   const file = flags.scenario as string | undefined;
-  const isCluster = "asked" in question;
-  if (flags.shard !== undefined && (!isCluster || ask.replications === "auto"))
-    throw inputProblem("--shard", isCluster ? UNCOUNTED : OF_A_STACK);
-  const found = isCluster
-    ? answerCluster(question, ask)
-    : addStackSlo(answerStack(question, withPart(ask, FOR_THE_ANSWER)), question, ask);
-  const result = withHistory?.(found, isCluster ? question.asked.scenario : question.scenario) ?? found;
-  endProgress();
-  const write = csv && (() => writeWhole(csv, resultCsv([result])));
+  const isCluster = "baseline" in request;
+  if (flags.shard !== undefined && (!isCluster || options.replications === "auto"))
+    throw createInputError("--shard", isCluster ? SHARD_NEEDS_COUNT : SHARD_REJECTS_STACK);
+  const evaluated = isCluster
+    ? evaluateCluster(request, options)
+    : addStackSloAssessment(
+        evaluateStack(request, withShareOfRemainingTime(options, MAIN_TIME_SHARE)),
+        request,
+        options,
+      );
+  const result = withHistory?.(evaluated, isCluster ? request.baseline.scenario : request.scenario) ?? evaluated;
+  clearProgressLine();
+  const write = csv && (() => writeFileAtomically(csv, formatResultsCsv([result])));
   if ("services" in result)
-    await conclude([write, () => writePictures(pictures, "stack", result, { scenarios: [file] })], () =>
-      told(flags, result, inJson(stackSchema), andHistory(withSloText(flags.details ? stackText : briefStack))),
+    await writeFilesAndPrint(
+      [write, () => writeChartAndReportFiles(visuals, "stack", result, { scenarios: [file] })],
+      () =>
+        formatCommandOutput(
+          flags,
+          result,
+          createJsonFormatter(stackResultSchema),
+          withHistoryText(withSloTextSection(flags.details ? formatServiceStackDetails : formatServiceStackSummary)),
+        ),
     );
   else {
-    const origin = { scenarios: [file], replay: replayFlags(result) };
-    await conclude([write, () => writePictures(pictures, "result", result, origin)], () =>
-      told(flags, result, inJson(resultSchema), andHistory(withSloText(flags.details ? resultText : briefText))),
+    const origin = { scenarios: [file], replay: listReproductionFlags(result) };
+    await writeFilesAndPrint([write, () => writeChartAndReportFiles(visuals, "result", result, origin)], () =>
+      formatCommandOutput(
+        flags,
+        result,
+        createJsonFormatter(runResultSchema),
+        withHistoryText(withSloTextSection(flags.details ? formatRunResultDetails : formatRunResultSummary)),
+      ),
     );
   }
-  return exitOf(result);
+  return getObjectivesExitCode(result);
 }
 
-const andHistory =
-  <Answer extends Pick<Result, "history">>(inWords: (answer: Answer, style: Style) => string) =>
-  (answer: Answer, style: Style): string =>
-    inWords(answer, style) + (answer.history ? againstText(answer.history, style) : "");
+const withHistoryText =
+  <T extends Pick<RunResult, "history">>(format: (result: T, style: TerminalStyle) => string) =>
+  (result: T, style: TerminalStyle): string =>
+    format(result, style) + (result.history ? formatModelVsOutageHistory(result.history, style) : "");
 
 /** Evaluates one cluster, including the uncertainty due to its presets. */
-function answerCluster(varied: Varied, ask: Ask): Result {
-  const question = varied.asked;
-  const found = answer(question.scenario, question.design, withPart(ask, FOR_THE_ANSWER));
+function evaluateCluster(variations: PresetRangeVariants, options: SolverRunOptions): RunResult {
+  const request = variations.baseline;
+  const evaluated = evaluateDesign(
+    request.scenario,
+    request.design,
+    withShareOfRemainingTime(options, MAIN_TIME_SHARE),
+  );
   // A shard gets this far only if there was too little work for a block.
-  pool.divide?.([]);
-  return { ...addSlo(found, question, withPart(ask, FOR_THE_ANSWER)), ...inputUncertainty(varied, found, ask) };
+  currentTaskPool.runShard?.([]);
+  return {
+    ...addSloAssessment(evaluated, request, withShareOfRemainingTime(options, MAIN_TIME_SHARE)),
+    ...analyzeInputUncertainty(variations, evaluated, options),
+  };
 }
 
 /** Returns exit code 1 if an objective is missed or inconclusive, otherwise 0. */
-export const exitOf = (answer: Pick<Result, "objectives">): number => (willDo(answer) ? Exit.DONE : Exit.MISSED);
+export const getObjectivesExitCode = (result: Pick<RunResult, "objectives">): number =>
+  meetsAllObjectives(result) ? ExitCode.DONE : ExitCode.MISSED;

@@ -1,54 +1,54 @@
 import type { Argv } from "yargs";
-import { loadCatalogue } from "../../api/catalogue.js";
-import { quotingPresets } from "../../input/presets/presets.js";
-import { capacitySchema } from "../../results/capacity.js";
-import { compareSchema } from "../../results/comparison.js";
-import { drillSchema } from "../../results/drill.js";
-import { fitSchema } from "../../results/fit.js";
-import { jsonSchema } from "../../results/json.js";
-import { ninesSchema } from "../../results/nines.js";
-import { planSchema } from "../../results/plan.js";
-import { problemsSchema } from "../../results/problems.js";
-import { resultSchema } from "../../results/result.js";
-import { importSchema } from "../../results/review.js";
-import { stackSchema } from "../../results/stack.js";
-import { sweepSchema } from "../../results/sweep.js";
-import { verifySchema } from "../../results/verify.js";
-import { scenarioJsonSchema } from "../../scenario/schema.js";
-import { type Flags, oneOf } from "../flags/given.js";
-import { Exit } from "../terminal/exit.js";
+import { loadPresetCatalog } from "../../api/catalogue.js";
+import { expandPresetPlaceholders } from "../../input/presets/presets.js";
+import { capacityResultSchema } from "../../results/capacity.js";
+import { comparisonResultSchema } from "../../results/comparison.js";
+import { drillResultSchema } from "../../results/drill.js";
+import { fitResultSchema } from "../../results/fit.js";
+import { buildResultJsonSchema } from "../../results/json.js";
+import { ninesResultSchema } from "../../results/nines.js";
+import { planResultSchema } from "../../results/plan.js";
+import { checkResultSchema } from "../../results/problems.js";
+import { runResultSchema } from "../../results/result.js";
+import { importResultSchema } from "../../results/review.js";
+import { stackResultSchema } from "../../results/stack.js";
+import { sweepResultSchema } from "../../results/sweep.js";
+import { verifyResultSchema } from "../../results/verify.js";
+import { buildScenarioJsonSchema } from "../../scenario/schema.js";
+import { choiceFlag, type Flags } from "../flags/given.js";
+import { ExitCode } from "../terminal/exit.js";
 
 export const command = "schema [of]";
 export const describe = "print the JSON Schema of scenarios, or of what --json prints";
 
 /** The schemas of `--json` output, by name. */
 const SCHEMAS = {
-  result: resultSchema,
-  stack: stackSchema,
-  compare: compareSchema,
-  drill: drillSchema,
-  plan: planSchema,
-  sweep: sweepSchema,
-  capacity: capacitySchema,
-  verify: verifySchema,
-  check: problemsSchema,
-  import: importSchema,
-  fit: fitSchema,
-  nines: ninesSchema,
+  result: runResultSchema,
+  stack: stackResultSchema,
+  compare: comparisonResultSchema,
+  drill: drillResultSchema,
+  plan: planResultSchema,
+  sweep: sweepResultSchema,
+  capacity: capacityResultSchema,
+  verify: verifyResultSchema,
+  check: checkResultSchema,
+  import: importResultSchema,
+  fit: fitResultSchema,
+  nines: ninesResultSchema,
 };
 
 export const builder = (yargs: Argv): Argv =>
   yargs.positional("of", {
-    ...oneOf(["scenario", ...Object.keys(SCHEMAS)]),
+    ...choiceFlag(["scenario", ...Object.keys(SCHEMAS)]),
     default: "scenario",
     describe: "which schema: result is that of run and solve, stack what they say of one",
   });
 
 export async function handler(flags: Flags): Promise<number> {
   const of = flags.of as "scenario" | keyof typeof SCHEMAS;
-  const schema = of === "scenario" ? scenarioJsonSchema() : jsonSchema(of, SCHEMAS[of]);
-  const quoted = (_: string, value: unknown) =>
-    typeof value === "string" ? quotingPresets(value, loadCatalogue()) : value;
-  process.stdout.write(`${JSON.stringify(schema, quoted, 2)}\n`);
-  return Exit.DONE;
+  const schema = of === "scenario" ? buildScenarioJsonSchema() : buildResultJsonSchema(of, SCHEMAS[of]);
+  const interpolate = (_: string, value: unknown) =>
+    typeof value === "string" ? expandPresetPlaceholders(value, loadPresetCatalog()) : value;
+  process.stdout.write(`${JSON.stringify(schema, interpolate, 2)}\n`);
+  return ExitCode.DONE;
 }

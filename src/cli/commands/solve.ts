@@ -2,11 +2,11 @@ import type { Argv } from "yargs";
 import * as run from "./run.js";
 
 export const command = "solve [scenario]";
-export const about = "stack";
+export const scope = "stack";
 export const isLong = true;
 export const describe = "exact figures from the Markov chain of the same handlers; says which laws it replaced";
 
-export const builder = (yargs: Argv): Argv => run.withRunFlags(yargs).default("method", "exact");
+export const builder = (yargs: Argv): Argv => run.withRunCommandFlags(yargs).default("method", "exact");
 
 /** Runs `run --method exact`. */
 export const handler = (flags: Record<string, unknown>): Promise<number> => run.handler({ ...flags, method: "exact" });

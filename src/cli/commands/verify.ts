@@ -1,17 +1,17 @@
 import type { Argv } from "yargs";
-import { InputProblems, inputProblem, problemsIn } from "../../api/inputProblems.js";
-import { verifying, verifyingAsk } from "../../api/verifying.js";
-import { printable, printableJson } from "../../input/diagnostics/printable.js";
+import { createInputError, extractInputProblems, InputError } from "../../api/inputProblems.js";
+import { createVerifyRunOptions, verifyScenarioTask } from "../../api/verifying.js";
+import { escapeControlChars, escapeJsonControlChars } from "../../input/diagnostics/printable.js";
 import type { Problem } from "../../input/diagnostics/problem.js";
-import { resultsOf } from "../../kernel/tasks/task.js";
-import type { Check } from "../../results/verify.js";
-import { DEFAULT_ASK } from "../../study/method/ask.js";
-import { readText } from "../files.js";
-import { type Flags, whole } from "../flags/given.js";
-import { isForeign } from "../foreign.js";
-import { warnAboutInput } from "../question.js";
-import { Exit } from "../terminal/exit.js";
-import { endProgress, progressLine } from "../terminal/progress.js";
+import { yieldTaskResultsInOrder } from "../../kernel/tasks/task.js";
+import type { ExpectedMetricCheck } from "../../results/verify.js";
+import { DEFAULT_RUN_OPTIONS } from "../../study/method/ask.js";
+import { readInputText } from "../files.js";
+import { type Flags, parseIntegerFlag } from "../flags/given.js";
+import { isThirdPartyConfigFile } from "../foreign.js";
+import { printScenarioInputWarnings } from "../question.js";
+import { ExitCode } from "../terminal/exit.js";
+import { clearProgressLine, createProgressLine } from "../terminal/progress.js";
 
 export const command = "verify <scenarios..>";
 export const isLong = true;
@@ -33,7 +33,7 @@ export const builder = (yargs: Argv): Argv =>
     })
     .option("max-events", {
       type: "string",
-      default: String(DEFAULT_ASK.maxEvents),
+      default: String(DEFAULT_RUN_OPTIONS.maxEvents),
       describe: "activities for each simulation",
       requiresArg: true,
     })
@@ -41,64 +41,64 @@ export const builder = (yargs: Argv): Argv =>
 
 interface FileChecks {
   readonly file: string;
-  readonly checks: readonly Check[];
+  readonly checks: readonly ExpectedMetricCheck[];
 }
 
 /** Verifies every file. An invalid file does not stop the others from being verified. */
 export async function handler(flags: Flags): Promise<number> {
-  const maxEvents = whole("--max-events", flags["max-events"], 1000);
-  const ask = verifyingAsk(DEFAULT_ASK, maxEvents);
-  const seeds = seedsOf(flags.seeds);
+  const maxEvents = parseIntegerFlag("--max-events", flags["max-events"], 1000);
+  const options = createVerifyRunOptions(DEFAULT_RUN_OPTIONS, maxEvents);
+  const seeds = parseSeeds(flags.seeds);
   const done: FileChecks[] = [];
   const problems: Problem[] = [];
   const files: { readonly fileName: string; readonly text: string }[] = [];
   for (const fileName of flags.scenarios as string[]) {
     try {
-      if (await isForeign(fileName))
-        throw inputProblem(fileName, "is no scenario, and expects no figures; hasim check tells its findings");
-      files.push({ fileName, text: readText(fileName) });
+      if (await isThirdPartyConfigFile(fileName))
+        throw createInputError(fileName, "is no scenario, and expects no figures; hasim check tells its findings");
+      files.push({ fileName, text: readInputText(fileName) });
     } catch (error) {
-      problems.push(...problemsIn(error));
+      problems.push(...extractInputProblems(error));
     }
   }
-  const progress = progressLine("files");
+  const progress = createProgressLine("files");
   let seen = 0;
-  for (const found of resultsOf(
-    files.map((file) => ({ ...verifying({ ...file, seeds, ask }), staysHere: files.length === 1 })),
+  for (const outcome of yieldTaskResultsInOrder(
+    files.map((file) => ({ ...verifyScenarioTask({ ...file, seeds, options }), staysHere: files.length === 1 })),
   )) {
     const { fileName: file, text } = files[seen++]!;
-    endProgress();
-    if ("problems" in found) problems.push(...found.problems);
+    clearProgressLine();
+    if ("problems" in outcome) problems.push(...outcome.problems);
     else {
-      warnAboutInput(text, file);
-      done.push({ file, checks: found });
-      if (!flags.json) process.stdout.write(printable(fileText(done.at(-1)!)));
+      printScenarioInputWarnings(text, file);
+      done.push({ file, checks: outcome });
+      if (!flags.json) process.stdout.write(escapeControlChars(formatFileChecks(done.at(-1)!)));
     }
     if (seen < files.length) progress(seen, files.length);
   }
-  if (problems.length > 0) throw new InputProblems(problems);
+  if (problems.length > 0) throw new InputError(problems);
   const json = () => JSON.stringify({ formatVersion: "1.0", files: done }, null, 2);
-  if (flags.json) process.stdout.write(`${printableJson(json())}\n`);
-  return done.some(({ checks }) => failed(checks)) ? Exit.MISSED : Exit.DONE;
+  if (flags.json) process.stdout.write(`${escapeJsonControlChars(json())}\n`);
+  return done.some(({ checks }) => hasFailed(checks)) ? ExitCode.MISSED : ExitCode.DONE;
 }
 
-function seedsOf(text: unknown): string[] | undefined {
+function parseSeeds(text: unknown): string[] | undefined {
   const seeds = text === undefined ? undefined : String(text).split(",");
   if (!seeds?.includes("")) return seeds;
-  throw inputProblem("--seeds", `"${text}" has an empty seed`, "1,2,3");
+  throw createInputError("--seeds", `"${text}" has an empty seed`, "1,2,3");
 }
 
 /** Returns true if a check missed, or if no solver could check one of the metrics. */
-function failed(checks: readonly Check[]): boolean {
-  const figures = new Set(checks.map((check) => check.figure));
-  const judged = new Set(checks.filter((check) => check.verdict !== "skipped").map((check) => check.figure));
-  return checks.some((check) => check.verdict === "miss") || judged.size < figures.size;
+function hasFailed(checks: readonly ExpectedMetricCheck[]): boolean {
+  const metrics = new Set(checks.map((check) => check.figure));
+  const checked = new Set(checks.filter((check) => check.verdict !== "skipped").map((check) => check.figure));
+  return checks.some((check) => check.verdict === "miss") || checked.size < metrics.size;
 }
 
-function fileText({ file, checks }: FileChecks): string {
+function formatFileChecks({ file, checks }: FileChecks): string {
   const passed = (reading: string) => checks.filter((c) => c.verdict === "pass" && c.reading === reading).length;
   const lines = [
-    `${failed(checks) ? "MISS" : "ok  "} ${file}: ${passed("exact")} exact, ${passed("simulated")} simulated`,
+    `${hasFailed(checks) ? "MISS" : "ok  "} ${file}: ${passed("exact")} exact, ${passed("simulated")} simulated`,
   ];
   for (const check of checks) {
     if (check.verdict === "pass") continue;

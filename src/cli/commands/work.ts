@@ -1,13 +1,13 @@
 import type { Argv } from "yargs";
-import { inputProblem } from "../../api/inputProblems.js";
-import { counted } from "../../input/format/said.js";
-import { build } from "../../parallel/order.js";
-import { Workshop } from "../../parallel/queue/workshop.js";
-import { cores } from "../../parallel/threads.js";
-import { type Flags, text } from "../flags/given.js";
-import { POOL_FLAGS, queueOf, workersOf } from "../flags/poolFlags.js";
-import { joined, newsText, say } from "../parallel/queueNews.js";
-import { Exit } from "../terminal/exit.js";
+import { createInputError } from "../../api/inputProblems.js";
+import { pluralize } from "../../input/format/said.js";
+import { getBuildId } from "../../parallel/order.js";
+import { JobQueueWorker } from "../../parallel/queue/workshop.js";
+import { countAvailableCores } from "../../parallel/threads.js";
+import { type Flags, stringFlag } from "../flags/given.js";
+import { parseJobQueueFlag, parseWorkersFlag, WORKER_POOL_FLAGS } from "../flags/poolFlags.js";
+import { awaitJobQueueConnection, describeJobQueueEvent, logJobQueueStatus } from "../parallel/queueNews.js";
+import { ExitCode } from "../terminal/exit.js";
 
 export const command = "work";
 export const describe = "lend this machine's cores to the commands that name the same --queue, until stopped";
@@ -15,28 +15,30 @@ export const describe = "lend this machine's cores to the commands that name the
 export const builder = (yargs: Argv): Argv =>
   yargs
     .options({
-      queue: text("Computing:", "the URL of a Redis, Valkey or PostgreSQL (also HASIM_QUEUE)"),
-      workers: POOL_FLAGS.workers,
+      queue: stringFlag("Computing:", "the URL of a Redis, Valkey or PostgreSQL (also HASIM_QUEUE)"),
+      workers: WORKER_POOL_FLAGS.workers,
     })
     .example("$0 work --queue redis://HOST:6379", "work with all cores");
 
 /** The delay after which the process exits even if an unresponsive server keeps a connection open. */
-const LINGER = 200;
+const EXIT_DELAY_MS = 200;
 
 export async function handler(flags: Flags): Promise<number> {
-  const threads = workersOf(flags) ?? cores();
-  const address = queueOf(flags);
-  if (!address) throw inputProblem("work", "needs --queue or HASIM_QUEUE (such as redis://HOST:6379)");
-  const workshop = new Workshop(address, threads, (news) => say(address, newsText(news)));
+  const threads = parseWorkersFlag(flags) ?? countAvailableCores();
+  const address = parseJobQueueFlag(flags);
+  if (!address) throw createInputError("work", "needs --queue or HASIM_QUEUE (such as redis://HOST:6379)");
+  const worker = new JobQueueWorker(address, threads, (event) =>
+    logJobQueueStatus(address, describeJobQueueEvent(event)),
+  );
   const stopped = new Promise<string>((resolve) => process.once("SIGTERM", resolve).once("SIGINT", resolve));
   try {
-    const early = await Promise.race([joined(address, workshop.open()), stopped]);
-    if (!early) say(address, `hasim ${build()} waits for work with ${counted(threads, "thread")}`);
+    const early = await Promise.race([awaitJobQueueConnection(address, worker.open()), stopped]);
+    if (!early) logJobQueueStatus(address, `hasim ${getBuildId()} waits for work with ${pluralize(threads, "thread")}`);
     const signal = await stopped;
-    await workshop.close();
-    say(address, `stopped by ${signal} after ${counted(workshop.done, "block")}`);
-    return Exit.DONE;
+    await worker.close();
+    logJobQueueStatus(address, `stopped by ${signal} after ${pluralize(worker.done, "block")}`);
+    return ExitCode.DONE;
   } finally {
-    setTimeout(() => process.exit(), LINGER).unref();
+    setTimeout(() => process.exit(), EXIT_DELAY_MS).unref();
   }
 }

@@ -1,20 +1,23 @@
 import type { Argv } from "yargs";
-import { inputProblem } from "../../api/inputProblems.js";
-import { quote } from "../../input/diagnostics/problem.js";
-import { type Flags, text } from "./given.js";
+import { createInputError } from "../../api/inputProblems.js";
+import { quoteValue } from "../../input/diagnostics/problem.js";
+import { type Flags, stringFlag } from "./given.js";
 
 /** Adds `--from`, the start date that turns times into dates. */
-export const withFromFlag = <T>(yargs: Argv<T>): Argv<T> =>
-  yargs.option("from", text("Output:", "the day to count from, for dates instead of times: 2027-01-15")) as Argv<T>;
+export const withStartDateFlag = <T>(yargs: Argv<T>): Argv<T> =>
+  yargs.option(
+    "from",
+    stringFlag("Output:", "the day to count from, for dates instead of times: 2027-01-15"),
+  ) as Argv<T>;
 
 /**
  * Returns a function that gives the ISO date a number of seconds after `--from`, or undefined if the flag is absent.
  * @throws InputError if it is not a date.
  */
-export function dateAfterOf({ from }: Flags): ((seconds: number) => string) | undefined {
+export function parseStartDateFlag({ from }: Flags): ((seconds: number) => string) | undefined {
   if (from === undefined) return undefined;
   const day = String(from);
   const start = /^\d{4}-\d\d-\d\d$/.test(day) ? Date.parse(day) : Number.NaN;
-  if (Number.isNaN(start)) throw inputProblem("--from", `${quote(day)} is no day`, "2027-01-15");
+  if (Number.isNaN(start)) throw createInputError("--from", `${quoteValue(day)} is no day`, "2027-01-15");
   return (seconds) => new Date(start + 1000 * seconds).toISOString().slice(0, 10);
 }

@@ -1,37 +1,37 @@
 import type { Argv } from "yargs";
-import { budget } from "../../objectives/budget.js";
-import { latency } from "../../objectives/latency.js";
-import { latencyP99 } from "../../objectives/latencyP99.js";
-import type { Overrides } from "../../scenario/overrides.js";
-import { type Flags, text } from "./given.js";
+import { budgetObjective } from "../../objectives/budget.js";
+import { writeLatencyObjective } from "../../objectives/latency.js";
+import { p99LatencyObjective } from "../../objectives/latencyP99.js";
+import type { ScenarioOverrides } from "../../scenario/overrides.js";
+import { type Flags, stringFlag } from "./given.js";
 
 interface NeedFlag {
   readonly field: string;
   readonly describe: string;
   /** True if the flag takes a comma-separated list. */
-  readonly list?: true;
+  readonly isList?: true;
   /** Converts the flag's value, if its notation differs from the field's. */
-  inYaml?(text: string): string;
+  toYaml?(text: string): string;
 }
 
 /** Converts a candidate ID such as `active-passive/2/next-business-day` to the equivalent block of a scenario file. */
-function purchaseInYaml(text: string): string {
+function candidateIdToYaml(text: string): string {
   const [architecture = "", nodes, repairContract, settings] = text.split("/");
   const count = nodes && Number.isFinite(Number(nodes)) ? Number(nodes) : nodes;
   return JSON.stringify({ architecture: architecture.replace(/^\d+x-/, ""), nodes: count, repairContract, settings });
 }
 
 /** The flags for fields that exist only under `needs:`. Objectives and similar fields already have scenario flags. */
-const FIELDS: Readonly<Record<string, NeedFlag>> = {
+const NEEDS_FLAGS: Readonly<Record<string, NeedFlag>> = {
   growth: { field: "needs.services.0.growth", describe: "how much more is asked each year: 25%" },
   season: { field: "needs.services.0.season", describe: "the busiest month, as times the demand: 1.4" },
   peak: { field: "needs.services.0.peak", describe: "the busiest hour of a day, as times the demand: 2" },
-  "latency-p99": { field: "needs.services.0.latencyP99", describe: latencyP99.flag },
-  budget: { field: "needs.budget", describe: budget.flag },
+  "latency-p99": { field: "needs.services.0.latencyP99", describe: p99LatencyObjective.flag },
+  budget: { field: "needs.budget", describe: budgetObjective.flag },
   "price-lists": {
     field: "needs.prices",
     describe: "price lists to choose from: own-hardware,cloud",
-    list: true,
+    isList: true,
   },
   "data-loss-cost": { field: "needs.dataLossCost", describe: "cost of lost data, per time of it: $100/min" },
   "data-size": { field: "needs.data.size", describe: "data to copy back: 2TB" },
@@ -42,27 +42,27 @@ const FIELDS: Readonly<Record<string, NeedFlag>> = {
   distances: {
     field: "needs.sites.distances",
     describe: "how far each other site is from the first: 400km,900km",
-    list: true,
+    isList: true,
   },
   "third-site": { field: "needs.sites.third", describe: "is there a third place for a vote: true or false" },
-  "write-within": { field: "needs.sites.writeWithin", describe: latency.flag },
+  "write-within": { field: "needs.sites.writeWithin", describe: writeLatencyObjective.flag },
   "max-nodes": { field: "needs.constraints.maxNodes", describe: "most nodes to consider" },
   "repair-contracts": {
     field: "needs.constraints.repairContracts",
     describe: "repair contracts to consider: four-hour,spare-on-shelf",
-    list: true,
+    isList: true,
   },
   architectures: {
     field: "needs.constraints.architectures",
     describe: "architectures to consider: single,active-passive",
-    list: true,
+    isList: true,
   },
   today: {
     field: "needs.today",
     describe: "what there is now, as a plan names it: single, active-passive/2/next-business-day",
-    inYaml: purchaseInYaml,
+    toYaml: candidateIdToYaml,
   },
-  platforms: { field: "needs.constraints.platforms", describe: "cluster software to consider: patroni", list: true },
+  platforms: { field: "needs.constraints.platforms", describe: "cluster software to consider: patroni", isList: true },
   cloud: { field: "needs.constraints.cloud", describe: "false: nothing that takes a cloud" },
   settings: {
     field: "needs.constraints.settings",
@@ -79,7 +79,7 @@ const FIELDS: Readonly<Record<string, NeedFlag>> = {
   waive: {
     field: "needs.safeguards.waive",
     describe: "safeguards to go without, at a named risk: fencing,storage,backup",
-    list: true,
+    isList: true,
   },
   "automatic-site-failover": {
     field: "needs.constraints.automaticSiteFailover",
@@ -88,20 +88,22 @@ const FIELDS: Readonly<Record<string, NeedFlag>> = {
 };
 
 /** The names of the needs flags that describe how demand varies. */
-export const OF_DEMAND = ["growth", "season", "peak"];
+export const DEMAND_VARIATION_FLAG_NAMES = ["growth", "season", "peak"];
 
 /** Adds the flags for a plan's needs to a command: all of them, or only those in `names`. */
-export const withNeedsFlags = <T>(yargs: Argv<T>, names = Object.keys(FIELDS)): Argv<T> =>
-  yargs.options(Object.fromEntries(names.map((flag) => [flag, text("Needs:", FIELDS[flag]!.describe)]))) as Argv<T>;
+export const withPlanRequirementFlags = <T>(yargs: Argv<T>, names = Object.keys(NEEDS_FLAGS)): Argv<T> =>
+  yargs.options(
+    Object.fromEntries(names.map((flag) => [flag, stringFlag("Needs:", NEEDS_FLAGS[flag]!.describe)])),
+  ) as Argv<T>;
 
 /** Converts the needs flags of a command line to scenario overrides. */
-export function needsOverridesOf(flags: Flags): Overrides {
+export function readPlanRequirementFlags(flags: Flags): ScenarioOverrides {
   const overrides: Record<string, string> = {};
-  for (const [flag, { field, list, inYaml }] of Object.entries(FIELDS)) {
-    const given = flags[flag];
-    if (given === undefined) continue;
-    const text = String(Array.isArray(given) ? given.at(-1) : given);
-    overrides[field] = inYaml?.(text) ?? (list && !text.startsWith("[") ? `[${text}]` : text);
+  for (const [flag, { field, isList, toYaml }] of Object.entries(NEEDS_FLAGS)) {
+    const raw = flags[flag];
+    if (raw === undefined) continue;
+    const text = String(Array.isArray(raw) ? raw.at(-1) : raw);
+    overrides[field] = toYaml?.(text) ?? (isList && !text.startsWith("[") ? `[${text}]` : text);
   }
   return overrides;
 }

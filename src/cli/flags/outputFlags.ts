@@ -1,42 +1,46 @@
 import type { Argv } from "yargs";
-import { CHART_ENDINGS } from "../chartFile.js";
-import { oneOf, text, yesNo } from "./given.js";
+import { CHART_FILE_EXTENSIONS } from "../chartFile.js";
+import { booleanFlag, choiceFlag, stringFlag } from "./given.js";
 
 /** Adds the flags that select the output formats. */
 export const withOutputFlags = <T>(yargs: Argv<T>, charts: readonly string[]): Argv<T> =>
   withChartFlags(withDetailsFlag(yargs), charts).options({
-    json: yesNo("Output:", "print the result as JSON"),
-    csv: text("Output:", "write every figure to this .csv file (UTF-8; in Excel: Data, From Text/CSV)"),
+    json: booleanFlag("Output:", "print the result as JSON"),
+    csv: stringFlag("Output:", "write every figure to this .csv file (UTF-8; in Excel: Data, From Text/CSV)"),
   }) as unknown as Argv<T>;
 
 /** Adds the flags for writing a chart or an HTML report. The first of `charts` is the default. */
 export const withChartFlags = <T>(yargs: Argv<T>, charts: readonly string[]): Argv<T> =>
   yargs.options({
-    chart: text("Output:", `draw it to this file: ${CHART_ENDINGS.join(", ")} (Vega-Lite)`),
-    dark: yesNo("Output:", "draw for a dark page; .html suits both"),
+    chart: stringFlag("Output:", `draw it to this file: ${CHART_FILE_EXTENSIONS.join(", ")} (Vega-Lite)`),
+    dark: booleanFlag("Output:", "draw for a dark page; .html suits both"),
     ...(charts.length > 1 && {
       draw: {
-        ...oneOf(charts),
+        ...choiceFlag(charts),
         describe: `which chart; ${charts[0]} unless told, and all of them in .html`,
         requiresArg: true,
         group: "Output:",
       },
     }),
-    report: text("Output:", REPORT),
+    report: stringFlag("Output:", REPORT_HELP),
   }) as unknown as Argv<T>;
 
-const REPORT = "write all of it, charts and sources included, for people without this program: .html, to read or print";
+const REPORT_HELP =
+  "write all of it, charts and sources included, for people without this program: .html, to read or print";
 
 /** Adds `--details`, which prints the full output instead of the summary. */
 export const withDetailsFlag = <T>(yargs: Argv<T>): Argv<T> =>
-  yargs.option("details", yesNo("Output:", "print everything, not only what ten seconds are enough for")) as Argv<T>;
+  yargs.option(
+    "details",
+    booleanFlag("Output:", "print everything, not only what ten seconds are enough for"),
+  ) as Argv<T>;
 
 /**
  * Detects the output style. Color is used only on a terminal that has not disabled it. The width is the terminal's, at
  * most 100 columns; an unsized terminal, as in containers, reports 0.
  */
-export function textStyle(): { colour: boolean; width: number } {
+export function detectTerminalStyle(): { color: boolean; width: number } {
   const { stdout, env } = process;
-  const colour = stdout.isTTY === true && !env.NO_COLOR && env.TERM !== "dumb";
-  return { colour, width: Math.min(stdout.columns || 100, 100) };
+  const color = stdout.isTTY === true && !env.NO_COLOR && env.TERM !== "dumb";
+  return { color, width: Math.min(stdout.columns || 100, 100) };
 }

@@ -1,33 +1,37 @@
 import type { Argv } from "yargs";
-import { inputProblem } from "../../api/inputProblems.js";
-import { type Address, addressOf } from "../../parallel/queue/address.js";
-import { MOST_THREADS } from "../../parallel/threads.js";
-import type { OF_COMPUTING } from "../parallel/call.js";
-import { type Flags, text, whole } from "./given.js";
+import { createInputError } from "../../api/inputProblems.js";
+import { type JobQueueServerAddress, parseJobQueueUrl } from "../../parallel/queue/address.js";
+import { MAX_THREADS } from "../../parallel/threads.js";
+import type { WORKER_POOL_FLAG_NAMES } from "../parallel/call.js";
+import { type Flags, parseIntegerFlag, stringFlag } from "./given.js";
 
 /** The flags that control where the work is computed. None of them affects the result. */
-export const POOL_FLAGS = {
-  workers: text("Computing:", "threads, or auto: one a core (also HASIM_WORKERS); results never depend on how many"),
-  keep: text("Computing:", "store finished blocks in this folder: what was killed or changed goes on from them"),
-  queue: text(
+export const WORKER_POOL_FLAGS = {
+  workers: stringFlag(
+    "Computing:",
+    "threads, or auto: one a core (also HASIM_WORKERS); results never depend on how many",
+  ),
+  keep: stringFlag("Computing:", "store finished blocks in this folder: what was killed or changed goes on from them"),
+  queue: stringFlag(
     "Computing:",
     "share the work with each hasim work at this redis:// or postgres:// URL (also HASIM_QUEUE)",
   ),
-} satisfies Record<(typeof OF_COMPUTING)[number], unknown>;
+} satisfies Record<(typeof WORKER_POOL_FLAG_NAMES)[number], unknown>;
 
-export const withPoolFlags = <T>(yargs: Argv<T>): Argv<T> => yargs.options(POOL_FLAGS) as unknown as Argv<T>;
+export const withWorkerPoolFlags = <T>(yargs: Argv<T>): Argv<T> =>
+  yargs.options(WORKER_POOL_FLAGS) as unknown as Argv<T>;
 
 /**
  * Returns the total number of threads, or undefined for one per core.
  * @throws InputError
  */
-export function workersOf({ workers }: Flags): number | undefined {
-  const [name, given] =
+export function parseWorkersFlag({ workers }: Flags): number | undefined {
+  const [name, raw] =
     workers === undefined ? ["HASIM_WORKERS", process.env.HASIM_WORKERS || "auto"] : ["--workers", workers];
-  if (/^(auto|all)$/i.test(String(given))) return undefined;
-  const count = whole(name, given, 1);
-  if (count > MOST_THREADS)
-    throw inputProblem(name, `${count} threads are more than the ${MOST_THREADS} possible`, "auto");
+  if (/^(auto|all)$/i.test(String(raw))) return undefined;
+  const count = parseIntegerFlag(name, raw, 1);
+  if (count > MAX_THREADS)
+    throw createInputError(name, `${count} threads are more than the ${MAX_THREADS} possible`, "auto");
   return count;
 }
 
@@ -35,11 +39,11 @@ export function workersOf({ workers }: Flags): number | undefined {
  * Returns the queue's address, or undefined if none is set or `--no-queue` is given.
  * @throws InputError
  */
-export function queueOf({ queue }: Flags): Address | undefined {
-  const [name, given] = queue === undefined ? ["HASIM_QUEUE", process.env.HASIM_QUEUE || false] : ["--queue", queue];
+export function parseJobQueueFlag({ queue }: Flags): JobQueueServerAddress | undefined {
+  const [name, raw] = queue === undefined ? ["HASIM_QUEUE", process.env.HASIM_QUEUE || false] : ["--queue", queue];
   try {
-    return given === false ? undefined : addressOf(String(given));
+    return raw === false ? undefined : parseJobQueueUrl(String(raw));
   } catch (error) {
-    throw inputProblem(name, (error as Error).message);
+    throw createInputError(name, (error as Error).message);
   }
 }

@@ -1,23 +1,23 @@
 import type { Argv } from "yargs";
 import type { z } from "zod";
-import { eachOf, inputProblem } from "../../api/inputProblems.js";
-import { designsThat } from "../../architectures/registry.js";
-import { quote } from "../../input/diagnostics/problem.js";
-import { formsOf } from "../../input/document/forms.js";
-import { alike } from "../../input/document/keys.js";
+import { createInputError, runAllValidations } from "../../api/inputProblems.js";
+import { listArchitectureNames } from "../../architectures/registry.js";
+import { quoteValue } from "../../input/diagnostics/problem.js";
+import { getAcceptedInputShapes } from "../../input/document/forms.js";
+import { foldSpelling } from "../../input/document/keys.js";
 import { parseDuration } from "../../input/units/duration.js";
-import { OBJECTIVE_FLAGS } from "../../objectives/registry.js";
-import { PLATFORMS } from "../../platforms/registry.js";
-import { SETTINGS } from "../../platforms/shared/settings/written.js";
-import { LONGEST_HORIZON } from "../../scenario/checks.js";
-import type { Overrides } from "../../scenario/overrides.js";
+import { OBJECTIVE_FLAG_HELP } from "../../objectives/registry.js";
+import { PLATFORM_REGISTRY } from "../../platforms/registry.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/written.js";
+import { MAX_HORIZON_SECONDS } from "../../scenario/checks.js";
+import type { ScenarioOverrides } from "../../scenario/overrides.js";
 import { scenarioSchema } from "../../scenario/schema.js";
-import { type Flags, settingOverrides, text } from "./given.js";
+import { type Flags, parseSettingOverridesFlag, stringFlag } from "./given.js";
 import { readSloFlags } from "./sloFlags.js";
 
 /** The flags that objectives define for themselves: the field `rtoFrom` becomes `--rto-from`. */
-const ofObjectives = Object.fromEntries(
-  Object.entries(OBJECTIVE_FLAGS).map(([field, describe]) => [
+const objectiveFlags = Object.fromEntries(
+  Object.entries(OBJECTIVE_FLAG_HELP).map(([field, describe]) => [
     field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
     { field: `objectives.${field}`, describe },
   ]),
@@ -31,17 +31,17 @@ interface ScenarioFlag {
    * Converts the flag's value, if its notation differs from the field's.
    * @throws InputError
    */
-  inYaml?(text: string): string;
+  toYaml?(text: string): string;
 }
 
 /** The flags that each set one scenario field. Values keep their units, so all are strings. */
-const FIELDS: Readonly<Record<string, ScenarioFlag>> = {
-  arch: { field: "architecture", describe: designsThat(() => true).join(", ") },
+const SCENARIO_FLAGS: Readonly<Record<string, ScenarioFlag>> = {
+  arch: { field: "architecture", describe: listArchitectureNames(() => true).join(", ") },
   nodes: { field: "nodes", describe: "all nodes, spares included" },
   need: { field: "service.need", describe: "nodes that must serve (k of n)" },
   spares: {
     field: "service.spares",
-    describe: `idle nodes in reserve (${designsThat(({ namesWithSpares }) => namesWithSpares).join(", ")})`,
+    describe: `idle nodes in reserve (${listArchitectureNames(({ namesWithSpares }) => namesWithSpares).join(", ")})`,
   },
   demand: { field: "service.demand", describe: "work asked for: 4000/s" },
   "capacity-per-node": { field: "service.capacityPerNode", describe: "work one node can carry: 1500/s" },
@@ -51,7 +51,7 @@ const FIELDS: Readonly<Record<string, ScenarioFlag>> = {
     field: "environment",
     describe: "adds the outages of a typical cloud, datacenter or server-room to the model; none: no forecast",
   },
-  ...ofObjectives,
+  ...objectiveFlags,
   covers: {
     field: "objectives.covers",
     describe: "cluster: the RTO and RPO leave out the outages of the environment; default: all",
@@ -69,118 +69,132 @@ const FIELDS: Readonly<Record<string, ScenarioFlag>> = {
   heartbeat: {
     field: "detection",
     describe: "from one heartbeat to the next, and misses after which a node is dead: 1s or 1s,5; 3 unless told",
-    inYaml: heartbeatOf,
+    toYaml: heartbeatToYaml,
   },
   stalls: {
     field: "stalls",
     describe: "short faults of each node, how long and how often: 5s/week, or lasts=5s,every=7d,kind=partition",
-    inYaml: stallsOf,
+    toYaml: stallsToYaml,
   },
   takeover: { field: "takeover", describe: "from declaration to service: 30s" },
   coverage: { field: "coverage", describe: "share of takeovers that work by themselves: 97.5%" },
   platform: {
     field: "platform.name",
-    describe: `cluster software that detects and takes over: ${Object.keys(PLATFORMS).join(", ")}`,
+    describe: `cluster software that detects and takes over: ${Object.keys(PLATFORM_REGISTRY).join(", ")}`,
   },
   fencing: {
     field: "fencing",
     describe: "a lost node is switched off before its work is taken over: yes, or action=30s,success=99%",
-    inYaml: (text) => (/^(yes|true|on)$/i.test(text.trim()) ? "{}" : inBlock(text)),
+    toYaml: (text) => (/^(yes|true|on)$/i.test(text.trim()) ? "{}" : toYamlBlock(text)),
   },
   witness: { field: "quorum.witness", describe: "a vote outside the nodes: node, disk or cloud" },
   standby: { field: "standby", describe: "hot, warm or cold" },
   horizon: { field: "horizon", describe: "length of the mission and of one replication: 10y" },
   warmup: { field: "warmup", describe: "left out before the long run: 30d" },
   seed: { field: "seed", describe: "any text; the same seed gives the same bytes" },
-  years: { field: "horizon", describe: "the horizon in years: 10", inYaml: yearsOf },
+  years: { field: "horizon", describe: "the horizon in years: 10", toYaml: yearsToYaml },
 };
 
 /** Returns the help text of a scenario flag. */
-export const helpOf = (flag: string): string => FIELDS[flag]!.describe;
+export const getScenarioFlagHelp = (flag: string): string => SCENARIO_FLAGS[flag]!.describe;
 
-export const withServiceFlag = <T>(yargs: Argv<T>): Argv<T> =>
-  yargs.option("service", text("Scenario:", "of the services in another program's files, only this one")) as Argv<T>;
+export const withServiceFilterFlag = <T>(yargs: Argv<T>): Argv<T> =>
+  yargs.option(
+    "service",
+    stringFlag("Scenario:", "of the services in another program's files, only this one"),
+  ) as Argv<T>;
 
 /** Adds the flags for scenario fields to a command. */
 export const withScenarioFlags = <T>(yargs: Argv<T>): Argv<T> =>
-  withServiceFlag(yargs)
+  withServiceFilterFlag(yargs)
     .positional("scenario", { type: "string", describe: "scenario file, or a cluster's own files; flags win over it" })
-    .options(Object.fromEntries(Object.entries(FIELDS).map(([flag, of]) => [flag, text("Scenario:", of.describe)])))
-    .option("set", text("Scenario:", "a setting of the platform, repeatable: heartbeat=200ms")) as Argv<T>;
+    .options(
+      Object.fromEntries(
+        Object.entries(SCENARIO_FLAGS).map(([flag, spec]) => [flag, stringFlag("Scenario:", spec.describe)]),
+      ),
+    )
+    .option("set", stringFlag("Scenario:", "a setting of the platform, repeatable: heartbeat=200ms")) as Argv<T>;
 
 /** Converts `node=30s,region=2h` to the YAML block `{node: 30s, region: 2h}`. */
-const inBlock = (text: string): string => (/^\s*[\w-]+\s*=/.test(text) ? `{${text.replaceAll("=", ": ")}}` : text);
+const toYamlBlock = (text: string): string => (/^\s*[\w-]+\s*=/.test(text) ? `{${text.replaceAll("=", ": ")}}` : text);
 
 /** Converts a flag's value to YAML. Only objectives by disruption class need it, as they become blocks. */
-export const inYaml = (field: string, text: string): string => (field.startsWith("objectives.") ? inBlock(text) : text);
+export const flagValueToYaml = (field: string, text: string): string =>
+  field.startsWith("objectives.") ? toYamlBlock(text) : text;
 
 /**
  * Converts the scenario flags of a command line to overrides.
  * @throws InputError listing every invalid flag.
  */
-export function overridesOf(flags: Flags): Overrides {
-  const given = Object.entries(FIELDS).filter(([flag]) => flags[flag] !== undefined);
-  const overrides = eachOf(
-    ...given.map(([flag, { field, inYaml: written }]) => () => {
-      const [same] = given.find((other) => other[1].field === field)!;
-      if (same !== flag) throw inputProblem(`--${flag}`, `says the same as --${same}; keep one of them`);
+export function readScenarioOverrides(flags: Flags): ScenarioOverrides {
+  const present = Object.entries(SCENARIO_FLAGS).filter(([flag]) => flags[flag] !== undefined);
+  const overrides = runAllValidations(
+    ...present.map(([flag, { field, toYaml }]) => () => {
+      const [same] = present.find((other) => other[1].field === field)!;
+      if (same !== flag) throw createInputError(`--${flag}`, `says the same as --${same}; keep one of them`);
       const text = String(flags[flag]);
-      return [field, written ? written(text) : inYaml(field, text)] as const;
+      return [field, toYaml ? toYaml(text) : flagValueToYaml(field, text)] as const;
     }),
   );
   return {
     ...Object.fromEntries(overrides),
     ...readSloFlags(flags),
-    ...settingOverrides(flags.set, "platform.settings"),
+    ...parseSettingOverridesFlag(flags.set, "platform.settings"),
   };
 }
 
 /**
  * Creates the override that sets `name` to `text`. The name is a flag, or else a field's path or a platform setting.
  */
-export function overridesBy(name: string, text: string): Overrides {
-  const flag = Object.keys(FIELDS).find((known) => alike(known) === alike(name)) ?? name;
-  const said = overridesOf({ [flag]: text });
-  return Object.keys(said).length > 0 ? said : { [isSetting(name) ? `platform.settings.${name}` : name]: text };
+export function createScenarioOverride(name: string, text: string): ScenarioOverrides {
+  const flag = Object.keys(SCENARIO_FLAGS).find((known) => foldSpelling(known) === foldSpelling(name)) ?? name;
+  const overrides = readScenarioOverrides({ [flag]: text });
+  return Object.keys(overrides).length > 0
+    ? overrides
+    : { [isSetting(name) ? `platform.settings.${name}` : name]: text };
 }
 
 function isSetting(path: string): boolean {
-  const key = alike(path.split(".")[0]!);
-  const isIn = (schema: z.core.$ZodType) => formsOf(schema).blocks.some(({ keys }) => keys.has(key));
-  return !isIn(scenarioSchema) && Object.values(SETTINGS).some(isIn);
+  const key = foldSpelling(path.split(".")[0]!);
+  const isIn = (schema: z.core.$ZodType) => getAcceptedInputShapes(schema).blocks.some(({ keys }) => keys.has(key));
+  return !isIn(scenarioSchema) && Object.values(PLATFORM_SETTING_SCHEMAS).some(isIn);
 }
 
 /**
  * Converts `--heartbeat` to YAML: `1s,5` is a heartbeat every second, with a node declared dead after five misses.
  * @throws InputError
  */
-function heartbeatOf(text: string): string {
+function heartbeatToYaml(text: string): string {
   const [every = "", misses = "3", ...more] = text.split(",").map((part) => part.trim());
   if ("value" in parseDuration(every) && /^[1-9]\d*$/.test(misses) && more.length === 0)
     return `{heartbeat: {every: ${every}, misses: ${misses}}}`;
-  throw inputProblem("--heartbeat", `${quote(text)} is not a time and a number of misses (such as 1s or 1s,5)`);
+  throw createInputError(
+    "--heartbeat",
+    `${quoteValue(text)} is not a time and a number of misses (such as 1s or 1s,5)`,
+  );
 }
 
 /**
  * Converts `--stalls` to YAML: `5s/week`, `5s,7d` and `5s every 7d` all mean a five-second stall once a week.
  * @throws InputError
  */
-function stallsOf(text: string): string {
-  if (/[={]/.test(text)) return inBlock(text);
-  const [, lasts, by, often = ""] = /^\s*([\d.]+ ?[a-z]+)\s*([/, ])\s*(\S.*)$/i.exec(text) ?? [];
+function stallsToYaml(text: string): string {
+  if (/[={]/.test(text)) return toYamlBlock(text);
+  const [, lasts, separator, frequency = ""] = /^\s*([\d.]+ ?[a-z]+)\s*([/, ])\s*(\S.*)$/i.exec(text) ?? [];
   if (lasts === undefined)
-    throw inputProblem("--stalls", `${quote(text)} is not how long and how often (such as 5s/week)`);
-  return `{lasts: ${lasts}, every: ${JSON.stringify(by === "/" && /^\D/.test(often) ? `1/${often}` : often)}}`;
+    throw createInputError("--stalls", `${quoteValue(text)} is not how long and how often (such as 5s/week)`);
+  return `{lasts: ${lasts}, every: ${JSON.stringify(separator === "/" && /^\D/.test(frequency) ? `1/${frequency}` : frequency)}}`;
 }
 
 /**
  * Converts `--years`, a bare number or a duration, to a duration.
  * @throws InputError
  */
-function yearsOf(text: string): string {
-  const given = [`${text}y`, text].find((written) => "value" in parseDuration(written));
-  if (given === undefined) throw inputProblem("--years", `${quote(text)} is not a number of years (such as 10)`);
-  const read = parseDuration(given);
-  if ("value" in read && read.value <= LONGEST_HORIZON) return given;
-  throw inputProblem("--years", `${text} are more than a million`);
+function yearsToYaml(text: string): string {
+  const duration = [`${text}y`, text].find((candidate) => "value" in parseDuration(candidate));
+  if (duration === undefined)
+    throw createInputError("--years", `${quoteValue(text)} is not a number of years (such as 10)`);
+  const parsed = parseDuration(duration);
+  if ("value" in parsed && parsed.value <= MAX_HORIZON_SECONDS) return duration;
+  throw createInputError("--years", `${text} are more than a million`);
 }

@@ -1,17 +1,17 @@
 import type { z } from "zod";
-import { inputProblem } from "../../api/inputProblems.js";
-import { quote } from "../../input/diagnostics/problem.js";
-import { type Forms, formsOf } from "../../input/document/forms.js";
-import { alike } from "../../input/document/keys.js";
-import { describeAmbiguity } from "../../input/units/quantity.js";
-import type { Varied } from "../../results/sweep.js";
+import { createInputError } from "../../api/inputProblems.js";
+import { quoteValue } from "../../input/diagnostics/problem.js";
+import { type AcceptedInputShapes, getAcceptedInputShapes } from "../../input/document/forms.js";
+import { foldSpelling } from "../../input/document/keys.js";
+import { formatAmbiguousValueWarning } from "../../input/units/quantity.js";
+import type { SweepAxis } from "../../results/sweep.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { printInputWarnings } from "../terminal/warn.js";
-import { textsOf } from "./given.js";
-import { overridesBy } from "./scenarioFlags.js";
+import { listRepeatedFlagValues } from "./given.js";
+import { createScenarioOverride } from "./scenarioFlags.js";
 
 /** The maximum number of sweep points. With more, the JSON would exceed the maximum string length. */
-const MOST_PLACES = 10_000;
+const MAX_POINTS = 10_000;
 
 const EXAMPLE = "--vary nodes=3..9";
 
@@ -19,23 +19,27 @@ const EXAMPLE = "--vary nodes=3..9";
  * Parses one or more `--vary name=values` flags into sweep axes.
  * @throws InputError
  */
-export function variedOf(given: unknown): Varied[] {
-  const vary = textsOf(given).map(varied);
-  if (vary.length === 0) throw inputProblem("--vary", "say what to vary, and from where to where", EXAMPLE);
-  const twice = vary.find(({ name }, i) => vary.findIndex((other) => other.name === name) < i);
-  if (twice)
-    throw inputProblem("--vary", `varies ${quote(twice.name)} twice`, `${twice.name}=${twice.values.join(",")}`);
-  const places = vary.reduce((product, { values }) => product * values.length, 1);
-  if (places > MOST_PLACES)
-    throw inputProblem("--vary", `makes ${places} combinations, of which ${MOST_PLACES} are possible`);
+export function parseSweepAxisFlags(raw: unknown): SweepAxis[] {
+  const vary = listRepeatedFlagValues(raw).map(parseAxis);
+  if (vary.length === 0) throw createInputError("--vary", "say what to vary, and from where to where", EXAMPLE);
+  const duplicate = vary.find(({ name }, i) => vary.findIndex((other) => other.name === name) < i);
+  if (duplicate)
+    throw createInputError(
+      "--vary",
+      `varies ${quoteValue(duplicate.name)} twice`,
+      `${duplicate.name}=${duplicate.values.join(",")}`,
+    );
+  const points = vary.reduce((product, { values }) => product * values.length, 1);
+  if (points > MAX_POINTS)
+    throw createInputError("--vary", `makes ${points} combinations, of which ${MAX_POINTS} are possible`);
   return vary;
 }
 
-function varied(text: string): Varied {
+function parseAxis(text: string): SweepAxis {
   const [, name, values] = /^([\w.-]+)=(.+)$/.exec(text) ?? [];
   if (name === undefined || values === undefined)
-    throw inputProblem("--vary", `${quote(text)} is not name=values`, EXAMPLE);
-  const items = expandRanges(itemsOf(values, name));
+    throw createInputError("--vary", `${quoteValue(text)} is not name=values`, EXAMPLE);
+  const items = expandRanges(splitItems(values, name));
   // Among fractions, 1 is a fraction too, not a percentage without its sign.
   const hasRatio = items.some((item) => /^0?\.\d+$/.test(item));
   return { name, values: [...new Set(hasRatio ? items.map((item) => (item === "1" ? "1.0" : item)) : items)] };
@@ -45,11 +49,11 @@ function varied(text: string): Varied {
  * Splits a list at semicolons if it has any, otherwise at commas. Separators inside braces, as in distributions, do not
  * count.
  */
-function itemsOf(text: string, name: string): string[] {
-  const mark = text.includes(";") ? ";" : ",";
+function splitItems(text: string, name: string): string[] {
+  const separator = text.includes(";") ? ";" : ",";
   // The lookahead is slow with thousands of separators, so it is used only if there are braces.
-  const items = text.split(text.includes("}") ? new RegExp(`${mark}(?![^{]*\\})`) : mark);
-  if (mark === ",") checkDecimalCommas(items, text, name);
+  const items = text.split(text.includes("}") ? new RegExp(`${separator}(?![^{]*\\})`) : separator);
+  if (separator === ",") checkDecimalCommas(items, text, name);
   return items.map((item) => item.trim());
 }
 
@@ -71,14 +75,14 @@ function checkDecimalCommas(items: readonly string[], text: string, name: string
   const largest = /growth$/.test(name) ? 10 : forms?.number ? Number.POSITIVE_INFINITY : 1;
   if (items.every((item) => /^ *[\d.]+ *%$/.test(item) || Number(item) <= largest)) {
     printInputWarnings([
-      { file: "--vary", path: "", message: describeAmbiguity(text, [decimal, `the list ${list}`], list) },
+      { file: "--vary", path: "", message: formatAmbiguousValueWarning(text, [decimal, `the list ${list}`], list) },
     ]);
     return;
   }
   const message = joined
-    ? `${quote(text)} has commas within its values, where they stand between them: write ${joined}, or semicolons between them`
+    ? `${quoteValue(text)} has commas within its values, where they stand between them: write ${joined}, or semicolons between them`
     : `"0,${rest}" can mean ${decimal}, or 0 and ${rest}: write ${decimal}, or ${list}`;
-  throw inputProblem("--vary", message);
+  throw createInputError("--vary", message);
 }
 
 /**
@@ -91,20 +95,20 @@ function joinDecimalCommas(items: readonly string[]): string | undefined {
   if (!isTwice && !items.some((_, i) => isCut(i))) return undefined;
   return items.reduce((before, item, i) => {
     const isThousands = isCut(i) && /^\d{3}(?!\d)/.test(item);
-    const mark = i === 0 || isThousands ? "" : isCut(i) || items[i - 1] === "0" ? "." : ",";
-    return `${before}${mark}${item}`;
+    const separator = i === 0 || isThousands ? "" : isCut(i) || items[i - 1] === "0" ? "." : ",";
+    return `${before}${separator}${item}`;
   }, "");
 }
 
 /** Returns the forms that the field behind a varied name accepts, or undefined if there is no such field. */
-function findForms(name: string): Forms | undefined {
-  const [path = ""] = Object.keys(overridesBy(name, "1"));
+function findForms(name: string): AcceptedInputShapes | undefined {
+  const [path = ""] = Object.keys(createScenarioOverride(name, "1"));
   const schema = path.split(".").reduce<z.core.$ZodType | undefined>((above, field) => {
-    const { blocks = [], list, record } = above ? formsOf(above) : {};
-    const block = blocks.find(({ keys }) => keys.has(alike(field)));
-    return /^\d+$/.test(field) ? list : (block?.shape[block.keys.get(alike(field))!] ?? record);
+    const { blocks = [], list, record } = above ? getAcceptedInputShapes(above) : {};
+    const blockForm = blocks.find(({ keys }) => keys.has(foldSpelling(field)));
+    return /^\d+$/.test(field) ? list : (blockForm?.shape[blockForm.keys.get(foldSpelling(field))!] ?? record);
   }, scenarioSchema);
-  return schema && formsOf(schema);
+  return schema && getAcceptedInputShapes(schema);
 }
 
 /**
@@ -114,9 +118,9 @@ function findForms(name: string): Forms | undefined {
 function expandRanges(items: readonly string[]): string[] {
   const values = new Set<string>();
   for (const item of new Set(items)) {
-    for (const value of valuesOf(item)) values.add(value);
-    if (values.size > 10 * MOST_PLACES)
-      throw inputProblem("--vary", `has over ${10 * MOST_PLACES} values, of which ${MOST_PLACES} are possible`);
+    for (const value of expandRange(item)) values.add(value);
+    if (values.size > 10 * MAX_POINTS)
+      throw createInputError("--vary", `has over ${10 * MAX_POINTS} values, of which ${MAX_POINTS} are possible`);
   }
   return [...values];
 }
@@ -125,17 +129,17 @@ function expandRanges(items: readonly string[]): string[] {
 const RANGE = /^(\d{1,9}) *(?:\.{2,3}|…|-|–|to) *(\d{1,9})$/;
 
 /** Expands an integer range into its values. Any other item is returned unchanged. */
-function valuesOf(item: string): string[] {
-  if (item === "") throw inputProblem("--vary", "has nothing between two commas", EXAMPLE);
+function expandRange(item: string): string[] {
+  if (item === "") throw createInputError("--vary", "has nothing between two commas", EXAMPLE);
   const [, from, to] = RANGE.exec(item) ?? [];
   if (from === undefined && !item.includes("..")) return [item];
   const count = Number(to) - Number(from) + 1;
   if (!(count > 0))
-    throw inputProblem(
+    throw createInputError(
       "--vary",
-      `${quote(item)} is no range of whole numbers; values with units are listed (such as repair=4h,8h,24h)`,
+      `${quoteValue(item)} is no range of whole numbers; values with units are listed (such as repair=4h,8h,24h)`,
     );
-  if (count > MOST_PLACES)
-    throw inputProblem("--vary", `${quote(item)} has ${count} values, of which ${MOST_PLACES} are possible`);
+  if (count > MAX_POINTS)
+    throw createInputError("--vary", `${quoteValue(item)} has ${count} values, of which ${MAX_POINTS} are possible`);
   return Array.from({ length: count }, (_, i) => String(Number(from) + i));
 }

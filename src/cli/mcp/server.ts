@@ -5,10 +5,10 @@ import { text } from "node:stream/consumers";
 import { type CallToolResult, McpServer, type ServerContext } from "@modelcontextprotocol/server";
 import { serveStdio } from "@modelcontextprotocol/server/stdio";
 import { z } from "zod";
-import { textsOf } from "../flags/given.js";
-import { Exit } from "../terminal/exit.js";
-import { version } from "../version.js";
-import { TOOLS, type Tool } from "./tools.js";
+import { listRepeatedFlagValues } from "../flags/given.js";
+import { ExitCode } from "../terminal/exit.js";
+import { readPackageVersion } from "../version.js";
+import { MCP_TOOLS, type McpTool } from "./tools.js";
 
 const INSTRUCTIONS =
   "hasim computes the availability of clusters. Values have units: 30s, 99.95%, $5000/min. In answers times are seconds, and an " +
@@ -23,20 +23,20 @@ type Request = ServerContext["mcpReq"];
 
 const running = new Set<ChildProcess>();
 
-export function serve(): void {
+export function startMcpServer(): void {
   stopCommandsOnExit();
   serveStdio(() => {
-    const server = new McpServer({ name: "hasim", version: version() }, { instructions: INSTRUCTIONS });
-    for (const [name, tool] of Object.entries(TOOLS)) {
-      const { description, takes, gives } = tool;
-      const outputSchema = gives.extend({
+    const server = new McpServer({ name: "hasim", version: readPackageVersion() }, { instructions: INSTRUCTIONS });
+    for (const [name, tool] of Object.entries(MCP_TOOLS)) {
+      const { description, input, output } = tool;
+      const outputSchema = output.extend({
         words: z.string().describe("The answer as the command prints it."),
         passed: z.boolean().describe("False: an objective or threshold is missed or undecided, or there are findings."),
-        omitted: omittedSchema.optional(),
+        omitted: truncatedListsSchema.optional(),
       });
       const annotations = { readOnlyHint: true, openWorldHint: false };
-      server.registerTool(name, { description, inputSchema: takes, outputSchema, annotations }, (given, { mcpReq }) =>
-        called(name, tool, given, mcpReq),
+      server.registerTool(name, { description, inputSchema: input, outputSchema, annotations }, (args, { mcpReq }) =>
+        callTool(name, tool, args, mcpReq),
       );
     }
     return server;
@@ -64,21 +64,23 @@ function stopCommandsOnExit(): void {
  * Runs a tool call as a command in its own process, so that the server stays responsive and a canceled call can be
  * stopped.
  */
-async function called(
+async function callTool(
   name: string,
-  tool: Tool,
-  given: Record<string, unknown>,
+  tool: McpTool,
+  args: Record<string, unknown>,
   request: Request,
 ): Promise<CallToolResult> {
-  const { files, text: piped, ...flags } = given;
+  const { files, text: piped, ...flags } = args;
   // No argument can turn into another flag, and none of these flags writes a file.
-  const words = [
-    ...textsOf(files).map((file) => (/^\p{Pd}|^−/u.test(file) ? `./${file}` : file)),
+  const argv = [
+    ...listRepeatedFlagValues(files).map((file) => (/^\p{Pd}|^−/u.test(file) ? `./${file}` : file)),
     ...(piped === undefined ? [] : ["-"]),
-    ...Object.entries(flags).flatMap(([flag, values]) => textsOf(values).map((value) => `--${flag}=${value}`)),
+    ...Object.entries(flags).flatMap(([flag, values]) =>
+      listRepeatedFlagValues(values).map((value) => `--${flag}=${value}`),
+    ),
   ];
   const env = { ...process.env, HASIM_JSON_FD: "3", HASIM_PROGRESS_FD: "4", HASIM_STDIN_NAME: TEXT_NAME };
-  const child = spawn(process.execPath, [process.argv[1]!, name, ...words], {
+  const child = spawn(process.execPath, [process.argv[1]!, name, ...argv], {
     env,
     signal: request.signal,
     stdio: Array(5).fill("pipe"),
@@ -87,22 +89,22 @@ async function called(
   const stopProgress = reportProgress(child.stdio[4] as Readable, request);
   // The child may exit without reading its input.
   child.stdin!.on("error", () => {}).end(piped);
-  const heard = Promise.all(child.stdio.slice(1, 4).map((stream) => text(stream as Readable)));
+  const outputs = Promise.all(child.stdio.slice(1, 4).map((stream) => text(stream as Readable)));
   const closed = once(child, "close").finally(() => {
     stopProgress();
     running.delete(child);
   });
-  const [[code, signal], [printed = "", complaint = "", json = ""]] = await Promise.all([closed, heard]);
-  if (code !== Exit.DONE && code !== Exit.MISSED) {
-    const reason = signal ? `hasim ${name} was stopped by ${signal}` : shortenText(complaint);
+  const [[code, signal], [stdout = "", stderr = "", json = ""]] = await Promise.all([closed, outputs]);
+  if (code !== ExitCode.DONE && code !== ExitCode.MISSED) {
+    const reason = signal ? `hasim ${name} was stopped by ${signal}` : truncateMcpResultText(stderr);
     return { isError: true, content: [{ type: "text", text: reason }] };
   }
-  return formatResult(tool.gives.parse(JSON.parse(json)), shortenText(printed), code === Exit.DONE);
+  return formatResult(tool.output.parse(JSON.parse(json)), truncateMcpResultText(stdout), code === ExitCode.DONE);
 }
 
 /** The protocol recommends repeating structured content as JSON text, for clients that read only text. */
 function formatResult(data: object, words: string, passed: boolean): CallToolResult {
-  const omitted = shortenLists(data);
+  const omitted = truncateMcpResultLists(data);
   const structuredContent = { ...data, words, passed, ...(omitted.length > 0 && { omitted }) };
   const content = [words, JSON.stringify(structuredContent)].map((text) => ({ type: "text" as const, text }));
   return { content, structuredContent };
@@ -137,14 +139,14 @@ function reportProgress(lines: Readable, request: Request): () => void {
 const MAX_TEXT = 8000;
 const MAX_JSON = 16_000;
 
-const omittedSchema = z
+const truncatedListsSchema = z
   .array(z.object({ path: z.string(), shown: z.number(), total: z.number() }))
   .describe("Lists that were cut to keep the result short. Ask about one service, or run the command, for the rest.");
 
-type Omitted = z.output<typeof omittedSchema>;
+type Omitted = z.output<typeof truncatedListsSchema>;
 
 /** Truncates a long text at the end of a line and notes how much is missing. */
-function shortenText(text: string): string {
+function truncateMcpResultText(text: string): string {
   if (text.length <= MAX_TEXT) return text;
   const end = text.lastIndexOf("\n", MAX_TEXT) + 1 || MAX_TEXT;
   return `${text.slice(0, end)}[Incomplete: ${text.length - end} more characters are omitted. Run the command for all of them.]\n`;
@@ -154,7 +156,7 @@ function shortenText(text: string): string {
  * Repeatedly halves the largest list in a result, in place, until its lists fit. The first entries are kept, such as
  * the most severe findings. Strings are never cut, because part of an imported scenario would be valid but wrong.
  */
-function shortenLists(result: object): Omitted {
+function truncateMcpResultLists(result: object): Omitted {
   const omitted = new Map<string, Omitted[number]>();
   const parts = Object.values(result).filter((part) => typeof part === "object");
   while (measure(parts) > MAX_JSON) {

@@ -1,37 +1,38 @@
 import { z } from "zod";
-import { estimate } from "../../kernel/statistics/schemas.js";
-import { compareSchema } from "../../results/comparison.js";
-import { forecast } from "../../results/forecast.js";
-import { planSchema } from "../../results/plan.js";
-import { problemsSchema } from "../../results/problems.js";
-import { resultSchema } from "../../results/result.js";
-import { importSchema } from "../../results/review.js";
-import { helpOf } from "../flags/scenarioFlags.js";
-import { SLO_HELP } from "../flags/sloFlags.js";
+import { estimateSchema } from "../../kernel/statistics/schemas.js";
+import { comparisonResultSchema } from "../../results/comparison.js";
+import { productionForecastSchema } from "../../results/forecast.js";
+import { planResultSchema } from "../../results/plan.js";
+import { checkResultSchema } from "../../results/problems.js";
+import { runResultSchema } from "../../results/result.js";
+import { importResultSchema } from "../../results/review.js";
+import { getScenarioFlagHelp } from "../flags/scenarioFlags.js";
+import { SLO_FLAG_HELP } from "../flags/sloFlags.js";
 
 /** A command exposed as a Model Context Protocol tool. */
-export interface Tool {
+export interface McpTool {
   readonly description: string;
   /** The input schema: files, a text, and flags by name. */
-  readonly takes: z.ZodObject;
+  readonly input: z.ZodObject;
   /** The output schema, which selects fields of the command's `--json`. */
-  readonly gives: z.ZodObject;
+  readonly output: z.ZodObject;
 }
 
-const one = (means: string) => z.union([z.string(), z.number()]).optional().describe(means);
-const several = (means: string) => z.array(z.string()).optional().describe(means);
-const flags = (...names: string[]) => Object.fromEntries(names.map((name) => [name, one(helpOf(name))]));
+const scalarArg = (help: string) => z.union([z.string(), z.number()]).optional().describe(help);
+const listArg = (help: string) => z.array(z.string()).optional().describe(help);
+const flagArgs = (...names: string[]) =>
+  Object.fromEntries(names.map((name) => [name, scalarArg(getScenarioFlagHelp(name))]));
 
-const given = z.strictObject({
-  files: several(
+const baseInput = z.strictObject({
+  files: listArg(
     "Paths of scenarios, or of a system's own files: patroni.yml, corosync.conf, manifests, a Terraform plan…",
   ),
   text: z.string().optional().describe("What one such file holds, instead of its path."),
-  service: one("Of the services in a system's own files, only this one."),
+  service: scalarArg("Of the services in a system's own files, only this one."),
 });
 
-const set = several("Settings of the platform: ttl=20s.");
-const asked = flags(
+const settingsArg = listArg("Settings of the platform: ttl=20s.");
+const requirementArgs = flagArgs(
   "rto",
   "rpo",
   "availability",
@@ -43,15 +44,15 @@ const asked = flags(
   "environment",
   "seed",
 );
-const ofCluster = given.extend({
-  ...flags("arch", "nodes", "need", "platform", "repair-contract", "witness", "fencing"),
-  ...asked,
-  ...Object.fromEntries(Object.entries(SLO_HELP).map(([name, help]) => [name, one(help)])),
-  set,
-  "max-time": one("Time after which it answers with what it has: 10s."),
+const clusterInput = baseInput.extend({
+  ...flagArgs("arch", "nodes", "need", "platform", "repair-contract", "witness", "fencing"),
+  ...requirementArgs,
+  ...Object.fromEntries(Object.entries(SLO_FLAG_HELP).map(([name, help]) => [name, scalarArg(help)])),
+  set: settingsArg,
+  "max-time": scalarArg("Time after which it answers with what it has: 10s."),
 });
 
-const figures = resultSchema
+const metricsOutput = runResultSchema
   .pick({
     understood: true,
     availability: true,
@@ -63,47 +64,47 @@ const figures = resultSchema
   })
   .extend({
     cost: z
-      .object({ infrastructure: z.number(), outage: estimate.nullable(), currency: z.string() })
+      .object({ infrastructure: z.number(), outage: estimateSchema.nullable(), currency: z.string() })
       .describe("A year."),
-    forecast: forecast.omit({ assumptions: true }).nullish().describe("What to expect in production."),
+    forecast: productionForecastSchema.omit({ assumptions: true }).nullish().describe("What to expect in production."),
   });
 
-const times = z.object({ mean: estimate, p95: estimate }).nullish();
+const timesOutput = z.object({ mean: estimateSchema, p95: estimateSchema }).nullish();
 
-export const TOOLS: Readonly<Record<string, Tool>> = {
+export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
   run: {
     description:
       "Availability, downtime and its causes, a production forecast, and cost of one cluster or a stack of services.",
-    takes: ofCluster,
-    gives: figures,
+    input: clusterInput,
+    output: metricsOutput,
   },
   compare: {
     description: 'Several designs on the same failures: arch "active-passive,n+1", or several files.',
-    takes: ofCluster,
-    gives: compareSchema
+    input: clusterInput,
+    output: comparisonResultSchema
       .pick({ differences: true })
-      .extend({ results: z.array(figures.extend({ architecture: z.string() })) }),
+      .extend({ results: z.array(metricsOutput.extend({ architecture: z.string() })) }),
   },
   plan: {
     description: "What to buy or set for some objectives, why, and what would change the advice.",
-    takes: given.extend({ ...asked, budget: one("Most the infrastructure may cost: $50k/y.") }),
-    gives: planSchema.pick({ obstacle: true }).extend({
-      recommendation: planSchema.shape.recommendation.unwrap().omit({ because: true, insight: true }).nullable(),
+    input: baseInput.extend({ ...requirementArgs, budget: scalarArg("Most the infrastructure may cost: $50k/y.") }),
+    output: planResultSchema.pick({ obstacle: true }).extend({
+      recommendation: planResultSchema.shape.recommendation.unwrap().omit({ because: true, insight: true }).nullable(),
     }),
   },
   drill: {
     description:
       "One fault on a cluster software, second by second: when it is detected, recovered from, and the clients are back.",
-    takes: given.extend({
-      ...flags("platform", "rto", "seed"),
-      set,
-      fault: one("kill, stop, hostLoss, freeze, partition…"),
-      for: one("How long a partition or a freeze lasts: 12s."),
-      threshold: several("What must hold: ttr p95 < 30s."),
+    input: baseInput.extend({
+      ...flagArgs("platform", "rto", "seed"),
+      set: settingsArg,
+      fault: scalarArg("kill, stop, hostLoss, freeze, partition…"),
+      for: scalarArg("How long a partition or a freeze lasts: 12s."),
+      threshold: listArg("What must hold: ttr p95 < 30s."),
     }),
-    gives: z.object({
+    output: z.object({
       trials: z
-        .object({ count: z.number(), ttd: times, ttr: times, ttrClients: times })
+        .object({ count: z.number(), ttd: timesOutput, ttr: timesOutput, ttrClients: timesOutput })
         .describe("Seconds to detect, to recover, and until the clients are back."),
       failovers: z.number().nullish().describe("Trials in which another node took over."),
     }),
@@ -111,12 +112,12 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   check: {
     description:
       "What is wrong with scenarios; findings in a system's own files, each with its line, its computed effect and the change.",
-    takes: given.extend(flags("rto")),
-    gives: problemsSchema.pick({ review: true }),
+    input: baseInput.extend(flagArgs("rto")),
+    output: checkResultSchema.pick({ review: true }),
   },
   import: {
     description: "The scenario that a system's own files describe, each value with its line.",
-    takes: given.extend({ environment: one("Where it runs: cloud, datacenter, server-room or none.") }),
-    gives: importSchema,
+    input: baseInput.extend({ environment: scalarArg("Where it runs: cloud, datacenter, server-room or none.") }),
+    output: importResultSchema,
   },
 };

@@ -1,66 +1,74 @@
 import { accessSync, constants, existsSync, fstatSync, statfsSync, statSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
-import { inputProblem } from "../../api/inputProblems.js";
+import { createInputError } from "../../api/inputProblems.js";
 import { attempt } from "../../kernel/attempt.js";
-import { quoted } from "../../report/format/groundsText.js";
+import { quoteShellWord } from "../../report/format/groundsText.js";
 import type { Flags } from "../flags/given.js";
-import { isSamePlace, type Place, placeOf, reasonOf } from "./place.js";
+import { describeFileWriteError, isSameOutputFile, type ResolvedOutputPath, resolveOutputPath } from "./place.js";
 
 /** The arguments that name input files. `OUTPUT_FLAGS` has those that name output files. */
-const READ = ["scenario", "scenarios", "others", "files", "sloFiles", "diff"];
-const WRITTEN = ["out", "save", "csv", "chart", "report", "junit", "sarif", "evidence", "history"];
+const INPUT_FLAGS = ["scenario", "scenarios", "others", "files", "sloFiles", "diff"];
+const OUTPUT_FLAGS = ["out", "save", "csv", "chart", "report", "junit", "sarif", "evidence", "history"];
 
 /**
  * Returns the output file that a flag names, if any. If `extensions` is empty, any extension is accepted.
  * @throws InputError if the file could not be written, or writing it would lose data, so that this is known before a
  * long run.
  */
-export function fileToWrite(flags: Flags, flag: string, endings: readonly string[] = []): string | undefined {
-  const given = flags[flag];
-  if (Array.isArray(given)) throw inputProblem(`--${flag}`, `is given ${given.length} times, and only one is written`);
-  if (given === undefined) return undefined;
-  const file = String(given);
-  const place = placeNamed(file);
-  requireEnding(file, place, endings);
-  requireWritable(file, place, endings);
-  requireApart(flags, flag, file, place);
+export function validateOutputPathFlag(
+  flags: Flags,
+  flag: string,
+  extensions: readonly string[] = [],
+): string | undefined {
+  const raw = flags[flag];
+  if (Array.isArray(raw)) throw createInputError(`--${flag}`, `is given ${raw.length} times, and only one is written`);
+  if (raw === undefined) return undefined;
+  const file = String(raw);
+  const target = resolveTarget(file);
+  requireExtension(file, target, extensions);
+  requireWritable(file, target, extensions);
+  requireNoConflict(flags, flag, file, target);
   return file;
 }
 
-function placeNamed(file: string): Place {
-  if (file === "") throw inputProblem('""', "is no name of a file");
+function resolveTarget(file: string): ResolvedOutputPath {
+  if (file === "") throw createInputError('""', "is no name of a file");
   try {
-    return placeOf(file);
+    return resolveOutputPath(file);
   } catch (error) {
-    throw inputProblem(file, `cannot be written, ${reasonOf(error)}`, "another name");
+    throw createInputError(file, `cannot be written, ${describeFileWriteError(error)}`, "another name");
   }
 }
 
 /** Checks the file's extension. A stream needs none, unless the extension selects the format. */
-function requireEnding(file: string, { found }: Place, endings: readonly string[]): void {
-  if (endings.length === 0 || endings.some((ending) => file.endsWith(ending))) return;
-  const isStream = found !== undefined && !found.isFile() && !found.isDirectory();
-  if (isStream && endings.length === 1) return;
+function requireExtension(file: string, { stats }: ResolvedOutputPath, extensions: readonly string[]): void {
+  if (extensions.length === 0 || extensions.some((extension) => file.endsWith(extension))) return;
+  const isStream = stats !== undefined && !stats.isFile() && !stats.isDirectory();
+  if (isStream && extensions.length === 1) return;
   const stem = isStream ? "answer" : file.replace(/\.[^./\\]*$/, "");
-  throw inputProblem(file, `is written as ${endings.join(" or ")}`, `${stem}${endings[0]}`);
+  throw createInputError(file, `is written as ${extensions.join(" or ")}`, `${stem}${extensions[0]}`);
 }
 
-function requireWritable(file: string, { path, found, stream }: Place, [ending = ""]: readonly string[]): void {
-  if (stream !== undefined) return;
-  if (found?.isDirectory()) throw inputProblem(file, "is a folder, not a file", join(file, `hasim${ending}`));
+function requireWritable(
+  file: string,
+  { path, stats, fd }: ResolvedOutputPath,
+  [extension = ""]: readonly string[],
+): void {
+  if (fd !== undefined) return;
+  if (stats?.isDirectory()) throw createInputError(file, "is a folder, not a file", join(file, `hasim${extension}`));
   const folder = dirname(path);
-  if (!found && !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
-    throw inputProblem(file, "its folder does not exist", `mkdir -p ${quoted(folder)}`);
+  if (!stats && !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
+    throw createInputError(file, "its folder does not exist", `mkdir -p ${quoteShellWord(folder)}`);
   }
   // The kernel lets root write regardless of the file's mode.
-  if (found && ((found.isFile() && (found.mode & 0o222n) === 0n) || !isAllowed(path))) {
-    throw inputProblem(file, "is read-only, and stays as it is", `chmod u+w ${quoted(file)}`);
+  if (stats && ((stats.isFile() && (stats.mode & 0o222n) === 0n) || !isWritable(path))) {
+    throw createInputError(file, "is read-only, and stays as it is", `chmod u+w ${quoteShellWord(file)}`);
   }
-  if (!found && !isAllowed(folder)) throw inputProblem(file, "its folder may not be written to", "another folder");
-  if ((!found || found.isFile()) && isFull(folder)) throw inputProblem(file, "there is no space left on its disk");
+  if (!stats && !isWritable(folder)) throw createInputError(file, "its folder may not be written to", "another folder");
+  if ((!stats || stats.isFile()) && isFull(folder)) throw createInputError(file, "there is no space left on its disk");
 }
 
-function isAllowed(path: string): boolean {
+function isWritable(path: string): boolean {
   try {
     accessSync(path, constants.W_OK);
     return true;
@@ -76,29 +84,35 @@ function isFull(folder: string): boolean {
 }
 
 /** Rejects an output file that is also an input or another flag's output, since one of the two would be lost. */
-function requireApart(flags: Flags, flag: string, file: string, place: Place): void {
+function requireNoConflict(flags: Flags, flag: string, file: string, target: ResolvedOutputPath): void {
   const others = (names: readonly string[]) =>
-    names.filter((name) => name !== flag).flatMap((name) => [flags[name] ?? []].flat().map((one) => ({ name, one })));
-  const isSame = ({ one }: { one: unknown }) => isSamePlace(place, placeNamed(String(one)));
+    names
+      .filter((name) => name !== flag)
+      .flatMap((name) => [flags[name] ?? []].flat().map((value) => ({ name, value })));
+  const isSame = ({ value }: { value: unknown }) => isSameOutputFile(target, resolveTarget(String(value)));
   // A merge knows the scenario by its path on another machine, which may not exist here.
-  if (others(READ).some((read) => existsSync(String(read.one)) && isSame(read))) {
-    throw inputProblem(file, `is read, and --${flag} would write over it`, `--${flag} ${freeName(file, flag)}`);
+  if (others(INPUT_FLAGS).some((input) => existsSync(String(input.value)) && isSame(input))) {
+    throw createInputError(
+      file,
+      `is read, and --${flag} would write over it`,
+      `--${flag} ${suggestFreeName(file, flag)}`,
+    );
   }
-  const other = others(WRITTEN).find(isSame);
+  const other = others(OUTPUT_FLAGS).find(isSame);
   if (other) {
-    const instead = `--${flag} ${freeName(file, flag)}`;
-    throw inputProblem(file, `is the file of --${other.name} and of --${flag}: one of them would be lost`, instead);
+    const instead = `--${flag} ${suggestFreeName(file, flag)}`;
+    throw createInputError(file, `is the file of --${other.name} and of --${flag}: one of them would be lost`, instead);
   }
-  if (isSamePlace(place, { path: "", found: fstatSync(1, { bigint: true }) })) {
-    throw inputProblem(file, "is where the answer is printed to", `--${flag} ${freeName(file, flag)}`);
+  if (isSameOutputFile(target, { path: "", stats: fstatSync(1, { bigint: true }) })) {
+    throw createInputError(file, "is where the answer is printed to", `--${flag} ${suggestFreeName(file, flag)}`);
   }
 }
 
 /** Suggests an unused file name similar to `file`, with the same extension. */
-function freeName(file: string, flag: string): string {
-  const ending = file.endsWith(".vl.json") ? ".vl.json" : extname(file);
-  const stem = file.slice(0, file.length - ending.length);
-  let name = `${stem}-${flag}${ending}`;
-  for (let i = 2; existsSync(name); i++) name = `${stem}-${flag}-${i}${ending}`;
-  return quoted(name);
+function suggestFreeName(file: string, flag: string): string {
+  const extension = file.endsWith(".vl.json") ? ".vl.json" : extname(file);
+  const stem = file.slice(0, file.length - extension.length);
+  let name = `${stem}-${flag}${extension}`;
+  for (let i = 2; existsSync(name); i++) name = `${stem}-${flag}-${i}${extension}`;
+  return quoteShellWord(name);
 }

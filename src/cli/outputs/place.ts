@@ -3,47 +3,47 @@ import { basename, dirname, join, resolve } from "node:path";
 import { attempt } from "../../kernel/attempt.js";
 
 /** What an output path resolves to. */
-export interface Place {
+export interface ResolvedOutputPath {
   /** The path with all symbolic links resolved. */
   readonly path: string;
   /** The status of the existing file, if there is one. */
-  readonly found: BigIntStats | undefined;
+  readonly stats: BigIntStats | undefined;
   /** The file descriptor, if the path names an inherited stream; 1 is stdout. */
-  readonly stream?: number;
+  readonly fd?: number;
 }
 
-const STANDARD: Readonly<Record<string, number>> = { "/dev/stdout": 1, "/dev/stderr": 2 };
+const STANDARD_STREAMS: Readonly<Record<string, number>> = { "/dev/stdout": 1, "/dev/stderr": 2 };
 
 /** More symbolic links than operating systems follow. */
-const MOST_LINKS = 40;
+const MAX_LINKS = 40;
 
 /** Resolves an output path as a shell does, following even links to files that do not exist yet. */
-export function placeOf(file: string): Place {
-  const found = statSync(file, { bigint: true, throwIfNoEntry: false });
-  const stream = STANDARD[file] ?? /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(file)?.[1];
-  if (found && stream !== undefined) return { path: file, found, stream: Number(stream) };
-  if (found) return { path: found.isFile() ? realpathSync(file) : file, found };
+export function resolveOutputPath(file: string): ResolvedOutputPath {
+  const stats = statSync(file, { bigint: true, throwIfNoEntry: false });
+  const stream = STANDARD_STREAMS[file] ?? /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(file)?.[1];
+  if (stats && stream !== undefined) return { path: file, stats, fd: Number(stream) };
+  if (stats) return { path: stats.isFile() ? realpathSync(file) : file, stats };
   let path = resolve(file);
-  for (let links = 0; links < MOST_LINKS; links++) {
+  for (let links = 0; links < MAX_LINKS; links++) {
     const next = attempt(() => readlinkSync(path));
     if (next === undefined) break;
     path = resolve(dirname(path), next);
   }
-  return { path, found };
+  return { path, stats };
 }
 
 /**
  * Checks whether writing to one target would overwrite the other. Devices, pipes and inherited streams never conflict,
  * because writes to them follow each other.
  */
-export function isSamePlace(a: Place, b: Place): boolean {
-  if (a.stream !== undefined || b.stream !== undefined) return false;
-  if (a.found && b.found) return a.found.isFile() && a.found.dev === b.found.dev && a.found.ino === b.found.ino;
-  return !a.found && !b.found && spelt(a.path) === spelt(b.path);
+export function isSameOutputFile(a: ResolvedOutputPath, b: ResolvedOutputPath): boolean {
+  if (a.fd !== undefined || b.fd !== undefined) return false;
+  if (a.stats && b.stats) return a.stats.isFile() && a.stats.dev === b.stats.dev && a.stats.ino === b.stats.ino;
+  return !a.stats && !b.stats && canonicalPath(a.path) === canonicalPath(b.path);
 }
 
 /** Returns the canonical path of a file that does not exist yet. */
-function spelt(path: string): string {
+function canonicalPath(path: string): string {
   const folder = attempt(() => realpathSync(dirname(path))) ?? dirname(path);
   const name = basename(path);
   return join(folder, ignoresCase(folder) ? name.normalize("NFC").toLowerCase() : name);
@@ -56,8 +56,8 @@ function spelt(path: string): string {
 function ignoresCase(folder: string): boolean {
   const swapped = folder === folder.toUpperCase() ? folder.toLowerCase() : folder.toUpperCase();
   if (swapped === folder) return false;
-  const [as, other] = [folder, swapped].map((name) => statSync(name, { bigint: true, throwIfNoEntry: false }));
-  return as !== undefined && as.ino === other?.ino && as.dev === other.dev;
+  const [original, other] = [folder, swapped].map((name) => statSync(name, { bigint: true, throwIfNoEntry: false }));
+  return original !== undefined && original.ino === other?.ino && original.dev === other.dev;
 }
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -74,7 +74,7 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 /** Describes why a file cannot be written, including the system's error code. */
-export function reasonOf(error: unknown): string {
+export function describeFileWriteError(error: unknown): string {
   const code = error instanceof Error && "code" in error ? String(error.code) : "unknown";
   return code in REASONS ? `as ${REASONS[code]} (${code})` : `(${code})`;
 }

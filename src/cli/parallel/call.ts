@@ -2,20 +2,20 @@
  * The flags that control where the work is computed. They never appear in output, which would otherwise depend on them,
  * and a queue address may contain a password.
  */
-export const OF_COMPUTING = ["workers", "keep", "queue"] as const;
+export const WORKER_POOL_FLAG_NAMES = ["workers", "keep", "queue"] as const;
 
 /** Removes the given flags and their values from command-line arguments. */
-export function withoutFlags(words: readonly string[], flags: readonly string[]): string[] {
-  const isOne = (word = "") => flags.includes(/^[-–—−]+([^=]*)/.exec(word.toLowerCase())?.[1] ?? "");
-  return words.filter((word, i) => !isOne(word) && !(isOne(words[i - 1]) && !words[i - 1]!.includes("=")));
+export function removeFlagsFromArgs(argv: readonly string[], flags: readonly string[]): string[] {
+  const isRemoved = (arg = "") => flags.includes(/^[-–—−]+([^=]*)/.exec(arg.toLowerCase())?.[1] ?? "");
+  return argv.filter((arg, i) => !isRemoved(arg) && !(isRemoved(argv[i - 1]) && !argv[i - 1]!.includes("=")));
 }
 
-let call: readonly string[] = [];
+let replayArgs: readonly string[] = [];
 
 /** Records the arguments of the current command, without the compute flags. */
-export function answering(words: readonly string[]): void {
-  call = withoutFlags(words, OF_COMPUTING);
+export function setReproductionArgs(argv: readonly string[]): void {
+  replayArgs = removeFlagsFromArgs(argv, WORKER_POOL_FLAG_NAMES);
 }
 
 /** Returns the command-line arguments that reproduce the current result. */
-export const wordsOfCall = (): readonly string[] => call;
+export const getReproductionArgs = (): readonly string[] => replayArgs;

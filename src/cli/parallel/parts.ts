@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { InputProblems, inputProblem, problemsIn } from "../../api/inputProblems.js";
-import { printable } from "../../input/diagnostics/printable.js";
-import { type Problem, quote } from "../../input/diagnostics/problem.js";
+import { createInputError, extractInputProblems, InputError } from "../../api/inputProblems.js";
+import { escapeControlChars } from "../../input/diagnostics/printable.js";
+import { type Problem, quoteValue } from "../../input/diagnostics/problem.js";
 import { groupBy } from "../../kernel/collections.js";
-import { namesIn } from "../files.js";
-import { canonical, type Part, partIn } from "./part.js";
+import { listFolder } from "../files.js";
+import { readShardFile, type ShardResultFile, toCanonicalJson } from "./part.js";
 
-type Read = Part & { readonly file: string };
+type LoadedShard = ShardResultFile & { readonly file: string };
 
 const problem = (file: string, message: string): Problem => ({ file, path: "", message });
 
@@ -15,86 +15,93 @@ const problem = (file: string, message: string): Problem => ({ file, path: "", m
  * Reads all shard files of one result, in order. A duplicate is reported and counts once.
  * @throws InputError listing every shard that is damaged, missing or from another query.
  */
-export function partsIn(words: readonly string[]): { parts: Part[]; files: string[] } {
+export function readAllShardFiles(args: readonly string[]): { parts: ShardResultFile[]; files: string[] } {
   const problems: Problem[] = [];
-  const noting = <Found>(find: () => Found[]): Found[] => {
+  const collecting = <T>(find: () => T[]): T[] => {
     try {
       return find();
     } catch (error) {
-      problems.push(...problemsIn(error));
+      problems.push(...extractInputProblems(error));
       return [];
     }
   };
-  const read = words.flatMap((word) => noting(() => filesOf(word))).flatMap((one) => noting(() => readIn(one)));
-  const [ours = [], ...others] = byQuestion(read);
+  const loaded = args
+    .flatMap((arg) => collecting(() => expandShardFilePaths(arg)))
+    .flatMap((part) => collecting(() => loadShard(part)));
+  const [ours = [], ...others] = groupByQuery(loaded);
   const [first] = ours;
-  if (!first) throw new InputProblems(problems.length > 0 ? problems : words.map((word) => problem(word, NONE)));
-  for (const one of others.flat())
+  if (!first) throw new InputError(problems.length > 0 ? problems : args.map((arg) => problem(arg, NO_SHARDS_MESSAGE)));
+  for (const part of others.flat())
     problems.push(
-      problem(one.file, `is foreign: it differs from ${first.file} in ${differences(one, first)}; leave it out`),
+      problem(
+        part.file,
+        `is foreign: it differs from ${first.file} in ${describeDifferences(part, first)}; leave it out`,
+      ),
     );
-  const byShard = new Map<number, Read>();
-  for (const one of ours) {
-    const twin = byShard.get(one.shard);
-    if (twin)
+  const byShard = new Map<number, LoadedShard>();
+  for (const part of ours) {
+    const duplicate = byShard.get(part.shard);
+    if (duplicate)
       process.stderr.write(
-        printable(`${one.file}: is doubled: ${twin.file} is shard ${one.shard}/${one.shards} too; it counts once\n`),
+        escapeControlChars(
+          `${part.file}: is doubled: ${duplicate.file} is shard ${part.shard}/${part.shards} too; it counts once\n`,
+        ),
       );
-    else byShard.set(one.shard, one);
+    else byShard.set(part.shard, part);
   }
   const shards = Array.from({ length: first.shards }, (_, i) => i + 1);
   const missing = shards.filter((shard) => !byShard.has(shard)).map((shard) => `${shard}/${first.shards}`);
-  if (missing.length > 0) problems.push(problem("merge", missingText(missing)));
-  if (problems.length > 0) throw new InputProblems(problems);
-  return { parts: shards.map((shard) => byShard.get(shard)!), files: read.map(({ file }) => file) };
+  if (missing.length > 0) problems.push(problem("merge", describeMissing(missing)));
+  if (problems.length > 0) throw new InputError(problems);
+  return { parts: shards.map((shard) => byShard.get(shard)!), files: loaded.map(({ file }) => file) };
 }
 
-function readIn({ file, isInFolder }: PartFile): Read[] {
-  const part = partIn(file);
+function loadShard({ file, isInFolder }: ShardFilePath): LoadedShard[] {
+  const part = readShardFile(file);
   if (part) return [{ ...part, file }];
   if (isInFolder) return [];
-  throw inputProblem(file, "is empty or no part: those are written by --shard; leave it out");
+  throw createInputError(file, "is empty or no part: those are written by --shard; leave it out");
 }
 
-const TEXT = "the text of the scenario";
+const SCENARIO_TEXT = "the text of the scenario";
 
 /**
  * Returns the properties that all shards of one result must share. Line endings are normalized, because Git changes
  * them on Windows.
  */
-const traitsOf = ({ shards, question: { command, flags, scenario } }: Part): Record<string, unknown> => ({
+const getIdentity = ({ shards, question: { command, flags, scenario } }: ShardResultFile): Record<string, unknown> => ({
   "the command": command,
   "the number of shards": shards,
   "the name of the scenario": scenario?.name,
-  [TEXT]: scenario?.text.replaceAll("\r\n", "\n"),
+  [SCENARIO_TEXT]: scenario?.text.replaceAll("\r\n", "\n"),
   ...Object.fromEntries(Object.entries(flags).map(([flag, value]) => [`--${flag}`, value])),
 });
 
 /** Groups shards by query, largest group first. */
-function byQuestion(parts: readonly Read[]): Read[][] {
-  const groups = groupBy(parts, (part) => canonical(traitsOf(part)));
+function groupByQuery(parts: readonly LoadedShard[]): LoadedShard[][] {
+  const groups = groupBy(parts, (part) => toCanonicalJson(getIdentity(part)));
   return [...groups.values()].sort((a, b) => b.length - a.length);
 }
 
-function differences(one: Part, other: Part): string {
-  const [a, b] = [traitsOf(one), traitsOf(other)];
-  const shown = (value: unknown) => (value === undefined ? "none" : quote([value].flat().join(" ")));
-  return (one.question.command === other.question.command ? Object.keys({ ...a, ...b }) : ["the command"])
-    .filter((what) => canonical(a[what]) !== canonical(b[what]))
-    .map((what) => (what === TEXT ? what : `${what} (${shown(a[what])} against ${shown(b[what])})`))
+function describeDifferences(part: ShardResultFile, other: ShardResultFile): string {
+  const [a, b] = [getIdentity(part), getIdentity(other)];
+  const format = (value: unknown) => (value === undefined ? "none" : quoteValue([value].flat().join(" ")));
+  return (part.question.command === other.question.command ? Object.keys({ ...a, ...b }) : ["the command"])
+    .filter((what) => toCanonicalJson(a[what]) !== toCanonicalJson(b[what]))
+    .map((what) => (what === SCENARIO_TEXT ? what : `${what} (${format(a[what])} against ${format(b[what])})`))
     .join(", ");
 }
 
-const NAMED = 50;
+const MAX_LISTED = 50;
 
-function missingText(missing: readonly string[]): string {
-  const more = missing.length > NAMED ? ` and ${missing.length - NAMED} more` : "";
+function describeMissing(missing: readonly string[]): string {
+  const more = missing.length > MAX_LISTED ? ` and ${missing.length - MAX_LISTED} more` : "";
   return missing.length === 1
     ? `shard ${missing[0]} is missing; run it with --shard ${missing[0]}`
-    : `shards ${missing.slice(0, NAMED).join(", ")}${more} are missing; run each with its --shard`;
+    : `shards ${missing.slice(0, MAX_LISTED).join(", ")}${more} are missing; run each with its --shard`;
 }
 
-interface PartFile {
+interface ShardFilePath {
   readonly file: string;
   /** True if only the file's folder was named, which may contain other files too. */
   readonly isInFolder: boolean;
@@ -105,27 +112,28 @@ interface PartFile {
  * yields its .json files, or else those one level deeper, where CI systems unpack artifacts.
  * @throws InputError if there are none.
  */
-function filesOf(word: string): PartFile[] {
-  const files = fitting(word).flatMap((path): PartFile[] => {
-    if (!namesIn(path)) return [{ file: path, isInFolder: false }];
-    const own = within(path, "*.json");
-    const found = own.length > 0 ? own : within(path, "*").flatMap((folder) => within(folder, "*.json"));
+function expandShardFilePaths(arg: string): ShardFilePath[] {
+  const files = expandGlob(arg).flatMap((path): ShardFilePath[] => {
+    if (!listFolder(path)) return [{ file: path, isInFolder: false }];
+    const direct = matchInFolder(path, "*.json");
+    const found =
+      direct.length > 0 ? direct : matchInFolder(path, "*").flatMap((folder) => matchInFolder(folder, "*.json"));
     return found.map((file) => ({ file, isInFolder: true }));
   });
-  if (files.length === 0) throw inputProblem(word, NONE);
+  if (files.length === 0) throw createInputError(arg, NO_SHARDS_MESSAGE);
   return files;
 }
 
-const NONE = "there is no part; name the files that --shard wrote, or their folder";
+const NO_SHARDS_MESSAGE = "there is no part; name the files that --shard wrote, or their folder";
 
-const fitting = (path: string): string[] =>
+const expandGlob = (path: string): string[] =>
   !/[*?]/.test(path) || existsSync(path) || dirname(path) === path
     ? [path]
-    : fitting(dirname(path)).flatMap((folder) => within(folder, basename(path)));
+    : expandGlob(dirname(path)).flatMap((folder) => matchInFolder(folder, basename(path)));
 
 /** Lists the entries of `folder` that match `pattern`. As in a shell, hidden files never match. */
-function within(folder: string, pattern: string): string[] {
-  const source = pattern.replace(/\*+|\W/g, (sign) => (sign[0] === "*" ? ".*" : sign === "?" ? "." : `\\${sign}`));
-  const fits = new RegExp(`^(?!\\.)${source}$`);
-  return (namesIn(folder) ?? []).filter((name) => fits.test(name)).map((name) => join(folder, name));
+function matchInFolder(folder: string, pattern: string): string[] {
+  const source = pattern.replace(/\*+|\W/g, (char) => (char[0] === "*" ? ".*" : char === "?" ? "." : `\\${char}`));
+  const matcher = new RegExp(`^(?!\\.)${source}$`);
+  return (listFolder(folder) ?? []).filter((name) => matcher.test(name)).map((name) => join(folder, name));
 }

@@ -1,41 +1,44 @@
-import { eachAwaited, inputProblem } from "../../api/inputProblems.js";
-import { printable } from "../../input/diagnostics/printable.js";
-import { counted } from "../../input/format/said.js";
-import { withPool } from "../../kernel/tasks/task.js";
-import { Dispatcher, type Store } from "../../parallel/dispatcher.js";
-import { Kept } from "../../parallel/kept.js";
-import type { Address } from "../../parallel/queue/address.js";
-import { type News, Queue } from "../../parallel/queue/queue.js";
-import { Threads } from "../../parallel/threads.js";
+import { createInputError, runAllValidationsAsync } from "../../api/inputProblems.js";
+import { escapeControlChars } from "../../input/diagnostics/printable.js";
+import { pluralize } from "../../input/format/said.js";
+import { withTaskPool } from "../../kernel/tasks/task.js";
+import { TaskDispatcher, type TaskResultCache } from "../../parallel/dispatcher.js";
+import { DiskResultCache } from "../../parallel/kept.js";
+import type { JobQueueServerAddress } from "../../parallel/queue/address.js";
+import { JobQueueExecutor, type JobQueueUserNotice } from "../../parallel/queue/queue.js";
+import { ThreadExecutor } from "../../parallel/threads.js";
 import type { Flags } from "../flags/given.js";
-import { queueOf, workersOf } from "../flags/poolFlags.js";
-import { reasonOf } from "../outputs/place.js";
-import { joined, newsText, say } from "./queueNews.js";
+import { parseJobQueueFlag, parseWorkersFlag } from "../flags/poolFlags.js";
+import { describeFileWriteError } from "../outputs/place.js";
+import { awaitJobQueueConnection, describeJobQueueEvent, logJobQueueStatus } from "./queueNews.js";
 
 /** The work of a command. */
-interface Work {
+interface CommandWork {
   readonly run: () => Promise<number>;
   /** Only parses the command's input, so that its problems are reported together with those of the pool's flags. */
-  readonly read?: () => unknown;
+  readonly validate?: () => unknown;
   /** Results that are already available. */
-  readonly store?: Store;
+  readonly store?: TaskResultCache;
 }
 
 /**
  * Runs a command with the threads, queue and cache that its flags specify.
  * @throws InputError
  */
-export async function pooled(flags: Flags, { run, read = () => {}, store }: Work): Promise<number> {
-  const [threads, address, kept] = await helpOf(flags, store).catch(async (error: unknown) => {
-    await eachAwaited(read, () => Promise.reject(error));
+export async function runWithWorkerPool(
+  flags: Flags,
+  { run, validate = () => {}, store }: CommandWork,
+): Promise<number> {
+  const [threads, address, cache] = await openResources(flags, store).catch(async (error: unknown) => {
+    await runAllValidationsAsync(validate, () => Promise.reject(error));
     throw error;
   });
-  const queue = address && (await queueAt(address));
-  const pool = new Dispatcher(queue ? [threads, queue] : [threads], store ?? kept);
+  const queue = address && (await connectQueue(address));
+  const pool = new TaskDispatcher(queue ? [threads, queue] : [threads], store ?? cache);
   try {
-    const exit = await withPool(pool, run);
-    if (kept) process.stderr.write(printable(`${flags.keep}: ${keptText(kept, pool)}\n`));
-    if (queue) say(address, sharedText(queue, pool));
+    const exit = await withTaskPool(pool, run);
+    if (cache) process.stderr.write(escapeControlChars(`${flags.keep}: ${describeCacheUse(cache, pool)}\n`));
+    if (queue) logJobQueueStatus(address, describeQueueUse(queue, pool));
     if (process.env.HASIM_DEBUG) process.stderr.write(`blocks: ${JSON.stringify(pool.counts)}\n`);
     return exit;
   } finally {
@@ -43,38 +46,41 @@ export async function pooled(flags: Flags, { run, read = () => {}, store }: Work
   }
 }
 
-const helpOf = (flags: Flags, store: Store | undefined) =>
-  eachAwaited(
-    () => new Threads(workersOf(flags)),
-    () => (store ? undefined : queueOf(flags)),
-    () => (flags.keep === undefined ? undefined : keptIn(String(flags.keep))),
+const openResources = (flags: Flags, store: TaskResultCache | undefined) =>
+  runAllValidationsAsync(
+    () => new ThreadExecutor(parseWorkersFlag(flags)),
+    () => (store ? undefined : parseJobQueueFlag(flags)),
+    () => (flags.keep === undefined ? undefined : openCache(String(flags.keep))),
   );
 
 /** Connects to a queue, reporting each kind of event only once. */
-function queueAt(address: Address): Promise<Queue> {
-  const told = new Set<News["kind"]>();
-  const tell = (news: News): void => {
-    if (!told.has(news.kind)) say(address, newsText(news));
-    told.add(news.kind);
+function connectQueue(address: JobQueueServerAddress): Promise<JobQueueExecutor> {
+  const reported = new Set<JobQueueUserNotice["kind"]>();
+  const report = (event: JobQueueUserNotice): void => {
+    if (!reported.has(event.kind)) logJobQueueStatus(address, describeJobQueueEvent(event));
+    reported.add(event.kind);
   };
-  return joined(address, Queue.at(address, tell));
+  return awaitJobQueueConnection(address, JobQueueExecutor.connect(address, report));
 }
 
-const sharedText = ({ done }: Queue, { counts: { here, elsewhere } }: Dispatcher): string =>
-  done === 0 ? "all was computed here" : `workers did ${done} of ${counted(here + elsewhere, "block")}`;
+const describeQueueUse = ({ done }: JobQueueExecutor, { counts: { here, elsewhere } }: TaskDispatcher): string =>
+  done === 0 ? "all was computed here" : `workers did ${done} of ${pluralize(here + elsewhere, "block")}`;
 
-function keptIn(folder: string): Kept {
-  if (folder === "") throw inputProblem("--keep", '"" is no name of a folder (such as .hasim)');
+function openCache(folder: string): DiskResultCache {
+  if (folder === "") throw createInputError("--keep", '"" is no name of a folder (such as .hasim)');
   try {
-    return new Kept(folder);
+    return new DiskResultCache(folder);
   } catch (error) {
-    throw inputProblem(folder, `cannot keep blocks (--keep), ${reasonOf(error)}`, "another folder");
+    throw createInputError(folder, `cannot keep blocks (--keep), ${describeFileWriteError(error)}`, "another folder");
   }
 }
 
-const keptText = ({ damaged, trouble }: Kept, { counts: { stored, here, elsewhere } }: Dispatcher): string =>
+const describeCacheUse = (
+  { damaged, writeError }: DiskResultCache,
+  { counts: { stored, here, elsewhere } }: TaskDispatcher,
+): string =>
   [
     `blocks: ${stored} found, ${here + elsewhere} computed`,
     ...(damaged > 0 ? [`${damaged} damaged and done again`] : []),
-    ...(trouble ? [`not all could be kept, ${reasonOf(trouble)}`] : []),
+    ...(writeError ? [`not all could be kept, ${describeFileWriteError(writeError)}`] : []),
   ].join("; ");

@@ -1,33 +1,33 @@
-import { inputProblem } from "../../api/inputProblems.js";
-import { printable } from "../../input/diagnostics/printable.js";
-import { counted } from "../../input/format/said.js";
-import { build } from "../../parallel/order.js";
-import { type Address, QueueError } from "../../parallel/queue/address.js";
-import type { News } from "../../parallel/queue/queue.js";
-import { endProgress } from "../terminal/progress.js";
+import { createInputError } from "../../api/inputProblems.js";
+import { escapeControlChars } from "../../input/diagnostics/printable.js";
+import { pluralize } from "../../input/format/said.js";
+import { getBuildId } from "../../parallel/order.js";
+import { JobQueueError, type JobQueueServerAddress } from "../../parallel/queue/address.js";
+import type { JobQueueUserNotice } from "../../parallel/queue/queue.js";
+import { clearProgressLine } from "../terminal/progress.js";
 
 /** Prints a line about a queue to stderr. */
-export function say({ shown }: Address, text: string): void {
-  endProgress();
-  process.stderr.write(printable(`${shown}: ${text}\n`));
+export function logJobQueueStatus({ shown }: JobQueueServerAddress, text: string): void {
+  clearProgressLine();
+  process.stderr.write(escapeControlChars(`${shown}: ${text}\n`));
 }
 
-export function newsText(news: News): string {
-  switch (news.kind) {
+export function describeJobQueueEvent(event: JobQueueUserNotice): string {
+  switch (event.kind) {
     case "lost":
-      return `lost the queue (${news.why}); going on, and trying again every second`;
+      return `lost the queue (${event.reason}); going on, and trying again every second`;
     case "back":
       return "the queue is back";
     case "nobody":
       return "no worker is there; computing here until one comes (hasim work)";
     case "foreign":
-      return `workers of hasim ${news.build} are left out, as this is ${build()}; install the same on all machines`;
+      return `workers of hasim ${event.build} are left out, as this is ${getBuildId()}; install the same on all machines`;
     case "died":
       return "a thread has died; its block is given back, and a new thread started";
     case "asked":
       return "began to work on a question";
     case "served":
-      return `did ${counted(news.blocks, "block")} of a question`;
+      return `did ${pluralize(event.blocks, "block")} of a question`;
   }
 }
 
@@ -35,7 +35,9 @@ export function newsText(news: News): string {
  * Waits for a connection to a queue.
  * @throws InputError if the queue cannot be used.
  */
-export const joined = <T>({ shown }: Address, joining: Promise<T>): Promise<T> =>
-  joining.catch((error) => {
-    throw error instanceof QueueError ? inputProblem(shown, `cannot be used as a queue: ${error.message}`) : error;
+export const awaitJobQueueConnection = <T>({ shown }: JobQueueServerAddress, connecting: Promise<T>): Promise<T> =>
+  connecting.catch((error) => {
+    throw error instanceof JobQueueError
+      ? createInputError(shown, `cannot be used as a queue: ${error.message}`)
+      : error;
   });

@@ -4,14 +4,14 @@ import { fstatSync, writeFileSync } from "node:fs";
  * The exit codes, which are a contract of the command line. An interrupted process dies of the signal, which a shell
  * shows as 130.
  */
-export const Exit = {
+export const ExitCode = {
   DONE: 0,
   /** An objective or threshold was missed, or is inconclusive. */
   MISSED: 1,
   /** The input is invalid, or the output cannot be written. */
-  INPUT: 2,
+  INVALID_INPUT: 2,
   /** A bug in hasim. */
-  FAULT: 3,
+  INTERNAL_ERROR: 3,
   INTERRUPTED: 130,
 } as const;
 
@@ -23,7 +23,7 @@ const READER_GONE = ["EPIPE", "ECONNRESET"];
  * still runs to its verdict. Any other failed or partial write ends the process with exit code 2. Call it once, before
  * anything is printed.
  */
-export function guardStandardStreams(): void {
+export function handleStdioWriteErrors(): void {
   for (const stream of [process.stdout, process.stderr]) {
     if (fstatSync(stream.fd).isFile()) completeShortWrites(stream);
     stream.on("error", ({ code = "unknown" }: NodeJS.ErrnoException) => {
@@ -31,7 +31,7 @@ export function guardStandardStreams(): void {
       const reason = REASONS[code] ?? code;
       if (stream === process.stdout)
         process.stderr.write(`stdout: the answer cannot be written, ${reason}; what was written of it is not whole\n`);
-      process.exit(process.exitCode === Exit.FAULT ? Exit.FAULT : Exit.INPUT);
+      process.exit(process.exitCode === ExitCode.INTERNAL_ERROR ? ExitCode.INTERNAL_ERROR : ExitCode.INVALID_INPUT);
     });
   }
 }

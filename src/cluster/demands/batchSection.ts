@@ -1,12 +1,12 @@
 import { z } from "zod";
-import type { Finding } from "../../input/diagnostics/problem.js";
-import { block, duration } from "../../input/document/fields.js";
+import type { ValidationFinding } from "../../input/diagnostics/problem.js";
+import { durationSchema, strictObjectSchema } from "../../input/document/fields.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { DAY } from "../../input/units/time.js";
-import { section } from "../section.js";
+import { defineScenarioSection } from "../section.js";
 
 /** A batch job that starts on a schedule and has a deadline. Times are in seconds. */
-export interface BatchSpec {
+export interface BatchJobSpec {
   /** The time from one start to the next. */
   readonly every: number;
   /** The run time when nothing fails. */
@@ -17,10 +17,10 @@ export interface BatchSpec {
   readonly deadline: number;
 }
 
-const schema = block({
-  every: duration.optional().describe("From the beginning of one to that of the next; a day unless told."),
-  takes: duration.describe("How long it takes when nothing fails: 3h."),
-  deadline: duration
+const schema = strictObjectSchema({
+  every: durationSchema.optional().describe("From the beginning of one to that of the next; a day unless told."),
+  takes: durationSchema.describe("How long it takes when nothing fails: 3h."),
+  deadline: durationSchema
     .optional()
     .describe("From its beginning to when it has to be done: 6h; until the next unless told."),
   startsOver: z
@@ -32,24 +32,24 @@ const schema = block({
 type Document = { readonly batch?: z.output<typeof schema> | undefined };
 
 /** The `batch:` section of a scenario. */
-export const batch = section({
+export const batchJobSection = defineScenarioSection({
   schema,
-  spec({ batch: written }: Document): BatchSpec | undefined {
-    if (written === undefined) return undefined;
-    const { every = DAY, takes, deadline = every, startsOver = false } = written;
+  spec({ batch: raw }: Document): BatchJobSpec | undefined {
+    if (raw === undefined) return undefined;
+    const { every = DAY, takes, deadline = every, startsOver = false } = raw;
     return { every, takes, deadline, startsOver };
   },
-  findings({ batch: written }: Document): Finding[] {
-    if (written === undefined) return [];
-    const { every = DAY, takes, deadline = every } = written;
-    const wrong = (field: string, message: string, example: string): Finding[] => [
+  findings({ batch: raw }: Document): ValidationFinding[] {
+    if (raw === undefined) return [];
+    const { every = DAY, takes, deadline = every } = raw;
+    const reject = (field: string, message: string, example: string): ValidationFinding[] => [
       { path: ["batch", field], message, example },
     ];
-    if (every === 0) return wrong("every", "must be more than nothing", "1d");
-    if (takes === 0) return wrong("takes", "must be more than nothing", "3h");
-    if (deadline > every) return wrong("deadline", "comes after the next one has begun", formatDuration(every));
+    if (every === 0) return reject("every", "must be more than nothing", "1d");
+    if (takes === 0) return reject("takes", "must be more than nothing", "3h");
+    if (deadline > every) return reject("deadline", "comes after the next one has begun", formatDuration(every));
     if (takes > deadline)
-      return wrong(
+      return reject(
         "takes",
         `is never done by the deadline, ${formatDuration(deadline)} after it begins`,
         formatDuration(deadline / 2),

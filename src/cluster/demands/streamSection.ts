@@ -1,13 +1,13 @@
 import type { z } from "zod";
-import type { Finding } from "../../input/diagnostics/problem.js";
-import { block, duration } from "../../input/document/fields.js";
-import { section } from "../section.js";
+import type { ValidationFinding } from "../../input/diagnostics/problem.js";
+import { durationSchema, strictObjectSchema } from "../../input/document/fields.js";
+import { defineScenarioSection } from "../section.js";
 
 /** Work that accumulates as a backlog during an outage and must be caught up on. */
-export type StreamSpec = Readonly<z.output<typeof schema>>;
+export type StreamBacklogSpec = Readonly<z.output<typeof schema>>;
 
-const schema = block({
-  caughtUp: duration
+const schema = strictObjectSchema({
+  caughtUp: durationSchema
     .optional()
     .describe("After an outage, once the service is back, nothing waits any more within: 10min."),
 }).describe("What is asked of the service waits during an outage, as in a queue or a log, and is caught up with: {}.");
@@ -18,19 +18,19 @@ type Document = {
 };
 
 /** The `stream:` section of a scenario. */
-export const stream = section({
+export const streamBacklogSection = defineScenarioSection({
   schema,
   reads: ["service"],
-  spec: ({ stream: written }: Document): StreamSpec | undefined => written,
-  findings: ({ stream: written, service }: Document): Finding[] => needsDemand("stream", written, service),
+  spec: ({ stream: raw }: Document): StreamBacklogSpec | undefined => raw,
+  findings: ({ stream: raw, service }: Document): ValidationFinding[] => checkDemandIsSet("stream", raw, service),
 });
 
 /**
  * Reports an error if a section is present without `service.demand`. Waiting times depend on the arrival rate and on a
  * node's capacity.
  */
-export function needsDemand(section: string, written: unknown, service: Document["service"]): Finding[] {
-  if (written === undefined || service?.demand !== undefined) return [];
+export function checkDemandIsSet(section: string, raw: unknown, service: Document["service"]): ValidationFinding[] {
+  if (raw === undefined || service?.demand !== undefined) return [];
   const message = "needs to know how much there is to do and how much one node does: service.demand, capacityPerNode";
   return [{ path: [section], message, example: "service: {demand: 700/s, capacityPerNode: 1000/s}", at: "key" }];
 }

@@ -1,11 +1,11 @@
-import { residualByHazard } from "../../kernel/distributions/composite/residual.js";
-import type { Law } from "../../kernel/distributions/law.js";
+import { createResidualLifeSampler } from "../../kernel/distributions/composite/residual.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 import { requirePositive } from "../../kernel/distributions/parameter.js";
 import { log } from "../../kernel/math/maths.js";
-import { withRecipe } from "../../kernel/tasks/recipes.js";
+import { defineReplayableFactory } from "../../kernel/tasks/recipes.js";
 
 /** The discrete distribution of N ≥ 1, the number of heartbeats until some event. */
-export interface Beats {
+export interface HeartbeatCountDistribution {
   /** E[N]; +Infinity if the event never happens. */
   readonly mean: number;
   readonly variance: number;
@@ -16,11 +16,11 @@ export interface Beats {
 }
 
 /** The distribution of a number of heartbeats, converted to seconds. */
-export interface FalseSuspicion extends Law {
+export interface TimeToNthHeartbeatDistribution extends Distribution {
   readonly kind: "falseSuspicion";
   /** The heartbeat interval in seconds. */
   readonly every: number;
-  readonly beats: Beats;
+  readonly beats: HeartbeatCountDistribution;
 }
 
 /**
@@ -28,32 +28,35 @@ export interface FalseSuspicion extends Law {
  * one uniform variate and is monotone in it, which preserves common random numbers.
  * @throws RangeError unless `every` is finite and positive.
  */
-export const lawOfBeats = withRecipe("lawOfBeats", (beats: Beats, every: number): FalseSuspicion => {
-  requirePositive("falseSuspicion", "every", every);
-  const cumulativeHazard = (age: number): number => beats.hazardAfter(beatsBy(age, every));
-  const inverseHazard = (hazard: number): number => beats.firstPast(hazard) * every;
-  return {
-    kind: "falseSuspicion",
-    every,
-    lattice: every,
-    beats,
-    mean: beats.mean * every,
-    variance: beats.variance * every * every,
-    sample: (stream) => inverseHazard(-log(stream.uniform())),
-    cumulativeHazard,
-    inverseHazard,
-    residual: residualByHazard({ cumulativeHazard, inverseHazard }),
-  };
-});
+export const timeToNthHeartbeatDistribution = defineReplayableFactory(
+  "lawOfBeats",
+  (beats: HeartbeatCountDistribution, every: number): TimeToNthHeartbeatDistribution => {
+    requirePositive("falseSuspicion", "every", every);
+    const cumulativeHazard = (age: number): number => beats.hazardAfter(countBeatsDue(age, every));
+    const inverseHazard = (hazard: number): number => beats.firstPast(hazard) * every;
+    return {
+      kind: "falseSuspicion",
+      every,
+      lattice: every,
+      beats,
+      mean: beats.mean * every,
+      variance: beats.variance * every * every,
+      sample: (stream) => inverseHazard(-log(stream.uniform())),
+      cumulativeHazard,
+      inverseHazard,
+      residual: createResidualLifeSampler({ cumulativeHazard, inverseHazard }),
+    };
+  },
+);
 
 /** Returns how many heartbeats are due by `age`. The n-th is due at exactly n·every. */
-function beatsBy(age: number, every: number): number {
+function countBeatsDue(age: number, every: number): number {
   const n = Math.floor(age / every);
   return (n + 1) * every <= age ? n + 1 : n;
 }
 
 /** The heartbeat count of an event that never happens. */
-export const never: Beats = {
+export const INFINITE_HEARTBEAT_COUNT: HeartbeatCountDistribution = {
   mean: Number.POSITIVE_INFINITY,
   variance: Number.POSITIVE_INFINITY,
   hazardAfter: () => 0,

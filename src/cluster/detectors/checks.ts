@@ -1,5 +1,5 @@
 /** Health checks of which `misses` in a row must fail. Times are in seconds. */
-interface Checks {
+interface HealthChecks {
   /** The time from the end of one check to the start of the next. */
   readonly every: number;
   readonly misses: number;
@@ -10,5 +10,5 @@ interface Checks {
 }
 
 /** Returns the seconds from the start of the first failing check to the end of the last. */
-export const checksFailed = ({ every, misses, timeout, fixedRate }: Checks): number =>
+export const timeToFailHealthChecks = ({ every, misses, timeout, fixedRate }: HealthChecks): number =>
   (misses - 1) * (fixedRate ? Math.max(every, timeout) : every + timeout) + timeout;

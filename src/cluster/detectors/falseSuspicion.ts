@@ -1,9 +1,14 @@
 import { countAtMost } from "../../kernel/math/bisection.js";
 import { expm1, log, log1p } from "../../kernel/math/maths.js";
-import { withRecipe } from "../../kernel/tasks/recipes.js";
-import { type Beats, type FalseSuspicion, lawOfBeats, never } from "./beats.js";
+import { defineReplayableFactory } from "../../kernel/tasks/recipes.js";
+import {
+  type HeartbeatCountDistribution,
+  INFINITE_HEARTBEAT_COUNT,
+  type TimeToNthHeartbeatDistribution,
+  timeToNthHeartbeatDistribution,
+} from "./beats.js";
 
-export interface LossSetting {
+export interface HeartbeatLossSetting {
   /** The independent probability that a heartbeat is lost, in [0, 1). */
   readonly loss: number;
   /** The number of consecutive lost heartbeats after which the sender is declared dead; at least 1. */
@@ -16,8 +21,10 @@ export interface LossSetting {
  * interval in seconds.
  * @throws RangeError unless 0 ≤ loss < 1, misses is an integer ≥ 1 and every > 0.
  */
-export function falseSuspicionLaw(setting: LossSetting & { readonly every: number }): FalseSuspicion {
-  return lawOfBeats(beatsUntilSuspicion(setting), setting.every);
+export function falseSuspicionDistribution(
+  setting: HeartbeatLossSetting & { readonly every: number },
+): TimeToNthHeartbeatDistribution {
+  return timeToNthHeartbeatDistribution(beatsUntilSuspicion(setting), setting.every);
 }
 
 /**
@@ -28,35 +35,38 @@ export function falseSuspicionLaw(setting: LossSetting & { readonly every: numbe
  * terms positive. Beyond the table it decays by the dominant root, sₙ₊₁ = sₙ/(1 + e), to full precision. P(N ≤ n) is
  * summed the same way, so that tiny probabilities keep their precision too.
  */
-export const beatsUntilSuspicion = withRecipe("beatsUntilSuspicion", ({ loss: p, misses: k }: LossSetting): Beats => {
-  requireLoss(p);
-  if (!Number.isInteger(k) || k < 1) throw new RangeError(`misses must be a whole number of at least 1, not ${k}`);
-  const row = wholePower(p, k);
-  if (row === 0) return never;
-  const q = 1 - p;
-  const rate = q * row;
-  const hazards = hazardTable(p, k, row);
-  const last = hazards.length - 1;
-  const perBeat = log1p(rootExcess(p, k, row));
-  return {
-    mean: (1 - row) / rate,
-    variance: 1 / (rate * rate) - (2 * k + 1) / rate - p / (q * q),
-    hazardAfter: (n) => (n <= last ? hazards[n]! : hazards[last]! + (n - last) * perBeat),
-    firstPast: (hazard) => {
-      if (hazard < hazards[last]!) return countAtMost(hazards, hazard);
-      return last + 1 + Math.floor((hazard - hazards[last]!) / perBeat);
-    },
-  };
-});
+export const beatsUntilSuspicion = defineReplayableFactory(
+  "beatsUntilSuspicion",
+  ({ loss: p, misses: k }: HeartbeatLossSetting): HeartbeatCountDistribution => {
+    assertValidLossProbability(p);
+    if (!Number.isInteger(k) || k < 1) throw new RangeError(`misses must be a whole number of at least 1, not ${k}`);
+    const allLost = integerPower(p, k);
+    if (allLost === 0) return INFINITE_HEARTBEAT_COUNT;
+    const q = 1 - p;
+    const rate = q * allLost;
+    const hazards = hazardTable(p, k, allLost);
+    const last = hazards.length - 1;
+    const perBeat = log1p(rootExcess(p, k, allLost));
+    return {
+      mean: (1 - allLost) / rate,
+      variance: 1 / (rate * rate) - (2 * k + 1) / rate - p / (q * q),
+      hazardAfter: (n) => (n <= last ? hazards[n]! : hazards[last]! + (n - last) * perBeat),
+      firstPast: (hazard) => {
+        if (hazard < hazards[last]!) return countAtMost(hazards, hazard);
+        return last + 1 + Math.floor((hazard - hazards[last]!) / perBeat);
+      },
+    };
+  },
+);
 
 /** Tabulates −ln P(N > n) for n = 0 … 16k, or up to 64k if more than 30% of heartbeats are lost. */
-function hazardTable(p: number, k: number, row: number): Float64Array {
+function hazardTable(p: number, k: number, allLost: number): Float64Array {
   const size = (p > 0.3 ? 64 : 16) * k + 1;
   const survival = new Float64Array(size).fill(1, 0, k);
   const ended = new Float64Array(size);
   for (let n = k; n < size; n++) {
     let weight = 1 - p;
-    ended[n] = row;
+    ended[n] = allLost;
     for (let j = 1; j <= k; j++, weight *= p) {
       survival[n]! += weight * survival[n - j]!;
       ended[n]! += weight * ended[n - j]!;
@@ -69,10 +79,10 @@ function hazardTable(p: number, k: number, row: number): Float64Array {
  * Returns e for the dominant root z = 1 + e. It solves Σⱼ q pʲ⁻¹ ((1 + e)ʲ − 1) = pᵏ, which is e = q pᵏ (1 + e)ᵏ⁺¹
  * without the spurious root z = 1/p, by Newton's method on a convex increasing function.
  */
-function rootExcess(p: number, k: number, row: number): number {
+function rootExcess(p: number, k: number, allLost: number): number {
   let e = 0;
   for (;;) {
-    let excess = -row;
+    let excess = -allLost;
     let slope = 0;
     let weight = 1 - p;
     const step = log1p(e);
@@ -91,9 +101,9 @@ function rootExcess(p: number, k: number, row: number): number {
  * Returns the steady-state probability that 0 … k − 1 heartbeats in a row were lost just before a live node stops: P(J
  * = j) = q pʲ/(1 − pᵏ).
  */
-export function runInProgress({ loss: p, misses: k }: LossSetting): number[] {
-  const chances = Array.from({ length: k }, (_, j) => (1 - p) * wholePower(p, j));
-  const sum = 1 - wholePower(p, k);
+export function missedBeatStreakProbabilities({ loss: p, misses: k }: HeartbeatLossSetting): number[] {
+  const chances = Array.from({ length: k }, (_, j) => (1 - p) * integerPower(p, j));
+  const sum = 1 - integerPower(p, k);
   return chances.map((chance) => chance / sum);
 }
 
@@ -101,12 +111,12 @@ export function runInProgress({ loss: p, misses: k }: LossSetting): number[] {
  * Checks that `p` is a probability below 1.
  * @throws RangeError otherwise.
  */
-export function requireLoss(p: number): void {
+export function assertValidLossProbability(p: number): void {
   if (!(p >= 0 && p < 1)) throw new RangeError(`loss must be a probability of at least 0 and below 1, not ${p}`);
 }
 
 /** Returns pᵏ for an integer k ≥ 0. It multiplies repeatedly, so every JavaScript engine gives the same result. */
-export function wholePower(p: number, k: number): number {
+export function integerPower(p: number, k: number): number {
   let product = 1;
   for (let i = 0; i < k; i++) product *= p;
   return product;

@@ -1,12 +1,17 @@
-import { withRecipe } from "../../kernel/tasks/recipes.js";
-import { type Beats, type FalseSuspicion, lawOfBeats, never } from "./beats.js";
-import { requireLoss } from "./falseSuspicion.js";
-import { phaseBeats, type Walk } from "./phaseBeats.js";
+import { defineReplayableFactory } from "../../kernel/tasks/recipes.js";
+import {
+  type HeartbeatCountDistribution,
+  INFINITE_HEARTBEAT_COUNT,
+  type TimeToNthHeartbeatDistribution,
+  timeToNthHeartbeatDistribution,
+} from "./beats.js";
+import { assertValidLossProbability } from "./falseSuspicion.js";
+import { type AbsorbingChain, discretePhaseType } from "./phaseBeats.js";
 
 /**
  * A link that is either good or bad, with a separate heartbeat loss rate in each state (Gilbert 1960, Elliott 1963).
  */
-export interface GilbertElliott {
+export interface GilbertElliottLink {
   /** The loss probability in the good state, in [0, 1), and in the bad state, in [0, 1]. */
   readonly lossGood: number;
   readonly lossBad: number;
@@ -16,8 +21,8 @@ export interface GilbertElliott {
 }
 
 /** One number for each state of a Gilbert–Elliott link. */
-export type Pair = readonly [good: number, bad: number];
-type Matrix = readonly [fromGood: Pair, fromBad: Pair];
+export type GilbertElliottStateVector = readonly [good: number, bad: number];
+type Matrix = readonly [fromGood: GilbertElliottStateVector, fromBad: GilbertElliottStateVector];
 
 /**
  * Creates a link that loses a fraction `share` of its heartbeats in bursts of mean length `burst`: all of them in the
@@ -26,13 +31,13 @@ type Matrix = readonly [fromGood: Pair, fromBad: Pair];
  * @throws RangeError unless 0 < share < 1, burst ≥ 1 and the good state lasts at least one heartbeat: share ≤
  * burst/(burst + 1).
  */
-export function burstsOf(share: number, burst: number): GilbertElliott {
+export function createBurstyLink(share: number, burst: number): GilbertElliottLink {
   const toGood = 1 / burst;
   return { lossGood: 0, lossBad: 1, toBad: (share * toGood) / (1 - share), toGood };
 }
 
 /** Returns the long-run fraction of heartbeats lost. */
-export function meanLoss({ lossGood, lossBad, toBad, toGood }: GilbertElliott): number {
+export function meanHeartbeatLossRate({ lossGood, lossBad, toBad, toGood }: GilbertElliottLink): number {
   return (toGood * lossGood + toBad * lossBad) / (toGood + toBad);
 }
 
@@ -41,24 +46,28 @@ export function meanLoss({ lossGood, lossBad, toBad, toGood }: GilbertElliott): 
  * a bursty link, by skipping ahead. The link starts in steady state. `every` is the heartbeat interval in seconds.
  * @throws RangeError unless losses are in [0, 1), transitions are in (0, 1], misses is an integer ≥ 1 and every > 0.
  */
-export function burstySuspicionLaw(
-  setting: GilbertElliott & { readonly misses: number; readonly every: number },
-): FalseSuspicion {
-  return lawOfBeats(burstyBeats(setting, setting.misses), setting.every);
+export function burstySuspicionDistribution(
+  setting: GilbertElliottLink & { readonly misses: number; readonly every: number },
+): TimeToNthHeartbeatDistribution {
+  return timeToNthHeartbeatDistribution(burstyBeatsUntilSuspicion(setting, setting.misses), setting.every);
 }
 
 /** The probability of each state of a link at the next heartbeat. */
-export type LinkState = Pair;
+export type GoodBadLinkProbabilities = GilbertElliottStateVector;
 
 /**
  * Returns the distribution of the number of heartbeats until `misses` in a row are lost, starting after a received one.
  * It is the absorption time of a Markov chain over (consecutive losses, link state).
  */
-export const burstyBeats = withRecipe(
+export const burstyBeatsUntilSuspicion = defineReplayableFactory(
   "burstyBeats",
-  (link: GilbertElliott, misses: number, begin: LinkState = longRun(link)): Beats => {
-    requireLoss(link.lossGood);
-    if (link.lossBad !== 1) requireLoss(link.lossBad);
+  (
+    link: GilbertElliottLink,
+    misses: number,
+    initial: GoodBadLinkProbabilities = steadyState(link),
+  ): HeartbeatCountDistribution => {
+    assertValidLossProbability(link.lossGood);
+    if (link.lossBad !== 1) assertValidLossProbability(link.lossBad);
     for (const change of [link.toBad, link.toGood]) {
       if (!(change > 0 && change <= 1))
         throw new RangeError(`a change must have a probability in (0, 1], not ${change}`);
@@ -66,8 +75,10 @@ export const burstyBeats = withRecipe(
     if (!Number.isInteger(misses) || misses < 1) {
       throw new RangeError(`misses must be a whole number of at least 1, not ${misses}`);
     }
-    const { mean, variance } = moments(link, misses, begin);
-    return mean === Number.POSITIVE_INFINITY ? never : phaseBeats(walkOf(link, misses, begin), mean, variance);
+    const { mean, variance } = moments(link, misses, initial);
+    return mean === Number.POSITIVE_INFINITY
+      ? INFINITE_HEARTBEAT_COUNT
+      : discretePhaseType(buildMissedBeatMarkovChain(link, misses, initial), mean, variance);
   },
 );
 
@@ -75,9 +86,13 @@ export const burstyBeats = withRecipe(
  * Builds the Markov chain over (consecutive losses j, link state s). The link state changes after a heartbeat is sent:
  * (j, s) goes to (0, s′) with probability (1 − lₛ)Pₛₛ′, and to (j + 1, s′) with lₛPₛₛ′.
  */
-export function walkOf(link: GilbertElliott, misses: number, begin: LinkState = longRun(link)): Walk {
+export function buildMissedBeatMarkovChain(
+  link: GilbertElliottLink,
+  misses: number,
+  initial: GoodBadLinkProbabilities = steadyState(link),
+): AbsorbingChain {
   const size = 2 * misses;
-  const { received, lost } = parts(link);
+  const { received, lost } = heartbeatTransitionMatrices(link);
   const steps = new Float64Array(size * size);
   const ends = new Float64Array(size);
   for (let run = 0; run < misses; run++) {
@@ -91,11 +106,11 @@ export function walkOf(link: GilbertElliott, misses: number, begin: LinkState = 
     }
   }
   const start = new Float64Array(size);
-  [start[0], start[1]] = begin;
+  [start[0], start[1]] = initial;
   return { start, steps, ends };
 }
 
-function longRun({ toBad, toGood }: GilbertElliott): LinkState {
+function steadyState({ toBad, toGood }: GilbertElliottLink): GoodBadLinkProbabilities {
   return [toGood / (toBad + toGood), toBad / (toBad + toGood)];
 }
 
@@ -103,7 +118,10 @@ function longRun({ toBad, toGood }: GilbertElliott): LinkState {
  * Returns the matrices for a heartbeat that is received (R) or lost (L), each combined with the state change that
  * follows.
  */
-export function parts({ lossGood, lossBad, toBad, toGood }: GilbertElliott): { received: Matrix; lost: Matrix } {
+export function heartbeatTransitionMatrices({ lossGood, lossBad, toBad, toGood }: GilbertElliottLink): {
+  received: Matrix;
+  lost: Matrix;
+} {
   const change: Matrix = [
     [1 - toBad, toBad],
     [toGood, 1 - toGood],
@@ -116,48 +134,63 @@ export function parts({ lossGood, lossBad, toBad, toGood }: GilbertElliott): { r
 }
 
 /** Multiplies a 2×2 matrix by a vector. */
-export const times = (m: Matrix, v: Pair): Pair => [m[0][0] * v[0] + m[0][1] * v[1], m[1][0] * v[0] + m[1][1] * v[1]];
-const plus = (a: Pair, b: Pair): Pair => [a[0] + b[0], a[1] + b[1]];
+export const multiplyMatrix2x2ByVector = (m: Matrix, v: GilbertElliottStateVector): GilbertElliottStateVector => [
+  m[0][0] * v[0] + m[0][1] * v[1],
+  m[1][0] * v[0] + m[1][1] * v[1],
+];
+const plus = (a: GilbertElliottStateVector, b: GilbertElliottStateVector): GilbertElliottStateVector => [
+  a[0] + b[0],
+  a[1] + b[1],
+];
 
 /**
  * Returns operations on the interval from one received heartbeat to the next, or to `misses` consecutive losses. They
  * compute ΣLʲ aⱼ over j < k for vectors a₀ … aₖ₋₁, and solve (I − ΣLʲR)v = w. The solver avoids subtraction by using
  * Lᵏ1, the probability of losing all k.
  */
-export function betweenReceived({ received, lost }: ReturnType<typeof parts>, misses: number) {
-  const along = (a: readonly Pair[]): Pair => a.reduceRight<Pair>((sum, next) => plus(next, times(lost, sum)), [0, 0]);
-  const repeat = (v: Pair): Pair[] => Array.from({ length: misses }, () => v);
+export function createMissedBeatChainSolver(
+  { received, lost }: ReturnType<typeof heartbeatTransitionMatrices>,
+  misses: number,
+) {
+  const sumOverLosses = (a: readonly GilbertElliottStateVector[]): GilbertElliottStateVector =>
+    a.reduceRight<GilbertElliottStateVector>((sum, next) => plus(next, multiplyMatrix2x2ByVector(lost, sum)), [0, 0]);
+  const repeat = (v: GilbertElliottStateVector): GilbertElliottStateVector[] => Array.from({ length: misses }, () => v);
   /** Returns Lᵏ v. */
-  const allLost = (v: Pair): Pair => repeat(v).reduce<Pair>((sum) => times(lost, sum), v);
+  const allLost = (v: GilbertElliottStateVector): GilbertElliottStateVector =>
+    repeat(v).reduce<GilbertElliottStateVector>((sum) => multiplyMatrix2x2ByVector(lost, sum), v);
   const ends = allLost([1, 1]);
-  const toBad = along(repeat(times(received, [0, 1])))[0];
-  const toGood = along(repeat(times(received, [1, 0])))[1];
+  const toBad = sumOverLosses(repeat(multiplyMatrix2x2ByVector(received, [0, 1])))[0];
+  const toGood = sumOverLosses(repeat(multiplyMatrix2x2ByVector(received, [1, 0])))[1];
   const determinant = toBad * ends[1] + ends[0] * toGood + ends[0] * ends[1];
-  const solve = (w: Pair): Pair => [
+  const solve = (w: GilbertElliottStateVector): GilbertElliottStateVector => [
     ((toGood + ends[1]) * w[0] + toBad * w[1]) / determinant,
     (toGood * w[0] + (toBad + ends[0]) * w[1]) / determinant,
   ];
-  return { along, repeat, allLost, solve };
+  return { sumOverLosses, repeat, allLost, solve };
 }
 
 /**
  * Computes E[N] = α(I − T)⁻¹1 and Var N by conditioning on the state at the next received heartbeat: (I − M)v = ΣLʲ1
  * with M = ΣLʲR (j < k). The second factorial moment is found the same way.
  */
-function moments(link: GilbertElliott, misses: number, begin: LinkState): { mean: number; variance: number } {
-  const { received, lost } = parts(link);
-  const { along, repeat, solve } = betweenReceived({ received, lost }, misses);
-  const first = solve(along(repeat([1, 1])));
-  const back = times(received, first);
+function moments(
+  link: GilbertElliottLink,
+  misses: number,
+  initial: GoodBadLinkProbabilities,
+): { mean: number; variance: number } {
+  const { received, lost } = heartbeatTransitionMatrices(link);
+  const { sumOverLosses, repeat, solve } = createMissedBeatChainSolver({ received, lost }, misses);
+  const first = solve(sumOverLosses(repeat([1, 1])));
+  const back = multiplyMatrix2x2ByVector(received, first);
   /** Twice the expected number of heartbeats that remain after the next one, given j consecutive losses. */
-  const onward: Pair[] = [];
-  let later: Pair = [0, 0];
+  const onward: GilbertElliottStateVector[] = [];
+  let later: GilbertElliottStateVector = [0, 0];
   for (let j = misses - 1; j >= 0; j--) {
-    const rest = plus(back, times(lost, later));
+    const rest = plus(back, multiplyMatrix2x2ByVector(lost, later));
     onward[j] = [2 * rest[0], 2 * rest[1]];
     later = plus([1, 1], rest);
   }
-  const second = solve(along(onward));
-  const mean = begin[0] * first[0] + begin[1] * first[1];
-  return { mean, variance: begin[0] * second[0] + begin[1] * second[1] + mean - mean * mean };
+  const second = solve(sumOverLosses(onward));
+  const mean = initial[0] * first[0] + initial[1] * first[1];
+  return { mean, variance: initial[0] * second[0] + initial[1] * second[1] + mean - mean * mean };
 }

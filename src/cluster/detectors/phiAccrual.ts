@@ -1,12 +1,12 @@
 import { exp, log1p } from "../../kernel/math/maths.js";
-import { inverseLogNormalSurvivalTail } from "../../kernel/math/special/distributions.js";
+import { inverseLnNormalSurvival } from "../../kernel/math/special/distributions.js";
 
 /**
  * The interval distribution that a phi accrual detector assumes (Hayashibara, Défago, Yared, Katayama, SRDS 2004). The
  * detector suspects a node when φ = −log₁₀ P(a heartbeat comes even later) exceeds a threshold. If the intervals have a
  * stable mean and variance, this amounts to a fixed timeout.
  */
-export type PhiShape =
+export type PhiAccrualShape =
   /** Hayashibara: normally distributed intervals. */
   | "normal"
   /** Akka: a logistic approximation of the normal distribution, which suspects earlier. */
@@ -20,8 +20,8 @@ const LN_TEN = Math.LN10;
  * Returns the seconds since the last heartbeat at which φ reaches `threshold` > 0, for intervals with the given mean
  * and standard deviation in seconds. `pause` is the user's extra allowance (acceptable-heartbeat-pause).
  */
-export function phiTimeout(setting: {
-  readonly shape: PhiShape;
+export function phiAccrualTimeout(setting: {
+  readonly shape: PhiAccrualShape;
   readonly threshold: number;
   readonly mean: number;
   readonly deviation: number;
@@ -30,7 +30,7 @@ export function phiTimeout(setting: {
   const { shape, threshold, mean, deviation, pause = 0 } = setting;
   if (!(threshold > 0)) throw new RangeError(`phi: threshold must be above zero, not ${threshold}`);
   if (shape === "exponential") return pause + threshold * LN_TEN * mean;
-  const z = shape === "normal" ? inverseLogNormalSurvivalTail(-threshold * LN_TEN) : logisticDeviate(threshold);
+  const z = shape === "normal" ? inverseLnNormalSurvival(-threshold * LN_TEN) : logisticDeviate(threshold);
   return pause + mean + z * deviation;
 }
 
@@ -38,7 +38,7 @@ export function phiTimeout(setting: {
  * Returns how many heartbeats must be missed to reach the timeout: m = ⌈(timeout − delay)/every⌉, at least 1. This is
  * the `misses` of `falseSuspicionDistribution`. `delay` is the network delay in seconds.
  */
-export function phiMisses(timeout: number, every: number, delay = 0): number {
+export function missedBeatsUntilPhiTimeout(timeout: number, every: number, delay = 0): number {
   return Math.max(1, Math.ceil((timeout - delay) / every));
 }
 

@@ -1,39 +1,43 @@
-import type { Law } from "../../kernel/distributions/law.js";
-import { withRecipe } from "../../kernel/tasks/recipes.js";
-import { type Beats, type FalseSuspicion, lawOfBeats } from "./beats.js";
-import { detectionAfterRuns } from "./crashUnderLoss.js";
-import { beatsUntilSuspicion, runInProgress } from "./falseSuspicion.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import { defineReplayableFactory } from "../../kernel/tasks/recipes.js";
 import {
-  betweenReceived,
-  burstyBeats,
-  type GilbertElliott,
-  type LinkState,
-  type Pair,
-  parts,
-  times,
-  walkOf,
+  type HeartbeatCountDistribution,
+  type TimeToNthHeartbeatDistribution,
+  timeToNthHeartbeatDistribution,
+} from "./beats.js";
+import { detectionTimeGivenMissedBeats } from "./crashUnderLoss.js";
+import { beatsUntilSuspicion, missedBeatStreakProbabilities } from "./falseSuspicion.js";
+import {
+  buildMissedBeatMarkovChain,
+  burstyBeatsUntilSuspicion,
+  createMissedBeatChainSolver,
+  type GilbertElliottLink,
+  type GilbertElliottStateVector,
+  type GoodBadLinkProbabilities,
+  heartbeatTransitionMatrices,
+  multiplyMatrix2x2ByVector,
 } from "./gilbertElliott.js";
-import { longAfter, phaseBeats } from "./phaseBeats.js";
+import { discretePhaseType, quasiStationaryProbabilities } from "./phaseBeats.js";
 
 /**
  * The timing of a live node whose heartbeats get lost: it is monitored, suspected, heard again, and so on. Also gives
  * the detection time of a real crash.
  */
-export interface SuspicionCycle {
+export interface FalseSuspicionCycle {
   /**
    * The time until a node is falsely suspected: from the start of monitoring (`first`), and from being heard again
    * (`again`).
    */
-  readonly first: FalseSuspicion;
-  readonly again: FalseSuspicion;
+  readonly first: TimeToNthHeartbeatDistribution;
+  readonly again: TimeToNthHeartbeatDistribution;
   /** The time from a suspicion to the next received heartbeat. */
-  readonly heard: FalseSuspicion;
+  readonly heard: TimeToNthHeartbeatDistribution;
   /** The time from a crash to its detection, allowing for heartbeats that were already lost. */
-  readonly crash: Law;
+  readonly crash: Distribution;
 }
 
 /** The heartbeat interval in seconds, and the number of consecutive misses after which a node is declared dead. */
-export interface Watching {
+export interface HeartbeatConfig {
   readonly every: number;
   readonly misses: number;
 }
@@ -42,13 +46,13 @@ export interface Watching {
  * Returns the suspicion cycle for independent losses, 0 < loss < 1. The number of heartbeats until one is received is
  * geometric.
  */
-export function independentCycle(loss: number, { every, misses }: Watching): SuspicionCycle {
-  const until = lawOfBeats(beatsUntilSuspicion({ loss, misses }), every);
+export function independentLossSuspicionCycle(loss: number, { every, misses }: HeartbeatConfig): FalseSuspicionCycle {
+  const until = timeToNthHeartbeatDistribution(beatsUntilSuspicion({ loss, misses }), every);
   return {
     first: until,
     again: until,
-    heard: lawOfBeats(beatsUntilSuspicion({ loss: 1 - loss, misses: 1 }), every),
-    crash: detectionAfterRuns(runInProgress({ loss, misses }), every),
+    heard: timeToNthHeartbeatDistribution(beatsUntilSuspicion({ loss: 1 - loss, misses: 1 }), every),
+    crash: detectionTimeGivenMissedBeats(missedBeatStreakProbabilities({ loss, misses }), every),
   };
 }
 
@@ -57,13 +61,16 @@ export function independentCycle(loss: number, { every, misses }: Watching): Sus
  * in which the previous one ends, averaged over many cycles, because an ongoing burst makes another suspicion likely
  * soon.
  */
-export function burstyCycle(link: GilbertElliott, { every, misses }: Watching): SuspicionCycle {
-  const { suspected, heard } = aroundSuspicions(link, misses);
+export function burstyLossSuspicionCycle(
+  link: GilbertElliottLink,
+  { every, misses }: HeartbeatConfig,
+): FalseSuspicionCycle {
+  const { suspected, heard } = linkStatesAtTransitions(link, misses);
   return {
-    first: lawOfBeats(burstyBeats(link, misses), every),
-    again: lawOfBeats(burstyBeats(link, misses, heard), every),
-    heard: lawOfBeats(beatsUntilHeard(link, suspected), every),
-    crash: detectionAfterRuns(runsOnLink(link, misses), every),
+    first: timeToNthHeartbeatDistribution(burstyBeatsUntilSuspicion(link, misses), every),
+    again: timeToNthHeartbeatDistribution(burstyBeatsUntilSuspicion(link, misses, heard), every),
+    heard: timeToNthHeartbeatDistribution(beatsUntilHeard(link, suspected), every),
+    crash: detectionTimeGivenMissedBeats(lossRunsOnLink(link, misses), every),
   };
 }
 
@@ -72,43 +79,53 @@ export function burstyCycle(link: GilbertElliott, { every, misses }: Watching): 
  * and R for a received one, the chain from a received heartbeat ends in (I − ΣLʲR)⁻¹Lᵏ, and the next is received with
  * (I − L)⁻¹R. Together these make one cycle, and the result is its stationary distribution.
  */
-function aroundSuspicions(link: GilbertElliott, misses: number): { suspected: LinkState; heard: LinkState } {
-  const matrices = parts(link);
-  const { allLost, solve } = betweenReceived(matrices, misses);
-  const ended = (then: Pair): Pair => solve(allLost(then));
-  const round = (to: Pair): Pair => ended(untilHeard(matrices.lost, times(matrices.received, to)));
+function linkStatesAtTransitions(
+  link: GilbertElliottLink,
+  misses: number,
+): { suspected: GoodBadLinkProbabilities; heard: GoodBadLinkProbabilities } {
+  const matrices = heartbeatTransitionMatrices(link);
+  const { allLost, solve } = createMissedBeatChainSolver(matrices, misses);
+  const ended = (then: GilbertElliottStateVector): GilbertElliottStateVector => solve(allLost(then));
+  const round = (to: GilbertElliottStateVector): GilbertElliottStateVector =>
+    ended(sumUntilHeard(matrices.lost, multiplyMatrix2x2ByVector(matrices.received, to)));
   const [toBad, toGood] = [round([0, 1])[0], round([1, 0])[1]];
-  const heard: LinkState = [toGood / (toBad + toGood), toBad / (toBad + toGood)];
+  const heard: GoodBadLinkProbabilities = [toGood / (toBad + toGood), toBad / (toBad + toGood)];
   const bad = ended([0, 1]);
   const isBad = heard[0] * bad[0] + heard[1] * bad[1];
   return { suspected: [1 - isBad, isBad], heard };
 }
 
 /** Solves (I − L)v = w, which accumulates `w` over the losses until a heartbeat is received. */
-function untilHeard(lost: readonly [Pair, Pair], w: Pair): Pair {
+function sumUntilHeard(
+  lost: readonly [GilbertElliottStateVector, GilbertElliottStateVector],
+  w: GilbertElliottStateVector,
+): GilbertElliottStateVector {
   const [[a, b], [c, d]] = lost;
   const determinant = (1 - a) * (1 - d) - b * c;
   return [((1 - d) * w[0] + b * w[1]) / determinant, (c * w[0] + (1 - a) * w[1]) / determinant];
 }
 
-const beatsUntilHeard = withRecipe("beatsUntilHeard", (link: GilbertElliott, begin: LinkState): Beats => {
-  const { received, lost } = parts(link);
-  const first = untilHeard(lost, [1, 1]);
-  const second = untilHeard(lost, times(lost, first));
-  const mean = begin[0] * first[0] + begin[1] * first[1];
-  const variance = 2 * (begin[0] * second[0] + begin[1] * second[1]) + mean - mean * mean;
-  const walk = {
-    start: Float64Array.from(begin),
-    steps: Float64Array.from(lost.flat()),
-    ends: Float64Array.from(received, ([toGood, toBad]) => toGood + toBad),
-  };
-  return phaseBeats(walk, mean, variance);
-});
+const beatsUntilHeard = defineReplayableFactory(
+  "beatsUntilHeard",
+  (link: GilbertElliottLink, initial: GoodBadLinkProbabilities): HeartbeatCountDistribution => {
+    const { received, lost } = heartbeatTransitionMatrices(link);
+    const first = sumUntilHeard(lost, [1, 1]);
+    const second = sumUntilHeard(lost, multiplyMatrix2x2ByVector(lost, first));
+    const mean = initial[0] * first[0] + initial[1] * first[1];
+    const variance = 2 * (initial[0] * second[0] + initial[1] * second[1]) + mean - mean * mean;
+    const walk = {
+      start: Float64Array.from(initial),
+      steps: Float64Array.from(lost.flat()),
+      ends: Float64Array.from(received, ([toGood, toBad]) => toGood + toBad),
+    };
+    return discretePhaseType(walk, mean, variance);
+  },
+);
 
 /**
  * Returns the long-run probability that 0 … k − 1 heartbeats in a row were lost when a live, unsuspected node stops.
  */
-function runsOnLink(link: GilbertElliott, misses: number): number[] {
-  const states = longAfter(walkOf(link, misses));
+function lossRunsOnLink(link: GilbertElliottLink, misses: number): number[] {
+  const states = quasiStationaryProbabilities(buildMissedBeatMarkovChain(link, misses));
   return Array.from({ length: misses }, (_, run) => states[2 * run]! + states[2 * run + 1]!);
 }

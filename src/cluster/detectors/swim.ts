@@ -1,4 +1,4 @@
-import { wholePower } from "./falseSuspicion.js";
+import { integerPower } from "./falseSuspicion.js";
 
 /**
  * SWIM (Das, Gupta, Motivala, DSN 2002): in every period each member pings a random other member. If there is no
@@ -10,20 +10,20 @@ import { wholePower } from "./falseSuspicion.js";
  * 1/(n−1))ⁿ⁻¹), which tends to e/(e − 1).
  */
 export function swimDetectionPeriods(members: number): number {
-  return 1 / swimProbed(members);
+  return 1 / probeProbability(members);
 }
 
 /** Returns the probability that a given member is pinged by anyone in one period. */
-function swimProbed(members: number): number {
+function probeProbability(members: number): number {
   if (!Number.isInteger(members) || members < 2) throw new RangeError(`SWIM needs at least 2 members, not ${members}`);
-  return 1 - wholePower(1 - 1 / (members - 1), members - 1);
+  return 1 - integerPower(1 - 1 / (members - 1), members - 1);
 }
 
 /**
  * Returns the worst-case number of periods to notice a crash when each member probes the others in shuffled round-robin
  * order.
  */
-export function swimRoundRobinBound(members: number): number {
+export function swimWorstCaseDetectionPeriods(members: number): number {
   return 2 * members - 1;
 }
 
@@ -33,7 +33,7 @@ export function swimRoundRobinBound(members: number): number {
  * `indirect` ≥ 0. Multiplied by the probability that nobody refutes the suspicion in time, this is the `loss` of a
  * `falseSuspicionDistribution` with one miss.
  */
-export function swimFalseSuspicion(legLoss: number, indirect: number): number {
-  const kept = (1 - legLoss) * (1 - legLoss);
-  return (1 - kept) * wholePower(1 - kept * kept, indirect);
+export function swimFalseSuspicionProbability(legLoss: number, indirect: number): number {
+  const roundTrip = (1 - legLoss) * (1 - legLoss);
+  return (1 - roundTrip) * integerPower(1 - roundTrip * roundTrip, indirect);
 }

@@ -1,31 +1,32 @@
-import { classNumber, DISRUPTION_CLASSES, type DisruptionClass } from "./disruptionClass.js";
+import { DISRUPTION_CLASSES, type DisruptionClass, disruptionClassIndex } from "./disruptionClass.js";
 
 /**
  * The ways data can be lost: with its storage, in a failover to a lagging replica, by corruption of every replica,
  * together with its backup, as a job's work since its last checkpoint, or as writes made while the only replica was
  * down.
  */
-export const LOSS_CAUSES = ["storage", "takeover", "corruption", "everything", "interruption", "alone"] as const;
-export type LossCause = (typeof LOSS_CAUSES)[number];
+export const DATA_LOSS_CAUSES = ["storage", "takeover", "corruption", "everything", "interruption", "alone"] as const;
+export type DataLossCause = (typeof DATA_LOSS_CAUSES)[number];
 
 /**
  * The causes that data loss is counted under. A manual promotion is reported as a takeover but counted separately,
  * because the replica may lag more than an automatic failover allows (`maxLag`).
  */
-export const COUNTED = [...LOSS_CAUSES, "promotion"] as const;
-export type CountedLoss = (typeof COUNTED)[number];
+export const DATA_LOSS_COUNTER_CAUSES = [...DATA_LOSS_CAUSES, "promotion"] as const;
+export type DataLossCounterCause = (typeof DATA_LOSS_COUNTER_CAUSES)[number];
 
-const CLASSES = DISRUPTION_CLASSES.length;
+const CLASS_COUNT = DISRUPTION_CLASSES.length;
 
 /** The number of kinds of data loss: one for each combination of cause and disruption class. */
-export const LOSS_KINDS = COUNTED.length * CLASSES;
+export const DATA_LOSS_KIND_COUNT = DATA_LOSS_COUNTER_CAUSES.length * CLASS_COUNT;
 
 /** Returns the index of a kind of data loss, given its cause and the index of its disruption class. */
-export const lossKind = (cause: CountedLoss, of: number): number => COUNTED.indexOf(cause) * CLASSES + of;
+export const dataLossKindIndex = (cause: DataLossCounterCause, disruption: number): number =>
+  DATA_LOSS_COUNTER_CAUSES.indexOf(cause) * CLASS_COUNT + disruption;
 
 /** Returns the indices of the kinds of data loss, optionally restricted to a cause, a disruption class or both. */
-export function lossKinds(cause?: CountedLoss, of?: DisruptionClass): number[] {
-  const causes = cause ? [cause] : COUNTED;
-  const classes = of ? [of] : DISRUPTION_CLASSES;
-  return causes.flatMap((one) => classes.map((each) => lossKind(one, classNumber(each))));
+export function listDataLossKindIndices(cause?: DataLossCounterCause, disruption?: DisruptionClass): number[] {
+  const causes = cause ? [cause] : DATA_LOSS_COUNTER_CAUSES;
+  const classes = disruption ? [disruption] : DISRUPTION_CLASSES;
+  return causes.flatMap((c) => classes.map((d) => dataLossKindIndex(c, disruptionClassIndex(d))));
 }

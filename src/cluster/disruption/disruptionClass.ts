@@ -3,13 +3,13 @@ export const DISRUPTION_CLASSES = ["application", "node", "zone", "region", "cor
 export type DisruptionClass = (typeof DISRUPTION_CLASSES)[number];
 
 /** Returns the index of a disruption class, which observers count by. */
-export const classNumber = (of: DisruptionClass): number => DISRUPTION_CLASSES.indexOf(of);
+export const disruptionClassIndex = (disruption: DisruptionClass): number => DISRUPTION_CLASSES.indexOf(disruption);
 
 /**
  * The scenario settings that cause each class of disruption. Shown to users who ask about a class that cannot occur in
  * their scenario.
  */
-export const BROUGHT_BY: Readonly<Record<DisruptionClass, string>> = {
+export const SETTINGS_BY_DISRUPTION_CLASS: Readonly<Record<DisruptionClass, string>> = {
   application: "disruptions:, or a failure mode with class: application",
   node: "a failure mode with class: node",
   zone: "sites: with kind: zone",

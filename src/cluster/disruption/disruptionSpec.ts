@@ -1,5 +1,5 @@
-import type { Law } from "../../kernel/distributions/law.js";
-import type { Phase } from "../vocabulary.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { DowntimePhase } from "../vocabulary.js";
 import type { DisruptionClass } from "./disruptionClass.js";
 
 /**
@@ -10,7 +10,7 @@ export interface DisruptionSpec {
   /** The name that downtime is attributed to. */
   readonly origin: string;
   readonly disruption: DisruptionClass;
-  readonly every: Law;
+  readonly every: Distribution;
   /** The probability that it makes each working node fail. If absent, it stops the service and no node fails. */
   readonly perNode?: number | undefined;
   /**
@@ -20,10 +20,10 @@ export interface DisruptionSpec {
   /** The probability that it is stopped harmlessly before it reaches every node, for example by a canary. */
   readonly stops?: number | undefined;
   /** The time until a person or a monitor detects it. */
-  readonly found: Law;
+  readonly found: Distribution;
   /** The time from detection to recovery. `mending` is the phase that this time is attributed to. */
-  readonly mended: Law;
-  readonly mending: Phase;
+  readonly mended: Distribution;
+  readonly mending: DowntimePhase;
   /** True if it corrupts every replica, so that all writes since the last clean copy are lost. */
   readonly losesData: boolean;
   /** True if `environment:` or `changes:` added it. The solver keeps these out of the chain and adds them in closed form. */

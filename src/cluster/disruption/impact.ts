@@ -4,7 +4,7 @@ import { DISRUPTION_CLASSES } from "./disruptionClass.js";
  * What an incident demands of a service. An RTO is judged separately for each impact, so that frequent harmless incidents
  * cannot make up for recoveries that take too long.
  */
-export const Impact = {
+export const IncidentImpact = {
   /** The service goes down and has to be recovered. */
   OUTAGE: 0,
   /** One of several members that serve together is lost. The service goes down only if its redundancy is used up. */
@@ -16,11 +16,11 @@ export const Impact = {
 } as const;
 
 /** The number of impacts that incidents are counted under: all but `DEPENDENCY_LOST`. */
-export const COUNTED_IMPACTS = 3;
+export const INCIDENT_IMPACT_BUCKET_COUNT = 3;
 
 /**
  * Returns the index of a combination of impact and disruption class. Marks and result columns are offset by this index.
  */
-export function numberIncidentKind(impact: number, disruptionClass: number): number {
+export function impactAndDisruptionIndex(impact: number, disruptionClass: number): number {
   return impact * DISRUPTION_CLASSES.length + disruptionClass;
 }

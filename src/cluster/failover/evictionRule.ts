@@ -1,5 +1,5 @@
 /** When a platform treats the loss of many nodes as a network fault and stops evicting their work. */
-export interface EvictionRule {
+export interface MassEvictionGuardSpec {
   /** The number of a zone's nodes that may be lost without affecting evictions, whatever their share. */
   readonly always: number;
   /** Evictions from a zone stop once this fraction of its nodes, in (0, 1], is lost, unless all of them are. */
@@ -20,9 +20,9 @@ interface Zone {
 }
 
 /** Returns whether work may be evicted from the lost nodes of a zone. */
-export const mayLeaveZone = (rule: EvictionRule, zone: Zone): boolean =>
-  zone.size > rule.largest || !isMostlyLost(rule, zone);
+export const mayEvictFromZone = (rule: MassEvictionGuardSpec, zone: Zone): boolean =>
+  zone.size > rule.largest || !isZoneMostlyDown(rule, zone);
 
 /** Returns whether so many of a zone's nodes are lost, but not all, that the network may be at fault. */
-export const isMostlyLost = ({ always, share }: EvictionRule, { size, lost }: Zone): boolean =>
+export const isZoneMostlyDown = ({ always, share }: MassEvictionGuardSpec, { size, lost }: Zone): boolean =>
   lost > always && lost >= share * size && lost < size;

@@ -1,38 +1,38 @@
-import type { Activity } from "../../kernel/assembly/part.js";
+import type { ActivityHandle } from "../../kernel/assembly/part.js";
 import { deterministic } from "../../kernel/distributions/deterministic.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import type { ClusterBench, ClusterPart } from "../clusterPart.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
-import type { Fault } from "../node/fault.js";
-import type { Plant } from "../plant.js";
-import { zonesOf } from "../site/sitesSpec.js";
-import { Role } from "../vocabulary.js";
-import { type EvictionRule, isMostlyLost, mayLeaveZone } from "./evictionRule.js";
+import type { CompiledNodeFault } from "../node/fault.js";
+import type { ClusterConfig } from "../plant.js";
+import { mapNodesToZones } from "../site/sitesSpec.js";
+import { NodeRole } from "../vocabulary.js";
+import { isZoneMostlyDown, type MassEvictionGuardSpec, mayEvictFromZone } from "./evictionRule.js";
 
-const { BROKEN } = Role;
+const { BROKEN } = NodeRole;
 
 /**
  * The eviction state of a failed node's work: not yet cleared to leave, cleared to leave after a delay, or free to
  * leave.
  */
-export const Stay = { OPEN: 0, HELD: 1, LET_GO: 2 } as const;
-const { OPEN, HELD, LET_GO } = Stay;
+export const EvictionState = { OPEN: 0, HELD: 1, RELEASED: 2 } as const;
+const { OPEN, HELD, RELEASED } = EvictionState;
 
-interface Evictions extends ClusterBench {
-  readonly rule: EvictionRule | undefined;
+interface Evictions extends ClusterMechanismContext {
+  readonly rule: MassEvictionGuardSpec | undefined;
   /** Each node's `EvictionState` and zone index. */
   readonly stay: Int32Array;
   readonly zoneOf: Int32Array;
   /** The number of slots on each node, if a node can hold several. */
   readonly held: Int32Array | undefined;
-  readonly tolerated: Activity;
-  readonly givenUp: Activity;
+  readonly tolerated: ActivityHandle;
+  readonly givenUp: ActivityHandle;
   /** Rate limiting, if nodes can fail together. `pausing` is 1 for each zone whose next eviction must wait. */
   readonly pacing?: {
     readonly pausing: Int32Array;
-    readonly pauseEnds: Activity;
-    readonly pause: Law;
-    readonly slowPause: Law;
+    readonly pauseEnds: ActivityHandle;
+    readonly pause: Distribution;
+    readonly slowPause: Distribution;
   };
 }
 
@@ -41,13 +41,13 @@ interface Evictions extends ClusterBench {
  * confirms that it is gone. The eviction rule also keeps it there while most nodes of its zone, or all nodes, are down.
  * Nodes that fail together are evicted one after another. Without zones, all nodes count as one zone.
  */
-export const evictions: ClusterPart = {
+export const evictionDelayMechanism: ClusterMechanism = {
   name: "evictions",
-  build({ plant, mayHold, nodes: count, faults }) {
-    const { evictions: rule, sites } = plant;
-    if (!mayHold || !(rule || faults.some(({ held }) => held))) return undefined;
-    const zoneOf = zonesOf(sites, count);
-    const paced = rule && areLostTogether(plant) ? rule : undefined;
+  build({ config, mayDelayEviction, nodes: count, faults }) {
+    const { evictions: rule, sites } = config;
+    if (!mayDelayEviction || !(rule || faults.some(({ held }) => held))) return undefined;
+    const zoneOf = mapNodesToZones(sites, count);
+    const paced = rule && hasCorrelatedFailures(config) ? rule : undefined;
     return {
       groups: paced ? [{ name: "zone", size: Math.max(...zoneOf) + 1, fields: { pausing: "value" } }] : [],
       fields: { node: { stay: "value" } },
@@ -59,52 +59,52 @@ export const evictions: ClusterPart = {
         /** The next node of a zone may be evicted. */
         ...(paced && { pauseEnds: { of: "zone", reaction: true } }),
       },
-      bind(bench) {
-        const own: Evictions = {
+      bind(context) {
+        const self: Evictions = {
           rule,
           zoneOf,
-          stay: bench.view("node", "stay"),
-          held: plant.room === undefined ? undefined : bench.view("node", "held"),
-          tolerated: bench.activity("tolerated"),
-          givenUp: bench.activity("givenUp"),
+          stay: context.view("node", "stay"),
+          held: config.room === undefined ? undefined : context.view("node", "held"),
+          tolerated: context.activity("tolerated"),
+          givenUp: context.activity("givenUp"),
           ...(paced && {
             pacing: {
-              pausing: bench.view("zone", "pausing"),
-              pauseEnds: bench.activity("pauseEnds"),
+              pausing: context.view("zone", "pausing"),
+              pauseEnds: context.activity("pauseEnds"),
               pause: deterministic({ value: paced.pause }),
               slowPause: deterministic({ value: paced.slowPause }),
             },
           }),
-          ...bench,
+          ...context,
         };
         return {
-          answers: {
-            mayLeave: (node) => mayLeave(own, node),
-            keepsIncident: (node) => holds(own, node) && !mayLeave(own, node),
+          onGate: {
+            mayEvict: (node) => mayEvict(self, node),
+            keepsIncidentClass: (node) => holdsWork(self, node) && !mayEvict(self, node),
             // A replacement node is launched only once evicted work needs one.
-            mayRepair: (node) => (own.stay[node] === HELD && faultOf(own, node).replaces ? false : undefined),
-            slotsHeld: (byPerson) => slotsHeld(own, byPerson),
+            mayRepair: (node) => (self.stay[node] === HELD && getFault(self, node).replaces ? false : undefined),
+            countHeldSlots: (byOperator) => countHeldSlots(self, byOperator),
           },
-          ends: {
-            tolerated: (node) => letGo(own, node),
-            givenUp: (node) => letGo(own, node),
+          onComplete: {
+            tolerated: (node) => evict(self, node),
+            givenUp: (node) => evict(self, node),
             ...(paced && {
               pauseEnds(zone: number) {
-                own.pacing!.pausing[zone] = 0;
+                self.pacing!.pausing[zone] = 0;
               },
             }),
           },
-          hears: {
-            nodeGone(node) {
-              if (holds(own, node)) hold(own, node);
-              else if (own.stay[node] === OPEN || !faultOf(own, node).held) pause(own, node);
+          onSignal: {
+            nodeDeclaredDown(node) {
+              if (holdsWork(self, node)) startHold(self, node);
+              else if (self.stay[node] === OPEN || !getFault(self, node).held) pauseZone(self, node);
             },
-            nodeBack(node) {
-              own.tolerated.cancel(node);
-              own.givenUp.cancel(node);
-              own.stay[node] = OPEN;
+            nodeRecovered(node) {
+              self.tolerated.cancel(node);
+              self.givenUp.cancel(node);
+              self.stay[node] = OPEN;
             },
-            settled: () => look(own),
+            settled: () => reviewHolds(self),
           },
         };
       },
@@ -113,85 +113,89 @@ export const evictions: ClusterPart = {
 };
 
 /** Returns whether nodes can fail together. Otherwise two evictions hardly ever fall within the same few seconds. */
-const areLostTogether = ({ sites = [], commonCause, disruptions = [] }: Plant): boolean =>
+const hasCorrelatedFailures = ({ sites = [], commonCause, disruptions = [] }: ClusterConfig): boolean =>
   commonCause !== undefined ||
   sites.some(({ fails }) => fails) ||
   disruptions.some(({ perNode }) => perNode !== undefined);
 
-const faultOf = ({ cluster, nodes }: Evictions, node: NodeId): Fault => cluster.faults[nodes.fault[node]!]!;
-const holds = ({ nodes, gates }: Evictions, node: NodeId): boolean => nodes.slotOf[node]! >= 0 || gates.load(node) > 0;
-const isHeldByPerson = (own: Evictions, node: NodeId): boolean =>
-  faultOf(own, node).held === own.cluster.plant.takeover.manual;
+const getFault = ({ cluster, nodes }: Evictions, node: NodeId): CompiledNodeFault =>
+  cluster.faults[nodes.fault[node]!]!;
+const holdsWork = ({ nodes, gates }: Evictions, node: NodeId): boolean =>
+  nodes.slotOf[node]! >= 0 || gates.hostedLoad(node) > 0;
+const isHeldForOperator = (self: Evictions, node: NodeId): boolean =>
+  getFault(self, node).held === self.cluster.config.takeover.manual;
 
-function mayLeave(own: Evictions, node: NodeId): boolean {
-  if (own.stay[node] === LET_GO || own.gates.isAttended(node)) return true;
-  return faultOf(own, node).held === undefined && isLetGoNow(own, node);
+function mayEvict(self: Evictions, node: NodeId): boolean {
+  if (self.stay[node] === RELEASED || self.gates.isAttended(node)) return true;
+  return getFault(self, node).held === undefined && ruleAllowsEviction(self, node);
 }
 
 /**
  * Returns whether the eviction rule alone allows an eviction now. A controller that sees every node down assumes that
  * it is cut off itself, and evicts nothing.
  */
-function isLetGoNow(own: Evictions, node: NodeId): boolean {
-  const { rule, pacing, zoneOf } = own;
+function ruleAllowsEviction(self: Evictions, node: NodeId): boolean {
+  const { rule, pacing, zoneOf } = self;
   if (!rule) return true;
-  return pacing?.pausing[zoneOf[node]!] !== 1 && !areAllLost(own) && mayLeaveZone(rule, lossesAround(own, node));
+  return (
+    pacing?.pausing[zoneOf[node]!] !== 1 && !areAllLost(self) && mayEvictFromZone(rule, countZoneLosses(self, node))
+  );
 }
 
 const areAllLost = ({ cluster, nodes }: Evictions): boolean => nodes.count[BROKEN] === cluster.nodes;
 
 /** Starts the waiting period for a failed node's work, if it can be evicted at all in the current state. */
-function hold(own: Evictions, node: NodeId): void {
-  const { stay, givenUp, tolerated } = own;
-  const { held } = faultOf(own, node);
-  const isByPerson = isHeldByPerson(own, node);
-  if (!isByPerson && !isLetGoNow(own, node)) return;
-  if (!held) return letGo(own, node);
+function startHold(self: Evictions, node: NodeId): void {
+  const { stay, givenUp, tolerated } = self;
+  const { held } = getFault(self, node);
+  const needsOperator = isHeldForOperator(self, node);
+  if (!needsOperator && !ruleAllowsEviction(self, node)) return;
+  if (!held) return evict(self, node);
   stay[node] = HELD;
-  (isByPerson ? givenUp : tolerated).start(node, held);
-  if (!isByPerson) pause(own, node);
+  (needsOperator ? givenUp : tolerated).start(node, held);
+  if (!needsOperator) pauseZone(self, node);
 }
 
-function letGo(own: Evictions, node: NodeId): void {
-  const { nodes, signals, stay } = own;
-  const { mode, takeover, replaces } = faultOf(own, node);
+function evict(self: Evictions, node: NodeId): void {
+  const { nodes, signals, stay } = self;
+  const { mode, takeover, replaces } = getFault(self, node);
   const wasHeld = stay[node] === HELD;
-  stay[node] = LET_GO;
+  stay[node] = RELEASED;
   if (wasHeld) nodes.fault[node] = mode;
-  signals.nodeGone(node, takeover);
-  if (wasHeld && replaces) signals.toRepair(node);
+  signals.nodeDeclaredDown(node, takeover);
+  if (wasHeld && replaces) signals.repairRequested(node);
 }
 
 /** Makes the next eviction in the node's zone wait. */
-function pause(own: Evictions, node: NodeId): void {
-  const { rule, pacing, zoneOf } = own;
+function pauseZone(self: Evictions, node: NodeId): void {
+  const { rule, pacing, zoneOf } = self;
   const zone = zoneOf[node]!;
   if (!rule || !pacing || pacing.pausing[zone] === 1) return;
   pacing.pausing[zone] = 1;
-  pacing.pauseEnds.start(zone, isMostlyLost(rule, lossesAround(own, node)) ? pacing.slowPause : pacing.pause);
+  pacing.pauseEnds.start(zone, isZoneMostlyDown(rule, countZoneLosses(self, node)) ? pacing.slowPause : pacing.pause);
 }
 
 /**
  * Checks after every activity whether more evictions are now allowed, or none. A node that is already being replaced is
  * left as it is.
  */
-function look(own: Evictions): void {
-  if (own.nodes.slotsIn[BROKEN] === 0) return;
-  if (own.rule && areAllLost(own)) return stop(own);
-  for (const node of holding(own)) {
-    const { held, replaces } = faultOf(own, node);
-    if (own.stay[node] === OPEN && !(held && replaces)) hold(own, node);
+function reviewHolds(self: Evictions): void {
+  if (self.nodes.slotsByRole[BROKEN] === 0) return;
+  if (self.rule && areAllLost(self)) return cancelHolds(self);
+  for (const node of listHoldingNodes(self)) {
+    const { held, replaces } = getFault(self, node);
+    if (self.stay[node] === OPEN && !(held && replaces)) startHold(self, node);
   }
 }
 
 /** Cancels all pending evictions except those that wait for an operator. Their timers restart later. */
-function stop(own: Evictions): void {
-  const { stay, tolerated, signals } = own;
+function cancelHolds(self: Evictions): void {
+  const { stay, tolerated, signals } = self;
   for (const node of stay.keys()) {
-    if (stay[node] !== HELD || isHeldByPerson(own, node)) continue;
+    if (stay[node] !== HELD || isHeldForOperator(self, node)) continue;
     tolerated.cancel(node);
     stay[node] = OPEN;
-    if (faultOf(own, node).replaces) signals.toRepair(node);
+    if (getFault(self, node).replaces) signals.repairRequested(node);
   }
 }
 
@@ -199,11 +203,11 @@ function stop(own: Evictions): void {
  * Counts the slots that remain on failed nodes for now, either until an operator confirms the loss or until they are
  * evicted automatically.
  */
-function slotsHeld(own: Evictions, byPerson: boolean): number {
-  const { stay, held } = own;
+function countHeldSlots(self: Evictions, byOperator: boolean): number {
+  const { stay, held } = self;
   let slots = 0;
   for (let node = 0; node < stay.length; node++)
-    if (stay[node] === HELD && isHeldByPerson(own, node) === byPerson) slots += held?.[node] ?? 1;
+    if (stay[node] === HELD && isHeldForOperator(self, node) === byOperator) slots += held?.[node] ?? 1;
   return slots;
 }
 
@@ -211,7 +215,7 @@ function slotsHeld(own: Evictions, byPerson: boolean): number {
  * Returns the size of a failed node's zone and how many of its nodes are down, counting this node even if it is not yet
  * declared down.
  */
-function lossesAround({ nodes: { role }, zoneOf }: Evictions, node: NodeId): { size: number; lost: number } {
+function countZoneLosses({ nodes: { role }, zoneOf }: Evictions, node: NodeId): { size: number; lost: number } {
   let size = 0;
   let lost = 0;
   for (const [other, zone] of zoneOf.entries()) {
@@ -223,10 +227,10 @@ function lossesAround({ nodes: { role }, zoneOf }: Evictions, node: NodeId): { s
 }
 
 /** Returns the failed nodes that still hold work, in an order that does not depend on their indices. */
-function holding({ nodes, work, view, gates }: Evictions): NodeId[] {
+function listHoldingNodes({ nodes, work, view, gates }: Evictions): NodeId[] {
   const { role, fault, slotOf } = nodes;
   const turn = view("node", "turn");
-  const load = (node: NodeId) => (slotOf[node]! >= 0 ? 2 + work.origin[slotOf[node]!]! : gates.load(node));
+  const load = (node: NodeId) => (slotOf[node]! >= 0 ? 2 + work.origin[slotOf[node]!]! : gates.hostedLoad(node));
   const lost = [...role.keys()].filter((node) => role[node] === BROKEN && load(node) > 0);
   return lost.sort((a, b) => turn[a]! - turn[b]! || fault[a]! - fault[b]! || load(a) - load(b));
 }

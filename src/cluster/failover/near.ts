@@ -1,43 +1,57 @@
-import type { Cluster } from "../cluster.js";
+import type { CompiledCluster } from "../cluster.js";
 import type { NodeId } from "../ids.js";
-import { type LiveNodes, type Nodes, wearOf } from "../node/nodes.js";
-import type { Near } from "../signals.js";
+import { type NodeStates, type NodeStatesWithFailureClocks, scoreFailedComponents } from "../node/nodes.js";
+import type { SpareCandidates } from "../signals.js";
 
 /** Returns spare candidates for a cluster in which any node can replace any other. */
-export function everyNode(nodes: LiveNodes): Near {
-  return { count: (role) => nodes.count[role]!, ...picker(nodes, 0, nodes.cluster.nodes) };
+export function allNodesAsSpareCandidates(nodes: NodeStatesWithFailureClocks): SpareCandidates {
+  return { count: (role) => nodes.count[role]!, ...createPicker(nodes, 0, nodes.cluster.nodes) };
 }
 
 /** Returns spare candidates for the nodes from `first` up to but excluding `end`, which can replace each other. */
-export function nodesFrom(nodes: LiveNodes, first: NodeId, end: NodeId): Near {
+export function nodeRangeAsSpareCandidates(
+  nodes: NodeStatesWithFailureClocks,
+  first: NodeId,
+  end: NodeId,
+): SpareCandidates {
   return {
     count(wanted) {
       let count = 0;
       for (let node = first; node < end; node++) if (nodes.role[node] === wanted) count++;
       return count;
     },
-    ...picker(nodes, first, end),
+    ...createPicker(nodes, first, end),
   };
 }
 
-function picker(nodes: LiveNodes, first: NodeId, end: NodeId): Pick<Near, "pick" | "alike"> {
+function createPicker(
+  nodes: NodeStatesWithFailureClocks,
+  first: NodeId,
+  end: NodeId,
+): Pick<SpareCandidates, "pick" | "listEquivalent"> {
   const { cluster } = nodes;
-  const best = cluster.redundantParts ? leastWorn : firstWith;
+  const best = cluster.hasRedundantComponents ? findLeastWorn : findFirst;
   const pick = (role: number) => best(cluster, nodes, role, first, end);
   return {
     pick,
-    alike(role) {
-      const taken = pick(role);
-      if (taken < 0) return [];
-      const wear = wearOf(cluster, nodes, taken);
+    listEquivalent(role) {
+      const picked = pick(role);
+      if (picked < 0) return [];
+      const wear = scoreFailedComponents(cluster, nodes, picked);
       const among = Array.from({ length: end - first }, (_, i) => first + i);
-      return among.filter((node) => nodes.role[node] === role && wearOf(cluster, nodes, node) === wear);
+      return among.filter((node) => nodes.role[node] === role && scoreFailedComponents(cluster, nodes, node) === wear);
     },
   };
 }
 
 /** Returns the first node with a role. It uses a loop because calling `Int32Array.indexOf` is slow. */
-function firstWith(_: Cluster, { role, count }: Nodes, wanted: number, first: NodeId, end: NodeId): NodeId {
+function findFirst(
+  _: CompiledCluster,
+  { role, count }: NodeStates,
+  wanted: number,
+  first: NodeId,
+  end: NodeId,
+): NodeId {
   if (count[wanted] === 0) return -1;
   let node = first;
   while (node < end && role[node] !== wanted) node++;
@@ -48,14 +62,20 @@ function firstWith(_: Cluster, { role, count }: Nodes, wanted: number, first: No
  * Returns the node with this role that has the fewest failed components. The rule treats equivalent nodes alike, so
  * that their states can be lumped.
  */
-function leastWorn(cluster: Cluster, nodes: Nodes, wanted: number, first: NodeId, end: NodeId): NodeId {
+function findLeastWorn(
+  cluster: CompiledCluster,
+  nodes: NodeStates,
+  wanted: number,
+  first: NodeId,
+  end: NodeId,
+): NodeId {
   let best = -1;
-  let least = Number.POSITIVE_INFINITY;
+  let min = Number.POSITIVE_INFINITY;
   for (let node = first; node < end; node++) {
     if (nodes.role[node] !== wanted) continue;
-    const wear = wearOf(cluster, nodes, node);
-    if (wear < least) {
-      least = wear;
+    const wear = scoreFailedComponents(cluster, nodes, node);
+    if (wear < min) {
+      min = wear;
       best = node;
     }
   }

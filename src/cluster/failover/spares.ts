@@ -1,26 +1,26 @@
-import { type Activity, type Choice, oneOf } from "../../kernel/assembly/part.js";
-import type { ClusterBench, ClusterPart } from "../clusterPart.js";
-import type { NodeId, SlotId } from "../ids.js";
-import { become } from "../node/nodes.js";
-import type { Near } from "../signals.js";
-import { Mark, Role } from "../vocabulary.js";
+import { type ActivityHandle, chooseUniformly, type WeightedBranchChooser } from "../../kernel/assembly/part.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import type { NodeId, WorkSlotId } from "../ids.js";
+import { setNodeRole } from "../node/nodes.js";
+import type { SpareCandidates } from "../signals.js";
+import { NodeRole, ObserverEventKind } from "../vocabulary.js";
 
-const { LATENT, IDLE, BROKEN } = Role;
+const { LATENT, IDLE, BROKEN } = NodeRole;
 
-interface Spares extends ClusterBench {
-  readonly test: Activity;
-  readonly latent: Choice;
-  readonly target: Choice;
-  readonly turn: Choice;
+interface Spares extends ClusterMechanismContext {
+  readonly test: ActivityHandle;
+  readonly latent: WeightedBranchChooser;
+  readonly target: WeightedBranchChooser;
+  readonly turn: WeightedBranchChooser;
   /** True if failures can recur after a repair, in which case spares that look alike are not equivalent. */
   readonly flaps: boolean;
-  readonly seenOrLatent: readonly number[];
+  readonly latentWeights: readonly number[];
 }
 
 /** Manages idle nodes: which one takes over, and what happens to those with undetected failures. */
-export const spares: ClusterPart = {
+export const spareNodesMechanism: ClusterMechanism = {
   name: "spares",
-  build: ({ plant: { standby }, parts }) => ({
+  build: ({ config: { standby }, components }) => ({
     /** A test finds a spare with an undetected failure. */
     activities: { test: { of: "node" } },
     choices: {
@@ -31,22 +31,22 @@ export const spares: ClusterPart = {
       /** Which of several working spares is chosen. */
       turn: { of: "slot" },
     },
-    bind(bench) {
-      const own: Spares = {
-        test: bench.activity("test"),
-        latent: bench.choice("latent"),
-        target: bench.choice("target"),
-        turn: bench.choice("turn"),
-        flaps: parts.some(({ mode }) => mode.repeats !== undefined),
-        seenOrLatent: [1 - standby.latent, standby.latent],
-        ...bench,
+    bind(context) {
+      const self: Spares = {
+        test: context.activity("test"),
+        latent: context.choice("latent"),
+        target: context.choice("target"),
+        turn: context.choice("turn"),
+        flaps: components.some(({ mode }) => mode.repeats !== undefined),
+        latentWeights: [1 - standby.latent, standby.latent],
+        ...context,
       };
       return {
-        ends: { test: (node) => found(own, node) },
-        hears: { detectionOff: (node) => own.test.cancel(node) },
-        answers: {
-          staysUnseen: (node) => standby.latent > 0 && failsUnseen(own, node),
-          spareFor: (slot, near) => spareFor(own, slot, near),
+        onComplete: { test: (node) => revealLatentFailure(self, node) },
+        onSignal: { detectionCanceled: (node) => self.test.cancel(node) },
+        onGate: {
+          isFailureLatent: (node) => standby.latent > 0 && drawLatentFailure(self, node),
+          findSpare: (slot, candidates) => findSpare(self, slot, candidates),
         },
       };
     },
@@ -54,9 +54,9 @@ export const spares: ClusterPart = {
 };
 
 /** Draws whether a spare's failure goes undetected. If it does, schedules the test that will find it. */
-function failsUnseen({ cluster, latent, seenOrLatent, test }: Spares, node: NodeId): boolean {
-  if (latent(node, seenOrLatent) === 0) return false;
-  test.start(node, cluster.plant.standby.test);
+function drawLatentFailure({ cluster, latent, latentWeights, test }: Spares, node: NodeId): boolean {
+  if (latent(node, latentWeights) === 0) return false;
+  test.start(node, cluster.config.standby.test);
   return true;
 }
 
@@ -64,20 +64,22 @@ function failsUnseen({ cluster, latent, seenOrLatent, test }: Spares, node: Node
  * Returns a working idle node for a slot, or −1 if there is none that has all writes. The cluster cannot recognize a
  * spare with an undetected failure, so it may try that one first and discover the failure.
  */
-function spareFor(own: Spares, slot: SlotId, near: Near): NodeId {
-  for (let latent = near.count(LATENT); latent > 0; latent = near.count(LATENT)) {
-    const idle = near.count(IDLE);
-    if (own.target(slot, [idle / (idle + latent), latent / (idle + latent)]) === 0) break;
-    found(own, near.pick(LATENT));
+function findSpare(self: Spares, slot: WorkSlotId, candidates: SpareCandidates): NodeId {
+  for (let latent = candidates.count(LATENT); latent > 0; latent = candidates.count(LATENT)) {
+    const idle = candidates.count(IDLE);
+    if (self.target(slot, [idle / (idle + latent), latent / (idle + latent)]) === 0) break;
+    revealLatentFailure(self, candidates.pick(LATENT));
   }
-  const spare = own.flaps ? (oneOf(own.turn, slot, near.alike(IDLE)) ?? -1) : near.pick(IDLE);
-  return spare >= 0 && own.gates.isBehind(spare) ? -1 : spare;
+  const spare = self.flaps
+    ? (chooseUniformly(self.turn, slot, candidates.listEquivalent(IDLE)) ?? -1)
+    : candidates.pick(IDLE);
+  return spare >= 0 && self.gates.lacksLatestWrites(spare) ? -1 : spare;
 }
 
 /** Handles the discovery, by a test or a takeover, that an idle spare failed earlier. */
-function found({ nodes, signals, mark, test }: Spares, node: NodeId): void {
+function revealLatentFailure({ nodes, signals, mark, test }: Spares, node: NodeId): void {
   test.cancel(node);
-  mark(Mark.DETECTED, node);
-  become(nodes, node, BROKEN);
-  signals.toRepair(node);
+  mark(ObserverEventKind.DETECTED, node);
+  setNodeRole(nodes, node, BROKEN);
+  signals.repairRequested(node);
 }

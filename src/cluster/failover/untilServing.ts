@@ -1,39 +1,40 @@
-import { inTurn } from "../../kernel/distributions/composite/sum.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import type { ByPlatform, Met, NodeClassSpec, TakeoverSpec } from "../spec.js";
-import type { VolumeSpec } from "./volumeSection.js";
+import { sumDistributions } from "../../kernel/distributions/composite/sum.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { NodeClassSpec, PlatformFaultTiming, PlatformTimingByNodeLossKind, TakeoverSpec } from "../spec.js";
+import type { VolumeFailoverSpec } from "./volumeSection.js";
 
-interface Taking {
+interface TakeoverTimes {
   readonly classes: readonly NodeClassSpec[];
   readonly takeover: TakeoverSpec;
-  readonly byPlatform?: ByPlatform | undefined;
+  readonly byPlatform?: PlatformTimingByNodeLossKind | undefined;
 }
 
 /** Returns a function that extends a failover time by the time to move the volume and replay its log, if there is a volume. */
-export const afterVolumeMoves =
-  (volume: VolumeSpec | undefined) =>
-  (failover: Law): Law =>
-    volume ? inTurn([failover, volume.detach, volume.attach, volume.replay]) : failover;
+export const createVolumeMoveDelayAdder =
+  (volume: VolumeFailoverSpec | undefined) =>
+  (failover: Distribution): Distribution =>
+    volume ? sumDistributions([failover, volume.detach, volume.attach, volume.replay]) : failover;
 
 /** Extends the scenario's and the platform's takeover times by the time to move the volume and replay its log. */
-export function untilServing({
+export function addVolumeMoveToFailoverTimes({
   classes,
   takeover,
   byPlatform,
   volume,
-}: Taking & { readonly volume?: VolumeSpec | undefined }): Taking {
+}: TakeoverTimes & { readonly volume?: VolumeFailoverSpec | undefined }): TakeoverTimes {
   if (!volume) return { classes, takeover, byPlatform };
-  const then = afterVolumeMoves(volume);
+  const addDelay = createVolumeMoveDelayAdder(volume);
   // Manual recovery is left unchanged: the platform does not start it, and the takeover is still to come.
-  const after = (law: Law) => (law === takeover.manual ? law : then(law));
-  const moved = <M extends Met>(met: M): M => ({
-    ...met,
-    incidents: met.incidents?.map((incident) => ({ ...incident, recovery: after(incident.recovery) })),
+  const extend = (distribution: Distribution) =>
+    distribution === takeover.manual ? distribution : addDelay(distribution);
+  const extendIncidents = <M extends PlatformFaultTiming>(response: M): M => ({
+    ...response,
+    incidents: response.incidents?.map((incident) => ({ ...incident, recovery: extend(incident.recovery) })),
   });
   const { hostLoss, stop } = byPlatform ?? {};
   return {
-    classes: classes.map((kind) => ({ ...kind, modes: kind.modes.map(moved) })),
-    takeover: { ...takeover, law: then(takeover.law) },
-    byPlatform: { hostLoss: hostLoss && moved(hostLoss), stop: stop && moved(stop) },
+    classes: classes.map((kind) => ({ ...kind, modes: kind.modes.map(extendIncidents) })),
+    takeover: { ...takeover, law: addDelay(takeover.law) },
+    byPlatform: { hostLoss: hostLoss && extendIncidents(hostLoss), stop: stop && extendIncidents(stop) },
   };
 }

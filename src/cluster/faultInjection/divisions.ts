@@ -1,54 +1,64 @@
-import type { Choice } from "../../kernel/assembly/part.js";
-import type { ClusterBench } from "../clusterPart.js";
-import type { FaultId, NodeId } from "../ids.js";
-import { against, bridged, onRing, type PartitionKind, type Sides } from "../network/partitions.js";
-import type { Experiment, Strike } from "./strike.js";
+import type { WeightedBranchChooser } from "../../kernel/assembly/part.js";
+import type { ClusterMechanismContext } from "../clusterPart.js";
+import type { NodeFaultId, NodeId } from "../ids.js";
+import {
+  createBridgePartitionSides,
+  createRingPartitionPositions,
+  createSplitPartitionSides,
+  type PartitionKind,
+  type PartitionSides,
+} from "../network/partitions.js";
+import type { FaultExperiment, InjectedFault } from "./strike.js";
 
 /** Returns the partitions that an experiment's injected faults create, in order. */
-export function partitionsOf({ strikes }: Experiment): PartitionKind[] {
-  return strikes.filter(divides).map(shapeOf);
+export function listInjectedPartitions({ strikes }: FaultExperiment): PartitionKind[] {
+  return strikes.filter(faultPartitionsCluster).map(getPartitionKind);
 }
 
 /**
  * Returns whether a fault splits the cluster into groups. A partition that is simulated as the loss of its targets does
  * not.
  */
-export const divides = ({ kind, takesDown }: Strike): boolean => kind === "partition" && !takesDown;
+export const faultPartitionsCluster = ({ kind, takesDown }: InjectedFault): boolean =>
+  kind === "partition" && !takesDown;
 
-const shapeOf = ({ target, shape }: Strike): PartitionKind =>
+const getPartitionKind = ({ target, shape }: InjectedFault): PartitionKind =>
   target === "majorities-ring" ? "ring" : (shape ?? "split");
 
 /** Updates connectivity to match exactly the injected partitions that are currently active. */
-export function divide(own: Strikes): void {
-  const { cluster, experiment, signals } = own;
+export function applyInjectedPartitions(self: FaultInjectionContext): void {
+  const { cluster, experiment, signals } = self;
   let partition = 0;
-  for (const [strike, asked] of experiment.strikes.entries()) {
-    if (!divides(asked)) continue;
-    const isOn = (node: number) => isStruck(own, strike, node);
-    const isThere = own.nodes.role.some((_, node) => isOn(node));
-    signals.divides(partition++, isThere ? sidesOf(shapeOf(asked), cluster.nodes, isOn) : null);
+  for (const [index, fault] of experiment.strikes.entries()) {
+    if (!faultPartitionsCluster(fault)) continue;
+    const isTarget = (node: number) => isFaultInjected(self, index, node);
+    const isActive = self.nodes.role.some((_, node) => isTarget(node));
+    signals.partitionChanged(
+      partition++,
+      isActive ? buildSides(getPartitionKind(fault), cluster.nodes, isTarget) : null,
+    );
   }
-  signals.contactTurned();
+  signals.connectivityChanged();
 }
 
 /**
  * Returns the sides of a partition: its targets against the other nodes or, for a bridge, its targets between two
  * halves of the others.
  */
-function sidesOf(shape: PartitionKind, nodes: number, isStruck: (node: number) => boolean): Sides {
-  if (shape === "ring") return onRing(nodes);
-  return shape === "bridge" ? bridged(nodes, isStruck) : against(nodes, isStruck);
+function buildSides(shape: PartitionKind, nodes: number, isTarget: (node: number) => boolean): PartitionSides {
+  if (shape === "ring") return createRingPartitionPositions(nodes);
+  return shape === "bridge" ? createBridgePartitionSides(nodes, isTarget) : createSplitPartitionSides(nodes, isTarget);
 }
 
 /** The state of fault injection in a cluster, bound to a world. */
-export interface Strikes extends ClusterBench {
-  readonly experiment: Experiment;
-  readonly first: FaultId;
+export interface FaultInjectionContext extends ClusterMechanismContext {
+  readonly experiment: FaultExperiment;
+  readonly firstFault: NodeFaultId;
   /** A matrix with one row per injected fault and one column per node: 1 if the fault is active on the node. */
   readonly struck: Int32Array;
-  readonly choose: Choice;
+  readonly choose: WeightedBranchChooser;
 }
 
 /** Returns whether an injected fault is active on a node. */
-export const isStruck = ({ struck, nodes }: Strikes, strike: number, node: NodeId): boolean =>
-  struck[strike * nodes.role.length + node] === 1;
+export const isFaultInjected = ({ struck, nodes }: FaultInjectionContext, index: number, node: NodeId): boolean =>
+  struck[index * nodes.role.length + node] === 1;

@@ -15,7 +15,7 @@ import type { FailureModeSpec } from "../spec.js";
  * - `slow`, `latency`, `loss`: the node serves with less capacity, with a delay, or drops requests. Its heartbeats are
  * lost and delayed in the same way.
  */
-export const STRIKES = [
+export const INJECTED_FAULT_KINDS = [
   "kill",
   "shutdown",
   "stop",
@@ -27,21 +27,21 @@ export const STRIKES = [
   "latency",
   "loss",
 ] as const;
-export type StrikeKind = (typeof STRIKES)[number];
+export type InjectedFaultKind = (typeof INJECTED_FAULT_KINDS)[number];
 
 /** The partition shapes that can be formed from a fault's targets. Other shapes choose their own sides. */
-export const SHAPES = ["split", "one-way", "bridge"] as const;
-export type PartitionShape = (typeof SHAPES)[number];
+export const INJECTABLE_PARTITION_SHAPES = ["split", "one-way", "bridge"] as const;
+export type InjectablePartitionShape = (typeof INJECTABLE_PARTITION_SHAPES)[number];
 
 /** The nodes that an injected fault hits: their indices from 0, or a selector that is resolved at injection time. */
-export type Target = readonly number[] | Selector;
+export type FaultTarget = readonly number[] | FaultTargetSelector;
 
 /**
  * The ways to select target nodes. `one`: any working node. `primary`, `primaries`: one or all of the serving nodes.
  * `spare`, `spares`: one or all of the standbys. `minority`, `majority`: that many arbitrary nodes. `all`: every node.
  * `majorities-ring`: for partitions only.
  */
-export const SELECTORS = [
+export const FAULT_TARGET_SELECTORS = [
   "one",
   "primary",
   "primaries",
@@ -52,13 +52,13 @@ export const SELECTORS = [
   "all",
   "majorities-ring",
 ] as const;
-export type Selector = (typeof SELECTORS)[number];
+export type FaultTargetSelector = (typeof FAULT_TARGET_SELECTORS)[number];
 
-export interface Strike {
-  readonly kind: StrikeKind;
-  readonly target: Target;
+export interface InjectedFault {
+  readonly kind: InjectedFaultKind;
+  readonly target: FaultTarget;
   /** For a partition, how it separates the targets from the other nodes. Defaults to "split". */
-  readonly shape?: PartitionShape | undefined;
+  readonly shape?: InjectablePartitionShape | undefined;
   /**
    * The failure mode of a node that this fault takes down. It never occurs by itself. A fault that only degrades nodes
    * takes none down.
@@ -79,32 +79,32 @@ export interface Strike {
  * Individually simulated heartbeats: each node sends one every `every` seconds, and is declared dead after `misses`
  * consecutive misses.
  */
-export interface Heartbeats {
+export interface DrillHeartbeatConfig {
   readonly every: number;
   readonly misses: number;
 }
 
-export interface Experiment {
+export interface FaultExperiment {
   /** The faults to inject. The last may be `FALSE_SUSPICION_FAULT`, which is never scheduled. */
-  readonly strikes: readonly Strike[];
+  readonly strikes: readonly InjectedFault[];
   /** Absent if detection does not use heartbeats. The detection time is then drawn from its distribution. */
-  readonly heartbeats?: Heartbeats | undefined;
+  readonly heartbeats?: DrillHeartbeatConfig | undefined;
 }
 
 /** The distribution of the time to an event that never happens by itself. */
-export const NEVER = exponential({ mean: Number.POSITIVE_INFINITY });
+export const INFINITE_TIME_DISTRIBUTION = exponential({ mean: Number.POSITIVE_INFINITY });
 
 /** Creates a failure mode that occurs only when injected and, by default, ends only when the fault is cleared. */
-export function strikeMode(name: string, own: Partial<FailureModeSpec>): FailureModeSpec {
+export function createInjectedFailureMode(name: string, overrides: Partial<FailureModeSpec>): FailureModeSpec {
   return {
     name,
-    life: NEVER,
-    detection: NEVER,
-    repair: NEVER,
+    life: INFINITE_TIME_DISTRIBUTION,
+    detection: INFINITE_TIME_DISTRIBUTION,
+    repair: INFINITE_TIME_DISTRIBUTION,
     needsCrew: false,
     recovery: "failover",
     parts: { count: 1, need: 1, swap: immediate() },
-    ...own,
+    ...overrides,
   };
 }
 
@@ -112,10 +112,10 @@ export function strikeMode(name: string, own: Partial<FailureModeSpec>): Failure
  * The fault of a live node whose heartbeats are lost, under centralized failover. The node is excluded until a
  * heartbeat arrives again.
  */
-export const SUSPICION: Strike = {
+export const FALSE_SUSPICION_FAULT: InjectedFault = {
   kind: "loss",
   target: [],
-  mode: strikeMode("false suspicion", { detection: immediate() }),
+  mode: createInjectedFailureMode("false suspicion", { detection: immediate() }),
   takesDown: true,
   silences: false,
   speed: 1,

@@ -1,24 +1,29 @@
-import type { ClusterPart } from "../clusterPart.js";
+import type { ClusterMechanism } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
-import { anyOf } from "../network/partitions.js";
-import { faultOfMode } from "../node/fault.js";
-import { Mark, Role } from "../vocabulary.js";
-import { divide, divides, isStruck, type Strikes } from "./divisions.js";
-import { type Selector, SUSPICION } from "./strike.js";
+import { sampleWithoutReplacement } from "../network/partitions.js";
+import { defineFaultForFailureMode } from "../node/fault.js";
+import { NodeRole, ObserverEventKind } from "../vocabulary.js";
+import {
+  applyInjectedPartitions,
+  type FaultInjectionContext,
+  faultPartitionsCluster,
+  isFaultInjected,
+} from "./divisions.js";
+import { FALSE_SUSPICION_FAULT, type FaultTargetSelector } from "./strike.js";
 
-const { LOST, LATENT, BROKEN, RESTARTING } = Role;
+const { LOST, LATENT, BROKEN, RESTARTING } = NodeRole;
 
 /** Injects the faults of an experiment and clears them. Only a schedule starts these activities. */
-export const strikes: ClusterPart = {
+export const faultInjectionMechanism: ClusterMechanism = {
   name: "strikes",
-  faults: (plant) =>
-    (plant.experiment?.strikes ?? []).map(({ mode }) => ({ ...faultOfMode(mode, plant), lifts: true })),
-  build({ plant, nodes, faultOf, originOf, membership }) {
-    const { experiment } = plant;
+  faults: (config) =>
+    (config.experiment?.strikes ?? []).map(({ mode }) => ({ ...defineFaultForFailureMode(mode, config), lifts: true })),
+  build({ config, nodes, findFirstFault, faultOrigin, membership }) {
+    const { experiment } = config;
     if (!experiment) return undefined;
     const { length } = experiment.strikes;
-    const first = faultOf("strikes");
-    const suspicion = experiment.strikes.indexOf(SUSPICION);
+    const firstFault = findFirstFault("strikes");
+    const suspicion = experiment.strikes.indexOf(FALSE_SUSPICION_FAULT);
     return {
       groups: [
         { name: "strike", size: length, fields: {} },
@@ -26,28 +31,28 @@ export const strikes: ClusterPart = {
       ],
       activities: { strike: { of: "strike" }, lift: { of: "strike" } },
       choices: { struck: { of: "strike" } },
-      bind(bench) {
-        const own: Strikes = {
+      bind(context) {
+        const self: FaultInjectionContext = {
           experiment,
-          first,
-          struck: bench.view("struck", "on"),
-          choose: bench.choice("struck"),
-          ...bench,
+          firstFault,
+          struck: context.view("struck", "on"),
+          choose: context.choice("struck"),
+          ...context,
         };
         return {
-          ends: { strike: (strike) => hits(own, strike), lift: (strike) => lifted(own, strike) },
-          blames: { strike: (strike) => originOf[first + strike]! },
+          onComplete: { strike: (index) => inject(self, index), lift: (index) => clear(self, index) },
+          origins: { strike: (index) => faultOrigin[firstFault + index]! },
           // With centralized failover, a live node that is suspected to be dead is excluded until it is heard again.
-          hears: membership
+          onSignal: membership
             ? {}
             : {
-                suspected: (node) => strikeNode(own, suspicion, node),
-                heardAgain: (node) => liftFrom(own, suspicion, node),
+                nodeSuspected: (node) => injectIntoNode(self, suspicion, node),
+                suspicionCleared: (node) => clearFromNode(self, suspicion, node),
               },
-          answers: {
-            ...(membership === null && { isSuspected: (node) => isStruck(own, suspicion, node) }),
-            isSilent: (node) => isSilent(own, node),
-            beatsKept: (node) => beatsKept(own, node),
+          onGate: {
+            ...(membership === null && { isSuspected: (node) => isFaultInjected(self, suspicion, node) }),
+            isSilent: (node) => isSilent(self, node),
+            heartbeatPassRate: (node) => getHeartbeatPassRate(self, node),
           },
         };
       },
@@ -56,94 +61,103 @@ export const strikes: ClusterPart = {
 };
 
 /** Injects a fault into its target nodes. */
-function hits(own: Strikes, strike: number): void {
-  for (const node of targetsOf(own, strike)) strikeNode(own, strike, node);
-  if (divides(own.experiment.strikes[strike]!)) divide(own);
+function inject(self: FaultInjectionContext, index: number): void {
+  for (const node of drawTargets(self, index)) injectIntoNode(self, index, node);
+  if (faultPartitionsCluster(self.experiment.strikes[index]!)) applyInjectedPartitions(self);
 }
 
 /** Injects a fault into one node. A node that has already failed cannot be taken down again. */
-function strikeNode({ experiment, nodes, signals, mark, struck, first }: Strikes, strike: number, node: NodeId): void {
-  const { takesDown, delay } = experiment.strikes[strike]!;
+function injectIntoNode(
+  { experiment, nodes, signals, mark, struck, firstFault }: FaultInjectionContext,
+  index: number,
+  node: NodeId,
+): void {
+  const { takesDown, delay } = experiment.strikes[index]!;
   if (takesDown && nodes.role[node]! >= LOST) return;
-  struck[strike * nodes.role.length + node] = 1;
-  mark(Mark.STRUCK, node);
-  if (takesDown) signals.nodeFails(node, first + strike);
-  else signals.beatsDelayed(node, delay);
+  struck[index * nodes.role.length + node] = 1;
+  mark(ObserverEventKind.FAULT_INJECTED, node);
+  if (takesDown) signals.nodeFailed(node, firstFault + index);
+  else signals.heartbeatsDelayed(node, delay);
 }
 
 /** Clears a fault from all affected nodes, which return to their previous state and rejoin. */
-function lifted(own: Strikes, strike: number): void {
-  for (let node = 0; node < own.cluster.nodes; node++) if (isStruck(own, strike, node)) liftFrom(own, strike, node);
-  if (divides(own.experiment.strikes[strike]!)) divide(own);
+function clear(self: FaultInjectionContext, index: number): void {
+  for (let node = 0; node < self.cluster.nodes; node++)
+    if (isFaultInjected(self, index, node)) clearFromNode(self, index, node);
+  if (faultPartitionsCluster(self.experiment.strikes[index]!)) applyInjectedPartitions(self);
 }
 
 /** Clears a fault from one node. */
-function liftFrom(own: Strikes, strike: number, node: NodeId): void {
-  const { nodes, signals } = own;
-  own.struck[strike * nodes.role.length + node] = 0;
-  signals.beatsDelayed(node, 0);
-  if (strikeThatTook(own, node) !== strike) return;
+function clearFromNode(self: FaultInjectionContext, index: number, node: NodeId): void {
+  const { nodes, signals } = self;
+  self.struck[index * nodes.role.length + node] = 0;
+  signals.heartbeatsDelayed(node, 0);
+  if (findDowningFault(self, node) !== index) return;
   const role = nodes.role[node]!;
-  if (role === LOST || role === LATENT) unnoticed(own, node);
-  if (role === BROKEN || role === RESTARTING) signals.repairOff(node);
+  if (role === LOST || role === LATENT) resumeUndetected(self, node);
+  if (role === BROKEN || role === RESTARTING) signals.faultCleared(node);
 }
 
 /**
  * Handles a fault that ended before it was detected. The node resumes its work, provided that its membership group, if
  * any, has quorum.
  */
-function unnoticed({ nodes, work, signals, gates }: Strikes, node: NodeId): void {
-  const holdsSlot = nodes.slotOf[node]! >= 0 || gates.load(node) > 0;
+function resumeUndetected({ nodes, work, signals, gates }: FaultInjectionContext, node: NodeId): void {
+  const holdsSlot = nodes.slotOf[node]! >= 0 || gates.hostedLoad(node) > 0;
   const wasTaking = work.unfinished[node] === 1;
-  signals.detectionOff(node);
+  signals.detectionCanceled(node);
   nodes.fault[node] = -1;
   work.unfinished[node] = 0;
-  signals.nodeBack(node, holdsSlot && !wasTaking);
+  signals.nodeRecovered(node, holdsSlot && !wasTaking);
 }
 
 /** Returns the index of the injected fault that took a node down, or a negative number if none did. */
-function strikeThatTook({ cluster, nodes, first }: Strikes, node: NodeId): number {
+function findDowningFault({ cluster, nodes, firstFault }: FaultInjectionContext, node: NodeId): number {
   const fault = nodes.fault[node]!;
-  return fault < 0 ? -1 : cluster.faults[fault]!.mode - first;
+  return fault < 0 ? -1 : cluster.faults[fault]!.mode - firstFault;
 }
 
 /**
  * Returns whether a node sends no heartbeats. A failed node is silent unless its fault leaves heartbeats running or it
  * is a spare with a latent failure.
  */
-function isSilent(own: Strikes, node: NodeId): boolean {
-  const role = own.nodes.role[node]!;
+function isSilent(self: FaultInjectionContext, node: NodeId): boolean {
+  const role = self.nodes.role[node]!;
   if (role < LOST || role === LATENT) return false;
-  const strike = strikeThatTook(own, node);
-  return strike < 0 || own.experiment.strikes[strike]!.silences;
+  const index = findDowningFault(self, node);
+  return index < 0 || self.experiment.strikes[index]!.silences;
 }
 
 /** Returns the fraction of a node's heartbeats that arrive. */
-function beatsKept(own: Strikes, node: NodeId): number {
-  let kept = 1;
-  for (const [strike, { loss }] of own.experiment.strikes.entries()) if (isStruck(own, strike, node)) kept *= 1 - loss;
-  return kept;
+function getHeartbeatPassRate(self: FaultInjectionContext, node: NodeId): number {
+  let passRate = 1;
+  for (const [index, { loss }] of self.experiment.strikes.entries())
+    if (isFaultInjected(self, index, node)) passRate *= 1 - loss;
+  return passRate;
 }
 
 /** Returns the nodes that a fault hits now. If there is a choice, all subsets of the right size are equally likely. */
-function targetsOf(own: Strikes, strike: number): NodeId[] {
-  const { experiment, nodes, choose } = own;
-  const { target } = experiment.strikes[strike]!;
+function drawTargets(self: FaultInjectionContext, index: number): NodeId[] {
+  const { experiment, nodes, choose } = self;
+  const { target } = experiment.strikes[index]!;
   if (typeof target !== "string") return [...target];
-  const among = candidates(own, target);
-  return anyOf(among, Math.min(wanted(target, nodes.role.length), among.length), (weights) => choose(strike, weights));
+  const pool = listCandidates(self, target);
+  return sampleWithoutReplacement(pool, Math.min(countTargets(target, nodes.role.length), pool.length), (weights) =>
+    choose(index, weights),
+  );
 }
 
-function candidates({ nodes: { role }, gates }: Strikes, target: Selector): NodeId[] {
-  const serves = (node: NodeId) => role[node] === Role.ACTIVE || (role[node] === Role.IDLE && gates.load(node) > 0);
+function listCandidates({ nodes: { role }, gates }: FaultInjectionContext, target: FaultTargetSelector): NodeId[] {
+  const serves = (node: NodeId) =>
+    role[node] === NodeRole.ACTIVE || (role[node] === NodeRole.IDLE && gates.hostedLoad(node) > 0);
   const nodes = [...role.keys()];
-  if (target === "one") return nodes.filter((node) => role[node]! < Role.LOST);
+  if (target === "one") return nodes.filter((node) => role[node]! < NodeRole.LOST);
   if (target.startsWith("primar")) return nodes.filter(serves);
-  if (target.startsWith("spare")) return nodes.filter((node) => role[node] === Role.IDLE && !serves(node));
+  if (target.startsWith("spare")) return nodes.filter((node) => role[node] === NodeRole.IDLE && !serves(node));
   return nodes;
 }
 
-function wanted(target: Selector, nodes: number): number {
+function countTargets(target: FaultTargetSelector, nodes: number): number {
   if (target === "one" || target === "primary" || target === "spare") return 1;
   if (target === "majority") return Math.floor(nodes / 2) + 1;
   return target === "minority" ? Math.ceil(nodes / 2) - 1 : nodes;

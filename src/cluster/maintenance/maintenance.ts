@@ -1,15 +1,21 @@
-import { oneOf } from "../../kernel/assembly/part.js";
+import { chooseUniformly } from "../../kernel/assembly/part.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
-import type { ClusterPart } from "../clusterPart.js";
-import type { FaultId, NodeId } from "../ids.js";
-import { become } from "../node/nodes.js";
-import { Mark, Role } from "../vocabulary.js";
-import { isOut, suffices } from "../work/service.js";
-import { attribute, isAttended, isPlanned, type Maintenance, Stand } from "./plannedDowntime.js";
+import type { ClusterMechanism } from "../clusterPart.js";
+import type { NodeFaultId, NodeId } from "../ids.js";
+import { setNodeRole } from "../node/nodes.js";
+import { NodeRole, ObserverEventKind } from "../vocabulary.js";
+import { isServiceDown, servedSlotsMeetDemand } from "../work/service.js";
+import {
+  attributePlannedDowntime,
+  isLostToMaintenance,
+  isUnderMaintenance,
+  type MaintenanceMechanismContext,
+  MaintenanceTaskState,
+} from "./plannedDowntime.js";
 
-const { ACTIVE, IDLE, LATENT, RESTARTING } = Role;
-const { AHEAD, DUE, UNDER_WAY, OVERRUN, DRAINING } = Stand;
-const AT_ONCE = immediate();
+const { ACTIVE, IDLE, LATENT, RESTARTING } = NodeRole;
+const { NOT_DUE, DUE, UNDER_WAY, OVERRUN, DRAINING } = MaintenanceTaskState;
+const IMMEDIATE = immediate();
 
 /**
  * Rolling maintenance. Each node hands its work to another if possible, goes down for a time and returns. No work
@@ -17,23 +23,23 @@ const AT_ONCE = immediate();
  * become due together, so standbys go first and the service moves no more than necessary. Component replacements are
  * the exception: they are due per node, by age or after a failure.
  */
-export const maintenance: ClusterPart = {
+export const rollingMaintenanceMechanism: ClusterMechanism = {
   name: "maintenance",
   faults: ({ maintenance: plans = [] }) =>
     plans.map(({ origin, takes, moves }) => ({
       name: origin,
       disruption: "node",
-      looksLike: "stop",
-      detection: AT_ONCE,
+      platformEvent: "stop",
+      detection: IMMEDIATE,
       repair: takes,
       needsCrew: false,
       moves,
     })),
-  build({ plant: { maintenance: plans = [] }, nodes, faults, faultOf }) {
+  build({ config: { maintenance: plans = [] }, nodes, faults, findFirstFault }) {
     if (plans.length === 0) return undefined;
     const members = plans.flatMap((_, plan) => Array.from({ length: nodes }, (_, node) => ({ plan, node })));
     return {
-      plans: true,
+      hasPlannedDowntime: true,
       groups: [
         { name: "round", size: plans.length, classes: [...plans.keys()], fields: {} },
         {
@@ -54,47 +60,47 @@ export const maintenance: ClusterPart = {
       },
       /** Which of the due nodes goes next. */
       choices: { workTurn: { of: "whole" } },
-      bind(bench) {
-        const own: Maintenance = {
+      bind(context) {
+        const self: MaintenanceMechanismContext = {
           plans,
-          first: faultOf("maintenance"),
+          firstFault: findFirstFault("maintenance"),
           renews: plans.map(({ replaces, mends }) =>
             faults.map(({ name }, f) => replaces.includes(name) || f === mends),
           ),
-          state: bench.view("upkeep", "state"),
-          workDue: bench.activity("workDue"),
-          partsOld: bench.activity("partsOld"),
-          begins: bench.activity("workBegins"),
-          windowCloses: bench.activity("windowCloses"),
-          turn: bench.choice("workTurn"),
-          ...bench,
+          state: context.view("upkeep", "state"),
+          workDue: context.activity("workDue"),
+          partsOld: context.activity("partsOld"),
+          begins: context.activity("workBegins"),
+          windowCloses: context.activity("windowCloses"),
+          chooseNext: context.choice("workTurn"),
+          ...context,
         };
         return {
-          ends: {
-            workDue: (plan) => void upkeepsOf(own, plan).fill(DUE),
-            partsOld(upkeep) {
-              own.state[upkeep] = DUE;
+          onComplete: {
+            workDue: (plan) => void getTaskStates(self, plan).fill(DUE),
+            partsOld(task) {
+              self.state[task] = DUE;
             },
-            workBegins: () => (own.state.includes(DRAINING) ? takeDrained(own) : beginNext(own)),
-            windowCloses(upkeep) {
-              own.state[upkeep] = OVERRUN;
+            workBegins: () => (self.state.includes(DRAINING) ? takeDownDrained(self) : beginNext(self)),
+            windowCloses(task) {
+              self.state[task] = OVERRUN;
             },
           },
-          hears: {
+          onSignal: {
             begin() {
-              for (const plan of plans.keys()) if (hasRounds(own, plan)) nextRound(own, plan);
-              for (const upkeep of own.state.keys()) nothingDue(own, upkeep);
+              for (const plan of plans.keys()) if (hasRounds(self, plan)) scheduleRound(self, plan);
+              for (const task of self.state.keys()) resetTask(self, task);
             },
-            partReady: (node, fault) => partReady(own, node, fault),
-            partsRenewed: (node, fault) => repaired(own, node, fault),
-            nodeRenewed: (node) => replaced(own, node),
-            settled: () => look(own),
+            replacementReady: (node, fault) => requestReplacement(self, node, fault),
+            componentsRenewed: (node, fault) => onRepaired(self, node, fault),
+            nodeRenewed: (node) => onNodeReplaced(self, node),
+            settled: () => startDueWork(self),
           },
-          answers: {
-            isAttended: (node) => isAttended(own, node),
-            isQuietWork: () => isQuietWork(own),
-            isPlanned: (slot) => isPlanned(own, slot),
-            attribute: (seconds, sums, from) => attribute(own, seconds, sums, from),
+          onGate: {
+            isAttended: (node) => isUnderMaintenance(self, node),
+            isOffPeakWork: () => isOffPeakWork(self),
+            isPlannedLoss: (slot) => isLostToMaintenance(self, slot),
+            attribute: (seconds, sums, from) => attributePlannedDowntime(self, seconds, sums, from),
           },
         };
       },
@@ -105,170 +111,172 @@ export const maintenance: ClusterPart = {
 /**
  * Marks work on a node as finished or no longer needed. The last node of a round starts the timer for the next round.
  */
-function nothingDue(own: Maintenance, upkeep: number): void {
-  const plan = planOf(own, upkeep);
-  const wasAhead = own.state[upkeep] === AHEAD;
-  own.state[upkeep] = AHEAD;
-  own.windowCloses.cancel(upkeep);
-  const { every, replaces } = own.plans[plan]!;
-  if (every && replaces.length > 0) own.partsOld.start(upkeep, every);
-  if (hasRounds(own, plan) && !wasAhead && upkeepsOf(own, plan).every((state) => state === AHEAD)) nextRound(own, plan);
+function resetTask(self: MaintenanceMechanismContext, task: number): void {
+  const plan = getPlan(self, task);
+  const wasAhead = self.state[task] === NOT_DUE;
+  self.state[task] = NOT_DUE;
+  self.windowCloses.cancel(task);
+  const { every, replaces } = self.plans[plan]!;
+  if (every && replaces.length > 0) self.partsOld.start(task, every);
+  if (hasRounds(self, plan) && !wasAhead && getTaskStates(self, plan).every((state) => state === NOT_DUE))
+    scheduleRound(self, plan);
 }
 
 /**
  * Makes the replacement of a failed component due as soon as its node may go down. All components of that kind that
  * have failed by then are replaced.
  */
-function partReady(own: Maintenance, node: NodeId, fault: FaultId): void {
-  const upkeep = own.plans.findIndex(({ mends }) => mends === fault) * own.cluster.nodes + node;
-  if (own.state[upkeep] === AHEAD) own.state[upkeep] = DUE;
+function requestReplacement(self: MaintenanceMechanismContext, node: NodeId, fault: NodeFaultId): void {
+  const task = self.plans.findIndex(({ mends }) => mends === fault) * self.cluster.nodes + node;
+  if (self.state[task] === NOT_DUE) self.state[task] = DUE;
 }
 
-const nextRound = ({ workDue, plans }: Maintenance, plan: number): void => workDue.start(plan, plans[plan]!.every!);
+const scheduleRound = ({ workDue, plans }: MaintenanceMechanismContext, plan: number): void =>
+  workDue.start(plan, plans[plan]!.every!);
 
-const planOf = ({ cluster }: Maintenance, upkeep: number): number => Math.floor(upkeep / cluster.nodes);
+const getPlan = ({ cluster }: MaintenanceMechanismContext, task: number): number => Math.floor(task / cluster.nodes);
 
 /** Returns whether a plan becomes due on all nodes together. */
-const hasRounds = ({ plans }: Maintenance, plan: number): boolean =>
+const hasRounds = ({ plans }: MaintenanceMechanismContext, plan: number): boolean =>
   plans[plan]!.every !== undefined && plans[plan]!.replaces.length === 0;
 
 /** Returns the state of a plan on each node. */
-const upkeepsOf = ({ state, cluster: { nodes } }: Maintenance, plan: number): Int32Array =>
+const getTaskStates = ({ state, cluster: { nodes } }: MaintenanceMechanismContext, plan: number): Int32Array =>
   state.subarray(plan * nodes, (plan + 1) * nodes);
 
 /**
  * Checks after every activity whether due work can start. It starts once all consequences of this activity have been
  * handled.
  */
-function look(own: Maintenance): void {
-  const draining = own.state.indexOf(DRAINING);
-  if (draining >= 0 ? !isEmptied(own, draining) : mayBegin(own).length === 0) return;
-  own.begins.cancel(0);
-  own.begins.start(0, AT_ONCE);
+function startDueWork(self: MaintenanceMechanismContext): void {
+  const draining = self.state.indexOf(DRAINING);
+  if (draining >= 0 ? !continueDrain(self, draining) : listStartableTasks(self).length === 0) return;
+  self.begins.cancel(0);
+  self.begins.start(0, IMMEDIATE);
 }
 
 /** Returns whether a draining node is empty or has failed meanwhile. Otherwise first moves whatever may move now. */
-function isEmptied(own: Maintenance, upkeep: number): boolean {
-  const { cluster, nodes, gates, signals, first } = own;
-  const node: NodeId = upkeep % cluster.nodes;
-  if (nodes.role[node] !== IDLE || !gates.isToBeDrained(node)) return true;
-  signals.drains(node, first + planOf(own, upkeep));
-  return !gates.isToBeDrained(node);
+function continueDrain(self: MaintenanceMechanismContext, task: number): boolean {
+  const { cluster, nodes, gates, signals, firstFault } = self;
+  const node: NodeId = task % cluster.nodes;
+  if (nodes.role[node] !== IDLE || !gates.needsDrain(node)) return true;
+  signals.drainRequested(node, firstFault + getPlan(self, task));
+  return !gates.needsDrain(node);
 }
 
 /** Starts work on a node that has been drained. If it failed meanwhile, the work stays due. */
-function takeDrained(own: Maintenance): void {
-  const upkeep = own.state.indexOf(DRAINING);
-  if (own.nodes.role[upkeep % own.cluster.nodes] === IDLE) take(own, upkeep);
-  else own.state[upkeep] = DUE;
+function takeDownDrained(self: MaintenanceMechanismContext): void {
+  const task = self.state.indexOf(DRAINING);
+  if (self.nodes.role[task % self.cluster.nodes] === IDLE) takeDown(self, task);
+  else self.state[task] = DUE;
 }
 
 /**
  * Returns the due tasks that may start now. The service must be up, and fewer nodes may be missing than the plan
  * allows.
  */
-function mayBegin(own: Maintenance): number[] {
-  const { cluster, nodes, work, state, plans } = own;
-  if (!state.includes(DUE) || work.halted[0] !== 0 || isOut(cluster, nodes, work)) return [];
-  const isThere = (role: number) => role === ACTIVE || role === IDLE || role === LATENT;
+function listStartableTasks(self: MaintenanceMechanismContext): number[] {
+  const { cluster, nodes, work, state, plans } = self;
+  if (!state.includes(DUE) || work.halted[0] !== 0 || isServiceDown(cluster, nodes, work)) return [];
+  const isPresent = (role: number) => role === ACTIVE || role === IDLE || role === LATENT;
   const { count } = nodes;
   const away = cluster.nodes - count[ACTIVE]! - count[IDLE]! - count[LATENT]!;
   if (plans.every(({ atOnce }) => away >= atOnce)) return [];
-  return [...state.keys()].filter((upkeep) => {
-    const node: NodeId = upkeep % cluster.nodes;
-    if (state[upkeep] !== DUE || !isThere(nodes.role[node]!)) return false;
-    return away === 0 || (away < plans[planOf(own, upkeep)]!.atOnce && isSpared(own, node));
+  return [...state.keys()].filter((task) => {
+    const node: NodeId = task % cluster.nodes;
+    if (state[task] !== DUE || !isPresent(nodes.role[node]!)) return false;
+    return away === 0 || (away < plans[getPlan(self, task)]!.atOnce && isDispensable(self, node));
   });
 }
 
 /** Returns whether the service stays up without a node, or soon comes back up on others. */
-function isSpared(own: Maintenance, node: NodeId): boolean {
-  const { cluster, nodes, work } = own;
-  const { room, slots } = cluster.plant;
+function isDispensable(self: MaintenanceMechanismContext, node: NodeId): boolean {
+  const { cluster, nodes, work } = self;
+  const { room, slots } = cluster.config;
   const idle = nodes.count[IDLE]!;
   if (room !== undefined) return (idle - 1) * room >= slots;
-  if (nodes.slotOf[node]! < 0 || (idle > 0 && !staysInPlace(own, node))) return true;
-  return suffices(cluster, work, nodes.slotsIn[ACTIVE]! - 1);
+  if (nodes.slotOf[node]! < 0 || (idle > 0 && !staysInPlace(self, node))) return true;
+  return servedSlotsMeetDemand(cluster, work, nodes.slotsByRole[ACTIVE]! - 1);
 }
 
 /** Returns whether some node is down or draining for work that waited for off-peak hours. */
-const isQuietWork = ({ state, plans, cluster: { nodes } }: Maintenance): boolean =>
+const isOffPeakWork = ({ state, plans, cluster: { nodes } }: MaintenanceMechanismContext): boolean =>
   plans.some(({ inQuietHours }, plan) => {
     if (!inQuietHours) return false;
-    for (let upkeep = plan * nodes; upkeep < (plan + 1) * nodes; upkeep++) if (state[upkeep]! > DUE) return true;
+    for (let task = plan * nodes; task < (plan + 1) * nodes; task++) if (state[task]! > DUE) return true;
     return false;
   });
 
 /** Starts work on one due node, preferring a standby to a serving node. Ties are broken at random. */
-function beginNext(own: Maintenance): void {
-  const { nodes, cluster, gates, turn } = own;
-  const due = mayBegin(own);
-  const isIdle = (node: NodeId) => nodes.slotOf[node]! < 0 && gates.load(node) === 0;
-  const idle = due.filter((upkeep) => isIdle(upkeep % cluster.nodes));
-  const next = oneOf(turn, 0, idle.length > 0 ? idle : due);
-  if (next !== undefined) begin(own, next);
+function beginNext(self: MaintenanceMechanismContext): void {
+  const { nodes, cluster, gates, chooseNext } = self;
+  const due = listStartableTasks(self);
+  const isIdle = (node: NodeId) => nodes.slotOf[node]! < 0 && gates.hostedLoad(node) === 0;
+  const idle = due.filter((task) => isIdle(task % cluster.nodes));
+  const next = chooseUniformly(chooseNext, 0, idle.length > 0 ? idle : due);
+  if (next !== undefined) begin(self, next);
 }
 
-function begin(own: Maintenance, upkeep: number): void {
-  const { cluster, nodes, gates, state } = own;
-  const node: NodeId = upkeep % cluster.nodes;
-  if (nodes.role[node] === LATENT) return findBroken(own, node);
-  if (gates.isToBeDrained(node)) state[upkeep] = DRAINING;
-  else take(own, upkeep);
+function begin(self: MaintenanceMechanismContext, task: number): void {
+  const { cluster, nodes, gates, state } = self;
+  const node: NodeId = task % cluster.nodes;
+  if (nodes.role[node] === LATENT) return revealLatentFailure(self, node);
+  if (gates.needsDrain(node)) state[task] = DRAINING;
+  else takeDown(self, task);
 }
 
 /** Takes a node down for maintenance. */
-function take(own: Maintenance, upkeep: number): void {
-  const { cluster, nodes, signals, state, plans, first } = own;
-  const node: NodeId = upkeep % cluster.nodes;
-  const plan = planOf(own, upkeep);
-  state[upkeep] = UNDER_WAY;
+function takeDown(self: MaintenanceMechanismContext, task: number): void {
+  const { cluster, nodes, signals, state, plans, firstFault } = self;
+  const node: NodeId = task % cluster.nodes;
+  const plan = getPlan(self, task);
+  state[task] = UNDER_WAY;
   const { window } = plans[plan]!;
-  if (window) own.windowCloses.start(upkeep, window);
-  own.mark(Mark.PLANNED, 0);
-  signals.nodeStops(node, cluster.originOf[first + plan]!);
-  nodes.fault[node] = first + plan;
-  if (staysInPlace(own, node)) become(nodes, node, RESTARTING);
+  if (window) self.windowCloses.start(task, window);
+  self.mark(ObserverEventKind.PLANNED, 0);
+  signals.nodeStopped(node, cluster.faultOrigin[firstFault + plan]!);
+  nodes.fault[node] = firstFault + plan;
+  if (staysInPlace(self, node)) setNodeRole(nodes, node, RESTARTING);
   else {
-    signals.nodeGone(node, cluster.faults[first + plan]!.takeover);
-    signals.nodeOff(node);
+    signals.nodeDeclaredDown(node, cluster.faults[firstFault + plan]!.takeover);
+    signals.nodeConfirmedOff(node);
   }
-  signals.toRepair(node);
+  signals.repairRequested(node);
 }
 
 /** Detects a spare's latent failure when maintenance starts on it. */
-function findBroken({ signals }: Maintenance, node: NodeId): void {
-  signals.detectionOff(node);
-  signals.nodeFound(node);
+function revealLatentFailure({ signals }: MaintenanceMechanismContext, node: NodeId): void {
+  signals.detectionCanceled(node);
+  signals.detectNow(node);
 }
 
 /**
  * Returns whether a node keeps its slot during maintenance because no other node can take it. Maintenance never causes
  * a site failover.
  */
-const staysInPlace = ({ cluster, nodes }: Maintenance, node: NodeId): boolean =>
-  nodes.slotOf[node]! >= 0 && (!cluster.hasSpares || cluster.plant.recovery !== undefined);
+const staysInPlace = ({ cluster, nodes }: MaintenanceMechanismContext, node: NodeId): boolean =>
+  nodes.slotOf[node]! >= 0 && (!cluster.hasSpares || cluster.config.recovery !== undefined);
 
 /** Handles the end of maintenance on a node, or the renewal of its components after a failure. */
-function repaired(own: Maintenance, node: NodeId, fault: FaultId): void {
-  const plan = fault - own.first;
-  if (plan < 0 || plan >= own.plans.length) return renewed(own, node, fault);
-  nothingDue(own, plan * own.cluster.nodes + node);
-  const { mends } = own.plans[plan]!;
-  if (mends !== undefined) return own.signals.partsRenewed(node, mends);
-  for (const [mode, isNew] of own.renews[plan]!.entries()) {
+function onRepaired(self: MaintenanceMechanismContext, node: NodeId, fault: NodeFaultId): void {
+  const plan = fault - self.firstFault;
+  if (plan < 0 || plan >= self.plans.length) return onModeRenewed(self, node, fault);
+  resetTask(self, plan * self.cluster.nodes + node);
+  const { mends } = self.plans[plan]!;
+  if (mends !== undefined) return self.signals.componentsRenewed(node, mends);
+  for (const [mode, isNew] of self.renews[plan]!.entries()) {
     if (!isNew) continue;
-    own.signals.modeRenewed(node, mode);
-    renewed(own, node, mode);
+    self.signals.modeRenewed(node, mode);
+    onModeRenewed(self, node, mode);
   }
 }
 
 /** Restarts the replacement timers of components that have just been replaced. */
-function renewed(own: Maintenance, node: NodeId, mode: FaultId): void {
-  for (const plan of own.plans.keys()) if (own.renews[plan]![mode]) nothingDue(own, plan * own.cluster.nodes + node);
+function onModeRenewed(self: MaintenanceMechanismContext, node: NodeId, mode: NodeFaultId): void {
+  for (const plan of self.plans.keys()) if (self.renews[plan]![mode]) resetTask(self, plan * self.cluster.nodes + node);
 }
 
 /** Clears all due work on a new machine. */
-function replaced(own: Maintenance, node: NodeId): void {
-  for (const plan of own.plans.keys()) nothingDue(own, plan * own.cluster.nodes + node);
+function onNodeReplaced(self: MaintenanceMechanismContext, node: NodeId): void {
+  for (const plan of self.plans.keys()) resetTask(self, plan * self.cluster.nodes + node);
 }

@@ -1,22 +1,25 @@
-import type { Law } from "../../kernel/distributions/law.js";
-import type { MaintenanceSpec, NodeWork } from "./maintenanceSpec.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { MaintenanceSpec, NodeMaintenancePlan } from "./maintenanceSpec.js";
 
 /** The fields of a node class that this module reads. */
-interface Parted {
-  readonly modes: readonly { readonly name: string; readonly parts: { readonly nodeDown?: Law | undefined } }[];
+interface ClassWithComponents {
+  readonly modes: readonly {
+    readonly name: string;
+    readonly parts: { readonly nodeDown?: Distribution | undefined };
+  }[];
 }
 
 /** The fields of a cluster specification that determine whether nodes go down for maintenance. */
-export interface Planned {
+export interface MaintenanceSpecFields {
   readonly maintenance?: readonly MaintenanceSpec[] | undefined;
-  readonly classes: readonly Parted[];
+  readonly classes: readonly ClassWithComponents[];
 }
 
 /**
  * Returns one maintenance plan for each failure mode whose redundant components can only be replaced while the node is
  * down.
  */
-export const partReplacements = (classes: readonly Parted[]): NodeWork[] =>
+export const planComponentReplacements = (classes: readonly ClassWithComponents[]): NodeMaintenancePlan[] =>
   classes
     .flatMap(({ modes }) => modes)
     .flatMap(({ name, parts }, mends) =>
@@ -26,5 +29,5 @@ export const partReplacements = (classes: readonly Parted[]): NodeWork[] =>
     );
 
 /** Returns whether a node is ever taken down for maintenance while others may keep running. */
-export const hasNodeWork = ({ maintenance = [], classes }: Planned): boolean =>
-  maintenance.some(({ rolling }) => rolling) || partReplacements(classes).length > 0;
+export const hasRollingMaintenance = ({ maintenance = [], classes }: MaintenanceSpecFields): boolean =>
+  maintenance.some(({ rolling }) => rolling) || planComponentReplacements(classes).length > 0;

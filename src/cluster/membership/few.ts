@@ -3,22 +3,22 @@
  * part of the world. The world holds their count, and if some are missing from the cache, as after a restore, it falls
  * back to a full scan.
  */
-export class Few {
+export class SparseSetCache {
   private readonly members: number[] = [];
   private readonly isListed: Uint8Array;
 
   /** @param rank the sort key of each member. Default: its index. */
   constructor(
     size: number,
-    private readonly isSo: (member: number) => boolean,
+    private readonly matches: (member: number) => boolean,
     private readonly rank?: Int32Array,
   ) {
     this.isListed = new Uint8Array(size);
   }
 
   /** Adds a member that may have started to match. */
-  note(member: number): void {
-    if (this.isListed[member] === 1 || !this.isSo(member)) return;
+  track(member: number): void {
+    if (this.isListed[member] === 1 || !this.matches(member)) return;
     this.isListed[member] = 1;
     const { members, rank } = this;
     let at = members.length;
@@ -27,21 +27,21 @@ export class Few {
   }
 
   /** Returns all `count` matching members in order. The list is valid until the next call. */
-  all(count: number): readonly number[] {
-    if (count === 0) return NOBODY;
+  list(count: number): readonly number[] {
+    if (count === 0) return EMPTY;
     const { members, isListed, rank } = this;
     let kept = 0;
     for (let i = 0; i < members.length; i++) {
       const member = members[i]!;
-      if (this.isSo(member)) members[kept++] = member;
+      if (this.matches(member)) members[kept++] = member;
       else isListed[member] = 0;
     }
     while (members.length > kept) members.pop();
-    for (let member = 0; members.length < count && member < isListed.length; member++) this.note(member);
+    for (let member = 0; members.length < count && member < isListed.length; member++) this.track(member);
     for (let i = 1; rank && i < members.length; i++)
       if (rank[members[i - 1]!]! > rank[members[i]!]!) return members.sort((a, b) => rank[a]! - rank[b]!);
     return members;
   }
 }
 
-const NOBODY: readonly number[] = [];
+const EMPTY: readonly number[] = [];

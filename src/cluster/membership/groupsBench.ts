@@ -1,34 +1,34 @@
-import type { Activity } from "../../kernel/assembly/part.js";
-import type { ClusterBench } from "../clusterPart.js";
+import type { ActivityHandle } from "../../kernel/assembly/part.js";
+import type { ClusterMechanismContext } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
-import type { Isolation } from "./isolation/isolationState.js";
-import type { Membership } from "./membership.js";
+import type { PlatformPartitionContext } from "./isolation/isolationState.js";
+import type { CompiledMembership } from "./membership.js";
 import { MembershipWorld } from "./membershipWorld.js";
-import type { Rosters } from "./rosters.js";
+import type { NodesNeedingAttentionCache } from "./rosters.js";
 
 /** Binding context for the mechanisms of a partitionable cluster. It adds the actual and the perceived connectivity. */
-export interface GroupsBench extends ClusterBench {
-  readonly membership: Membership;
+export interface MembershipMechanismContext extends ClusterMechanismContext {
+  readonly membership: CompiledMembership;
   readonly state: MembershipWorld;
 }
 
 /** Binding context of the group mechanism, in which each group of connected nodes decides for itself. */
-export interface Groups extends GroupsBench {
-  readonly regroup: Activity;
-  readonly stop: Activity;
-  readonly rosters: Rosters;
+export interface PartitionGroupContext extends MembershipMechanismContext {
+  readonly regroup: ActivityHandle;
+  readonly stop: ActivityHandle;
+  readonly index: NodesNeedingAttentionCache;
   /** Null unless a platform handles the network faults. */
-  readonly isolation: Isolation | null;
+  readonly isolation: PlatformPartitionContext | null;
 }
 
 /** Extends a cluster context with the membership and its state. Each mechanism writes only the state that it owns. */
-export function withGroups(bench: ClusterBench): GroupsBench {
-  const membership = bench.cluster.membership!;
-  return { membership, state: new MembershipWorld(membership, bench.layout, bench.cells), ...bench };
+export function createMembershipContext(context: ClusterMechanismContext): MembershipMechanismContext {
+  const membership = context.cluster.membership!;
+  return { membership, state: new MembershipWorld(membership, context.layout, context.cells), ...context };
 }
 
 /** Returns whether quorum is enforced. If not, a slot can only be waiting for a node. */
-export function needsQuorum({ membership }: GroupsBench): boolean {
+export function isQuorumEnforced({ membership }: MembershipMechanismContext): boolean {
   const { policy, whenLost } = membership.plan.quorum;
   return policy !== "none" && whenLost !== "ignore";
 }
@@ -37,7 +37,7 @@ export function needsQuorum({ membership }: GroupsBench): boolean {
  * Returns whether a node may serve. This follows actual quorum if writes need a majority, and otherwise its group's
  * perceived quorum.
  */
-export function mayServe(own: Groups, node: NodeId): boolean {
-  const { able, may } = own.state;
-  return (own.membership.plan.quorum.commits ? able[node] : may[node]) === 1;
+export function mayNodeServe(context: PartitionGroupContext, node: NodeId): boolean {
+  const { able, may } = context.state;
+  return (context.membership.plan.quorum.commits ? able[node] : may[node]) === 1;
 }

@@ -1,28 +1,42 @@
-import type { ClusterPart } from "../clusterPart.js";
-import type { NodeId, OriginId } from "../ids.js";
-import { become } from "../node/nodes.js";
-import { Mark, Role } from "../vocabulary.js";
-import { serve } from "../work/work.js";
-import { contactChanged, isWhole, learnNetwork, regroupNow } from "./groups.js";
-import { type Groups, withGroups } from "./groupsBench.js";
-import { advanceCut, bindIsolation, handleNetworkChange } from "./isolation/cuts.js";
-import { finishResuming } from "./isolation/interruptions.js";
-import { ISOLATION } from "./isolation/isolationState.js";
+import type { ClusterMechanism } from "../clusterPart.js";
+import type { DowntimeOriginId, NodeId } from "../ids.js";
+import { setNodeRole } from "../node/nodes.js";
+import { NodeRole, ObserverEventKind } from "../vocabulary.js";
+import { serveSlot } from "../work/work.js";
+import {
+  hasUnnoticedConnectivityChange,
+  isFullyConnected,
+  revealNetworkStateToNodes,
+  syncPerceivedGroupsToActual,
+} from "./groups.js";
+import { createMembershipContext, type PartitionGroupContext } from "./groupsBench.js";
+import {
+  advancePartitionStage,
+  bindPlatformPartitionHandling,
+  updatePartitionOnNetworkChange,
+} from "./isolation/cuts.js";
+import { resumeNodeWithoutFailover } from "./isolation/interruptions.js";
+import { PARTITION_STATE_DECLARATIONS } from "./isolation/isolationState.js";
 import { stopStaleWriter } from "./isolation/staleWriters.js";
-import { judge } from "./judge.js";
-import { Rosters } from "./rosters.js";
-import { attributeInGroups } from "./serving/phases.js";
-import { claimServed, giveUp, stopServing, vacate } from "./serving/writers.js";
+import { decideFailoverPerPartition } from "./judge.js";
+import { NodesNeedingAttentionCache } from "./rosters.js";
+import { attributeQuorumClusterDowntime } from "./serving/phases.js";
+import {
+  abandonSlot,
+  completeSlotFailover,
+  freeSlotOfPoweredOffNode,
+  stopServingOnQuorumLoss,
+} from "./serving/writers.js";
 
 /**
  * Mechanism for a partitionable cluster: after every activity, each group of connected nodes reevaluates its quorum and
  * slots.
  */
-export const groups: ClusterPart = {
+export const partitionAwareFailoverMechanism: ClusterMechanism = {
   name: "groups",
   build({ membership }) {
     if (!membership) return undefined;
-    const added = membership.plan.handling && ISOLATION;
+    const added = membership.plan.handling && PARTITION_STATE_DECLARATIONS;
     return {
       fields: {
         node: {
@@ -52,57 +66,62 @@ export const groups: ClusterPart = {
         ...added?.activities,
       },
       choices: { ...added?.choices },
-      levels: ["twoWriters", "partitioned"],
-      bind(bench) {
-        const inGroups = withGroups(bench);
-        const own: Groups = {
-          regroup: bench.activity("regroup"),
-          stop: bench.activity("stop"),
-          rosters: new Rosters(bench, inGroups.state),
-          isolation: bindIsolation(inGroups),
-          ...inGroups,
+      rewards: ["twoWriters", "partitioned"],
+      bind(base) {
+        const membershipContext = createMembershipContext(base);
+        const context: PartitionGroupContext = {
+          regroup: base.activity("regroup"),
+          stop: base.activity("stop"),
+          index: new NodesNeedingAttentionCache(base, membershipContext.state),
+          isolation: bindPlatformPartitionHandling(membershipContext),
+          ...membershipContext,
         };
-        const { isolation } = own;
-        const { next, stopping, split, parts } = own.state;
+        const { isolation } = context;
+        const { next, stopping, split, parts } = context.state;
         next.fill(-1);
         return {
-          ends: {
+          onComplete: {
             regroup() {
-              regroupNow(membership, own.state);
-              bench.mark(Mark.REGROUPED, 0);
+              syncPerceivedGroupsToActual(membership, context.state);
+              base.mark(ObserverEventKind.REGROUPED, 0);
             },
             stop(node) {
-              if (isolation?.stale[node] === 1) stopStaleWriter(own, isolation, node);
-              else stopServing(own, node, stopping[node]! - 1);
+              if (isolation?.stale[node] === 1) stopStaleWriter(context, isolation, node);
+              else stopServingOnQuorumLoss(context, node, stopping[node]! - 1);
             },
             ...(isolation && {
-              cutAdvances: () => advanceCut(own, isolation),
-              resumes: (node) => finishResuming(own, isolation, node),
+              cutAdvances: () => advancePartitionStage(context, isolation),
+              resumes: (node) => resumeNodeWithoutFailover(context, isolation, node),
             }),
           },
-          blames: { regroup: () => causeUnseen(own), ...(isolation && { cutAdvances: () => causeUnseen(own) }) },
-          hears: {
+          origins: {
+            regroup: () => findUndetectedCause(context),
+            ...(isolation && { cutAdvances: () => findUndetectedCause(context) }),
+          },
+          onSignal: {
             begin() {
-              regroupNow(membership, own.state);
-              judge(own, -1);
+              syncPerceivedGroupsToActual(membership, context.state);
+              decideFailoverPerPartition(context, -1);
             },
-            nodeStops: (node, origin) => giveUp(own, node, origin),
-            workLeft: (node, origin) => giveUp(own, node, origin),
-            nodeGone: (node) => become(bench.nodes, node, Role.BROKEN),
-            takeoverWorks: (node) => worked(own, node),
-            nodeBack: (node, asBefore) => nodeBack(own, node, asBefore),
-            nodeOff: (node) => vacate(own, node),
-            contactTurned: (timelines) =>
-              isolation ? handleNetworkChange(own, isolation, timelines) : contactTurned(own),
-            settled: (origin) => judge(own, origin),
+            nodeStopped: (node, origin) => abandonSlot(context, node, origin),
+            workAbandoned: (node, origin) => abandonSlot(context, node, origin),
+            nodeDeclaredDown: (node) => setNodeRole(base.nodes, node, NodeRole.BROKEN),
+            takeoverSucceeded: (node) => onTakeoverSucceeded(context, node),
+            nodeRecovered: (node, asBefore) => onNodeRecovered(context, node, asBefore),
+            nodeConfirmedOff: (node) => freeSlotOfPoweredOffNode(context, node),
+            connectivityChanged: (timelines) =>
+              isolation
+                ? updatePartitionOnNetworkChange(context, isolation, timelines)
+                : onConnectivityChanged(context),
+            settled: (origin) => decideFailoverPerPartition(context, origin),
           },
-          answers: {
-            keepsIncident: (node) => bench.nodes.slotOf[node]! >= 0,
-            attribute: (seconds, sums, from) => attributeInGroups(own, seconds, sums, from),
+          onGate: {
+            keepsIncidentClass: (node) => base.nodes.slotOf[node]! >= 0,
+            attribute: (seconds, sums, from) => attributeQuorumClusterDowntime(context, seconds, sums, from),
           },
-          measure(levels, from) {
-            levels[from] = split[0]!;
-            levels[from + 1] = parts[0]! > 1 ? 1 : 0;
+          measure(rewards, from) {
+            rewards[from] = split[0]!;
+            rewards[from + 1] = parts[0]! > 1 ? 1 : 0;
           },
         };
       },
@@ -110,42 +129,43 @@ export const groups: ClusterPart = {
   },
 };
 
-function worked(own: Groups, node: NodeId): void {
-  if (own.nodes.role[node] === Role.CLAIMING) claimServed(own, node);
-  else serve(own, node);
+function onTakeoverSucceeded(context: PartitionGroupContext, node: NodeId): void {
+  if (context.nodes.role[node] === NodeRole.CLAIMING) completeSlotFailover(context, node);
+  else serveSlot(context, node);
 }
 
 /**
  * Handles a repaired node. If it still holds a slot, it waits for its group to let it serve. Otherwise it becomes a
  * standby.
  */
-function nodeBack({ nodes, work }: Groups, node: NodeId, asBefore: boolean): void {
+function onNodeRecovered({ nodes, work }: PartitionGroupContext, node: NodeId, asBefore: boolean): void {
   const holdsSlot = nodes.slotOf[node]! >= 0;
   if (holdsSlot) work.unfinished[node] = asBefore ? 0 : 1;
-  become(nodes, node, holdsSlot ? Role.STOPPED : Role.IDLE);
+  setNodeRole(nodes, node, holdsSlot ? NodeRole.STOPPED : NodeRole.IDLE);
 }
 
 /**
  * Returns the origin of the network change that the nodes are about to detect, checking links and switches first, then
  * ports, then partitions.
  */
-function causeUnseen({ membership, state }: Groups): OriginId {
+function findUndetectedCause({ membership, state }: PartitionGroupContext): DowntimeOriginId {
   const { wireOrigin, portOrigin, partitionOrigin } = membership;
   const changed = (now: Int32Array, seen: Int32Array) => now.findIndex((value, i) => value !== seen[i]);
-  const wire = changed(state.wireDown, state.wireSeen);
+  const wire = changed(state.wireDown, state.wireKnownDown);
   if (wire >= 0) return wireOrigin[wire]!;
-  if (changed(state.portDown, state.portSeen) >= 0) return portOrigin;
-  return changed(state.partitionOn, state.partitionSeen) >= 0 ? partitionOrigin : -1;
+  if (changed(state.portDown, state.portKnownDown) >= 0) return portOrigin;
+  return changed(state.partitionOn, state.partitionKnown) >= 0 ? partitionOrigin : -1;
 }
 
 /** Handles a possible change of connectivity. The nodes detect it after a delay, which restarts with each change. */
-function contactTurned(own: Groups): void {
-  const { membership, state } = own;
-  const wasWhole = state.whole[0] === 1;
-  if (!wasWhole) state.united[0] = 0;
-  own.regroup.cancel(0);
-  if (wasWhole && isWhole(membership, state)) return learnNetwork(state);
-  if (!wasWhole && !contactChanged(membership, state)) return regroupNow(membership, state);
+function onConnectivityChanged(context: PartitionGroupContext): void {
+  const { membership, state } = context;
+  const wasConnected = state.whole[0] === 1;
+  if (!wasConnected) state.united[0] = 0;
+  context.regroup.cancel(0);
+  if (wasConnected && isFullyConnected(membership, state)) return revealNetworkStateToNodes(state);
+  if (!wasConnected && !hasUnnoticedConnectivityChange(membership, state))
+    return syncPerceivedGroupsToActual(membership, state);
   state.whole[0] = 0;
-  own.regroup.start(0, membership.plan.network.detection);
+  context.regroup.start(0, membership.plan.network.detection);
 }

@@ -1,18 +1,18 @@
-import type { NodeId, OriginId } from "../ids.js";
-import { takeTurned } from "../node/turned.js";
-import { Mark, Role } from "../vocabulary.js";
-import { serve } from "../work/work.js";
-import { areApart, findGroups, findSeenGroups } from "./groups.js";
-import { type Groups, mayServe } from "./groupsBench.js";
-import { settleCut } from "./isolation/cuts.js";
-import { followPlatform } from "./isolation/interruptions.js";
-import { hasStaleWriter, markSecondWriters, updateStaleWriters } from "./isolation/staleWriters.js";
-import { takeOver } from "./serving/takingOver.js";
-import { reconcile, stopServing } from "./serving/writers.js";
-import { standingCause } from "./standingCause.js";
-import { findCutOff, followNode, isUnited } from "./united.js";
+import type { DowntimeOriginId, NodeId } from "../ids.js";
+import { drainNodeRoleChanges } from "../node/turned.js";
+import { NodeRole, ObserverEventKind } from "../vocabulary.js";
+import { serveSlot } from "../work/work.js";
+import { areSameRoleNodesPartitioned, updateActualNodeGroups, updatePerceivedNodeGroups } from "./groups.js";
+import { mayNodeServe, type PartitionGroupContext } from "./groupsBench.js";
+import { cleanUpAfterPartitionDecision } from "./isolation/cuts.js";
+import { pauseOrResumeIsolatedNode } from "./isolation/interruptions.js";
+import { hasStaleWriter, markSplitBrainWriters, updateStaleWriters } from "./isolation/staleWriters.js";
+import { failOverUnservedSlots } from "./serving/takingOver.js";
+import { resolveSlotConflict, stopServingOnQuorumLoss } from "./serving/writers.js";
+import { findOngoingDowntimeCause } from "./standingCause.js";
+import { excludeCutOffNodes, isMembershipConverged, regroupOnNodeJoinOrLeave } from "./united.js";
 
-const { IDLE, ACTIVE, STOPPED, RIVAL, LOST } = Role;
+const { IDLE, ACTIVE, STOPPED, RIVAL_WRITER, LOST } = NodeRole;
 
 /**
  * Runs the decision tree of a partitionable cluster, after every activity. Each group decides alone, from what its
@@ -21,110 +21,120 @@ const { IDLE, ACTIVE, STOPPED, RIVAL, LOST } = Role;
  * While the cluster stays converged (see `isMembershipConverged`), only the nodes that changed are reevaluated.
  * @param origin the fault that just occurred, to which any loss is attributed, or −1 for none.
  */
-export function judge(own: Groups, origin: OriginId): void {
-  const { united, cutOff } = own.state;
-  const { turned, everyone, before } = own.membership.room;
-  const count = takeTurned(own.nodes.turned, turned);
+export function decideFailoverPerPartition(context: PartitionGroupContext, origin: DowntimeOriginId): void {
+  const { united, cutOff } = context.state;
+  const { changed, allNodes, hadQuorum } = context.membership.scratch;
+  const count = drainNodeRoleChanges(context.nodes.turned, changed);
   let isAnyCutOff = false;
   for (let i = 0; i < count; i++) {
-    own.signals.nodeTurned(turned[i]!);
-    own.rosters.note(turned[i]!);
-    isAnyCutOff ||= own.state.isCutOff(turned[i]!);
+    context.signals.nodeStateChanged(changed[i]!);
+    context.index.track(changed[i]!);
+    isAnyCutOff ||= context.state.isCutOff(changed[i]!);
   }
-  if (united[0] === 1 && isUnited(own)) {
+  if (united[0] === 1 && isMembershipConverged(context)) {
     for (let i = 0; i < count; i++) {
-      before[turned[i]!] = own.state.may[turned[i]!]!;
-      followNode(own, turned[i]!);
+      hadQuorum[changed[i]!] = context.state.may[changed[i]!]!;
+      regroupOnNodeJoinOrLeave(context, changed[i]!);
     }
-    judgeNodes(own, turned, count, origin < 0 && isAnyCutOff ? standingCause(own) : origin);
-    takeOver(own, origin);
-    if (cutOff[0]! > 0) noteWriters(own);
+    evaluateNodes(context, changed, count, origin < 0 && isAnyCutOff ? findOngoingDowntimeCause(context) : origin);
+    failOverUnservedSlots(context, origin);
+    if (cutOff[0]! > 0) updateSplitBrain(context);
     return;
   }
-  const why = origin >= 0 ? origin : standingCause(own);
+  const cause = origin >= 0 ? origin : findOngoingDowntimeCause(context);
   united[0] = 0;
   cutOff[0] = 0;
-  before.set(own.state.may);
-  findGroups(own);
-  findSeenGroups(own);
-  judgeNodes(own, everyone, everyone.length, why);
-  for (let node = 0; node < own.cluster.nodes; node++) {
-    if (own.state.next[node]! >= 0 && own.nodes.slotOf[node]! >= 0) reconcile(own, node, why);
+  hadQuorum.set(context.state.may);
+  updateActualNodeGroups(context);
+  updatePerceivedNodeGroups(context);
+  evaluateNodes(context, allNodes, allNodes.length, cause);
+  for (let node = 0; node < context.cluster.nodes; node++) {
+    if (context.state.next[node]! >= 0 && context.nodes.slotOf[node]! >= 0) resolveSlotConflict(context, node, cause);
   }
-  const { isolation } = own;
-  if (isolation) updateStaleWriters(own, isolation, why);
-  takeOver(own, why);
-  if (isolation) markSecondWriters(own, isolation);
-  noteWriters(own);
-  if (isolation) settleCut(isolation);
-  else findCutOff(own);
-  united[0] = isUnited(own) ? 1 : 0;
+  const { isolation } = context;
+  if (isolation) updateStaleWriters(context, isolation, cause);
+  failOverUnservedSlots(context, cause);
+  if (isolation) markSplitBrainWriters(context, isolation);
+  updateSplitBrain(context);
+  if (isolation) cleanUpAfterPartitionDecision(isolation);
+  else excludeCutOffNodes(context);
+  united[0] = isMembershipConverged(context) ? 1 : 0;
 }
 
 /** Marks quorum changes of the first `count` of these nodes for observers, and enforces quorum on them. */
-function judgeNodes(own: Groups, nodes: Int32Array, count: number, why: OriginId): void {
-  const { before } = own.membership.room;
-  const { may } = own.state;
+function evaluateNodes(
+  context: PartitionGroupContext,
+  nodes: Int32Array,
+  count: number,
+  cause: DowntimeOriginId,
+): void {
+  const { hadQuorum } = context.membership.scratch;
+  const { may } = context.state;
   for (let i = 0; i < count; i++) {
     const node = nodes[i]!;
-    if (may[node] === before[node] || own.nodes.role[node]! >= LOST) continue;
-    own.mark(may[node] === 1 ? Mark.QUORUM_HELD : Mark.QUORUM_LOST, node);
+    if (may[node] === hadQuorum[node] || context.nodes.role[node]! >= LOST) continue;
+    context.mark(may[node] === 1 ? ObserverEventKind.QUORUM_GAINED : ObserverEventKind.QUORUM_LOST, node);
     // The node works or is reachable again, and becomes a standby.
-    if (may[node] === 1 && own.nodes.role[node] === IDLE) own.signals.serverBack(node);
+    if (may[node] === 1 && context.nodes.role[node] === IDLE) context.signals.spareReturned(node);
   }
-  for (let i = 0; i < count; i++) obeyQuorum(own, nodes[i]!, why);
+  for (let i = 0; i < count; i++) enforceQuorum(context, nodes[i]!, cause);
 }
 
 /**
  * Stops a node that serves without quorum, at once or after a delay, and resumes a stopped node when its group regains
  * quorum.
  */
-function obeyQuorum(own: Groups, node: NodeId, why: OriginId): void {
-  const { stopping } = own.state;
-  const { quorum } = own.membership.plan;
-  const role = own.nodes.role[node]!;
-  const may = mayServe(own, node);
-  own.signals.judged(node, may, worksForSlot(role), why);
-  if (role >= LOST || (own.isolation && followPlatform(own, own.isolation, node, may, why))) return;
+function enforceQuorum(context: PartitionGroupContext, node: NodeId, cause: DowntimeOriginId): void {
+  const { stopping } = context.state;
+  const { quorum } = context.membership.plan;
+  const role = context.nodes.role[node]!;
+  const may = mayNodeServe(context, node);
+  context.signals.nodeEvaluated(node, may, worksForSlot(role), cause);
+  if (role >= LOST || (context.isolation && pauseOrResumeIsolatedNode(context, context.isolation, node, may, cause)))
+    return;
   if (role === STOPPED) {
-    if (may) resume(own, node);
-    else own.work.unfinished[node] = 1;
+    if (may) resume(context, node);
+    else context.work.unfinished[node] = 1;
   } else if (may && stopping[node]! > 0) {
     stopping[node] = 0;
-    own.stop.cancel(node);
+    context.stop.cancel(node);
   } else if (!may && quorum.whenLost === "stop" && worksForSlot(role) && stopping[node] === 0) {
-    if (quorum.commits) return stopServing(own, node, why);
-    stopping[node] = 1 + why;
-    own.stop.start(node, quorum.stop);
+    if (quorum.commits) return stopServingOnQuorumLoss(context, node, cause);
+    stopping[node] = 1 + cause;
+    context.stop.start(node, quorum.stop);
   }
 }
 
-const worksForSlot = (role: number): boolean => role >= ACTIVE && role <= RIVAL && role !== STOPPED;
+const worksForSlot = (role: number): boolean => role >= ACTIVE && role <= RIVAL_WRITER && role !== STOPPED;
 
-function resume(own: Groups, node: NodeId): void {
-  const waits = own.work.unfinished[node] === 1;
-  own.work.unfinished[node] = 0;
-  if (waits) own.signals.takeBack(node);
-  else serve(own, node);
+function resume(context: PartitionGroupContext, node: NodeId): void {
+  const needsRestart = context.work.unfinished[node] === 1;
+  context.work.unfinished[node] = 0;
+  if (needsRestart) context.signals.resumeStarted(node);
+  else serveSlot(context, node);
 }
 
 /** Records whether any slot has two writers. Only the observer can know this, not the nodes. */
-function noteWriters(own: Groups): void {
-  const { split } = own.state;
-  const now = hasTwoWriters(own) ? 1 : 0;
-  if (now > split[0]!) own.mark(Mark.SPLIT, own.nodes.role.indexOf(own.cluster.hasSpares ? RIVAL : ACTIVE));
+function updateSplitBrain(context: PartitionGroupContext): void {
+  const { split } = context.state;
+  const now = hasTwoWriters(context) ? 1 : 0;
+  if (now > split[0]!)
+    context.mark(
+      ObserverEventKind.SPLIT_BRAIN,
+      context.nodes.role.indexOf(context.cluster.hasSpares ? RIVAL_WRITER : ACTIVE),
+    );
   split[0] = now;
 }
 
 /** Returns whether a slot is served twice or, where every node writes, two writers cannot reach each other. */
-function hasTwoWriters(own: Groups): boolean {
-  if (own.cluster.hasSpares) return own.nodes.count[RIVAL]! > 0;
-  const { isolation } = own;
+function hasTwoWriters(context: PartitionGroupContext): boolean {
+  if (context.cluster.hasSpares) return context.nodes.count[RIVAL_WRITER]! > 0;
+  const { isolation } = context;
   if (isolation?.handling.oldPrimary === "stops") return false;
-  if (isolation && hasStaleWriter(own, isolation)) return true;
-  const { parts, suspects, united, cutOff } = own.state;
-  if (own.cluster.plant.hosting !== "shared" || (parts[0]! < 2 && suspects[0] === 0)) return false;
-  if (united[0] === 1 && own.nodes.count[ACTIVE]! > cutOff[0]!)
-    return own.rosters.cutOff.all(cutOff[0]!).some((node) => own.nodes.role[node] === ACTIVE);
-  return areApart(own, ACTIVE);
+  if (isolation && hasStaleWriter(context, isolation)) return true;
+  const { parts, suspects, united, cutOff } = context.state;
+  if (context.cluster.config.hosting !== "shared" || (parts[0]! < 2 && suspects[0] === 0)) return false;
+  if (united[0] === 1 && context.nodes.count[ACTIVE]! > cutOff[0]!)
+    return context.index.cutOff.list(cutOff[0]!).some((node) => context.nodes.role[node] === ACTIVE);
+  return areSameRoleNodesPartitioned(context, ACTIVE);
 }

@@ -1,24 +1,24 @@
-import { fieldView, type Layout } from "../../kernel/world.js";
+import { getStateFieldView, type WorldStateLayout } from "../../kernel/world.js";
 import { VotequorumWorld } from "../quorum/corosync/votequorumWorld.js";
-import { type DynamicVotes, dynamicVotesOf } from "../quorum/dynamic/dynamicWorld.js";
-import { type IsolationState, viewIsolation } from "./isolation/isolationState.js";
-import type { Membership } from "./membership.js";
+import { createDynamicQuorumState, type DynamicQuorumState } from "../quorum/dynamic/dynamicWorld.js";
+import { createPlatformPartitionState, type PlatformPartitionState } from "./isolation/isolationState.js";
+import type { CompiledMembership } from "./membership.js";
 
 /** The connectivity and quorum state of a cluster, as views into the world's cells. */
 export class MembershipWorld {
   /** Per link, switch and port: 1 if it is down, and 1 if the nodes know that it is down. */
   readonly wireDown: Int32Array;
-  readonly wireSeen: Int32Array;
+  readonly wireKnownDown: Int32Array;
   readonly portDown: Int32Array;
-  readonly portSeen: Int32Array;
+  readonly portKnownDown: Int32Array;
   /**
    * Per partition: 1 if it is active, and 1 if the nodes know of it. Per node and partition: the node's actual side and
    * its known side.
    */
   readonly partitionOn: Int32Array;
-  readonly partitionSeen: Int32Array;
+  readonly partitionKnown: Int32Array;
   readonly sides: Int32Array;
-  readonly sidesSeen: Int32Array;
+  readonly knownSides: Int32Array;
   /** Per node, if heartbeats can be lost: 0 = down, 1 = monitored, 2 = suspected dead. */
   readonly watch: Int32Array;
   /** One cell: the number of suspected nodes. */
@@ -55,21 +55,21 @@ export class MembershipWorld {
   /** State of the Corosync daemons, or null under another quorum policy. */
   readonly votequorum: VotequorumWorld | null;
   /** The votes of a Windows failover cluster, or null without dynamic quorum. */
-  readonly dynamic: DynamicVotes | null;
+  readonly dynamic: DynamicQuorumState | null;
 
   /** Which nodes are cut off and how far the platform has reacted, or null without a platform. */
-  readonly isolation: IsolationState | null;
+  readonly isolation: PlatformPartitionState | null;
 
-  constructor({ votequorum, plan, topology }: Membership, layout: Layout, cells: Int32Array) {
-    const view = (group: string, field: string) => fieldView(layout, cells, group, field);
+  constructor({ votequorum, plan, topology }: CompiledMembership, layout: WorldStateLayout, cells: Int32Array) {
+    const view = (group: string, field: string) => getStateFieldView(layout, cells, group, field);
     this.wireDown = view("wire", "down");
-    this.wireSeen = view("wire", "seen");
+    this.wireKnownDown = view("wire", "seen");
     this.portDown = view("port", "down");
-    this.portSeen = view("port", "seen");
+    this.portKnownDown = view("port", "seen");
     this.partitionOn = view("partition", "on");
-    this.partitionSeen = view("partition", "seen");
+    this.partitionKnown = view("partition", "seen");
     this.sides = view("side", "of");
-    this.sidesSeen = view("side", "seen");
+    this.knownSides = view("side", "seen");
     this.watch = view("watch", "state");
     this.suspects = view("suspects", "count");
     this.witnessDown = view("witness", "down");
@@ -86,18 +86,18 @@ export class MembershipWorld {
     this.cutOff = view("writers", "cutOff");
     this.rackCutOff = view("reach", "cutOff");
     this.rackOf = topology.rackOf;
-    this.isolation = plan.handling ? viewIsolation(view) : null;
+    this.isolation = plan.handling ? createPlatformPartitionState(view) : null;
     this.votequorum = votequorum ? new VotequorumWorld(layout, cells) : null;
-    this.dynamic = plan.quorum.policy === "dynamic" ? dynamicVotesOf(layout, cells) : null;
+    this.dynamic = plan.quorum.policy === "dynamic" ? createDynamicQuorumState(layout, cells) : null;
   }
 
   /** Returns whether a node is cut off from a converged cluster. */
   isCutOff(node: number): boolean {
-    return this.cutOff[0]! > 0 && this.islandOf(node) !== 0;
+    return this.cutOff[0]! > 0 && this.getIsland(node) !== 0;
   }
 
   /** Returns a node's island: 0 = the main group, −1 = isolated, otherwise an id shared with the nodes it can reach. */
-  islandOf(node: number): number {
+  getIsland(node: number): number {
     return this.portDown.length > 0 && this.portDown[node] === 1 ? -1 : this.rackCutOff[this.rackOf[node]!]!;
   }
 }

@@ -1,24 +1,24 @@
-import type { OriginId } from "../ids.js";
-import type { GroupsBench } from "./groupsBench.js";
+import type { DowntimeOriginId } from "../ids.js";
+import type { MembershipMechanismContext } from "./groupsBench.js";
 
 /**
  * Returns the ongoing fault to which a loss is attributed when no fault has just occurred. Network faults come before
  * node faults.
  */
-export function standingCause(own: GroupsBench): OriginId {
-  const { wireOrigin, portOrigin, witnessOrigin, partitionOrigin, suspicionOrigin } = own.membership;
-  const { wireDown, portDown, partitionOn, suspects, witnessDown } = own.state;
+export function findOngoingDowntimeCause(context: MembershipMechanismContext): DowntimeOriginId {
+  const { wireOrigin, portOrigin, witnessOrigin, partitionOrigin, suspicionOrigin } = context.membership;
+  const { wireDown, portDown, partitionOn, suspects, witnessDown } = context.state;
   const wire = wireDown.indexOf(1);
   if (wire >= 0) return wireOrigin[wire]!;
   if (portDown.includes(1)) return portOrigin;
   if (partitionOn.includes(1)) return partitionOrigin;
   if (suspects[0]! > 0) return suspicionOrigin;
-  const { fault } = own.nodes;
-  let least = -1;
+  const { fault } = context.nodes;
+  let min = -1;
   for (let node = 0; node < fault.length; node++) {
-    if (fault[node]! >= 0 && (least < 0 || fault[node]! < least)) least = fault[node]!;
+    if (fault[node]! >= 0 && (min < 0 || fault[node]! < min)) min = fault[node]!;
   }
-  if (least >= 0) return own.cluster.originOf[least]!;
+  if (min >= 0) return context.cluster.faultOrigin[min]!;
   if (witnessDown[0] === 1) return witnessOrigin;
   return wireOrigin[0] ?? Math.max(0, portOrigin);
 }

@@ -1,16 +1,16 @@
-import { cuts, type PartitionKind } from "./partitions.js";
-import type { Topology } from "./topology.js";
+import { type PartitionKind, partitionBlocksMessage } from "./partitions.js";
+import type { NetworkTopology } from "./topology.js";
 
 /** A snapshot of the connectivity that determines the groups of nodes. */
-export interface Contact {
+export interface NetworkConnectivitySnapshot {
   /** Per switch: its network segment, or −1 if it is down (see `findConnectedSwitches`). */
   readonly fabric: Int32Array;
   /** Per port: 1 if it is down. Empty if ports never fail. */
   readonly portDown: Int32Array;
   /** Per node: 1 if it is present. */
-  readonly there: Int32Array;
+  readonly present: Int32Array;
   /** The possible partitions. */
-  readonly partitions: Divisions;
+  readonly partitions: PartitionState;
   /** Per node: `NODE_SUSPECTED` if it is suspected dead and so forms its own group. Empty if no node can be. */
   readonly watch: Int32Array;
 }
@@ -19,27 +19,31 @@ export interface Contact {
  * The partitions, which of them are active, and each node's side: that of node n in partition p is sides[n · partitions
  * + p].
  */
-interface Divisions {
+interface PartitionState {
   readonly kinds: readonly PartitionKind[];
   readonly on: Int32Array;
   readonly sides: Int32Array;
 }
 
 /** The monitoring state of a live node that the others consider dead. */
-export const SUSPECTED = 2;
+export const NODE_SUSPECTED = 2;
 
 /**
  * Returns whether a partition or a suspicion blocks messages between two nodes in either direction, although the
  * network connects them.
  */
-function isCut({ partitions, watch }: Contact, a: number, b: number, nodes: number): boolean {
-  if (watch[a] === SUSPECTED || watch[b] === SUSPECTED) return true;
+function isBlocked({ partitions, watch }: NetworkConnectivitySnapshot, a: number, b: number, nodes: number): boolean {
+  if (watch[a] === NODE_SUSPECTED || watch[b] === NODE_SUSPECTED) return true;
   const { kinds, on, sides } = partitions;
   for (let p = 0; p < kinds.length; p++) {
     if (on[p] !== 1) continue;
     const sideOfA = sides[a * kinds.length + p]!;
     const sideOfB = sides[b * kinds.length + p]!;
-    if (cuts(kinds[p]!, sideOfA, sideOfB, nodes) || cuts(kinds[p]!, sideOfB, sideOfA, nodes)) return true;
+    if (
+      partitionBlocksMessage(kinds[p]!, sideOfA, sideOfB, nodes) ||
+      partitionBlocksMessage(kinds[p]!, sideOfB, sideOfA, nodes)
+    )
+      return true;
   }
   return false;
 }
@@ -52,158 +56,189 @@ function isCut({ partitions, watch }: Contact, a: number, b: number, nodes: numb
  * cliques are built greedily: the best-connected class of nodes goes first and adds the classes that all hear each
  * other, best-connected first. The remaining nodes are grouped the same way.
  */
-export function groupNodes(topology: Topology, contact: Contact, group: Int32Array): void {
-  const isCut = contact.partitions.on.includes(1);
-  if (topology.rings === 1 && !isCut) groupOnOneRing(topology, contact, group);
-  else if (!isCut && someRingJoinsAll(topology, contact)) groupAll(contact, group);
-  else groupStations(topology, contact, group);
+export function groupConnectedNodes(
+  topology: NetworkTopology,
+  connectivity: NetworkConnectivitySnapshot,
+  group: Int32Array,
+): void {
+  const isCut = connectivity.partitions.on.includes(1);
+  if (topology.rings === 1 && !isCut) groupOnOneRing(topology, connectivity, group);
+  else if (!isCut && someRingJoinsAll(topology, connectivity)) groupAll(connectivity, group);
+  else groupByClass(topology, connectivity, group);
 }
 
 /**
  * Returns whether some ring connects all present nodes and none is suspected. Faults on the other rings then do not
  * matter.
  */
-function someRingJoinsAll(topology: Topology, contact: Contact): boolean {
-  const { there, watch } = contact;
-  if (watch.includes(SUSPECTED)) return false;
+function someRingJoinsAll(topology: NetworkTopology, connectivity: NetworkConnectivitySnapshot): boolean {
+  const { present, watch } = connectivity;
+  if (watch.includes(NODE_SUSPECTED)) return false;
   for (let ring = 0; ring < topology.rings; ring++) {
     let common = -1;
     let node = 0;
-    for (; node < there.length; node++) {
-      if (there[node] === 0) continue;
-      const part = partOf(topology, contact, node, ring);
-      if (part < 0 || (common >= 0 && part !== common)) break;
-      common = part;
+    for (; node < present.length; node++) {
+      if (present[node] === 0) continue;
+      const segment = getNetworkSegment(topology, connectivity, node, ring);
+      if (segment < 0 || (common >= 0 && segment !== common)) break;
+      common = segment;
     }
-    if (node === there.length) return true;
+    if (node === present.length) return true;
   }
   return false;
 }
 
-function groupAll({ there }: Contact, group: Int32Array): void {
-  const lowest = there.indexOf(1);
-  for (let node = 0; node < group.length; node++) group[node] = there[node] === 0 ? -1 : lowest;
+function groupAll({ present }: NetworkConnectivitySnapshot, group: Int32Array): void {
+  const lowest = present.indexOf(1);
+  for (let node = 0; node < group.length; node++) group[node] = present[node] === 0 ? -1 : lowest;
 }
 
-function groupOnOneRing({ rackOf }: Topology, { there, watch, portDown, fabric }: Contact, group: Int32Array): void {
+function groupOnOneRing(
+  { rackOf }: NetworkTopology,
+  { present, watch, portDown, fabric }: NetworkConnectivitySnapshot,
+  group: Int32Array,
+): void {
   const lowest = new Int32Array(fabric.length).fill(-1);
   // Avoid reading past the end of an empty array, because a run with a thousand nodes spends most of its time here.
   const isWatched = watch.length > 0;
   const hasPorts = portDown.length > 0;
   for (let node = 0; node < group.length; node++) {
-    group[node] = there[node] === 0 ? -1 : node;
-    if (there[node] === 0 || (isWatched && watch[node] === SUSPECTED) || (hasPorts && portDown[node] === 1)) continue;
-    const part = fabric[rackOf[node]!]!;
-    if (part < 0) continue;
-    if (lowest[part]! < 0) lowest[part] = node;
-    group[node] = lowest[part]!;
+    group[node] = present[node] === 0 ? -1 : node;
+    if (present[node] === 0 || (isWatched && watch[node] === NODE_SUSPECTED) || (hasPorts && portDown[node] === 1))
+      continue;
+    const segment = fabric[rackOf[node]!]!;
+    if (segment < 0) continue;
+    if (lowest[segment]! < 0) lowest[segment] = node;
+    group[node] = lowest[segment]!;
   }
 }
 
 /** Returns the network segment that a node's port on a ring is connected to, or −1 if there is none. */
-export function partOf({ rings, racks, rackOf }: Topology, contact: Contact, node: number, ring: number): number {
-  if (contact.portDown[node * rings + ring] === 1) return -1;
-  return contact.fabric[ring * racks + rackOf[node]!]!;
+export function getNetworkSegment(
+  { rings, racks, rackOf }: NetworkTopology,
+  connectivity: NetworkConnectivitySnapshot,
+  node: number,
+  ring: number,
+): number {
+  if (connectivity.portDown[node * rings + ring] === 1) return -1;
+  return connectivity.fabric[ring * racks + rackOf[node]!]!;
 }
 
 /**
  * Nodes that are on the same segment of every ring and the same side of every partition, and therefore hear the same
  * nodes.
  */
-interface Station {
-  readonly parts: readonly number[];
+interface NodeClass {
+  readonly segments: readonly number[];
   readonly sides: readonly number[];
   readonly members: number[];
-  heard: number;
+  degree: number;
 }
 
-function groupStations(topology: Topology, contact: Contact, group: Int32Array): void {
-  const stations = stationsOf(topology, contact, group);
-  const mutual = (a: Station, b: Station): boolean => hears(contact, a, b, group.length);
-  for (const [i, station] of stations.entries()) {
-    station.heard += station.members.length;
+function groupByClass(topology: NetworkTopology, connectivity: NetworkConnectivitySnapshot, group: Int32Array): void {
+  const classes = listNodeClasses(topology, connectivity, group);
+  const mutual = (a: NodeClass, b: NodeClass): boolean => canCommunicate(connectivity, a, b, group.length);
+  for (const [i, nodeClass] of classes.entries()) {
+    nodeClass.degree += nodeClass.members.length;
     for (let j = 0; j < i; j++) {
-      const other = stations[j]!;
-      if (!mutual(station, other)) continue;
-      station.heard += other.members.length;
-      other.heard += station.members.length;
+      const other = classes[j]!;
+      if (!mutual(nodeClass, other)) continue;
+      nodeClass.degree += other.members.length;
+      other.degree += nodeClass.members.length;
     }
   }
-  const left = new Set(stations.sort((a, b) => b.heard - a.heard || compareParts(a, b)));
-  for (const first of left) {
-    const clique: Station[] = [];
-    for (const other of left) if (other === first || clique.every((c) => mutual(c, other))) clique.push(other);
+  const remaining = new Set(classes.sort((a, b) => b.degree - a.degree || compareClasses(a, b)));
+  for (const first of remaining) {
+    const clique: NodeClass[] = [];
+    for (const other of remaining) if (other === first || clique.every((c) => mutual(c, other))) clique.push(other);
     const lowest = Math.min(...clique.map(({ members }) => members[0]!));
-    for (const station of clique) {
-      left.delete(station);
-      for (const node of station.members) group[node] = lowest;
+    for (const nodeClass of clique) {
+      remaining.delete(nodeClass);
+      for (const node of nodeClass.members) group[node] = lowest;
     }
   }
 }
 
-function stationsOf(topology: Topology, contact: Contact, group: Int32Array): Station[] {
-  const stations: Station[] = [];
-  const { kinds, on, sides: all } = contact.partitions;
-  const standing = [...kinds.keys()].filter((p) => on[p] === 1);
-  const span = Math.max(contact.fabric.length, group.length) + 2;
+function listNodeClasses(
+  topology: NetworkTopology,
+  connectivity: NetworkConnectivitySnapshot,
+  group: Int32Array,
+): NodeClass[] {
+  const classes: NodeClass[] = [];
+  const { kinds, on, sides: allSides } = connectivity.partitions;
+  const active = [...kinds.keys()].filter((p) => on[p] === 1);
+  const span = Math.max(connectivity.fabric.length, group.length) + 2;
   /**
    * A trie that classifies nodes by each segment and side in turn. It maps a prefix and the next value to the longer
    * prefix.
    */
-  const ways = new Map<number, number>();
-  const next = (place: number, value: number): number => {
-    const way = place * span + value + 1;
-    const known = ways.get(way);
+  const trie = new Map<number, number>();
+  const next = (prefix: number, value: number): number => {
+    const key = prefix * span + value + 1;
+    const known = trie.get(key);
     if (known !== undefined) return known;
-    ways.set(way, ways.size + 1);
-    return ways.size;
+    trie.set(key, trie.size + 1);
+    return trie.size;
   };
-  const at = new Map<number, Station>();
+  const byPrefix = new Map<number, NodeClass>();
   for (let node = 0; node < group.length; node++) {
     group[node] = -1;
-    if (contact.there[node] === 0) continue;
-    let place = 0;
+    if (connectivity.present[node] === 0) continue;
+    let prefix = 0;
     let isOff = true;
     for (let ring = 0; ring < topology.rings; ring++) {
-      const part = partOf(topology, contact, node, ring);
-      if (part >= 0) isOff = false;
-      place = next(place, part);
+      const segment = getNetworkSegment(topology, connectivity, node, ring);
+      if (segment >= 0) isOff = false;
+      prefix = next(prefix, segment);
     }
-    for (const p of standing) place = next(place, all[node * kinds.length + p]!);
-    const isAlone = isOff || contact.watch[node] === SUSPECTED;
-    const station = isAlone ? undefined : at.get(place);
-    if (station) {
-      station.members.push(node);
+    for (const p of active) prefix = next(prefix, allSides[node * kinds.length + p]!);
+    const isAlone = isOff || connectivity.watch[node] === NODE_SUSPECTED;
+    const nodeClass = isAlone ? undefined : byPrefix.get(prefix);
+    if (nodeClass) {
+      nodeClass.members.push(node);
       continue;
     }
-    const parts = Array.from({ length: topology.rings }, (_, ring) => partOf(topology, contact, node, ring));
-    const found = { parts, sides: standing.map((p) => all[node * kinds.length + p]!), members: [node], heard: 0 };
-    stations.push(found);
-    if (!isAlone) at.set(place, found);
+    const segments = Array.from({ length: topology.rings }, (_, ring) =>
+      getNetworkSegment(topology, connectivity, node, ring),
+    );
+    const created = {
+      segments,
+      sides: active.map((p) => allSides[node * kinds.length + p]!),
+      members: [node],
+      degree: 0,
+    };
+    classes.push(created);
+    if (!isAlone) byPrefix.set(prefix, created);
   }
-  return stations;
+  return classes;
 }
 
 /** Returns whether two classes of nodes hear each other. */
-function hears(contact: Contact, a: Station, b: Station, nodes: number): boolean {
-  return areJoined(a, b) && !isCut(contact, a.members[0]!, b.members[0]!, nodes);
+function canCommunicate(connectivity: NetworkConnectivitySnapshot, a: NodeClass, b: NodeClass, nodes: number): boolean {
+  return shareSegment(a, b) && !isBlocked(connectivity, a.members[0]!, b.members[0]!, nodes);
 }
 
 /** Returns whether two classes of nodes share a segment on some ring. */
-function areJoined({ parts }: Station, { parts: others }: Station): boolean {
-  for (let ring = 0; ring < parts.length; ring++) if (parts[ring]! >= 0 && parts[ring] === others[ring]) return true;
+function shareSegment({ segments }: NodeClass, { segments: others }: NodeClass): boolean {
+  for (let ring = 0; ring < segments.length; ring++)
+    if (segments[ring]! >= 0 && segments[ring] === others[ring]) return true;
   return false;
 }
 
 /** Returns whether any two present nodes cannot communicate. `group` is a scratch buffer. */
-export function someApart(topology: Topology, contact: Contact, group: Int32Array): boolean {
-  const stations = stationsOf(topology, contact, group);
-  return stations.some((a, i) => stations.slice(0, i).some((b) => !hears(contact, a, b, group.length)));
+export function hasDisconnectedPair(
+  topology: NetworkTopology,
+  connectivity: NetworkConnectivitySnapshot,
+  group: Int32Array,
+): boolean {
+  const classes = listNodeClasses(topology, connectivity, group);
+  return classes.some((a, i) => classes.slice(0, i).some((b) => !canCommunicate(connectivity, a, b, group.length)));
 }
 
 /** Compares classes in an order that does not depend on how nodes are numbered within a rack. */
-function compareParts(a: Station, b: Station): number {
-  for (const [ring, part] of a.parts.entries()) if (part !== b.parts[ring]) return b.parts[ring]! - part;
+function compareClasses(a: NodeClass, b: NodeClass): number {
+  for (const [ring, segment] of a.segments.entries())
+    if (segment !== b.segments[ring]) return b.segments[ring]! - segment;
   for (const [p, side] of a.sides.entries()) if (side !== b.sides[p]) return side - b.sides[p]!;
   return a.members[0]! - b.members[0]!;
 }

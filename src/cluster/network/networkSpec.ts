@@ -1,6 +1,6 @@
-import type { Law } from "../../kernel/distributions/law.js";
-import type { GilbertElliott } from "../detectors/gilbertElliott.js";
-import type { PartitionKind, Sides } from "./partitions.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { GilbertElliottLink } from "../detectors/gilbertElliott.js";
+import type { PartitionKind, PartitionSides } from "./partitions.js";
 
 /**
  * Racks (or rooms, or sites) of nodes, each with a switch on each ring, connected by links. Switches relay traffic and
@@ -12,30 +12,30 @@ export interface NetworkSpec {
   /** Number of independent networks in which every node has a port, as redundant heartbeat paths. At least 1. */
   readonly rings: number;
   /** Links between the switches of two racks, repeated on every ring. */
-  readonly links: readonly LinkSpec[];
+  readonly links: readonly InterRackLinkSpec[];
   /** Failure behavior of each rack's switch on each ring. If absent, switches never fail. */
-  readonly switch?: WireSpec | undefined;
+  readonly switch?: NetworkElementFailureSpec | undefined;
   /** Failure behavior of each node's port on each ring. If absent, ports never fail. */
-  readonly nic?: WireSpec | undefined;
+  readonly nic?: NetworkElementFailureSpec | undefined;
   /** Time from a change in connectivity until the nodes act on it. */
-  readonly detection: Law;
+  readonly detection: Distribution;
   /** Downtime after two writers reconnect, while their data is reconciled. */
-  readonly resync: Law;
+  readonly resync: Distribution;
   /** Whether the user specified `detection` and `resync`. A platform replaces the defaults of both. */
   readonly specified?: { readonly detection: boolean; readonly resync: boolean } | undefined;
   /** Faults that separate nodes although all links work. Absent if there are none. */
-  readonly partitions?: readonly PartitionSpec[] | undefined;
+  readonly partitions?: readonly NetworkPartitionSpec[] | undefined;
   /** One-way heartbeat latency, which the detection distributions already include. Absent if it is zero. */
-  readonly latency?: Law | undefined;
+  readonly latency?: Distribution | undefined;
   /** False suspicion of live nodes. Absent if it never happens. */
-  readonly suspicion?: SuspicionSpec | undefined;
+  readonly suspicion?: FalseSuspicionSpec | undefined;
 }
 
 /** A recurring network partition. */
-export interface PartitionSpec extends WireSpec {
+export interface NetworkPartitionSpec extends NetworkElementFailureSpec {
   readonly kind: PartitionKind;
   /** Each node's side. If absent, the sides are drawn each time, or unset until a fault injection sets them. */
-  readonly sides?: Sides | undefined;
+  readonly sides?: PartitionSides | undefined;
   /**
    * True if it lies between two racks rather than around some nodes. Neither side then counts as the one that is cut
    * off.
@@ -44,17 +44,17 @@ export interface PartitionSpec extends WireSpec {
 }
 
 /** How live nodes come to be suspected dead because their heartbeats are lost. */
-export interface SuspicionSpec {
+export interface FalseSuspicionSpec {
   /**
    * Time until a node is suspected, from the start of monitoring (`first`) and from the end of a false suspicion
    * (`again`).
    */
-  readonly first: Law;
-  readonly again: Law;
+  readonly first: Distribution;
+  readonly again: Distribution;
   /** Time from being suspected until the next heartbeat is received. */
-  readonly heard: Law;
+  readonly heard: Distribution;
   /** The loss model of individual heartbeats. */
-  readonly link: GilbertElliott;
+  readonly link: GilbertElliottLink;
 }
 
 interface RackSpec {
@@ -64,7 +64,7 @@ interface RackSpec {
   readonly crews?: number | undefined;
 }
 
-export interface LinkSpec extends WireSpec {
+export interface InterRackLinkSpec extends NetworkElementFailureSpec {
   /** Indexes of the two racks that it connects. */
   readonly between: readonly [number, number];
   /** Number of parallel paths, which fail independently. */
@@ -72,9 +72,9 @@ export interface LinkSpec extends WireSpec {
 }
 
 /** Failure and repair times of a network element, such as a link, switch or port. */
-export interface WireSpec {
-  readonly life: Law;
-  readonly repair: Law;
+export interface NetworkElementFailureSpec {
+  readonly life: Distribution;
+  readonly repair: Distribution;
   /**
    * On a platform: its faults, split by whether they outlast the platform's timeouts. Absent if that race is simulated
    * directly.
@@ -90,7 +90,7 @@ export interface WireSpec {
 interface FaultOutcome {
   readonly share: number;
   /** Duration of the fault, given this outcome. */
-  readonly repair: Law;
+  readonly repair: Distribution;
   /** Index into `PlatformPartitionBehavior.timelines`. */
   readonly timelines: number;
 }

@@ -8,14 +8,14 @@
  * - `one`: a random single node is split from all others;
  * - `majority`: a random bare majority is split from the rest.
  */
-export const PARTITIONS = ["split", "one-way", "bridge", "ring", "one", "majority"] as const;
-export type PartitionKind = (typeof PARTITIONS)[number];
+export const PARTITION_KINDS = ["split", "one-way", "bridge", "ring", "one", "majority"] as const;
+export type PartitionKind = (typeof PARTITION_KINDS)[number];
 
 /** Each node's side in a partition: 0 = unaffected, 1 and 2 = the two sides. For `ring`, its position from 1. */
-export type Sides = readonly number[];
+export type PartitionSides = readonly number[];
 
 /** Returns whether a partition blocks messages from node a to node b, given their sides. */
-export function cuts(kind: PartitionKind, sideOfA: number, sideOfB: number, nodes: number): boolean {
+export function partitionBlocksMessage(kind: PartitionKind, sideOfA: number, sideOfB: number, nodes: number): boolean {
   if (sideOfA === 0 || sideOfB === 0) return false;
   if (kind === "ring") return areFarOnRing(sideOfA, sideOfB, nodes);
   return kind === "one-way" ? sideOfA === 1 && sideOfB === 2 : sideOfA !== sideOfB;
@@ -27,46 +27,55 @@ export function cuts(kind: PartitionKind, sideOfA: number, sideOfB: number, node
  * same one.
  */
 function areFarOnRing(a: number, b: number, nodes: number): boolean {
-  const around = Math.abs(a - b);
-  return Math.min(around, nodes - around) > Math.ceil(Math.floor(nodes / 2) / 2);
+  const distance = Math.abs(a - b);
+  return Math.min(distance, nodes - distance) > Math.ceil(Math.floor(nodes / 2) / 2);
 }
 
 /** Returns the sides of a split between the selected nodes and all others. */
-export const against = (nodes: number, named: (node: number) => boolean): Sides =>
-  Array.from({ length: nodes }, (_, node) => (named(node) ? 1 : 2));
+export const createSplitPartitionSides = (nodes: number, isInFirst: (node: number) => boolean): PartitionSides =>
+  Array.from({ length: nodes }, (_, node) => (isInFirst(node) ? 1 : 2));
 
 /** Returns the sides of a bridge partition. The other nodes are halved in index order, with the smaller half first. */
-export function bridged(nodes: number, isBridge: (node: number) => boolean): Sides {
+export function createBridgePartitionSides(nodes: number, isBridge: (node: number) => boolean): PartitionSides {
   const others = Array.from({ length: nodes }, (_, node) => node).filter((node) => !isBridge(node));
   const first = new Set(others.slice(0, Math.floor(others.length / 2)));
   return Array.from({ length: nodes }, (_, node) => (isBridge(node) ? 0 : first.has(node) ? 1 : 2));
 }
 
 /** Returns the index of the middle node: the third of five, or the second of four. */
-export const middleOf = (nodes: number): number => Math.floor((nodes - 1) / 2);
+export const getMiddleNode = (nodes: number): number => Math.floor((nodes - 1) / 2);
 
 /** Returns each node's position in a ring partition. */
-export const onRing = (nodes: number): Sides => Array.from({ length: nodes }, (_, node) => node + 1);
+export const createRingPartitionPositions = (nodes: number): PartitionSides =>
+  Array.from({ length: nodes }, (_, node) => node + 1);
 
 /** Returns whether this kind of partition draws new sides each time it occurs. */
-export const isDrawn = (kind: PartitionKind): boolean => kind === "one" || kind === "majority";
+export const partitionHasRandomSides = (kind: PartitionKind): boolean => kind === "one" || kind === "majority";
 
 /**
  * Draws the sides of a partition by choosing one node, or the minority next to a bare majority, uniformly at random.
  */
-export function drawSides(kind: PartitionKind, nodes: number, choose: (weights: readonly number[]) => number): Sides {
+export function samplePartitionSides(
+  kind: PartitionKind,
+  nodes: number,
+  choose: (weights: readonly number[]) => number,
+): PartitionSides {
   const all = Array.from({ length: nodes }, (_, node) => node);
-  const apart = new Set(anyOf(all, kind === "one" ? 1 : Math.ceil(nodes / 2) - 1, choose));
-  return against(nodes, (node) => apart.has(node));
+  const minority = new Set(sampleWithoutReplacement(all, kind === "one" ? 1 : Math.ceil(nodes / 2) - 1, choose));
+  return createSplitPartitionSides(nodes, (node) => minority.has(node));
 }
 
 /** Returns `count` items drawn uniformly without replacement, in order. */
-export function anyOf(among: readonly number[], count: number, choose: (weights: number[]) => number): number[] {
-  if (count === among.length) return [...among];
-  const left = [...among];
+export function sampleWithoutReplacement(
+  items: readonly number[],
+  count: number,
+  choose: (weights: number[]) => number,
+): number[] {
+  if (count === items.length) return [...items];
+  const remaining = [...items];
   const chosen = Array.from({ length: count }, () => {
-    const index = choose(new Array<number>(left.length).fill(1 / left.length));
-    return left.splice(index, 1)[0]!;
+    const index = choose(new Array<number>(remaining.length).fill(1 / remaining.length));
+    return remaining.splice(index, 1)[0]!;
   });
   return chosen.sort((a, b) => a - b);
 }

@@ -1,16 +1,16 @@
-import type { NetworkSpec, WireSpec } from "./networkSpec.js";
+import type { NetworkElementFailureSpec, NetworkSpec } from "./networkSpec.js";
 
 /** A link or a switch. The switch of rack k on ring r has index r · racks + k. */
 interface Wire {
   readonly kind: "link" | "switch";
-  readonly spec: WireSpec;
+  readonly spec: NetworkElementFailureSpec;
   /** The two switches that a link connects. For a switch, both are the switch itself. */
   readonly from: number;
   readonly to: number;
 }
 
 /** A network in indexed form: which node and link is attached to which switch. */
-export interface Topology {
+export interface NetworkTopology {
   readonly nodes: number;
   readonly racks: number;
   readonly rings: number;
@@ -28,7 +28,7 @@ export interface Topology {
 }
 
 /** Assigns indexes to the links, switches and ports of a network. */
-export function unfoldNetwork(network: NetworkSpec): Topology {
+export function buildNetworkTopology(network: NetworkSpec): NetworkTopology {
   const { racks, rings, links } = network;
   const rackOf = racks.flatMap(({ nodes }, rack) => new Array<number>(nodes).fill(rack));
   const wires: Wire[] = [];
@@ -46,8 +46,8 @@ export function unfoldNetwork(network: NetworkSpec): Topology {
   }
   const switchWire = new Int32Array(rings * racks.length).fill(-1);
   if (network.switch) {
-    for (const place of switchWire.keys()) {
-      switchWire[place] = wires.push({ kind: "switch", spec: network.switch, from: place, to: place }) - 1;
+    for (const index of switchWire.keys()) {
+      switchWire[index] = wires.push({ kind: "switch", spec: network.switch, from: index, to: index }) - 1;
       wireClass.push(nextClass++);
     }
   }

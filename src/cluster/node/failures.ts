@@ -1,30 +1,30 @@
-import type { Activity } from "../../kernel/assembly/part.js";
+import type { ActivityHandle } from "../../kernel/assembly/part.js";
 import { range, sum } from "../../kernel/collections.js";
-import type { Component } from "../../kernel/model.js";
-import type { Cluster } from "../cluster.js";
-import type { ClusterBench, ClusterPart } from "../clusterPart.js";
-import type { FaultId, NodeId, PartId } from "../ids.js";
-import { Mark, ROLES, Role } from "../vocabulary.js";
-import { partPositions } from "./nodeParts.js";
-import { ageingSpeed, become, makeNew } from "./nodes.js";
+import type { FailableComponentGroup } from "../../kernel/model.js";
+import type { CompiledCluster } from "../cluster.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import type { ComponentId, NodeFaultId, NodeId } from "../ids.js";
+import { NODE_ROLE_COUNT, NodeRole, ObserverEventKind } from "../vocabulary.js";
+import { listComponentRngStreamNames } from "./nodeParts.js";
+import { getNodeAgingRate, initializeNodes, setNodeRole } from "./nodes.js";
 
-const { IDLE, LATENT, LOST } = Role;
+const { IDLE, LATENT, LOST } = NodeRole;
 
-interface Failures extends ClusterBench {
-  readonly fail: Activity;
-  readonly swap: Activity;
+interface Failures extends ClusterMechanismContext {
+  readonly fail: ActivityHandle;
+  readonly swap: ActivityHandle;
 }
 
 /** Nodes and their components: the clocks by which components fail, and what happens when a node fails. */
-export const failures: ClusterPart = {
+export const nodeFailuresMechanism: ClusterMechanism = {
   name: "failures",
   build: (cluster) => {
-    const { nodes, parts, nodeClass, originOf, membership } = cluster;
-    const ways = waysToFail(cluster);
+    const { nodes, components, nodeClass, faultOrigin, membership } = cluster;
+    const failureGroups = groupNodesByClassAndFault(cluster);
     return {
       groups: [
         { name: "whole", size: 1, fields: { suspended: "value" } },
-        { name: "tally", size: ROLES, fields: { count: "label", slots: "label" } },
+        { name: "tally", size: NODE_ROLE_COUNT, fields: { count: "label", slots: "label" } },
         { name: "turned", size: membership ? nodes + 1 : 0, fields: { next: "label" } },
         {
           name: "node",
@@ -34,142 +34,143 @@ export const failures: ClusterPart = {
         },
         {
           name: "part",
-          size: parts.length,
+          size: components.length,
           within: "node",
-          parent: parts.map((part) => part.node),
-          classes: parts.map((part) => part.fault),
-          positions: partPositions(cluster.plant.classes),
+          parent: components.map((component) => component.node),
+          classes: components.map((component) => component.fault),
+          positions: listComponentRngStreamNames(cluster.config.classes),
           fields: { failed: "value" },
         },
       ],
-      fails: ways.components,
+      components: failureGroups.components,
       activities: {
         /** A component of a node fails. */
         fail: { of: "part", clock: true },
         /** A failed component is hot-swapped, or becomes ready to be replaced while its node is down. */
         swap: { of: "part" },
       },
-      bind(bench) {
-        const own: Failures = { fail: bench.activity("fail"), swap: bench.activity("swap"), ...bench };
-        makeNew(bench.nodes);
+      bind(context) {
+        const self: Failures = { fail: context.activity("fail"), swap: context.activity("swap"), ...context };
+        initializeNodes(context.nodes);
         return {
-          ends: {
+          onComplete: {
             // While idle nodes cannot fail, only memoryless clocks keep running.
-            fail: (part) => (bench.nodes.suspended[0] === 1 ? livesOn(own, part) : partFailed(own, part)),
-            swap: (part) => swapped(own, part),
+            fail: (component) =>
+              context.nodes.suspended[0] === 1 ? restartLifetime(self, component) : failComponent(self, component),
+            swap: (component) => finishSwap(self, component),
           },
-          blames: { fail: (part) => originOf[parts[part]!.fault]! },
-          hears: {
-            begin: () => beginLives(own),
-            partsFail: (node, fault) => partsFailed(own, node, fault),
-            nodeFails: (node, fault) => nodeFailed(own, node, fault),
-            partsRenewed: (node, fault) => renewParts(own, node, fault),
-            modeRenewed: (node, fault) => renewAll(own, node, fault),
-            nodeRenewed: (node) => renewAll(own, node),
+          origins: { fail: (component) => faultOrigin[components[component]!.fault]! },
+          onSignal: {
+            begin: () => startLifetimes(self),
+            componentsFailed: (node, fault) => failComponents(self, node, fault),
+            nodeFailed: (node, fault) => failNode(self, node, fault),
+            componentsRenewed: (node, fault) => renewFailed(self, node, fault),
+            modeRenewed: (node, fault) => renewAll(self, node, fault),
+            nodeRenewed: (node) => renewAll(self, node),
           },
-          countFailed: (counts, from) => ways.count(bench.nodes.fault, counts, from),
+          countFailed: (counts, from) => failureGroups.count(context.nodes.fault, counts, from),
         };
       },
     };
   },
 };
 
-function beginLives(own: Failures): void {
-  for (let part = 0; part < own.cluster.parts.length; part++) renewPart(own, part);
+function startLifetimes(self: Failures): void {
+  for (let component = 0; component < self.cluster.components.length; component++) renewComponent(self, component);
 }
 
 /**
  * Restarts an expired memoryless lifetime, whose remainder has the same distribution as a new one. Returns false
  * because nothing changed.
  */
-function livesOn(own: Failures, part: PartId): boolean {
-  renewPart(own, part);
+function restartLifetime(self: Failures, component: ComponentId): boolean {
+  renewComponent(self, component);
   return false;
 }
 
 /** Fails a component. The node keeps running if enough components of that mode still work, and fails otherwise. */
-function partFailed(own: Failures, part: PartId): void {
-  const { node, mode, fault } = own.cluster.parts[part]!;
-  own.nodes.failed[part] = 1;
-  if (mode.parts.count > 1 && workingParts(own, node, fault) >= mode.parts.need) {
-    own.swap.start(part, mode.parts.swap);
+function failComponent(self: Failures, component: ComponentId): void {
+  const { node, mode, fault } = self.cluster.components[component]!;
+  self.nodes.failed[component] = 1;
+  if (mode.parts.count > 1 && countWorking(self, node, fault) >= mode.parts.need) {
+    self.swap.start(component, mode.parts.swap);
     return;
   }
-  own.signals.nodeFails(node, fault);
+  self.signals.nodeFailed(node, fault);
 }
 
-function swapped(own: Failures, part: PartId): void {
-  const { node, mode, fault } = own.cluster.parts[part]!;
-  if (mode.parts.nodeDown) own.signals.partReady(node, fault);
-  else renewPart(own, part);
+function finishSwap(self: Failures, component: ComponentId): void {
+  const { node, mode, fault } = self.cluster.components[component]!;
+  if (mode.parts.nodeDown) self.signals.replacementReady(node, fault);
+  else renewComponent(self, component);
 }
 
 /** Fails the components of a mode one by one, until too few remain for the node to run. */
-function partsFailed(own: Failures, node: NodeId, fault: FaultId): void {
-  const { firstPart, parts } = own.cluster;
-  for (let part = firstPart[node]!; part < firstPart[node + 1]!; part++) {
-    if (own.nodes.role[node]! >= LOST) return;
-    if (parts[part]!.fault !== fault || own.nodes.failed[part] === 1) continue;
-    own.fail.cancel(part);
-    partFailed(own, part);
+function failComponents(self: Failures, node: NodeId, fault: NodeFaultId): void {
+  const { firstComponent, components } = self.cluster;
+  for (let component = firstComponent[node]!; component < firstComponent[node + 1]!; component++) {
+    if (self.nodes.role[node]! >= LOST) return;
+    if (components[component]!.fault !== fault || self.nodes.failed[component] === 1) continue;
+    self.fail.cancel(component);
+    failComponent(self, component);
   }
 }
 
 /** Starts the lifetime of a new component. */
-function renewPart(own: Failures, part: PartId): void {
-  const { node, mode } = own.cluster.parts[part]!;
-  own.nodes.failed[part] = 0;
-  own.fail.start(part, mode.life, ageingSpeed(own.nodes, node));
+function renewComponent(self: Failures, component: ComponentId): void {
+  const { node, mode } = self.cluster.components[component]!;
+  self.nodes.failed[component] = 0;
+  self.fail.start(component, mode.life, getNodeAgingRate(self.nodes, node));
 }
 
 /** Fails a working node. Its work is lost, and the cluster has yet to detect it. */
-function nodeFailed({ cluster, nodes, signals, gates, mark }: Failures, node: NodeId, fault: FaultId): void {
-  mark(Mark.FAULT, node);
+function failNode({ cluster, nodes, signals, gates, mark }: Failures, node: NodeId, fault: NodeFaultId): void {
+  mark(ObserverEventKind.FAULT, node);
   nodes.fault[node] = fault;
-  if (nodes.role[node] === IDLE && !cluster.faults[fault]!.passes && gates.staysUnseen(node))
-    return become(nodes, node, LATENT);
-  signals.nodeStops(node, cluster.originOf[fault]!);
-  become(nodes, node, LOST);
-  signals.nodeLost(node);
+  if (nodes.role[node] === IDLE && !cluster.faults[fault]!.passes && gates.isFailureLatent(node))
+    return setNodeRole(nodes, node, LATENT);
+  signals.nodeStopped(node, cluster.faultOrigin[fault]!);
+  setNodeRole(nodes, node, LOST);
+  signals.nodeDownUndetected(node);
 }
 
 /** Renews only the failed components of the mode that failed. */
-function renewParts(own: Failures, node: NodeId, fault: FaultId): void {
-  const { firstPart, parts } = own.cluster;
-  for (let part = firstPart[node]!; part < firstPart[node + 1]!; part++) {
-    if (parts[part]!.fault !== fault || own.nodes.failed[part] === 0) continue;
-    cancelSwap(own, part);
-    renewPart(own, part);
+function renewFailed(self: Failures, node: NodeId, fault: NodeFaultId): void {
+  const { firstComponent, components } = self.cluster;
+  for (let component = firstComponent[node]!; component < firstComponent[node + 1]!; component++) {
+    if (components[component]!.fault !== fault || self.nodes.failed[component] === 0) continue;
+    cancelSwap(self, component);
+    renewComponent(self, component);
   }
 }
 
 /** Renews all components of a node, or all those of one mode. */
-function renewAll(own: Failures, node: NodeId, only?: FaultId): void {
-  const { firstPart, parts } = own.cluster;
-  for (let part = firstPart[node]!; part < firstPart[node + 1]!; part++) {
-    if (only !== undefined && parts[part]!.fault !== only) continue;
-    cancelSwap(own, part);
-    own.fail.cancel(part);
-    renewPart(own, part);
+function renewAll(self: Failures, node: NodeId, only?: NodeFaultId): void {
+  const { firstComponent, components } = self.cluster;
+  for (let component = firstComponent[node]!; component < firstComponent[node + 1]!; component++) {
+    if (only !== undefined && components[component]!.fault !== only) continue;
+    cancelSwap(self, component);
+    self.fail.cancel(component);
+    renewComponent(self, component);
   }
 }
 
 /** Cancels a pending swap. The sole component of a mode is never swapped, because its node fails with it. */
-function cancelSwap({ cluster, swap }: Failures, part: PartId): void {
-  if (cluster.parts[part]!.mode.parts.count > 1) swap.cancel(part);
+function cancelSwap({ cluster, swap }: Failures, component: ComponentId): void {
+  if (cluster.components[component]!.mode.parts.count > 1) swap.cancel(component);
 }
 
-function workingParts({ cluster, nodes }: Failures, node: NodeId, fault: FaultId): number {
+function countWorking({ cluster, nodes }: Failures, node: NodeId, fault: NodeFaultId): number {
   let working = 0;
-  for (let part = cluster.firstPart[node]!; part < cluster.firstPart[node + 1]!; part++) {
-    if (cluster.parts[part]!.fault === fault && nodes.failed[part] === 0) working++;
+  for (let component = cluster.firstComponent[node]!; component < cluster.firstComponent[node + 1]!; component++) {
+    if (cluster.components[component]!.fault === fault && nodes.failed[component] === 0) working++;
   }
   return working;
 }
 
 /** The nodes as groups of components that can fail: one group for each node class and fault that takes a node down. */
-interface WaysToFail {
-  readonly components: readonly Component[];
+interface FailureGroups {
+  readonly components: readonly FailableComponentGroup[];
   /** Counts the failed nodes in each group. `fault` holds each node's fault, or −1 for none. */
   count(fault: Int32Array, counts: Float64Array, from: number): void;
 }
@@ -178,27 +179,27 @@ interface WaysToFail {
  * Builds the failure groups. A class's faults are its own modes, followed by those that mechanisms can cause on any
  * node.
  */
-function waysToFail({ plant, faults }: Cluster): WaysToFail {
-  const { classes } = plant;
-  const isMode = (fault: FaultId) => faults[fault]!.mode === fault;
-  const modesOf = classes.map(({ modes }) => modes.length);
-  const own = sum(modesOf);
-  const brought = [...faults.keys()].filter((fault) => fault >= own && isMode(fault));
-  const ways = classes.map((_, c) => [...range(modesOf[c]!, sum(modesOf.slice(0, c))), ...brought]);
-  const firstOf = ways.map((_, c) => sum(ways.slice(0, c).map(({ length }) => length)));
-  const classOf = classes.flatMap(({ count }, c) => new Array<number>(count).fill(c));
+function groupNodesByClassAndFault({ config, faults }: CompiledCluster): FailureGroups {
+  const { classes } = config;
+  const isMode = (fault: NodeFaultId) => faults[fault]!.mode === fault;
+  const modeCounts = classes.map(({ modes }) => modes.length);
+  const modeCount = sum(modeCounts);
+  const added = [...faults.keys()].filter((fault) => fault >= modeCount && isMode(fault));
+  const classFaults = classes.map((_, c) => [...range(modeCounts[c]!, sum(modeCounts.slice(0, c))), ...added]);
+  const offsets = classFaults.map((_, c) => sum(classFaults.slice(0, c).map(({ length }) => length)));
+  const nodeClass = classes.flatMap(({ count }, c) => new Array<number>(count).fill(c));
   return {
     components: classes.flatMap(({ name, count }, c) =>
-      ways[c]!.map((fault) => ({
+      classFaults[c]!.map((fault) => ({
         name: classes.length === 1 ? "node" : `node ${name}`,
         fault: faults[fault]!.name,
         count,
       })),
     ),
-    count(faultOf, counts, from) {
-      for (const [node, c] of classOf.entries()) {
-        const fault = faultOf[node]!;
-        if (fault >= 0) counts[from + firstOf[c]! + ways[c]!.indexOf(faults[fault]!.mode)]!++;
+    count(nodeFaults, counts, from) {
+      for (const [node, c] of nodeClass.entries()) {
+        const fault = nodeFaults[node]!;
+        if (fault >= 0) counts[from + offsets[c]! + classFaults[c]!.indexOf(faults[fault]!.mode)]!++;
       }
     },
   };

@@ -1,26 +1,26 @@
-import type { ClusterPart } from "../clusterPart.js";
-import type { FaultId, NodeId } from "../ids.js";
-import { ageingSpeed } from "./nodes.js";
+import type { ClusterMechanism } from "../clusterPart.js";
+import type { NodeFaultId, NodeId } from "../ids.js";
+import { getNodeAgingRate } from "./nodes.js";
 
 /** Recurring failures: a repaired component may fail again soon, repeatedly. */
-export const flapping: ClusterPart = {
+export const flappingMechanism: ClusterMechanism = {
   name: "flapping",
-  build({ parts, firstPart }) {
-    if (!parts.some(({ mode }) => mode.repeats)) return undefined;
+  build({ components, firstComponent }) {
+    if (!components.some(({ mode }) => mode.repeats)) return undefined;
     return {
-      remembers: true,
+      keepsHistory: true,
       /** Whether the mode fails again soon. */
       choices: { repeats: { of: "node" } },
       bind({ nodes, choice }) {
         const repeats = choice("repeats");
         return {
-          hears: {
-            partsRenewed(node: NodeId, fault: FaultId) {
-              let part = firstPart[node]!;
-              while (part < firstPart[node + 1]! && parts[part]!.fault !== fault) part++;
-              const again = part < firstPart[node + 1]! ? parts[part]!.mode.repeats : undefined;
-              if (!again || repeats(node, [1 - again.probability, again.probability]) === 0) return;
-              nodes.fail.start(part, again.after, ageingSpeed(nodes, node));
+          onSignal: {
+            componentsRenewed(node: NodeId, fault: NodeFaultId) {
+              let component = firstComponent[node]!;
+              while (component < firstComponent[node + 1]! && components[component]!.fault !== fault) component++;
+              const relapse = component < firstComponent[node + 1]! ? components[component]!.mode.repeats : undefined;
+              if (!relapse || repeats(node, [1 - relapse.probability, relapse.probability]) === 0) return;
+              nodes.fail.start(component, relapse.after, getNodeAgingRate(nodes, node));
             },
           },
         };

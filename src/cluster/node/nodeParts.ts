@@ -1,62 +1,65 @@
-import type { FaultId, NodeId } from "../ids.js";
+import type { NodeFaultId, NodeId } from "../ids.js";
 import type { FailureModeSpec, NodeClassSpec } from "../spec.js";
-import { alone } from "./shocks.js";
+import { withoutCommonCause } from "./shocks.js";
 
 /** A component of a node, the smallest unit that can fail. */
-export interface NodePart {
+export interface NodeComponent {
   readonly node: NodeId;
   /** How it fails independently of other nodes. */
   readonly mode: FailureModeSpec;
   /** The fault that its failure mode causes. */
-  readonly fault: FaultId;
+  readonly fault: NodeFaultId;
 }
 
 /** All nodes and their components, indexed class by class. */
-export interface NodeParts {
+export interface NodeComponentTable {
   /** The class index of each node. */
-  readonly kindOf: readonly number[];
-  readonly parts: readonly NodePart[];
+  readonly nodeKinds: readonly number[];
+  readonly components: readonly NodeComponent[];
   /** The components of node n are `firstComponent[n]` … `firstComponent[n + 1]` − 1. */
-  readonly firstPart: Int32Array;
+  readonly firstComponent: Int32Array;
 }
 
 /** Assigns indices to nodes and components. The failure modes of all classes become the first faults, in order. */
-export function numberParts(classes: readonly NodeClassSpec[]): NodeParts {
-  const kindOf: number[] = [];
-  const parts: NodePart[] = [];
+export function indexNodeComponents(classes: readonly NodeClassSpec[]): NodeComponentTable {
+  const nodeKinds: number[] = [];
+  const components: NodeComponent[] = [];
   const firstPart = [0];
   let firstFault = 0;
   for (const [c, { count, modes }] of classes.entries()) {
-    const partsOfOne = modes.flatMap((mode, m) => {
-      return new Array<Omit<NodePart, "node">>(mode.parts.count).fill({ mode: alone(mode), fault: firstFault + m });
+    const perNode = modes.flatMap((mode, m) => {
+      return new Array<Omit<NodeComponent, "node">>(mode.parts.count).fill({
+        mode: withoutCommonCause(mode),
+        fault: firstFault + m,
+      });
     });
     for (let i = 0; i < count; i++) {
-      const node = kindOf.push(c) - 1;
-      for (const { mode, fault } of partsOfOne) parts.push({ node, mode, fault });
-      firstPart.push(parts.length);
+      const node = nodeKinds.push(c) - 1;
+      for (const { mode, fault } of perNode) components.push({ node, mode, fault });
+      firstPart.push(components.length);
     }
     firstFault += modes.length;
   }
-  return { kindOf, parts, firstPart: Int32Array.from(firstPart) };
+  return { nodeKinds, components, firstComponent: Int32Array.from(firstPart) };
 }
 
-let last = { of: "", positions: [] as readonly string[] };
+let cache = { key: "", positions: [] as readonly string[] };
 
 /**
  * Returns each component's position as a string, which names its random stream. The last result is cached, because
  * variants of one query have the same components and naming thousands takes longer than indexing them.
  */
-export function partPositions(classes: readonly NodeClassSpec[]): readonly string[] {
-  const of = classes.map(({ count, modes }) => `${count}x${modes.map(({ parts }) => parts.count)}`).join(";");
-  if (of === last.of) return last.positions;
+export function listComponentRngStreamNames(classes: readonly NodeClassSpec[]): readonly string[] {
+  const key = classes.map(({ count, modes }) => `${count}x${modes.map(({ parts }) => parts.count)}`).join(";");
+  if (key === cache.key) return cache.positions;
   const positions: string[] = [];
   let node = 0;
   for (const { count, modes } of classes) {
     for (const end = node + count; node < end; node++) {
       for (const [m, { parts }] of modes.entries())
-        for (let part = 0; part < parts.count; part++) positions.push(`node/${node}/mode/${m}/part/${part}`);
+        for (let i = 0; i < parts.count; i++) positions.push(`node/${node}/mode/${m}/part/${i}`);
     }
   }
-  last = { of, positions };
+  cache = { key, positions };
   return positions;
 }

@@ -1,17 +1,17 @@
 import { exponential } from "../../kernel/distributions/exponential.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import type { FaultId, NodeId } from "../ids.js";
-import type { Plant } from "../plant.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { NodeFaultId, NodeId } from "../ids.js";
+import type { ClusterConfig } from "../plant.js";
 import type { FailureModeSpec } from "../spec.js";
-import type { FaultPlan } from "./fault.js";
+import type { NodeFaultDefinition } from "./fault.js";
 
 /** A recurring event that takes down several nodes at the same moment. */
-export interface Shock {
+export interface CommonCauseShock {
   /** A human-readable name. */
   readonly name: string;
-  readonly every: Law;
+  readonly every: Distribution;
   /** The fault that it causes on each node it hits. */
-  readonly fault: FaultId;
+  readonly fault: NodeFaultId;
   /** The nodes that it can hit, from `first` up to but excluding `end`. */
   readonly first: NodeId;
   readonly end: NodeId;
@@ -25,10 +25,10 @@ export interface Shock {
 }
 
 /** Returns the additional faults that shocks cause: those of `commonCause:` and of per-node disruptions. */
-export function shockFaults(plant: Plant): FaultPlan[] {
-  return burstsOf(plant).map(({ every: _, perNode: __, isDark, ...fault }) => ({
+export function defineCommonCauseFaults(config: ClusterConfig): NodeFaultDefinition[] {
+  return listExplicitShocks(config).map(({ every: _, perNode: __, isDark, ...fault }) => ({
     ...fault,
-    looksLike: isDark ? "hostLoss" : undefined,
+    platformEvent: isDark ? "hostLoss" : undefined,
   }));
 }
 
@@ -36,25 +36,26 @@ export function shockFaults(plant: Plant): FaultPlan[] {
  * Returns all shocks of a cluster, in a fixed order. `firstFault` is the index of the first fault from
  * `defineCommonCauseFaults`.
  */
-export function shocksOf(plant: Plant, own: FaultId): Shock[] {
-  const nodes = plant.classes.reduce((sum, { count }) => sum + count, 0);
-  const bursts = burstsOf(plant).map(
-    ({ name, every, perNode }, i): Shock => ({
+export function listCommonCauseShocks(config: ClusterConfig, firstFault: NodeFaultId): CommonCauseShock[] {
+  const nodes = config.classes.reduce((sum, { count }) => sum + count, 0);
+  const explicit = listExplicitShocks(config).map(
+    ({ name, every, perNode }, i): CommonCauseShock => ({
       name: name === "commonCause" ? "common cause" : name,
       every,
-      fault: own + i,
+      fault: firstFault + i,
       first: 0,
       end: nodes,
       perNode,
       position: name === "commonCause" ? "whole/0" : `shock/${name}`,
     }),
   );
-  return [...bursts, ...sharedFailures(plant)];
+  return [...explicit, ...listBetaFactorShocks(config)];
 }
 
-function burstsOf({ commonCause, disruptions = [] }: Plant) {
-  const taking = disruptions.flatMap(({ origin: name, perNode, found: detection, mended: repair, ...one }) =>
-    perNode === undefined ? [] : [{ ...one, name, perNode, detection, repair, needsCrew: false }],
+function listExplicitShocks({ commonCause, disruptions = [] }: ClusterConfig) {
+  const perNodeDisruptions = disruptions.flatMap(
+    ({ origin: name, perNode, found: detection, mended: repair, ...rest }) =>
+      perNode === undefined ? [] : [{ ...rest, name, perNode, detection, repair, needsCrew: false }],
   );
   const shock = commonCause && {
     ...commonCause,
@@ -63,22 +64,22 @@ function burstsOf({ commonCause, disruptions = [] }: Plant) {
     isDark: true,
     perNode: commonCause.perNode ?? 1,
   };
-  return [...(shock ? [shock] : []), ...taking];
+  return [...(shock ? [shock] : []), ...perNodeDisruptions];
 }
 
 /** Returns a shock for each mode with a beta factor: the failures that all nodes of its class share. */
-function sharedFailures({ classes }: Plant): Shock[] {
-  const found: Shock[] = [];
+function listBetaFactorShocks({ classes }: ClusterConfig): CommonCauseShock[] {
+  const shocks: CommonCauseShock[] = [];
   let fault = 0;
   let first = 0;
   for (const [c, { name: kind, count, modes }] of classes.entries()) {
     for (const { name, life, beta = 0 } of modes) {
       const position = `shock/class/${c}/${name}`;
       const every = exponential({ mean: life.mean / beta });
-      const of = classes.length > 1 ? `${name} (${kind})` : name;
+      const label = classes.length > 1 ? `${name} (${kind})` : name;
       if (beta > 0)
-        found.push({
-          name: `${of} in all nodes at once`,
+        shocks.push({
+          name: `${label} in all nodes at once`,
           every,
           fault,
           first,
@@ -90,7 +91,7 @@ function sharedFailures({ classes }: Plant): Shock[] {
     }
     first += count;
   }
-  return found;
+  return shocks;
 }
 
 /**
@@ -98,7 +99,7 @@ function sharedFailures({ classes }: Plant): Shock[] {
  * all identical nodes at once and the rest hit each node independently, λ = (1 − β)λ + βλ, so a node's total failure
  * rate is unchanged. Only an exponential lifetime can be split this way.
  */
-export function alone(mode: FailureModeSpec): FailureModeSpec {
+export function withoutCommonCause(mode: FailureModeSpec): FailureModeSpec {
   const { life, beta = 0 } = mode;
   return beta > 0
     ? { ...mode, life: exponential({ mean: beta < 1 ? life.mean / (1 - beta) : Number.POSITIVE_INFINITY }) }

@@ -5,28 +5,28 @@ import type { NodeId } from "../ids.js";
  * 0 if it is not in the list, otherwise 1 + the next node, or `LAST`. The final cell is the head. The array is empty if
  * nothing reads it.
  */
-export type Turned = Int32Array;
+export type NodeRoleChangeList = Int32Array;
 
 const LAST = -1;
 
-export function noteTurned(turned: Turned, node: NodeId): void {
-  const begin = turned.length - 1;
-  if (turned[node] !== 0) return;
-  turned[node] = turned[begin] === 0 ? LAST : turned[begin]!;
-  turned[begin] = 1 + node;
+export function recordNodeRoleChange(changed: NodeRoleChangeList, node: NodeId): void {
+  const head = changed.length - 1;
+  if (changed[node] !== 0) return;
+  changed[node] = changed[head] === 0 ? LAST : changed[head]!;
+  changed[head] = 1 + node;
 }
 
 /** Empties the list into `into`, sorted by index, and returns the number of nodes. */
-export function takeTurned(turned: Turned, found: Int32Array): number {
-  const begin = turned.length - 1;
+export function drainNodeRoleChanges(changed: NodeRoleChangeList, into: Int32Array): number {
+  const head = changed.length - 1;
   let count = 0;
-  for (let next = turned[begin]!; next > 0; ) {
+  for (let next = changed[head]!; next > 0; ) {
     const node = next - 1;
-    found[count++] = node;
-    next = turned[node]!;
-    turned[node] = 0;
+    into[count++] = node;
+    next = changed[node]!;
+    changed[node] = 0;
   }
-  turned[begin] = 0;
-  if (count > 1) found.subarray(0, count).sort();
+  changed[head] = 0;
+  if (count > 1) into.subarray(0, count).sort();
   return count;
 }

@@ -1,16 +1,16 @@
-import type { Id } from "../../kernel/assembly/ids.js";
-import type { Activity, Choice } from "../../kernel/assembly/part.js";
-import type { ClusterBench } from "../clusterPart.js";
-import type { NodeId, SlotId } from "../ids.js";
-import { Mark, NO_ORIGIN, Role } from "../vocabulary.js";
+import type { BrandedId } from "../../kernel/assembly/ids.js";
+import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/part.js";
+import type { ClusterMechanismContext } from "../clusterPart.js";
+import type { NodeId, WorkSlotId } from "../ids.js";
+import { NO_DOWNTIME_ORIGIN, NodeRole, ObserverEventKind } from "../vocabulary.js";
 
-const { ACTIVE, IDLE } = Role;
+const { ACTIVE, IDLE } = NodeRole;
 
 /** A berth: room for one slot (pod) on a node. Node n has berths n · room … (n + 1) · room − 1. */
-export type PlaceId = Id<"place">;
+export type NodePodPositionId = BrandedId<"place">;
 
 /** The state of the pods mechanism, bound to a world. */
-export interface Pods extends ClusterBench {
+export interface PodsMechanismContext extends ClusterMechanismContext {
   /** The number of berths on each node. */
   readonly room: number;
   /** Per berth: its slot, or −1 if it is free; its state (a `NodeRole`); and 1 if its start was interrupted. */
@@ -27,17 +27,20 @@ export interface Pods extends ClusterBench {
   readonly zoneOf: Int32Array;
   /** Per node: 1 if it is being drained and accepts no new pods. */
   readonly cordoned: Int32Array;
-  readonly starts: Activity;
-  readonly byHand: Activity;
-  readonly works: Choice;
-  readonly goesTo: Choice;
+  readonly starts: ActivityHandle;
+  readonly manualStart: ActivityHandle;
+  readonly drawStart: WeightedBranchChooser;
+  readonly chooseNode: WeightedBranchChooser;
 }
 
 /** Returns a node's occupied berths, in an order that does not depend on their indices. */
-export function heldBy({ room, slotAt, state, work }: Pods, node: NodeId): PlaceId[] {
-  const held: PlaceId[] = [];
-  for (let place = node * room; place < (node + 1) * room; place++) if (slotAt[place]! >= 0) held.push(place);
-  const origin = (place: PlaceId) => work.origin[slotAt[place]!]!;
+export function listOccupiedPodPositions(
+  { room, slotAt, state, work }: PodsMechanismContext,
+  node: NodeId,
+): NodePodPositionId[] {
+  const held: NodePodPositionId[] = [];
+  for (let berth = node * room; berth < (node + 1) * room; berth++) if (slotAt[berth]! >= 0) held.push(berth);
+  const origin = (berth: NodePodPositionId) => work.origin[slotAt[berth]!]!;
   return held.length < 2 ? held : held.sort((a, b) => state[a]! - state[b]! || origin(a) - origin(b));
 }
 
@@ -45,56 +48,67 @@ export function heldBy({ room, slotAt, state, work }: Pods, node: NodeId): Place
  * Returns a hash that is equal for nodes that host equivalent pods, or 0 for an empty node. It is always below one
  * billion.
  */
-export function loadOf(own: Pods, node: NodeId): number {
+export function hashHostedPods(self: PodsMechanismContext, node: NodeId): number {
   let load = 0;
-  for (const place of heldBy(own, node)) {
-    const { state, slotAt, work } = own;
-    load = 1 + ((31 * load + 16 * (1 + work.origin[slotAt[place]!]!) + state[place]!) % 999_999_937);
+  for (const berth of listOccupiedPodPositions(self, node)) {
+    const { state, slotAt, work } = self;
+    load = 1 + ((31 * load + 16 * (1 + work.origin[slotAt[berth]!]!) + state[berth]!) % 999_999_937);
   }
   return load;
 }
 
 /** Changes the state of the pod in a berth. */
-export function turn({ nodes: { slotsIn }, state }: Pods, place: PlaceId, next: number): void {
-  slotsIn[state[place]!]!--;
-  slotsIn[next]!++;
-  state[place] = next;
+export function setPodState(
+  { nodes: { slotsByRole }, state }: PodsMechanismContext,
+  berth: NodePodPositionId,
+  next: number,
+): void {
+  slotsByRole[state[berth]!]!--;
+  slotsByRole[next]!++;
+  state[berth] = next;
 }
 
 /** Puts a slot into a free berth of a node. The caller sets its state. */
-export function put({ nodes, room, slotAt, state, held }: Pods, slot: SlotId, node: NodeId): PlaceId {
-  let place = node * room;
-  while (slotAt[place]! >= 0) place++;
-  slotAt[place] = slot;
+export function bindPodToNode(
+  { nodes, room, slotAt, state, held }: PodsMechanismContext,
+  slot: WorkSlotId,
+  node: NodeId,
+): NodePodPositionId {
+  let berth = node * room;
+  while (slotAt[berth]! >= 0) berth++;
+  slotAt[berth] = slot;
   held[node]!++;
-  state[place] = IDLE;
-  nodes.slotsIn[IDLE]!++;
-  return place;
+  state[berth] = IDLE;
+  nodes.slotsByRole[IDLE]!++;
+  return berth;
 }
 
 /** Frees a berth and returns the slot that it held. */
-export function free({ nodes, room, slotAt, state, unfinished, sure, held }: Pods, place: PlaceId): SlotId {
-  const slot = slotAt[place]!;
-  nodes.slotsIn[state[place]!]!--;
-  slotAt[place] = -1;
-  held[Math.floor(place / room)]!--;
-  state[place] = IDLE;
-  unfinished[place] = 0;
-  sure[place] = 0;
+export function unbindPod(
+  { nodes, room, slotAt, state, unfinished, sure, held }: PodsMechanismContext,
+  berth: NodePodPositionId,
+): WorkSlotId {
+  const slot = slotAt[berth]!;
+  nodes.slotsByRole[state[berth]!]!--;
+  slotAt[berth] = -1;
+  held[Math.floor(berth / room)]!--;
+  state[berth] = IDLE;
+  unfinished[berth] = 0;
+  sure[berth] = 0;
   return slot;
 }
 
-export function declared({ slotAt, mark }: Pods, place: PlaceId): void {
-  mark(Mark.DECLARED, slotAt[place]!);
+export function markPodLossDetected({ slotAt, mark }: PodsMechanismContext, berth: NodePodPositionId): void {
+  mark(ObserverEventKind.DECLARED, slotAt[berth]!);
 }
 
 /** Marks the pod in a berth as serving. */
-export function serve(own: Pods, place: PlaceId): void {
-  const { work, slotAt, mark } = own;
-  const slot = slotAt[place]!;
-  turn(own, place, ACTIVE);
-  own.sure[place] = 0;
+export function markPodServing(self: PodsMechanismContext, berth: NodePodPositionId): void {
+  const { work, slotAt, mark } = self;
+  const slot = slotAt[berth]!;
+  setPodState(self, berth, ACTIVE);
+  self.sure[berth] = 0;
   work.lostBy[work.origin[slot]!]!--;
-  work.origin[slot] = NO_ORIGIN;
-  if (work.halted[0] === 0) mark(Mark.RESTORED, slot);
+  work.origin[slot] = NO_DOWNTIME_ORIGIN;
+  if (work.halted[0] === 0) mark(ObserverEventKind.RESTORED, slot);
 }

@@ -1,38 +1,48 @@
-import type { Law } from "../../kernel/distributions/law.js";
-import type { Cluster } from "../cluster.js";
-import type { ClusterPart } from "../clusterPart.js";
-import type { FaultId, NodeId, SlotId } from "../ids.js";
-import { become } from "../node/nodes.js";
-import { zonesOf } from "../site/sitesSpec.js";
-import { Role } from "../vocabulary.js";
-import { nextWaitingSlot, slotLost, waitForNode } from "../work/work.js";
-import { declared, free, heldBy, loadOf, type PlaceId, type Pods, put, serve, turn } from "./places.js";
-import { hasRoom, nodeWithRoom, settle } from "./scheduling.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { CompiledCluster } from "../cluster.js";
+import type { ClusterMechanism } from "../clusterPart.js";
+import type { NodeFaultId, NodeId, WorkSlotId } from "../ids.js";
+import { setNodeRole } from "../node/nodes.js";
+import { mapNodesToZones } from "../site/sitesSpec.js";
+import { NodeRole } from "../vocabulary.js";
+import { enqueueSlotAwaitingNode, recordSlotLoss, takeNextWaitingSlot } from "../work/work.js";
+import {
+  bindPodToNode,
+  hashHostedPods,
+  listOccupiedPodPositions,
+  markPodLossDetected,
+  markPodServing,
+  type NodePodPositionId,
+  type PodsMechanismContext,
+  setPodState,
+  unbindPod,
+} from "./places.js";
+import { chooseNodeForPod, hasRoomForPod, placeInitialPods } from "./scheduling.js";
 
-const { ACTIVE, IDLE, TAKING, MANUAL, LOST, BROKEN, RESTARTING } = Role;
+const { ACTIVE, IDLE, TAKING_OVER, MANUAL, LOST, BROKEN, RESTARTING } = NodeRole;
 
 /**
  * Nodes that host several slots (pods) each. A failed node's pods restart wherever there is room, or wait until there
  * is. To all other mechanisms such a node looks like a standby; only this one knows what it hosts.
  */
-export const pods: ClusterPart = {
+export const podReschedulingMechanism: ClusterMechanism = {
   name: "pods",
   build(cluster) {
-    const { plant, nodes } = cluster;
-    const { room, takeover } = plant;
+    const { config, nodes } = cluster;
+    const { room, takeover } = config;
     if (room === undefined) return undefined;
-    const places = nodes * room;
-    const zoneOf = zonesOf(plant.sites, nodes);
+    const berths = nodes * room;
+    const zoneOf = mapNodesToZones(config.sites, nodes);
     return {
       fields: { node: { held: "label", cordoned: "value" } },
-      remembers: true,
-      gathers: mayGather(cluster, room),
+      keepsHistory: true,
+      concentratesWork: mayConcentratePods(cluster, room),
       groups: [
         {
           name: "place",
-          size: places,
+          size: berths,
           within: "node",
-          parent: Array.from({ length: places }, (_, place) => Math.floor(place / room)),
+          parent: Array.from({ length: berths }, (_, berth) => Math.floor(berth / room)),
           fields: { slot: { link: "slot" }, state: "value", unfinished: "value", sure: "value" },
         },
       ],
@@ -47,55 +57,55 @@ export const pods: ClusterPart = {
         /** Which of several nodes with equal room gets the pod. */
         podGoesTo: { of: "slot" },
       },
-      bind(bench) {
-        const own: Pods = {
-          ...bench,
+      bind(context) {
+        const self: PodsMechanismContext = {
+          ...context,
           room,
-          slotAt: bench.view("place", "slot"),
-          state: bench.view("place", "state"),
-          unfinished: bench.view("place", "unfinished"),
-          sure: bench.view("place", "sure"),
-          held: bench.view("node", "held"),
+          slotAt: context.view("place", "slot"),
+          state: context.view("place", "state"),
+          unfinished: context.view("place", "unfinished"),
+          sure: context.view("place", "sure"),
+          held: context.view("node", "held"),
           zoneOf,
-          cordoned: bench.view("node", "cordoned"),
-          starts: bench.activity("podStarts"),
-          byHand: bench.activity("podByHand"),
-          works: bench.choice("podWorks"),
-          goesTo: bench.choice("podGoesTo"),
+          cordoned: context.view("node", "cordoned"),
+          starts: context.activity("podStarts"),
+          manualStart: context.activity("podByHand"),
+          drawStart: context.choice("podWorks"),
+          chooseNode: context.choice("podGoesTo"),
         };
-        const odds = [takeover.coverage, 1 - takeover.coverage];
-        settle(own);
+        const coverageWeights = [takeover.coverage, 1 - takeover.coverage];
+        placeInitialPods(self);
         return {
-          ends: {
-            podStarts(place) {
-              const isSure = bench.gates.isPlanned(own.slotAt[place]!) || own.sure[place] === 1;
-              if (isSure || own.works(place, odds) === 0) return serve(own, place);
-              turn(own, place, MANUAL);
-              own.byHand.start(place, takeover.manual);
+          onComplete: {
+            podStarts(berth) {
+              const isSure = context.gates.isPlannedLoss(self.slotAt[berth]!) || self.sure[berth] === 1;
+              if (isSure || self.drawStart(berth, coverageWeights) === 0) return markPodServing(self, berth);
+              setPodState(self, berth, MANUAL);
+              self.manualStart.start(berth, takeover.manual);
             },
-            podByHand: (place) => serve(own, place),
+            podByHand: (berth) => markPodServing(self, berth),
           },
-          hears: {
-            drains: (node, fault) => drain(own, node, fault),
-            nodeStops(node, origin) {
-              own.cordoned[node] = 0;
-              for (const place of heldBy(own, node)) {
-                if (own.state[place] === ACTIVE) slotLost(own, own.slotAt[place]!, origin);
-                else own.unfinished[place] = 1;
-                own.starts.cancel(place);
-                own.byHand.cancel(place);
-                own.sure[place] = 0;
-                turn(own, place, LOST);
+          onSignal: {
+            drainRequested: (node, fault) => drain(self, node, fault),
+            nodeStopped(node, origin) {
+              self.cordoned[node] = 0;
+              for (const berth of listOccupiedPodPositions(self, node)) {
+                if (self.state[berth] === ACTIVE) recordSlotLoss(self, self.slotAt[berth]!, origin);
+                else self.unfinished[berth] = 1;
+                self.starts.cancel(berth);
+                self.manualStart.cancel(berth);
+                self.sure[berth] = 0;
+                setPodState(self, berth, LOST);
               }
             },
-            toRepair: (node) => staysInPlace(own, node),
-            nodeGone: (node, law) => nodeGone(own, node, law),
-            nodeBack: (node, asBefore) => nodeBack(own, node, asBefore),
+            repairRequested: (node) => keepPodsInPlace(self, node),
+            nodeDeclaredDown: (node, distribution) => evictPods(self, node, distribution),
+            nodeRecovered: (node, asBefore) => rejoin(self, node, asBefore),
           },
-          answers: {
-            isToBeDrained: (node) => plant.minAvailable !== undefined && own.held[node]! > 0,
-            load: (node) => loadOf(own, node),
-            isStarting: (slot) => own.state[own.slotAt.indexOf(slot)] === TAKING,
+          onGate: {
+            needsDrain: (node) => config.minAvailable !== undefined && self.held[node]! > 0,
+            hostedLoad: (node) => hashHostedPods(self, node),
+            isSlotStarting: (slot) => self.state[self.slotAt.indexOf(slot)] === TAKING_OVER,
           },
         };
       },
@@ -104,12 +114,12 @@ export const pods: ClusterPart = {
 };
 
 /** Keeps the pods of a node that is repaired in place. */
-function staysInPlace(own: Pods, node: NodeId): void {
-  if (own.nodes.role[node] !== RESTARTING) return;
-  for (const place of heldBy(own, node)) {
-    if (own.state[place] !== LOST) continue;
-    declared(own, place);
-    turn(own, place, RESTARTING);
+function keepPodsInPlace(self: PodsMechanismContext, node: NodeId): void {
+  if (self.nodes.role[node] !== RESTARTING) return;
+  for (const berth of listOccupiedPodPositions(self, node)) {
+    if (self.state[berth] !== LOST) continue;
+    markPodLossDetected(self, berth);
+    setPodState(self, berth, RESTARTING);
   }
 }
 
@@ -117,94 +127,94 @@ function staysInPlace(own: Pods, node: NodeId): void {
  * Returns whether one node can end up with more pods than the service can lose, although it can lose any node's share
  * of an even spread.
  */
-function mayGather({ plant: { slots }, nodes, needed }: Cluster, room: number): boolean {
-  const spare = slots - needed[0]!;
+function mayConcentratePods({ config: { slots }, nodes, neededSlots }: CompiledCluster, room: number): boolean {
+  const spare = slots - neededSlots[0]!;
   return Math.ceil(slots / nodes) <= spare && spare < Math.min(room, slots);
 }
 
 /** Restarts the pods of a node that is declared down on other nodes, unless eviction is not allowed. */
-function nodeGone(own: Pods, node: NodeId, law: Law): void {
-  const leaves = own.gates.mayLeave(node);
-  become(own.nodes, node, BROKEN);
-  for (const place of heldBy(own, node)) {
-    if (own.state[place] === LOST) declared(own, place);
-    if (leaves) startElsewhere(own, free(own, place), law);
-    else turn(own, place, BROKEN);
+function evictPods(self: PodsMechanismContext, node: NodeId, distribution: Distribution): void {
+  const leaves = self.gates.mayEvict(node);
+  setNodeRole(self.nodes, node, BROKEN);
+  for (const berth of listOccupiedPodPositions(self, node)) {
+    if (self.state[berth] === LOST) markPodLossDetected(self, berth);
+    if (leaves) startElsewhere(self, unbindPod(self, berth), distribution);
+    else setPodState(self, berth, BROKEN);
   }
 }
 
 /** Moves a node's pods before maintenance takes it down, as long as enough others keep serving. */
-function drain(own: Pods, node: NodeId, fault: FaultId): void {
-  const { plant, faults, originOf } = own.cluster;
-  const { minAvailable = 0 } = plant;
-  own.cordoned[node] = 1;
-  for (const place of heldBy(own, node)) {
-    const serves = own.state[place] === ACTIVE;
-    if (serves && own.nodes.slotsIn[ACTIVE]! <= minAvailable) continue;
-    if (serves) slotLost(own, own.slotAt[place]!, originOf[fault]!);
-    own.starts.cancel(place);
-    own.byHand.cancel(place);
-    startElsewhere(own, free(own, place), faults[fault]!.takeover);
+function drain(self: PodsMechanismContext, node: NodeId, fault: NodeFaultId): void {
+  const { config, faults, faultOrigin } = self.cluster;
+  const { minAvailable = 0 } = config;
+  self.cordoned[node] = 1;
+  for (const berth of listOccupiedPodPositions(self, node)) {
+    const serves = self.state[berth] === ACTIVE;
+    if (serves && self.nodes.slotsByRole[ACTIVE]! <= minAvailable) continue;
+    if (serves) recordSlotLoss(self, self.slotAt[berth]!, faultOrigin[fault]!);
+    self.starts.cancel(berth);
+    self.manualStart.cancel(berth);
+    startElsewhere(self, unbindPod(self, berth), faults[fault]!.takeover);
   }
 }
 
-function startElsewhere(own: Pods, slot: SlotId, law: Law): void {
-  const node = nodeWithRoom(own, slot);
-  if (node < 0) waitForNode(own.work, slot);
-  else start(own, put(own, slot, node), law);
+function startElsewhere(self: PodsMechanismContext, slot: WorkSlotId, distribution: Distribution): void {
+  const node = chooseNodeForPod(self, slot);
+  if (node < 0) enqueueSlotAwaitingNode(self.work, slot);
+  else start(self, bindPodToNode(self, slot, node), distribution);
 }
 
-function start(own: Pods, place: PlaceId, law: Law): void {
-  const isByPerson = law === own.cluster.plant.takeover.manual;
-  turn(own, place, isByPerson ? MANUAL : TAKING);
-  (isByPerson ? own.byHand : own.starts).start(place, law);
+function start(self: PodsMechanismContext, berth: NodePodPositionId, distribution: Distribution): void {
+  const isManual = distribution === self.cluster.config.takeover.manual;
+  setPodState(self, berth, isManual ? MANUAL : TAKING_OVER);
+  (isManual ? self.manualStart : self.starts).start(berth, distribution);
 }
 
 /** Handles a recovered node. It resumes the pods it still holds, and pending pods start wherever there is room. */
-function nodeBack(own: Pods, node: NodeId, asBefore: boolean): void {
-  const { law } = own.cluster.plant.takeover;
-  become(own.nodes, node, IDLE);
-  for (const place of heldBy(own, node)) {
-    if (asBefore && own.unfinished[place] === 0) serve(own, place);
-    else startSurely(own, place);
-    own.unfinished[place] = 0;
+function rejoin(self: PodsMechanismContext, node: NodeId, asBefore: boolean): void {
+  const { law: distribution } = self.cluster.config.takeover;
+  setNodeRole(self.nodes, node, IDLE);
+  for (const berth of listOccupiedPodPositions(self, node)) {
+    if (asBefore && self.unfinished[berth] === 0) markPodServing(self, berth);
+    else startWithoutRisk(self, berth);
+    self.unfinished[berth] = 0;
   }
-  while (own.work.waiting[0]! > 0 && hasRoom(own)) {
-    const slot = nextWaitingSlot(own.work);
-    startElsewhere(own, slot, law);
-    startsSurely(own, own.slotAt.indexOf(slot));
+  while (self.work.waiting[0]! > 0 && hasRoomForPod(self)) {
+    const slot = takeNextWaitingSlot(self.work);
+    startElsewhere(self, slot, distribution);
+    markSure(self, self.slotAt.indexOf(slot));
   }
-  if (own.cluster.followsServers && !own.cluster.plant.takeover.waitsForPerson) takeBack(own, node);
+  if (self.cluster.tracksServerReturn && !self.cluster.config.takeover.waitsForPerson) rescueStarts(self, node);
 }
 
-function startSurely(own: Pods, place: PlaceId): void {
-  start(own, place, own.cluster.plant.takeover.law);
-  startsSurely(own, place);
+function startWithoutRisk(self: PodsMechanismContext, berth: NodePodPositionId): void {
+  start(self, berth, self.cluster.config.takeover.law);
+  markSure(self, berth);
 }
 
-function startsSurely({ cluster, sure }: Pods, place: PlaceId): void {
-  if (cluster.followsServers && !cluster.plant.takeover.waitsForPerson) sure[place] = 1;
+function markSure({ cluster, sure }: PodsMechanismContext, berth: NodePodPositionId): void {
+  if (cluster.tracksServerReturn && !cluster.config.takeover.waitsForPerson) sure[berth] = 1;
 }
 
 /**
  * Lets a recovered node with room take pods that failed to start elsewhere. Pods that are currently starting become
  * certain to succeed.
  */
-function takeBack(own: Pods, node: NodeId): void {
-  const { nodes, state, slotAt, held, room, sure } = own;
-  if (nodes.slotsIn[MANUAL]! > 0) takeStuck(own, node);
-  if (nodes.slotsIn[TAKING] === 0 || held[node]! >= room) return;
-  for (let place = 0; place < slotAt.length; place++)
-    if (slotAt[place]! >= 0 && state[place] === TAKING) sure[place] = 1;
+function rescueStarts(self: PodsMechanismContext, node: NodeId): void {
+  const { nodes, state, slotAt, held, room, sure } = self;
+  if (nodes.slotsByRole[MANUAL]! > 0) takeStuckPods(self, node);
+  if (nodes.slotsByRole[TAKING_OVER] === 0 || held[node]! >= room) return;
+  for (let berth = 0; berth < slotAt.length; berth++)
+    if (slotAt[berth]! >= 0 && state[berth] === TAKING_OVER) sure[berth] = 1;
 }
 
 /** Moves as many stuck pods to a node as fit, ordered by the origin of their loss rather than by berth index. */
-function takeStuck(own: Pods, node: NodeId): void {
-  const { state, slotAt, held, room, work } = own;
-  const stuck = [...slotAt.keys()].filter((place) => slotAt[place]! >= 0 && state[place] === MANUAL);
+function takeStuckPods(self: PodsMechanismContext, node: NodeId): void {
+  const { state, slotAt, held, room, work } = self;
+  const stuck = [...slotAt.keys()].filter((berth) => slotAt[berth]! >= 0 && state[berth] === MANUAL);
   stuck.sort((a, b) => work.origin[slotAt[a]!]! - work.origin[slotAt[b]!]!);
-  for (const place of stuck.slice(0, room - held[node]!)) {
-    own.byHand.cancel(place);
-    startSurely(own, put(own, free(own, place), node));
+  for (const berth of stuck.slice(0, room - held[node]!)) {
+    self.manualStart.cancel(berth);
+    startWithoutRisk(self, bindPodToNode(self, unbindPod(self, berth), node));
   }
 }

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import type { Finding } from "../../input/diagnostics/problem.js";
-import { block, count } from "../../input/document/fields.js";
-import { hasNodeWork, type Planned } from "../maintenance/partReplacements.js";
-import { section } from "../section.js";
-import { type WrittenDomain, zonesIn } from "../site/sitesSection.js";
+import type { ValidationFinding } from "../../input/diagnostics/problem.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/fields.js";
+import { hasRollingMaintenance, type MaintenanceSpecFields } from "../maintenance/partReplacements.js";
+import { defineScenarioSection } from "../section.js";
+import { countZones, type RawFailureDomain } from "../site/sitesSection.js";
 
 /** The pods that a scheduler places on nodes with room for several. */
 export interface PodsSpec {
@@ -28,12 +28,12 @@ export interface PodsSpec {
   readonly are: "replicas" | "services";
 }
 
-const schema = block({
-  count: count.max(10_000).optional().describe("Pods, replicas or virtual machines in all."),
-  perNode: count.max(250).describe("So many fit on one node."),
-  need: count.max(10_000).optional().describe("Pods that must serve."),
+const schema = strictObjectSchema({
+  count: positiveIntegerSchema.max(10_000).optional().describe("Pods, replicas or virtual machines in all."),
+  perNode: positiveIntegerSchema.max(250).describe("So many fit on one node."),
+  need: positiveIntegerSchema.max(10_000).optional().describe("Pods that must serve."),
   reserve: z.int().min(0).max(10_000).optional().describe("Nodes' worth of room kept free, as admission control does."),
-  minAvailable: count
+  minAvailable: positiveIntegerSchema
     .max(10_000)
     .optional()
     .describe("A disruption budget: planned work moves pods off a node only while so many serve."),
@@ -51,49 +51,50 @@ const schema = block({
 
 type Document = {
   readonly pods?: z.output<typeof schema> | undefined;
-  readonly sites?: readonly WrittenDomain[] | undefined;
+  readonly sites?: readonly RawFailureDomain[] | undefined;
 };
 
 /** The `pods:` section of a scenario. */
-export const pods = section({
+export const podsSection = defineScenarioSection({
   schema,
   reads: ["architecture", "sites"],
-  spec: ({ pods: written }: Document, { design }): PodsSpec | undefined =>
-    written && design.placesPods ? { ...written, are: written.are ?? "replicas" } : undefined,
-  warnings(spec: Placing & Planned) {
+  spec: ({ pods: raw }: Document, { design }): PodsSpec | undefined =>
+    raw && design.placesPods ? { ...raw, are: raw.are ?? "replicas" } : undefined,
+  warnings(spec: PodCapacityInput & MaintenanceSpecFields) {
     const minAvailable = spec.pods?.minAvailable;
-    if (minAvailable === undefined || minAvailable < placed(spec) || !hasNodeWork(spec)) return [];
-    const text = `no pod may be moved by plan while ${minAvailable} of ${placed(spec)} must serve: planned work never begins`;
+    if (minAvailable === undefined || minAvailable < countPods(spec) || !hasRollingMaintenance(spec)) return [];
+    const text = `no pod may be moved by plan while ${minAvailable} of ${countPods(spec)} must serve: planned work never begins`;
     return [{ code: "budget-blocks-work", text }];
   },
-  findings({ pods: written, sites = [] }: Document, { design, designsThat }): Finding[] {
-    if (written === undefined) return [];
+  findings({ pods: raw, sites = [] }: Document, { design, listDesigns }): ValidationFinding[] {
+    if (raw === undefined) return [];
     if (design.placesPods) {
-      if (written.spread === undefined || zonesIn(sites) > 1) return [];
+      if (raw.spread === undefined || countZones(sites) > 1) return [];
       const message = "is over zones, and there are no two";
       return [{ path: ["pods", "spread"], message, example: "sites: [{kind: zone, name: a, nodes: 2}, …]", at: "key" }];
     }
     const message = `means nothing where a node holds one thing at most`;
-    const [other] = designsThat(({ placesPods }) => placesPods);
+    const [other] = listDesigns(({ placesPods }) => placesPods);
     return [{ path: ["pods"], message, suggestion: `architecture: ${other}`, at: "key" }];
   },
 });
 
 /** The default: two pods per node, the smallest number that shows the effect of sharing a node. */
-const USUAL: PodsSpec = { perNode: 2, are: "replicas" };
+const DEFAULT_PODS: PodsSpec = { perNode: 2, are: "replicas" };
 
-export interface Placing {
+export interface PodCapacityInput {
   readonly nodes: number;
   readonly pods?: PodsSpec | undefined;
 }
 
-export const podsOf = ({ pods = USUAL }: Pick<Placing, "pods">): PodsSpec => pods;
+export const getPodsSpec = ({ pods = DEFAULT_PODS }: Pick<PodCapacityInput, "pods">): PodsSpec => pods;
 
 /** Returns how many pods fit while the reserve is kept free. */
-export function admitted({ nodes, pods }: Placing): number {
-  const { perNode, count, reserve = count === undefined ? 1 : 0 } = podsOf({ pods });
+export function countPodsFittingWithReserve({ nodes, pods }: PodCapacityInput): number {
+  const { perNode, count, reserve = count === undefined ? 1 : 0 } = getPodsSpec({ pods });
   return Math.max(0, nodes - reserve) * perNode;
 }
 
 /** Returns the total number of pods. */
-export const placed = (spec: Placing): number => podsOf(spec).count ?? admitted(spec);
+export const countPods = (spec: PodCapacityInput): number =>
+  getPodsSpec(spec).count ?? countPodsFittingWithReserve(spec);

@@ -1,61 +1,62 @@
-import { oneOf } from "../../kernel/assembly/part.js";
-import type { NodeId, SlotId } from "../ids.js";
-import { wearOf } from "../node/nodes.js";
-import { Role } from "../vocabulary.js";
-import type { Pods } from "./places.js";
+import { chooseUniformly } from "../../kernel/assembly/part.js";
+import type { NodeId, WorkSlotId } from "../ids.js";
+import { scoreFailedComponents } from "../node/nodes.js";
+import { NodeRole } from "../vocabulary.js";
+import type { PodsMechanismContext } from "./places.js";
 
-const { ACTIVE, IDLE } = Role;
+const { ACTIVE, IDLE } = NodeRole;
 
 /**
  * Scheduling weights. Slots in the zone outweigh slots on the node, which outweigh its worn components (at most 64 of a
  * kind).
  */
-const PER_SLOT_OF_ZONE = 1e9;
-const PER_SLOT = 1e6;
+const ZONE_SLOT_WEIGHT = 1e9;
+const NODE_SLOT_WEIGHT = 1e6;
 
 /** Spreads the slots across the nodes of a new world, all serving. No node has a slot of its own. */
-export function settle(own: Pods): void {
-  const { cluster, nodes, slotAt, state, held, room } = own;
-  const { role, slotOf, count, slotsIn } = nodes;
+export function placeInitialPods(self: PodsMechanismContext): void {
+  const { cluster, nodes, slotAt, state, held, room } = self;
+  const { role, slotOf, count, slotsByRole } = nodes;
   role.fill(IDLE);
   slotOf.fill(-1);
   count.fill(0);
-  slotsIn.fill(0);
+  slotsByRole.fill(0);
   count[IDLE] = cluster.nodes;
   slotAt.fill(-1);
-  for (let slot = 0; slot < cluster.plant.slots; slot++) {
-    const node = cluster.plant.spread ? bestNodes(own)[0]! : slot % cluster.nodes;
-    const place = node * room + held[node]!++;
-    slotAt[place] = slot;
-    state[place] = ACTIVE;
+  for (let slot = 0; slot < cluster.config.slots; slot++) {
+    const node = cluster.config.spread ? listBestNodes(self)[0]! : slot % cluster.nodes;
+    const berth = node * room + held[node]!++;
+    slotAt[berth] = slot;
+    state[berth] = ACTIVE;
   }
-  slotsIn[ACTIVE] = cluster.plant.slots;
+  slotsByRole[ACTIVE] = cluster.config.slots;
 }
 
 /**
  * Chooses a working node for a slot: the least worn of those with the most room, with ties broken at random. Returns −1
  * if no node has room.
  */
-export const nodeWithRoom = (own: Pods, slot: SlotId): NodeId => oneOf(own.goesTo, slot, bestNodes(own)) ?? -1;
+export const chooseNodeForPod = (self: PodsMechanismContext, slot: WorkSlotId): NodeId =>
+  chooseUniformly(self.chooseNode, slot, listBestNodes(self)) ?? -1;
 
 /** Returns whether one more pod can be scheduled. */
-export const hasRoom = (own: Pods): boolean => bestNodes(own).length > 0;
+export const hasRoomForPod = (self: PodsMechanismContext): boolean => listBestNodes(self).length > 0;
 
-function bestNodes(own: Pods): NodeId[] {
-  const { cluster, nodes, held, room, zoneOf, cordoned } = own;
-  const inZone = spreadOver(own);
+function listBestNodes(self: PodsMechanismContext): NodeId[] {
+  const { cluster, nodes, held, room, zoneOf, cordoned } = self;
+  const inZone = countPodsByZone(self);
   const emptiest = inZone ? Math.min(...inZone) : 0;
   let best: NodeId[] = [];
-  let least = Number.POSITIVE_INFINITY;
+  let min = Number.POSITIVE_INFINITY;
   for (let node = 0; node < cluster.nodes; node++) {
     if (nodes.role[node] !== IDLE || held[node] === room || cordoned[node] === 1) continue;
-    const around = inZone ? inZone[zoneOf[node]!]! : 0;
-    if (cluster.plant.spread === "required" && around > emptiest) continue;
-    const worn = cluster.redundantParts ? wearOf(cluster, nodes, node) : 0;
-    const cost = around * PER_SLOT_OF_ZONE + held[node]! * PER_SLOT + worn;
-    if (cost < least) best = [];
-    if (cost <= least) best.push(node);
-    least = Math.min(least, cost);
+    const zonePods = inZone ? inZone[zoneOf[node]!]! : 0;
+    if (cluster.config.spread === "required" && zonePods > emptiest) continue;
+    const worn = cluster.hasRedundantComponents ? scoreFailedComponents(cluster, nodes, node) : 0;
+    const cost = zonePods * ZONE_SLOT_WEIGHT + held[node]! * NODE_SLOT_WEIGHT + worn;
+    if (cost < min) best = [];
+    if (cost <= min) best.push(node);
+    min = Math.min(min, cost);
   }
   return best;
 }
@@ -64,8 +65,8 @@ function bestNodes(own: Pods): NodeId[] {
  * Counts the pods in each zone. A zone whose nodes are gone still counts, with none. Returns undefined if pods are not
  * spread.
  */
-function spreadOver({ cluster, held, zoneOf }: Pods): number[] | undefined {
-  if (cluster.plant.spread === undefined) return undefined;
+function countPodsByZone({ cluster, held, zoneOf }: PodsMechanismContext): number[] | undefined {
+  if (cluster.config.spread === undefined) return undefined;
   const inZone: number[] = new Array(Math.max(...zoneOf) + 1).fill(0);
   for (let node = 0; node < held.length; node++) inZone[zoneOf[node]!]! += held[node]!;
   return inZone;

@@ -1,7 +1,7 @@
-import { betaI } from "../../kernel/math/special/distributions.js";
+import { regularizedBeta } from "../../kernel/math/special/distributions.js";
 
 /** Returns the smallest majority of n equal votes, ⌊n/2⌋ + 1. */
-export function majority(votes: number): number {
+export function majoritySize(votes: number): number {
   return Math.floor(votes / 2) + 1;
 }
 
@@ -11,9 +11,9 @@ export function majority(votes: number): number {
  * incomplete beta function. Source: "Real Life Is Uncertain. Consensus Should Be Too!", HotOS 2025, table 2.
  * @throws RangeError unless n is an integer ≥ 1 and 0 ≤ p ≤ 1.
  */
-export function majorityAlive(nodes: number, failed: number): number {
+export function majorityAliveProbability(nodes: number, failed: number): number {
   if (!Number.isInteger(nodes) || nodes < 1) throw new RangeError(`a cluster has at least one node, not ${nodes}`);
   if (!(failed >= 0 && failed <= 1)) throw new RangeError(`a probability lies between 0 and 1, not ${failed}`);
-  const need = majority(nodes);
-  return betaI(1 - failed, need, nodes - need + 1);
+  const quorum = majoritySize(nodes);
+  return regularizedBeta(1 - failed, quorum, nodes - quorum + 1);
 }

@@ -1,6 +1,6 @@
-import type { Law } from "../../kernel/distributions/law.js";
-import type { WireSpec } from "../network/networkSpec.js";
-import type { QdeviceSettings, VotequorumSettings } from "./corosync/votequorumRules.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { NetworkElementFailureSpec } from "../network/networkSpec.js";
+import type { CorosyncConfQuorumSettings, QdeviceSettings } from "./corosync/votequorumRules.js";
 
 /** Which nodes may serve when not all of them can reach each other. */
 export interface QuorumSpec {
@@ -19,7 +19,7 @@ export interface QuorumSpec {
    */
   readonly whenLost: "stop" | "freeze" | "ignore";
   /** Time from detecting the loss of quorum until the work is stopped. */
-  readonly stop: Law;
+  readonly stop: Distribution;
   /** Votes of each node. Default: one each. */
   readonly votes?: readonly number[] | undefined;
   /** Index of the tie-breaker rack. In an even split, the half with most of this rack's nodes keeps quorum. */
@@ -36,27 +36,27 @@ export interface QuorumSpec {
 /** How Consul's Autopilot manages the set of voters. */
 interface AutopilotSpec {
   /** How long a change must be stable before votes follow it (server_stabilization_time). */
-  readonly stable: Law;
+  readonly stable: Distribution;
   /** If true, one server per zone votes and the others are non-voting standbys. */
   readonly redundancyZones: boolean;
 }
 
 /** Returns whether quorum under this policy depends on earlier events, and not only on the current state. */
-export const goesByHistory = ({ policy }: Pick<QuorumSpec, "policy">): boolean =>
+export const isHistoryDependentQuorum = ({ policy }: Pick<QuorumSpec, "policy">): boolean =>
   policy !== "majority" && policy !== "none";
 
 /**
  * Corosync's votequorum options, apart from the nodes' votes. The quorum device takes its availability, reachability
  * and votes from the witness.
  */
-export interface VotequorumSpec extends Omit<VotequorumSettings, "votes" | "device"> {
+export interface VotequorumSpec extends Omit<CorosyncConfQuorumSettings, "votes" | "device"> {
   /** Time from the last loss of a member until expected votes are recalculated (last_man_standing_window). */
-  readonly window: Law;
+  readonly window: Distribution;
   readonly device?: Omit<QdeviceSettings, "votes"> | undefined;
 }
 
 /** A vote outside the nodes, such as a small machine, a disk or a cloud share. */
-export interface WitnessSpec extends WireSpec {
+export interface WitnessSpec extends NetworkElementFailureSpec {
   readonly votes: number;
   /**
    * Index of the witness's rack, through whose switch it is reached. If absent, it is at an independent location that

@@ -1,67 +1,67 @@
-import type { Law } from "../../kernel/distributions/law.js";
-import type { NodeId, OriginId } from "../ids.js";
-import { become, hold, release } from "../node/nodes.js";
-import { isIn } from "../site/sitesSpec.js";
-import { Role } from "../vocabulary.js";
-import { nextWaitingSlot, serve, slotLost, waitForNode } from "../work/work.js";
-import { NONE, type Recovery } from "./recoveryBench.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { DowntimeOriginId, NodeId } from "../ids.js";
+import { assignSlotToNode, setNodeRole, unassignNodeSlot } from "../node/nodes.js";
+import { isNodeInDomain } from "../site/sitesSpec.js";
+import { NodeRole } from "../vocabulary.js";
+import { enqueueSlotAwaitingNode, recordSlotLoss, serveSlot, takeNextWaitingSlot } from "../work/work.js";
+import { SITE_RECOVERY_IDLE_STAGE, type SiteRecoveryContext } from "./recoveryBench.js";
 
-const { ACTIVE, IDLE, TAKING, MANUAL, LOST, BROKEN } = Role;
+const { ACTIVE, IDLE, TAKING_OVER, MANUAL, LOST, BROKEN } = NodeRole;
 
 /** Stops a site from serving. Its slots wait for another site. */
-export function leave(own: Recovery, site: number, origin: OriginId): void {
-  const { nodes, work, signals, sites } = own;
+export function deactivateSite(self: SiteRecoveryContext, site: number, origin: DowntimeOriginId): void {
+  const { nodes, work, signals, sites } = self;
   const { first, end } = sites[site]!;
   for (let node: NodeId = first; node < end; node++) {
     const slot = nodes.slotOf[node]!;
     if (slot < 0) continue;
     const role = nodes.role[node]!;
-    if (role === ACTIVE) slotLost(own, slot, origin);
-    if (role === TAKING || role === MANUAL) signals.takeoverOff(node);
-    release(nodes, node);
+    if (role === ACTIVE) recordSlotLoss(self, slot, origin);
+    if (role === TAKING_OVER || role === MANUAL) signals.takeoverCanceled(node);
+    unassignNodeSlot(nodes, node);
     work.unfinished[node] = 0;
-    waitForNode(work, slot);
-    if (role < LOST) become(nodes, node, IDLE);
+    enqueueSlotAwaitingNode(work, slot);
+    if (role < LOST) setNodeRole(nodes, node, IDLE);
   }
 }
 
 /** Makes a site the active one. It serves as many slots as it has nodes for. */
-export function takeCharge(own: Recovery, site: number): void {
-  const { nodes, work, gates, nears, charge, stage } = own;
-  charge[0] = site;
-  stage[0] = NONE;
+export function activateSite(self: SiteRecoveryContext, site: number): void {
+  const { nodes, work, gates, candidates, charge: activeSite, stage } = self;
+  activeSite[0] = site;
+  stage[0] = SITE_RECOVERY_IDLE_STAGE;
   while (work.waiting[0]! > 0) {
-    const node = gates.spareFor(0, nears[site]!);
+    const node = gates.findSpare(0, candidates[site]!);
     if (node < 0) return;
-    hold(nodes, node, nextWaitingSlot(work));
-    serve(own, node);
+    assignSlotToNode(nodes, node, takeNextWaitingSlot(work));
+    serveSlot(self, node);
   }
 }
 
 /** Handles a node that is declared down. If its site is active, another node there takes over. */
-export function nodeGone(own: Recovery, node: NodeId, law: Law): void {
-  const { nodes, work, signals, gates, nears, charge } = own;
+export function failOverWithinSite(self: SiteRecoveryContext, node: NodeId, distribution: Distribution): void {
+  const { nodes, work, signals, gates, candidates, charge: activeSite } = self;
   const slot = nodes.slotOf[node]!;
-  release(nodes, node);
-  become(nodes, node, BROKEN);
+  unassignNodeSlot(nodes, node);
+  setNodeRole(nodes, node, BROKEN);
   if (slot < 0) return;
-  const spare = gates.spareFor(slot, nears[charge[0]!]!);
-  if (spare < 0) return waitForNode(work, slot);
-  hold(nodes, spare, slot);
-  signals.takeUp(spare, law);
+  const spare = gates.findSpare(slot, candidates[activeSite[0]!]!);
+  if (spare < 0) return enqueueSlotAwaitingNode(work, slot);
+  assignSlotToNode(nodes, spare, slot);
+  signals.takeoverStarted(spare, distribution);
 }
 
 /**
  * Handles a recovered node. It serves as before, takes a slot that is waiting at the active site, or becomes a standby.
  */
-export function nodeBack(own: Recovery, node: NodeId, asBefore: boolean): void {
-  const { nodes, work, signals, sites, charge, stage } = own;
-  if (asBefore) return serve(own, node);
-  if (nodes.slotOf[node]! >= 0) return signals.takeBack(node);
-  become(nodes, node, IDLE);
-  if (stage[0] !== NONE || !isIn(sites[charge[0]!]!, node)) return;
-  const slot = nextWaitingSlot(work);
-  if (slot < 0) return signals.serverBack(node);
-  hold(nodes, node, slot);
-  signals.takeBack(node);
+export function rejoinRecoveredNodeToSite(self: SiteRecoveryContext, node: NodeId, asBefore: boolean): void {
+  const { nodes, work, signals, sites, charge: activeSite, stage } = self;
+  if (asBefore) return serveSlot(self, node);
+  if (nodes.slotOf[node]! >= 0) return signals.resumeStarted(node);
+  setNodeRole(nodes, node, IDLE);
+  if (stage[0] !== SITE_RECOVERY_IDLE_STAGE || !isNodeInDomain(sites[activeSite[0]!]!, node)) return;
+  const slot = takeNextWaitingSlot(work);
+  if (slot < 0) return signals.spareReturned(node);
+  assignSlotToNode(nodes, node, slot);
+  signals.resumeStarted(node);
 }

@@ -1,12 +1,12 @@
-import type { Law } from "../../kernel/distributions/law.js";
-import type { Phase } from "../vocabulary.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { DowntimePhase } from "../vocabulary.js";
 
 /** The steps that bring up the service at another site, in their default order. */
-export const STEPS = ["failover", "redirect", "scaleUp", "restore", "replay", "verify"] as const;
-export type StepName = (typeof STEPS)[number];
+export const SITE_RECOVERY_STEPS = ["failover", "redirect", "scaleUp", "restore", "replay", "verify"] as const;
+export type SiteRecoveryStepName = (typeof SITE_RECOVERY_STEPS)[number];
 
 /** The downtime phase that each recovery step is attributed to. */
-export const PHASE_OF_STEP: Readonly<Record<StepName, Phase>> = {
+export const DOWNTIME_PHASE_BY_RECOVERY_STEP: Readonly<Record<SiteRecoveryStepName, DowntimePhase>> = {
   failover: "failover",
   redirect: "failover",
   scaleUp: "capacityLost",
@@ -16,9 +16,9 @@ export const PHASE_OF_STEP: Readonly<Record<StepName, Phase>> = {
 };
 
 /** One step of a recovery at another site. */
-export interface StepSpec {
-  readonly name: StepName;
-  readonly takes: Law;
+export interface SiteRecoveryStepSpec {
+  readonly name: SiteRecoveryStepName;
+  readonly takes: Distribution;
   /** The probability that the step succeeds automatically, in [0, 1]. Otherwise an operator finishes it. */
   readonly success: number;
   /**
@@ -29,11 +29,11 @@ export interface StepSpec {
 }
 
 /** How a service is recovered at another site and fails back. The first of the two sites serves whenever both can. */
-export interface RecoverySpec {
+export interface SiteRecoverySpec {
   /** The time from the loss of the active site until a person or a monitor detects it. */
-  readonly detect: Law;
+  readonly detect: Distribution;
   /** The time from detection to the decision to fail over. It is canceled if the site returns first. */
-  readonly declare: Law;
+  readonly declare: Distribution;
   /** If true, no operator is involved, because a third site has a vote. */
   readonly automatic: boolean;
   /**
@@ -41,25 +41,25 @@ export interface RecoverySpec {
    * vote is always available.
    */
   readonly thirdSite?: ThirdSite | undefined;
-  readonly steps: readonly StepSpec[];
+  readonly steps: readonly SiteRecoveryStepSpec[];
   /** The time an operator needs to finish a failed step. */
-  readonly manual: Law;
+  readonly manual: Distribution;
   /** If absent, the service stays at its site until that site is lost. */
   readonly failback?: FailbackSpec | undefined;
   /** Time for a site to resume service without the steps: after a step failed, or, unless `isSymmetric`, after the second site is lost. */
-  readonly comeBack: Law;
+  readonly comeBack: Distribution;
   /** Whether the loss of the second site, while it serves, is detected, declared and recovered from like that of the first. */
   readonly isSymmetric?: boolean;
 }
 
 interface ThirdSite {
   readonly domain: number;
-  readonly declare: Law;
+  readonly declare: Distribution;
 }
 
 interface FailbackSpec {
   /** The time from both sites working until failback starts. */
-  readonly after: Law;
+  readonly after: Distribution;
   /** The downtime that failback causes. */
-  readonly takes: Law;
+  readonly takes: Distribution;
 }

@@ -1,16 +1,16 @@
 import { z } from "zod";
-import type { Finding } from "../../input/diagnostics/problem.js";
-import { lawOf } from "../../input/distributions/law.js";
-import { law } from "../../input/distributions/lawNotation.js";
-import { block, duration, share } from "../../input/document/fields.js";
+import type { ValidationFinding } from "../../input/diagnostics/problem.js";
+import { buildDistribution } from "../../input/distributions/law.js";
+import { distributionSchema } from "../../input/distributions/lawNotation.js";
+import { durationSchema, fractionSchema, strictObjectSchema } from "../../input/document/fields.js";
 import { minBy } from "../../kernel/collections.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import { section } from "../section.js";
-import { domainNamed, domainNames } from "../site/sitesSection.js";
-import { domainsAround, holdsData, type SitesSpec } from "../site/sitesSpec.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import { defineScenarioSection } from "../section.js";
+import { checkFailureDomainExists, listFailureDomainNames } from "../site/sitesSection.js";
+import { domainHoldsAllData, type FailureDomainList, listEnclosingDomains } from "../site/sitesSpec.js";
 
 /** The schedule of periodic copies. The newest complete copy is between `takes` and `takes + every` old. */
-interface Interval {
+interface CopySchedule {
   /** The seconds from the start of one copy to the start of the next. */
   readonly every: number;
   /** The seconds that each copy takes. It is usable only once complete. */
@@ -18,69 +18,72 @@ interface Interval {
 }
 
 /** Which backups exist, where they are, and how a lost server is rebuilt from the latest one. */
-export interface BackupSpec extends Interval {
+export interface BackupSpec extends CopySchedule {
   /**
    * True if the scenario specifies a backup, directly or as the source for restoring corrupted data. Designs that rely
    * on a backup have one regardless.
    */
   readonly isKept?: boolean;
   /** The schedule of log shipping to the backup, if any. */
-  readonly logs?: Interval | undefined;
+  readonly logs?: CopySchedule | undefined;
   /** The seconds between snapshots on the storage itself, if there are any. */
   readonly snapshots?: number | undefined;
   /** The index of the failure domain that holds the backup. If absent, it is outside all of them. */
   readonly domain?: number | undefined;
   /** The time for an operator to notice the loss and decide to rebuild. */
-  readonly declare: Law;
+  readonly declare: Distribution;
   /** The time to provision a new machine. */
-  readonly provision: Law;
+  readonly provision: Distribution;
   /** The time to restore the data and start the service. */
-  readonly restore: Law;
+  readonly restore: Distribution;
   /** The probability that a restore succeeds at the first attempt. Defaults to 1. */
   readonly success?: number;
 }
 
 /** The copy that data is restored from, and its schedule. */
-export interface Recoverable extends Interval {
+export interface RestoreSource extends CopySchedule {
   readonly from: "backup" | "logs" | "snapshot";
 }
 
 /** Returns the newest copy that survives the loss of the storage: the backup, or the logs shipped since. */
-export function leftOf({ every, takes, logs }: BackupSpec): Recoverable {
-  return newest([{ from: "backup", every, takes }, ...(logs ? [{ from: "logs" as const, ...logs }] : [])]);
+export function findRestoreSourceAfterLoss({ every, takes, logs }: BackupSpec): RestoreSource {
+  return pickNewest([{ from: "backup", every, takes }, ...(logs ? [{ from: "logs" as const, ...logs }] : [])]);
 }
 
 /** Returns the newest clean copy of data that is corrupted on intact storage. This may also be a snapshot. */
-export function cleanOf(backup: BackupSpec): Recoverable {
+export function findCleanRestoreSource(backup: BackupSpec): RestoreSource {
   const { snapshots } = backup;
-  return newest([leftOf(backup), ...(snapshots ? [{ from: "snapshot" as const, every: snapshots, takes: 0 }] : [])]);
+  return pickNewest([
+    findRestoreSourceAfterLoss(backup),
+    ...(snapshots ? [{ from: "snapshot" as const, every: snapshots, takes: 0 }] : []),
+  ]);
 }
 
 /** Returns the greatest age of the newest complete copy, which is the worst-case data loss in seconds. */
-export const oldest = ({ every, takes }: Interval): number => takes + every;
+export const maxBackupAge = ({ every, takes }: CopySchedule): number => takes + every;
 
-const newest = (copies: readonly Recoverable[]): Recoverable => minBy(copies, oldest);
+const pickNewest = (copies: readonly RestoreSource[]): RestoreSource => minBy(copies, maxBackupAge);
 
-const schema = block({
-  every: duration.optional().describe("From the start of one backup to the start of the next."),
-  takes: duration.optional().describe("How long a backup takes; it counts once complete."),
+const schema = strictObjectSchema({
+  every: durationSchema.optional().describe("From the start of one backup to the start of the next."),
+  takes: durationSchema.optional().describe("How long a backup takes; it counts once complete."),
   in: z
     .string()
     .optional()
     .describe("The failure domain (sites:) that the backup stands in, and is destroyed with; outside all unless told."),
   logs: z
-    .union([duration, block({ every: duration, takes: duration.optional() })])
+    .union([durationSchema, strictObjectSchema({ every: durationSchema, takes: durationSchema.optional() })])
     .optional()
     .describe("The log is shipped to the backup so often: what is lost is minutes, not the time since the backup."),
-  snapshots: duration
+  snapshots: durationSchema
     .optional()
     .describe(
       "Snapshots on the storage itself, so often: they save from a deletion, not from the loss of the storage.",
     ),
-  declare: law.optional().describe("A person notices and decides to rebuild."),
-  provision: law.optional().describe("A new machine is made ready."),
-  restore: law.optional().describe("The data is restored and the service started."),
-  success: share
+  declare: distributionSchema.optional().describe("A person notices and decides to rebuild."),
+  provision: distributionSchema.optional().describe("A new machine is made ready."),
+  restore: distributionSchema.optional().describe("The data is restored and the service started."),
+  success: fractionSchema
     .optional()
     .describe("Probability that a restore works; one that fails is repeated from another copy. Default: 100%."),
 }).describe("Backups, and how a lost server is rebuilt from one.");
@@ -88,59 +91,59 @@ const schema = block({
 type Document = {
   readonly backup?: z.output<typeof schema> | undefined;
   readonly corruption?: unknown;
-  readonly sites?: Parameters<typeof domainNames>[0];
+  readonly sites?: Parameters<typeof listFailureDomainNames>[0];
 };
 
-type Whole = {
+type SpecFields = {
   readonly backup: BackupSpec;
   readonly nodes: number;
-  readonly sites?: SitesSpec | undefined;
+  readonly sites?: FailureDomainList | undefined;
   readonly storage?: { readonly domain?: number | undefined } | undefined;
 };
 
 /** The `backup:` section of a scenario. */
-export const backup = section({
+export const backupSection = defineScenarioSection({
   schema,
   reads: ["sites"],
-  spec({ backup: asked, corruption, sites }: Document, { defaults }): BackupSpec {
-    const written = asked ?? {};
-    const { logs, in: place } = written;
+  spec({ backup: given, corruption, sites }: Document, { defaults }): BackupSpec {
+    const raw = given ?? {};
+    const { logs, in: domainName } = raw;
     const shipped = typeof logs === "number" ? { every: logs } : logs;
     return {
-      isKept: asked !== undefined || corruption !== undefined,
-      every: written.every ?? defaults.seconds("backup.every"),
-      takes: written.takes ?? defaults.seconds("backup.takes"),
+      isKept: given !== undefined || corruption !== undefined,
+      every: raw.every ?? defaults.seconds("backup.every"),
+      takes: raw.takes ?? defaults.seconds("backup.takes"),
       logs: shipped && {
         every: shipped.every,
         takes: shipped.takes ?? defaults.seconds("backup.logs.takes"),
       },
-      snapshots: written.snapshots,
-      domain: place === undefined ? undefined : domainNames(sites).indexOf(place),
-      declare: lawOf(written.declare ?? defaults.law("backup.declare")),
-      provision: lawOf(written.provision ?? defaults.law("backup.provision")),
-      restore: lawOf(written.restore ?? defaults.law("backup.restore")),
-      ...(written.success !== undefined && { success: written.success }),
+      snapshots: raw.snapshots,
+      domain: domainName === undefined ? undefined : listFailureDomainNames(sites).indexOf(domainName),
+      declare: buildDistribution(raw.declare ?? defaults.law("backup.declare")),
+      provision: buildDistribution(raw.provision ?? defaults.law("backup.provision")),
+      restore: buildDistribution(raw.restore ?? defaults.law("backup.restore")),
+      ...(raw.success !== undefined && { success: raw.success }),
     };
   },
-  findings({ backup: written = {}, sites }: Document): Finding[] {
-    const { every, takes, snapshots, logs, in: place } = written;
+  findings({ backup: raw = {}, sites }: Document): ValidationFinding[] {
+    const { every, takes, snapshots, logs, in: domainName } = raw;
     const shipped = typeof logs === "object" ? logs.every : logs;
-    const never = (path: string[], value: number | undefined, example: string): Finding[] =>
+    const rejectZero = (path: string[], value: number | undefined, example: string): ValidationFinding[] =>
       value === 0 ? [{ path: ["backup", ...path], message: "must be longer than nothing", example }] : [];
     return [
-      ...never(["every"], every, "24h"),
-      ...never(typeof logs === "object" ? ["logs", "every"] : ["logs"], shipped, "5min"),
-      ...never(["snapshots"], snapshots, "1h"),
+      ...rejectZero(["every"], every, "24h"),
+      ...rejectZero(typeof logs === "object" ? ["logs", "every"] : ["logs"], shipped, "5min"),
+      ...rejectZero(["snapshots"], snapshots, "1h"),
       ...(every !== undefined && every > 0 && takes !== undefined && takes > every
         ? [{ path: ["backup", "takes"], message: "a backup must be complete before the next one starts" }]
         : []),
-      ...domainNamed(["backup", "in"], place, sites),
+      ...checkFailureDomainExists(["backup", "in"], domainName, sites),
     ];
   },
-  warnings(spec: Whole, { state }) {
+  warnings(spec: SpecFields, { state }) {
     const { backup, sites = [], nodes } = spec;
-    const shared = domainsAround(sites, backup.domain ?? -1).find(
-      (site) => site.fails && holdsData(spec, nodes, sites.indexOf(site)),
+    const shared = listEnclosingDomains(sites, backup.domain ?? -1).find(
+      (site) => site.fails && domainHoldsAllData(spec, nodes, sites.indexOf(site)),
     );
     if (!shared || state === "stateless") return [];
     const lost = "what destroys one destroys both, and nothing is left to recover from";
@@ -148,5 +151,5 @@ export const backup = section({
     const text = `a copy in the failure domain it protects: the backup stands in ${shared.name} with the data, ${lost}${counted}`;
     return [{ code: "backup-beside-data", text }];
   },
-  delays: ({ backup: { declare, provision, restore } }: Whole) => [declare, provision, restore],
+  delays: ({ backup: { declare, provision, restore } }: SpecFields) => [declare, provision, restore],
 });

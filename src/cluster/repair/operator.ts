@@ -1,32 +1,32 @@
-import type { ClusterPart } from "../clusterPart.js";
-import { strikingOrder } from "../node/strikingOrder.js";
+import type { ClusterMechanism } from "../clusterPart.js";
+import { orderNodesForSimultaneousFailure } from "../node/strikingOrder.js";
 
 /**
  * Operator error: a technician who repairs a node sometimes takes down a working one, for example by pulling the wrong
  * machine or cable.
  */
-export const operator: ClusterPart = {
+export const operatorErrorMechanism: ClusterMechanism = {
   name: "operator",
   faults({ operator: spec }) {
     if (!spec) return [];
     const { detection, repair } = spec;
-    return [{ name: "operator", disruption: "node", looksLike: "hostLoss", detection, repair, needsCrew: false }];
+    return [{ name: "operator", disruption: "node", platformEvent: "hostLoss", detection, repair, needsCrew: false }];
   },
-  build({ plant: { operator: spec }, faultOf }) {
+  build({ config: { operator: spec }, findFirstFault }) {
     if (!spec) return undefined;
-    const mistake = faultOf("operator");
+    const mistake = findFirstFault("operator");
     return {
       choices: { slips: { of: "node", mayFail: true } },
-      bind(bench) {
-        const slips = bench.choice("slips");
+      bind(context) {
+        const drawMistake = context.choice("slips");
         return {
-          hears: {
-            crewBegins(node) {
-              const others = strikingOrder(bench);
+          onSignal: {
+            crewRepairStarted(node) {
+              const others = orderNodesForSimultaneousFailure(context);
               if (others.length === 0) return;
               const each = spec.error / others.length;
-              const hit = slips(node, [1 - spec.error, ...others.map(() => each)]);
-              if (hit > 0) bench.signals.nodeFails(others[hit - 1]!, mistake);
+              const hit = drawMistake(node, [1 - spec.error, ...others.map(() => each)]);
+              if (hit > 0) context.signals.nodeFailed(others[hit - 1]!, mistake);
             },
           },
         };

@@ -1,44 +1,44 @@
 import type { z } from "zod";
-import { lawOf } from "../../input/distributions/law.js";
-import { law } from "../../input/distributions/lawNotation.js";
-import { block, share } from "../../input/document/fields.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import { section } from "../section.js";
+import { buildDistribution } from "../../input/distributions/law.js";
+import { distributionSchema } from "../../input/distributions/lawNotation.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/fields.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import { defineScenarioSection } from "../section.js";
 
 /** Mistakes made by the technicians who repair nodes. */
-export interface OperatorSpec {
+export interface OperatorErrorSpec {
   /** The probability, per crew repair, that a working node is taken down by mistake. */
   readonly error: number;
-  readonly detection: Law;
-  readonly repair: Law;
+  readonly detection: Distribution;
+  readonly repair: Distribution;
 }
 
-const schema = block({
-  error: share
+const schema = strictObjectSchema({
+  error: fractionSchema
     .optional()
     .describe("Probability, each repair by a crew, that another node, which works, is taken down."),
-  detection: law.optional().describe("Until the cluster finds that node lost; detection unless told."),
-  repair: law
+  detection: distributionSchema.optional().describe("Until the cluster finds that node lost; detection unless told."),
+  repair: distributionSchema
     .optional()
     .describe("Until it runs again; whoever took it down puts it back, without waiting for a crew."),
 }).describe("Mistakes of those who mend: the wrong machine, part or cable pulled.");
 
 type Document = { readonly operator?: z.output<typeof schema> | undefined };
 
-type Whole = { readonly operator?: OperatorSpec | undefined };
+type SpecFields = { readonly operator?: OperatorErrorSpec | undefined };
 
 /** The `operator:` section of a scenario. */
-export const operator = section({
+export const operatorErrorSection = defineScenarioSection({
   schema,
-  spec({ operator: written }: Document, { defaults, detection }): OperatorSpec | undefined {
+  spec({ operator: raw }: Document, { defaults, detection }): OperatorErrorSpec | undefined {
     return (
-      written && {
-        error: written.error ?? defaults.share("operator.error"),
-        detection: detection(written.detection),
-        repair: lawOf(written.repair ?? defaults.law("operator.repair")),
+      raw && {
+        error: raw.error ?? defaults.fraction("operator.error"),
+        detection: detection(raw.detection),
+        repair: buildDistribution(raw.repair ?? defaults.law("operator.repair")),
       }
     );
   },
-  delays: ({ operator: asked }: Whole) => (asked ? [asked.detection, asked.repair] : []),
-  leavesOut: ({ operator: asked }: Whole) => (asked ? [] : ["operator error"]),
+  delays: ({ operator: spec }: SpecFields) => (spec ? [spec.detection, spec.repair] : []),
+  omissions: ({ operator: spec }: SpecFields) => (spec ? [] : ["operator error"]),
 });

@@ -1,49 +1,50 @@
-import type { ClusterPart } from "../clusterPart.js";
-import { become } from "../node/nodes.js";
-import { Role } from "../vocabulary.js";
-import { loseData, serve } from "../work/work.js";
+import type { ClusterMechanism } from "../clusterPart.js";
+import { setNodeRole } from "../node/nodes.js";
+import { NodeRole } from "../vocabulary.js";
+import { recordDataLoss, serveSlot } from "../work/work.js";
 
-const { DECLARING, PROVISIONING, RESTORING } = Role;
+const { DECLARING, PROVISIONING, RESTORING } = NodeRole;
 
 /**
  * Rebuilds a permanently lost server: an operator decides, a new machine is provisioned, and the latest backup is
  * restored onto it.
  */
-export const rebuild: ClusterPart = {
+export const rebuildFromBackupMechanism: ClusterMechanism = {
   name: "rebuild",
-  build({ plant }) {
-    const laws = plant.rebuild;
+  build({ config }) {
+    const distributions = config.rebuild;
     return (
-      laws && {
+      distributions && {
         activities: { declare: { of: "node" }, provision: { of: "node" }, restore: { of: "node" } },
-        bind(bench) {
-          const { cluster, nodes, signals, gates } = bench;
-          const declare = bench.activity("declare");
-          const provision = bench.activity("provision");
-          const restore = bench.activity("restore");
+        bind(context) {
+          const { cluster, nodes, signals, gates } = context;
+          const declare = context.activity("declare");
+          const provision = context.activity("provision");
+          const restore = context.activity("restore");
           return {
-            answers: { isRebuilt: (node) => nodes.slotOf[node]! >= 0 },
-            hears: {
-              toRebuild(node) {
+            onGate: { needsRebuild: (node) => nodes.slotOf[node]! >= 0 },
+            onSignal: {
+              rebuildRequested(node) {
                 // The data loss of a destroyed node was already counted with its failure domain.
-                if (!gates.isDestroyed(node)) loseData(bench, node, "storage", cluster.originOf[nodes.fault[node]!]!);
-                become(nodes, node, DECLARING);
-                declare.start(node, laws.declare);
+                if (!gates.isDestroyed(node))
+                  recordDataLoss(context, node, "storage", cluster.faultOrigin[nodes.fault[node]!]!);
+                setNodeRole(nodes, node, DECLARING);
+                declare.start(node, distributions.declare);
               },
             },
-            ends: {
+            onComplete: {
               declare(node) {
-                become(nodes, node, PROVISIONING);
-                provision.start(node, laws.provision);
+                setNodeRole(nodes, node, PROVISIONING);
+                provision.start(node, distributions.provision);
               },
               provision(node) {
-                become(nodes, node, RESTORING);
-                restore.start(node, laws.restore);
+                setNodeRole(nodes, node, RESTORING);
+                restore.start(node, distributions.restore);
               },
               /** The new machine serves, and all its components are new. */
               restore(node) {
                 nodes.fault[node] = -1;
-                serve(bench, node);
+                serveSlot(context, node);
                 signals.nodeRenewed(node);
               },
             },

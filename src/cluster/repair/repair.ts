@@ -1,21 +1,21 @@
-import type { Activity } from "../../kernel/assembly/part.js";
-import type { Cluster } from "../cluster.js";
-import type { ClusterBench, ClusterPart } from "../clusterPart.js";
+import type { ActivityHandle } from "../../kernel/assembly/part.js";
+import type { CompiledCluster } from "../cluster.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
-import { keepsHours } from "../node/fault.js";
-import { Role } from "../vocabulary.js";
-import { lastPlace } from "../work/work.js";
+import { repairWaitsForWorkingHours } from "../node/fault.js";
+import { NodeRole } from "../vocabulary.js";
+import { takeFifoSequenceNumber } from "../work/work.js";
 
 /** The repair crews and the nodes that wait for them. */
-interface Repair extends ClusterBench {
-  readonly repair: Activity;
+interface Repair extends ClusterMechanismContext {
+  readonly repair: ActivityHandle;
   /**
    * The number of crews in each pool, the pool that repairs each node, and the specialist pool for each fault (−1 for
    * none).
    */
   readonly crews: readonly number[];
   readonly poolOf: Int32Array;
-  readonly experts: Int32Array;
+  readonly specialistPool: Int32Array;
   /** Per node: its position in its pool's queue (0 if not queued). Per pool: the busy crews and the queued nodes. */
   readonly turn: Int32Array;
   readonly busy: Int32Array;
@@ -23,10 +23,10 @@ interface Repair extends ClusterBench {
 }
 
 /** Repairs failed nodes. Crews serve them first come, first served; a repair that needs no crew starts at once. */
-export const repair: ClusterPart = {
+export const repairMechanism: ClusterMechanism = {
   name: "repair",
   build(cluster) {
-    const { crews, poolOf, experts } = crewPools(cluster);
+    const { crews, poolOf, specialistPool } = buildCrewPools(cluster);
     return {
       fields: { node: { turn: "rank" } },
       groups: [
@@ -38,34 +38,34 @@ export const repair: ClusterPart = {
         },
       ],
       activities: { repair: { of: "node" } },
-      bind(bench) {
-        const { view } = bench;
-        const own: Repair = {
+      bind(context) {
+        const { view } = context;
+        const dedicated: Repair = {
           crews,
           poolOf,
-          experts,
-          repair: bench.activity("repair"),
+          specialistPool,
+          repair: context.activity("repair"),
           turn: view("node", "turn"),
           busy: view("pool", "busy"),
           queued: view("pool", "queued"),
-          ...bench,
+          ...context,
         };
         return {
-          ends: {
+          onComplete: {
             repair(node) {
-              if (bench.gates.isMended(node)) repaired(own, node);
+              if (context.gates.didRepairSucceed(node)) finishRepair(dedicated, node);
             },
           },
-          hears: {
-            toRepair: (node) => toRepair(own, node),
-            repairHalted: (node) => halted(own, node),
-            repairOff(node) {
-              own.repair.cancel(node);
-              repaired(own, node);
+          onSignal: {
+            repairRequested: (node) => requestRepair(dedicated, node),
+            repairSuspended: (node) => suspendRepair(dedicated, node),
+            faultCleared(node) {
+              dedicated.repair.cancel(node);
+              finishRepair(dedicated, node);
             },
-            paceTurned: (speed) => goOnAt(own, speed),
-            partsCame() {
-              for (const pool of crews.keys()) dispatchCrews(own, pool);
+            crewSpeedChanged: (speed) => setRepairSpeed(dedicated, speed),
+            sparePartsArrived() {
+              for (const pool of crews.keys()) dispatchCrews(dedicated, pool);
             },
           },
         };
@@ -77,8 +77,12 @@ export const repair: ClusterPart = {
 /**
  * Builds one shared pool of crews, plus one for each rack, failure domain and failure mode that has dedicated crews.
  */
-export function crewPools({ plant, nodes, faults }: Cluster): Pick<Repair, "crews" | "poolOf" | "experts"> {
-  const { crews, membership, sites = [] } = plant;
+export function buildCrewPools({
+  config,
+  nodes,
+  faults,
+}: CompiledCluster): Pick<Repair, "crews" | "poolOf" | "specialistPool"> {
+  const { crews, membership, sites = [] } = config;
   const pools = [crews];
   const poolOf = new Int32Array(nodes);
   let first = 0;
@@ -86,21 +90,22 @@ export function crewPools({ plant, nodes, faults }: Cluster): Pick<Repair, "crew
     if (rack.crews !== undefined) poolOf.fill(pools.push(rack.crews) - 1, first, first + rack.nodes);
     first += rack.nodes;
   }
-  for (const { crews: own, first, end } of sites) if (own !== undefined) poolOf.fill(pools.push(own) - 1, first, end);
+  for (const { crews: dedicated, first, end } of sites)
+    if (dedicated !== undefined) poolOf.fill(pools.push(dedicated) - 1, first, end);
   const skills = new Map<string, number>();
-  const experts = Int32Array.from(faults, ({ name, crews: own }) => {
-    if (own === undefined) return -1;
+  const specialistPool = Int32Array.from(faults, ({ name, crews: dedicated }) => {
+    if (dedicated === undefined) return -1;
     // Node classes may have different crews for failure modes of the same name.
-    const skill = `${own} for ${name}`;
-    if (!skills.has(skill)) skills.set(skill, pools.push(own) - 1);
+    const skill = `${dedicated} for ${name}`;
+    if (!skills.has(skill)) skills.set(skill, pools.push(dedicated) - 1);
     return skills.get(skill)!;
   });
-  return { crews: pools, poolOf, experts };
+  return { crews: pools, poolOf, specialistPool };
 }
 
 /** Returns the pool whose crews repair a failed node. */
-function poolFor({ nodes, poolOf, experts }: Repair, node: NodeId): number {
-  const pool = experts[nodes.fault[node]!]!;
+function findPool({ nodes, poolOf, specialistPool }: Repair, node: NodeId): number {
+  const pool = specialistPool[nodes.fault[node]!]!;
   return pool < 0 ? poolOf[node]! : pool;
 }
 
@@ -108,81 +113,82 @@ function poolFor({ nodes, poolOf, experts }: Repair, node: NodeId): number {
  * Sends a node that is declared down to repair: at once if no crew is needed, otherwise when one is free. If repair is
  * not possible now, it must be requested again later.
  */
-function toRepair(own: Repair, node: NodeId): void {
-  const { cluster, nodes, work, gates, turn, queued } = own;
+function requestRepair(dedicated: Repair, node: NodeId): void {
+  const { cluster, nodes, work, gates, turn, queued } = dedicated;
   if (!gates.mayRepair(node)) return;
-  if (!cluster.faults[nodes.fault[node]!]!.needsCrew) return startRepair(own, node);
-  const pool = poolFor(own, node);
-  if (queued[pool] === 0 && isFree(own, pool)) return sendCrew(own, node, pool);
-  turn[node] = lastPlace(work, queued.length === 1 && queued[0] === 0);
+  if (!cluster.faults[nodes.fault[node]!]!.needsCrew) return startRepair(dedicated, node);
+  const pool = findPool(dedicated, node);
+  if (queued[pool] === 0 && canDispatch(dedicated, pool)) return sendCrew(dedicated, node, pool);
+  turn[node] = takeFifoSequenceNumber(work, queued.length === 1 && queued[0] === 0);
   queued[pool]!++;
 }
 
 /** Cancels a node's repair or its wait for a crew, and frees the crew. */
-function halted(own: Repair, node: NodeId): void {
-  const { cluster, nodes, turn, busy, queued } = own;
-  const pool = poolFor(own, node);
-  own.repair.cancel(node);
+function suspendRepair(dedicated: Repair, node: NodeId): void {
+  const { cluster, nodes, turn, busy, queued } = dedicated;
+  const pool = findPool(dedicated, node);
+  dedicated.repair.cancel(node);
   if (turn[node]! > 0) {
     turn[node] = 0;
     queued[pool]!--;
   } else if (cluster.faults[nodes.fault[node]!]!.needsCrew) busy[pool]!--;
-  dispatchCrews(own, pool);
+  dispatchCrews(dedicated, pool);
 }
 
 /** Sends each free crew of a pool to the longest-waiting node, as long as there are spare parts. */
-function dispatchCrews(own: Repair, pool: number): void {
-  while (own.queued[pool]! > 0 && isFree(own, pool)) {
-    const node = firstInQueue(own, pool);
-    own.turn[node] = 0;
-    own.queued[pool]!--;
-    sendCrew(own, node, pool);
+function dispatchCrews(dedicated: Repair, pool: number): void {
+  while (dedicated.queued[pool]! > 0 && canDispatch(dedicated, pool)) {
+    const node = firstInQueue(dedicated, pool);
+    dedicated.turn[node] = 0;
+    dedicated.queued[pool]!--;
+    sendCrew(dedicated, node, pool);
   }
 }
 
 /** Returns whether a pool has an idle crew and a spare part is available. */
-const isFree = ({ crews, busy, gates }: Repair, pool: number): boolean => busy[pool]! < crews[pool]! && gates.hasPart();
+const canDispatch = ({ crews, busy, gates }: Repair, pool: number): boolean =>
+  busy[pool]! < crews[pool]! && gates.hasSparePart();
 
-function sendCrew(own: Repair, node: NodeId, pool: number): void {
-  own.busy[pool]!++;
-  startRepair(own, node);
-  own.signals.crewBegins(node);
+function sendCrew(dedicated: Repair, node: NodeId, pool: number): void {
+  dedicated.busy[pool]!++;
+  startRepair(dedicated, node);
+  dedicated.signals.crewRepairStarted(node);
 }
 
 function startRepair({ cluster, nodes, gates, repair }: Repair, node: NodeId): void {
   const fault = cluster.faults[nodes.fault[node]!]!;
-  repair.start(node, fault.repair, keepsHours(fault) ? gates.pace() : 1);
+  repair.start(node, fault.repair, repairWaitsForWorkingHours(fault) ? gates.crewSpeed() : 1);
 }
 
 /** Pauses or resumes the repairs in progress when working hours end or begin. */
-function goOnAt({ cluster, nodes, repair }: Repair, speed: number): void {
+function setRepairSpeed({ cluster, nodes, repair }: Repair, speed: number): void {
   for (const [node, fault] of nodes.fault.entries()) {
-    if (fault >= 0 && keepsHours(cluster.faults[fault]!)) repair.scale(node, speed);
+    if (fault >= 0 && repairWaitsForWorkingHours(cluster.faults[fault]!)) repair.scale(node, speed);
   }
 }
 
-function firstInQueue(own: Repair, pool: number): NodeId {
-  const { turn } = own;
+function firstInQueue(dedicated: Repair, pool: number): NodeId {
+  const { turn } = dedicated;
   let first = -1;
   for (let node = 0; node < turn.length; node++) {
-    const place = turn[node]!;
-    if (place > 0 && poolFor(own, node) === pool && (first < 0 || place < turn[first]!)) first = node;
+    const ticket = turn[node]!;
+    if (ticket > 0 && findPool(dedicated, node) === pool && (first < 0 || ticket < turn[first]!)) first = node;
   }
   return first;
 }
 
 /** Completes a successful repair: the failed mode is renewed, the node recovers and its crew takes the next node. */
-function repaired(own: Repair, node: NodeId): void {
-  const { cluster, nodes, work, signals } = own;
+function finishRepair(dedicated: Repair, node: NodeId): void {
+  const { cluster, nodes, work, signals } = dedicated;
   const { mode, needsCrew, replaces } = cluster.faults[nodes.fault[node]!]!;
-  const holdsSlot = nodes.slotOf[node]! >= 0 || own.gates.load(node) > 0;
-  const asBefore = holdsSlot && nodes.role[node] === Role.RESTARTING && work.unfinished[node] === 0;
-  const pool = poolFor(own, node);
-  if (needsCrew) own.busy[pool]!--;
+  const holdsSlot = nodes.slotOf[node]! >= 0 || dedicated.gates.hostedLoad(node) > 0;
+  const asBefore = holdsSlot && nodes.role[node] === NodeRole.RESTARTING && work.unfinished[node] === 0;
+  const pool = findPool(dedicated, node);
+  if (needsCrew) dedicated.busy[pool]!--;
   nodes.fault[node] = -1;
   work.unfinished[node] = 0;
-  signals.nodeBack(node, asBefore);
+  signals.nodeRecovered(node, asBefore);
   if (replaces) signals.nodeRenewed(node);
-  else signals.partsRenewed(node, mode);
-  dispatchCrews(own, pool);
+  else signals.componentsRenewed(node, mode);
+  dispatchCrews(dedicated, pool);
 }

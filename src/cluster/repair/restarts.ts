@@ -1,10 +1,10 @@
-import type { ClusterPart } from "../clusterPart.js";
+import type { ClusterMechanism } from "../clusterPart.js";
 
 /**
  * Repairs that may fail. A failed node is restarted in place before its work moves; if the last restart fails, the
  * fault's normal recovery begins. Likewise, the launch of a new node may be refused and is then retried.
  */
-export const restarts: ClusterPart = {
+export const repairRetriesMechanism: ClusterMechanism = {
   name: "restarts",
   build: ({ faults }) =>
     faults.some(({ otherwise }) => otherwise >= 0)
@@ -19,14 +19,14 @@ export const restarts: ClusterPart = {
             const restartHelps = choice("restartHelps");
             const launchWorks = choice("launchWorks");
             return {
-              answers: {
-                isMended(node) {
+              onGate: {
+                didRepairSucceed(node) {
                   const { isRestart, helps, otherwise } = faults[nodes.fault[node]!]!;
                   const works = isRestart ? restartHelps : launchWorks;
                   if (otherwise < 0 || works(node, [helps, 1 - helps]) === 0) return true;
                   nodes.fault[node] = otherwise;
                   if (isRestart && !faults[otherwise]!.isRestart) signals.restartsFailed(node);
-                  else signals.toRepair(node);
+                  else signals.repairRequested(node);
                   return false;
                 },
               },

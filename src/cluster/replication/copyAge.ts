@@ -1,14 +1,14 @@
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
-import { shifted } from "../../kernel/distributions/composite/shifted.js";
+import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
-import type { Law } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
 import { exp, log1p } from "../../kernel/math/maths.js";
-import type { LineSpec } from "./line.js";
+import type { ReplicationLinkSpec } from "./line.js";
 
 /** The number of equal-probability slices of the outage distribution, each represented by its midpoint. */
-const POINTS = 256;
+const QUANTILE_COUNT = 256;
 
 /**
  * Returns the distribution of a replica's lag at a random moment, if its link is sometimes cut. During a cut the lag
@@ -20,21 +20,28 @@ const POINTS = 256;
  * writes resume `syncTimeout` (a mean) after a cut begins, and only the rest of the cut counts. `baseLag` is the lag
  * while the link works; undefined means 0.
  */
-export function ageWithCuts(whole: Law | undefined, line: LineSpec, givenUp = 0): Law | undefined {
+export function replicaLagWithLinkOutages(
+  baseLag: Distribution | undefined,
+  line: ReplicationLinkSpec,
+  syncTimeout = 0,
+): Distribution | undefined {
   const { life, repair, used } = line;
-  const behind = behindBy(line, givenUp);
-  if (!behind) return whole;
-  const share = behind.seconds / (1 - used) / (life.mean + repair.mean);
+  const outageLag = getOutageLag(line, syncTimeout);
+  if (!outageLag) return baseLag;
+  const share = outageLag.seconds / (1 - used) / (life.mean + repair.mean);
   return mixture({
     parts: [
-      { weight: 1 - share, law: whole ?? immediate() },
-      { weight: share, law: whole ? shifted({ by: whole.mean, law: behind.age }) : behind.age },
+      { weight: 1 - share, distribution: baseLag ?? immediate() },
+      {
+        weight: share,
+        distribution: baseLag ? shiftDistribution({ by: baseLag.mean, distribution: outageLag.age }) : outageLag.age,
+      },
     ],
   });
 }
 
 /** A recurring event that makes a standby unavailable. */
-type Absence = Pick<LineSpec, "life" | "repair">;
+type Absence = Pick<ReplicationLinkSpec, "life" | "repair">;
 
 /**
  * Returns the lag of a standby that was down and takes over from a server that failed meanwhile: everything that it
@@ -42,19 +49,19 @@ type Absence = Pick<LineSpec, "life" | "repair">;
  * returned first is ignored, which is exact for memoryless repairs. Writes resumed `syncTimeout` (a mean) after the
  * absence began.
  */
-export function ageOfAbsent(absences: readonly Absence[], givenUp = 0): Law {
+export function replicaLagAfterStandbyOutage(absences: readonly Absence[], syncTimeout = 0): Distribution {
   const parts = absences.flatMap((absence) => {
-    const behind = behindBy({ ...absence, used: 0 }, givenUp);
-    return behind ? [{ weight: behind.seconds / absence.life.mean, law: behind.age }] : [];
+    const outageLag = getOutageLag({ ...absence, used: 0 }, syncTimeout);
+    return outageLag ? [{ weight: outageLag.seconds / absence.life.mean, distribution: outageLag.age }] : [];
   });
   return parts.length === 0 ? immediate() : mixture({ parts });
 }
 
-interface Behind {
+interface OutageLag {
   /** The mean length of the portion of a cut that counts. */
   readonly seconds: number;
   /** The replica's lag while it is behind. */
-  readonly age: Law;
+  readonly age: Distribution;
 }
 
 /**
@@ -63,18 +70,21 @@ interface Behind {
  * there, like the backlog of a fluid queue with exponential on and off times: P(lag > a) = exp(−a·(1/c − ρ/(1 −
  * ρ)/life)). That effect is ignored for other distributions.
  */
-function behindBy({ life, repair, used }: LineSpec, givenUp: number): Behind | undefined {
+function getOutageLag({ life, repair, used }: ReplicationLinkSpec, syncTimeout: number): OutageLag | undefined {
   if (life.mean === Number.POSITIVE_INFINITY) return undefined;
   if (repair.kind === "exponential") {
-    const seconds = repair.mean * exp(-givenUp / repair.mean);
-    const again = (seconds * used) / (1 - used) / life.mean;
-    return seconds > 0 ? { seconds, age: exponential({ mean: repair.mean / (1 - again) }) } : undefined;
+    const seconds = repair.mean * exp(-syncTimeout / repair.mean);
+    const overlap = (seconds * used) / (1 - used) / life.mean;
+    return seconds > 0 ? { seconds, age: exponential({ mean: repair.mean / (1 - overlap) }) } : undefined;
   }
-  const cuts = Array.from({ length: POINTS }, (_, i) => repair.inverseHazard(-log1p(-(i + 0.5) / POINTS)) - givenUp);
-  const lasting = cuts.filter((cut) => cut > 0);
-  if (lasting.length === 0) return undefined;
+  const cuts = Array.from(
+    { length: QUANTILE_COUNT },
+    (_, i) => repair.inverseHazard(-log1p(-(i + 0.5) / QUANTILE_COUNT)) - syncTimeout,
+  );
+  const counted = cuts.filter((cut) => cut > 0);
+  if (counted.length === 0) return undefined;
   return {
-    seconds: lasting.reduce((sum, cut) => sum + cut, 0) / POINTS,
-    age: mixture({ parts: lasting.map((cut) => ({ weight: cut, law: uniform({ from: 0, to: cut }) })) }),
+    seconds: counted.reduce((sum, cut) => sum + cut, 0) / QUANTILE_COUNT,
+    age: mixture({ parts: counted.map((cut) => ({ weight: cut, distribution: uniform({ from: 0, to: cut }) })) }),
   };
 }

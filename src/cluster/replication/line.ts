@@ -1,40 +1,40 @@
 import { z } from "zod";
-import type { Finding } from "../../input/diagnostics/problem.js";
-import { lawOf, lifeOf } from "../../input/distributions/law.js";
-import { law, life } from "../../input/distributions/lawNotation.js";
-import { block, share } from "../../input/document/fields.js";
-import type { Defaults } from "../../input/presets/defaults.js";
+import type { ValidationFinding } from "../../input/diagnostics/problem.js";
+import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/law.js";
+import { distributionSchema, timeToFailureSchema } from "../../input/distributions/lawNotation.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/fields.js";
+import type { PresetDefaultsTracker } from "../../input/presets/defaults.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
-import type { Law } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 
 /** The WAN link to a remote replica, and how it fails. */
-export interface LineSpec {
+export interface ReplicationLinkSpec {
   /** The time from the end of one cut to the start of the next. */
-  readonly life: Law;
-  readonly repair: Law;
+  readonly life: Distribution;
+  readonly repair: Distribution;
   /** The mean utilization of the link by writes, below 1. The rest is available for catching up. */
   readonly used: number;
 }
 
 /** The assumed ratio of cable length to straight-line distance. */
-const ROUTE = 1.4;
+const ROUTE_FACTOR = 1.4;
 
 /** The one-way latency per meter of distance. Light in fiber takes 5 µs per kilometer. */
-export const FIBRE = ROUTE * 5e-9;
+export const FIBER_SECONDS_PER_METER = ROUTE_FACTOR * 5e-9;
 
 /** The payload of an Ethernet packet: 1500 bytes minus 40 of headers. */
-const SEGMENT = 1460;
+const SEGMENT_BYTES = 1460;
 
 /**
  * Returns the bytes per second that one connection carries over a lossy link, with `distance` in meters. It is the
  * smaller of the bandwidth and segment/(round trip·√loss), the Mathis equation as GÉANT's wiki gives it, valid for
  * losses below 1%.
  */
-export function throughput({ link = Number.POSITIVE_INFINITY, distance = 0, loss = 0 }: Lossy): number {
-  return Math.min(link, SEGMENT / (2 * distance * FIBRE * Math.sqrt(loss)));
+export function tcpThroughput({ link = Number.POSITIVE_INFINITY, distance = 0, loss = 0 }: LinkProperties): number {
+  return Math.min(link, SEGMENT_BYTES / (2 * distance * FIBER_SECONDS_PER_METER * Math.sqrt(loss)));
 }
 
-interface Lossy {
+interface LinkProperties {
   readonly link?: number | undefined;
   readonly distance?: number | undefined;
   readonly loss?: number | undefined;
@@ -43,14 +43,14 @@ interface Lossy {
 const KINDS = ["fibre", "leased"] as const;
 
 /** The schema of `replication.line`, given as a keyword or a block. */
-export const line = z
+export const replicationLinkSchema = z
   .union([
     z.enum(KINDS),
-    block({
+    strictObjectSchema({
       kind: z.enum(KINDS).optional().describe("What it is; decides how it is cut unless told. leased unless told."),
-      life: life.optional().describe("Time until it is cut; of fibre unless told by its distance."),
-      repair: law.optional().describe("Until it works again."),
-      used: share
+      life: timeToFailureSchema.optional().describe("Time until it is cut; of fibre unless told by its distance."),
+      repair: distributionSchema.optional().describe("Until it works again."),
+      used: fractionSchema
         .optional()
         .describe("The part of it that writes take on average: the rest is there to catch up with after a cut."),
     }),
@@ -60,31 +60,39 @@ export const line = z
       "site; where writes wait for the copy, they stand still until they go on without it. Without this it is never cut.",
   );
 
-export type WrittenLine = z.output<typeof line>;
+export type RawReplicationLink = z.output<typeof replicationLinkSchema>;
 
 /** The other fields of `replication:` that describe the link. */
-interface Beside extends Lossy {
+interface ReplicationFields extends LinkProperties {
   readonly writes?: number | undefined;
 }
 
-const blockOf = (written: WrittenLine) => (typeof written === "string" ? { kind: written } : written);
+const toBlock = (raw: RawReplicationLink) => (typeof raw === "string" ? { kind: raw } : raw);
 
 /** Resolves the link, filling in every default. */
-export function lineOf(written: WrittenLine, beside: Beside, defaults: Defaults): LineSpec {
-  const { distance = 0, writes } = beside;
-  const given = blockOf(written);
+export function resolveReplicationLink(
+  raw: RawReplicationLink,
+  replication: ReplicationFields,
+  defaults: PresetDefaultsTracker,
+): ReplicationLinkSpec {
+  const { distance = 0, writes } = replication;
+  const given = toBlock(raw);
   const { kind = "leased" } = given;
   const preset = (field: string) => defaults.life(`replication.line.${field}`, `line.${kind}.${field}`);
-  const usual = () => {
-    const { mean } = lifeOf(preset("life"));
-    return kind === "fibre" ? exponential({ mean: (mean * THOUSAND_KM) / (ROUTE * distance) }) : exponential({ mean });
+  const defaultLifetime = () => {
+    const { mean } = buildLifetimeDistribution(preset("life"));
+    return kind === "fibre"
+      ? exponential({ mean: (mean * THOUSAND_KM) / (ROUTE_FACTOR * distance) })
+      : exponential({ mean });
   };
   return {
-    life: given.life === undefined ? usual() : lifeOf(given.life),
-    repair: lawOf(given.repair ?? defaults.law("replication.line.repair", `line.${kind}.repair`)),
+    life: given.life === undefined ? defaultLifetime() : buildLifetimeDistribution(given.life),
+    repair: buildDistribution(given.repair ?? defaults.law("replication.line.repair", `line.${kind}.repair`)),
     used:
       given.used ??
-      (writes === undefined ? defaults.share("replication.line.used", "line.used") : writes / throughput(beside)),
+      (writes === undefined
+        ? defaults.fraction("replication.line.used", "line.used")
+        : writes / tcpThroughput(replication)),
   };
 }
 
@@ -92,18 +100,22 @@ export function lineOf(written: WrittenLine, beside: Beside, defaults: Defaults)
 const THOUSAND_KM = 1e6;
 
 /** Returns errors for impossible link settings. */
-export function lineFindings(written: WrittenLine | undefined, beside: Beside, defaults: Defaults): Finding[] {
-  if (written === undefined) return [];
-  const given = blockOf(written);
-  const at = (key: string, message: string, suggestion?: string): Finding[] => [
-    { path: typeof written === "string" ? ["replication", "line"] : ["replication", "line", key], message, suggestion },
+export function checkReplicationLink(
+  raw: RawReplicationLink | undefined,
+  replication: ReplicationFields,
+  defaults: PresetDefaultsTracker,
+): ValidationFinding[] {
+  if (raw === undefined) return [];
+  const given = toBlock(raw);
+  const reject = (key: string, message: string, suggestion?: string): ValidationFinding[] => [
+    { path: typeof raw === "string" ? ["replication", "line"] : ["replication", "line", key], message, suggestion },
   ];
-  if (given.kind === "fibre" && given.life === undefined && !beside.distance)
-    return at("kind", "fibre is cut by the kilometre: say the distance beside it, or its life", "distance: 600km");
-  if (given.used !== undefined && beside.writes !== undefined)
-    return at("used", "stands beside writes and link, which say it; keep one");
-  const { life, repair, used } = lineOf(written, beside, defaults);
-  if (used >= 1) return at("used", "leaves nothing to catch up with after a cut", "50%");
+  if (given.kind === "fibre" && given.life === undefined && !replication.distance)
+    return reject("kind", "fibre is cut by the kilometre: say the distance beside it, or its life", "distance: 600km");
+  if (given.used !== undefined && replication.writes !== undefined)
+    return reject("used", "stands beside writes and link, which say it; keep one");
+  const { life, repair, used } = resolveReplicationLink(raw, replication, defaults);
+  if (used >= 1) return reject("used", "leaves nothing to catch up with after a cut", "50%");
   if (repair.mean * used < life.mean * (1 - used)) return [];
-  return at("life", "is cut so often that the copy never catches up");
+  return reject("life", "is cut so often that the copy never catches up");
 }

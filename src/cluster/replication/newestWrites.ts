@@ -1,12 +1,12 @@
-import type { ClusterBench, ClusterPart } from "../clusterPart.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
-import { holdsData } from "../site/sitesSpec.js";
-import { Role } from "../vocabulary.js";
-import { loseData } from "../work/work.js";
+import { domainHoldsAllData } from "../site/sitesSpec.js";
+import { NodeRole } from "../vocabulary.js";
+import { recordDataLoss } from "../work/work.js";
 
-const { ACTIVE, LOST } = Role;
+const { ACTIVE, LOST } = NodeRole;
 
-interface Writes extends ClusterBench {
+interface Writes extends ClusterMechanismContext {
   /** Per node: 1 if it has served without a working replica, so that it alone has the writes from that time. */
   readonly ahead: Int32Array;
 }
@@ -16,22 +16,22 @@ interface Writes extends ClusterBench {
  * writes. If it fails too and the standby returns first, some platforms promote the standby anyway and lose those
  * writes, while others wait for the server. Once both work, both have everything; catch-up time is not modeled.
  */
-export const newestWrites: ClusterPart = {
+export const unreplicatedWritesMechanism: ClusterMechanism = {
   name: "newestWrites",
-  build({ plant: { replication } }) {
+  build({ config: { replication } }) {
     if (!replication?.stale) return undefined;
     return {
       fields: { node: { ahead: "value" } },
-      bind(bench) {
-        const own: Writes = { ahead: bench.view("node", "ahead"), ...bench };
+      bind(context) {
+        const self: Writes = { ahead: context.view("node", "ahead"), ...context };
         return {
-          hears: {
+          onSignal: {
             settled() {
-              destroyed(own);
-              if (own.nodes.count[ACTIVE]! > 0) served(own);
+              checkDestroyed(self);
+              if (self.nodes.count[ACTIVE]! > 0) trackServer(self);
             },
           },
-          answers: { isBehind: (node) => replication.stale === "waits" && aheadOf(own, node) >= 0 },
+          onGate: { lacksLatestWrites: (node) => replication.stale === "waits" && findNodeAhead(self, node) >= 0 },
         };
       },
     };
@@ -39,39 +39,41 @@ export const newestWrites: ClusterPart = {
 };
 
 /** Returns a failed node that has writes which this node lacks, or −1 if there is none. */
-const aheadOf = ({ ahead, nodes }: Writes, node: NodeId): NodeId =>
-  ahead.findIndex((is, other) => is === 1 && other !== node && nodes.role[other]! >= LOST);
+const findNodeAhead = ({ ahead, nodes }: Writes, node: NodeId): NodeId =>
+  ahead.findIndex((flag, other) => flag === 1 && other !== node && nodes.role[other]! >= LOST);
 
 /**
  * Updates the state while a node serves: a failed node's unreplicated writes are lost, and any working standby has the
  * server's writes.
  */
-function served(own: Writes): void {
-  const { ahead, nodes, work } = own;
+function trackServer(self: Writes): void {
+  const { ahead, nodes, work } = self;
   const server = nodes.role.indexOf(ACTIVE);
-  const lost = aheadOf(own, server);
-  if (lost >= 0) lose(own, lost);
+  const lost = findNodeAhead(self, server);
+  if (lost >= 0) loseWrites(self, lost);
   const hasCopy = nodes.role.some((role, node) => role < LOST && node !== server);
   if (hasCopy) ahead.fill(0);
   else if (work.halted[0] === 0) ahead[server] = 1;
 }
 
 /** Loses the unreplicated writes of a node whose failure domain was destroyed, since it returns empty. */
-function destroyed(own: Writes): void {
-  const { ahead, gates } = own;
+function checkDestroyed(self: Writes): void {
+  const { ahead, gates } = self;
   const node = ahead.indexOf(1);
   if (node < 0 || !gates.isDestroyed(node)) return;
-  if (isAllGone(own)) ahead[node] = 0;
-  else lose(own, node);
+  if (isAllDataDestroyed(self)) ahead[node] = 0;
+  else loseWrites(self, node);
 }
 
 /** Returns whether a failure domain that held every node was destroyed. That already counts as the loss of all data. */
-function isAllGone({ cluster: { plant, nodes }, gates }: Writes): boolean {
-  const { sites = [] } = plant;
-  return sites.some(({ fails }, domain) => fails?.destroys && gates.isDark(domain) && holdsData(plant, nodes, domain));
+function isAllDataDestroyed({ cluster: { config, nodes }, gates }: Writes): boolean {
+  const { sites = [] } = config;
+  return sites.some(
+    ({ fails }, domain) => fails?.destroys && gates.isDomainDown(domain) && domainHoldsAllData(config, nodes, domain),
+  );
 }
 
-function lose(own: Writes, node: NodeId): void {
-  own.ahead[node] = 0;
-  loseData(own, node, "alone", own.cluster.originOf[own.nodes.fault[node]!]!);
+function loseWrites(self: Writes, node: NodeId): void {
+  self.ahead[node] = 0;
+  recordDataLoss(self, node, "alone", self.cluster.faultOrigin[self.nodes.fault[node]!]!);
 }

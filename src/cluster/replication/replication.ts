@@ -1,28 +1,28 @@
-import type { Activity } from "../../kernel/assembly/part.js";
-import type { ClusterBench, ClusterPart } from "../clusterPart.js";
-import { Impact } from "../disruption/impact.js";
-import type { NodeId, OriginId } from "../ids.js";
-import { type DomainSpec, isIn, outermost } from "../site/sitesSpec.js";
-import { PHASES, Role } from "../vocabulary.js";
-import { halt, loseData, resume } from "../work/work.js";
-import type { ReplicationSpec } from "./replicationSection.js";
+import type { ActivityHandle } from "../../kernel/assembly/part.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import { IncidentImpact } from "../disruption/impact.js";
+import type { DowntimeOriginId, NodeId } from "../ids.js";
+import { type FailureDomainSpec, isNodeInDomain, listTopLevelDomains } from "../site/sitesSpec.js";
+import { DOWNTIME_PHASES, NodeRole } from "../vocabulary.js";
+import { haltService, recordDataLoss, resumeService } from "../work/work.js";
+import type { DataReplicationSpec } from "./replicationSection.js";
 
-const STORAGE = PHASES.indexOf("storage");
-const { IDLE, ACTIVE, MANUAL, LOST } = Role;
+const STORAGE = DOWNTIME_PHASES.indexOf("storage");
+const { IDLE, ACTIVE, MANUAL, LOST } = NodeRole;
 
-interface Copies extends ClusterBench {
-  readonly spec: ReplicationSpec;
+interface ReplicationContext extends ClusterMechanismContext {
+  readonly spec: DataReplicationSpec;
   /** True if there is one replica per site, rather than one per node. */
   readonly bySite: boolean;
-  readonly places: readonly DomainSpec[];
+  readonly sites: readonly FailureDomainSpec[];
   /** Single cells: 1 if writes are stalled, and 1 if the link to the replica is cut. */
   readonly stalled: Int32Array;
   readonly cut: Int32Array;
   /** Per node: 1 if it alone has the writes from when it served alone. Empty if this is not tracked. */
   readonly ahead: Int32Array;
-  readonly alone: Activity;
-  readonly lineCut: Activity;
-  readonly lineMended: Activity;
+  readonly syncTimeout: ActivityHandle;
+  readonly lineCut: ActivityHandle;
+  readonly lineMended: ActivityHandle;
 }
 
 /**
@@ -30,7 +30,7 @@ interface Copies extends ClusterBench {
  * is lost. With synchronous replication, writes stall when the last standby, a site or the link is lost, until it
  * returns or the others continue without it.
  */
-export const replication: ClusterPart = {
+export const dataReplicationMechanism: ClusterMechanism = {
   name: "replication",
   /**
    * The origin of stalled writes. It has no disruption class of its own, and uses that of whatever took the replica
@@ -41,10 +41,10 @@ export const replication: ClusterPart = {
     const copy = { name: "replication", disruption: classes[0]?.modes[0]?.disruption ?? "node" };
     return [copy, ...(spec.line ? [{ name: "line", disruption: "node" as const }] : [])];
   },
-  build({ plant: { replication: spec, hosting, sites = [], recovery }, originNamed }) {
+  build({ config: { replication: spec, hosting, sites = [], recovery }, findOrigin }) {
     if (!spec || (recovery && !spec.stall)) return undefined;
     const line = spec.stall && spec.line;
-    const [ofCopy, ofLine] = [originNamed("replication"), originNamed("line")];
+    const [replicaOrigin, linkOrigin] = [findOrigin("replication"), findOrigin("line")];
     return {
       groups: [
         { name: "replication", size: 1, fields: { stalled: "value" } },
@@ -55,59 +55,60 @@ export const replication: ClusterPart = {
         lineCut: { of: "line", clock: true },
         lineMended: { of: "line" },
       },
-      fails: line ? [{ name: "line to the copy", fault: "line", count: 1 }] : [],
-      bind(bench) {
-        const own: Copies = {
+      components: line ? [{ name: "line to the copy", fault: "line", count: 1 }] : [],
+      bind(context) {
+        const self: ReplicationContext = {
           spec,
           bySite: hosting === "shared",
-          places: outermost(sites),
-          stalled: bench.view("replication", "stalled"),
-          cut: bench.view("line", "cut"),
-          ahead: spec.stale ? bench.view("node", "ahead") : new Int32Array(0),
-          alone: bench.activity("goesOnAlone"),
-          lineCut: bench.activity("lineCut"),
-          lineMended: bench.activity("lineMended"),
-          ...bench,
+          sites: listTopLevelDomains(sites),
+          stalled: context.view("replication", "stalled"),
+          cut: context.view("line", "cut"),
+          ahead: spec.stale ? context.view("node", "ahead") : new Int32Array(0),
+          syncTimeout: context.activity("goesOnAlone"),
+          lineCut: context.activity("lineCut"),
+          lineMended: context.activity("lineMended"),
+          ...context,
         };
-        const { nodes, bySite, cut } = own;
+        const { nodes, bySite, cut } = self;
         return {
-          hears: {
-            begin: () => line && own.lineCut.start(0, line.life),
-            nodeLost(node) {
-              if (bySite) return workingAt(own, placeOf(own, node)) === 0 ? siteGone(own, node) : undefined;
+          onSignal: {
+            begin: () => line && self.lineCut.start(0, line.life),
+            nodeDownUndetected(node) {
+              if (bySite) return countWorking(self, findSite(self, node)) === 0 ? onSiteLost(self, node) : undefined;
               const isLast = nodes.slotOf[node]! < 0 && nodes.count[IDLE] === 0 && nodes.count[ACTIVE]! > 0;
-              if (isLast) copyGone(own, whatTook(own, node));
+              if (isLast) stallWrites(self, getFaultOrigin(self, node));
             },
             restartsFailed(node) {
-              if (bySite && workingAt(own, placeOf(own, node)) === 0) leftBehind(own, node);
+              if (bySite && countWorking(self, findSite(self, node)) === 0) loseUnsentWrites(self, node);
             },
-            takeoverWorks(node) {
+            takeoverSucceeded(node) {
               const slot = nodes.slotOf[node]!;
-              if (!bySite && spec.lag && slot >= 0 && isPromoted(own, node))
-                loseData(bench, node, whoPromotes(own, node), own.work.origin[slot]!);
+              if (!bySite && spec.lag && slot >= 0 && isPromoted(self, node))
+                recordDataLoss(context, node, getLossCause(self, node), self.work.origin[slot]!);
             },
-            nodeBack(node) {
-              if (!bySite || workingAt(own, placeOf(own, node)) === 1) copyBack(own);
+            nodeRecovered(node) {
+              if (!bySite || countWorking(self, findSite(self, node)) === 1) onReplicaBack(self);
             },
           },
-          ends: {
-            goesOnAlone: () => goOn(own),
+          onComplete: {
+            goesOnAlone: () => resumeWrites(self),
             lineCut() {
-              if (hasCopy(own)) copyGone(own, ofLine);
+              if (hasReplica(self)) stallWrites(self, linkOrigin);
               cut[0] = 1;
-              own.lineMended.start(0, line!.repair);
+              self.lineMended.start(0, line!.repair);
             },
             lineMended() {
               cut[0] = 0;
-              own.lineCut.start(0, line!.life);
-              copyBack(own);
+              self.lineCut.start(0, line!.life);
+              onReplicaBack(self);
             },
           },
-          blames: { lineCut: () => ofLine },
-          answers: {
+          origins: { lineCut: () => linkOrigin },
+          onGate: {
             // A primary that replicates to a standby notices when it fails.
-            ...(!bySite && { staysUnseen: () => false }),
-            attribute: (seconds, sums, from) => attribute(own, cut[0] === 1 ? ofLine : ofCopy, seconds, sums, from),
+            ...(!bySite && { isFailureLatent: () => false }),
+            attribute: (seconds, sums, from) =>
+              attribute(self, cut[0] === 1 ? linkOrigin : replicaOrigin, seconds, sums, from),
           },
           countFailed(counts, from) {
             if (line) counts[from]! += cut[0]!;
@@ -122,91 +123,93 @@ export const replication: ClusterPart = {
  * Returns whether a standby is promoted with its current copy while the server is still down. A standby that was down
  * itself lacks more (see `unreplicatedWritesMechanism`).
  */
-function isPromoted({ nodes, work, gates, ahead }: Copies, node: NodeId): boolean {
+function isPromoted({ nodes, work, gates, ahead }: ReplicationContext, node: NodeId): boolean {
   if (work.sure[node] === 1 || gates.isAttended(node)) return false;
-  return !ahead.some((is, other) => is === 1 && other !== node && nodes.role[other]! >= LOST);
+  return !ahead.some((flag, other) => flag === 1 && other !== node && nodes.role[other]! >= LOST);
 }
 
 /**
  * Returns the cause of a failover's data loss. A replica that lags too much for automatic failover is promoted by an
  * operator, unless a server returns first.
  */
-const whoPromotes = ({ spec, nodes }: Copies, node: NodeId) =>
+const getLossCause = ({ spec, nodes }: ReplicationContext, node: NodeId) =>
   spec.maxLag !== undefined && nodes.role[node] === MANUAL ? "promotion" : "takeover";
 
-const whatTook = ({ cluster, nodes }: Copies, node: NodeId): OriginId => cluster.originOf[nodes.fault[node]!]!;
+const getFaultOrigin = ({ cluster, nodes }: ReplicationContext, node: NodeId): DowntimeOriginId =>
+  cluster.faultOrigin[nodes.fault[node]!]!;
 
 /** Stalls writes because their synchronous replica is gone, unless they already continue without it. */
-function copyGone(own: Copies, why: OriginId): void {
-  const { spec, stalled, cut, alone } = own;
+function stallWrites(self: ReplicationContext, origin: DowntimeOriginId): void {
+  const { spec, stalled, cut, syncTimeout } = self;
   if (!spec.stall || stalled[0] === 1 || cut[0] === 1) return;
   stalled[0] = 1;
-  halt(own, why, Impact.STALL);
-  alone.start(0, spec.stall);
+  haltService(self, origin, IncidentImpact.STALL);
+  syncTimeout.start(0, spec.stall);
 }
 
 /** Handles a replica's return, which has no effect while the link to it is cut. */
-function copyBack(own: Copies): void {
-  if (own.cut[0] !== 1) waitsNoMore(own);
+function onReplicaBack(self: ReplicationContext): void {
+  if (self.cut[0] !== 1) endStall(self);
 }
 
-function waitsNoMore(own: Copies): void {
-  if (own.stalled[0] === 0) return;
-  own.alone.cancel(0);
-  goOn(own);
+function endStall(self: ReplicationContext): void {
+  if (self.stalled[0] === 0) return;
+  self.syncTimeout.cancel(0);
+  resumeWrites(self);
 }
 
-function goOn(own: Copies): void {
-  own.stalled[0] = 0;
-  resume(own);
+function resumeWrites(self: ReplicationContext): void {
+  self.stalled[0] = 0;
+  resumeService(self);
 }
 
 /** Handles the loss of a site's last node, alone or with the site. The site no longer replicates the others' writes. */
-function siteGone(own: Copies, node: NodeId): void {
-  const { inPlace, firstRestart } = own.cluster.faults[own.nodes.fault[node]!]!;
-  if (!inPlace && firstRestart < 0) leftBehind(own, node);
-  if (servesBeside(own, placeOf(own, node))) copyGone(own, whatTook(own, node));
-  else waitsNoMore(own);
+function onSiteLost(self: ReplicationContext, node: NodeId): void {
+  const { inPlace, firstRestart } = self.cluster.faults[self.nodes.fault[node]!]!;
+  if (!inPlace && firstRestart < 0) loseUnsentWrites(self, node);
+  if (isServedElsewhere(self, findSite(self, node))) stallWrites(self, getFaultOrigin(self, node));
+  else endStall(self);
 }
 
 /** Records the loss of the writes that a site had not yet sent. Site recovery records its own data loss. */
-function leftBehind(own: Copies, node: NodeId): void {
-  const { spec, cluster, gates } = own;
-  if (spec.lag && !cluster.plant.recovery && !gates.isAttended(node))
-    loseData(own, node, "takeover", whatTook(own, node));
+function loseUnsentWrites(self: ReplicationContext, node: NodeId): void {
+  const { spec, cluster, gates } = self;
+  if (spec.lag && !cluster.config.recovery && !gates.isAttended(node))
+    recordDataLoss(self, node, "takeover", getFaultOrigin(self, node));
 }
 
-const placeOf = ({ places }: Copies, node: NodeId): DomainSpec => places.find((place) => isIn(place, node))!;
+const findSite = ({ sites }: ReplicationContext, node: NodeId): FailureDomainSpec =>
+  sites.find((site) => isNodeInDomain(site, node))!;
 
 /** Returns how many nodes work at a site. */
-function workingAt({ nodes }: Copies, { first, end }: DomainSpec): number {
+function countWorking({ nodes }: ReplicationContext, { first, end }: FailureDomainSpec): number {
   let working = 0;
   for (let node = first; node < end; node++) if (nodes.role[node]! < LOST) working++;
   return working;
 }
 
 /** Returns whether a node outside this site is serving, and so writing to it. */
-function servesBeside({ nodes }: Copies, place: DomainSpec): boolean {
-  return nodes.role.some((role, node) => role === ACTIVE && !isIn(place, node));
+function isServedElsewhere({ nodes }: ReplicationContext, site: FailureDomainSpec): boolean {
+  return nodes.role.some((role, node) => role === ACTIVE && !isNodeInDomain(site, node));
 }
 
 /** Returns whether there is a replica at the other end of the link for writes to wait for. */
-function hasCopy(own: Copies): boolean {
-  const { nodes, bySite, places } = own;
+function hasReplica(self: ReplicationContext): boolean {
+  const { nodes, bySite, sites } = self;
   if (nodes.count[ACTIVE] === 0) return false;
   if (!bySite) return nodes.count[IDLE]! > 0;
-  return places.every((place) => place.end === place.first || workingAt(own, place) > 0);
+  return sites.every((site) => site.end === site.first || countWorking(self, site) > 0);
 }
 
 function attribute(
-  { stalled, nodes }: Copies,
-  origin: OriginId,
+  { stalled, nodes }: ReplicationContext,
+  origin: DowntimeOriginId,
   seconds: number,
   sums: Float64Array,
   from: number,
 ): true | undefined {
   if (stalled[0] === 0 || nodes.count[ACTIVE] === 0) return undefined;
   sums[from + STORAGE]! += seconds;
-  sums[from + PHASES.length + origin]! += seconds;
+  sums[from + DOWNTIME_PHASES.length + origin]! += seconds;
   return true;
 }

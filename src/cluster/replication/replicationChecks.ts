@@ -1,89 +1,105 @@
-import type { Finding } from "../../input/diagnostics/problem.js";
-import type { LawNotation } from "../../input/distributions/lawNotation.js";
-import type { About } from "../section.js";
-import { nodesIn, type WrittenDomain } from "../site/sitesSection.js";
-import { keepsCopies, servesEverywhere, spansSites } from "../traits.js";
-import { lineFindings, throughput } from "./line.js";
-import { lags, type WrittenReplication } from "./replicationSchema.js";
+import type { ValidationFinding } from "../../input/diagnostics/problem.js";
+import type { DistributionNotation } from "../../input/distributions/lawNotation.js";
+import type { SectionValidationContext } from "../section.js";
+import { countNodesInDomain, type RawFailureDomain } from "../site/sitesSection.js";
+import { isMultiSiteArchitecture, servesFromAllSites, supportsDataReplicas } from "../traits.js";
+import { checkReplicationLink, tcpThroughput } from "./line.js";
+import { isAsyncReplication, type RawDataReplication } from "./replicationSchema.js";
 
 /** The scenario fields that the replication checks read. */
-export interface ReplicationDocument {
-  readonly replication?: WrittenReplication | undefined;
+export interface DataReplicationValidationInput {
+  readonly replication?: RawDataReplication | undefined;
   readonly storage?: unknown;
-  readonly sites?: readonly WrittenDomain[] | undefined;
-  readonly recovery?: { readonly lag?: LawNotation | undefined } | undefined;
+  readonly sites?: readonly RawFailureDomain[] | undefined;
+  readonly recovery?: { readonly lag?: DistributionNotation | undefined } | undefined;
 }
 
 /**
  * Returns errors in `replication:`: a design that it does not fit, fields that do not apply to its mode, or a link with
  * too little capacity.
  */
-export function replicationFindings(document: ReplicationDocument, about: About): Finding[] {
-  const { replication: written } = document;
-  if (written === undefined) return [];
-  const found = [...placeFindings(document, written, about), ...modeFindings(written), ...queueFindings(written)];
-  return found.length > 0 ? found : lineFindings(written.line, written, about.defaults);
+export function validateDataReplicationSection(
+  document: DataReplicationValidationInput,
+  context: SectionValidationContext,
+): ValidationFinding[] {
+  const { replication: raw } = document;
+  if (raw === undefined) return [];
+  const findings = [...checkFitsDesign(document, raw, context), ...checkModeFields(raw), ...checkQueueFields(raw)];
+  return findings.length > 0 ? findings : checkReplicationLink(raw.line, raw, context.defaults);
 }
 
-const stray = (key: string, message: string): Finding => ({ path: ["replication", key], message, at: "key" });
+const rejectKey = (key: string, message: string): ValidationFinding => ({
+  path: ["replication", key],
+  message,
+  at: "key",
+});
 
-function placeFindings(
-  { storage, sites = [], recovery }: ReplicationDocument,
-  { maxLag, line }: WrittenReplication,
-  { design, designsThat }: About,
-): Finding[] {
-  const found: Finding[] = [];
-  const whole = (message: string, example?: string) =>
-    found.push({ path: ["replication"], message, example, at: "key" });
-  if (!keepsCopies(design))
-    whole(
+function checkFitsDesign(
+  { storage, sites = [], recovery }: DataReplicationValidationInput,
+  { maxLag, line }: RawDataReplication,
+  { design, listDesigns }: SectionValidationContext,
+): ValidationFinding[] {
+  const findings: ValidationFinding[] = [];
+  const rejectSection = (message: string, example?: string) =>
+    findings.push({ path: ["replication"], message, example, at: "key" });
+  if (!supportsDataReplicas(design))
+    rejectSection(
       "is of a standby that follows one server, or of several sites",
-      `architecture: ${designsThat(keepsCopies).join(", ")}`,
+      `architecture: ${listDesigns(supportsDataReplicas).join(", ")}`,
     );
-  if (storage !== undefined) whole("stands beside storage:, which all nodes share; keep one");
-  if (maxLag !== undefined && spansSites(design)) found.push(stray("maxLag", "means nothing where nobody is promoted"));
+  if (storage !== undefined) rejectSection("stands beside storage:, which all nodes share; keep one");
+  if (maxLag !== undefined && isMultiSiteArchitecture(design))
+    findings.push(rejectKey("maxLag", "means nothing where nobody is promoted"));
   if (recovery?.lag !== undefined && design.secondSite)
-    found.push({
+    findings.push({
       path: ["recovery", "lag"],
       message: "stands beside replication:, which says it; keep one",
       at: "key",
     });
-  const places = sites.filter((site) => nodesIn(site) > 0).length;
-  if (line !== undefined && servesEverywhere(design) && places > 2)
-    found.push(stray("line", `is between two sites: each of ${places} reaches the others over another one still`));
-  return found;
+  const siteCount = sites.filter((site) => countNodesInDomain(site) > 0).length;
+  if (line !== undefined && servesFromAllSites(design) && siteCount > 2)
+    findings.push(
+      rejectKey("line", `is between two sites: each of ${siteCount} reaches the others over another one still`),
+    );
+  return findings;
 }
 
-function modeFindings(written: WrittenReplication): Finding[] {
+function checkModeFields(written: RawDataReplication): ValidationFinding[] {
   const { mode, lag, writes, link, burst, loss, maxLag, stall, writeWithin } = written;
-  const [idle, why] = lags(mode)
+  const [unused, reason] = isAsyncReplication(mode)
     ? [{ stall, writeWithin }, "which waits for nobody"]
     : [{ lag, writes, link, burst, loss, maxLag }, "whose copy has every write"];
-  return Object.entries(idle).flatMap(([key, value]) =>
-    value === undefined ? [] : [stray(key, `means nothing with ${mode}, ${why}`)],
+  return Object.entries(unused).flatMap(([key, value]) =>
+    value === undefined ? [] : [rejectKey(key, `means nothing with ${mode}, ${reason}`)],
   );
 }
 
-function queueFindings(written: WrittenReplication): Finding[] {
-  const { mode, lag, writes, link, burst, loss, distance } = written;
+function checkQueueFields(raw: RawDataReplication): ValidationFinding[] {
+  const { mode, lag, writes, link, burst, loss, distance } = raw;
   const queue = { writes, link, burst };
   const missing = Object.entries(queue).flatMap(([key, value]) => (value === undefined ? [key] : []));
-  if (!lags(mode)) return [];
+  if (!isAsyncReplication(mode)) return [];
   if (loss !== undefined && missing.length === 3)
-    return [stray("loss", "bounds what the line carries: say writes, link and burst beside it")];
+    return [rejectKey("loss", "bounds what the line carries: say writes, link and burst beside it")];
   if (missing.length === 3) return [];
-  const found = lag === undefined ? [] : [stray("lag", "stands beside writes, link and burst, which say it; keep one")];
-  const at = (key: string[], message: string, example?: string): Finding[] => [
-    ...found,
+  const findings =
+    lag === undefined ? [] : [rejectKey("lag", "stands beside writes, link and burst, which say it; keep one")];
+  const reject = (key: string[], message: string, example?: string): ValidationFinding[] => [
+    ...findings,
     { path: ["replication", ...key], message, example },
   ];
-  if (missing.length > 0) return at([], `needs ${missing.join(" and ")} too`);
-  if (burst === 0) return at(["burst"], "must be more than nothing", "1MB");
+  if (missing.length > 0) return reject([], `needs ${missing.join(" and ")} too`);
+  if (burst === 0) return reject(["burst"], "must be more than nothing", "1MB");
   if (loss !== undefined && !distance)
-    return at(["loss"], "slows a connection by the way there and back: say the distance beside it", "distance: 600km");
-  if (writes! >= link!) return at(["link"], "the line carries less than is written: the copy falls behind for ever");
-  const carried = throughput(written);
-  if (writes! < carried) return found;
-  const message = `so far away, with such a loss, one connection carries ${(carried / 1e6).toPrecision(2)} MB/s, less than is written: the copy falls behind for ever`;
-  return at(["loss"], message);
+    return reject(
+      ["loss"],
+      "slows a connection by the way there and back: say the distance beside it",
+      "distance: 600km",
+    );
+  if (writes! >= link!)
+    return reject(["link"], "the line carries less than is written: the copy falls behind for ever");
+  const throughput = tcpThroughput(raw);
+  if (writes! < throughput) return findings;
+  const message = `so far away, with such a loss, one connection carries ${(throughput / 1e6).toPrecision(2)} MB/s, less than is written: the copy falls behind for ever`;
+  return reject(["loss"], message);
 }

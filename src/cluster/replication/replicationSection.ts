@@ -1,29 +1,34 @@
-import { lawOf } from "../../input/distributions/law.js";
+import { buildDistribution } from "../../input/distributions/law.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { shifted } from "../../kernel/distributions/composite/shifted.js";
+import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
-import type { Law } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 import { exp } from "../../kernel/math/maths.js";
-import { type Ground, section } from "../section.js";
-import { servesEverywhere, spansSites } from "../traits.js";
-import { ageWithCuts } from "./copyAge.js";
-import { FIBRE, type LineSpec, lineOf, throughput } from "./line.js";
-import { type ReplicationDocument, replicationFindings } from "./replicationChecks.js";
-import { forgets, lags, replication as schema, type WrittenReplication } from "./replicationSchema.js";
+import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../section.js";
+import { isMultiSiteArchitecture, servesFromAllSites } from "../traits.js";
+import { replicaLagWithLinkOutages } from "./copyAge.js";
+import { FIBER_SECONDS_PER_METER, type ReplicationLinkSpec, resolveReplicationLink, tcpThroughput } from "./line.js";
+import { type DataReplicationValidationInput, validateDataReplicationSection } from "./replicationChecks.js";
+import {
+  isAsyncReplication,
+  promotesStaleStandby,
+  type RawDataReplication,
+  dataReplicationSchema as schema,
+} from "./replicationSchema.js";
 
 /** How data is replicated to the standby. */
-export interface ReplicationSpec {
+export interface DataReplicationSpec {
   /** The replica's lag at a random moment, including link cuts. If absent, it has every write. */
-  readonly lag?: Law | undefined;
+  readonly lag?: Distribution | undefined;
   /** How long writes stall after the last standby or a site is lost. If absent, writes never wait. */
-  readonly stall?: Law | undefined;
+  readonly stall?: Distribution | undefined;
   /**
    * What happens if a standby was down while its server wrote alone, and the server then fails: the standby is promoted
    * as it is, or waits for the server. Absent for replication between sites, where this is not tracked.
    */
   readonly stale?: "promoted" | "waits" | undefined;
   /** If absent, the link to the replica is never cut. */
-  readonly line?: LineSpec | undefined;
+  readonly line?: ReplicationLinkSpec | undefined;
   /** The greatest lag, in seconds, at which a replica is promoted automatically. If absent, there is no limit. */
   readonly maxLag?: number | undefined;
   /** The probability that the lag is within `maxLag`, in [0, 1]. */
@@ -37,54 +42,54 @@ export interface ReplicationSpec {
 /**
  * Returns the probability that a failover succeeds automatically: the takeover works and the replica is recent enough.
  */
-export const promotes = ({ takeover, replication }: Promoting): number =>
+export const automaticFailoverProbability = ({ takeover, replication }: PromotionInputs): number =>
   takeover.coverage * (replication?.promotable ?? 1);
 
-interface Promoting {
+interface PromotionInputs {
   readonly takeover: { readonly coverage: number };
-  readonly replication?: ReplicationSpec | undefined;
+  readonly replication?: DataReplicationSpec | undefined;
 }
 
 /**
  * Returns the greatest distance in meters at which a write reaches the replica and is acknowledged within `roundTrip`
  * seconds.
  */
-export const reachOf = (roundTrip: number): number => roundTrip / (2 * FIBRE);
+export const maxDistanceForRoundTrip = (roundTrip: number): number => roundTrip / (2 * FIBER_SECONDS_PER_METER);
 
-type Document = ReplicationDocument & {
+type Document = DataReplicationValidationInput & {
   readonly state?: string | undefined;
 };
 
-type Whole = { readonly replication?: ReplicationSpec | undefined; readonly recovery?: object | undefined };
+type SpecFields = { readonly replication?: DataReplicationSpec | undefined; readonly recovery?: object | undefined };
 
 /** The `replication:` section of a scenario. */
-export const replication = section({
+export const dataReplicationSection = defineScenarioSection({
   schema,
   reads: ["architecture", "storage", "sites", "recovery"],
-  spec(document: Document, ground): ReplicationSpec | undefined {
-    const { design, defaults } = ground;
-    const written = document.replication ?? usual(document, ground);
-    if (written === undefined) return undefined;
-    const { mode, maxLag } = written;
-    const line = written.line && lineOf(written.line, written, defaults);
-    const away = (written.distance ?? 0) * FIBRE;
+  spec(document: Document, context): DataReplicationSpec | undefined {
+    const { design, defaults } = context;
+    const raw = document.replication ?? getDefaultReplication(document, context);
+    if (raw === undefined) return undefined;
+    const { mode, maxLag } = raw;
+    const line = raw.line && resolveReplicationLink(raw.line, raw, defaults);
+    const oneWay = (raw.distance ?? 0) * FIBER_SECONDS_PER_METER;
     const preset = (field: string) => `replication.${mode}.${field}`;
-    const stale = spansSites(design) ? undefined : forgets(mode) ? "promoted" : "waits";
-    if (!lags(mode)) {
-      const stall = lawOf(written.stall ?? defaults.law("replication.stall", preset("stall")));
+    const stale = isMultiSiteArchitecture(design) ? undefined : promotesStaleStandby(mode) ? "promoted" : "waits";
+    if (!isAsyncReplication(mode)) {
+      const stall = buildDistribution(raw.stall ?? defaults.law("replication.stall", preset("stall")));
       return {
-        lag: line && ageWithCuts(undefined, line, stall.mean),
+        lag: line && replicaLagWithLinkOutages(undefined, line, stall.mean),
         stall,
         stale,
         line,
         promotable: 1,
-        roundTrip: 2 * away,
-        writeWithin: written.writeWithin,
+        roundTrip: 2 * oneWay,
+        writeWithin: raw.writeWithin,
       };
     }
-    const atOnce = queued(written) ?? lawOf(written.lag ?? defaults.law("replication.lag", preset("lag")));
-    const whole = away > 0 ? shifted({ by: away, law: atOnce }) : atOnce;
-    const lag = line ? ageWithCuts(whole, line)! : whole;
+    const localLag = queueingLag(raw) ?? buildDistribution(raw.lag ?? defaults.law("replication.lag", preset("lag")));
+    const baseLag = oneWay > 0 ? shiftDistribution({ by: oneWay, distribution: localLag }) : localLag;
+    const lag = line ? replicaLagWithLinkOutages(baseLag, line)! : baseLag;
     return {
       lag,
       line,
@@ -94,8 +99,8 @@ export const replication = section({
       promotable: maxLag === undefined ? 1 : 1 - exp(-lag.cumulativeHazard(maxLag)),
     };
   },
-  findings: replicationFindings,
-  warnings({ replication: spec, recovery }: Whole) {
+  findings: validateDataReplicationSection,
+  warnings({ replication: spec, recovery }: SpecFields) {
     if (!spec) return [];
     const { roundTrip, writeWithin } = spec;
     if (writeWithin !== undefined && roundTrip > writeWithin) {
@@ -111,13 +116,16 @@ export const replication = section({
     const text = `the loss of what serves loses what the copy lags behind: ${formatDuration(spec.lag.mean)} on average`;
     return [{ code: "async-loses", text }];
   },
-  delays: ({ replication: spec }: Whole) => (spec?.stall ? [spec.stall] : []),
+  delays: ({ replication: spec }: SpecFields) => (spec?.stall ? [spec.stall] : []),
 });
 
 /** Returns the default replication between sites, which is asynchronous. */
-function usual({ state, recovery }: Document, { design, defaults }: Ground): WrittenReplication | undefined {
-  if (state === "stateless" || !spansSites(design)) return undefined;
-  if (servesEverywhere(design)) return { mode: "async" };
+function getDefaultReplication(
+  { state, recovery }: Document,
+  { design, defaults }: ScenarioSectionDefaultsContext,
+): RawDataReplication | undefined {
+  if (state === "stateless" || !isMultiSiteArchitecture(design)) return undefined;
+  if (servesFromAllSites(design)) return { mode: "async" };
   return { mode: "async", lag: recovery?.lag ?? defaults.law("recovery.lag") };
 }
 
@@ -127,8 +135,8 @@ function usual({ state, recovery }: Document, { design, defaults }: Ground): Wri
  * probability (1 − ρ)ρᵏ, ρ = λ/μ, and waits for k + 1 departures. This geometric sum of exponentials is exponential
  * with mean 1/(μ(1 − ρ)) = burst/(link − writes).
  */
-function queued(written: WrittenReplication): Law | undefined {
-  const { writes, link, burst } = written;
+function queueingLag(raw: RawDataReplication): Distribution | undefined {
+  const { writes, link, burst } = raw;
   if (writes === undefined || link === undefined || burst === undefined) return undefined;
-  return exponential({ mean: burst / (throughput(written) - writes) });
+  return exponential({ mean: burst / (tcpThroughput(raw) - writes) });
 }

@@ -1,7 +1,7 @@
-import { atLeast, type Logic } from "../../kernel/decisionDiagram/logic.js";
+import { atLeastKOfN, type BooleanAlgebra } from "../../kernel/decisionDiagram/logic.js";
 
 /** One dependency of a service, on k of the services with these indices. */
-export interface Dependency {
+export interface ServiceDependency {
   readonly of: readonly number[];
   /** The number of them that must be up. */
   readonly need: number;
@@ -14,18 +14,18 @@ export interface Dependency {
 }
 
 /** The services of a stack and the dependencies of each. The graph has no cycles. */
-export interface Dependencies {
-  readonly services: readonly (readonly Dependency[])[];
+export interface ServiceDependencyGraph {
+  readonly services: readonly (readonly ServiceDependency[])[];
   /** The user-facing services. The stack is up end to end when all of them are. */
   readonly seen: readonly number[];
 }
 
 /** Returns all services in topological order, each before its dependencies, with related services adjacent. */
-export function fromTheTop({ services, seen }: Dependencies): number[] {
+export function sortServicesTopologically({ services, seen }: ServiceDependencyGraph): number[] {
   const done = new Set<number>();
   const visit = (service: number): void => {
     if (done.has(service)) return;
-    for (const { of } of services[service]!) for (const one of of) visit(one);
+    for (const { of } of services[service]!) for (const target of of) visit(target);
     done.add(service);
   };
   for (const service of [...seen, ...services.keys()]) visit(service);
@@ -33,15 +33,15 @@ export function fromTheTop({ services, seen }: Dependencies): number[] {
 }
 
 /** The condition of one service or of all user-facing ones: `down`, and `short` for down or degraded. */
-export interface Standing<T> {
+export interface ServiceDownOrDegradedFlags<T> {
   readonly down: T;
   readonly short: T;
 }
 
 /** Each service's own condition, and whether the current outage of a soft dependency takes its dependent down. */
-export interface Grounds<T> {
-  own(service: number): Standing<T>;
-  storm(service: number, dependency: number): T;
+export interface ServiceOwnHealthInputs<T> {
+  own(service: number): ServiceDownOrDegradedFlags<T>;
+  cascades(service: number, dependency: number): T;
 }
 
 /**
@@ -49,42 +49,54 @@ export interface Grounds<T> {
  * defines what a dependency means. The Boolean algebra determines whether it is evaluated for one state or for all
  * states.
  */
-export function standings<T>({ services, seen }: Dependencies, logic: Logic<T>, grounds: Grounds<T>): Standing<T>[] {
-  const found = new Array<Standing<T> | undefined>(services.length);
-  const withOne = (so: Standing<T>, service: number, d: number): Standing<T> => {
+export function propagateServiceHealth<T>(
+  { services, seen }: ServiceDependencyGraph,
+  logic: BooleanAlgebra<T>,
+  inputs: ServiceOwnHealthInputs<T>,
+): ServiceDownOrDegradedFlags<T>[] {
+  const results = new Array<ServiceDownOrDegradedFlags<T> | undefined>(services.length);
+  const addDependency = (
+    condition: ServiceDownOrDegradedFlags<T>,
+    service: number,
+    d: number,
+  ): ServiceDownOrDegradedFlags<T> => {
     const { of, need, hard, takesDown } = services[service]![d]!;
-    const tooMany = (are: keyof Standing<T>) =>
-      atLeast(
+    const tooMany = (key: keyof ServiceDownOrDegradedFlags<T>) =>
+      atLeastKOfN(
         logic,
         of.length - need + 1,
-        of.map((one) => found[one]![are]),
+        of.map((target) => results[target]![key]),
       );
     const gone = tooMany("down");
     if (hard) {
-      const less = tooMany("short");
-      return { down: logic.either(so.down, gone), short: logic.either(so.short, less) };
+      const degraded = tooMany("short");
+      return { down: logic.either(condition.down, gone), short: logic.either(condition.short, degraded) };
     }
-    const taken = takesDown > 0 ? logic.both(gone, grounds.storm(service, d)) : logic.never;
-    return { down: logic.either(so.down, taken), short: logic.either(so.short, gone) };
+    const cascaded = takesDown > 0 ? logic.both(gone, inputs.cascades(service, d)) : logic.never;
+    return { down: logic.either(condition.down, cascaded), short: logic.either(condition.short, gone) };
   };
-  const stands = (service: number): Standing<T> => {
-    if (found[service]) return found[service];
-    let so = grounds.own(service);
+  const evaluate = (service: number): ServiceDownOrDegradedFlags<T> => {
+    if (results[service]) return results[service];
+    let condition = inputs.own(service);
     for (let d = 0; d < services[service]!.length; d++) {
-      for (const one of services[service]![d]!.of) stands(one);
-      so = withOne(so, service, d);
+      for (const target of services[service]![d]!.of) evaluate(target);
+      condition = addDependency(condition, service, d);
     }
-    found[service] = so;
-    return so;
+    results[service] = condition;
+    return condition;
   };
   // Evaluating from the top visits related services consecutively, which keeps a decision diagram small.
-  for (const service of seen) stands(service);
-  return services.map((_, service) => stands(service));
+  for (const service of seen) evaluate(service);
+  return services.map((_, service) => evaluate(service));
 }
 
 /** Returns the combined condition of the user-facing services. */
-export function endToEnd<T>({ seen }: Dependencies, logic: Logic<T>, services: readonly Standing<T>[]): Standing<T> {
-  const any = (of: (standing: Standing<T>) => T) =>
-    seen.map((s) => of(services[s]!)).reduce((a, b) => logic.either(a, b));
+export function evaluateUserFacingHealth<T>(
+  { seen }: ServiceDependencyGraph,
+  logic: BooleanAlgebra<T>,
+  services: readonly ServiceDownOrDegradedFlags<T>[],
+): ServiceDownOrDegradedFlags<T> {
+  const any = (select: (condition: ServiceDownOrDegradedFlags<T>) => T) =>
+    seen.map((s) => select(services[s]!)).reduce((a, b) => logic.either(a, b));
   return { down: any(({ down }) => down), short: any(({ short }) => short) };
 }

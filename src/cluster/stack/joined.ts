@@ -1,52 +1,55 @@
-import type { Kind, Model } from "../../kernel/model.js";
-import { type Layout, layOut, withGroup } from "../../kernel/world.js";
+import type { ActivityOrChoiceKind, Model } from "../../kernel/model.js";
+import { appendGroupToStateLayout, createWorldStateLayout, type WorldStateLayout } from "../../kernel/world.js";
 
 /** Where a service's model is located within the model of the stack. */
-export interface Place {
+export interface SubmodelOffsets {
   readonly model: Model;
   /** The index of the service. */
   readonly of: number;
   /** The index of its first cell (`at`), activity and choice in the stack's model. */
-  readonly at: number;
+  readonly firstCell: number;
   readonly firstActivity: number;
   readonly firstChoice: number;
   /** The index of its "degraded" reward, or −1 if it has none. */
   readonly degraded: number;
 }
 
-interface Joined {
-  readonly layout: Layout;
-  readonly activities: readonly Kind[];
-  readonly choices: readonly Kind[];
-  readonly places: readonly Place[];
+interface JoinedModels {
+  readonly layout: WorldStateLayout;
+  readonly activities: readonly ActivityOrChoiceKind[];
+  readonly choices: readonly ActivityOrChoiceKind[];
+  readonly submodels: readonly SubmodelOffsets[];
 }
 
 /**
  * Concatenates the layouts, activities and choices of several models under one root group, and appends one extra group.
  * Each model's random streams are prefixed with the index of its service.
  */
-export function joined(models: readonly (Model | null)[], own: Parameters<typeof withGroup>[1]): Joined {
-  const layout = { groups: [...layOut([{ name: "stack", size: 1, fields: {} }]).groups], size: 0 };
-  const activities: Kind[] = [];
-  const choices: Kind[] = [];
-  const places: Place[] = [];
-  for (const [of, model] of models.entries()) {
+export function concatenateServiceModels(
+  models: readonly (Model | null)[],
+  extraGroup: Parameters<typeof appendGroupToStateLayout>[1],
+): JoinedModels {
+  const layout = { groups: [...createWorldStateLayout([{ name: "stack", size: 1, fields: {} }]).groups], size: 0 };
+  const activities: ActivityOrChoiceKind[] = [];
+  const choices: ActivityOrChoiceKind[] = [];
+  const submodels: SubmodelOffsets[] = [];
+  for (const [service, model] of models.entries()) {
     if (!model) continue;
     const groups = layout.groups.length;
-    const moved = (kind: Kind): Kind => ({ ...kind, group: kind.group + groups });
+    const offset = (kind: ActivityOrChoiceKind): ActivityOrChoiceKind => ({ ...kind, group: kind.group + groups });
     const degraded = model.levels.indexOf("degraded");
-    const firsts = { at: layout.size, firstActivity: activities.length, firstChoice: choices.length };
-    places.push({ model, of, degraded, ...firsts });
-    activities.push(...model.activities.map(moved));
-    choices.push(...model.choices.map(moved));
-    layout.groups.push(...behind(layout, model.layout, `${of}`));
+    const offsets = { firstCell: layout.size, firstActivity: activities.length, firstChoice: choices.length };
+    submodels.push({ model, of: service, degraded, ...offsets });
+    activities.push(...model.activities.map(offset));
+    choices.push(...model.choices.map(offset));
+    layout.groups.push(...offsetGroups(layout, model.layout, `${service}`));
     layout.size += model.layout.size;
   }
-  return { layout: withGroup(layout, own), activities, choices, places };
+  return { layout: appendGroupToStateLayout(layout, extraGroup), activities, choices, submodels };
 }
 
 /** Returns the groups of `second`, offset to follow those of `first` under the same root. */
-function behind(first: Layout, second: Layout, name: string): Layout["groups"] {
+function offsetGroups(first: WorldStateLayout, second: WorldStateLayout, name: string): WorldStateLayout["groups"] {
   const before = first.groups.length;
   return second.groups.map((group) => ({
     ...group,

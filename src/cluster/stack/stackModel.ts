@@ -1,16 +1,16 @@
 import { immediate } from "../../kernel/distributions/immediate.js";
-import { type Declare, DOWN, type Model } from "../../kernel/model.js";
-import { fieldView, type World, withGroup } from "../../kernel/world.js";
-import { Impact, numberIncidentKind } from "../disruption/impact.js";
-import { Mark } from "../vocabulary.js";
-import type { Dependencies } from "./dependencies.js";
-import { joined, type Place } from "./joined.js";
-import { Outlook, Own } from "./outlook.js";
-import { type DomainOfService, type SharedClock, SharedDomains } from "./sharedDomains.js";
-import { Storms } from "./storms.js";
+import { type ActivityScheduler, type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/model.js";
+import { appendGroupToStateLayout, getStateFieldView, type WorldState } from "../../kernel/world.js";
+import { IncidentImpact, impactAndDisruptionIndex } from "../disruption/impact.js";
+import { ObserverEventKind } from "../vocabulary.js";
+import type { ServiceDependencyGraph } from "./dependencies.js";
+import { concatenateServiceModels, type SubmodelOffsets } from "./joined.js";
+import { IncrementalServiceHealthEvaluator, ServiceHealthState } from "./outlook.js";
+import { type ServiceFailureDomainRef, type SharedDomainFailureClock, SharedFailureDomains } from "./sharedDomains.js";
+import { SoftDependencyCascades } from "./storms.js";
 
-interface StackWorld extends World {
-  readonly parts: readonly World[];
+interface StackWorld extends WorldState {
+  readonly subworlds: readonly WorldState[];
   /** Each service's own `ServiceHealthState`, as of its last activity. */
   readonly own: Int32Array;
   /**
@@ -21,21 +21,27 @@ interface StackWorld extends World {
 }
 
 /** Returns the name of the reward for a service being down, including through its dependencies. */
-export const serviceLevel = (service: number): string => `service:${service}`;
+export const serviceDownRewardName = (service: number): string => `service:${service}`;
 /** Returns the name of the metric for how often a service goes down, including through its dependencies. */
-export const serviceOutages = (service: number): string => `outages:${service}`;
+export const serviceOutagesMetricName = (service: number): string => `outages:${service}`;
 /** Returns the names of the rewards for a service itself being down, and for it being up but degraded. */
-export const ownLevels = (service: number): readonly [string, string] => [`own:${service}`, `ownShort:${service}`];
+export const serviceOwnHealthRewardNames = (service: number): readonly [string, string] => [
+  `own:${service}`,
+  `ownShort:${service}`,
+];
 
 /**
  * Returns the names of two rewards for services that share sites: the downtime that users would be spared if this
  * service never failed itself, and whether it would be down regardless.
  */
-export const perfectLevels = (service: number): readonly [string, string] => [`spares:${service}`, `others:${service}`];
+export const avoidableDowntimeRewardNames = (service: number): readonly [string, string] => [
+  `spares:${service}`,
+  `others:${service}`,
+];
 
 /** The model of a stack of services, with the clocks of their shared failure domains. */
-export interface StackModel extends Model<StackWorld> {
-  readonly sharedClocks: readonly SharedClock[];
+export interface ServiceStackModel extends Model<StackWorld> {
+  readonly sharedClocks: readonly SharedDomainFailureClock[];
 }
 
 /**
@@ -44,120 +50,134 @@ export interface StackModel extends Model<StackWorld> {
  * @param sharing the failure domains that several services share.
  * @param perService whether to add rewards for each service, which slows down every activity.
  */
-export function stackModel(
+export function buildServiceStackModel(
   models: readonly (Model | null)[],
-  stack: Dependencies,
-  sharing: readonly (readonly DomainOfService[])[] = [],
-  ofEach = true,
-): StackModel {
-  const storms = new Storms(stack);
-  const { layout: parted, activities, choices, places } = joined(models, storms.plan);
-  const layout = withGroup(parted, standingsOf(stack));
+  stack: ServiceDependencyGraph,
+  sharing: readonly (readonly ServiceFailureDomainRef[])[] = [],
+  perService = true,
+): ServiceStackModel {
+  const cascades = new SoftDependencyCascades(stack);
+  const { layout: joinedLayout, activities, choices, submodels } = concatenateServiceModels(models, cascades.group);
+  const layout = appendGroupToStateLayout(joinedLayout, defineOwnStateGroup(stack));
   const settled = activities.length;
-  const shared = new SharedDomains(sharing, places);
-  const parts = places.map((place, p) => new Part(place, (activity, subject) => shared.runs(p, activity, subject)));
-  const partOf = Int32Array.from(places.flatMap(({ model }, part) => model.activities.map(() => part)));
+  const shared = new SharedFailureDomains(sharing, submodels);
+  const schedulers = submodels.map(
+    (submodel, p) => new SubmodelScheduler(submodel, (activity, subject) => shared.isRunning(p, activity, subject)),
+  );
+  const submodelOf = Int32Array.from(submodels.flatMap(({ model }, sub) => model.activities.map(() => sub)));
   const isShared = sharing.length > 0;
-  const outlook = new Outlook(stack);
-  const measured = parts.map(({ place }) => new Float64Array(place.model.levels.length));
-  const told = ofEach ? [...stack.services.keys()] : [];
+  const evaluator = new IncrementalServiceHealthEvaluator(stack);
+  const measured = schedulers.map(({ submodel }) => new Float64Array(submodel.model.levels.length));
+  const tracked = perService ? [...stack.services.keys()] : [];
   const names = [
-    ...told.map(serviceLevel),
-    ...told.flatMap(ownLevels),
-    ...(isShared ? told.flatMap(perfectLevels) : []),
+    ...tracked.map(serviceDownRewardName),
+    ...tracked.flatMap(serviceOwnHealthRewardNames),
+    ...(isShared ? tracked.flatMap(avoidableDowntimeRewardNames) : []),
   ];
-  const each = new Float64Array(names.length);
-  let measuredAt = outlook.turns;
+  const serviceRewards = new Float64Array(names.length);
+  let measuredAt = evaluator.version;
 
-  function measureEach(own: Int32Array): void {
-    const count = told.length;
-    each.fill(0);
+  function measureEach(ownState: Int32Array): void {
+    const count = tracked.length;
+    serviceRewards.fill(0);
     for (let s = 0; s < count; s++) {
-      if (own[s] === Own.SHORT) each[count + 2 * s + 1] = 1;
-      if (!outlook.isDown(s)) continue;
-      each[s] = 1;
-      if (own[s] === Own.DOWN) each[count + 2 * s] = 1;
+      if (ownState[s] === ServiceHealthState.DEGRADED) serviceRewards[count + 2 * s + 1] = 1;
+      if (!evaluator.isDown(s)) continue;
+      serviceRewards[s] = 1;
+      if (ownState[s] === ServiceHealthState.DOWN) serviceRewards[count + 2 * s] = 1;
       if (!isShared) continue;
-      if (outlook.isDownByOthers(s)) each[3 * count + 2 * s + 1] = 1;
-      else if (outlook.isToBlame(s)) each[3 * count + 2 * s] = 1;
+      if (evaluator.isDownByDependencies(s)) serviceRewards[3 * count + 2 * s + 1] = 1;
+      else if (evaluator.isToBlame(s)) serviceRewards[3 * count + 2 * s] = 1;
     }
-    measuredAt = outlook.turns;
+    measuredAt = evaluator.version;
   }
 
   /** Updates a service's own state, which only its own activities can change. */
-  function note(world: StackWorld, p: number): void {
-    const { model, degraded, of } = places[p]!;
-    const levels = measured[p]!;
-    model.measure(world.parts[p]!, levels);
-    world.own[of] = levels[DOWN]! > 0 ? Own.DOWN : degraded >= 0 && levels[degraded]! > 0 ? Own.SHORT : Own.UP;
+  function updateOwnState(world: StackWorld, p: number): void {
+    const { model, degraded, of } = submodels[p]!;
+    const rewards = measured[p]!;
+    model.measure(world.subworlds[p]!, rewards);
+    world.own[of] =
+      rewards[SYSTEM_DOWN_REWARD_INDEX]! > 0
+        ? ServiceHealthState.DOWN
+        : degraded >= 0 && rewards[degraded]! > 0
+          ? ServiceHealthState.DEGRADED
+          : ServiceHealthState.UP;
   }
 
-  function happen(p: number, activity: number, subject: number, world: StackWorld, declare: Declare): void {
-    places[p]!.model.fire(activity, subject, world.parts[p]!, parts[p]!.declaring(declare));
-    note(world, p);
+  function fireIn(p: number, activity: number, subject: number, world: StackWorld, scheduler: ActivityScheduler): void {
+    submodels[p]!.model.fire(activity, subject, world.subworlds[p]!, schedulers[p]!.forwardTo(scheduler));
+    updateOwnState(world, p);
   }
 
   /** Schedules a check for failed dependencies, to run after all immediate consequences. */
-  function lookLater(declare: Declare): void {
-    if (storms.count === 0) return;
-    declare.cancel(settled, 0);
-    declare.start(settled, 0, immediate());
+  function scheduleCascadeCheck(scheduler: ActivityScheduler): void {
+    if (cascades.count === 0) return;
+    scheduler.cancel(settled, 0);
+    scheduler.start(settled, 0, immediate());
   }
 
   return {
     layout,
     activities: [...activities, { name: "dependenciesSeen", group: 0 }],
-    choices: [...choices, { name: "storm", group: parted.groups.length - 1 }],
+    choices: [...choices, { name: "storm", group: joinedLayout.groups.length - 1 }],
     levels: ["down", "serviceDown", "degraded", ...names],
     causes: [],
     services: { count: 1, marked: false },
-    renews: places.every(({ model }) => model.renews === true),
-    gathers: places.some(({ model }) => model.gathers === true),
-    sharedClocks: shared.clocks(places),
+    renews: submodels.every(({ model }) => model.renews === true),
+    gathers: submodels.some(({ model }) => model.gathers === true),
+    sharedClocks: shared.listClocks(submodels),
     newWorld(cells = new Int32Array(layout.size)) {
-      const inner = places.map(({ model, at }) => model.newWorld(cells.subarray(at, at + model.layout.size)));
-      return { cells, parts: inner, own: fieldView(layout, cells, STANDING, "own"), ...storms.in(layout, cells) };
+      const inner = submodels.map(({ model, firstCell }) =>
+        model.newWorld(cells.subarray(firstCell, firstCell + model.layout.size)),
+      );
+      return {
+        cells,
+        subworlds: inner,
+        own: getStateFieldView(layout, cells, OWN_STATE_GROUP, "own"),
+        ...cascades.view(layout, cells),
+      };
     },
-    begin(world, declare) {
-      for (const [p, part] of parts.entries()) {
-        part.place.model.begin(world.parts[p]!, part.declaring(declare));
-        note(world, p);
+    begin(world, scheduler) {
+      for (const [p, sub] of schedulers.entries()) {
+        sub.submodel.model.begin(world.subworlds[p]!, sub.forwardTo(scheduler));
+        updateOwnState(world, p);
       }
-      lookLater(declare);
+      scheduleCascadeCheck(scheduler);
     },
-    fire(activity, subject, world, declare) {
+    fire(activity, subject, world, scheduler) {
       if (activity === settled) {
-        storms.turn(world, outlook, (storm, weights) => declare.choose(choices.length, storm, weights));
+        cascades.update(world, evaluator, (cascade, weights) => scheduler.choose(choices.length, cascade, weights));
         return;
       }
-      const p = partOf[activity]!;
-      const its = activity - places[p]!.firstActivity;
-      happen(p, its, subject, world, declare);
-      for (const other of shared.following(p, its, subject)) {
-        happen(other.part, other.activity, other.subject, world, declare);
+      const p = submodelOf[activity]!;
+      const local = activity - submodels[p]!.firstActivity;
+      fireIn(p, local, subject, world, scheduler);
+      for (const other of shared.listFollowers(p, local, subject)) {
+        fireIn(other.submodel, other.activity, other.subject, world, scheduler);
       }
-      lookLater(declare);
+      scheduleCascadeCheck(scheduler);
     },
-    measure({ own, harms }, levels) {
-      outlook.see(own, harms);
-      levels[0] = levels[1] = outlook.whole === Own.DOWN ? 1 : 0;
-      levels[2] = outlook.whole === Own.SHORT ? 1 : 0;
-      if (!ofEach) return;
-      if (measuredAt !== outlook.turns) measureEach(own);
-      levels.set(each, 3);
+    measure({ own: ownState, harms }, rewards) {
+      evaluator.update(ownState, harms);
+      rewards[0] = rewards[1] = evaluator.endToEnd === ServiceHealthState.DOWN ? 1 : 0;
+      rewards[2] = evaluator.endToEnd === ServiceHealthState.DEGRADED ? 1 : 0;
+      if (!perService) return;
+      if (measuredAt !== evaluator.version) measureEach(ownState);
+      rewards.set(serviceRewards, 3);
     },
     attribute() {},
   };
 }
 
-const STANDING = "standing";
+const OWN_STATE_GROUP = "standing";
 
 /**
  * Defines the group that holds each service's own state. It is derived from the service's world, so no two worlds
  * differ only in it.
  */
-const standingsOf = ({ services }: Dependencies): Parameters<typeof withGroup>[1] => ({
-  name: STANDING,
+const defineOwnStateGroup = ({ services }: ServiceDependencyGraph): Parameters<typeof appendGroupToStateLayout>[1] => ({
+  name: OWN_STATE_GROUP,
   size: services.length,
   classes: services.map((_, service) => service),
   fields: { own: "label" },
@@ -167,40 +187,46 @@ const standingsOf = ({ services }: Dependencies): Parameters<typeof withGroup>[1
  * Forwards a submodel's declarations, translating its indices to those of the stack. Only the marks that classify an
  * incident are passed on.
  */
-class Part implements Declare {
-  private to: Declare | undefined;
+class SubmodelScheduler implements ActivityScheduler {
+  private target: ActivityScheduler | undefined;
 
   /** @param isRunning whether a clock runs, rather than following that of another submodel. */
   constructor(
-    readonly place: Place,
-    private readonly runs: (activity: number, subject: number) => boolean,
+    readonly submodel: SubmodelOffsets,
+    private readonly isRunning: (activity: number, subject: number) => boolean,
   ) {}
 
-  declaring(to: Declare): Declare {
-    this.to = to;
+  forwardTo(to: ActivityScheduler): ActivityScheduler {
+    this.target = to;
     return this;
   }
 
-  start(activity: number, subject: number, law: Parameters<Declare["start"]>[2], speed?: number): void {
-    if (this.runs(activity, subject)) this.to!.start(activity + this.place.firstActivity, subject, law, speed);
+  start(
+    activity: number,
+    subject: number,
+    distribution: Parameters<ActivityScheduler["start"]>[2],
+    speed?: number,
+  ): void {
+    if (this.isRunning(activity, subject))
+      this.target!.start(activity + this.submodel.firstActivity, subject, distribution, speed);
   }
 
   cancel(activity: number, subject: number): void {
-    this.to!.cancel(activity + this.place.firstActivity, subject);
+    this.target!.cancel(activity + this.submodel.firstActivity, subject);
   }
 
   scale(activity: number, subject: number, speed: number): void {
-    this.to!.scale(activity + this.place.firstActivity, subject, speed);
+    this.target!.scale(activity + this.submodel.firstActivity, subject, speed);
   }
 
   choose(choice: number, subject: number, weights: readonly number[]): number {
-    return this.to!.choose(choice + this.place.firstChoice, subject, weights);
+    return this.target!.choose(choice + this.submodel.firstChoice, subject, weights);
   }
 
   mark(mark: number): void {
-    if (mark === Mark.PLANNED) this.to!.mark(mark, 0);
-    if (mark < Mark.DISRUPTED || mark >= Mark.DATA_LOST) return;
-    const isOutage = mark < Mark.DISRUPTED + numberIncidentKind(Impact.MEMBER_LOST, 0);
-    this.to!.mark(isOutage ? mark + numberIncidentKind(Impact.DEPENDENCY_LOST, 0) : mark, 0);
+    if (mark === ObserverEventKind.PLANNED) this.target!.mark(mark, 0);
+    if (mark < ObserverEventKind.DISRUPTED || mark >= ObserverEventKind.DATA_LOST) return;
+    const isOutage = mark < ObserverEventKind.DISRUPTED + impactAndDisruptionIndex(IncidentImpact.MEMBER_LOST, 0);
+    this.target!.mark(isOutage ? mark + impactAndDisruptionIndex(IncidentImpact.DEPENDENCY_LOST, 0) : mark, 0);
   }
 }

@@ -1,8 +1,8 @@
-import { fieldView, type Layout, type withGroup } from "../../kernel/world.js";
-import type { Dependencies, Dependency } from "./dependencies.js";
-import type { Outlook } from "./outlook.js";
+import { type appendGroupToStateLayout, getStateFieldView, type WorldStateLayout } from "../../kernel/world.js";
+import type { ServiceDependency, ServiceDependencyGraph } from "./dependencies.js";
+import type { IncrementalServiceHealthEvaluator } from "./outlook.js";
 
-interface Weather {
+interface CascadeState {
   readonly gone: Int32Array;
   readonly harms: Int32Array;
 }
@@ -13,42 +13,45 @@ const GROUP = "storm";
  * Soft dependencies whose outages may take the dependent service down anyway. This is drawn once per outage, when it
  * begins.
  */
-export class Storms {
-  readonly plan: Parameters<typeof withGroup>[1];
-  private readonly all: readonly Dependency[];
+export class SoftDependencyCascades {
+  readonly group: Parameters<typeof appendGroupToStateLayout>[1];
+  private readonly dependencies: readonly ServiceDependency[];
 
-  constructor({ services }: Dependencies) {
-    this.all = services.flat().filter(({ takesDown }) => takesDown > 0);
+  constructor({ services }: ServiceDependencyGraph) {
+    this.dependencies = services.flat().filter(({ takesDown }) => takesDown > 0);
     // No two are equivalent, since each concerns a different service.
-    const classes = this.all.map((_, storm) => storm);
-    this.plan = { name: GROUP, size: this.all.length, classes, fields: { gone: "value", harms: "value" } };
+    const classes = this.dependencies.map((_, cascade) => cascade);
+    this.group = { name: GROUP, size: this.dependencies.length, classes, fields: { gone: "value", harms: "value" } };
   }
 
   get count(): number {
-    return this.all.length;
+    return this.dependencies.length;
   }
 
-  in(layout: Layout, cells: Int32Array): Weather {
-    return { gone: fieldView(layout, cells, GROUP, "gone"), harms: fieldView(layout, cells, GROUP, "harms") };
+  view(layout: WorldStateLayout, cells: Int32Array): CascadeState {
+    return {
+      gone: getStateFieldView(layout, cells, GROUP, "gone"),
+      harms: getStateFieldView(layout, cells, GROUP, "harms"),
+    };
   }
 
   /**
    * Records which dependencies are down or back. One cascade may take down another service's dependency, so it repeats
    * until nothing changes.
    */
-  turn(
-    { own, gone, harms }: Weather & { readonly own: Int32Array },
-    outlook: Outlook,
-    choose: (storm: number, weights: readonly number[]) => number,
+  update(
+    { own: ownState, gone, harms }: CascadeState & { readonly own: Int32Array },
+    evaluator: IncrementalServiceHealthEvaluator,
+    choose: (cascade: number, weights: readonly number[]) => number,
   ): void {
     for (;;) {
-      outlook.see(own, harms);
-      let turned = 0;
-      while (turned < gone.length && outlook.isGone(turned) === (gone[turned] === 1)) turned++;
-      if (turned === gone.length) return;
-      const { takesDown } = this.all[turned]!;
-      gone[turned] = 1 - gone[turned]!;
-      harms[turned] = gone[turned] === 1 && choose(turned, [takesDown, 1 - takesDown]) === 0 ? 1 : 0;
+      evaluator.update(ownState, harms);
+      let changed = 0;
+      while (changed < gone.length && evaluator.isDependencyDown(changed) === (gone[changed] === 1)) changed++;
+      if (changed === gone.length) return;
+      const { takesDown } = this.dependencies[changed]!;
+      gone[changed] = 1 - gone[changed]!;
+      harms[changed] = gone[changed] === 1 && choose(changed, [takesDown, 1 - takesDown]) === 0 ? 1 : 0;
     }
   }
 }

@@ -1,34 +1,34 @@
-import type { Activity } from "../../kernel/assembly/part.js";
-import type { ClusterBench, ClusterPart } from "../clusterPart.js";
-import type { OriginId } from "../ids.js";
-import { PHASES, Role } from "../vocabulary.js";
-import { halt, loseData, resume } from "../work/work.js";
+import type { ActivityHandle } from "../../kernel/assembly/part.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import type { DowntimeOriginId } from "../ids.js";
+import { DOWNTIME_PHASES, NodeRole } from "../vocabulary.js";
+import { haltService, recordDataLoss, resumeService } from "../work/work.js";
 import {
-  abandonUnits,
-  isShort,
-  renewUnits,
-  Unit,
-  type Units,
-  unitBack,
-  unitDown,
-  unitFailed,
-  unitOut,
-  unitRebuilt,
+  bringStorageUnitBackOnline,
+  discardAllStorageUnits,
+  failStorageUnit,
+  finishStorageUnitRebuild,
+  hasTooFewUnitsToWrite,
+  markStorageUnitOutAndRebuild,
+  StorageUnitState,
+  type StorageUnits,
+  startStorageUnitFailureClocks,
+  takeStorageUnitDown,
 } from "./units.js";
 
-const STORAGE = PHASES.indexOf("storage");
-const { DECLARING, PROVISIONING, RESTORING: RESTORING_SERVER } = Role;
+const STORAGE = DOWNTIME_PHASES.indexOf("storage");
+const { DECLARING, PROVISIONING, RESTORING: RESTORING_SERVER } = NodeRole;
 
 /** The states of lost data: being restored, or with nowhere to restore it to. 0 means that the data is intact. */
 const RESTORING = 1;
-const NOWHERE = 2;
+const NO_RESTORE_TARGET = 2;
 
-interface Storage extends ClusterBench, Units {
-  readonly work: ClusterBench["work"];
-  readonly origin: OriginId;
-  readonly headFails: Activity;
-  readonly headMended: Activity;
-  readonly restored: Activity;
+interface Storage extends ClusterMechanismContext, StorageUnits {
+  readonly work: ClusterMechanismContext["work"];
+  readonly origin: DowntimeOriginId;
+  readonly headFails: ActivityHandle;
+  readonly headMended: ActivityHandle;
+  readonly restored: ActivityHandle;
   /** Single cells: whether the storage head is down, the data is lost, and its failure domain is down. */
   readonly headDown: Int32Array;
   readonly dataLost: Int32Array;
@@ -42,12 +42,12 @@ interface Storage extends ClusterBench, Units {
  * redundant copy is unreadable, the data is lost and restored from the backup. No node can serve while the data is
  * lost, too few units are reachable for a write, or the storage head or its failure domain is down.
  */
-export const storage: ClusterPart = {
+export const sharedStorageMechanism: ClusterMechanism = {
   name: "storage",
-  origins: (plant) => (plant.storage ? [{ name: "storage", disruption: "node" }] : []),
-  build({ plant: { storage: spec }, originNamed }) {
+  origins: (config) => (config.storage ? [{ name: "storage", disruption: "node" }] : []),
+  build({ config: { storage: spec }, findOrigin }) {
     if (!spec) return undefined;
-    const one = { name: "unit of storage", fault: "storage unit", count: spec.units };
+    const unitGroup = { name: "unit of storage", fault: "storage unit", count: spec.units };
     return {
       groups: [
         { name: "unit", size: spec.units, fields: { lost: "value", turn: "rank" } },
@@ -76,13 +76,13 @@ export const storage: ClusterPart = {
         ...(spec.down && { unitDown: { of: "unit", clock: true }, unitBack: { of: "unit" }, unitOut: { of: "unit" } }),
       },
       choices: { readable: { of: "storage", mayFail: true } },
-      levels: ["dataLost", ...(spec.minimum === undefined ? [] : ["dataShort"])],
-      fails: spec.head ? [one, { name: "head of storage", fault: "storage head", count: 1 }] : [one],
-      bind(bench) {
-        const { activity, view } = bench;
-        const own: Storage = {
+      rewards: ["dataLost", ...(spec.minimum === undefined ? [] : ["dataShort"])],
+      components: spec.head ? [unitGroup, { name: "head of storage", fault: "storage head", count: 1 }] : [unitGroup],
+      bind(context) {
+        const { activity, view } = context;
+        const self: Storage = {
           spec,
-          origin: originNamed("storage"),
+          origin: findOrigin("storage"),
           unitFails: activity("unitFails"),
           unitRebuilt: activity("unitRebuilt"),
           headFails: activity("headFails"),
@@ -93,7 +93,7 @@ export const storage: ClusterPart = {
             ends: activity("unitBack"),
             tooLong: activity("unitOut"),
           },
-          readable: bench.choice("readable"),
+          readable: context.choice("readable"),
           lost: view("unit", "lost"),
           turn: view("unit", "turn"),
           rebuilding: view("storage", "rebuilding"),
@@ -105,53 +105,53 @@ export const storage: ClusterPart = {
           dataLost: view("storage", "dataLost"),
           dark: view("storage", "dark"),
           why: view("storage", "why"),
-          ...bench,
+          ...context,
         };
-        const { headDown, dataLost, dark, origin } = own;
+        const { headDown, dataLost, dark, origin } = self;
         return {
-          hears: {
-            begin: () => begin(own),
-            domainTurned(domain, isDown, why) {
+          onSignal: {
+            begin: () => begin(self),
+            domainStateChanged(domain, isDown, cause) {
               if (domain !== spec.domain) return;
-              if (!isDown && own.dataLost[0] === NOWHERE) restore(own);
-              turn(own, dark, isDown ? 1 : 0, why);
+              if (!isDown && self.dataLost[0] === NO_RESTORE_TARGET) restore(self);
+              setFlag(self, dark, isDown ? 1 : 0, cause);
             },
             domainDestroyed(domain) {
-              if (domain === spec.domain) turns(own, () => destroyed(own));
+              if (domain === spec.domain) applyChange(self, () => onDestroyed(self));
             },
           },
-          ends: {
+          onComplete: {
             unitFails: (unit) =>
-              turns(own, () => {
-                if (unitFailed(own, unit)) dataGone(own);
+              applyChange(self, () => {
+                if (failStorageUnit(self, unit)) onDataLost(self);
               }),
-            unitRebuilt: (unit) => turns(own, () => unitRebuilt(own, unit)),
+            unitRebuilt: (unit) => applyChange(self, () => finishStorageUnitRebuild(self, unit)),
             ...(spec.down && {
-              unitDown: (unit: number) => turns(own, () => unitDown(own, unit)),
-              unitBack: (unit: number) => turns(own, () => unitBack(own, unit)),
-              unitOut: (unit: number) => turns(own, () => unitOut(own, unit)),
+              unitDown: (unit: number) => applyChange(self, () => takeStorageUnitDown(self, unit)),
+              unitBack: (unit: number) => applyChange(self, () => bringStorageUnitBackOnline(self, unit)),
+              unitOut: (unit: number) => applyChange(self, () => markStorageUnitOutAndRebuild(self, unit)),
             }),
             headFails() {
-              own.headMended.start(0, spec.head!.repair);
-              turn(own, headDown, 1);
+              self.headMended.start(0, spec.head!.repair);
+              setFlag(self, headDown, 1);
             },
             headMended() {
-              own.headFails.start(0, spec.head!.life);
-              turn(own, headDown, 0);
+              self.headFails.start(0, spec.head!.life);
+              setFlag(self, headDown, 0);
             },
             restored() {
-              renewUnits(own);
-              turn(own, dataLost, 0);
+              startStorageUnitFailureClocks(self);
+              setFlag(self, dataLost, 0);
             },
           },
-          blames: { unitFails: () => origin, headFails: () => origin, ...(spec.down && { unitDown: () => origin }) },
-          answers: { attribute: (seconds, sums, from) => attribute(own, seconds, sums, from) },
-          measure(levels, from) {
-            levels[from] = dataLost[0] === 0 && !isRebuilt(own) ? 0 : 1;
-            if (spec.minimum !== undefined) levels[from + 1] = isShort(own) ? 1 : 0;
+          origins: { unitFails: () => origin, headFails: () => origin, ...(spec.down && { unitDown: () => origin }) },
+          onGate: { attribute: (seconds, sums, from) => attribute(self, seconds, sums, from) },
+          measure(rewards, from) {
+            rewards[from] = dataLost[0] === 0 && !isServerBeingRebuilt(self) ? 0 : 1;
+            if (spec.minimum !== undefined) rewards[from + 1] = hasTooFewUnitsToWrite(self) ? 1 : 0;
           },
           countFailed(counts, from) {
-            for (const is of own.lost) if (is !== Unit.WHOLE) counts[from]!++;
+            for (const state of self.lost) if (state !== StorageUnitState.HEALTHY) counts[from]!++;
             if (spec.head) counts[from + 1]! += headDown[0]!;
           },
         };
@@ -160,44 +160,45 @@ export const storage: ClusterPart = {
   },
 };
 
-function begin(own: Storage): void {
-  renewUnits(own);
-  if (own.spec.head) own.headFails.start(0, own.spec.head.life);
+function begin(self: Storage): void {
+  startStorageUnitFailureClocks(self);
+  if (self.spec.head) self.headFails.start(0, self.spec.head.life);
 }
 
 /** Sets or clears one of the conditions that make the data unavailable. `cause` is its origin. */
-function turn(own: Storage, cell: Int32Array, value: 0 | 1, why = own.origin): void {
-  turns(
-    own,
+function setFlag(self: Storage, cell: Int32Array, value: 0 | 1, cause = self.origin): void {
+  applyChange(
+    self,
     () => {
       cell[0] = value;
     },
-    why,
+    cause,
   );
 }
 
 /** Applies a change to the storage, and halts the work while the data is unavailable. */
-function turns(own: Storage, happens: () => void, why = own.origin): void {
-  const before = isOut(own);
-  happens();
-  const now = isOut(own);
+function applyChange(self: Storage, change: () => void, cause = self.origin): void {
+  const before = isUnavailable(self);
+  change();
+  const now = isUnavailable(self);
   if (now === before) return;
-  own.why[0] = now ? why : 0;
-  if (now) halt(own, why);
-  else resume(own);
+  self.why[0] = now ? cause : 0;
+  if (now) haltService(self, cause);
+  else resumeService(self);
 }
 
 /** Returns whether the server and its data are permanently lost, pending a restore of the backup on another server. */
-const isRebuilt = ({ nodes: { count } }: Storage): boolean =>
+const isServerBeingRebuilt = ({ nodes: { count } }: Storage): boolean =>
   count[DECLARING]! + count[PROVISIONING]! + count[RESTORING_SERVER]! > 0;
 
-const isOut = (own: Storage): boolean => own.headDown[0]! + own.dataLost[0]! + own.dark[0]! > 0 || isShort(own);
+const isUnavailable = (self: Storage): boolean =>
+  self.headDown[0]! + self.dataLost[0]! + self.dark[0]! > 0 || hasTooFewUnitsToWrite(self);
 
 /** Handles a loss with nothing left to rebuild from: the units are replaced and the backup is restored. */
-function dataGone(own: Storage): void {
-  loseData(own, 0, "storage", own.origin);
-  abandonUnits(own);
-  restore(own);
+function onDataLost(self: Storage): void {
+  recordDataLoss(self, 0, "storage", self.origin);
+  discardAllStorageUnits(self);
+  restore(self);
 }
 
 function restore({ dataLost, restored, spec }: Storage): void {
@@ -206,16 +207,16 @@ function restore({ dataLost, restored, spec }: Storage): void {
 }
 
 /** Handles the destruction of the storage's failure domain. The data cannot be restored until the domain is back. */
-function destroyed(own: Storage): void {
-  abandonUnits(own);
-  own.restored.cancel(0);
-  own.dataLost[0] = NOWHERE;
+function onDestroyed(self: Storage): void {
+  discardAllStorageUnits(self);
+  self.restored.cancel(0);
+  self.dataLost[0] = NO_RESTORE_TARGET;
 }
 
 /** Attributes all downtime to the storage while the data is unavailable, whatever else has failed. */
-function attribute(own: Storage, seconds: number, sums: Float64Array, from: number): true | undefined {
-  if (!isOut(own)) return undefined;
+function attribute(self: Storage, seconds: number, sums: Float64Array, from: number): true | undefined {
+  if (!isUnavailable(self)) return undefined;
   sums[from + STORAGE]! += seconds;
-  sums[from + PHASES.length + own.why[0]!]! += seconds;
+  sums[from + DOWNTIME_PHASES.length + self.why[0]!]! += seconds;
   return true;
 }

@@ -1,15 +1,20 @@
 import { z } from "zod";
-import type { Finding } from "../../input/diagnostics/problem.js";
-import { lawOf, lifeOf } from "../../input/distributions/law.js";
-import { law, life } from "../../input/distributions/lawNotation.js";
-import { block, count, crews, share } from "../../input/document/fields.js";
-import type { Defaults } from "../../input/presets/defaults.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import { section } from "../section.js";
-import { domainNamed, domainNames } from "../site/sitesSection.js";
+import type { ValidationFinding } from "../../input/diagnostics/problem.js";
+import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/law.js";
+import { distributionSchema, timeToFailureSchema } from "../../input/distributions/lawNotation.js";
+import {
+  fractionSchema,
+  positiveIntegerSchema,
+  repairCrewCountSchema,
+  strictObjectSchema,
+} from "../../input/document/fields.js";
+import type { PresetDefaultsTracker } from "../../input/presets/defaults.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import { defineScenarioSection } from "../section.js";
+import { checkFailureDomainExists, listFailureDomainNames } from "../site/sitesSection.js";
 
 /** The storage that holds the data shared by all nodes. */
-export interface StorageSpec {
+export interface SharedStorageSpec {
   readonly kind: StorageKind;
   /**
    * The number of disks, bricks or daemons that hold the data, and how many of them can be lost at once without data
@@ -17,22 +22,24 @@ export interface StorageSpec {
    */
   readonly units: number;
   readonly survives: number;
-  readonly life: Law;
+  readonly life: Distribution;
   /** The time from the loss of a unit until its copy is rebuilt. */
-  readonly rebuild: Law;
+  readonly rebuild: Distribution;
   /** The number of concurrent rebuilds; +Infinity means unlimited. */
   readonly rebuilds: number;
   /** The probability that the last redundant copy cannot be read in full when it is needed, in [0, 1]. */
   readonly unreadable: number;
   /** The time from data loss until the latest backup is restored. */
-  readonly restore: Law;
+  readonly restore: Distribution;
   /**
    * Failures of the controller or server in front of the units, which make the data unavailable but do not lose it. If
    * absent, it never fails.
    */
-  readonly head?: { readonly life: Law; readonly repair: Law } | undefined;
+  readonly head?: { readonly life: Distribution; readonly repair: Distribution } | undefined;
   /** Temporary outages of units, which keep their data. If absent, there are none. */
-  readonly down?: { readonly every: Law; readonly lasts: Law; readonly out?: Law | undefined } | undefined;
+  readonly down?:
+    | { readonly every: Distribution; readonly lasts: Distribution; readonly out?: Distribution | undefined }
+    | undefined;
   /**
    * The number of reachable units that a write needs. With fewer, the data is unavailable but not lost. Defaults to the
    * number needed for a read.
@@ -45,93 +52,98 @@ export interface StorageSpec {
 const STORAGE_KINDS = ["local", "raid", "san", "nas", "ceph", "glusterfs"] as const;
 type StorageKind = (typeof STORAGE_KINDS)[number];
 
-const schema = block({
+const schema = strictObjectSchema({
   kind: z.enum(STORAGE_KINDS).describe("What it is; decides the rest unless told."),
-  units: count.max(1000).optional().describe("Disks, bricks or daemons that hold the data together."),
+  units: positiveIntegerSchema.max(1000).optional().describe("Disks, bricks or daemons that hold the data together."),
   survives: z
     .int()
     .min(0)
     .max(999)
     .optional()
     .describe("How many may be lost at once: 1 with RAID 5, 2 with three copies."),
-  life: life.optional().describe("Time until a unit fails."),
-  rebuild: law.optional().describe("From the loss of a unit to its copy being whole again: size over rate."),
-  rebuilds: crews.optional().describe("Rebuilds that run at once: a number, or unlimited."),
-  unreadable: share.optional().describe("Probability that the last redundant copy cannot be read in full."),
-  restore: law.optional().describe("From the loss of data to the last backup being back."),
+  life: timeToFailureSchema.optional().describe("Time until a unit fails."),
+  rebuild: distributionSchema
+    .optional()
+    .describe("From the loss of a unit to its copy being whole again: size over rate."),
+  rebuilds: repairCrewCountSchema.optional().describe("Rebuilds that run at once: a number, or unlimited."),
+  unreadable: fractionSchema.optional().describe("Probability that the last redundant copy cannot be read in full."),
+  restore: distributionSchema.optional().describe("From the loss of data to the last backup being back."),
   head: z
-    .union([z.literal("none"), block({ life: life.optional(), repair: law.optional() })])
+    .union([
+      z.literal("none"),
+      strictObjectSchema({ life: timeToFailureSchema.optional(), repair: distributionSchema.optional() }),
+    ])
     .optional()
     .describe("Controllers or server in front: while they are down the data is out of reach, not lost."),
-  down: block({
-    every: life.optional().describe("Time until a unit is out of reach: its host reboots."),
-    lasts: law.optional().describe("Until it is back with its copy."),
+  down: strictObjectSchema({
+    every: timeToFailureSchema.optional().describe("Time until a unit is out of reach: its host reboots."),
+    lasts: distributionSchema.optional().describe("Until it is back with its copy."),
     out: z
-      .union([z.literal("never"), law])
+      .union([z.literal("never"), distributionSchema])
       .optional()
       .describe("Until it is given up and its copy is made anew elsewhere; never: it is waited for."),
   })
     .optional()
     .describe("Units that are only down for a while: redundancy is less meanwhile, and nothing is rebuilt."),
-  minimum: count
+  minimum: positiveIntegerSchema
     .max(1000)
     .optional()
     .describe("Units that a write needs (min_size). With fewer within reach the data is unavailable, not lost."),
   in: z.string().optional().describe("The failure domain (sites:) that it stands in, and is out of reach with."),
 }).describe("Storage that all nodes work on: how it fails, how it is rebuilt, and when data is lost.");
 
-type Written = z.output<typeof schema>;
+type RawStorage = z.output<typeof schema>;
 type Document = {
-  readonly storage?: Written | undefined;
-  readonly sites?: Parameters<typeof domainNames>[0];
+  readonly storage?: RawStorage | undefined;
+  readonly sites?: Parameters<typeof listFailureDomainNames>[0];
 };
 
-type Whole = { readonly storage?: StorageSpec | undefined };
+type SpecFields = { readonly storage?: SharedStorageSpec | undefined };
 
 /** The `storage:` section of a scenario. */
-export const storage = section({
+export const storageSection = defineScenarioSection({
   schema,
   reads: ["sites"],
-  spec({ storage: written, sites }: Document, { defaults }): StorageSpec | undefined {
-    return written && storageOf(written, domainNames(sites), defaults);
+  spec({ storage: raw, sites }: Document, { defaults }): SharedStorageSpec | undefined {
+    return raw && resolveStorage(raw, listFailureDomainNames(sites), defaults);
   },
-  findings({ storage: written, sites }: Document, { defaults }): Finding[] {
-    if (written === undefined) return [];
-    const { in: place } = written;
-    const found: Finding[] = [];
-    const { units, survives } = sizeOf(written, defaults);
+  findings({ storage: raw, sites }: Document, { defaults }): ValidationFinding[] {
+    if (raw === undefined) return [];
+    const { in: domainName } = raw;
+    const findings: ValidationFinding[] = [];
+    const { units, survives } = resolveSize(raw, defaults);
     if (survives >= units)
-      found.push({
+      findings.push({
         path: ["storage", "survives"],
         message: `${survives} of ${units} lost leave nothing to read`,
         suggestion: `${units - 1}`,
       });
-    found.push(...minimumFindings(written.minimum, units, survives));
-    found.push(...domainNamed(["storage", "in"], place, sites));
-    return found;
+    findings.push(...checkMinimum(raw.minimum, units, survives));
+    findings.push(...checkFailureDomainExists(["storage", "in"], domainName, sites));
+    return findings;
   },
-  delays({ storage: asked }: Whole) {
-    if (!asked) return [];
-    const { rebuild, restore, head, down } = asked;
+  delays({ storage: spec }: SpecFields) {
+    if (!spec) return [];
+    const { rebuild, restore, head, down } = spec;
     return [rebuild, restore, ...(head ? [head.repair] : []), ...(down ? [down.lasts] : [])];
   },
-  lives({ storage: asked }: Whole) {
-    if (!asked) return [];
-    const { life, head, down } = asked;
+  lifetimes({ storage: spec }: SpecFields) {
+    if (!spec) return [];
+    const { life, head, down } = spec;
     return [life, ...(head ? [head.life] : []), ...(down ? [down.every] : [])];
   },
 });
 
-type Size = Pick<StorageSpec, "units" | "survives">;
+type Size = Pick<SharedStorageSpec, "units" | "survives">;
 
 /** Resolves the number of units and how many may be lost. The latter defaults to the preset, but never to all units. */
-function sizeOf(written: Written, defaults: Defaults): Size {
-  const count = (field: "units" | "survives") => defaults.count(`storage.${field}`, `storage.${written.kind}.${field}`);
-  const units = written.units ?? count("units");
-  return { units, survives: written.survives ?? Math.min(count("survives"), units - 1) };
+function resolveSize(raw: RawStorage, defaults: PresetDefaultsTracker): Size {
+  const count = (field: "units" | "survives") => defaults.count(`storage.${field}`, `storage.${raw.kind}.${field}`);
+  const units = raw.units ?? count("units");
+  return { units, survives: raw.survives ?? Math.min(count("survives"), units - 1) };
 }
 
-function minimumFindings(minimum: number | undefined, units: number, survives: number): Finding[] {
+function checkMinimum(minimum: number | undefined, units: number, survives: number): ValidationFinding[] {
   const path = ["storage", "minimum"];
   if (minimum === undefined || survives >= units) return [];
   if (minimum > units)
@@ -146,10 +158,10 @@ function minimumFindings(minimum: number | undefined, units: number, survives: n
  * one for storage that requires redundant writes and can spare a unit (Ceph: min_size is k + 1 of k + m, or 2 of 3
  * copies).
  */
-function minimumOf(
-  { kind, down, minimum }: Written,
+function resolveMinimum(
+  { kind, down, minimum }: RawStorage,
   { units, survives }: Size,
-  defaults: Defaults,
+  defaults: PresetDefaultsTracker,
 ): number | undefined {
   if (minimum !== undefined || down === undefined) return minimum;
   const preset = `storage.${kind}.margin`;
@@ -157,40 +169,48 @@ function minimumOf(
   return units - survives + margin;
 }
 
-function downOf({ kind, down }: Written, defaults: Defaults): StorageSpec["down"] {
+function resolveUnitOutages({ kind, down }: RawStorage, defaults: PresetDefaultsTracker): SharedStorageSpec["down"] {
   if (down === undefined) return undefined;
   const preset = `storage.${kind}.out`;
   const out = down.out ?? (defaults.has(preset) ? defaults.law("storage.down.out", preset) : "never");
   return {
-    every: lifeOf(down.every ?? defaults.life("storage.down.every")),
-    lasts: lawOf(down.lasts ?? defaults.law("storage.down.lasts")),
-    out: out === "never" ? undefined : lawOf(out),
+    every: buildLifetimeDistribution(down.every ?? defaults.life("storage.down.every")),
+    lasts: buildDistribution(down.lasts ?? defaults.law("storage.down.lasts")),
+    out: out === "never" ? undefined : buildDistribution(out),
   };
 }
 
-function storageOf(written: Written, domains: readonly string[], defaults: Defaults): StorageSpec {
-  const { kind, head, in: place } = written;
+function resolveStorage(
+  raw: RawStorage,
+  domains: readonly string[],
+  defaults: PresetDefaultsTracker,
+): SharedStorageSpec {
+  const { kind, head, in: domainName } = raw;
   const preset = (field: string) => `storage.${kind}.${field}`;
-  const what = (field: string) => `storage.${field}`;
-  const headOf = (field: "life" | "repair") => (typeof head === "object" ? head[field] : undefined);
+  const fieldPath = (field: string) => `storage.${field}`;
+  const headField = (field: "life" | "repair") => (typeof head === "object" ? head[field] : undefined);
   const hasHead = head === "none" ? false : head !== undefined || defaults.has(preset("head.life"));
-  const size = sizeOf(written, defaults);
+  const size = resolveSize(raw, defaults);
   return {
     kind,
     ...size,
-    life: lifeOf(written.life ?? defaults.life(what("life"), preset("life"))),
-    rebuild: lawOf(written.rebuild ?? defaults.law(what("rebuild"), preset("rebuild"))),
-    rebuilds: written.rebuilds ?? defaults.crews(what("rebuilds"), preset("rebuilds")),
-    unreadable: written.unreadable ?? defaults.share(what("unreadable"), preset("unreadable")),
-    restore: lawOf(written.restore ?? defaults.law(what("restore"), "storage.restore")),
+    life: buildLifetimeDistribution(raw.life ?? defaults.life(fieldPath("life"), preset("life"))),
+    rebuild: buildDistribution(raw.rebuild ?? defaults.law(fieldPath("rebuild"), preset("rebuild"))),
+    rebuilds: raw.rebuilds ?? defaults.crews(fieldPath("rebuilds"), preset("rebuilds")),
+    unreadable: raw.unreadable ?? defaults.fraction(fieldPath("unreadable"), preset("unreadable")),
+    restore: buildDistribution(raw.restore ?? defaults.law(fieldPath("restore"), "storage.restore")),
     head: hasHead
       ? {
-          life: lifeOf(headOf("life") ?? defaults.life(what("head.life"), preset("head.life"))),
-          repair: lawOf(headOf("repair") ?? defaults.law(what("head.repair"), preset("head.repair"))),
+          life: buildLifetimeDistribution(
+            headField("life") ?? defaults.life(fieldPath("head.life"), preset("head.life")),
+          ),
+          repair: buildDistribution(
+            headField("repair") ?? defaults.law(fieldPath("head.repair"), preset("head.repair")),
+          ),
         }
       : undefined,
-    down: downOf(written, defaults),
-    minimum: minimumOf(written, size, defaults),
-    domain: place === undefined ? undefined : domains.indexOf(place),
+    down: resolveUnitOutages(raw, defaults),
+    minimum: resolveMinimum(raw, size, defaults),
+    domain: domainName === undefined ? undefined : domains.indexOf(domainName),
   };
 }

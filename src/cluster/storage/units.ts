@@ -1,23 +1,25 @@
-import type { Activity, Choice } from "../../kernel/assembly/part.js";
-import type { Work } from "../work/work.js";
-import type { StorageSpec } from "./storageSection.js";
+import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/part.js";
+import type { WorkSlotStates } from "../work/work.js";
+import type { SharedStorageSpec } from "./storageSection.js";
 
 /**
  * The state of a storage unit. `LOST`: its copy is gone. `DOWN`: it is only unreachable. `OUT`: it has been unreachable
  * for too long, and its copy is being rebuilt.
  */
-export const Unit = { WHOLE: 0, GONE: 1, DOWN: 2, OUT: 3 } as const;
-const { WHOLE, GONE, DOWN, OUT } = Unit;
+export const StorageUnitState = { HEALTHY: 0, LOST: 1, DOWN: 2, OUT: 3 } as const;
+const { HEALTHY, LOST, DOWN, OUT } = StorageUnitState;
 
 /** The disks, bricks or daemons that hold the data, and the rebuilds of lost ones. */
-export interface Units {
-  readonly spec: StorageSpec;
-  readonly work: Work;
-  readonly unitFails: Activity;
-  readonly unitRebuilt: Activity;
+export interface StorageUnits {
+  readonly spec: SharedStorageSpec;
+  readonly work: WorkSlotStates;
+  readonly unitFails: ActivityHandle;
+  readonly unitRebuilt: ActivityHandle;
   /** The activities by which a unit goes down, returns or is marked out. Absent if units never go down. */
-  readonly absence?: { readonly begins: Activity; readonly ends: Activity; readonly tooLong: Activity } | undefined;
-  readonly readable: Choice;
+  readonly absence?:
+    | { readonly begins: ActivityHandle; readonly ends: ActivityHandle; readonly tooLong: ActivityHandle }
+    | undefined;
+  readonly readable: WeightedBranchChooser;
   /** Per unit: its `StorageUnitState`, and its position in the rebuild queue. */
   readonly lost: Int32Array;
   readonly turn: Int32Array;
@@ -37,19 +39,19 @@ export interface Units {
  * Sets a unit's state. All changes go through here, so that hundreds of units need not be recounted after each
  * activity.
  */
-function become({ lost, missing, gone }: Units, unit: number, what: number): void {
+function setState({ lost, missing, gone }: StorageUnits, unit: number, state: number): void {
   const was = lost[unit]!;
-  missing[0]! += +(what !== WHOLE) - +(was !== WHOLE);
-  gone[0]! += +(what === GONE) - +(was === GONE);
-  lost[unit] = what;
+  missing[0]! += +(state !== HEALTHY) - +(was !== HEALTHY);
+  gone[0]! += +(state === LOST) - +(was === LOST);
+  lost[unit] = state;
 }
 
-export function renewUnits(own: Units): void {
-  for (let unit = 0; unit < own.spec.units; unit++) live(own, unit);
+export function startStorageUnitFailureClocks(self: StorageUnits): void {
+  for (let unit = 0; unit < self.spec.units; unit++) startClocks(self, unit);
 }
 
 /** Starts the failure clocks of a new, healthy unit. */
-function live({ spec, unitFails, absence }: Units, unit: number): void {
+function startClocks({ spec, unitFails, absence }: StorageUnits, unit: number): void {
   unitFails.start(unit, spec.life);
   absence?.begins.start(unit, spec.down!.every);
 }
@@ -58,20 +60,20 @@ function live({ spec, unitFails, absence }: Units, unit: number): void {
  * Fails a unit. Returns true if the data is lost with it, because too many units are lost or the last redundant copy is
  * unreadable.
  */
-export function unitFailed(own: Units, unit: number): boolean {
-  const { spec, readable, absence } = own;
-  become(own, unit, GONE);
+export function failStorageUnit(self: StorageUnits, unit: number): boolean {
+  const { spec, readable, absence } = self;
+  setState(self, unit, LOST);
   absence?.begins.cancel(unit);
-  const gone = own.gone[0]!;
+  const gone = self.gone[0]!;
   const isLast = gone === spec.survives && spec.unreadable > 0;
   if (gone > spec.survives || (isLast && readable(0, [1 - spec.unreadable, spec.unreadable]) === 1)) return true;
-  rebuild(own, unit);
-  pace(own);
+  requestRebuild(self, unit);
+  updateRebuildSpeed(self);
   return false;
 }
 
 /** Starts or queues a unit's rebuild. Units are rebuilt in order of loss, up to the limit on concurrent rebuilds. */
-function rebuild({ spec, turn, work, rebuilding, waiting, unitRebuilt }: Units, unit: number): void {
+function requestRebuild({ spec, turn, work, rebuilding, waiting, unitRebuilt }: StorageUnits, unit: number): void {
   if (rebuilding[0]! < spec.rebuilds) {
     rebuilding[0]!++;
     unitRebuilt.start(unit, spec.rebuild);
@@ -81,18 +83,18 @@ function rebuild({ spec, turn, work, rebuilding, waiting, unitRebuilt }: Units, 
   waiting[0]!++;
 }
 
-export function unitRebuilt(own: Units, unit: number): void {
-  const { lost, absence } = own;
+export function finishStorageUnitRebuild(self: StorageUnits, unit: number): void {
+  const { lost, absence } = self;
   if (lost[unit] === OUT) absence!.ends.cancel(unit);
-  become(own, unit, WHOLE);
-  live(own, unit);
-  rebuildNext(own);
-  pace(own);
+  setState(self, unit, HEALTHY);
+  startClocks(self, unit);
+  rebuildNext(self);
+  updateRebuildSpeed(self);
 }
 
 /** Frees a rebuild slot and gives it to the longest-waiting unit. */
-function rebuildNext(own: Units): void {
-  const { turn, rebuilding, waiting } = own;
+function rebuildNext(self: StorageUnits): void {
+  const { turn, rebuilding, waiting } = self;
   rebuilding[0]!--;
   if (waiting[0] === 0) return;
   let first = -1;
@@ -100,31 +102,31 @@ function rebuildNext(own: Units): void {
     if (turn[other]! > 0 && (first < 0 || turn[other]! < turn[first]!)) first = other;
   turn[first] = 0;
   waiting[0]!--;
-  rebuild(own, first);
+  requestRebuild(self, first);
 }
 
 /** Makes a unit unreachable. Its copy remains, and nothing is rebuilt until the outage has lasted too long. */
-export function unitDown(own: Units, unit: number): void {
-  const { unitFails, absence, spec } = own;
+export function takeStorageUnitDown(self: StorageUnits, unit: number): void {
+  const { unitFails, absence, spec } = self;
   const { lasts, out } = spec.down!;
-  become(own, unit, DOWN);
+  setState(self, unit, DOWN);
   unitFails.scale(unit, 0);
   absence!.ends.start(unit, lasts);
   if (out) absence!.tooLong.start(unit, out);
-  pace(own);
+  updateRebuildSpeed(self);
 }
 
-export function unitOut(own: Units, unit: number): void {
-  become(own, unit, OUT);
-  rebuild(own, unit);
-  pace(own);
+export function markStorageUnitOutAndRebuild(self: StorageUnits, unit: number): void {
+  setState(self, unit, OUT);
+  requestRebuild(self, unit);
+  updateRebuildSpeed(self);
 }
 
 /** Brings a unit back with its copy, and cancels any rebuild of it. */
-export function unitBack(own: Units, unit: number): void {
-  const { lost, turn, waiting, unitFails, absence, spec } = own;
+export function bringStorageUnitBackOnline(self: StorageUnits, unit: number): void {
+  const { lost, turn, waiting, unitFails, absence, spec } = self;
   const was = lost[unit];
-  become(own, unit, WHOLE);
+  setState(self, unit, HEALTHY);
   unitFails.scale(unit, 1);
   absence!.begins.start(unit, spec.down!.every);
   if (was === DOWN) absence!.tooLong.cancel(unit);
@@ -132,34 +134,34 @@ export function unitBack(own: Units, unit: number): void {
     turn[unit] = 0;
     waiting[0]!--;
   } else {
-    own.unitRebuilt.cancel(unit);
-    rebuildNext(own);
+    self.unitRebuilt.cancel(unit);
+    rebuildNext(self);
   }
-  pace(own);
+  updateRebuildSpeed(self);
 }
 
 /** Pauses rebuilds while too few units are reachable to read from, and resumes them afterwards. */
-function pace({ spec, lost, turn, missing, stalled, unitRebuilt, absence }: Units): void {
-  const isStill = missing[0]! > spec.survives;
-  if (!absence || !(isStill || stalled[0] === 1)) return;
-  stalled[0] = isStill ? 1 : 0;
+function updateRebuildSpeed({ spec, lost, turn, missing, stalled, unitRebuilt, absence }: StorageUnits): void {
+  const isPaused = missing[0]! > spec.survives;
+  if (!absence || !(isPaused || stalled[0] === 1)) return;
+  stalled[0] = isPaused ? 1 : 0;
   for (let unit = 0; unit < lost.length; unit++)
-    if ((lost[unit] === GONE || lost[unit] === OUT) && turn[unit] === 0) unitRebuilt.scale(unit, isStill ? 0 : 1);
+    if ((lost[unit] === LOST || lost[unit] === OUT) && turn[unit] === 0) unitRebuilt.scale(unit, isPaused ? 0 : 1);
 }
 
 /** Discards every unit, whatever its state. */
-export function abandonUnits(own: Units): void {
-  const { spec, lost, turn, rebuilding, waiting, missing, gone, stalled, unitFails, unitRebuilt, absence } = own;
+export function discardAllStorageUnits(self: StorageUnits): void {
+  const { spec, lost, turn, rebuilding, waiting, missing, gone, stalled, unitFails, unitRebuilt, absence } = self;
   for (let unit = 0; unit < spec.units; unit++) {
     unitFails.cancel(unit);
     unitRebuilt.cancel(unit);
-    for (const one of absence ? Object.values(absence) : []) one.cancel(unit);
+    for (const activity of absence ? Object.values(absence) : []) activity.cancel(unit);
   }
-  lost.fill(WHOLE);
+  lost.fill(HEALTHY);
   turn.fill(0);
   for (const cell of [rebuilding, waiting, missing, gone, stalled]) cell[0] = 0;
 }
 
 /** Returns whether fewer units are reachable than a write needs. The data is still intact. */
-export const isShort = ({ spec, missing }: Pick<Units, "spec" | "missing">): boolean =>
+export const hasTooFewUnitsToWrite = ({ spec, missing }: Pick<StorageUnits, "spec" | "missing">): boolean =>
   spec.minimum !== undefined && spec.units - missing[0]! < spec.minimum;

@@ -1,18 +1,22 @@
 import type { ClusterWorld } from "../clusterWorld.js";
-import type { DrillModel } from "../drillModel.js";
-import { type PartitionShape, type StrikeKind, SUSPICION } from "../faultInjection/strike.js";
-import { Storyteller } from "./story.js";
-import { nodeName, type Told } from "./storyWords.js";
+import type { FaultInjectionModel } from "../drillModel.js";
+import {
+  FALSE_SUSPICION_FAULT,
+  type InjectablePartitionShape,
+  type InjectedFaultKind,
+} from "../faultInjection/strike.js";
+import { ClusterTracer } from "./story.js";
+import { type ClusterTraceEvent, formatNodeName } from "./storyWords.js";
 
 /** Descriptions of the injected faults that degrade a node without taking it down. */
-const HAMPERS: Readonly<Partial<Record<StrikeKind, string>>> = {
+const DEGRADATION_TEXTS: Readonly<Partial<Record<InjectedFaultKind, string>>> = {
   slow: "becomes slow",
   latency: "answers late",
   loss: "loses requests and heartbeats",
 };
 
 /** Descriptions of what each shape of partition does to its targets. */
-const CUT_OFF: Readonly<Record<PartitionShape | "ring", string>> = {
+const PARTITION_TEXTS: Readonly<Record<InjectablePartitionShape | "ring", string>> = {
   split: "is on this side of a partition",
   "one-way": "is not heard by the others, which it hears",
   bridge: "reaches both halves of the others, which do not reach one another",
@@ -22,78 +26,78 @@ const CUT_OFF: Readonly<Record<PartitionShape | "ring", string>> = {
 /**
  * Traces a cluster under fault injection, adding heartbeats, degrading faults and cleared faults to the usual events.
  */
-export class DrillStoryteller {
-  private readonly teller: Storyteller;
+export class FaultInjectionTracer {
+  private readonly tracer: ClusterTracer;
   private readonly struck: Int32Array;
 
-  constructor(private readonly model: DrillModel) {
+  constructor(private readonly model: FaultInjectionModel) {
     this.struck = new Int32Array(model.cluster.nodes * model.experiment.strikes.length);
-    this.teller = new Storyteller(model, (world, node) => this.reason(world, node));
+    this.tracer = new ClusterTracer(model, (world, node) => this.reason(world, node));
   }
 
   before(world: ClusterWorld): void {
-    this.teller.before(world);
+    this.tracer.before(world);
     this.struck.set(world.view("struck", "on"));
   }
 
   /** Returns the events of an activity. A heartbeat is reported even if nothing changed (`changed` is false). */
-  after(activity: number, subject: number, world: ClusterWorld, stirs: boolean): Told[] {
+  after(activity: number, subject: number, world: ClusterWorld, changed: boolean): ClusterTraceEvent[] {
     const beat = this.model.activities[activity]!.name === "beat" ? this.beat(subject, world) : [];
-    if (!stirs) return beat;
-    return [...beat, ...this.strikes(world), ...this.teller.after(activity, subject, world)];
+    if (!changed) return beat;
+    return [...beat, ...this.strikes(world), ...this.tracer.after(activity, subject, world)];
   }
 
-  private beat(node: number, world: ClusterWorld): Told[] {
+  private beat(node: number, world: ClusterWorld): ClusterTraceEvent[] {
     const missed = world.view("beat", "missed")[node]!;
-    const most = this.model.experiment.heartbeats!.misses;
-    if (missed > most) return [];
-    const subject = nodeName(node);
-    if (missed === 0) return [{ what: HEARD, subject, detail: "its heartbeat is heard" }];
-    return [{ what: MISSED, subject, detail: `its heartbeat is missed, ${missed} of ${most} in a row` }];
+    const max = this.model.experiment.heartbeats!.misses;
+    if (missed > max) return [];
+    const subject = formatNodeName(node);
+    if (missed === 0) return [{ what: HEARTBEAT_HEARD_EVENT, subject, detail: "its heartbeat is heard" }];
+    return [{ what: HEARTBEAT_MISSED_EVENT, subject, detail: `its heartbeat is missed, ${missed} of ${max} in a row` }];
   }
 
-  private strikes(world: ClusterWorld): Told[] {
+  private strikes(world: ClusterWorld): ClusterTraceEvent[] {
     const { experiment, cluster } = this.model;
     const { nodes } = cluster;
     const struck = world.view("struck", "on");
-    return [...struck.keys()].flatMap((cell): Told[] => {
+    return [...struck.keys()].flatMap((cell): ClusterTraceEvent[] => {
       if (struck[cell] === this.struck[cell]) return [];
-      const strike = experiment.strikes[Math.floor(cell / nodes)]!;
-      const { kind, target, shape = "split" } = strike;
-      const subject = nodeName(cell % nodes);
-      const isSuspicion = strike === SUSPICION;
+      const fault = experiment.strikes[Math.floor(cell / nodes)]!;
+      const { kind, target, shape = "split" } = fault;
+      const subject = formatNodeName(cell % nodes);
+      const isSuspicion = fault === FALSE_SUSPICION_FAULT;
       if (struck[cell] === 0)
         return [
           { what: "over", subject, detail: isSuspicion ? "it is heard again and may come back" : `${kind} is over` },
         ];
       const isRing = target === "majorities-ring";
-      const how = kind === "partition" ? CUT_OFF[isRing ? "ring" : shape] : undefined;
-      const hampers = how ?? HAMPERS[kind];
-      return hampers === undefined || isSuspicion
+      const partitionText = kind === "partition" ? PARTITION_TEXTS[isRing ? "ring" : shape] : undefined;
+      const effect = partitionText ?? DEGRADATION_TEXTS[kind];
+      return effect === undefined || isSuspicion
         ? []
-        : [{ what: kind === "partition" ? "partition" : "fault", subject, detail: hampers }];
+        : [{ what: kind === "partition" ? "partition" : "fault", subject, detail: effect }];
     });
   }
 
   private reason(world: ClusterWorld, node: number): string {
     const { experiment, cluster } = this.model;
     const mode = cluster.faults[world.nodes.fault[node]!]?.mode ?? -1;
-    const strike = experiment.strikes[mode - cluster.faultOf("strikes")];
-    if (strike === undefined) return "its detection time is over";
-    const { kind, mode: what } = strike;
-    if (what.incidents) return "the platform declares it";
+    const fault = experiment.strikes[mode - cluster.findFirstFault("strikes")];
+    if (fault === undefined) return "its detection time is over";
+    const { kind, mode: failureMode } = fault;
+    if (failureMode.incidents) return "the platform declares it";
     if (kind === "stop") return "it said that it leaves";
-    if (what.detection.mean < Number.POSITIVE_INFINITY && what.name !== "false suspicion")
-      return FOUND[kind] ?? "a check found it";
+    if (failureMode.detection.mean < Number.POSITIVE_INFINITY && failureMode.name !== "false suspicion")
+      return DETECTION_TEXTS[kind] ?? "a check found it";
     return `${experiment.heartbeats?.misses} heartbeats missed in a row`;
   }
 }
 
 /** The event kind of a received heartbeat, which is worth showing only next to a missed one. */
-export const HEARD = "heartbeat";
-export const MISSED = "missed";
+export const HEARTBEAT_HEARD_EVENT = "heartbeat";
+export const HEARTBEAT_MISSED_EVENT = "missed";
 
-const FOUND: Readonly<Partial<Record<StrikeKind, string>>> = {
+const DETECTION_TEXTS: Readonly<Partial<Record<InjectedFaultKind, string>>> = {
   kill: "its host lives and tells that the process is gone",
   storageDisconnect: "the monitor of its storage gives up",
 };

@@ -1,12 +1,12 @@
-import type { Law } from "../../kernel/distributions/law.js";
-import type { Cluster } from "../cluster.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { CompiledCluster } from "../cluster.js";
 import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
-import type { NodeWork } from "../maintenance/maintenanceSpec.js";
-import type { WireSpec } from "../network/networkSpec.js";
-import type { DomainFailure } from "../site/sitesSpec.js";
+import type { NodeMaintenancePlan } from "../maintenance/maintenanceSpec.js";
+import type { NetworkElementFailureSpec } from "../network/networkSpec.js";
+import type { DomainFailureTimingSpec } from "../site/sitesSpec.js";
 
 /** The names of distributions that do not depend on the activity's subject, by activity. */
-const OF_THE_PLANT: Readonly<Record<string, string>> = {
+const FIXED_NAMES: Readonly<Record<string, string>> = {
   unplug: "life of network cards",
   plug: "repair of network cards",
   divide: "time between partitions",
@@ -64,7 +64,7 @@ const OF_THE_PLANT: Readonly<Record<string, string>> = {
 };
 
 /** For each choice that may fail, the names of its failure probability and of a single failure. */
-const OF_CHOICES: Readonly<Record<string, { readonly share: string; readonly fault: string }>> = {
+const CHOICE_NAMES: Readonly<Record<string, { readonly share: string; readonly fault: string }>> = {
   coverage: { share: "share of takeovers that fail", fault: "failed takeover" },
   restartHelps: { share: "share of restarts that do not help", fault: "failed restart" },
   launchWorks: { share: "share of launches refused", fault: "refused launch" },
@@ -74,60 +74,70 @@ const OF_CHOICES: Readonly<Record<string, { readonly share: string; readonly fau
   stepWorks: { share: "share of recovery steps that need a person", fault: "failed recovery step" },
 };
 
-type Naming = (cluster: Cluster, law: Law) => string;
+type Namer = (cluster: CompiledCluster, distribution: Distribution) => string;
 
-const timeBetween: Naming = (cluster, law) => `time between ${plansWith(cluster, ({ every }) => every === law)}`;
+const timeBetween: Namer = (cluster, distribution) =>
+  `time between ${planNames(cluster, ({ every }) => every === distribution)}`;
 
 /**
  * For each activity, a function that names a distribution after whatever uses it. One that several faults share is
  * named after all of them.
  */
-const OF_WHAT_HAS_IT: Readonly<Record<string, Naming>> = {
-  fail: (cluster, law) => `life of ${faultNames(cluster, (f) => modeOf(cluster, f)?.life === law)}`,
-  swap: (cluster, law) => `replacement of ${faultNames(cluster, (f) => modeOf(cluster, f)?.parts.swap === law)}`,
-  detect: (cluster, law) => `detection of ${faultNames(cluster, (f) => cluster.faults[f]!.detection === law)}`,
+const NAMERS: Readonly<Record<string, Namer>> = {
+  fail: (cluster, distribution) => `life of ${faultNames(cluster, (f) => findMode(cluster, f)?.life === distribution)}`,
+  swap: (cluster, distribution) =>
+    `replacement of ${faultNames(cluster, (f) => findMode(cluster, f)?.parts.swap === distribution)}`,
+  detect: (cluster, distribution) =>
+    `detection of ${faultNames(cluster, (f) => cluster.faults[f]!.detection === distribution)}`,
   workDue: timeBetween,
   partsOld: timeBetween,
   repair: repairName,
-  takeover: (cluster, law) =>
-    cluster.plant.takeover.law === law
+  takeover: (cluster, distribution) =>
+    cluster.config.takeover.law === distribution
       ? "takeover"
-      : `takeover after ${faultNames(cluster, (f) => cluster.faults[f]!.takeover === law)}`,
-  shock: (cluster, law) =>
-    cluster.plant.commonCause?.every === law
+      : `takeover after ${faultNames(cluster, (f) => cluster.faults[f]!.takeover === distribution)}`,
+  shock: (cluster, distribution) =>
+    cluster.config.commonCause?.every === distribution
       ? "time between common causes"
-      : `time between shocks: ${shockName(cluster, law)}`,
-  cut: (cluster, law) => `life of ${wiresWith(cluster, ({ life }) => life === law, "es", "s")}`,
-  mend: (cluster, law) =>
-    `repair of ${wiresWith(cluster, ({ repair, outcomes = [] }) => repair === law || outcomes.some((one) => one.repair === law), "es", "s")}`,
-  domainFails: (cluster, law) => `life of ${domainsWith(cluster, ({ life }) => life === law)}`,
-  domainMended: (cluster, law) => `repair of ${domainsWith(cluster, ({ repair }) => repair === law)}`,
-  disruptionStrikes: (cluster, law) => `time between: ${disruptionsWith(cluster, ({ every }) => every === law)}`,
-  disruptionFound: (cluster, law) => `detection of ${disruptionsWith(cluster, ({ found }) => found === law)}`,
-  disruptionMended: (cluster, law) => `mending after ${disruptionsWith(cluster, ({ mended }) => mended === law)}`,
+      : `time between shocks: ${shockName(cluster, distribution)}`,
+  cut: (cluster, distribution) => `life of ${wireNames(cluster, ({ life }) => life === distribution, "es", "s")}`,
+  mend: (cluster, distribution) =>
+    `repair of ${wireNames(cluster, ({ repair, outcomes = [] }) => repair === distribution || outcomes.some((outcome) => outcome.repair === distribution), "es", "s")}`,
+  domainFails: (cluster, distribution) => `life of ${domainNames(cluster, ({ life }) => life === distribution)}`,
+  domainMended: (cluster, distribution) => `repair of ${domainNames(cluster, ({ repair }) => repair === distribution)}`,
+  disruptionStrikes: (cluster, distribution) =>
+    `time between: ${disruptionNames(cluster, ({ every }) => every === distribution)}`,
+  disruptionFound: (cluster, distribution) =>
+    `detection of ${disruptionNames(cluster, ({ found }) => found === distribution)}`,
+  disruptionMended: (cluster, distribution) =>
+    `mending after ${disruptionNames(cluster, ({ mended }) => mended === distribution)}`,
 };
 
 /** The names of all activities that have distributions. */
-export const ACTIVITIES: readonly string[] = [...Object.keys(OF_WHAT_HAS_IT), ...Object.keys(OF_THE_PLANT)];
+export const TIMED_ACTIVITY_NAMES: readonly string[] = [...Object.keys(NAMERS), ...Object.keys(FIXED_NAMES)];
 
 /** Returns the name of an activity's distribution as a model parameter, such as "repair of hardware". */
-export const lawName = (cluster: Cluster, activity: string, law: Law): string =>
-  OF_WHAT_HAS_IT[activity]?.(cluster, law) ?? OF_THE_PLANT[activity] ?? activity;
+export const labelActivityDistribution = (
+  cluster: CompiledCluster,
+  activity: string,
+  distribution: Distribution,
+): string => NAMERS[activity]?.(cluster, distribution) ?? FIXED_NAMES[activity] ?? activity;
 
-const modeOf = ({ parts }: Cluster, fault: number) => parts.find((part) => part.fault === fault)?.mode;
+const findMode = ({ components }: CompiledCluster, fault: number) =>
+  components.find((component) => component.fault === fault)?.mode;
 
-function repairName(cluster: Cluster, law: Law): string {
+function repairName(cluster: CompiledCluster, distribution: Distribution): string {
   const { faults } = cluster;
-  const work = plansWith(cluster, ({ takes }) => takes === law);
+  const work = planNames(cluster, ({ takes }) => takes === distribution);
   if (work !== "") return `length of ${work}`;
-  const after = () => faultNames(cluster, (f) => faults[f]!.repair === law);
-  if (faults.some((fault) => fault.isRestart && fault.repair === law)) return `restart after ${after()}`;
-  if (faults.some((fault) => fault.replaces && fault.repair === law)) return "launch of a new node";
+  const after = () => faultNames(cluster, (f) => faults[f]!.repair === distribution);
+  if (faults.some((fault) => fault.isRestart && fault.repair === distribution)) return `restart after ${after()}`;
+  if (faults.some((fault) => fault.replaces && fault.repair === distribution)) return "launch of a new node";
   return `repair of ${after()}`;
 }
 
 /** The names of failures of things other than nodes, by activity. */
-const STRIKES: Readonly<Record<string, string>> = {
+const NON_NODE_FAILURES: Readonly<Record<string, string>> = {
   unplug: "network card",
   divide: "partition",
   suspect: "false suspicion",
@@ -139,57 +149,79 @@ const STRIKES: Readonly<Record<string, string>> = {
 };
 
 /** Returns the name of the failure that a clock causes, such as "hardware". */
-export function faultName(cluster: Cluster, activity: string, law: Law): string {
-  const { faults, parts } = cluster;
-  if (activity === "cut") return wiresWith(cluster, ({ life }) => life === law);
-  if (activity === "shock") return shockName(cluster, law);
-  if (activity === "workDue" || activity === "partsOld") return plansWith(cluster, ({ every }) => every === law);
-  if (activity === "domainFails") return domainsWith(cluster, ({ life }) => life === law);
-  if (activity === "disruptionStrikes") return disruptionsWith(cluster, ({ every }) => every === law);
-  if (activity !== "fail") return STRIKES[activity] ?? activity;
-  return faultNames(cluster, (f) => parts.some(({ fault, mode }) => fault === faults[f]!.mode && mode.life === law));
+export function labelActivityFailureMode(
+  cluster: CompiledCluster,
+  activity: string,
+  distribution: Distribution,
+): string {
+  const { faults, components } = cluster;
+  if (activity === "cut") return wireNames(cluster, ({ life }) => life === distribution);
+  if (activity === "shock") return shockName(cluster, distribution);
+  if (activity === "workDue" || activity === "partsOld")
+    return planNames(cluster, ({ every }) => every === distribution);
+  if (activity === "domainFails") return domainNames(cluster, ({ life }) => life === distribution);
+  if (activity === "disruptionStrikes") return disruptionNames(cluster, ({ every }) => every === distribution);
+  if (activity !== "fail") return NON_NODE_FAILURES[activity] ?? activity;
+  return faultNames(cluster, (f) =>
+    components.some(({ fault, mode }) => fault === faults[f]!.mode && mode.life === distribution),
+  );
 }
 
-const shockName = ({ shocks }: Cluster, law: Law): string => shocks.find(({ every }) => every === law)!.name;
+const shockName = ({ shocks }: CompiledCluster, distribution: Distribution): string =>
+  shocks.find(({ every }) => every === distribution)!.name;
 
 /** Returns the name of the probability that a choice fails. */
-export const shareName = (choice: string): string => OF_CHOICES[choice]?.share ?? choice;
+export const labelChoiceFailureProbability = (choice: string): string => CHOICE_NAMES[choice]?.share ?? choice;
 
 /** Returns the name of one failure of a choice. */
-export const choiceFault = (choice: string): string => OF_CHOICES[choice]?.fault ?? choice;
+export const labelRandomChoiceFailure = (choice: string): string => CHOICE_NAMES[choice]?.fault ?? choice;
 
 /** Lists the distinct names of the matching faults, with their node class if there are several classes. */
-function faultNames({ faults, plant }: Cluster, has: (fault: number) => boolean): string {
-  const classOf = plant.classes.flatMap(({ name, modes }) => modes.map(() => name));
+function faultNames({ faults, config }: CompiledCluster, matches: (fault: number) => boolean): string {
+  const classOf = config.classes.flatMap(({ name, modes }) => modes.map(() => name));
   const names = faults.flatMap(({ name, mode }, f) => {
-    if (!has(f)) return [];
+    if (!matches(f)) return [];
     if (name === "commonCause") return ["common cause"];
-    return [plant.classes.length > 1 && classOf[mode] !== undefined ? `${name} (${classOf[mode]})` : name];
+    return [config.classes.length > 1 && classOf[mode] !== undefined ? `${name} (${classOf[mode]})` : name];
   });
   return [...new Set(names)].join(", ");
 }
 
 /** Lists the names of the matching maintenance plans. */
-const plansWith = ({ plant: { maintenance = [] } }: Cluster, has: (plan: NodeWork) => boolean): string =>
+const planNames = (
+  { config: { maintenance = [] } }: CompiledCluster,
+  matches: (plan: NodeMaintenancePlan) => boolean,
+): string =>
   maintenance
-    .filter(has)
+    .filter(matches)
     .map(({ origin }) => origin)
     .join(", ");
 
 /** Lists the kinds of the matching failure domains. */
-function domainsWith({ plant: { sites = [] } }: Cluster, has: (fails: DomainFailure) => boolean): string {
-  return [...new Set(sites.filter(({ fails }) => fails && has(fails)).map(({ kind }) => kind))].join(", ");
+function domainNames(
+  { config: { sites = [] } }: CompiledCluster,
+  matches: (fails: DomainFailureTimingSpec) => boolean,
+): string {
+  return [...new Set(sites.filter(({ fails }) => fails && matches(fails)).map(({ kind }) => kind))].join(", ");
 }
 
 /** Lists the names of the matching disruptions. */
-const disruptionsWith = ({ plant: { disruptions = [] } }: Cluster, has: (one: DisruptionSpec) => boolean): string =>
+const disruptionNames = (
+  { config: { disruptions = [] } }: CompiledCluster,
+  matches: (spec: DisruptionSpec) => boolean,
+): string =>
   disruptions
-    .filter(has)
+    .filter(matches)
     .map(({ origin }) => origin)
     .join(", ");
 
 /** Lists the kinds of matching network elements: links, switches or both. */
-function wiresWith({ membership }: Cluster, has: (spec: WireSpec) => boolean, ofSwitches = "", ofLinks = ""): string {
-  const kinds = new Set(membership!.topology.wires.filter(({ spec }) => has(spec)).map(({ kind }) => kind));
-  return [...kinds].map((kind) => kind + (kind === "switch" ? ofSwitches : ofLinks)).join(", ");
+function wireNames(
+  { membership }: CompiledCluster,
+  matches: (spec: NetworkElementFailureSpec) => boolean,
+  switchSuffix = "",
+  linkSuffix = "",
+): string {
+  const kinds = new Set(membership!.topology.wires.filter(({ spec }) => matches(spec)).map(({ kind }) => kind));
+  return [...kinds].map((kind) => kind + (kind === "switch" ? switchSuffix : linkSuffix)).join(", ");
 }

@@ -1,63 +1,64 @@
-import type { Cluster } from "../cluster.js";
+import type { CompiledCluster } from "../cluster.js";
 import type { ClusterWorld } from "../clusterWorld.js";
-import { Shot } from "../fencing/fencingSpec.js";
-import { SUSPECTED } from "../network/groups.js";
-import { Role } from "../vocabulary.js";
-import { podsOn } from "./podStory.js";
-import { nodeName, type Told } from "./storyWords.js";
+import { FencingStage } from "../fencing/fencingSpec.js";
+import { NODE_SUSPECTED } from "../network/groups.js";
+import { NodeRole } from "../vocabulary.js";
+import { describePodsOnNode } from "./podStory.js";
+import { type ClusterTraceEvent, formatNodeName } from "./storyWords.js";
 
 /**
  * Returns whether every node and component works, every slot is served and not halted, there is no partition, and no
  * node is suspected or about to be fenced.
  */
-export function allWell({ nodes, plant, membership }: Cluster, world: ClusterWorld): boolean {
-  const { count, failed, slotsIn } = world.nodes;
+export function isClusterHealthy({ nodes, config, membership }: CompiledCluster, world: ClusterWorld): boolean {
+  const { count, failed, slotsByRole } = world.nodes;
   if (world.work.halted[0]! > 0) return false;
-  const works = count[Role.ACTIVE]! + count[Role.IDLE]! === nodes && slotsIn[Role.ACTIVE] === plant.slots;
+  const works =
+    count[NodeRole.ACTIVE]! + count[NodeRole.IDLE]! === nodes && slotsByRole[NodeRole.ACTIVE] === config.slots;
   if (!works || failed.includes(1)) return false;
   if (world.membership === null) return true;
   const { partitionOn, watch } = world.membership;
-  if (partitionOn.includes(1) || watch.includes(SUSPECTED)) return false;
-  return !membership!.plan.fencing || world.view("node", "shot").every((state) => state === Shot.NONE);
+  if (partitionOn.includes(1) || watch.includes(NODE_SUSPECTED)) return false;
+  return !membership!.plan.fencing || world.view("node", "shot").every((state) => state === FencingStage.NONE);
 }
 
-const DOING: Readonly<Record<number, string>> = {
-  [Role.IDLE]: "stands by",
-  [Role.ACTIVE]: "serves",
-  [Role.TAKING]: "takes over",
-  [Role.MANUAL]: "waits for a person to finish its takeover",
-  [Role.STOPPED]: "works and may not serve, for want of quorum",
-  [Role.CLAIMING]: "takes over what another node holds",
-  [Role.RIVAL]: "serves too",
-  [Role.RECONCILING]: "reconciles its data",
-  [Role.LOST]: "has failed, unseen",
-  [Role.BROKEN]: "failed, in repair or waiting for it",
-  [Role.LATENT]: "has failed, and looks as if it stood by",
-  [Role.RESTARTING]: "is restarted in place",
-  [Role.DECLARING]: "is lost; a person decides",
-  [Role.PROVISIONING]: "is lost; a new machine is made ready",
-  [Role.RESTORING]: "is rebuilt; its backup is restored",
+const ROLE_TEXTS: Readonly<Record<number, string>> = {
+  [NodeRole.IDLE]: "stands by",
+  [NodeRole.ACTIVE]: "serves",
+  [NodeRole.TAKING_OVER]: "takes over",
+  [NodeRole.MANUAL]: "waits for a person to finish its takeover",
+  [NodeRole.STOPPED]: "works and may not serve, for want of quorum",
+  [NodeRole.CLAIMING]: "takes over what another node holds",
+  [NodeRole.RIVAL_WRITER]: "serves too",
+  [NodeRole.RECONCILING]: "reconciles its data",
+  [NodeRole.LOST]: "has failed, unseen",
+  [NodeRole.BROKEN]: "failed, in repair or waiting for it",
+  [NodeRole.LATENT]: "has failed, and looks as if it stood by",
+  [NodeRole.RESTARTING]: "is restarted in place",
+  [NodeRole.DECLARING]: "is lost; a person decides",
+  [NodeRole.PROVISIONING]: "is lost; a new machine is made ready",
+  [NodeRole.RESTORING]: "is rebuilt; its backup is restored",
 };
 
 /** Returns one status line per node. Consecutive nodes with the same status share a line. */
-export function statusOf(cluster: Cluster, world: ClusterWorld): Told[] {
-  const told: Told[] = [];
+export function describeNodeStatuses(cluster: CompiledCluster, world: ClusterWorld): ClusterTraceEvent[] {
+  const events: ClusterTraceEvent[] = [];
   let from = 0;
   for (let node = 0; node < cluster.nodes; node++) {
-    const detail = doing(cluster, world, node);
-    if (node + 1 < cluster.nodes && doing(cluster, world, node + 1) === detail) continue;
-    const subject = from === node ? nodeName(node) : `${nodeName(from)} to ${nodeName(node)}`;
-    told.push({ what: "status", subject, detail });
+    const detail = describeNode(cluster, world, node);
+    if (node + 1 < cluster.nodes && describeNode(cluster, world, node + 1) === detail) continue;
+    const subject = from === node ? formatNodeName(node) : `${formatNodeName(from)} to ${formatNodeName(node)}`;
+    events.push({ what: "status", subject, detail });
     from = node + 1;
   }
-  return told;
+  return events;
 }
 
-function doing(cluster: Cluster, world: ClusterWorld, node: number): string {
-  const { plant } = cluster;
+function describeNode(cluster: CompiledCluster, world: ClusterWorld, node: number): string {
+  const { config } = cluster;
   const { role, slotOf } = world.nodes;
-  if (plant.room !== undefined && role[node] === Role.IDLE) return podsOn(cluster, world, node);
+  if (config.room !== undefined && role[node] === NodeRole.IDLE) return describePodsOnNode(cluster, world, node);
   const slot = slotOf[node]!;
-  const named = plant.hosting === "each" && plant.slots > 1 && slot >= 0;
-  return `${DOING[role[node]!]!}${named ? ` (service ${slot + 1})` : ""}`;
+  const showsService = config.hosting === "each" && config.slots > 1 && slot >= 0;
+  return `${ROLE_TEXTS[role[node]!]!}${showsService ? ` (service ${slot + 1})` : ""}`;
 }

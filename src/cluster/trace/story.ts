@@ -1,22 +1,22 @@
-import type { Cluster } from "../cluster.js";
+import type { CompiledCluster } from "../cluster.js";
 import type { ClusterWorld } from "../clusterWorld.js";
-import { Stay } from "../failover/evictions.js";
-import { Reach } from "../membership/isolation/isolationState.js";
+import { EvictionState } from "../failover/evictions.js";
+import { ClientReachability } from "../membership/isolation/isolationState.js";
 import type { ClusterModel } from "../model.js";
-import { Role } from "../vocabulary.js";
-import type { Work } from "../work/work.js";
-import { DecisionTeller } from "./decisionStory.js";
-import { disruptionTold, PodTeller, podName } from "./podStory.js";
-import { nodeName, type Told } from "./storyWords.js";
+import { NodeRole } from "../vocabulary.js";
+import type { WorkSlotStates } from "../work/work.js";
+import { QuorumDecisionTracer } from "./decisionStory.js";
+import { formatPodName, PodTracer, traceDisruption } from "./podStory.js";
+import { type ClusterTraceEvent, formatNodeName } from "./storyWords.js";
 
 const {
   IDLE,
   ACTIVE,
-  TAKING,
+  TAKING_OVER,
   MANUAL,
   STOPPED,
   CLAIMING,
-  RIVAL,
+  RIVAL_WRITER,
   RECONCILING,
   LOST,
   BROKEN,
@@ -25,18 +25,18 @@ const {
   DECLARING,
   PROVISIONING,
   RESTORING,
-} = Role;
+} = NodeRole;
 
 /**
  * Reports what an activity changed and why, by comparing the world before and after it, so that handlers need no
  * tracing code. `reason` explains why a node is declared down.
  */
-export class Storyteller {
-  private readonly cluster: Cluster;
+export class ClusterTracer {
+  private readonly cluster: CompiledCluster;
   private readonly activities: ClusterModel["activities"];
   private readonly reason: (world: ClusterWorld, node: number) => string;
-  private readonly decisions: DecisionTeller;
-  private readonly pods: PodTeller;
+  private readonly decisions: QuorumDecisionTracer;
+  private readonly pods: PodTracer;
   /** How the current activity fenced a node, or "" if it did not. */
   private fencedBy = "";
   private readonly role: Int32Array;
@@ -54,13 +54,13 @@ export class Storyteller {
     this.cluster = cluster;
     this.activities = activities;
     this.reason = reason;
-    this.decisions = new DecisionTeller(cluster);
-    this.pods = new PodTeller(cluster);
+    this.decisions = new QuorumDecisionTracer(cluster);
+    this.pods = new PodTracer(cluster);
     this.role = new Int32Array(cluster.nodes);
     this.slotOf = new Int32Array(cluster.nodes);
     this.faultOf = new Int32Array(cluster.nodes);
-    this.waitingTurn = new Int32Array(cluster.plant.slots);
-    this.failed = new Int32Array(cluster.parts.length);
+    this.waitingTurn = new Int32Array(cluster.config.slots);
+    this.failed = new Int32Array(cluster.components.length);
     this.repairTurn = new Int32Array(cluster.nodes);
   }
 
@@ -78,60 +78,65 @@ export class Storyteller {
   }
 
   /** Returns the events that describe what has changed since the snapshot. */
-  after(activity: number, subject: number, world: ClusterWorld): Told[] {
+  after(activity: number, subject: number, world: ClusterWorld): ClusterTraceEvent[] {
     const { name } = this.activities[activity]!;
-    const told: Told[] = [
-      ...this.parts(name, subject, world),
-      ...jobTold(name, subject, world),
-      ...disruptionTold(this.cluster, name, subject, world),
+    const events: ClusterTraceEvent[] = [
+      ...this.traceComponents(name, subject, world),
+      ...traceJob(name, subject, world),
+      ...traceDisruption(this.cluster, name, subject, world),
       ...this.decisions.after(name, subject, world),
     ];
-    this.fencedBy = this.fencing(name);
+    this.fencedBy = this.describeFencing(name);
     for (const [node, old] of this.role.entries()) {
       const now = world.nodes.role[node]!;
-      if (now !== old) told.push({ subject: nodeName(node), ...this.change(node, old, now, world) });
+      if (now !== old)
+        events.push({ subject: formatNodeName(node), ...this.describeRoleChange(node, old, now, world) });
       else if (now === RESTARTING && world.nodes.fault[node] !== this.faultOf[node])
-        told.push({ what: "restart", subject: nodeName(node), detail: this.anotherTry(node, world) });
+        events.push({ what: "restart", subject: formatNodeName(node), detail: this.describeRetry(node, world) });
     }
-    told.push(...this.pods.after(world));
+    events.push(...this.pods.after(world));
     for (const [slot, turn] of this.waitingTurn.entries()) {
       if (turn === 0 && world.work.waitingTurn[slot]! > 0)
-        told.push({ what: "waits", subject: this.work(slot), detail: "no healthy node is free to take it over" });
+        events.push({ what: "waits", subject: this.slotName(slot), detail: "no healthy node is free to take it over" });
     }
     if (name === "givenUp")
-      told.unshift({ what: "given up", subject: nodeName(subject), detail: "a person says that it is gone for good" });
-    if (name === "tolerated")
-      told.unshift({
+      events.unshift({
         what: "given up",
-        subject: nodeName(subject),
+        subject: formatNodeName(subject),
+        detail: "a person says that it is gone for good",
+      });
+    if (name === "tolerated")
+      events.unshift({
+        what: "given up",
+        subject: formatNodeName(subject),
         detail: "it is not back in time: what it had leaves it",
       });
-    return [...told, ...this.crews(world.view("node", "turn")), ...this.demand(world.work)];
+    return [...events, ...this.traceCrews(world.view("node", "turn")), ...this.demand(world.work)];
   }
 
   /** Reports a change of load period, which matters when fewer nodes serve than the peak needs. */
-  private demand({ period }: Work): Told[] {
+  private demand({ period }: WorkSlotStates): ClusterTraceEvent[] {
     if (period[0] === this.period || period[0] === 0) return [];
-    const { needed, plant } = this.cluster;
-    const detail = `at this time ${needed[period[0]!]!} of its ${plant.slots} shares must be served`;
+    const { neededSlots, config } = this.cluster;
+    const detail = `at this time ${neededSlots[period[0]!]!} of its ${config.slots} shares must be served`;
     return [{ what: "demand", subject: "the service", detail }];
   }
 
   /** Reports nodes that start to wait for a repair crew, and those that get one. */
-  private crews(repairTurn: Int32Array): Told[] {
-    return [...repairTurn.entries()].flatMap(([node, turn]): Told[] => {
+  private traceCrews(repairTurn: Int32Array): ClusterTraceEvent[] {
+    return [...repairTurn.entries()].flatMap(([node, turn]): ClusterTraceEvent[] => {
       const before = this.repairTurn[node]!;
-      const subject = nodeName(node);
+      const subject = formatNodeName(node);
       if (before === 0 && turn > 0) return [{ what: "waits", subject, detail: "for a repair crew: all are at work" }];
       return before > 0 && turn === 0 ? [{ what: "repair", subject, detail: "a crew is free and begins" }] : [];
     });
   }
 
   /** Reports a component that fails without its node, or is swapped. */
-  private parts(activity: string, part: number, world: ClusterWorld): Told[] {
+  private traceComponents(activity: string, component: number, world: ClusterWorld): ClusterTraceEvent[] {
     if (activity !== "fail" && activity !== "swap") return [];
-    const { node, mode } = this.cluster.parts[part]!;
-    const subject = nodeName(node);
+    const { node, mode } = this.cluster.components[component]!;
+    const subject = formatNodeName(node);
     if (activity === "swap") {
       const swapped = mode.parts.nodeDown
         ? `a new part (${mode.name}) is there, and goes in with the node down`
@@ -143,13 +148,18 @@ export class Storyteller {
     return [{ what: "part", subject, detail: `a part fails (${mode.name}), and the node runs on: ${reason}` }];
   }
 
-  private change(node: number, old: number, now: number, world: ClusterWorld): Omit<Told, "subject"> {
+  private describeRoleChange(
+    node: number,
+    old: number,
+    now: number,
+    world: ClusterWorld,
+  ): Omit<ClusterTraceEvent, "subject"> {
     const slot = world.nodes.slotOf[node]!;
     const work = (now === BROKEN || now === RESTARTING) && this.plannedWork(world.nodes.fault[node]!);
     if (work) return { what: "planned", detail: `is taken down by plan (${work})` };
     switch (now) {
       case LOST:
-        return { what: "fault", detail: `${this.fault(world, node)}${this.loss(node, old)}` };
+        return { what: "fault", detail: `${this.fault(world, node)}${this.describeLoss(node, old)}` };
       case LATENT:
         return { what: "fault", detail: `${this.fault(world, node)}; it stood by, and nobody sees it` };
       case STOPPED:
@@ -157,29 +167,32 @@ export class Storyteller {
       case CLAIMING:
         return {
           what: "takeover",
-          detail: `begins to take over ${this.claimed()}: its group goes on, and no node of it serves`,
+          detail: `begins to take over ${this.claimedSlotName()}: its group goes on, and no node of it serves`,
         };
-      case RIVAL:
+      case RIVAL_WRITER:
         if (world.membership?.isolation?.stale[node] === 1)
           return { what: "stale", detail: "acts as a primary while it is cut off: nothing fences it" };
         return {
           what: "restored",
-          detail: `serves ${this.claimed()} too: its group cannot see that another node does`,
+          detail: `serves ${this.claimedSlotName()} too: its group cannot see that another node does`,
         };
       case RECONCILING:
         return { what: "reconciles", detail: "two writers met again: their data is reconciled" };
       case BROKEN:
         return old === RESTARTING && !this.fencedBy
           ? { what: "given up", detail: "restarts in place did not help: its work may leave it" }
-          : { what: "declared", detail: `${this.reasonFor(old, world, node)}${this.staying(node, slot, world)}` };
+          : {
+              what: "declared",
+              detail: `${this.explainDeclaration(old, world, node)}${this.describeHold(node, slot, world)}`,
+            };
       case RESTARTING:
         return { what: "declared", detail: `${this.reason(world, node)}; it is restarted in place` };
-      case TAKING:
+      case TAKING_OVER:
         return { what: "takeover", detail: this.takeover(node, old, slot) };
       case MANUAL:
         return {
           what: "takeover",
-          detail: this.byHand(old, slot),
+          detail: this.describeManualTakeover(old, slot),
         };
       case ACTIVE:
         return { what: "restored", detail: this.restored(old, slot) };
@@ -201,11 +214,11 @@ export class Storyteller {
 
   /** Returns the name of the maintenance that a fault represents, or undefined if it is not maintenance. */
   private plannedWork(fault: number): string | undefined {
-    const { plant, faultOf } = this.cluster;
-    return plant.maintenance?.[fault - faultOf("maintenance")]?.origin;
+    const { config, findFirstFault } = this.cluster;
+    return config.maintenance?.[fault - findFirstFault("maintenance")]?.origin;
   }
 
-  private anotherTry(node: number, { nodes: { fault } }: ClusterWorld): string {
+  private describeRetry(node: number, { nodes: { fault } }: ClusterWorld): string {
     const isLast = !this.cluster.faults[fault[node]!]!.isRestart;
     return isLast
       ? "the last restart did not help: it is repaired in place"
@@ -213,39 +226,43 @@ export class Storyteller {
   }
 
   private back(old: number): string {
-    if (this.cluster.plant.room !== undefined) return "works again, and has room";
+    if (this.cluster.config.room !== undefined) return "works again, and has room";
     if (old === STOPPED && this.cluster.membership?.plan.handling) return "is replaced by another node";
     return old >= LOST ? "works again and stands by" : "stands by";
   }
 
   private fault({ nodes: { fault } }: ClusterWorld, node: number): string {
-    return FAULTS[this.cluster.faults[fault[node]!]!.name] ?? `fails (${this.cluster.faults[fault[node]!]!.name})`;
+    return (
+      INJECTED_FAULT_TEXTS[this.cluster.faults[fault[node]!]!.name] ??
+      `fails (${this.cluster.faults[fault[node]!]!.name})`
+    );
   }
 
-  private loss(node: number, old: number): string {
+  private describeLoss(node: number, old: number): string {
     const slot = this.slotOf[node]!;
-    if (slot < 0) return this.cluster.plant.room === undefined ? "; it only stood by" : "";
-    if (old === ACTIVE) return `; ${this.work(slot)} is lost with it`;
-    return old === TAKING || old === MANUAL ? `, in the middle of taking over ${this.work(slot)}` : "";
+    if (slot < 0) return this.cluster.config.room === undefined ? "; it only stood by" : "";
+    if (old === ACTIVE) return `; ${this.slotName(slot)} is lost with it`;
+    return old === TAKING_OVER || old === MANUAL ? `, in the middle of taking over ${this.slotName(slot)}` : "";
   }
 
-  private stopped(old: number, slot: number, reach: number = Reach.REACHABLE): string {
-    if (old < LOST && reach !== Reach.REACHABLE) return `is cut off: clients no longer reach ${this.work(slot)}`;
-    if (old >= LOST) return `works again; whether it may serve ${this.work(slot)} its group decides`;
-    return `stops serving ${this.work(slot)}: its group has no quorum`;
+  private stopped(old: number, slot: number, reach: number = ClientReachability.REACHABLE): string {
+    if (old < LOST && reach !== ClientReachability.REACHABLE)
+      return `is cut off: clients no longer reach ${this.slotName(slot)}`;
+    if (old >= LOST) return `works again; whether it may serve ${this.slotName(slot)} its group decides`;
+    return `stops serving ${this.slotName(slot)}: its group has no quorum`;
   }
 
   /** Returns the name of the slot that a node takes over while another still holds it. */
-  private claimed(): string {
-    return this.cluster.plant.slots === 1 ? "the service" : "a service";
+  private claimedSlotName(): string {
+    return this.cluster.config.slots === 1 ? "the service" : "a service";
   }
 
-  private reasonFor(old: number, world: ClusterWorld, node: number): string {
+  private explainDeclaration(old: number, world: ClusterWorld, node: number): string {
     if (this.fencedBy) return this.fencedBy;
     return old === LATENT ? "it had failed long ago, unseen, and is needed or tested now" : this.reason(world, node);
   }
 
-  private fencing(activity: string): string {
+  private describeFencing(activity: string): string {
     const { membership } = this.cluster;
     if (!membership?.plan.fencing) return "";
     const { watchdog } = membership.plan.fencing;
@@ -256,60 +273,60 @@ export class Storyteller {
   }
 
   private takeover(node: number, old: number, slot: number): string {
-    const what = this.work(slot);
+    const what = this.slotName(slot);
     if (old === IDLE) return `begins to take over ${what}: it stood by and works`;
     const holder = this.slotOf.indexOf(slot);
     if (old >= LOST && holder >= 0 && holder !== node)
-      return `works again, and takes ${what} back: ${nodeName(holder)} could not take it over`;
+      return `works again, and takes ${what} back: ${formatNodeName(holder)} could not take it over`;
     if (old === CLAIMING) return `goes on taking over ${what}: nobody else holds it any more`;
     if (this.slotOf[node] === slot) return `begins to take up ${what} again, which it still holds`;
     return `works again and begins to take over ${what}, which has waited longest`;
   }
 
   /** Describes why a failed node's slot stays on it, if it could otherwise move. */
-  private staying(node: number, slot: number, world: ClusterWorld): string {
-    const { plant, faults, mayHold } = this.cluster;
-    if (slot < 0 || !mayHold) return "";
+  private describeHold(node: number, slot: number, world: ClusterWorld): string {
+    const { config, faults, mayDelayEviction } = this.cluster;
+    if (slot < 0 || !mayDelayEviction) return "";
     const { held } = faults[world.nodes.fault[node]!]!;
-    if (held !== plant.takeover.manual && world.view("node", "stay")[node] === Stay.HELD)
-      return `; ${this.work(slot)} stays with it for now, as it may be back soon`;
-    if (held === plant.takeover.manual)
-      return `; ${this.work(slot)} stays with it until it is back, or a person says that it is gone`;
-    return `; so many nodes of its zone are lost that ${this.work(slot)} stays with it`;
+    if (held !== config.takeover.manual && world.view("node", "stay")[node] === EvictionState.HELD)
+      return `; ${this.slotName(slot)} stays with it for now, as it may be back soon`;
+    if (held === config.takeover.manual)
+      return `; ${this.slotName(slot)} stays with it until it is back, or a person says that it is gone`;
+    return `; so many nodes of its zone are lost that ${this.slotName(slot)} stays with it`;
   }
 
-  private byHand(old: number, slot: number): string {
-    if (old === TAKING)
-      return `the takeover of ${this.work(slot)} did not work: a person has to finish it${this.orBack()}`;
-    return `nothing takes over ${this.work(slot)} by itself: a person has to`;
+  private describeManualTakeover(old: number, slot: number): string {
+    if (old === TAKING_OVER)
+      return `the takeover of ${this.slotName(slot)} did not work: a person has to finish it${this.returnClause()}`;
+    return `nothing takes over ${this.slotName(slot)} by itself: a person has to`;
   }
 
-  private orBack(): string {
-    return this.cluster.plant.takeover.waitsForPerson ? "" : ", unless a server is back first";
+  private returnClause(): string {
+    return this.cluster.config.takeover.waitsForPerson ? "" : ", unless a server is back first";
   }
 
   private restored(old: number, slot: number): string {
-    const what = this.work(slot);
+    const what = this.slotName(slot);
     if (old === MANUAL) return `${what} is served again: a person finished the takeover`;
     if (old === STOPPED && this.cluster.membership?.plan.handling) return `${what} is served again, without a failover`;
     if (old === STOPPED) return `${what} is served again: its group may`;
     if (old === RECONCILING) return `${what} is served again by one node alone`;
-    if (old === RIVAL) return `${what} is its own now: the other node does not serve any more`;
-    if (old === TAKING || old === CLAIMING) return `${what} is served again: the takeover is done`;
+    if (old === RIVAL_WRITER) return `${what} is its own now: the other node does not serve any more`;
+    if (old === TAKING_OVER || old === CLAIMING) return `${what} is served again: the takeover is done`;
     if (old === RESTORING) return `${what} is served again from the last backup`;
     return `${what} is served again, in place`;
   }
 
-  private work(slot: number): string {
-    const { slots, hosting, room } = this.cluster.plant;
-    if (room !== undefined) return podName(slot);
+  private slotName(slot: number): string {
+    const { slots, hosting, room } = this.cluster.config;
+    if (room !== undefined) return formatPodName(slot);
     if (slots === 1) return "the service";
     return hosting === "each" ? `service ${slot + 1}` : `share ${slot + 1}`;
   }
 }
 
 /** Descriptions of injected faults. Other faults use the names that the scenario gives them. */
-const FAULTS: Readonly<Record<string, string>> = {
+const INJECTED_FAULT_TEXTS: Readonly<Record<string, string>> = {
   kill: "its process is killed",
   shutdown: "the server is gone",
   stop: "its process stops in good order, and says so",
@@ -321,9 +338,9 @@ const FAULTS: Readonly<Record<string, string>> = {
 };
 
 /** Reports that a multi-node job resumes, or waits for a slow node. */
-function jobTold(activity: string, node: number, world: ClusterWorld): Told[] {
+function traceJob(activity: string, node: number, world: ClusterWorld): ClusterTraceEvent[] {
   if (activity === "restart")
     return [{ what: "restored", subject: "the job", detail: "goes on from its last checkpoint" }];
   if (activity !== "slowsDown" || world.view("node", "slow")[node] === 0) return [];
-  return [{ what: "slow", subject: nodeName(node), detail: "slows down, and all others wait for it" }];
+  return [{ what: "slow", subject: formatNodeName(node), detail: "slows down, and all others wait for it" }];
 }

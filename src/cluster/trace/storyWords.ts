@@ -1,5 +1,5 @@
 /** One line of a trace. */
-export interface Told {
+export interface ClusterTraceEvent {
   /** The kind of event, in a word or two: "fault", "declared", "takeover" and so on. */
   readonly what: string;
   readonly subject: string;
@@ -7,4 +7,4 @@ export interface Told {
   readonly detail: string;
 }
 
-export const nodeName = (node: number): string => `node-${node + 1}`;
+export const formatNodeName = (node: number): string => `node-${node + 1}`;

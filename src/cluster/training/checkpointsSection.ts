@@ -1,15 +1,15 @@
 import { z } from "zod";
-import type { Finding } from "../../input/diagnostics/problem.js";
-import { lawOf } from "../../input/distributions/law.js";
-import { law } from "../../input/distributions/lawNotation.js";
-import { block, duration } from "../../input/document/fields.js";
+import type { ValidationFinding } from "../../input/diagnostics/problem.js";
+import { buildDistribution } from "../../input/distributions/law.js";
+import { distributionSchema } from "../../input/distributions/lawNotation.js";
+import { durationSchema, strictObjectSchema } from "../../input/document/fields.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import { section } from "../section.js";
-import { doesOneJob } from "../traits.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import { defineScenarioSection } from "../section.js";
+import { runsSingleJob } from "../traits.js";
 
 /** How a multi-node job saves its work and restarts. Times are in seconds. */
-export interface CheckpointsSpec {
+export interface JobCheckpointSpec {
   /**
    * The work between checkpoints. `optimal`: the best interval for the cluster's rate of interruptions. `never`: an
    * interrupted job starts over.
@@ -22,68 +22,72 @@ export interface CheckpointsSpec {
   readonly stall: number;
   readonly lag: number;
   /** The time from all nodes being available until the job resumes. */
-  readonly restart: Law;
+  readonly restart: Distribution;
   /** The total work of the job. If undefined, it never ends. */
   readonly work?: number | undefined;
 }
 
-const schema = block({
+const schema = strictObjectSchema({
   every: z
-    .union([z.enum(["optimal", "never"]), duration])
+    .union([z.enum(["optimal", "never"]), durationSchema])
     .optional()
     .describe("Work from one checkpoint to the next: 30min; optimal (unless told); never: the job starts over."),
-  takes: duration.optional().describe("How long it takes to write one."),
+  takes: durationSchema.optional().describe("How long it takes to write one."),
   asynchronous: z
     .boolean()
     .optional()
     .describe("true: the job goes on while one is written, which counts once complete."),
-  stall: duration.optional().describe("asynchronous: how long the job stands still for each all the same."),
-  restart: law.optional().describe("From all nodes being there again to the job going on from its last checkpoint."),
-  work: duration.optional().describe("How long the whole job would take if nothing failed: 30d."),
+  stall: durationSchema.optional().describe("asynchronous: how long the job stands still for each all the same."),
+  restart: distributionSchema
+    .optional()
+    .describe("From all nodes being there again to the job going on from its last checkpoint."),
+  work: durationSchema.optional().describe("How long the whole job would take if nothing failed: 30d."),
 }).describe("architecture training: how the job saves its work, and begins again.");
 
-type Written = z.output<typeof schema>;
+type RawCheckpoints = z.output<typeof schema>;
 
-type Document = { readonly checkpoints?: Written | undefined };
+type Document = { readonly checkpoints?: RawCheckpoints | undefined };
 
-type Whole = { readonly checkpoints?: CheckpointsSpec | undefined };
+type SpecFields = { readonly checkpoints?: JobCheckpointSpec | undefined };
 
 /** The `checkpoints:` section of a scenario. */
-export const checkpoints = section({
+export const jobCheckpointsSection = defineScenarioSection({
   schema,
   reads: ["architecture"],
-  spec({ checkpoints: written = {} }: Document, { design, defaults }): CheckpointsSpec | undefined {
-    if (!doesOneJob(design)) return undefined;
-    const { every = "optimal", asynchronous = false, work } = written;
+  spec({ checkpoints: raw = {} }: Document, { design, defaults }): JobCheckpointSpec | undefined {
+    if (!runsSingleJob(design)) return undefined;
+    const { every = "optimal", asynchronous = false, work } = raw;
     const seconds = (field: "takes" | "stall") =>
-      written[field] ?? defaults.seconds(`checkpoints.${field}`, `training.${field}`);
-    const restart = lawOf(written.restart ?? defaults.law("checkpoints.restart", "training.restart"));
+      raw[field] ?? defaults.seconds(`checkpoints.${field}`, `training.${field}`);
+    const restart = buildDistribution(raw.restart ?? defaults.law("checkpoints.restart", "training.restart"));
     const takes = seconds("takes");
     const stall = asynchronous ? seconds("stall") : takes;
     return { every, stall, lag: takes - stall, restart, work };
   },
-  findings({ checkpoints: written }: Document, { design, designsThat, defaults }): Finding[] {
-    if (written === undefined) return [];
-    if (doesOneJob(design)) {
-      const takes = written.takes ?? defaults.seconds("checkpoints.takes", "training.takes");
-      return [...intervalFindings(written, takes), ...writingFindings(written, takes)];
+  findings({ checkpoints: raw }: Document, { design, listDesigns, defaults }): ValidationFinding[] {
+    if (raw === undefined) return [];
+    if (runsSingleJob(design)) {
+      const takes = raw.takes ?? defaults.seconds("checkpoints.takes", "training.takes");
+      return [...checkInterval(raw, takes), ...checkWriteTimes(raw, takes)];
     }
     const message = "means nothing where nodes do not all do one job";
-    return [{ path: ["checkpoints"], message, suggestion: `architecture: ${designsThat(doesOneJob)[0]}`, at: "key" }];
+    return [
+      { path: ["checkpoints"], message, suggestion: `architecture: ${listDesigns(runsSingleJob)[0]}`, at: "key" },
+    ];
   },
-  delays: ({ checkpoints: asked }: Whole) => (asked ? [asked.restart] : []),
-  remembers: ({ checkpoints: asked }: Whole) => (asked && unsaved(asked)) ?? 0,
+  delays: ({ checkpoints: spec }: SpecFields) => (spec ? [spec.restart] : []),
+  memorySpan: ({ checkpoints: spec }: SpecFields) => (spec && maxUnsavedWork(spec)) ?? 0,
 });
 
 /**
  * Returns the most work that an interruption can undo. The optimal interval counts as 0, since it is shorter than the
  * warm-up anyway.
  */
-function unsaved({ every, work }: CheckpointsSpec): number | undefined {
+function maxUnsavedWork({ every, work }: JobCheckpointSpec): number | undefined {
   return every === "never" ? work : every === "optimal" ? 0 : every;
 }
 
-function intervalFindings({ every, work, asynchronous }: Written, takes: number): Finding[] {
+function checkInterval({ every, work, asynchronous }: RawCheckpoints, takes: number): ValidationFinding[] {
   const path = ["checkpoints", "every"];
   if (work === 0) return [{ path: ["checkpoints", "work"], message: "must be more than nothing", example: "30d" }];
   if (every === "never" && work === undefined) {
@@ -98,15 +102,19 @@ function intervalFindings({ every, work, asynchronous }: Written, takes: number)
   return [];
 }
 
-function writingFindings({ every = "optimal", stall, asynchronous, restart }: Written, takes: number): Finding[] {
-  const found: Finding[] = [];
+function checkWriteTimes(
+  { every = "optimal", stall, asynchronous, restart }: RawCheckpoints,
+  takes: number,
+): ValidationFinding[] {
+  const findings: ValidationFinding[] = [];
   const add = (field: string, message: string, example: string) =>
-    found.push({ path: ["checkpoints", field], message, example });
+    findings.push({ path: ["checkpoints", field], message, example });
   if (every === "optimal" && takes === 0) add("takes", "makes it best to save all the time; say every", "20s");
   if (stall !== undefined && !asynchronous)
     add("stall", "is of asynchronous checkpoints; for others the job stands still as long as one takes", "takes: 20s");
   else if (stall !== undefined && stall > takes)
     add("stall", `is longer than the ${formatDuration(takes)} that a checkpoint takes`, formatDuration(takes));
-  if (restart !== undefined && !(lawOf(restart).mean > 0)) add("restart", "takes some time in any job", "5min");
-  return found;
+  if (restart !== undefined && !(buildDistribution(restart).mean > 0))
+    add("restart", "takes some time in any job", "5min");
+  return findings;
 }

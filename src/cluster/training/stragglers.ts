@@ -1,33 +1,33 @@
 import { immediate } from "../../kernel/distributions/immediate.js";
-import type { ClusterPart } from "../clusterPart.js";
+import type { ClusterMechanism } from "../clusterPart.js";
 import type { NodeId } from "../ids.js";
-import { Role } from "../vocabulary.js";
+import { NodeRole } from "../vocabulary.js";
 
 /**
  * Nodes that slow down without failing. The whole job waits for them until they are found and removed as if they had
  * failed.
  */
-export const stragglers: ClusterPart = {
+export const stragglersMechanism: ClusterMechanism = {
   name: "stragglers",
   faults: ({ stragglers: spec }) =>
     spec
       ? [{ name: "straggler", disruption: "node", detection: immediate(), repair: spec.repair, needsCrew: false }]
       : [],
-  build({ plant: { stragglers: spec }, nodes: count, faultOf, originOf }) {
+  build({ config: { stragglers: spec }, nodes: count, findFirstFault, faultOrigin }) {
     if (!spec) return undefined;
-    const fault = faultOf("stragglers");
+    const fault = findFirstFault("stragglers");
     return {
       fields: { node: { slow: "value" }, whole: { slowNodes: "label" } },
       activities: { slowsDown: { of: "node", clock: true }, slowFound: { of: "node" } },
-      levels: ["jobSpeed"],
-      bind(bench) {
-        const { nodes, signals } = bench;
-        const slow = bench.view("node", "slow");
-        const slowNodes = bench.view("whole", "slowNodes");
-        const slows = bench.activity("slowsDown");
-        const found = bench.activity("slowFound");
+      rewards: ["jobSpeed"],
+      bind(context) {
+        const { nodes, signals } = context;
+        const slow = context.view("node", "slow");
+        const slowNodes = context.view("whole", "slowNodes");
+        const slows = context.activity("slowsDown");
+        const found = context.activity("slowFound");
         const arm = (node: NodeId) => slows.start(node, spec.every);
-        const isOver = (node: NodeId) => {
+        const endSlowdown = (node: NodeId) => {
           if (slow[node] === 0) return;
           slow[node] = 0;
           slowNodes[0]!--;
@@ -35,25 +35,25 @@ export const stragglers: ClusterPart = {
           arm(node);
         };
         return {
-          hears: {
+          onSignal: {
             begin() {
               for (let node = 0; node < count; node++) arm(node);
             },
-            nodeStops: isOver,
+            nodeStopped: endSlowdown,
           },
-          ends: {
+          onComplete: {
             slowsDown(node) {
               // A slowdown has no effect on a spare, or while the job is halted.
-              if (nodes.role[node] !== Role.ACTIVE || nodes.suspended[0] === 1) return arm(node);
+              if (nodes.role[node] !== NodeRole.ACTIVE || nodes.suspended[0] === 1) return arm(node);
               slow[node] = 1;
               slowNodes[0]!++;
               found.start(node, spec.found);
             },
-            slowFound: (node) => signals.nodeFails(node, fault),
+            slowFound: (node) => signals.nodeFailed(node, fault),
           },
-          blames: { slowFound: () => originOf[fault]! },
-          measure(levels, from) {
-            levels[from] = slowNodes[0]! > 0 ? spec.speed : 1;
+          origins: { slowFound: () => faultOrigin[fault]! },
+          measure(rewards, from) {
+            rewards[from] = slowNodes[0]! > 0 ? spec.speed : 1;
           },
         };
       },

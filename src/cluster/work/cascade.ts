@@ -1,28 +1,29 @@
 import { pow } from "../../kernel/math/maths.js";
-import type { ClusterPart } from "../clusterPart.js";
-import { ageAt } from "../node/nodes.js";
-import { Role } from "../vocabulary.js";
+import type { ClusterMechanism } from "../clusterPart.js";
+import { setNodeAgingRate } from "../node/nodes.js";
+import { NodeRole } from "../vocabulary.js";
 
-const { ACTIVE } = Role;
+const { ACTIVE } = NodeRole;
 
 /** When a node of a shared service is lost, the survivors carry more load and fail correspondingly more often. */
-export const cascade: ClusterPart = {
+export const cascadingOverloadMechanism: ClusterMechanism = {
   name: "cascade",
-  build({ plant, nodes: size }) {
-    const { cascade: asked, slots, hosting } = plant;
-    if (!asked || hosting === "each") return undefined;
+  build({ config, nodes: size }) {
+    const { cascade: spec, slots, hosting } = config;
+    if (!spec || hosting === "each") return undefined;
     // The aging rate of a serving node's failure clocks, indexed by the number of serving nodes. Its relative load is
     // `slots` divided by that number.
     const speeds = Float64Array.from({ length: slots + 1 }, (_, serving) =>
-      pow(slots / Math.max(1, serving), asked.power),
+      pow(slots / Math.max(1, serving), spec.power),
     );
     return {
       bind: ({ nodes }) => ({
-        hears: {
+        onSignal: {
           settled() {
             if (nodes.suspended[0] === 1) return;
             const speed = speeds[nodes.count[ACTIVE]!]!;
-            for (let node = 0; node < size; node++) if (nodes.role[node] === ACTIVE) ageAt(nodes, node, speed);
+            for (let node = 0; node < size; node++)
+              if (nodes.role[node] === ACTIVE) setNodeAgingRate(nodes, node, speed);
           },
         },
       }),

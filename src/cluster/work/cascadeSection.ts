@@ -1,15 +1,15 @@
 import { z } from "zod";
-import { block } from "../../input/document/fields.js";
-import { section } from "../section.js";
-import { spansSites } from "../traits.js";
+import { strictObjectSchema } from "../../input/document/fields.js";
+import { defineScenarioSection } from "../section.js";
+import { isMultiSiteArchitecture } from "../traits.js";
 
 /** How much more often nodes fail when they carry the load of others. */
-export interface CascadeSpec {
+export interface CascadingOverloadSpec {
   /** A node with x times its normal load fails x^power times as often; at least 0. */
   readonly power: number;
 }
 
-const schema = block({
+const schema = strictObjectSchema({
   power: z
     .number()
     .min(0)
@@ -20,16 +20,16 @@ const schema = block({
 
 type Document = { readonly cascade?: z.output<typeof schema> | undefined };
 
-type Whole = { readonly cascade?: CascadeSpec | undefined };
+type SpecFields = { readonly cascade?: CascadingOverloadSpec | undefined };
 
 /** The `cascade:` section of a scenario. */
-export const cascade = section({
+export const cascadingOverloadSection = defineScenarioSection({
   schema,
-  spec: ({ cascade: written }: Document, { defaults }): CascadeSpec | undefined =>
-    written && { power: written.power ?? defaults.count("cascade.power") },
-  warnings({ cascade: asked }: Whole, { architecture, design, designsThat }) {
-    if (!asked || design.sharesLoad || spansSites(design)) return [];
-    const text = `cascade: changes nothing in ${architecture}, where no node takes on work beside its own; nodes share it in ${designsThat(({ sharesLoad }) => sharesLoad).join(", ")}`;
+  spec: ({ cascade: raw }: Document, { defaults }): CascadingOverloadSpec | undefined =>
+    raw && { power: raw.power ?? defaults.count("cascade.power") },
+  warnings({ cascade: spec }: SpecFields, { architecture, design, listDesigns }) {
+    if (!spec || design.sharesLoad || isMultiSiteArchitecture(design)) return [];
+    const text = `cascade: changes nothing in ${architecture}, where no node takes on work beside its own; nodes share it in ${listDesigns(({ sharesLoad }) => sharesLoad).join(", ")}`;
     return [{ code: "cascade-without-shared-load", text }];
   },
 });

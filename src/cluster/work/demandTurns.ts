@@ -1,15 +1,15 @@
 import { deterministic } from "../../kernel/distributions/deterministic.js";
-import { restOf } from "../../kernel/distributions/uniform.js";
-import type { Cluster } from "../cluster.js";
-import type { ClusterPart } from "../clusterPart.js";
+import { residualLifeOfFixedDuration } from "../../kernel/distributions/uniform.js";
+import type { CompiledCluster } from "../cluster.js";
+import type { ClusterMechanism } from "../clusterPart.js";
 import type { LoadPeriods } from "../demands/loadPeriods.js";
-import { Impact } from "../disruption/impact.js";
-import { Role } from "../vocabulary.js";
-import { isOut } from "./service.js";
-import { markIncident, mostCharged } from "./work.js";
+import { IncidentImpact } from "../disruption/impact.js";
+import { NodeRole } from "../vocabulary.js";
+import { isServiceDown } from "./service.js";
+import { findDominantDowntimeOrigin, notifyObserversOfIncident } from "./work.js";
 
 /** Returns whether the number of slots needed varies over the day or the year. */
-export const demandTurns = ({ periods }: Cluster): boolean =>
+export const hasVaryingSlotDemand = ({ periods }: CompiledCluster): boolean =>
   periods !== null && periods.day.length * periods.year.length > 1;
 
 /**
@@ -17,15 +17,15 @@ export const demandTurns = ({ periods }: Cluster): boolean =>
  * equally likely at any point in them, and they are irrelevant with enough slots for the peak or too few for the
  * quietest hour. Maintenance may wait for the hours that need the fewest slots, and starts when they do.
  */
-export const demand: ClusterPart = {
+export const demandCycleMechanism: ClusterMechanism = {
   name: "demand",
   build(cluster) {
-    if (!demandTurns(cluster)) return undefined;
-    const { needed, periods } = cluster;
-    const cycles = [turnsOf(periods!.day), turnsOf(periods!.year)] as const;
+    if (!hasVaryingSlotDemand(cluster)) return undefined;
+    const { neededSlots, periods } = cluster;
+    const cycles = [buildSegmentTimes(periods!.day), buildSegmentTimes(periods!.year)] as const;
     const months = periods!.year.length;
-    const least = Math.min(...needed);
-    const quiet = quietestOf(periods!);
+    const min = Math.min(...neededSlots);
+    const quiet = findQuietestSegment(periods!);
     return {
       groups: [{ name: "demand", size: 1, fields: { period: "value" } }],
       activities: { hoursTurn: { of: "demand" }, monthsTurn: { of: "demand" } },
@@ -33,36 +33,36 @@ export const demand: ClusterPart = {
       bind({ nodes, work, mark, gates, activity, choice }) {
         const { period } = work;
         const clocks = [activity("hoursTurn"), activity("monthsTurn")] as const;
-        const met = [choice("hours"), choice("months")] as const;
-        const turnTo = ([hour, month]: readonly number[]) => {
+        const drawSegment = [choice("hours"), choice("months")] as const;
+        const setPeriod = ([hour, month]: readonly number[]) => {
           period[0] = 1 + hour! * months + month!;
         };
         const begin = (atQuiet: boolean) => {
           const [day, year] = cycles;
-          const hour = atQuiet ? quiet : met[0](0, day.weights);
-          const month = met[1](0, year.weights);
-          turnTo([hour, month]);
-          if (day.whole.length > 1) clocks[0].start(0, (atQuiet ? day.whole : day.rest)[hour]!);
-          if (year.whole.length > 1) clocks[1].start(0, year.rest[month]!);
+          const hour = atQuiet ? quiet : drawSegment[0](0, day.weights);
+          const month = drawSegment[1](0, year.weights);
+          setPeriod([hour, month]);
+          if (day.full.length > 1) clocks[0].start(0, (atQuiet ? day.full : day.residual)[hour]!);
+          if (year.full.length > 1) clocks[1].start(0, year.residual[month]!);
         };
-        const turns = (i: 0 | 1) => () => {
-          const { whole } = cycles[i];
+        const advance = (i: 0 | 1) => () => {
+          const { full } = cycles[i];
           const at = [Math.floor((period[0]! - 1) / months), (period[0]! - 1) % months];
-          at[i] = (at[i]! + 1) % whole.length;
-          const wasOut = isOut(cluster, nodes, work);
-          turnTo(at);
-          clocks[i].start(0, whole[at[i]!]!);
+          at[i] = (at[i]! + 1) % full.length;
+          const wasOut = isServiceDown(cluster, nodes, work);
+          setPeriod(at);
+          clocks[i].start(0, full[at[i]!]!);
           // If the new period takes the service down, blame whatever took the missing slots.
-          if (!wasOut && isOut(cluster, nodes, work))
-            markIncident({ cluster, mark }, Impact.MEMBER_LOST, mostCharged(work));
+          if (!wasOut && isServiceDown(cluster, nodes, work))
+            notifyObserversOfIncident({ cluster, mark }, IncidentImpact.MEMBER_LOST, findDominantDowntimeOrigin(work));
         };
         return {
-          ends: { hoursTurn: turns(0), monthsTurn: turns(1) },
-          hears: {
+          onComplete: { hoursTurn: advance(0), monthsTurn: advance(1) },
+          onSignal: {
             settled() {
-              const serving = nodes.slotsIn[Role.ACTIVE]!;
-              const atQuiet = gates.isQuietWork();
-              const matters = atQuiet || (serving >= least && serving < needed[0]!);
+              const serving = nodes.slotsByRole[NodeRole.ACTIVE]!;
+              const atQuiet = gates.isOffPeakWork();
+              const matters = atQuiet || (serving >= min && serving < neededSlots[0]!);
               if (matters === period[0]! > 0) return;
               if (matters) return begin(atQuiet);
               for (const clock of clocks) clock.cancel(0);
@@ -76,21 +76,21 @@ export const demand: ClusterPart = {
 };
 
 /** Returns the segment of the day that needs the fewest slots in its busiest month. Ties go to the longest. */
-function quietestOf({ day, year, periods }: LoadPeriods): number {
+function findQuietestSegment({ day, year, periods }: LoadPeriods): number {
   const needed = day.map((_, hour) =>
     Math.max(...year.map((_, month) => periods[1 + hour * year.length + month]!.needed)),
   );
-  const least = Math.min(...needed);
-  const longest = Math.max(...day.filter((_, hour) => needed[hour] === least));
-  return day.findIndex((length, hour) => needed[hour] === least && length === longest);
+  const min = Math.min(...needed);
+  const longest = Math.max(...day.filter((_, hour) => needed[hour] === min));
+  return day.findIndex((length, hour) => needed[hour] === min && length === longest);
 }
 
 /**
  * Returns for each segment the probability that a random moment falls in it, its full duration, and its remaining
  * duration from such a moment.
  */
-function turnsOf(lengths: readonly number[]) {
-  const all = lengths.reduce((sum, length) => sum + length, 0);
-  const whole = lengths.map((value) => deterministic({ value }));
-  return { weights: lengths.map((length) => length / all), whole, rest: whole.map(restOf) };
+function buildSegmentTimes(lengths: readonly number[]) {
+  const total = lengths.reduce((sum, length) => sum + length, 0);
+  const full = lengths.map((value) => deterministic({ value }));
+  return { weights: lengths.map((length) => length / total), full, residual: full.map(residualLifeOfFixedDuration) };
 }

@@ -1,27 +1,27 @@
-import type { ClusterPart } from "../clusterPart.js";
-import type { Plant } from "../plant.js";
-import { Mark, PHASES } from "../vocabulary.js";
-import { halt, loseData, resume } from "./work.js";
+import type { ClusterMechanism } from "../clusterPart.js";
+import type { ClusterConfig } from "../plant.js";
+import { DOWNTIME_PHASES, ObserverEventKind } from "../vocabulary.js";
+import { haltService, recordDataLoss, resumeService } from "./work.js";
 
-const PLANNED = PHASES.indexOf("planned");
-const DETECTION = PHASES.indexOf("detection");
+const PLANNED = DOWNTIME_PHASES.indexOf("planned");
+const DETECTION = DOWNTIME_PHASES.indexOf("detection");
 
 const ABSENT = 0;
-const UNSEEN = 1;
-const FOUND = 2;
+const UNDETECTED = 1;
+const DETECTED = 2;
 
 /**
  * Events that stop the whole service at once. Each one occurs, is detected and is fixed independently, even during
  * another.
  */
-export const disruptions: ClusterPart = {
+export const serviceWideDisruptionMechanism: ClusterMechanism = {
   name: "disruptions",
-  origins: (plant) => halting(plant).map(({ origin: name, disruption }) => ({ name, disruption })),
-  build({ plant, originNamed }) {
-    const specs = halting(plant);
+  origins: (config) => listServiceWideDisruptions(config).map(({ origin: name, disruption }) => ({ name, disruption })),
+  build({ config, findOrigin }) {
+    const specs = listServiceWideDisruptions(config);
     if (specs.length === 0) return undefined;
     return {
-      plans: specs.some(({ mending }) => mending === "planned"),
+      hasPlannedDowntime: specs.some(({ mending }) => mending === "planned"),
       groups: [{ name: "disruption", size: specs.length, classes: [...specs.keys()], fields: { state: "value" } }],
       activities: {
         disruptionStrikes: { of: "disruption", clock: true },
@@ -30,56 +30,56 @@ export const disruptions: ClusterPart = {
       },
       /** Whether it is stopped before it reaches every node: 0 yes, 1 no. */
       choices: { reachesAll: { of: "disruption" } },
-      bind(bench) {
-        const state = bench.view("disruption", "state");
-        const strikes = bench.activity("disruptionStrikes");
-        const found = bench.activity("disruptionFound");
-        const mended = bench.activity("disruptionMended");
-        const origins = specs.map(({ origin }) => originNamed(origin));
-        const phases = specs.map(({ mending }) => PHASES.indexOf(mending));
-        const reachesAll = bench.choice("reachesAll");
-        const isStopped = (one: number) => {
-          const { stops = 0 } = specs[one]!;
-          return stops > 0 && reachesAll(one, [stops, 1 - stops]) === 0;
+      bind(context) {
+        const state = context.view("disruption", "state");
+        const occurs = context.activity("disruptionStrikes");
+        const detected = context.activity("disruptionFound");
+        const recovered = context.activity("disruptionMended");
+        const origins = specs.map(({ origin }) => findOrigin(origin));
+        const phases = specs.map(({ mending }) => DOWNTIME_PHASES.indexOf(mending));
+        const reachesAll = context.choice("reachesAll");
+        const isStopped = (i: number) => {
+          const { stops = 0 } = specs[i]!;
+          return stops > 0 && reachesAll(i, [stops, 1 - stops]) === 0;
         };
-        const arm = (one: number) => strikes.start(one, specs[one]!.every);
+        const arm = (i: number) => occurs.start(i, specs[i]!.every);
         return {
-          hears: {
+          onSignal: {
             begin() {
-              for (const one of specs.keys()) arm(one);
+              for (const i of specs.keys()) arm(i);
             },
           },
-          ends: {
-            disruptionStrikes(one) {
-              if (isStopped(one)) return arm(one);
-              state[one] = UNSEEN;
-              if (specs[one]!.losesData) loseData(bench, 0, "corruption", origins[one]!);
-              if (phases[one] === PLANNED) bench.mark(Mark.PLANNED, 0);
-              halt(bench, origins[one]!);
-              if (phases[one] !== PLANNED) bench.mark(Mark.UNNOTICED, 1 + one);
-              found.start(one, specs[one]!.found);
+          onComplete: {
+            disruptionStrikes(i) {
+              if (isStopped(i)) return arm(i);
+              state[i] = UNDETECTED;
+              if (specs[i]!.losesData) recordDataLoss(context, 0, "corruption", origins[i]!);
+              if (phases[i] === PLANNED) context.mark(ObserverEventKind.PLANNED, 0);
+              haltService(context, origins[i]!);
+              if (phases[i] !== PLANNED) context.mark(ObserverEventKind.WIDE_FAULT, 1 + i);
+              detected.start(i, specs[i]!.found);
             },
-            disruptionFound(one) {
-              state[one] = FOUND;
-              if (phases[one] !== PLANNED) bench.mark(Mark.NOTICED, 1 + one);
-              mended.start(one, specs[one]!.mended);
+            disruptionFound(i) {
+              state[i] = DETECTED;
+              if (phases[i] !== PLANNED) context.mark(ObserverEventKind.WIDE_FAULT_DETECTED, 1 + i);
+              recovered.start(i, specs[i]!.mended);
             },
-            disruptionMended(one) {
-              state[one] = ABSENT;
-              resume(bench);
-              arm(one);
+            disruptionMended(i) {
+              state[i] = ABSENT;
+              resumeService(context);
+              arm(i);
             },
           },
-          blames: { disruptionStrikes: (one) => origins[one]! },
-          answers: {
+          origins: { disruptionStrikes: (i) => origins[i]! },
+          onGate: {
             attribute(seconds, sums, from) {
               let present = 0;
-              for (const is of state) if (is !== ABSENT) present++;
+              for (const current of state) if (current !== ABSENT) present++;
               if (present === 0) return undefined;
-              for (let one = 0; one < state.length; one++) {
-                if (state[one] === ABSENT) continue;
-                sums[from + (state[one] === UNSEEN ? DETECTION : phases[one]!)]! += seconds / present;
-                sums[from + PHASES.length + origins[one]!]! += seconds / present;
+              for (let i = 0; i < state.length; i++) {
+                if (state[i] === ABSENT) continue;
+                sums[from + (state[i] === UNDETECTED ? DETECTION : phases[i]!)]! += seconds / present;
+                sums[from + DOWNTIME_PHASES.length + origins[i]!]! += seconds / present;
               }
               return true;
             },
@@ -93,4 +93,5 @@ export const disruptions: ClusterPart = {
 /**
  * Returns the disruptions that stop the whole service. Those that hit individual nodes are shocks (`node/shocks.ts`).
  */
-export const halting = ({ disruptions = [] }: Plant) => disruptions.filter(({ perNode }) => perNode === undefined);
+export const listServiceWideDisruptions = ({ disruptions = [] }: ClusterConfig) =>
+  disruptions.filter(({ perNode }) => perNode === undefined);

@@ -1,23 +1,23 @@
-import type { ClusterPart } from "../clusterPart.js";
-import { suspendAll } from "../node/nodes.js";
-import { isOut } from "./service.js";
+import type { ClusterMechanism } from "../clusterPart.js";
+import { setFailureClocksPaused } from "../node/nodes.js";
+import { isServiceDown } from "./service.js";
 
 /**
  * If idle survivors do not fail, pauses all failure clocks while the service is down or a multi-node job has not yet
  * restarted.
  */
-export const suspension: ClusterPart = {
+export const pauseFailuresWhileDownMechanism: ClusterMechanism = {
   name: "suspension",
-  build: ({ plant }) => {
-    const isJob = plant.restart !== undefined;
-    return plant.survivorsFailWhileDown
+  build: ({ config }) => {
+    const isJob = config.restart !== undefined;
+    return config.survivorsFailWhileDown
       ? undefined
       : {
           bind: ({ cluster, nodes, work }) => ({
-            hears: {
+            onSignal: {
               settled() {
-                const down = isOut(cluster, nodes, work) || (isJob && work.halted[0]! > 0) ? 1 : 0;
-                if (nodes.suspended[0] !== down) suspendAll(nodes, down);
+                const down = isServiceDown(cluster, nodes, work) || (isJob && work.halted[0]! > 0) ? 1 : 0;
+                if (nodes.suspended[0] !== down) setFailureClocksPaused(nodes, down);
               },
             },
           }),

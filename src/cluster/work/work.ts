@@ -1,13 +1,13 @@
-import type { Bench } from "../../kernel/assembly/part.js";
-import type { Cluster } from "../cluster.js";
-import { type CountedLoss, lossKind } from "../disruption/dataLoss.js";
-import { Impact, numberIncidentKind } from "../disruption/impact.js";
-import type { NodeId, OriginId, SlotId } from "../ids.js";
-import { become, type LiveNodes } from "../node/nodes.js";
-import { Mark, NO_ORIGIN, Role } from "../vocabulary.js";
+import type { MechanismBindingContext } from "../../kernel/assembly/part.js";
+import type { CompiledCluster } from "../cluster.js";
+import { type DataLossCounterCause, dataLossKindIndex } from "../disruption/dataLoss.js";
+import { IncidentImpact, impactAndDisruptionIndex } from "../disruption/impact.js";
+import type { DowntimeOriginId, NodeId, WorkSlotId } from "../ids.js";
+import { type NodeStatesWithFailureClocks, setNodeRole } from "../node/nodes.js";
+import { NO_DOWNTIME_ORIGIN, NodeRole, ObserverEventKind } from "../vocabulary.js";
 
 /** The state of a cluster's work slots: which are waiting for a node, and what each loss is attributed to. */
-export interface Work {
+export interface WorkSlotStates {
   /** Per slot: its position in the queue for a node (0 if not waiting), and the origin of its loss. */
   readonly waitingTurn: Int32Array;
   readonly origin: Int32Array;
@@ -35,7 +35,7 @@ export interface Work {
 type View = (group: string, field: string) => Int32Array;
 
 /** Creates views of a world's slot states and its load period. */
-export const workOf = (view: View, period: Int32Array): Work => ({
+export const createSlotStateViews = (view: View, period: Int32Array): WorkSlotStates => ({
   period,
   waitingTurn: view("slot", "turn"),
   origin: view("slot", "origin"),
@@ -47,42 +47,42 @@ export const workOf = (view: View, period: Int32Array): Work => ({
   tickets: view("whole", "tickets"),
 });
 
-interface AtWork {
-  readonly cluster: Pick<Cluster, "classOf" | "plant" | "needed" | "faults" | "originOf">;
-  readonly nodes: LiveNodes;
-  readonly work: Work;
-  readonly mark: Bench<never, never>["mark"];
+interface SlotContext {
+  readonly cluster: Pick<CompiledCluster, "originClass" | "config" | "neededSlots" | "faults" | "faultOrigin">;
+  readonly nodes: NodeStatesWithFailureClocks;
+  readonly work: WorkSlotStates;
+  readonly mark: MechanismBindingContext<never, never>["mark"];
 }
 
 /** Starts serving the slot that a node holds. */
-export function serve({ nodes, work, mark }: AtWork, node: NodeId): void {
+export function serveSlot({ nodes, work, mark }: SlotContext, node: NodeId): void {
   const slot = nodes.slotOf[node]!;
-  become(nodes, node, Role.ACTIVE);
+  setNodeRole(nodes, node, NodeRole.ACTIVE);
   work.lostBy[work.origin[slot]!]!--;
-  work.origin[slot] = NO_ORIGIN;
-  if (work.halted[0] === 0) mark(Mark.RESTORED, slot);
+  work.origin[slot] = NO_DOWNTIME_ORIGIN;
+  if (work.halted[0] === 0) mark(ObserverEventKind.RESTORED, slot);
 }
 
 /** Records that a slot is no longer served, because of `origin`. */
-export function slotLost(at: Omit<AtWork, "nodes">, slot: SlotId, origin: OriginId): void {
-  const { cluster, work, mark } = at;
+export function recordSlotLoss(context: Omit<SlotContext, "nodes">, slot: WorkSlotId, origin: DowntimeOriginId): void {
+  const { cluster, work, mark } = context;
   work.origin[slot] = origin;
   work.lostBy[origin]!++;
   if (work.halted[0]! > 0) return;
-  markIncident(at, classifySlotLoss(cluster, origin), origin);
-  mark(Mark.LOST, slot);
+  notifyObserversOfIncident(context, classifySlotLoss(cluster, origin), origin);
+  mark(ObserverEventKind.LOST, slot);
 }
 
-function classifySlotLoss(cluster: AtWork["cluster"], origin: OriginId): number {
-  if (hasRedundantMembers(cluster)) return Impact.MEMBER_LOST;
-  const fault = cluster.faults[cluster.originOf.indexOf(origin)];
-  return fault?.passes && fault.inPlace ? Impact.STALL : Impact.OUTAGE;
+function classifySlotLoss(cluster: SlotContext["cluster"], origin: DowntimeOriginId): number {
+  if (serviceToleratesSlotLoss(cluster)) return IncidentImpact.MEMBER_LOST;
+  const fault = cluster.faults[cluster.faultOrigin.indexOf(origin)];
+  return fault?.passes && fault.inPlace ? IncidentImpact.STALL : IncidentImpact.OUTAGE;
 }
 
 /** Returns whether several slots carry one service that can do without one of them, at least at some hours. */
-export function hasRedundantMembers({ plant, needed }: AtWork["cluster"]): boolean {
-  if (plant.hosting === "each") return false;
-  for (const need of needed) if (need < plant.slots) return true;
+export function serviceToleratesSlotLoss({ config, neededSlots }: SlotContext["cluster"]): boolean {
+  if (config.hosting === "each") return false;
+  for (const need of neededSlots) if (need < config.slots) return true;
   return false;
 }
 
@@ -90,72 +90,78 @@ export function hasRedundantMembers({ plant, needed }: AtWork["cluster"]): boole
  * Tells observers that an incident with the given `IncidentImpact` begins, and which disruption class its origin
  * belongs to.
  */
-export function markIncident(
-  { cluster, mark }: Pick<AtWork, "cluster" | "mark">,
+export function notifyObserversOfIncident(
+  { cluster, mark }: Pick<SlotContext, "cluster" | "mark">,
   impact: number,
-  origin: OriginId,
+  origin: DowntimeOriginId,
 ): void {
-  mark(Mark.DISRUPTED + numberIncidentKind(impact, cluster.classOf[origin]!), 0);
+  mark(ObserverEventKind.DISRUPTED + impactAndDisruptionIndex(impact, cluster.originClass[origin]!), 0);
 }
 
 /**
  * Adds a condition that keeps all slots from being served while the nodes carry on. Served slots are lost because of
  * `origin`.
  */
-export function halt(at: Omit<AtWork, "nodes">, origin: OriginId, impact: number = Impact.OUTAGE): void {
-  const { work, mark } = at;
+export function haltService(
+  context: Omit<SlotContext, "nodes">,
+  origin: DowntimeOriginId,
+  impact: number = IncidentImpact.OUTAGE,
+): void {
+  const { work, mark } = context;
   if (work.halted[0] === 0) {
-    markIncident(at, impact, origin);
-    for (const slot of servedSlots(work)) mark(Mark.LOST, slot);
+    notifyObserversOfIncident(context, impact, origin);
+    for (const slot of listServedSlots(work)) mark(ObserverEventKind.LOST, slot);
   }
   work.halted[0]!++;
 }
 
 /** Removes a halting condition. If it was the last one, the slots that nodes hold are served again. */
-export function resume({ work, mark }: Pick<AtWork, "work" | "mark">): void {
+export function resumeService({ work, mark }: Pick<SlotContext, "work" | "mark">): void {
   work.halted[0]!--;
-  if (work.halted[0] === 0) for (const slot of servedSlots(work)) mark(Mark.RESTORED, slot);
+  if (work.halted[0] === 0) for (const slot of listServedSlots(work)) mark(ObserverEventKind.RESTORED, slot);
 }
 
 /** Records that all writes since the newest surviving copy are lost, because of `origin`. */
-export function loseData(
-  { cluster, mark }: Pick<AtWork, "cluster" | "mark">,
+export function recordDataLoss(
+  { cluster, mark }: Pick<SlotContext, "cluster" | "mark">,
   node: NodeId,
-  cause: CountedLoss,
-  origin: OriginId,
+  cause: DataLossCounterCause,
+  origin: DowntimeOriginId,
 ): void {
-  mark(Mark.DATA_LOST + lossKind(cause, cluster.classOf[origin]!), node);
+  mark(ObserverEventKind.DATA_LOST + dataLossKindIndex(cause, cluster.originClass[origin]!), node);
 }
 
 /** Returns the origin that most of the lost slots are attributed to. */
-export function mostCharged({ lostBy }: Pick<Work, "lostBy">): OriginId {
-  let most = 0;
-  for (let origin = 1; origin < lostBy.length; origin++) if (lostBy[origin]! > lostBy[most]!) most = origin;
-  return most;
+export function findDominantDowntimeOrigin({ lostBy }: Pick<WorkSlotStates, "lostBy">): DowntimeOriginId {
+  let max = 0;
+  for (let origin = 1; origin < lostBy.length; origin++) if (lostBy[origin]! > lostBy[max]!) max = origin;
+  return max;
 }
 
-const servedSlots = ({ origin }: Work): SlotId[] => [...origin.keys()].filter((slot) => origin[slot] === NO_ORIGIN);
+const listServedSlots = ({ origin }: WorkSlotStates): WorkSlotId[] =>
+  [...origin.keys()].filter((slot) => origin[slot] === NO_DOWNTIME_ORIGIN);
 
 /**
  * Returns a position at the end of a queue. The first entry takes no ticket, so that the world is unchanged once it has
  * left.
  */
-export const lastPlace = ({ tickets }: Work, isFirst: boolean): number => (isFirst ? 1 : 1 + ++tickets[0]!);
+export const takeFifoSequenceNumber = ({ tickets }: WorkSlotStates, isFirst: boolean): number =>
+  isFirst ? 1 : 1 + ++tickets[0]!;
 
 /** Queues a slot for which no node is free. The queue is first come, first served. */
-export function waitForNode(work: Work, slot: SlotId): void {
-  work.waitingTurn[slot] = lastPlace(work, work.waiting[0] === 0);
+export function enqueueSlotAwaitingNode(work: WorkSlotStates, slot: WorkSlotId): void {
+  work.waitingTurn[slot] = takeFifoSequenceNumber(work, work.waiting[0] === 0);
   work.waiting[0]!++;
 }
 
 /** Removes a slot from the queue once it has a node. */
-export function waitsNoMore({ waitingTurn, waiting }: Work, slot: SlotId): void {
+export function removeSlotFromWaitQueue({ waitingTurn, waiting }: WorkSlotStates, slot: WorkSlotId): void {
   waitingTurn[slot] = 0;
   waiting[0]!--;
 }
 
 /** Removes and returns the longest-waiting slot, or −1 if none is waiting. */
-export function nextWaitingSlot(work: Work): SlotId {
+export function takeNextWaitingSlot(work: WorkSlotStates): WorkSlotId {
   const { waitingTurn } = work;
   let first = -1;
   for (let slot = 0, left = work.waiting[0]!; left > 0; slot++) {
@@ -165,6 +171,6 @@ export function nextWaitingSlot(work: Work): SlotId {
     if (first < 0 || turn < waitingTurn[first]!) first = slot;
   }
   if (first < 0) return -1;
-  waitsNoMore(work, first);
+  removeSlotFromWaitQueue(work, first);
   return first;
 }

@@ -1,12 +1,12 @@
-import type { MembershipPlan } from "../../cluster/membership/membershipPlan.js";
-import type { LinkSpec } from "../../cluster/network/networkSpec.js";
-import type { Plant } from "../../cluster/plant.js";
-import { majority } from "../../cluster/quorum/majority.js";
+import type { MembershipConfig } from "../../cluster/membership/membershipPlan.js";
+import type { InterRackLinkSpec } from "../../cluster/network/networkSpec.js";
+import type { ClusterConfig } from "../../cluster/plant.js";
+import { majoritySize } from "../../cluster/quorum/majority.js";
 import type { WitnessSpec } from "../../cluster/quorum/quorumSpec.js";
 
 /** A rack in a PRISM model: its nodes, the votes per node, and the crews that repair them. */
-export interface Rack {
-  readonly place: number;
+export interface PrismRack {
+  readonly index: number;
   readonly tag: string;
   readonly name: string;
   readonly nodes: number;
@@ -15,53 +15,61 @@ export interface Rack {
 }
 
 /** A link between two racks, with a tag made from both rack tags. */
-interface Link {
+interface PrismLink {
   readonly tag: string;
-  readonly spec: LinkSpec;
+  readonly spec: InterRackLinkSpec;
 }
 
 /** The voters of a cluster and the links between them, for export to PRISM. */
-export interface Ballot {
+export interface PrismVotingLayout {
   /** All racks, including empty ones, whose switch may connect others. */
-  readonly racks: readonly Rack[];
+  readonly racks: readonly PrismRack[];
   /** The racks that contain nodes. */
-  readonly voting: readonly Rack[];
-  readonly links: readonly Link[];
+  readonly votingRacks: readonly PrismRack[];
+  readonly links: readonly PrismLink[];
   readonly witness: WitnessSpec | undefined;
   /** The total number of votes, and the number needed for quorum. */
-  readonly all: number;
-  readonly need: number;
+  readonly totalVotes: number;
+  readonly quorumVotes: number;
   /** The tie-breaker rack, if a tie is possible. */
-  readonly tie: Rack | undefined;
+  readonly tieBreaker: PrismRack | undefined;
 }
 
 /**
  * Builds the voting layout of a cluster in which the nodes of each rack are identical (see
  * `listPrismQuorumExportBlockers`).
  */
-export function ballotOf(plant: Plant, plan: MembershipPlan): Ballot {
+export function buildPrismVotingLayout(config: ClusterConfig, plan: MembershipConfig): PrismVotingLayout {
   const { witness, tieBreaker } = plan.quorum;
-  const racks = racksOf(plant, plan);
-  const voting = racks.filter(({ nodes }) => nodes > 0);
-  const all = voting.reduce((sum, { nodes, votes }) => sum + nodes * votes, witness?.votes ?? 0);
-  const tie = all % 2 === 0 ? voting.find(({ place }) => place === tieBreaker) : undefined;
-  return { racks, voting, links: linksOf(plan, racks), witness, all, need: majority(all), tie };
+  const racks = listRacks(config, plan);
+  const votingRacks = racks.filter(({ nodes }) => nodes > 0);
+  const totalVotes = votingRacks.reduce((sum, { nodes, votes }) => sum + nodes * votes, witness?.votes ?? 0);
+  const tie = totalVotes % 2 === 0 ? votingRacks.find(({ index }) => index === tieBreaker) : undefined;
+  return {
+    racks,
+    votingRacks,
+    links: listLinks(plan, racks),
+    witness,
+    totalVotes,
+    quorumVotes: majoritySize(totalVotes),
+    tieBreaker: tie,
+  };
 }
 
-function racksOf({ classes, crews }: Plant, { network, quorum }: MembershipPlan): Rack[] {
+function listRacks({ classes, crews }: ClusterConfig, { network, quorum }: MembershipConfig): PrismRack[] {
   const needsCrew = classes.some(({ count, modes }) => count > 0 && modes.some((mode) => mode.needsCrew));
-  const tags = tagsOf(network.racks.map(({ name }) => name));
+  const tags = createTags(network.racks.map(({ name }) => name));
   let first = 0;
-  return network.racks.map(({ name, nodes, crews: own }, place) => {
+  return network.racks.map(({ name, nodes, crews: rackCrews }, index) => {
     const votes = quorum.votes?.[first] ?? 1;
     first += nodes;
     return {
-      place,
-      tag: tags[place]!,
+      index,
+      tag: tags[index]!,
       name,
       nodes,
       votes,
-      crews: needsCrew ? (own ?? crews) : Number.POSITIVE_INFINITY,
+      crews: needsCrew ? (rackCrews ?? crews) : Number.POSITIVE_INFINITY,
     };
   });
 }
@@ -70,11 +78,11 @@ function racksOf({ classes, crews }: Plant, { network, quorum }: MembershipPlan)
  * Returns identifier tags: the names themselves if all are alphanumeric, and otherwise numbers. This keeps identifiers
  * built from them unique.
  */
-const tagsOf = (names: readonly string[]): string[] =>
+const createTags = (names: readonly string[]): string[] =>
   names.every((name) => /^[A-Za-z0-9]+$/.test(name)) ? [...names] : names.map((_, i) => `${i + 1}`);
 
 /** Returns the links. Additional links between the same two racks get a numeric suffix. */
-function linksOf({ network }: MembershipPlan, racks: readonly Rack[]): Link[] {
+function listLinks({ network }: MembershipConfig, racks: readonly PrismRack[]): PrismLink[] {
   const seen = new Map<string, number>();
   return network.links.map((spec) => {
     const [a, b] = [...spec.between].sort((x, y) => x - y);

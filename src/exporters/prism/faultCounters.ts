@@ -1,20 +1,20 @@
-import type { Fault as ClusterFault } from "../../cluster/node/fault.js";
-import type { Plant } from "../../cluster/plant.js";
-import type { Law } from "../../kernel/distributions/law.js";
+import type { CompiledNodeFault as ClusterFault } from "../../cluster/node/fault.js";
+import type { ClusterConfig } from "../../cluster/plant.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 
 /** The properties of a fault that the counter model uses. The failover time is the cluster's. */
 type Fault = Pick<ClusterFault, "name" | "detection" | "repair" | "needsCrew" | "inPlace">;
 
 /** A fault in the PRISM counter model: its arrival distribution and the names of its rates and counters. */
-export interface CountedFault {
+export interface PrismFaultCounterSpec {
   readonly fault: Fault;
-  readonly arrival: Law;
+  readonly arrival: Distribution;
   /** Name of its arrival rate. `isShock` is true if it takes down all nodes at once. */
-  readonly strikes: string;
-  readonly strikesAll: boolean;
+  readonly rateName: string;
+  readonly isShock: boolean;
   /** Names of its detection rate and its repair rate. */
-  readonly detects: string;
-  readonly repairs: string;
+  readonly detectionRate: string;
+  readonly repairRate: string;
   /**
    * Counter names: slots lost but undetected, idle spares failed but undetected, nodes in repair, and slots waiting for
    * an in-place repair.
@@ -35,61 +35,64 @@ export interface CountedFault {
  * Returns the faults of a cluster with one node class, omitting those that never occur. Faults with the same detection
  * and repair share counters.
  */
-export function countedFaults(plant: Plant): CountedFault[] {
-  const found = faultsOf(plant).filter(({ arrival }) => arrival.mean < Number.POSITIVE_INFINITY);
-  const tags = identifiers(found.map(({ fault }) => fault.name));
+export function listPrismFaultCounterSpecs(config: ClusterConfig): PrismFaultCounterSpec[] {
+  const faults = listFaults(config).filter(({ arrival }) => arrival.mean < Number.POSITIVE_INFINITY);
+  const tags = toIdentifiers(faults.map(({ fault }) => fault.name));
   /**
    * Returns a function that names a fault's counter: the base name, plus the tag of the first fault with the same key
    * if the keys differ.
    */
-  const named = (base: string, like: (fault: Fault) => string) => {
-    const likes = found.map(({ fault }) => like(fault));
-    const alone = new Set(likes).size <= 1;
-    return (i: number): string => (alone ? base : `${base}_${tags[likes.indexOf(likes[i]!)]}`);
+  const createNamer = (base: string, getKey: (fault: Fault) => string) => {
+    const keys = faults.map(({ fault }) => getKey(fault));
+    const allEqual = new Set(keys).size <= 1;
+    return (i: number): string => (allEqual ? base : `${base}_${tags[keys.indexOf(keys[i]!)]}`);
   };
-  const modes = found.filter(({ strikesAll }) => !strikesAll).length;
-  const detects = named("det", byDetection);
-  const repairs = named("mu", byRepair);
-  const lost = named("und", (fault) => `${byDetection(fault)} ${byRepair(fault)} ${fault.inPlace}`);
-  const lostSpares = named("spu", (fault) => `${byDetection(fault)} ${byRepair(fault)}`);
-  const broken = named("rep", byRepair);
-  const restarting = named("res", byRepair);
-  const lostTaking = named("utk", (fault) => `${byDetection(fault)} ${byRepair(fault)}`);
-  const restartingTaking = named("rtk", byRepair);
-  return found.map((one, i) => ({
-    ...one,
-    strikes: one.strikesAll ? "shocks" : modes === 1 ? "lam" : `lam_${tags[i]}`,
-    detects: detects(i),
-    repairs: repairs(i),
+  const modes = faults.filter(({ isShock }) => !isShock).length;
+  const detects = createNamer("det", detectionKey);
+  const repairs = createNamer("mu", repairKey);
+  const lost = createNamer("und", (fault) => `${detectionKey(fault)} ${repairKey(fault)} ${fault.inPlace}`);
+  const lostSpares = createNamer("spu", (fault) => `${detectionKey(fault)} ${repairKey(fault)}`);
+  const broken = createNamer("rep", repairKey);
+  const restarting = createNamer("res", repairKey);
+  const lostTaking = createNamer("utk", (fault) => `${detectionKey(fault)} ${repairKey(fault)}`);
+  const restartingTaking = createNamer("rtk", repairKey);
+  return faults.map((entry, i) => ({
+    ...entry,
+    rateName: entry.isShock ? "shocks" : modes === 1 ? "lam" : `lam_${tags[i]}`,
+    detectionRate: detects(i),
+    repairRate: repairs(i),
     lost: lost(i),
     lostSpares: lostSpares(i),
     broken: broken(i),
     restarting: restarting(i),
-    lostTaking: one.fault.inPlace ? lostTaking(i) : lost(i),
+    lostTaking: entry.fault.inPlace ? lostTaking(i) : lost(i),
     restartingTaking: restartingTaking(i),
   }));
 }
 
-const byDetection = ({ detection }: Fault): string =>
+const detectionKey = ({ detection }: Fault): string =>
   detection.kind === "immediate" ? "at once" : `${detection.mean}`;
-const byRepair = ({ repair, needsCrew }: Fault): string => `${repair.mean} ${needsCrew}`;
+const repairKey = ({ repair, needsCrew }: Fault): string => `${repair.mean} ${needsCrew}`;
 
-function faultsOf({ classes, commonCause }: Plant): { fault: Fault; arrival: Law; strikesAll: boolean }[] {
+function listFaults({
+  classes,
+  commonCause,
+}: ClusterConfig): { fault: Fault; arrival: Distribution; isShock: boolean }[] {
   const faults = classes[0]!.modes.map((mode) => ({
     fault: { ...mode, inPlace: mode.recovery === "in-place" },
     arrival: mode.life,
-    strikesAll: false,
+    isShock: false,
   }));
   if (!commonCause) return faults;
   const fault = { ...commonCause, name: "commonCause", inPlace: false };
-  return [...faults, { fault, arrival: commonCause.every, strikesAll: true }];
+  return [...faults, { fault, arrival: commonCause.every, isShock: true }];
 }
 
 /** Converts names to unique identifier fragments. */
-function identifiers(words: readonly string[]): string[] {
+function toIdentifiers(names: readonly string[]): string[] {
   const taken: string[] = [];
-  for (const word of words) {
-    const plain = word.replaceAll(/[^A-Za-z0-9]+/g, "");
+  for (const name of names) {
+    const plain = name.replaceAll(/[^A-Za-z0-9]+/g, "");
     taken.push(plain === "" || taken.includes(plain) ? `${plain}_${taken.length + 1}` : plain);
   }
   return taken;

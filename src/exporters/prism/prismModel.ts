@@ -1,16 +1,26 @@
-import type { MembershipPlan } from "../../cluster/membership/membershipPlan.js";
-import type { Plant } from "../../cluster/plant.js";
+import type { MembershipConfig } from "../../cluster/membership/membershipPlan.js";
+import type { ClusterConfig } from "../../cluster/plant.js";
 import { HOUR } from "../../input/units/time.js";
-import { type Command, type CounterModel, counterModel, mostOf } from "./commands.js";
-import { type CountedFault, countedFaults } from "./faultCounters.js";
-import { obstacles } from "./obstacles.js";
-import { quorumModel } from "./quorumModel.js";
-import { constants, type Rate, ratesOf, servedFormula } from "./rates.js";
+import {
+  buildPrismCounterModel,
+  getPrismCounterBoundName,
+  type PrismCounterModel,
+  type PrismGuardedCommand,
+} from "./commands.js";
+import { listPrismFaultCounterSpecs, type PrismFaultCounterSpec } from "./faultCounters.js";
+import { listPrismExportBlockers } from "./obstacles.js";
+import { formatPrismQuorumModel } from "./quorumModel.js";
+import {
+  formatPrismConstants,
+  formatPrismServedDemandFormula,
+  listPrismRateConstants,
+  type PrismRateConstant,
+} from "./rates.js";
 
 /** A model in the PRISM language with its properties, or the reasons why the cluster cannot be exported. */
-export type PrismModel =
+export type PrismExport =
   | { readonly model: string; readonly properties: string }
-  | { readonly obstacles: readonly string[] };
+  | { readonly blockers: readonly string[] };
 
 /**
  * Exports a cluster as a human-readable PRISM CTMC. Nodes and slots are counted by state, or, in a quorum cluster,
@@ -19,47 +29,56 @@ export type PrismModel =
  * configuration, not from hasim's generated state space, so that each cross-checks the other.
  * @param horizon length of the mission in seconds, for the properties.
  */
-export function prismModel(plant: Plant, title: string, horizon: number): PrismModel {
-  const found = obstacles(plant);
-  if (found.length > 0) return { obstacles: found };
-  const { membership } = plant;
-  if (membership) return quorumText(plant, membership, title, horizon);
-  const faults = countedFaults(plant);
-  const counted = counterModel(plant, faults);
-  const queued = mixedQueue(plant, faults, counted);
-  if (queued.length > 0) return { obstacles: queued };
-  return { model: modelText(plant, title, faults, counted), properties: prismProperties(title, horizon) };
+export function exportPrismModel(config: ClusterConfig, title: string, horizon: number): PrismExport {
+  const blockers = listPrismExportBlockers(config);
+  if (blockers.length > 0) return { blockers };
+  const { membership } = config;
+  if (membership) return exportQuorumModel(config, membership, title, horizon);
+  const faults = listPrismFaultCounterSpecs(config);
+  const counted = buildPrismCounterModel(config, faults);
+  const queued = listQueueBlockers(config, faults, counted);
+  if (queued.length > 0) return { blockers: queued };
+  return { model: formatModel(config, title, faults, counted), properties: formatPrismProperties(title, horizon) };
 }
 
 /**
  * Returns a blocker if different kinds of repair queue for the same crews, because counters do not record the queue's
  * order.
  */
-function mixedQueue(plant: Plant, faults: readonly CountedFault[], { counters }: CounterModel): string[] {
-  if (plant.crews >= plant.classes[0]!.count) return [];
+function listQueueBlockers(
+  config: ClusterConfig,
+  faults: readonly PrismFaultCounterSpec[],
+  { counters }: PrismCounterModel,
+): string[] {
+  if (config.crews >= config.classes[0]!.count) return [];
   const waiting = faults
     .filter(({ fault }) => fault.needsCrew)
-    .flatMap((of) => [of.broken, of.restarting, of.restartingTaking]);
+    .flatMap((entry) => [entry.broken, entry.restarting, entry.restartingTaking]);
   const kinds = [...new Set(waiting)].filter((counter) => counters.has(counter));
   if (kinds.length <= 1) return [];
   return [
-    `repairs of different kinds wait in one queue for ${plant.crews} crews, and counters do not remember its order`,
+    `repairs of different kinds wait in one queue for ${config.crews} crews, and counters do not remember its order`,
   ];
 }
 
-function modelText(plant: Plant, title: string, faults: readonly CountedFault[], counted: CounterModel): string {
-  const served = servedFormula(plant, faults, counted.counters);
+function formatModel(
+  config: ClusterConfig,
+  title: string,
+  faults: readonly PrismFaultCounterSpec[],
+  counted: PrismCounterModel,
+): string {
+  const served = formatPrismServedDemandFormula(config, faults, counted.counters);
   const formulas = ["formula down = act<need;", `formula served = ${served};`];
-  const rewards = rewardsOf(plant, counted.commands);
-  const commands = counted.commands.map(commandText);
-  const variables = COUNTERS.flatMap(([base, what]) => declarations(base, what, counted.counters));
+  const rewards = formatRewards(config, counted.commands);
+  const commands = counted.commands.map(formatCommand);
+  const variables = COUNTERS.flatMap(([base, description]) => declareCounters(base, description, counted.counters));
   const body = [...formulas, ...variables, ...commands, ...rewards].join("\n");
   const uses = (name: string) => new RegExp(`\\b${name}\\b`).test(body);
-  const rates = ratesOf(plant, faults, uses);
+  const rates = listPrismRateConstants(config, faults, uses);
   return `${[
-    ...header(plant, title, counted.counters, rates),
+    ...formatHeader(config, title, counted.counters, rates),
     "ctmc",
-    ...constants(plant, rates, uses),
+    ...formatPrismConstants(config, rates, uses),
     "",
     ...formulas,
     "",
@@ -76,26 +95,26 @@ function modelText(plant: Plant, title: string, faults: readonly CountedFault[],
 }
 
 /** Exports a quorum cluster, which has a different model structure and an additional property. */
-function quorumText(plant: Plant, plan: MembershipPlan, title: string, horizon: number): PrismModel {
-  const model = quorumModel(plant, plan, (rates, lines) =>
-    comments([
+function exportQuorumModel(config: ClusterConfig, plan: MembershipConfig, title: string, horizon: number): PrismExport {
+  const model = formatPrismQuorumModel(config, plan, (rates, lines) =>
+    toComments([
       oneLine(title),
       "Written by hasim: nodes that vote, counted in each rack by how many work.",
       "Rates are per hour, so times are hours.",
       ...lines,
-      ...replacedLaws(rates),
+      ...noteReplacedDistributions(rates),
     ]),
   );
-  return { model, properties: `${prismProperties(title, horizon)}"partitioned": S=? [ "partitioned" ];\n` };
+  return { model, properties: `${formatPrismProperties(title, horizon)}"partitioned": S=? [ "partitioned" ];\n` };
 }
 
-function header(
-  { classes, slots, takeover }: Plant,
+function formatHeader(
+  { classes, slots, takeover }: ClusterConfig,
   title: string,
   counters: ReadonlySet<string>,
-  rates: readonly Rate[],
+  rates: readonly PrismRateConstant[],
 ): string[] {
-  return comments([
+  return toComments([
     oneLine(title),
     `Written by hasim: work slots on nodes (${slots} on ${classes[0]!.count}), counted by what they do.`,
     "Rates are per hour, so times are hours.",
@@ -108,23 +127,23 @@ function header(
       : ["There are no idle spares: a slot waits for its node, or for the next one repaired."]),
     ...(rates.some(({ name }) => name === "shocks") ? ["A shock takes every working node at once."] : []),
     "What takes no time happens in the command that causes it.",
-    ...(counters.has("hum") && !takeover.waitsForPerson ? FORGETFUL : []),
-    ...replacedLaws(rates),
+    ...(counters.has("hum") && !takeover.waitsForPerson ? MANUAL_RECOVERY_NOTE : []),
+    ...noteReplacedDistributions(rates),
   ]);
 }
 
 /** Header note for a limitation: counters do not record which node a slot belonged to. */
-const FORGETFUL = [
+const MANUAL_RECOVERY_NOTE = [
   "A takeover that failed waits for a person here, as with takeoverFailed: waits for a person. In the scenario a server may be back",
   "first and take the work, so that hasim has less downtime; --to prism-explicit writes that chain.",
 ];
 
-const comments = (lines: readonly string[]): string[] => lines.map((line) => `// ${line}`);
+const toComments = (lines: readonly string[]): string[] => lines.map((line) => `// ${line}`);
 
-function replacedLaws(rates: readonly Rate[]): string[] {
-  const replaced = rates.filter(({ law }) => law.kind !== "exponential");
+function noteReplacedDistributions(rates: readonly PrismRateConstant[]): string[] {
+  const replaced = rates.filter(({ distribution }) => distribution.kind !== "exponential");
   if (replaced.length === 0) return [];
-  const named = replaced.map(({ name, law }) => `${name} (${law.kind})`).join(", ");
+  const named = replaced.map(({ name, distribution }) => `${name} (${distribution.kind})`).join(", ");
   return [`Exponential with the same mean here, and other laws in the scenario: ${named}.`];
 }
 
@@ -149,20 +168,20 @@ const COUNTERS: readonly (readonly [string, string])[] = [
   ["rep", "nodes without a slot in repair or waiting for it"],
 ];
 
-function declarations(base: string, what: string, counters: ReadonlySet<string>): string[] {
-  const mine = [...counters].filter((counter) => counter === base || counter.startsWith(`${base}_`));
-  return mine.map((counter) => {
+function declareCounters(base: string, description: string, counters: ReadonlySet<string>): string[] {
+  const matching = [...counters].filter((counter) => counter === base || counter.startsWith(`${base}_`));
+  return matching.map((counter) => {
     const start = counter === "act" ? "slots" : counter === "sp" ? "spares" : "0";
-    return `  ${counter} : [0..${mostOf(counter)}] init ${start}; // ${what}${counter === base ? "" : ` (${counter.slice(base.length + 1)})`}`;
+    return `  ${counter} : [0..${getPrismCounterBoundName(counter)}] init ${start}; // ${description}${counter === base ? "" : ` (${counter.slice(base.length + 1)})`}`;
   });
 }
 
-function commandText({ action, when, rate, updates }: Command): string {
-  return `  [${action}] ${when.join(" & ")} -> ${rate.join("*")} : ${updates.join("&")};`;
+function formatCommand({ action, guards, rate, updates }: PrismGuardedCommand): string {
+  return `  [${action}] ${guards.join(" & ")} -> ${rate.join("*")} : ${updates.join("&")};`;
 }
 
 /** Formats the reward structures. Outages are counted on the commands that can start one. */
-function rewardsOf({ hosting }: Plant, commands: readonly Command[]): string[] {
+function formatRewards({ hosting }: ClusterConfig, commands: readonly PrismGuardedCommand[]): string[] {
   const begins = [
     ...(commands.some(({ action }) => action === "lost") ? ["[lost] act=need : 1;"] : []),
     ...(commands.some(({ action }) => action === "shock") ? ["[shock] !down : 1;"] : []),
@@ -179,7 +198,7 @@ function rewardsOf({ hosting }: Plant, commands: readonly Command[]): string[] {
  * Formats the PRISM properties that correspond to hasim's metrics, for a model with the exported labels and rewards.
  * @param notes additional comment lines about the model.
  */
-export function prismProperties(title: string, horizon: number, notes: readonly string[] = []): string {
+export function formatPrismProperties(title: string, horizon: number, notes: readonly string[] = []): string {
   return `${[
     `// ${oneLine(title)}`,
     "// What hasim prints, as properties. Rates are per hour, so times are hours.",

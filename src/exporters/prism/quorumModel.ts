@@ -1,14 +1,14 @@
-import type { MembershipPlan } from "../../cluster/membership/membershipPlan.js";
-import type { Plant } from "../../cluster/plant.js";
-import { type Ballot, ballotOf } from "./ballot.js";
-import { type Counted, countedThings, ends } from "./countedThings.js";
-import { type Rate, rateText } from "./rates.js";
-import { type Formula, formulasAfter, voteFormulas } from "./voteFormulas.js";
+import type { MembershipConfig } from "../../cluster/membership/membershipPlan.js";
+import type { ClusterConfig } from "../../cluster/plant.js";
+import { buildPrismVotingLayout, type PrismVotingLayout } from "./ballot.js";
+import { isNonzeroRate, listPrismComponentCounters, type PrismComponentCounter } from "./countedThings.js";
+import { formatPrismRateConstant, type PrismRateConstant } from "./rates.js";
+import { buildPrismQuorumFormulas, derivePostEventPrismFormulas, type PrismFormula } from "./voteFormulas.js";
 
 /** An event that may start an outage, with the formulas evaluated in the state after it. */
-interface Event {
+interface OutageEvent {
   readonly action: string;
-  readonly after: readonly Formula[];
+  readonly after: readonly PrismFormula[];
 }
 
 /**
@@ -16,47 +16,49 @@ interface Event {
  * witness, and formulas for which group has quorum (see `buildPrismQuorumFormulas`).
  * @param header returns the first lines of the file, given the rates and the description of the voting rules.
  */
-export function quorumModel(
-  plant: Plant,
-  plan: MembershipPlan,
-  opening: (rates: readonly Rate[], lines: readonly string[]) => string[],
+export function formatPrismQuorumModel(
+  config: ClusterConfig,
+  plan: MembershipConfig,
+  header: (rates: readonly PrismRateConstant[], lines: readonly string[]) => string[],
 ): string {
-  const ballot = ballotOf(plant, plan);
-  const counted = countedThings(plant, ballot);
-  const formulas = voteFormulas(ballot);
-  const events = counted.flatMap((one) => eventsOf(one, formulas, ballot));
-  const rates = ratesOf(counted);
+  const layout = buildPrismVotingLayout(config, plan);
+  const counted = listPrismComponentCounters(config, layout);
+  const formulas = buildPrismQuorumFormulas(layout);
+  const events = counted.flatMap((component) => listOutageEvents(component, formulas, layout));
+  const rates = listRates(counted);
   return `${[
-    ...opening(rates, aboutVotes(ballot)),
+    ...header(rates, describeVoting(layout)),
     "ctmc",
-    ...constants(ballot),
-    ...rates.map(rateText),
+    ...formatConstants(layout),
+    ...rates.map(formatPrismRateConstant),
     "",
-    ...formulas.map(formulaText),
+    ...formulas.map(formatFormula),
     "",
-    ...counted.flatMap((one) => moduleText(one, events)),
+    ...counted.flatMap((component) => formatModule(component, events)),
     'label "down" = down;',
     'label "degraded" = false;',
     'label "partitioned" = parted;',
     "",
     ...(events.length > 0 ? ["// What holds after an event, by its name: does an outage begin with it?"] : []),
-    ...events.flatMap(({ after }) => [...after.map(formulaText), ""]),
-    ...rewardsOf(events),
+    ...events.flatMap(({ after }) => [...after.map(formatFormula), ""]),
+    ...formatRewards(events),
   ].join("\n")}\n`;
 }
 
-const formulaText = ([name, text]: Formula): string => `formula ${name} = ${text};`;
+const formatFormula = ([name, text]: PrismFormula): string => `formula ${name} = ${text};`;
 
 /** Returns the rates that the components use, without duplicates. */
-function ratesOf(counted: readonly Counted[]): Rate[] {
-  const all = counted.filter(({ fails }) => ends(fails)).flatMap(({ fails, mends }) => [fails, mends]);
-  return [...new Map(all.filter(ends).map((rate) => [rate.name, rate])).values()];
+function listRates(counted: readonly PrismComponentCounter[]): PrismRateConstant[] {
+  const all = counted
+    .filter(({ failureRate }) => isNonzeroRate(failureRate))
+    .flatMap(({ failureRate, repairRate }) => [failureRate, repairRate]);
+  return [...new Map(all.filter(isNonzeroRate).map((rate) => [rate.name, rate])).values()];
 }
 
 /**
  * Returns the comment lines that explain how votes are counted, which matches the cluster model's `markQuorateNodes`.
  */
-function aboutVotes({ racks, witness, tie }: Ballot): string[] {
+function describeVoting({ racks, witness, tieBreaker }: PrismVotingLayout): string[] {
   const lines = [
     "Nodes vote in groups, which are the working nodes of racks that working links join.",
     "The service is down when no group has a quorum; who leads does not matter, since another takes over at once.",
@@ -67,25 +69,31 @@ function aboutVotes({ racks, witness, tie }: Ballot): string[] {
     );
   } else if (witness) {
     const first = "the one with a working node in the first rack";
-    const who = witness.grants === "first" ? first : `the one with most votes, of equals ${first}`;
+    const recipient = witness.grants === "first" ? first : `the one with most votes, of equals ${first}`;
     lines.push(
-      `A working witness is reached by every group and gives its votes to one, also when a cut ties them: ${who}.`,
+      `A working witness is reached by every group and gives its votes to one, also when a cut ties them: ${recipient}.`,
     );
   }
-  if (tie)
+  if (tieBreaker)
     lines.push(
-      `With just half of all votes a group goes on if it has more than half of the nodes of rack ${tie.name}.`,
+      `With just half of all votes a group goes on if it has more than half of the nodes of rack ${tieBreaker.name}.`,
     );
   return lines;
 }
 
-function eventsOf(one: Counted, formulas: readonly Formula[], ballot: Ballot): Event[] {
-  const { variable, fail, mend, fails, mends } = one;
-  if (!ends(fails)) return [];
-  const also = variable !== "witness" && mayTakeAway(ballot) && ends(mends);
+function listOutageEvents(
+  component: PrismComponentCounter,
+  formulas: readonly PrismFormula[],
+  layout: PrismVotingLayout,
+): OutageEvent[] {
+  const { variable, failAction, repairAction: repair, failureRate, repairRate } = component;
+  if (!isNonzeroRate(failureRate)) return [];
+  const includeRepair = variable !== "witness" && canRepairCauseOutage(layout) && isNonzeroRate(repairRate);
   return [
-    { action: fail, after: formulasAfter(formulas, variable, "-1", fail) },
-    ...(also ? [{ action: mend, after: formulasAfter(formulas, variable, "+1", mend) }] : []),
+    { action: failAction, after: derivePostEventPrismFormulas(formulas, variable, "-1", failAction) },
+    ...(includeRepair
+      ? [{ action: repair, after: derivePostEventPrismFormulas(formulas, variable, "+1", repair) }]
+      : []),
   ].filter(({ action, after }) => after.some(([name]) => name === `down_after_${action}`));
 }
 
@@ -94,41 +102,41 @@ function eventsOf(one: Counted, formulas: readonly Formula[], ballot: Ballot): E
  * from the quorate group without becoming quorate itself. That is impossible if the largest group gets the vote and
  * there is no tie-breaker.
  */
-const mayTakeAway = ({ voting, witness, tie }: Ballot): boolean =>
+const canRepairCauseOutage = ({ votingRacks, witness, tieBreaker }: PrismVotingLayout): boolean =>
   witness !== undefined &&
   witness.rack === undefined &&
-  voting.length > 1 &&
-  (witness.grants === "first" || tie !== undefined);
+  votingRacks.length > 1 &&
+  (witness.grants === "first" || tieBreaker !== undefined);
 
-function moduleText(one: Counted, events: readonly Event[]): string[] {
-  const { module, variable, what, most, repaired, fails, mends } = one;
-  const named = (action: string) => (events.some((event) => event.action === action) ? action : "");
-  const failing = [`${variable}>0`, ...one.while].join(" & ");
-  const fail = `  [${named(one.fail)}] ${failing} -> ${variable}*${fails.name} : (${variable}'=${variable}-1);`;
-  const mend = `  [${named(one.mend)}] ${variable}<${most} -> ${repaired}*${mends.name} : (${variable}'=${variable}+1);`;
+function formatModule(component: PrismComponentCounter, events: readonly OutageEvent[]): string[] {
+  const { module, variable, description, max, inRepair, failureRate, repairRate } = component;
+  const label = (action: string) => (events.some((event) => event.action === action) ? action : "");
+  const failing = [`${variable}>0`, ...component.guards].join(" & ");
+  const fail = `  [${label(component.failAction)}] ${failing} -> ${variable}*${failureRate.name} : (${variable}'=${variable}-1);`;
+  const repair = `  [${label(component.repairAction)}] ${variable}<${max} -> ${inRepair}*${repairRate.name} : (${variable}'=${variable}+1);`;
   return [
     `module ${module}`,
-    `  ${variable} : [0..${most}] init ${most}; // ${what}`,
-    ...(ends(fails) ? [fail] : []),
-    ...(ends(fails) && ends(mends) ? [mend] : []),
+    `  ${variable} : [0..${max}] init ${max}; // ${description}`,
+    ...(isNonzeroRate(failureRate) ? [fail] : []),
+    ...(isNonzeroRate(failureRate) && isNonzeroRate(repairRate) ? [repair] : []),
     "endmodule",
     "",
   ];
 }
 
-function constants({ voting, witness, tie, all, need }: Ballot): string[] {
+function formatConstants({ votingRacks, witness, tieBreaker, totalVotes, quorumVotes }: PrismVotingLayout): string[] {
   return [
-    ...voting.flatMap(({ tag, nodes, crews }) => [
+    ...votingRacks.flatMap(({ tag, nodes, crews }) => [
       `const int nodes_${tag} = ${nodes};`,
       ...(crews < nodes ? [`const int crews_${tag} = ${crews}; // repairs at a time`] : []),
     ]),
     ...(witness ? [`const int votesOfWitness = ${witness.votes};`] : []),
-    ...(tie ? [`const int votesOfAll = ${all};`] : []),
-    `const int need = ${need}; // votes of ${all} that are a quorum`,
+    ...(tieBreaker ? [`const int votesOfAll = ${totalVotes};`] : []),
+    `const int need = ${quorumVotes}; // votes of ${totalVotes} that are a quorum`,
   ];
 }
 
-function rewardsOf(events: readonly Event[]): string[] {
+function formatRewards(events: readonly OutageEvent[]): string[] {
   const begins = events.map(({ action }) => `  [${action}] !down & down_after_${action} : 1;`);
   return [
     'rewards "down" down : 1; endrewards',

@@ -1,88 +1,107 @@
-import { counted, said } from "../../input/format/said.js";
-import type { Place, Source } from "../../input/source/source.js";
-import type { Format } from "../description/format.js";
-import type { Notes } from "../description/notes.js";
-import { neededOf, SHARED_NODES, singleReplica, toldOnce } from "../description/replicas.js";
-import { assumed, type Fields, type Finding, type Service, type Value } from "../description/service.js";
-import { type Container, containersIn, filled, SWARM_NODES } from "./containers.js";
-import { findingsOf, restarts, tieOf } from "./findings.js";
-import { type Team, teamsOf } from "./teams.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/said.js";
+import type { ImportedTextFile, SourceLocation } from "../../input/source/source.js";
+import type { ConfigFileImporter } from "../description/format.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import {
+  assumeRequiredReplicas,
+  dedupeFindingsAcrossServices,
+  SHARED_NODES_UNMODELED_NOTE,
+  singleReplicaFinding,
+} from "../description/replicas.js";
+import {
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedScenarioFields,
+  type ImportedService,
+  type ImportedValue,
+} from "../description/service.js";
+import {
+  ASSUMED_SWARM_NODES,
+  type ComposeContainer,
+  expandComposeVariableDefaults,
+  parseComposeContainers,
+} from "./containers.js";
+import { findSwarmPlacementConstraint, hasContainerRestartPolicy, listComposeFindings } from "./findings.js";
+import { type ComposeReplicaGroup, groupComposeReplicas } from "./teams.js";
 
 /** Matches a top-level `services:` mapping. In a CI file, `services` is a list. */
 const SERVICES = /^["']?services["']? *:(?![ \t]*\n\s*-)|^[ \t]*\{[\s\S]{0,5000}?"services" *: *\{/m;
-const OF_A_SERVICE = /(^[ \t]+|[{,] ?)"?(image|build|extends|deploy|restart|ports|environment|volumes)"? *:/m;
+const SERVICE_KEY = /(^[ \t]+|[{,] ?)"?(image|build|extends|deploy|restart|ports|environment|volumes)"? *:/m;
 
-export const composeConfig: Format = {
+export const composeImporter: ConfigFileImporter = {
   name: "Compose",
   files: "`compose.yml` and its overrides, stack files of a swarm, `docker compose config`",
-  reads: "replicas, restart policies, depends_on, placement, volumes",
-  recognises: ({ file, text }) =>
+  extracts: "replicas, restart policies, depends_on, placement, volumes",
+  recognizes: ({ file, text }) =>
     (SERVICES.test(text) || /compose[^/\\]*\.ya?ml$/.test(file)) &&
-    OF_A_SERVICE.test(text) &&
+    SERVICE_KEY.test(text) &&
     !/^apiVersion:|^[ \t]*\{\s*"(apiVersion|kind)"/m.test(text),
-  read: servicesIn,
+  parse: parseServices,
 };
 
 const HOST = "Docker host";
-const SAID_OF_MANY = ["no-restart", "data-not-kept", "volume-stays-behind", "restarts-end"];
+const GROUPED_CODES = ["no-restart", "data-not-kept", "volume-stays-behind", "restarts-end"];
 
-function servicesIn(sources: readonly Source[], notes: Notes): Service[] {
-  const { containers, isSwarm } = containersIn(sources, notes);
-  const teams = teamsOf(containers);
-  if (teams.length === 0) return [];
-  const needs = needsOf(teams);
-  const services = teams.map((team): Service => {
+function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
+  const { containers, isSwarm } = parseComposeContainers(sources, notes);
+  const groups = groupComposeReplicas(containers);
+  if (groups.length === 0) return [];
+  const dependencies = resolveDependencies(groups);
+  const services = groups.map((group): ImportedService => {
     const service = {
-      ...serviceOf(
-        team,
+      ...buildService(
+        group,
         isSwarm,
-        teams.some(({ role }) => role !== "sentinels"),
+        groups.some(({ role }) => role !== "sentinels"),
       ),
-      dependsOn: said(needs.get(team), !isSwarm && HOST),
+      dependsOn: flattenAndDropFalsy(dependencies.get(group), !isSwarm && HOST),
     };
-    return isSwarm ? inSwarm(service, team) : { ...service, isGuest: true };
+    return isSwarm ? adaptToSwarm(service, group) : { ...service, isGuest: true };
   });
-  leaveOut(containers, isSwarm, notes);
-  return said<Service>(!isSwarm && hostOf(containers[0]!.at, containers.length), toldOnce(services, SAID_OF_MANY));
+  noteOmissions(containers, isSwarm, notes);
+  return flattenAndDropFalsy<ImportedService>(
+    !isSwarm && buildHostService(containers[0]!.at, containers.length),
+    dedupeFindingsAcrossServices(services, GROUPED_CODES),
+  );
 }
 
-function leaveOut(containers: readonly Container[], isSwarm: boolean, notes: Notes): void {
+function noteOmissions(containers: readonly ComposeContainer[], isSwarm: boolean, notes: ImportDiagnostics): void {
   const check = containers.map(({ get }) => get("healthcheck")).find(({ exists }) => exists);
-  const then = isSwarm ? "" : "; outside a swarm nothing restarts a container that is unhealthy";
-  if (check) notes.leaveOut(check.at, `healthcheck: processes that hang are in no figure${then}`);
-  if (isSwarm && containers.length > 1) notes.leaveOut(containers[0]!.at, SHARED_NODES);
-  const idle = containers.find((one) => !restarts(one, isSwarm));
-  if (idle) notes.leaveOut(idle.at, "the wait for a person after a reboot, of what has no restart policy");
+  const remark = isSwarm ? "" : "; outside a swarm nothing restarts a container that is unhealthy";
+  if (check) notes.omit(check.at, `healthcheck: processes that hang are in no figure${remark}`);
+  if (isSwarm && containers.length > 1) notes.omit(containers[0]!.at, SHARED_NODES_UNMODELED_NOTE);
+  const manual = containers.find((container) => !hasContainerRestartPolicy(container, isSwarm));
+  if (manual) notes.omit(manual.at, "the wait for a person after a reboot, of what has no restart policy");
 }
 
 /** Returns each group's dependencies, omitting any that would form a cycle. */
-function needsOf(teams: readonly Team[]): Map<Team, string[]> {
-  const needs = new Map<Team, string[]>();
-  const begun = new Set<Team>();
-  const visit = (team: Team): void => {
-    if (begun.has(team)) return;
-    begun.add(team);
-    const names = team.members.flatMap(({ dependsOn }) => dependsOn);
-    const needed = teams.filter(({ members }) => members.some(({ name }) => names.includes(name)));
+function resolveDependencies(groups: readonly ComposeReplicaGroup[]): Map<ComposeReplicaGroup, string[]> {
+  const dependencies = new Map<ComposeReplicaGroup, string[]>();
+  const visited = new Set<ComposeReplicaGroup>();
+  const visit = (group: ComposeReplicaGroup): void => {
+    if (visited.has(group)) return;
+    visited.add(group);
+    const names = group.members.flatMap(({ dependsOn }) => dependsOn);
+    const needed = groups.filter(({ members }) => members.some(({ name }) => names.includes(name)));
     needed.forEach(visit);
-    needs.set(
-      team,
-      needed.filter((one) => needs.has(one)).map(({ name }) => name),
+    dependencies.set(
+      group,
+      needed.filter((group) => dependencies.has(group)).map(({ name }) => name),
     );
   };
-  teams.forEach(visit);
-  return needs;
+  groups.forEach(visit);
+  return dependencies;
 }
 
-const PRESET = { value: {}, why: "" };
-const OF_A_MACHINE: Fields = { "node.failures.hardware": PRESET, "node.failures.os": PRESET };
+const PRESET = { value: {}, origin: "" };
+const HOST_FAILURES: ImportedScenarioFields = { "node.failures.hardware": PRESET, "node.failures.os": PRESET };
 
-const hostOf = (at: Place, services: number): Service => ({
+const buildHostService = (at: SourceLocation, count: number): ImportedService => ({
   name: HOST,
   at,
-  summary: `the host of ${counted(services, "service")} of Compose`,
+  summary: `the host of ${pluralize(count, "service")} of Compose`,
   design: "standbysFollow",
-  fields: { nodes: assumed(1, "one host, as the file has no settings for a swarm"), ...OF_A_MACHINE },
+  fields: { nodes: createAssumedValue(1, "one host, as the file has no settings for a swarm"), ...HOST_FAILURES },
   findings: [
     {
       code: "one-host",
@@ -90,7 +109,7 @@ const hostOf = (at: Place, services: number): Service => ({
       at,
       text: "all containers run on one host, replicas too, and are lost with it together",
       change: "keep a second host that takes over",
-      effect: { of: "downtime", mended: { fields: { nodes: 2 } } },
+      effect: { metric: "downtime", fixed: { fields: { nodes: 2 } } },
     },
   ],
 });
@@ -103,69 +122,82 @@ const DESIGNS = {
 } as const;
 
 /** Builds a service in which each container is a node whose only failure mode is a process crash. */
-function serviceOf(team: Team, isSwarm: boolean, hasOthers: boolean): Service {
-  const { name, members, replicas, role, isPromoted } = team;
+function buildService(group: ComposeReplicaGroup, isSwarm: boolean, hasOthers: boolean): ImportedService {
+  const { name, members, replicas, role, hasPromoter } = group;
   const [first] = members;
   return {
     name,
     at: first.at,
-    summary: `${counted(replicas.value, "container")} of ${name}${isSwarm ? " in a swarm" : ""}`,
+    summary: `${pluralize(replicas.value, "container")} of ${name}${isSwarm ? " in a swarm" : ""}`,
     design: DESIGNS[role],
     fields: {
       nodes: replicas,
-      state: { value: first.software.hasData || first.localVolume ? "stateful" : "stateless", why: "" },
-      "service.need": role === "replicas" && replicas.value > 1 ? neededOf(replicas.value) : undefined,
-      coverage: role === "standbys" && !isPromoted ? { value: "0%", why: "nothing promotes a replica" } : undefined,
-      "node.failures.application": crashOf(first, isSwarm),
+      state: { value: first.software.hasData || first.localVolume ? "stateful" : "stateless", origin: "" },
+      "service.need": role === "replicas" && replicas.value > 1 ? assumeRequiredReplicas(replicas.value) : undefined,
+      coverage: role === "standbys" && !hasPromoter ? { value: "0%", origin: "nothing promotes a replica" } : undefined,
+      "node.failures.application": buildCrashMode(first, isSwarm),
     },
-    standIn: role === "sentinels" && hasOthers ? { formats: [], isAside: true } : undefined,
-    findings: findingsOf(team, isSwarm),
+    stub: role === "sentinels" && hasOthers ? { formats: [], isUnmodeled: true } : undefined,
+    findings: listComposeFindings(group, isSwarm),
   };
 }
 
-const BY_A_PERSON = assumed(
+const MANUAL_RESTART = createAssumedValue(
   { repair: { lognormal: { mean: "90min", sigma: 0.6 } } },
   "a person takes 90 min to start a container that has no restart policy",
 );
 
-function crashOf(container: Container, isSwarm: boolean): Value {
-  if (!restarts(container, isSwarm)) return BY_A_PERSON;
+function buildCrashMode(container: ComposeContainer, isSwarm: boolean): ImportedValue {
+  if (!hasContainerRestartPolicy(container, isSwarm)) return MANUAL_RESTART;
   if (!isSwarm) return PRESET;
-  const { text = "", at } = filled(container.get("deploy", "restart_policy", "delay"));
+  const { text = "", at } = expandComposeVariableDefaults(container.get("deploy", "restart_policy", "delay"));
   if (!/^(\d{1,4}(ms|s|m|h))+$/.test(text))
-    return { value: { detection: "5s" }, why: "a swarm's usual delay of a restart" };
-  return { value: { detection: text.replace(/m(?!s)/, "min") }, why: "delay", at };
+    return { value: { detection: "5s" }, origin: "a swarm's usual delay of a restart" };
+  return { value: { detection: text.replace(/m(?!s)/, "min") }, origin: "delay", at };
 }
 
 /** Source: swarmkit, manager/dispatcher, DefaultHeartBeatPeriod and defaultGracePeriodMultiplier. */
-const HEARTBEAT = { value: { heartbeat: { every: "5s", misses: 3 } }, why: "the heartbeat of a swarm" };
+const HEARTBEAT = { value: { heartbeat: { every: "5s", misses: 3 } }, origin: "the heartbeat of a swarm" };
 
 /**
  * Adapts a service to a swarm. Replicas move to other nodes unless they are pinned; voters and standbys get a node
  * each.
  */
-function inSwarm(service: Service, { name, members, replicas, role }: Team): Service {
+function adaptToSwarm(
+  service: ImportedService,
+  { name, members, replicas, role }: ComposeReplicaGroup,
+): ImportedService {
   const [first] = members;
-  const fields = { ...service.fields, ...OF_A_MACHINE, detection: HEARTBEAT };
-  const tie = tieOf(first);
-  if (role !== "replicas" || (tie && members.length > 1)) return { ...service, fields };
+  const fields = { ...service.fields, ...HOST_FAILURES, detection: HEARTBEAT };
+  const pin = findSwarmPlacementConstraint(first);
+  if (role !== "replicas" || (pin && members.length > 1)) return { ...service, fields };
   const hasState = service.fields.state?.value === "stateful";
-  const stays = tie ?? (replicas.value === 1 ? first.localVolume : undefined);
-  const alone = singleReplica(
-    tie?.at ?? replicas.at ?? first.at,
-    `${name} has one ${stays ? "node" : "container"}: each crash and each loss of that node is an outage`,
+  const pinnedBy = pin ?? (replicas.value === 1 ? first.localVolume : undefined);
+  const singleFinding = singleReplicaFinding(
+    pin?.at ?? replicas.at ?? first.at,
+    `${name} has one ${pinnedBy ? "node" : "container"}: each crash and each loss of that node is an outage`,
     hasState ? "add a standby with a copy of the data and automatic failover" : "replicas: 2, on different nodes",
     { design: hasState ? "standbysFollow" : "sharesLoad", fields: { nodes: 2, pods: undefined } },
   );
-  const findings = said<Finding>(service.findings, (stays || replicas.value === 1) && alone);
-  if (stays)
+  const findings = flattenAndDropFalsy<ConfigFinding>(
+    service.findings,
+    (pinnedBy || replicas.value === 1) && singleFinding,
+  );
+  if (pinnedBy)
     return {
       ...service,
       findings,
-      fields: { ...fields, "service.need": undefined, nodes: { value: 1, why: "it needs this node", at: stays.at } },
+      fields: {
+        ...fields,
+        "service.need": undefined,
+        nodes: { value: 1, origin: "it needs this node", at: pinnedBy.at },
+      },
     };
-  const most = first.get("deploy", "placement", "max_replicas_per_node");
-  const perNode = replicas === SWARM_NODES ? 1 : Math.min(Number(filled(most).text) || 250, replicas.value);
+  const max = first.get("deploy", "placement", "max_replicas_per_node");
+  const perNode =
+    replicas === ASSUMED_SWARM_NODES
+      ? 1
+      : Math.min(Number(expandComposeVariableDefaults(max).text) || 250, replicas.value);
   const nodes = Math.ceil(replicas.value / perNode);
   return {
     ...service,
@@ -174,11 +206,13 @@ function inSwarm(service: Service, { name, members, replicas, role }: Team): Ser
     fields: {
       ...fields,
       nodes:
-        nodes > SWARM_NODES.value ? assumed(nodes, "as many nodes as max_replicas_per_node calls for") : SWARM_NODES,
+        nodes > ASSUMED_SWARM_NODES.value
+          ? createAssumedValue(nodes, "as many nodes as max_replicas_per_node calls for")
+          : ASSUMED_SWARM_NODES,
       "service.need": undefined,
       "pods.count": replicas,
-      "pods.perNode": most.exists ? { value: perNode, why: most.key, at: most.at } : { value: perNode, why: "" },
-      "pods.need": neededOf(replicas.value),
+      "pods.perNode": max.exists ? { value: perNode, origin: max.key, at: max.at } : { value: perNode, origin: "" },
+      "pods.need": assumeRequiredReplicas(replicas.value),
     },
   };
 }

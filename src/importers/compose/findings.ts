@@ -1,33 +1,40 @@
-import { said } from "../../input/format/said.js";
-import { either } from "../../input/source/tree.js";
-import { doesNotStart, type Finding, noFailover } from "../description/service.js";
-import { voterFindings } from "../description/voters.js";
-import { type Container, filled } from "./containers.js";
-import type { Team } from "./teams.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { firstExistingConfigNode } from "../../input/source/tree.js";
+import { type ConfigFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../description/service.js";
+import { checkVoterCount } from "../description/voters.js";
+import { type ComposeContainer, expandComposeVariableDefaults } from "./containers.js";
+import type { ComposeReplicaGroup } from "./teams.js";
 
-type Found = Finding | false | undefined;
+type MaybeFinding = ConfigFinding | false | undefined;
 
 /**
  * Lists the findings for a container group, on one host or in a swarm. On one host, more voters or a failover would
  * change no metric.
  */
-export function findingsOf(team: Team, isSwarm: boolean): Finding[] {
-  const { name, members, role, replicas, isPromoted } = team;
+export function listComposeFindings(group: ComposeReplicaGroup, isSwarm: boolean): ConfigFinding[] {
+  const { name, members, role, replicas, hasPromoter } = group;
   const [{ at, software }] = members;
   const votes =
     role === "sentinels" || (role === "voters" && (isSwarm || replicas.value > 1) && !software.name.includes("kafka"));
-  const ofHosts = said<Finding>(
-    votes && voterFindings(replicas.value, at, `member of ${name}`),
+  const hostFindings = flattenAndDropFalsy<ConfigFinding>(
+    votes && checkVoterCount(replicas.value, at, `member of ${name}`),
     role === "standbys" &&
-      !isPromoted &&
-      noFailover(at, `nothing in these files promotes a replica of ${name}`, "add what does, as Patroni or Sentinel"),
+      !hasPromoter &&
+      noFailoverFinding(
+        at,
+        `nothing in these files promotes a replica of ${name}`,
+        "add what does, as Patroni or Sentinel",
+      ),
   );
-  return said<Finding>(
-    ofHosts.map((one) => (isSwarm ? one : { ...one, effect: undefined })),
-    noRestart(team, isSwarm),
-    ...members.flatMap((one) => [wrongCondition(one, isSwarm), isSwarm ? volumeStays(one) : clash(one)]),
-    dataNotKept(members[0]),
-    isSwarm && givesUp(members[0]),
+  return flattenAndDropFalsy<ConfigFinding>(
+    hostFindings.map((finding) => (isSwarm ? finding : { ...finding, effect: undefined })),
+    checkRestartPolicy(group, isSwarm),
+    ...members.flatMap((container) => [
+      checkRestartCondition(container, isSwarm),
+      isSwarm ? checkLocalVolume(container) : checkReplicaConflicts(container),
+    ]),
+    checkPersistence(members[0]),
+    isSwarm && checkMaxAttempts(members[0]),
   );
 }
 
@@ -35,70 +42,77 @@ export function findingsOf(team: Team, isSwarm: boolean): Finding[] {
  * Whether a container is restarted after a crash. A swarm restarts by default and ignores `restart`; Compose restarts
  * only if configured to.
  */
-export function restarts({ get }: Container, isSwarm: boolean): boolean {
+export function hasContainerRestartPolicy({ get }: ComposeContainer, isSwarm: boolean): boolean {
   const policy = get("deploy", "restart_policy");
-  if (isSwarm || policy.exists) return !/^(none|no)$/.test(filled(policy.get("condition")).text ?? "");
-  const { text } = filled(get("restart"));
+  if (isSwarm || policy.exists)
+    return !/^(none|no)$/.test(expandComposeVariableDefaults(policy.get("condition")).text ?? "");
+  const { text } = expandComposeVariableDefaults(get("restart"));
   return text === undefined ? get("extends", "file").exists : !/^(no|false|)$/.test(text);
 }
 
-const noRestart = ({ name, members: [first] }: Team, isSwarm: boolean): Found =>
-  !restarts(first, isSwarm) && {
+const checkRestartPolicy = ({ name, members: [first] }: ComposeReplicaGroup, isSwarm: boolean): MaybeFinding =>
+  !hasContainerRestartPolicy(first, isSwarm) && {
     code: "no-restart",
     severity: "warning",
-    at: either(first.get("restart"), first.get("deploy", "restart_policy")).at,
+    at: firstExistingConfigNode(first.get("restart"), first.get("deploy", "restart_policy")).at,
     text: `after a crash or a reboot ${name} stays down until a person starts it`,
     change: first.get("deploy", "restart_policy").exists ? "condition: any" : "restart: unless-stopped",
-    effect: { of: "downtime", mended: { fields: { "node.failures.application": {} } } },
+    effect: { metric: "downtime", fixed: { fields: { "node.failures.application": {} } } },
   };
 
-function wrongCondition({ name, get }: Container, isSwarm: boolean): Found {
-  const { text = "any", at } = filled(get("deploy", "restart_policy", "condition"));
+function checkRestartCondition({ name, get }: ComposeContainer, isSwarm: boolean): MaybeFinding {
+  const { text = "any", at } = expandComposeVariableDefaults(get("deploy", "restart_policy", "condition"));
   if (/^(none|on-failure|any)$|\$/.test(text)) return false;
-  const found = doesNotStart(
+  const finding = daemonRejectsConfigFinding(
     at,
     `a swarm refuses the restart condition of ${name}: it knows none, on-failure and any`,
     "condition: any",
   );
-  return isSwarm ? found : { ...found, code: "not-for-a-swarm", severity: "note" };
+  return isSwarm ? finding : { ...finding, code: "not-for-a-swarm", severity: "note" };
 }
 
-function clash({ name, get, replicas }: Container): Found {
+function checkReplicaConflicts({ name, get, replicas }: ComposeContainer): MaybeFinding {
   if (replicas.value < 2) return false;
-  const all = `the ${replicas.value} replicas of ${name}`;
+  const subject = `the ${replicas.value} replicas of ${name}`;
   if (get("container_name").exists)
-    return doesNotStart(get("container_name").at, `${all} cannot have one container_name`, "leave container_name out");
-  const port = get("ports").items.find((one) => /(^|:)[1-9]\d*:\d+(\/\w+)?$/.test(filled(one).text ?? ""));
+    return daemonRejectsConfigFinding(
+      get("container_name").at,
+      `${subject} cannot have one container_name`,
+      "leave container_name out",
+    );
+  const port = get("ports").items.find((tree) =>
+    /(^|:)[1-9]\d*:\d+(\/\w+)?$/.test(expandComposeVariableDefaults(tree).text ?? ""),
+  );
   return (
     port && {
       code: "port-taken",
       severity: "warning",
       at: port.at,
-      text: `${all} publish the same port: outside a swarm only one of them starts`,
+      text: `${subject} publish the same port: outside a swarm only one of them starts`,
       change: "publish the port of a proxy in front of them",
     }
   );
 }
 
 /** Finds the placement constraint that pins a container to a node, as matched by `pattern`. */
-export const tieOf = ({ get }: Container, by = /node\.(hostname|id)\s*==/) =>
-  get("deploy", "placement", "constraints").items.find(({ text = "" }) => by.test(text));
+export const findSwarmPlacementConstraint = ({ get }: ComposeContainer, pattern = /node\.(hostname|id)\s*==/) =>
+  get("deploy", "placement", "constraints").items.find(({ text = "" }) => pattern.test(text));
 
-const volumeStays = (one: Container): Found =>
-  one.software.hasData &&
-  !tieOf(one, /node\.((hostname|id|labels\S*)\s*==|role\s*==\s*manager)/) &&
-  one.localVolume && {
+const checkLocalVolume = (container: ComposeContainer): MaybeFinding =>
+  container.software.hasData &&
+  !findSwarmPlacementConstraint(container, /node\.((hostname|id|labels\S*)\s*==|role\s*==\s*manager)/) &&
+  container.localVolume && {
     code: "volume-stays-behind",
     severity: "warning",
-    at: one.localVolume.at,
-    text: `the volume of ${one.name} is on one node: moved to another, it starts with an empty one`,
+    at: container.localVolume.at,
+    text: `the volume of ${container.name} is on one node: moved to another, it starts with an empty one`,
     change: "tie it to its node (constraints: [node.hostname == NAME]), or use a driver for shared storage",
   };
 
-const dataNotKept = ({ name, at, get, software }: Container): Found =>
+const checkPersistence = ({ name, at, get, software }: ComposeContainer): MaybeFinding =>
   software.hasData &&
   !software.isCache &&
-  !either(get("volumes"), get("volumes_from"), get("extends"), get("entrypoint")).exists && {
+  !firstExistingConfigNode(get("volumes"), get("volumes_from"), get("extends"), get("entrypoint")).exists && {
     code: "data-not-kept",
     severity: "warning",
     at,
@@ -106,7 +120,7 @@ const dataNotKept = ({ name, at, get, software }: Container): Found =>
     change: "mount a named volume",
   };
 
-function givesUp({ name, get }: Container): Found {
+function checkMaxAttempts({ name, get }: ComposeContainer): MaybeFinding {
   const attempts = get("deploy", "restart_policy", "max_attempts");
   return (
     Number(attempts.text) > 0 && {

@@ -1,70 +1,81 @@
-import { majority } from "../../cluster/quorum/majority.js";
-import { said } from "../../input/format/said.js";
-import type { Block } from "../../input/source/block.js";
-import { isLocal, type Place } from "../../input/source/source.js";
+import { majoritySize } from "../../cluster/quorum/majority.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import type { ConfigFileDirective } from "../../input/source/block.js";
+import { isLoopbackOrWildcardHost, type SourceLocation } from "../../input/source/source.js";
 import { sum } from "../../kernel/collections.js";
-import type { Notes } from "../description/notes.js";
-import { assumed, type Change, doesNotStart, type Fields, type Finding, type Value } from "../description/service.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import {
+  type ConfigFinding,
+  createAssumedValue,
+  daemonRejectsConfigFinding,
+  type ImportedScenarioFields,
+  type ImportedServicePatch,
+  type ImportedValue,
+} from "../description/service.js";
 
 /** The votequorum options in effect. Source: Corosync 3.1, exec/votequorum.c (votequorum_readconfig). */
-export interface Votes {
-  readonly at: Place;
+export interface VotequorumOptions {
+  readonly at: SourceLocation;
   /** The votes of each node. */
-  readonly each: readonly number[];
-  readonly twoNode?: Value<boolean> | undefined;
-  readonly device?: Value<string> | undefined;
-  readonly tieBreaker?: Value<string> | undefined;
-  readonly fields: Fields;
+  readonly perNode: readonly number[];
+  readonly twoNode?: ImportedValue<boolean> | undefined;
+  readonly device?: ImportedValue<string> | undefined;
+  readonly tieBreaker?: ImportedValue<string> | undefined;
+  readonly fields: ImportedScenarioFields;
   /** Findings for options that Corosync rejects or ignores. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ConfigFinding[];
 }
 
-export function votesIn(file: Block, nodes: number, notes: Notes): Votes {
+export function parseVotequorum(file: ConfigFileDirective, nodes: number, notes: ImportDiagnostics): VotequorumOptions {
   const option = (...path: string[]) => file.get("quorum", ...path);
-  const listed = file.all("nodelist", "node").map((node) => notes.count(node.get("quorum_votes"))?.value ?? 1);
+  const listed = file.findAll("nodelist", "node").map((node) => notes.parseCount(node.get("quorum_votes"))?.value ?? 1);
   const isUneven = new Set(listed).size > 1;
-  const each = isUneven ? listed : new Array<number>(nodes).fill(1);
-  const device = deviceIn(option("device"), notes);
-  const findings = expectedVotes(file, listed, notes);
-  const inForce = (key: string, ignored: string | false | undefined) => {
-    const given = notes.flag(option(key));
-    if (!given?.value) return undefined;
-    if (!device && !ignored) return given;
-    const [at, change] = [given.at!, `remove ${key}`];
+  const perNode = isUneven ? listed : new Array<number>(nodes).fill(1);
+  const device = parseQuorumDevice(option("device"), notes);
+  const findings = checkExpectedVotes(file, listed, notes);
+  const effective = (key: string, ignored: string | false | undefined) => {
+    const flag = notes.parseFlag(option(key));
+    if (!flag?.value) return undefined;
+    if (!device && !ignored) return flag;
+    const [at, change] = [flag.at!, `remove ${key}`];
     findings.push(
       device
-        ? doesNotStart(at, `${key} and a quorum device exclude each other`, change)
+        ? daemonRejectsConfigFinding(at, `${key} and a quorum device exclude each other`, change)
         : { code: "setting-ignored", severity: "warning", at, text: `${key} does not work ${ignored}`, change },
     );
     return undefined;
   };
-  const waitForAll = notes.flag(option("wait_for_all"));
-  const isOdd = sum(each) % 2 === 1 && !waitForAll?.value;
-  const breaks = inForce("auto_tie_breaker", isOdd && "with an odd number of votes and no wait_for_all");
-  const tieBreaker = breaks && { ...breaks, value: winnerIn(option("auto_tie_breaker_node"), notes) };
-  const forTwo = inForce("two_node", breaks && "beside auto_tie_breaker");
-  if (forTwo && nodes > 2) findings.push(twoNodeOfMany(forTwo.at!, nodes));
-  const twoNode = nodes > 2 ? undefined : forTwo;
-  const lastMan = inForce("last_man_standing", isUneven && "unless each node has one vote");
-  inForce("allow_downscale", false);
-  const racks = each.map((votes, i) => ({ name: `rack ${i + 1}`, nodes: 1, votes }));
+  const waitForAll = notes.parseFlag(option("wait_for_all"));
+  const isOdd = sum(perNode) % 2 === 1 && !waitForAll?.value;
+  const autoTieBreaker = effective("auto_tie_breaker", isOdd && "with an odd number of votes and no wait_for_all");
+  const tieBreaker = autoTieBreaker && {
+    ...autoTieBreaker,
+    value: parseTieBreakerNode(option("auto_tie_breaker_node"), notes),
+  };
+  const twoNodeFlag = effective("two_node", autoTieBreaker && "beside auto_tie_breaker");
+  if (twoNodeFlag && nodes > 2) findings.push(reportTwoNodeMisuse(twoNodeFlag.at!, nodes));
+  const twoNode = nodes > 2 ? undefined : twoNodeFlag;
+  const lastMan = effective("last_man_standing", isUneven && "unless each node has one vote");
+  effective("allow_downscale", false);
+  const racks = perNode.map((votes, i) => ({ name: `rack ${i + 1}`, nodes: 1, votes }));
   const fields = {
-    "quorum.policy": { value: "votequorum", why: "as Corosync counts", at: option("provider")?.at },
+    "quorum.policy": { value: "votequorum", origin: "as Corosync counts", at: option("provider")?.at },
     "quorum.twoNode": twoNode,
     "quorum.waitForAll": waitForAll,
     "quorum.autoTieBreaker": tieBreaker,
     "quorum.lastManStanding": lastMan,
-    "quorum.lastManStandingWindow": lastMan && notes.time(option("last_man_standing_window"), "ms"),
+    "quorum.lastManStandingWindow": lastMan && notes.parseTime(option("last_man_standing_window"), "ms"),
     "quorum.device": device,
-    "network.racks": isUneven && !twoNode ? assumed(racks, "a rack for each node, as their votes differ") : undefined,
+    "network.racks":
+      isUneven && !twoNode ? createAssumedValue(racks, "a rack for each node, as their votes differ") : undefined,
   };
-  return { at: (option() ?? file).at, each, twoNode, device, tieBreaker, fields, findings };
+  return { at: (option() ?? file).at, perNode, twoNode, device, tieBreaker, fields, findings };
 }
 
 /**
  * Reports `two_node` with more than two nodes. calculate_quorum counts the members present, not those in the nodelist.
  */
-const twoNodeOfMany = (at: Place, nodes: number): Finding => ({
+const reportTwoNodeMisuse = (at: SourceLocation, nodes: number): ConfigFinding => ({
   code: "two-node-of-many",
   severity: "error",
   at,
@@ -72,46 +83,53 @@ const twoNodeOfMany = (at: Place, nodes: number): Finding => ({
   change: "remove two_node",
 });
 
-function deviceIn(device: Block | undefined, notes: Notes): Value<string> | undefined {
+function parseQuorumDevice(
+  device: ConfigFileDirective | undefined,
+  notes: ImportDiagnostics,
+): ImportedValue<string> | undefined {
   if (!device?.get("model")) return undefined;
   const [algorithm, heuristics] = [device.get("net", "algorithm"), device.get("heuristics")];
-  if (heuristics) notes.leaveOut(heuristics.at, "heuristics of the quorum device");
-  if (algorithm && !/^(ffsplit|(2node)?lms)$/.test(algorithm.text)) return notes.refuse(algorithm, "ffsplit or lms");
-  return { value: algorithm?.text.endsWith("lms") ? "lms" : "ffsplit", why: "quorum device", at: device.at };
+  if (heuristics) notes.omit(heuristics.at, "heuristics of the quorum device");
+  if (algorithm && !/^(ffsplit|(2node)?lms)$/.test(algorithm.text)) return notes.reject(algorithm, "ffsplit or lms");
+  return { value: algorithm?.text.endsWith("lms") ? "lms" : "ffsplit", origin: "quorum device", at: device.at };
 }
 
-function winnerIn(node: Block | undefined, notes: Notes): string {
-  if (node && /^\d/.test(node.text)) notes.leaveOut(node.at, `${node.key}: the lowest node is taken to win a tie`);
+function parseTieBreakerNode(node: ConfigFileDirective | undefined, notes: ImportDiagnostics): string {
+  if (node && /^\d/.test(node.text)) notes.omit(node.at, `${node.key}: the lowest node is taken to win a tie`);
   return node?.text === "highest" ? "highest" : "lowest";
 }
 
-function expectedVotes(file: Block, listed: readonly number[], notes: Notes): Finding[] {
-  const expected = notes.count(file.get("quorum", "expected_votes"));
+function checkExpectedVotes(
+  file: ConfigFileDirective,
+  listed: readonly number[],
+  notes: ImportDiagnostics,
+): ConfigFinding[] {
+  const expected = notes.parseCount(file.get("quorum", "expected_votes"));
   const provider = file.get("quorum", "provider");
   if (listed.length === 0)
-    return said(
+    return flattenAndDropFalsy(
       provider &&
         !expected &&
-        doesNotStart(provider.at, "there is no nodelist and no expected_votes", "add a nodelist"),
+        daemonRejectsConfigFinding(provider.at, "there is no nodelist and no expected_votes", "add a nodelist"),
     );
-  const votes = sum(listed) + (notes.count(file.get("quorum", "device", "votes"))?.value ?? 0);
-  if (!expected?.value || majority(expected.value) === majority(votes)) return [];
-  notes.leaveOut(expected.at!, "expected_votes: the votes of the nodelist are counted");
-  const so =
+  const votes = sum(listed) + (notes.parseCount(file.get("quorum", "device", "votes"))?.value ?? 0);
+  if (!expected?.value || majoritySize(expected.value) === majoritySize(votes)) return [];
+  notes.omit(expected.at!, "expected_votes: the votes of the nodelist are counted");
+  const consequence =
     expected.value > votes
-      ? `quorum takes ${majority(expected.value)} of them`
+      ? `quorum takes ${majoritySize(expected.value)} of them`
       : "a minority that starts apart from the others has quorum";
-  const text = `expected_votes is ${expected.value}, and there are ${votes} votes: ${so}`;
+  const text = `expected_votes is ${expected.value}, and there are ${votes} votes: ${consequence}`;
   return [{ code: "expected-votes", severity: "warning", at: expected.at!, text, change: "remove expected_votes" }];
 }
 
 /** Summarizes the quorum rule in a few words. */
-export function votesText({ each, twoNode, device, tieBreaker }: Votes): string {
+export function summarizeVotequorum({ perNode, twoNode, device, tieBreaker }: VotequorumOptions): string {
   if (device) return `quorum device (${device.value})`;
-  const all = sum(each);
+  const total = sum(perNode);
   return (
-    (twoNode ?? tieBreaker)?.why ??
-    (all === 2 ? "no quorum after a loss" : `quorum at ${majority(all)} of ${all} votes`)
+    (twoNode ?? tieBreaker)?.origin ??
+    (total === 2 ? "no quorum after a loss" : `quorum at ${majoritySize(total)} of ${total} votes`)
   );
 }
 
@@ -119,28 +137,34 @@ export function votesText({ each, twoNode, device, tieBreaker }: Votes): string 
  * Reports a vote distribution that survives fewer node losses than it could.
  * @param withDevice the cluster's fields after adding a quorum device.
  */
-export function tooFewVotes(votes: Votes, withDevice: NonNullable<Change["fields"]>): Finding[] {
-  const { at, each, twoNode, device, tieBreaker } = votes;
+export function checkVoteDistribution(
+  votes: VotequorumOptions,
+  withDevice: NonNullable<ImportedServicePatch["fields"]>,
+): ConfigFinding[] {
+  const { at, perNode, twoNode, device, tieBreaker } = votes;
   if (twoNode || device) return [];
-  const all = sum(each);
-  const effect = { of: "downtime", mended: { fields: withDevice } } as const;
+  const total = sum(perNode);
+  const effect = { metric: "downtime", fixed: { fields: withDevice } } as const;
   const add = "add a quorum device on another machine";
-  if (Math.max(...each) > 1 ? 2 * Math.max(...each) >= all : tieBreaker && all === 2) {
+  if (Math.max(...perNode) > 1 ? 2 * Math.max(...perNode) >= total : tieBreaker && total === 2) {
     const text = "one node decides: when it is lost, the rest has no quorum";
     const change = `${tieBreaker ? "remove auto_tie_breaker" : "give each node one vote"}, and ${add}`;
     return [{ code: "deciding-voter", severity: "warning", at, text, change, effect }];
   }
-  if (all % 2 === 1 || tieBreaker) return [];
+  if (total % 2 === 1 || tieBreaker) return [];
   const text =
-    all === 2
+    total === 2
       ? "a majority of 2 is 2: when either node is lost, the other has no quorum"
-      : `a majority of ${all} is ${majority(all)}: two halves both stop, and ${all - 1} votes would survive as many losses`;
-  const change = all === 2 ? `${add}, or two_node: 1 with fencing` : add;
-  return [{ code: "even-voters", severity: all === 2 ? "error" : "warning", at, text, change, effect }];
+      : `a majority of ${total} is ${majoritySize(total)}: two halves both stop, and ${total - 1} votes would survive as many losses`;
+  const change = total === 2 ? `${add}, or two_node: 1 with fencing` : add;
+  return [{ code: "even-voters", severity: total === 2 ? "error" : "warning", at, text, change, effect }];
 }
 
 /** Finds the line that puts the quorum device on one of the cluster's own nodes. */
-export function deviceOnNode(file: Block, hosts: readonly string[]): Block | undefined {
+export function findColocatedQuorumDevice(
+  file: ConfigFileDirective,
+  hosts: readonly string[],
+): ConfigFileDirective | undefined {
   const host = file.get("quorum", "device", "net", "host");
-  return host && (isLocal(host.text) || hosts.includes(host.text.toLowerCase())) ? host : undefined;
+  return host && (isLoopbackOrWildcardHost(host.text) || hosts.includes(host.text.toLowerCase())) ? host : undefined;
 }

@@ -1,19 +1,19 @@
-import type { Source } from "../../input/source/source.js";
-import type { Notes } from "./notes.js";
-import type { Service } from "./service.js";
+import type { ImportedTextFile } from "../../input/source/source.js";
+import type { ImportDiagnostics } from "./notes.js";
+import type { ImportedService } from "./service.js";
 
 /** An importer for all the config file formats of one program. */
-export interface Format {
+export interface ConfigFileImporter {
   /** The program's name, as its makers spell it. */
   readonly name: string;
   /** For the docs: `files` lists the supported files, and `extracts` what is read from them. */
   readonly files: string;
-  readonly reads: string;
+  readonly extracts: string;
   /** Recognizes a file without parsing it, so that a broken file is rejected with a specific error. */
-  recognises(source: Source): boolean;
+  recognizes(source: ImportedTextFile): boolean;
   /**
    * Returns the services that all the given files describe together, the main one first.
    * @throws UnreadableFileError
    */
-  read(sources: readonly Source[], notes: Notes): Service[];
+  parse(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[];
 }

@@ -1,22 +1,22 @@
-import type { Finding } from "./service.js";
+import type { ConfigFinding } from "./service.js";
 
 /** Groups items, adding each to the first group whose first item it matches. */
-export function grouped<T>(things: readonly T[], belongs: (one: T, first: T) => boolean): [T, ...T[]][] {
+export function groupByMatch<T>(items: readonly T[], matches: (item: T, first: T) => boolean): [T, ...T[]][] {
   const groups: [T, ...T[]][] = [];
-  for (const one of things) {
-    const group = groups.find(([first]) => belongs(one, first));
-    if (group) group.push(one);
-    else groups.push([one]);
+  for (const item of items) {
+    const group = groups.find(([first]) => matches(item, first));
+    if (group) group.push(item);
+    else groups.push([item]);
   }
   return groups;
 }
 
 /** Formats up to four names, or three and a count: "a, b, c and 4 more". */
-export const firstFew = (names: readonly string[]): string =>
+export const formatFirstFewNames = (names: readonly string[]): string =>
   names.length > 4 ? `${names.slice(0, 3).join(", ")} and ${names.length - 3} more` : names.join(", ");
 
 /** Removes the effect from a finding about something that is not in the scenario. */
-export const withoutEffect = (finding: Finding): Finding => ({ ...finding, effect: undefined });
+export const withoutFindingImpact = (finding: ConfigFinding): ConfigFinding => ({ ...finding, effect: undefined });
 
 /** Returns the first item whose key equals that of an earlier item. */
 export function findDuplicate<T>(items: readonly T[], keyOf: (item: T) => unknown): T | undefined {

@@ -1,75 +1,91 @@
-import { said } from "../../input/format/said.js";
-import { type Entry, entriesOf, hostOf, linesOf, type Source, Unreadable } from "../../input/source/source.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import {
+  extractHost,
+  type ImportedTextFile,
+  type LocatedConfigEntry,
+  parseKeyValueLines,
+  splitConfigLines,
+  UnparsableFileError,
+} from "../../input/source/source.js";
 import { formatDuration, parseDuration } from "../../input/units/duration.js";
-import type { Format } from "../description/format.js";
-import type { Notes } from "../description/notes.js";
-import { assumed, doesNotStart, type Finding, type Service, type Value } from "../description/service.js";
-import { ensemble, ignoredQuorum } from "../description/voters.js";
+import type { ConfigFileImporter } from "../description/format.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import {
+  type ConfigFinding,
+  createAssumedValue,
+  daemonRejectsConfigFinding,
+  type ImportedService,
+  type ImportedValue,
+} from "../description/service.js";
+import { buildIgnoredQuorumImpactSpec, buildImportedQuorumService } from "../description/voters.js";
 
-export const galeraConfig: Format = {
+export const galeraImporter: ConfigFileImporter = {
   name: "Galera",
   files: "`my.cnf` of MariaDB, MySQL or Percona XtraDB Cluster",
-  reads: "wsrep_cluster_address, the evs times and pc options of wsrep_provider_options",
-  recognises: ({ text }) => /^[ \t]*((loose[_-])?wsrep[_-][\w-]+[ \t]*=|\[(mysqld|galera|mariadb)\])/m.test(text),
-  read(sources, notes) {
-    const files = sources.map((source) => optionsIn(source, notes));
-    const ofNodes = files.filter((options) => options.some(({ key }) => key === "wsrep_cluster_address"));
-    if (ofNodes.length === 0)
-      throw new Unreadable(
+  extracts: "wsrep_cluster_address, the evs times and pc options of wsrep_provider_options",
+  recognizes: ({ text }) => /^[ \t]*((loose[_-])?wsrep[_-][\w-]+[ \t]*=|\[(mysqld|galera|mariadb)\])/m.test(text),
+  parse(sources, notes) {
+    const files = sources.map((source) => parseOptions(source, notes));
+    const nodeFiles = files.filter((options) => options.some(({ key }) => key === "wsrep_cluster_address"));
+    if (nodeFiles.length === 0)
+      throw new UnparsableFileError(
         sources[0]!,
         "is a file of MySQL without a wsrep_cluster_address for its server; of a Galera cluster, give the file that has it",
       );
-    const included = files.filter((options) => !ofNodes.includes(options)).flat();
-    return ofNodes.map((options) => clusterIn(new Map([...included, ...options].map((one) => [one.key, one])), notes));
+    const included = files.filter((options) => !nodeFiles.includes(options)).flat();
+    return nodeFiles.map((options) =>
+      buildService(new Map([...included, ...options].map((entry) => [entry.key, entry])), notes),
+    );
   },
 };
 
 /** Parses the options of the groups that the server reads, with normalized keys. */
-function optionsIn(source: Source, notes: Notes): Entry[] {
-  let isRead = true;
-  const lines = linesOf(source, /^;.*|#.*/).filter(({ text, at }) => {
-    if (text.startsWith("[")) isRead = /^\[ *(mysqld|mariadbd?|galera|server|client-server)([-\d.]*) *\]/i.test(text);
-    if (text.startsWith("!include")) notes.leaveOut(at, "!include: such files are read only where they are given too");
-    return isRead;
+function parseOptions(source: ImportedTextFile, notes: ImportDiagnostics): LocatedConfigEntry[] {
+  let isServerGroup = true;
+  const lines = splitConfigLines(source, /^;.*|#.*/).filter(({ text, at }) => {
+    if (text.startsWith("["))
+      isServerGroup = /^\[ *(mysqld|mariadbd?|galera|server|client-server)([-\d.]*) *\]/i.test(text);
+    if (text.startsWith("!include")) notes.omit(at, "!include: such files are read only where they are given too");
+    return isServerGroup;
   });
-  return entriesOf(lines).map((one) => ({
-    ...one,
-    key: one.key
+  return parseKeyValueLines(lines).map((entry) => ({
+    ...entry,
+    key: entry.key
       .toLowerCase()
       .replaceAll("-", "_")
       .replace(/^loose_/, ""),
   }));
 }
 
-function clusterIn(options: ReadonlyMap<string, Entry>, notes: Notes): Service {
+function buildService(options: ReadonlyMap<string, LocatedConfigEntry>, notes: ImportDiagnostics): ImportedService {
   const address = options.get("wsrep_cluster_address")!;
   const { at } = address;
   const [, list, query = ""] = /^gcomm:\/\/([^?]*)\??(.*)/.exec(address.text!) ?? [];
-  if (list === undefined || /^\$[^,]*$/.test(list)) notes.refuse(address, "gcomm:// and the addresses of the nodes");
-  const listed = [...new Set(list?.match(/[^\s,]+/g))].map(hostOf);
-  const own = hostOf(options.get("wsrep_node_address")?.text ?? "");
+  if (list === undefined || /^\$[^,]*$/.test(list)) notes.reject(address, "gcomm:// and the addresses of the nodes");
+  const listed = [...new Set(list?.match(/[^\s,]+/g))].map(extractHost);
+  const ownHost = extractHost(options.get("wsrep_node_address")?.text ?? "");
   const isUnlisted =
-    listed.length > 0 && [own, ...listed].every((host) => /^[\d.]+$/.test(host)) && !listed.includes(own);
-  const hosts = isUnlisted ? [...listed, own] : listed;
+    listed.length > 0 && [ownHost, ...listed].every((host) => /^[\d.]+$/.test(host)) && !listed.includes(ownHost);
+  const hosts = isUnlisted ? [...listed, ownHost] : listed;
   const provider = options.get("wsrep_provider_options");
   const parts = [
     ...(provider?.text?.split(";").map((text) => ({ text: text.trim(), at: provider.at })) ?? []),
     ...query.split("&").map((text) => ({ text, at })),
   ];
-  const given = new Map(entriesOf(parts).map((one) => [one.key, one]));
-  const time = (key: string, usual: number) => periodOf(key, given.get(key), usual, notes);
+  const providerOptions = new Map(parseKeyValueLines(parts).map((entry) => [entry.key, entry]));
+  const time = (key: string, fallback: number) => parsePeriod(key, providerOptions.get(key), fallback, notes);
   const [suspect, inactive] = [time("evs.suspect_timeout", 5), time("evs.inactive_timeout", 15)];
   const voters =
     hosts.length > 1
-      ? { value: hosts.length, why: address.key, at }
-      : assumed(3, "3 nodes, as wsrep_cluster_address does not list them (--nodes)");
+      ? { value: hosts.length, origin: address.key, at }
+      : createAssumedValue(3, "3 nodes, as wsrep_cluster_address does not list them (--nodes)");
   const ignoring = ["pc.ignore_sb", "pc.ignore_quorum"]
-    .map((key) => notes.flag(given.get(key)))
-    .find((one) => one?.value);
-  const weight = given.get("pc.weight");
-  if (weight) notes.leaveOut(weight.at, "pc.weight: each node is taken to have one vote");
-  const on = notes.flag(options.get("wsrep_on"));
-  return ensemble({
+    .map((key) => notes.parseFlag(providerOptions.get(key)))
+    .find((value) => value?.value);
+  const weight = providerOptions.get("pc.weight");
+  if (weight) notes.omit(weight.at, "pc.weight: each node is taken to have one vote");
+  const on = notes.parseFlag(options.get("wsrep_on"));
+  return buildImportedQuorumService({
     name: options.get("wsrep_cluster_name")?.text ?? "galera",
     at,
     summary: `Galera, suspected after ${formatDuration(suspect.value)}`,
@@ -83,10 +99,11 @@ function clusterIn(options: ReadonlyMap<string, Entry>, notes: Notes): Service {
       joinRetrans: time("evs.join_retrans_period", 1),
     },
     timeout: "suspect",
-    findings: said<Finding>(
-      on?.value === false && doesNotStart(on.at!, "with wsrep_on off the node joins no cluster", "wsrep_on=ON"),
+    findings: flattenAndDropFalsy<ConfigFinding>(
+      on?.value === false &&
+        daemonRejectsConfigFinding(on.at!, "with wsrep_on off the node joins no cluster", "wsrep_on=ON"),
       inactive.value < suspect.value &&
-        doesNotStart(
+        daemonRejectsConfigFinding(
           suspect.at ?? at,
           "evs.inactive_timeout is shorter than evs.suspect_timeout",
           `evs.inactive_timeout=PT${2 * suspect.value}S`,
@@ -102,22 +119,27 @@ function clusterIn(options: ReadonlyMap<string, Entry>, notes: Notes): Service {
         code: "quorum-ignored",
         severity: "error",
         at: ignoring.at!,
-        text: `with ${ignoring.why} both sides of a partition go on writing`,
-        change: `take ${ignoring.why} out, and have an odd number of nodes or a garbd`,
-        effect: ignoredQuorum(voters.value),
+        text: `with ${ignoring.origin} both sides of a partition go on writing`,
+        change: `take ${ignoring.origin} out, and have an odd number of nodes or a garbd`,
+        effect: buildIgnoredQuorumImpactSpec(voters.value),
       },
     ),
   });
 }
 
 /** Parses a period given in ISO 8601 or in seconds. */
-function periodOf(key: string, entry: Entry | undefined, usual: number, notes: Notes): Value<number> {
-  const read = entry && parseDuration(/^[\d.]+$/.test(entry.text!) ? `${entry.text}s` : entry.text!);
-  if (read && !("value" in read)) notes.refuse(entry, "a period such as PT5S");
+function parsePeriod(
+  key: string,
+  entry: LocatedConfigEntry | undefined,
+  fallback: number,
+  notes: ImportDiagnostics,
+): ImportedValue<number> {
+  const parsed = entry && parseDuration(/^[\d.]+$/.test(entry.text!) ? `${entry.text}s` : entry.text!);
+  if (parsed && !("value" in parsed)) notes.reject(entry, "a period such as PT5S");
   return {
-    value: read && "value" in read ? read.value : usual,
-    why: key,
+    value: parsed && "value" in parsed ? parsed.value : fallback,
+    origin: key,
     at: entry?.at,
-    written: (seconds) => `PT${seconds}S`,
+    formatTime: (seconds) => `PT${seconds}S`,
   };
 }

@@ -1,23 +1,27 @@
-import type { Block } from "../../input/source/block.js";
-import type { Notes } from "../description/notes.js";
-import type { Fields, Value } from "../description/service.js";
-import { inSeconds, optionOf, type Server, timeIn } from "./proxies.js";
+import type { ConfigFileDirective } from "../../input/source/block.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import type { ImportedScenarioFields, ImportedValue } from "../description/service.js";
+import { createHaproxyDuration, findHaproxyOption, type HaproxyServer, parseHaproxyDuration } from "./proxies.js";
 
 /** The health check of an HAProxy server. */
-export interface Check {
+export interface HaproxyHealthCheck {
   /** The settings of the `haproxy` platform. */
-  readonly settings: Fields & { readonly inter: Value<number>; readonly fall: Value<number>; readonly asks: Value };
+  readonly settings: ImportedScenarioFields & {
+    readonly inter: ImportedValue<number>;
+    readonly fall: ImportedValue<number>;
+    readonly asks: ImportedValue;
+  };
   /** Client settings for how soon traffic reaches a server that starts to pass the check. */
-  readonly rising: Fields;
+  readonly riseSettings: ImportedScenarioFields;
   /** The minimum and maximum seconds from the loss of a host until it is marked down. */
-  readonly down: readonly [number, number];
+  readonly markDownTime: readonly [number, number];
   readonly cutsSessions: boolean;
   /** What the check sends and expects, and on which port. It may contain a password. */
-  readonly question: string;
+  readonly request: string;
 }
 
 /** The scenario path of the client settings. */
-export const CLIENTS = "platform.settings.clients";
+export const CLIENT_SETTINGS_FIELD_PATH = "platform.settings.clients";
 
 const PROTOCOLS = [
   "httpchk",
@@ -31,39 +35,43 @@ const PROTOCOLS = [
   "external-check",
 ];
 
-export function checkOf(proxy: Block, { options }: Server, notes: Notes): Check {
-  const time = (key: string) => timeIn(options.get(key), notes);
+export function parseHaproxyHealthCheck(
+  proxy: ConfigFileDirective,
+  { options }: HaproxyServer,
+  notes: ImportDiagnostics,
+): HaproxyHealthCheck {
+  const time = (key: string) => parseHaproxyDuration(options.get(key), notes);
   const count = (key: string, value: number) =>
-    notes.count(options.get(key), 1) ?? { value, why: `${key}: its default` };
-  const inter = time("inter") ?? inSeconds("inter", 2);
+    notes.parseCount(options.get(key), 1) ?? { value, origin: `${key}: its default` };
+  const inter = time("inter") ?? createHaproxyDuration("inter", 2);
   const [fastinter, fall] = [time("fastinter"), count("fall", 3)];
-  const timeoutConnect = timeIn(proxy.any("timeout connect", "contimeout"), notes);
-  const timeoutCheck = timeIn(proxy.get("timeout check"), notes);
-  const rules = [...proxy.all("tcp-check"), ...proxy.all("http-check")];
-  const protocols = PROTOCOLS.flatMap((name) => optionOf(proxy, name) ?? []);
-  const handshake = options.get("check-ssl") ?? (options.any("port", "addr") ? undefined : options.get("ssl"));
-  const asking = protocols[0] ?? proxy.all("tcp-check").find(({ text }) => text === "expect") ?? handshake;
-  const asks = asking
-    ? { value: "answer", why: asking.key, at: asking.at }
-    : { value: "connection", why: "no option makes the check ask anything" };
-  const failing = timeoutCheck && timeoutConnect ? Math.min(inter.value, timeoutConnect.value) : inter.value;
-  const again = fastinter ?? inter;
-  const least = fall.value * failing + (fall.value - 1) * again.value;
-  const longer = (time("downinter") ?? inter).value - again.value;
+  const timeoutConnect = parseHaproxyDuration(proxy.findAny("timeout connect", "contimeout"), notes);
+  const timeoutCheck = parseHaproxyDuration(proxy.get("timeout check"), notes);
+  const rules = [...proxy.findAll("tcp-check"), ...proxy.findAll("http-check")];
+  const protocols = PROTOCOLS.flatMap((name) => findHaproxyOption(proxy, name) ?? []);
+  const handshake = options.get("check-ssl") ?? (options.findAny("port", "addr") ? undefined : options.get("ssl"));
+  const request = protocols[0] ?? proxy.findAll("tcp-check").find(({ text }) => text === "expect") ?? handshake;
+  const asks = request
+    ? { value: "answer", origin: request.key, at: request.at }
+    : { value: "connection", origin: "no option makes the check ask anything" };
+  const attemptTime = timeoutCheck && timeoutConnect ? Math.min(inter.value, timeoutConnect.value) : inter.value;
+  const retryInterval = fastinter ?? inter;
+  const min = fall.value * attemptTime + (fall.value - 1) * retryInterval.value;
+  const extraDelay = (time("downinter") ?? inter).value - retryInterval.value;
   return {
     settings: { inter, fastinter, fall, asks, timeoutConnect, timeoutCheck },
-    rising: {
-      checkEvery: again,
+    riseSettings: {
+      checkEvery: retryInterval,
       checksPassed: count("rise", 2),
       refresh:
-        longer > 0
-          ? { ...inSeconds("a server that is down is checked so much later", longer), at: options.at }
+        extraDelay > 0
+          ? { ...createHaproxyDuration("a server that is down is checked so much later", extraDelay), at: options.at }
           : undefined,
     },
-    down: [least, least + inter.value],
+    markDownTime: [min, min + inter.value],
     cutsSessions: options.get("on-marked-down")?.text === "shutdown-sessions",
-    question: [...protocols, ...rules, ...options.all("port").slice(-1)]
-      .flatMap(({ key, words }) => [key, ...words])
+    request: [...protocols, ...rules, ...options.findAll("port").slice(-1)]
+      .flatMap(({ key, args }) => [key, ...args])
       .join(" "),
   };
 }

@@ -1,23 +1,23 @@
-import { said } from "../../input/format/said.js";
-import { formatDuration, writtenDuration } from "../../input/units/duration.js";
-import { firstFew } from "../description/lists.js";
-import type { Finding } from "../description/service.js";
-import { CLIENTS } from "./check.js";
-import { type Pool, triesAnother } from "./pool.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { formatDuration, serializeDuration } from "../../input/units/duration.js";
+import { formatFirstFewNames } from "../description/lists.js";
+import type { ConfigFinding } from "../description/service.js";
+import { CLIENT_SETTINGS_FIELD_PATH } from "./check.js";
+import { type HaproxyPool, redispatchesOnFailure } from "./pool.js";
 
 /** An `inter` of 60 (ms) or less was probably meant in seconds. */
 const MEANT_AS_SECONDS = 0.06;
 
-export function findingsOf(pool: Pool): Finding[] {
+export function listHaproxyBackendFindings(pool: HaproxyPool): ConfigFinding[] {
   const { proxy, servers, check, software, findsPrimary, isBalanced } = pool;
   if (servers.length < 2) return [];
   const [{ at }, name] = [proxy, proxy.text];
   const hasOnePrimary = software === "Patroni" || software === "Redis Sentinel";
-  const asksRole = /httpchk|external-check|role:|send-binary/.test(check?.question ?? "");
+  const asksRole = /httpchk|external-check|role:|send-binary/.test(check?.request ?? "");
   const isForReading = /read|replica|slave|standby|(^|[_-])ro($|[_-])/i.test(name);
-  const isHasty = check && check.settings.inter.value <= MEANT_AS_SECONDS;
-  return said<Finding>(
-    unchecked(pool),
+  const isTooFrequent = check && check.settings.inter.value <= MEANT_AS_SECONDS;
+  return flattenAndDropFalsy<ConfigFinding>(
+    checkMissingHealthChecks(pool),
     check &&
       findsPrimary &&
       !check.cutsSessions && {
@@ -27,11 +27,11 @@ export function findingsOf(pool: Pool): Finding[] {
         text: `sessions of ${name} stay with a primary that is lost until they time out`,
         change: "default-server on-marked-down shutdown-sessions",
         effect: {
-          of: "failover",
-          mended: {
+          metric: "failover",
+          fixed: {
             fields: {
-              [`${CLIENTS}.silenceFrom`]: writtenDuration(check.down[0]),
-              [`${CLIENTS}.silenceTo`]: writtenDuration(check.down[1]),
+              [`${CLIENT_SETTINGS_FIELD_PATH}.silenceFrom`]: serializeDuration(check.markDownTime[0]),
+              [`${CLIENT_SETTINGS_FIELD_PATH}.silenceTo`]: serializeDuration(check.markDownTime[1]),
             },
           },
         },
@@ -57,7 +57,7 @@ export function findingsOf(pool: Pool): Finding[] {
         text: `the check of ${name} only connects: a server that hangs or answers with errors stays in`,
         change: "option httpchk, with a path that tells the server's health",
       },
-    isHasty && {
+    isTooFrequent && {
       code: "check-too-hasty",
       severity: "warning",
       at: check.settings.inter.at ?? at,
@@ -68,22 +68,22 @@ export function findingsOf(pool: Pool): Finding[] {
 }
 
 /** Reports servers without a health check. The last backup needs none, as it is the last resort. */
-function unchecked(pool: Pool): Finding | undefined {
+function checkMissingHealthChecks(pool: HaproxyPool): ConfigFinding | undefined {
   const last = pool.servers.findLast(({ isBackup }) => isBackup);
-  const blind = pool.servers.filter((server) => !server.isChecked && server !== last);
-  const isRetried = triesAnother(pool);
-  const so = isRetried
+  const unchecked = pool.servers.filter((server) => !server.isChecked && server !== last);
+  const isRetried = redispatchesOnFailure(pool);
+  const consequence = isRetried
     ? "a dead one is still tried first, and one that hangs keeps its requests"
     : "a dead one keeps getting requests";
-  const mended = { fields: { coverage: undefined, service: undefined, "platform.name": "haproxy" } };
+  const fixed = { fields: { coverage: undefined, service: undefined, "platform.name": "haproxy" } };
   return (
-    blind[0] && {
+    unchecked[0] && {
       code: "no-health-check",
       severity: isRetried ? "warning" : "error",
-      at: blind[0].options.at,
-      text: `servers of ${pool.proxy.text} have no check (${firstFew([...new Set(blind.map(({ name }) => name))])}): ${so}`,
+      at: unchecked[0].options.at,
+      text: `servers of ${pool.proxy.text} have no check (${formatFirstFewNames([...new Set(unchecked.map(({ name }) => name))])}): ${consequence}`,
       change: "add check to each server line",
-      effect: pool.check || isRetried ? undefined : { of: "downtime", mended },
+      effect: pool.check || isRetried ? undefined : { metric: "downtime", fixed },
     }
   );
 }

@@ -1,49 +1,53 @@
-import { said } from "../../input/format/said.js";
-import type { Block } from "../../input/source/block.js";
-import { isPlaceholder } from "../../input/source/source.js";
-import { type Notes, timeOf } from "../description/notes.js";
-import { doesNotStart, type Finding, type Value } from "../description/service.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import type { ConfigFileDirective } from "../../input/source/block.js";
+import { isTemplatePlaceholder } from "../../input/source/source.js";
+import { createImportedDuration, type ImportDiagnostics } from "../description/notes.js";
+import { type ConfigFinding, daemonRejectsConfigFinding, type ImportedValue } from "../description/service.js";
 
-import { GLUED } from "./blocks.js";
+import { UNSPACED_BRACE_MARKER } from "./blocks.js";
 
 /** A vrrp_instance on one node. Sources: keepalived.conf(5), vrrp.c (vrrp_complete_instance). */
-export interface Instance {
-  readonly file: Block;
-  readonly block: Block;
+export interface VrrpInstance {
+  readonly file: ConfigFileDirective;
+  readonly block: ConfigFileDirective;
   readonly addresses: readonly string[];
   /**
    * Undefined if it is a template placeholder. That is tolerated because priority affects timing by less than one
    * advertisement interval.
    */
-  readonly priority: Value<number> | undefined;
-  readonly advert: Value<number>;
-  readonly version: Value<number> | undefined;
-  readonly missed: Value<number> | undefined;
+  readonly priority: ImportedValue<number> | undefined;
+  readonly advert: ImportedValue<number>;
+  readonly version: ImportedValue<number> | undefined;
+  readonly missed: ImportedValue<number> | undefined;
   readonly startsAsMaster: boolean;
   /** Whether it takes the address from a live master with a lower priority. */
   readonly preempts: boolean;
 }
 
 /** Lists the first word of each line in the blocks with this name. */
-export const listIn = (block: Block, name: string): string[] =>
-  block.all(name).flatMap(({ inside }) => inside.map(({ key }) => key));
+export const listKeepalivedBlockEntries = (block: ConfigFileDirective, name: string): string[] =>
+  block.findAll(name).flatMap(({ children }) => children.map(({ key }) => key));
 
 const isPriority = (count: number): boolean => count >= 1 && count <= 255;
 
-export function instanceOf(block: Block, file: Block, notes: Notes): Instance {
-  const count = (key: string) => notes.count(block.get(key) ?? file.get("global_defs", `vrrp_${key}`), 1);
-  const addresses = listIn(block, "virtual_ipaddress").map((address) => address.split("/")[0]!);
-  const isOpen = isPlaceholder(block.get("priority")?.text ?? "");
-  const given = isOpen ? undefined : notes.count(block.get("priority"));
-  const priority = given && isPriority(given.value) ? given : { value: 100, why: "priority: its default" };
+export function parseVrrpInstance(
+  block: ConfigFileDirective,
+  file: ConfigFileDirective,
+  notes: ImportDiagnostics,
+): VrrpInstance {
+  const count = (key: string) => notes.parseCount(block.get(key) ?? file.get("global_defs", `vrrp_${key}`), 1);
+  const addresses = listKeepalivedBlockEntries(block, "virtual_ipaddress").map((address) => address.split("/")[0]!);
+  const isPlaceholder = isTemplatePlaceholder(block.get("priority")?.text ?? "");
+  const stated = isPlaceholder ? undefined : notes.parseCount(block.get("priority"));
+  const priority = stated && isPriority(stated.value) ? stated : { value: 100, origin: "priority: its default" };
   const startsAsMaster = block.get("state")?.text === "MASTER";
   return {
     file,
     block,
     addresses,
-    priority: isOpen ? undefined : priority,
-    advert: notes.time(block.get("advert_int"), "s") ?? timeOf("advert_int", 1, "s"),
-    version: /:.*:/.test(addresses[0] ?? "") ? { value: 3, why: "IPv6 needs it" } : count("version"),
+    priority: isPlaceholder ? undefined : priority,
+    advert: notes.parseTime(block.get("advert_int"), "s") ?? createImportedDuration("advert_int", 1, "s"),
+    version: /:.*:/.test(addresses[0] ?? "") ? { value: 3, origin: "IPv6 needs it" } : count("version"),
     missed: count("down_timer_adverts"),
     startsAsMaster,
     preempts: startsAsMaster || !block.get("nopreempt"),
@@ -51,25 +55,29 @@ export function instanceOf(block: Block, file: Block, notes: Notes): Instance {
 }
 
 /** Reports lines that keepalived rejects or ignores. */
-export function instanceFindings({ file, block, startsAsMaster }: Instance): Finding[] {
+export function listVrrpInstanceFindings({ file, block, startsAsMaster }: VrrpInstance): ConfigFinding[] {
   const ignored = (
-    { at }: Block,
+    { at }: ConfigFileDirective,
     text: string,
     change: string,
-    severity: Finding["severity"] = "warning",
-  ): Finding => ({
+    severity: ConfigFinding["severity"] = "warning",
+  ): ConfigFinding => ({
     code: "setting-ignored",
     severity,
     at,
     text,
     change,
   });
-  const filled = (key: string) => block.all(key).findLast(({ text }) => !isPlaceholder(text));
-  const [state, priority, patient] = [filled("state"), filled("priority"), block.any("nopreempt", "preempt_delay")];
+  const findLiteral = (key: string) => block.findAll(key).findLast(({ text }) => !isTemplatePlaceholder(text));
+  const [state, priority, preemptOption] = [
+    findLiteral("state"),
+    findLiteral("priority"),
+    block.findAny("nopreempt", "preempt_delay"),
+  ];
   const strict = block.get("strict_mode") ?? file.get("global_defs", "vrrp_strict");
-  return said(
+  return flattenAndDropFalsy(
     block
-      .all(GLUED)
+      .findAll(UNSPACED_BRACE_MARKER)
       .map((line) =>
         ignored(
           line,
@@ -90,19 +98,23 @@ export function instanceFindings({ file, block, startsAsMaster }: Instance): Fin
       !isPriority(Number(priority.text)) &&
       ignored(priority, "a priority outside 1 to 255 is taken as 100", "write one from 1 to 254"),
     startsAsMaster &&
-      patient &&
-      patient.text !== "0" &&
+      preemptOption &&
+      preemptOption.text !== "0" &&
       ignored(
-        patient,
-        `${patient.key} does nothing with state MASTER: the node takes the address back at once`,
+        preemptOption,
+        `${preemptOption.key} does nothing with state MASTER: the node takes the address back at once`,
         "state BACKUP",
       ),
-    !block.any("virtual_router_id", "include") &&
-      doesNotStart(block.at, `${block.text} has no virtual_router_id`, "add one, the same on all its nodes"),
+    !block.findAny("virtual_router_id", "include") &&
+      daemonRejectsConfigFinding(
+        block.at,
+        `${block.text} has no virtual_router_id`,
+        "add one, the same on all its nodes",
+      ),
     strict &&
       !/^(off|false|no)$/.test(strict.text) &&
-      listIn(block, "unicast_peer").length > 0 &&
-      doesNotStart(
+      listKeepalivedBlockEntries(block, "unicast_peer").length > 0 &&
+      daemonRejectsConfigFinding(
         strict.at,
         "unicast peers are refused in strict mode, where the interface can multicast",
         `remove ${strict.key}`,
@@ -114,8 +126,8 @@ export function instanceFindings({ file, block, startsAsMaster }: Instance): Fin
  * Reports mismatches that make the peers of one address drop each other's advertisements. Only 8 characters of a
  * password count, and none is stored.
  */
-export function deafPeers([first, ...others]: readonly [Instance, ...Instance[]]): Finding[] {
-  const sent = ({ file, block, version, advert }: Instance) => ({
+export function checkVrrpPeersAgree([first, ...others]: readonly [VrrpInstance, ...VrrpInstance[]]): ConfigFinding[] {
+  const sent = ({ file, block, version, advert }: VrrpInstance) => ({
     virtual_router_id: block.get("virtual_router_id")?.text,
     version: version?.value ?? 2,
     ...(version?.value !== 3 && {
@@ -130,7 +142,7 @@ export function deafPeers([first, ...others]: readonly [Instance, ...Instance[]]
     Object.entries(sent(other))
       .filter(([key, value]) => expected.has(key) && expected.get(key) !== value)
       .map(
-        ([key]): Finding => ({
+        ([key]): ConfigFinding => ({
           code: "two-masters",
           severity: "error",
           at: (other.block.get(key) ?? other.block).at,

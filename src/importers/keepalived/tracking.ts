@@ -1,17 +1,17 @@
-import { said } from "../../input/format/said.js";
-import type { Block } from "../../input/source/block.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import type { ConfigFileDirective } from "../../input/source/block.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { firstFew } from "../description/lists.js";
-import type { Notes } from "../description/notes.js";
-import type { Finding } from "../description/service.js";
-import { type Instance, listIn } from "./instance.js";
+import { formatFirstFewNames } from "../description/lists.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import type { ConfigFinding } from "../description/service.js";
+import { listKeepalivedBlockEntries, type VrrpInstance } from "./instance.js";
 
 /** One line of track_script, track_process or track_file. */
-interface Tracked {
-  readonly line: Block;
+interface Tracker {
+  readonly line: ConfigFileDirective;
   readonly kind: string;
   /** The definition, which keepalived looks for only among the lines already read. */
-  readonly definition: Block | undefined;
+  readonly definition: ConfigFileDirective | undefined;
   /** With a weight of 0, a failure releases the address regardless of priorities. */
   readonly weight: number;
 }
@@ -22,32 +22,32 @@ const DEFINED_BY = {
   file: ["track_file", "vrrp_track_file"],
 };
 
-const groupOf = ({ file, block }: Instance): Block | undefined =>
-  file.all("vrrp_sync_group").find((group) => listIn(group, "group").includes(block.text));
+const findSyncGroup = ({ file, block }: VrrpInstance): ConfigFileDirective | undefined =>
+  file.findAll("vrrp_sync_group").find((group) => listKeepalivedBlockEntries(group, "group").includes(block.text));
 
 /**
  * Lists an instance's trackers. A tracked file's weight is multiplied by the file's content, so it is assumed to be
  * large enough.
  */
-function trackedBy(instance: Instance, notes: Notes): Tracked[] {
+function listTrackers(instance: VrrpInstance, notes: ImportDiagnostics): Tracker[] {
   return Object.entries(DEFINED_BY).flatMap(([kind, keys]) =>
-    said(instance.block, groupOf(instance))
-      .flatMap((block) => block.all(`track_${kind}`))
-      .flatMap(({ inside }) => inside)
+    flattenAndDropFalsy(instance.block, findSyncGroup(instance))
+      .flatMap((block) => block.findAll(`track_${kind}`))
+      .flatMap(({ children }) => children)
       .map((line) => {
-        const definition = instance.file.inside.find(
+        const definition = instance.file.children.find(
           ({ key, text, at }) => keys.includes(key) && text === line.key && at.line <= line.at.line,
         );
         const weight =
-          line.text === "weight" ? { ...line, key: "weight", text: line.words[1] } : definition?.get("weight");
-        return { line, kind, definition, weight: kind === "file" ? 0 : (notes.count(weight, -254)?.value ?? 0) };
+          line.text === "weight" ? { ...line, key: "weight", text: line.args[1] } : definition?.get("weight");
+        return { line, kind, definition, weight: kind === "file" ? 0 : (notes.parseCount(weight, -254)?.value ?? 0) };
       }),
   );
 }
 
 /** Returns an instance's priority while all its trackers succeed. */
-export const soundPriority = (instance: Instance, notes: Notes): number =>
-  trackedBy(instance, notes)
+export const getHealthyVrrpPriority = (instance: VrrpInstance, notes: ImportDiagnostics): number =>
+  listTrackers(instance, notes)
     .filter(({ definition, weight }) => definition && weight > 0)
     .reduce((sum, { weight }) => sum + weight, instance.priority?.value ?? 100);
 
@@ -56,32 +56,40 @@ export const soundPriority = (instance: Instance, notes: Notes): number =>
  * not.
  * @param nodes the instances, the master first.
  */
-export function trackingOf(
-  nodes: readonly [Instance, ...Instance[]],
-  notes: Notes,
-): { moves: boolean; findings: Finding[] } {
+export function analyzeVrrpTracking(
+  nodes: readonly [VrrpInstance, ...VrrpInstance[]],
+  notes: ImportDiagnostics,
+): { failsOver: boolean; findings: ConfigFinding[] } {
   const [master, ...backups] = nodes;
-  const tracked = trackedBy(master, notes);
-  const faultOf = (one: Tracked) => (one.definition ? tooLight(one, master, backups, notes) : unknown(one, master));
-  const working = tracked.filter((one) => faultOf(one)?.severity !== "error");
+  const trackers = listTrackers(master, notes);
+  const check = (trackers: Tracker) =>
+    trackers.definition ? checkWeight(trackers, master, backups, notes) : checkDefined(trackers, master);
+  const working = trackers.filter((trackers) => check(trackers)?.severity !== "error");
   const isItsOwnService = master.file.get("virtual_server") !== undefined;
-  const moves = working.length > 0 || (tracked.length === 0 && isItsOwnService);
-  const found = said(...tracked.map(faultOf), !moves && tracked.length === 0 && untracked(master));
-  for (const { kind, definition } of working) if (kind === "script" && definition) leaveOutTime(definition, notes);
-  const effect = moves ? undefined : ({ of: "downtime", mended: { fields: { node: undefined } } } as const);
-  const ofBackups = backups.flatMap((backup) => trackedBy(backup, notes).flatMap((one) => unknown(one, backup) ?? []));
-  return { moves, findings: [...found.map((one) => ({ ...one, effect })), ...ofBackups] };
+  const failsOver = working.length > 0 || (trackers.length === 0 && isItsOwnService);
+  const findings = flattenAndDropFalsy(
+    ...trackers.map(check),
+    !failsOver && trackers.length === 0 && reportNothingTracked(master),
+  );
+  for (const { kind, definition } of working) if (kind === "script" && definition) noteScriptDelay(definition, notes);
+  const effect = failsOver ? undefined : ({ metric: "downtime", fixed: { fields: { node: undefined } } } as const);
+  const backupFindings = backups.flatMap((backup) =>
+    listTrackers(backup, notes).flatMap((trackers) => checkDefined(trackers, backup) ?? []),
+  );
+  return { failsOver, findings: [...findings.map((trackers) => ({ ...trackers, effect })), ...backupFindings] };
 }
 
-function leaveOutTime(script: Block, notes: Notes): void {
-  const most = (notes.time(script.get("interval"), "s")?.value || 1) * (notes.count(script.get("fall"))?.value || 1);
-  notes.leaveOut(script.at, `the time that ${script.text} takes to find a dead service, up to ${formatDuration(most)}`);
+function noteScriptDelay(script: ConfigFileDirective, notes: ImportDiagnostics): void {
+  const max =
+    (notes.parseTime(script.get("interval"), "s")?.value || 1) * (notes.parseCount(script.get("fall"))?.value || 1);
+  notes.omit(script.at, `the time that ${script.text} takes to find a dead service, up to ${formatDuration(max)}`);
 }
 
-function unknown({ line, kind, definition }: Tracked, { file }: Instance): Finding | undefined {
+function checkDefined({ line, kind, definition }: Tracker, { file }: VrrpInstance): ConfigFinding | undefined {
   if (definition || file.get("include") || line.key === "include") return undefined;
-  const names = kind === "script" ? file.all("vrrp_script").map(({ text }) => text) : [];
-  const rename = names.length > 0 ? `track one that there is: ${firstFew(names)}` : "define it above the instance";
+  const names = kind === "script" ? file.findAll("vrrp_script").map(({ text }) => text) : [];
+  const rename =
+    names.length > 0 ? `track one that there is: ${formatFirstFewNames(names)}` : "define it above the instance";
   return {
     code: "unknown-script",
     severity: "error",
@@ -91,7 +99,7 @@ function unknown({ line, kind, definition }: Tracked, { file }: Instance): Findi
   };
 }
 
-function untracked({ file, block }: Instance): Finding {
+function reportNothingTracked({ file, block }: VrrpInstance): ConfigFinding {
   const script = file.get("vrrp_script");
   return {
     code: "nothing-tracked",
@@ -104,20 +112,29 @@ function untracked({ file, block }: Instance): Finding {
   };
 }
 
-function tooLight(tracked: Tracked, master: Instance, backups: readonly Instance[], notes: Notes): Finding | undefined {
-  const { line, definition, weight } = tracked;
+function checkWeight(
+  tracker: Tracker,
+  master: VrrpInstance,
+  backups: readonly VrrpInstance[],
+  notes: ImportDiagnostics,
+): ConfigFinding | undefined {
+  const { line, definition, weight } = tracker;
   if (weight === 0) return undefined;
   const at = line.text === "weight" ? line.at : definition!.get("weight")!.at;
   const change = "remove weight, so that a failure gives the address up";
-  const never = (why: string): Finding => {
-    const text = `a failure of ${line.key} never moves the address, unless the script itself stops keepalived: ${why}`;
+  const never = (reason: string): ConfigFinding => {
+    const text = `a failure of ${line.key} never moves the address, unless the script itself stops keepalived: ${reason}`;
     return { code: "weight-never-moves", severity: "error", at, text, change };
   };
-  const group = groupOf(master);
-  if (group && listIn(group, "group").length > 1 && !group.any("sync_group_tracking_weight", "global_tracking"))
-    return tracked.kind === "script" ? never("in a sync group a script with a weight is ignored") : undefined;
+  const group = findSyncGroup(master);
+  if (
+    group &&
+    listKeepalivedBlockEntries(group, "group").length > 1 &&
+    !group.findAny("sync_group_tracking_weight", "global_tracking")
+  )
+    return tracker.kind === "script" ? never("in a sync group a script with a weight is ignored") : undefined;
   if (master.priority?.value === 255) return never("at priority 255 what has a weight is ignored");
-  const failing = Math.max(1, soundPriority(master, notes) - Math.abs(weight));
+  const failing = Math.max(1, getHealthyVrrpPriority(master, notes) - Math.abs(weight));
   if (backups.length === 0) {
     if (!master.preempts)
       return {
@@ -136,7 +153,7 @@ function tooLight(tracked: Tracked, master: Instance, backups: readonly Instance
   }
   const next = backups.find(({ preempts }) => preempts);
   if (!next) return never("with nopreempt no backup takes it from a living master");
-  const other = soundPriority(next, notes);
+  const other = getHealthyVrrpPriority(next, notes);
   if (failing < other || !master.priority || !next.priority) return undefined;
   return never(`the priority falls to ${failing}, and that in ${next.block.at.file} is ${other}`);
 }

@@ -1,118 +1,141 @@
-import { said } from "../../input/format/said.js";
-import { requireRendered, type Source, Unreadable } from "../../input/source/source.js";
-import type { Format } from "../description/format.js";
-import type { Notes } from "../description/notes.js";
-import { SHARED_NODES, someOf, toldOnce } from "../description/replicas.js";
-import type { Finding, Service } from "../description/service.js";
-import { findingsOf } from "./findings.js";
-import { controlPlaneOf, nodeOf, notReady, workersOf } from "./nodes.js";
-import { type Manifest, manifestsIn } from "./objects.js";
-import { placing } from "./placement.js";
-import { serviceOf } from "./service.js";
-import { hasPods, isOwned, type Workload, workloadsIn } from "./workloads.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { assertTemplateRendered, type ImportedTextFile, UnparsableFileError } from "../../input/source/source.js";
+import type { ConfigFileImporter } from "../description/format.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import {
+  dedupeFindingsAcrossServices,
+  formatDistinctNames,
+  SHARED_NODES_UNMODELED_NOTE,
+} from "../description/replicas.js";
+import type { ConfigFinding, ImportedService } from "../description/service.js";
+import { listKubernetesWorkloadFindings } from "./findings.js";
+import {
+  buildControlPlaneService,
+  buildWorkerNodesService,
+  checkKubernetesNodesReady,
+  parseKubernetesNode,
+} from "./nodes.js";
+import { type KubernetesManifest, parseKubernetesManifests } from "./objects.js";
+import { createPodPlacer } from "./placement.js";
+import { kubernetesWorkloadToService } from "./service.js";
+import { isOwnedByController, isWorkloadKind, type KubernetesWorkload, parseKubernetesWorkloads } from "./workloads.js";
 
-const GET = "kubectl get nodes,deploy,sts,ds,pdb,pvc,hpa -A -o json";
+const KUBECTL_GET = "kubectl get nodes,deploy,sts,ds,pdb,pvc,hpa -A -o json";
 
 /** Matches the table that kubectl prints without -o. */
 const TABLE = /^(NAMESPACE +)?NAME +(STATUS +ROLES|READY) .*\bAGE\b/m;
 
-export const kubernetesConfig: Format = {
+export const kubernetesImporter: ConfigFileImporter = {
   name: "Kubernetes",
-  files: `manifests, \`helm template\`, \`${GET}\``,
-  reads:
+  files: `manifests, \`helm template\`, \`${KUBECTL_GET}\``,
+  extracts:
     "nodes with zones, sizes and taints; replicas, requests, spread, budgets, probes, tolerations, volumes, autoscalers",
-  recognises: ({ text }) =>
+  recognizes: ({ text }) =>
     (/(^[ \t-]*|["{] ?)apiVersion"? *:/m.test(text) && /(^[ \t-]*|["{,] ?)kind"? *: *["']?[A-Z]/m.test(text)) ||
     /"[kK]ubeletVersion" *:/.test(text) ||
     TABLE.test(text),
-  read: servicesIn,
+  parse: parseServices,
 };
 
-const SAID_OF_MANY = ["no-room", "not-spread", "one-host", "one-zone", "stays-on-lost-node", "no-probe", "no-budget"];
+const GROUPED_CODES = ["no-room", "not-spread", "one-host", "one-zone", "stays-on-lost-node", "no-probe", "no-budget"];
 
-function servicesIn(sources: readonly Source[], notes: Notes): Service[] {
-  for (const source of sources) requireObjects(source);
-  const manifests = manifestsIn(sources);
-  const nodes = manifests.filter(({ kind }) => kind === "Node").map((one) => nodeOf(one, notes));
-  const workloads = workloadsIn(manifests, notes);
-  const placementOf = placing(workloads, nodes);
-  const own = serving(workloads, manifests, notes).map((workload) => {
-    const placement = placementOf(workload);
-    const service = serviceOf(workload, placement, notes);
-    return { ...service, findings: findingsOf({ ...workload, ...placement, service }) };
+function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
+  for (const source of sources) assertApiObjects(source);
+  const manifests = parseKubernetesManifests(sources);
+  const nodes = manifests.filter(({ kind }) => kind === "Node").map((manifest) => parseKubernetesNode(manifest, notes));
+  const workloads = parseKubernetesWorkloads(manifests, notes);
+  const place = createPodPlacer(workloads, nodes);
+  const services = filterServingWorkloads(workloads, manifests, notes).map((workload) => {
+    const placement = place(workload);
+    const service = kubernetesWorkloadToService(workload, placement, notes);
+    return { ...service, findings: listKubernetesWorkloadFindings({ ...workload, ...placement, service }) };
   });
-  if (own.length + nodes.length === 0) throw nothingServes(sources, manifests, notes);
-  const [first = workersOf(nodes), ...others] = toldOnce(own, SAID_OF_MANY);
-  if (others.length > 0) notes.leaveOut(first.at, SHARED_NODES);
-  return said<Service>(
-    { ...first, findings: said<Finding>(notReady(nodes), first.findings) },
+  if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
+  const [first = buildWorkerNodesService(nodes), ...others] = dedupeFindingsAcrossServices(services, GROUPED_CODES);
+  if (others.length > 0) notes.omit(first.at, SHARED_NODES_UNMODELED_NOTE);
+  return flattenAndDropFalsy<ImportedService>(
+    { ...first, findings: flattenAndDropFalsy<ConfigFinding>(checkKubernetesNodesReady(nodes), first.findings) },
     others,
-    controlPlaneOf(nodes),
+    buildControlPlaneService(nodes),
   );
 }
 
-function requireObjects(source: Source): void {
+function assertApiObjects(source: ImportedTextFile): void {
   if (TABLE.test(source.text))
-    throw new Unreadable(source, "is a table for people, without zones, sizes and settings", GET);
+    throw new UnparsableFileError(source, "is a table for people, without zones, sizes and settings", KUBECTL_GET);
   // A rendered chart may contain templates as string values, but those are indented deeper.
   if (/^ {0,2}(\w+: *["']?)?\$‹(if_|include_|template_|Values_|Release_)/m.test(source.text))
-    throw new Unreadable(source, "is a template of a Helm chart", "helm template CHART | hasim check -");
+    throw new UnparsableFileError(source, "is a template of a Helm chart", "helm template CHART | hasim check -");
 }
 
-function nothingServes(sources: readonly Source[], manifests: readonly Manifest[], notes: Notes): Unreadable {
-  for (const source of sources) requireRendered(source);
+function createNoWorkloadsError(
+  sources: readonly ImportedTextFile[],
+  manifests: readonly KubernetesManifest[],
+  notes: ImportDiagnostics,
+): UnparsableFileError {
+  for (const source of sources) assertTemplateRendered(source);
   const kinds = manifests.map(({ kind }) => kind);
-  const left = notes.leftOut.filter(({ at }) => sources.some(({ file }) => file === at.file)).map(({ text }) => text);
-  const has = left.length > 0 ? `left out: ${left.join("; ")}` : `it has ${someOf(kinds) || "no objects"}`;
-  const instead = kinds.includes("Kustomization") ? "kubectl kustomize" : GET;
-  return new Unreadable(
+  const omitted = notes.omissions
+    .filter(({ at }) => sources.some(({ file }) => file === at.file))
+    .map(({ text }) => text);
+  const contents =
+    omitted.length > 0 ? `left out: ${omitted.join("; ")}` : `it has ${formatDistinctNames(kinds) || "no objects"}`;
+  const instead = kinds.includes("Kustomization") ? "kubectl kustomize" : KUBECTL_GET;
+  return new UnparsableFileError(
     sources[0]!,
-    `has no nodes and no Deployment or StatefulSet that runs pods (${has})`,
+    `has no nodes and no Deployment or StatefulSet that runs pods (${contents})`,
     `${instead} | hasim check -`,
   );
 }
 
 /** Returns the workloads that serve users. The others still consume node resources. */
-function serving(workloads: readonly Workload[], manifests: readonly Manifest[], notes: Notes): Workload[] {
-  const left = new Set<Manifest>();
-  const tell = (those: readonly Manifest[], why: string) => {
-    if (those[0]) notes.leaveOut(those[0].metadata.at, `${someOf(those.map(({ name }) => name))}: ${why}`);
+function filterServingWorkloads(
+  workloads: readonly KubernetesWorkload[],
+  manifests: readonly KubernetesManifest[],
+  notes: ImportDiagnostics,
+): KubernetesWorkload[] {
+  const omitted = new Set<KubernetesManifest>();
+  const note = (items: readonly KubernetesManifest[], reason: string) => {
+    if (items[0]) notes.omit(items[0].metadata.at, `${formatDistinctNames(items.map(({ name }) => name))}: ${reason}`);
   };
-  const leave = (those: readonly Manifest[], why: string) => {
-    tell(
-      those.filter((one) => !left.has(one)),
-      why,
+  const omit = (items: readonly KubernetesManifest[], reason: string) => {
+    note(
+      items.filter((manifest) => !omitted.has(manifest)),
+      reason,
     );
-    for (const one of those) left.add(one);
+    for (const manifest of items) omitted.add(manifest);
   };
-  const where = (is: (one: Workload) => unknown) => workloads.filter(is).map(({ manifest }) => manifest);
-  const ofSystem = where(({ manifest }) => manifest.namespace === "kube-system");
-  const unread = manifests.filter((one) => !isOwned(one) && !workloads.some(({ manifest }) => manifest === one));
-  if (ofSystem.length < workloads.length) leave(ofSystem, "of kube-system only the requests count");
-  leave(
+  const where = (matches: (workload: KubernetesWorkload) => unknown) =>
+    workloads.filter(matches).map(({ manifest }) => manifest);
+  const system = where(({ manifest }) => manifest.namespace === "kube-system");
+  const unread = manifests.filter(
+    (one) => !isOwnedByController(one) && !workloads.some(({ manifest }) => manifest === one),
+  );
+  if (system.length < workloads.length) omit(system, "of kube-system only the requests count");
+  omit(
     where(({ manifest }) => manifest.kind === "DaemonSet"),
     "of a DaemonSet only the requests count",
   );
-  leave(
+  omit(
     where(({ replicas }) => replicas.value === 0),
     "scaled to 0",
   );
-  const ending = where(({ pod }) => /Never|OnFailure/.test(pod.get("restartPolicy").text ?? ""));
-  leave([...ending, ...unread.filter(({ kind }) => kind.endsWith("Job"))], "work that ends");
-  leave(unread.filter(hasPods), "no containers, as in a patch");
-  leave(unread.filter(isOfOperator), "what an operator makes of it");
-  const kept = workloads.filter(({ manifest }) => !left.has(manifest));
-  const copying = kept.filter(
+  const finite = where(({ pod }) => /Never|OnFailure/.test(pod.get("restartPolicy").text ?? ""));
+  omit([...finite, ...unread.filter(({ kind }) => kind.endsWith("Job"))], "work that ends");
+  omit(unread.filter(isWorkloadKind), "no containers, as in a patch");
+  omit(unread.filter(isOperatorResource), "what an operator makes of it");
+  const kept = workloads.filter(({ manifest }) => !omitted.has(manifest));
+  const replicating = kept.filter(
     ({ software, replicas }) => software.hasData && !software.isPatroni && replicas.value > 1,
   );
-  tell(
-    copying.map(({ manifest }) => manifest),
+  note(
+    replicating.map(({ manifest }) => manifest),
     "how the pods copy their data and choose a leader",
   );
   return kept;
 }
 
-const isOfOperator = ({ spec }: Manifest): boolean =>
+const isOperatorResource = ({ spec }: KubernetesManifest): boolean =>
   [spec, ...spec.entries].some(({ entries }) =>
     entries.some(({ key }) =>
       /^(replicas|instances|numberOfInstances|members|size|nodeSets|minReplicaCount|chart)$/.test(key),

@@ -1,60 +1,66 @@
-import type { Source } from "../../input/source/source.js";
-import { either, type Tree, treesOf } from "../../input/source/tree.js";
-import type { Notes } from "../description/notes.js";
-import { nameOf } from "../description/replicas.js";
+import type { ImportedTextFile } from "../../input/source/source.js";
+import { firstExistingConfigNode, parseYamlConfigDocuments, type YamlConfigNode } from "../../input/source/tree.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import { extractLeadingIdentifier } from "../description/replicas.js";
 
 /** A Kubernetes API object. */
-export interface Manifest {
+export interface KubernetesManifest {
   readonly kind: string;
   readonly name: string;
   /** Absent if the object goes into whichever namespace the file is applied to. */
   readonly namespace: string | undefined;
-  readonly metadata: Tree;
-  readonly spec: Tree;
-  readonly status: Tree;
+  readonly metadata: YamlConfigNode;
+  readonly spec: YamlConfigNode;
+  readonly status: YamlConfigNode;
 }
 
 /**
  * Looks up a key, also in capitalized form. `kubectl cluster-info dump` in 1.8 capitalized its keys and wrote neither
  * `kind` nor `metadata`.
  */
-export const field = (tree: Tree, key: string): Tree =>
-  either(tree.get(key), tree.get(key[0]!.toUpperCase() + key.slice(1)));
+export const getManifestField = (tree: YamlConfigNode, key: string): YamlConfigNode =>
+  firstExistingConfigNode(tree.get(key), tree.get(key[0]!.toUpperCase() + key.slice(1)));
 
 /** Parses the objects of all documents and lists. The last of duplicate objects wins. */
-export function manifestsIn(sources: readonly Source[]): Manifest[] {
-  const all = sources.flatMap(treesOf).flatMap((tree) => unlisted(tree, ""));
-  return [...new Map(all.map((one) => [`${one.kind} ${one.namespace} ${one.name}`, one])).values()];
+export function parseKubernetesManifests(sources: readonly ImportedTextFile[]): KubernetesManifest[] {
+  const all = sources.flatMap(parseYamlConfigDocuments).flatMap((tree) => flattenList(tree, ""));
+  return [...new Map(all.map((item) => [`${item.kind} ${item.namespace} ${item.name}`, item])).values()];
 }
 
-function unlisted(tree: Tree, ofList: string): Manifest[] {
-  const status = field(tree, "status");
-  const kind = nameOf(tree.get("kind").text) ?? (field(status, "nodeInfo").exists ? "Node" : ofList);
-  const { items } = either(field(tree, "items"), tree.get("objects"), tree);
+function flattenList(tree: YamlConfigNode, itemKind: string): KubernetesManifest[] {
+  const status = getManifestField(tree, "status");
+  const kind =
+    extractLeadingIdentifier(tree.get("kind").text) ??
+    (getManifestField(status, "nodeInfo").exists ? "Node" : itemKind);
+  const { items } = firstExistingConfigNode(getManifestField(tree, "items"), tree.get("objects"), tree);
   if (items.length > 0 || kind.endsWith("List"))
-    return items.flatMap((one) => unlisted(one, kind.replace(/List$/, "")));
-  const metadata = either(tree.get("metadata"), tree);
-  const [name = kind, namespace] = ["name", "namespace"].map((key) => nameOf(metadata.get(key).text));
-  return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: field(tree, "spec"), status }];
+    return items.flatMap((item) => flattenList(item, kind.replace(/List$/, "")));
+  const metadata = firstExistingConfigNode(tree.get("metadata"), tree);
+  const [name = kind, namespace] = ["name", "namespace"].map((key) => extractLeadingIdentifier(metadata.get(key).text));
+  return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: getManifestField(tree, "spec"), status }];
 }
 
 /** Lists the objects of a kind that are in the same namespace as a given object. */
-export const beside = ({ namespace }: Manifest, all: readonly Manifest[], kind: string): Manifest[] =>
-  all.filter((one) => one.kind === kind && (!one.namespace || !namespace || one.namespace === namespace));
+export const listSameNamespaceManifests = (
+  { namespace }: KubernetesManifest,
+  all: readonly KubernetesManifest[],
+  kind: string,
+): KubernetesManifest[] =>
+  all.filter((item) => item.kind === kind && (!item.namespace || !namespace || item.namespace === namespace));
 
-export const hasLabels = (wanted: Tree, labels: Tree): boolean =>
+export const hasAllLabels = (wanted: YamlConfigNode, labels: YamlConfigNode): boolean =>
   wanted.entries.every(({ key, text = "" }) => labels.get(key).text === text);
 
 /** Whether labels match a selector. An empty selector matches everything, and a missing one nothing. */
-export const selects = (selector: Tree, labels: Tree): boolean =>
+export const matchesLabelSelector = (selector: YamlConfigNode, labels: YamlConfigNode): boolean =>
   selector.exists &&
-  hasLabels(selector.get("matchLabels"), labels) &&
-  selector.get("matchExpressions").items.every((expression) => holds(expression, labels));
+  hasAllLabels(selector.get("matchLabels"), labels) &&
+  selector.get("matchExpressions").items.every((expression) => matchesExpression(expression, labels));
 
-function holds(expression: Tree, labels: Tree): boolean {
+function matchesExpression(expression: YamlConfigNode, labels: YamlConfigNode): boolean {
   const label = labels.get(expression.get("key").text ?? "").text;
   const values = expression.get("values").items.map(({ text }) => text);
-  const answers: Record<string, boolean> = {
+  const results: Record<string, boolean> = {
     In: values.includes(label),
     NotIn: !values.includes(label),
     Exists: label !== undefined,
@@ -62,23 +68,26 @@ function holds(expression: Tree, labels: Tree): boolean {
     Gt: Number(label) > Number(values[0]),
     Lt: Number(label) < Number(values[0]),
   };
-  return answers[expression.get("operator").text ?? ""] === true;
+  return results[expression.get("operator").text ?? ""] === true;
 }
 
-export const RESOURCES = ["cpu", "memory"] as const;
-export type Amounts = Readonly<Record<(typeof RESOURCES)[number], number>>;
+export const COMPUTE_RESOURCES = ["cpu", "memory"] as const;
+export type CpuMemoryAmounts = Readonly<Record<(typeof COMPUTE_RESOURCES)[number], number>>;
 
-export const amounts = (of: (resource: keyof Amounts) => number): Amounts => ({ cpu: of("cpu"), memory: of("memory") });
+export const createCpuMemoryAmounts = (get: (resource: keyof CpuMemoryAmounts) => number): CpuMemoryAmounts => ({
+  cpu: get("cpu"),
+  memory: get("memory"),
+});
 
 /**
  * Parses a quantity such as 250m, 2Gi or 129e6 into cores or bytes. An invalid one is reported as an omission, because
  * everything else can be analyzed without it.
  */
-export function quantityOf({ key, text, at }: Tree, notes: Notes): number | undefined {
+export function parseResourceQuantity({ key, text, at }: YamlConfigNode, notes: ImportDiagnostics): number | undefined {
   if (text === undefined) return undefined;
   const [, number, unit] = /^\+?((?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d\d?)?)(m|k|Ki|[MGTPE]i?)?$/.exec(text) ?? [];
   if (number === undefined) {
-    notes.leaveOut(at, `${key}: it is no quantity, as 250m or 2Gi are`);
+    notes.omit(at, `${key}: it is no quantity, as 250m or 2Gi are`);
     return undefined;
   }
   if (unit === "m") return Number(number) / 1000;

@@ -1,66 +1,90 @@
-import { either } from "../../input/source/tree.js";
+import { firstExistingConfigNode } from "../../input/source/tree.js";
 import { sumBy } from "../../kernel/collections.js";
-import { dealtOut, groupsOf, SOME_ZONES } from "../description/replicas.js";
-import { assumed, type Value } from "../description/service.js";
-import { HOST_LABEL, type Node, ZONE_LABELS, zonesOf } from "./nodes.js";
-import { type Amounts, amounts, RESOURCES } from "./objects.js";
-import { ANY, confinedTo, fitting, type Rule, rulesOf, SLACK, takes } from "./rules.js";
-import type { Workload } from "./workloads.js";
+import { assignZonesRoundRobin, groupByKey, PLACEHOLDER_ZONES } from "../description/replicas.js";
+import { createAssumedValue, type ImportedValue } from "../description/service.js";
+import { HOSTNAME_LABEL_KEY, type KubernetesNode, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";
+import { COMPUTE_RESOURCES, type CpuMemoryAmounts, createCpuMemoryAmounts } from "./objects.js";
+import {
+  countPodsThatFit,
+  listPodSpreadRules,
+  listRequiredNodeLabelValues,
+  nodeAcceptsWorkload,
+  type PodSpreadRule,
+  RESOURCE_EPSILON,
+  UNLIMITED_PODS,
+} from "./rules.js";
+import type { KubernetesWorkload } from "./workloads.js";
 
 /** Where the pods of a workload can be scheduled. */
-export interface Placement {
+export interface PodPlacement {
   /** The listed nodes that accept the pods. */
-  readonly pool: readonly Node[];
+  readonly eligible: readonly KubernetesNode[];
   /** The number of nodes in the scenario, and the zone of each. */
-  readonly nodes: Value<number>;
+  readonly nodes: ImportedValue<number>;
   readonly zones: readonly string[];
-  readonly perNode: Value<number>;
+  readonly perNode: ImportedValue<number>;
   /** How many pods fit on the listed nodes; infinite if none are listed. */
-  readonly places: number;
+  readonly podCapacity: number;
   /** The resource of which all pods there request more than remains without the largest node. */
-  readonly scarce: keyof Amounts | undefined;
-  readonly rules: readonly Rule[];
+  readonly scarceResource: keyof CpuMemoryAmounts | undefined;
+  readonly rules: readonly PodSpreadRule[];
 }
 
 /**
  * Creates a function that computes the placement of each workload sharing these nodes. A workload's pods are assumed to
  * be distributed over its nodes in proportion to their size.
  */
-export function placing(workloads: readonly Workload[], all: readonly Node[]): (workload: Workload) => Placement {
-  const pools = new Map(workloads.map((one) => [one, all.filter((node) => takes(node, one))]));
-  const asked = new Map(all.map((node) => [node, amounts(() => 0)]));
-  const ofDaemons = new Map(asked);
+export function createPodPlacer(
+  workloads: readonly KubernetesWorkload[],
+  all: readonly KubernetesNode[],
+): (workload: KubernetesWorkload) => PodPlacement {
+  const pools = new Map(
+    workloads.map((workload) => [workload, all.filter((node) => nodeAcceptsWorkload(node, workload))]),
+  );
+  const requested = new Map(all.map((node) => [node, createCpuMemoryAmounts(() => 0)]));
+  const daemonRequests = new Map(requested);
   for (const [{ manifest, replicas, requests }, pool] of pools) {
-    const size = amounts((of) => sumBy(pool, ({ room }) => room[of]));
-    const sums = manifest.kind === "DaemonSet" ? ofDaemons : asked;
+    const size = createCpuMemoryAmounts((res) => sumBy(pool, ({ allocatable }) => allocatable[res]));
+    const sums = manifest.kind === "DaemonSet" ? daemonRequests : requested;
     for (const node of pool) {
-      const pods = (of: keyof Amounts) => (sums === ofDaemons ? 1 : (replicas.value * node.room[of]) / size[of] || 0);
+      const pods = (res: keyof CpuMemoryAmounts) =>
+        sums === daemonRequests ? 1 : (replicas.value * node.allocatable[res]) / size[res] || 0;
       sums.set(
         node,
-        amounts((of) => sums.get(node)![of] + requests[of] * pods(of)),
+        createCpuMemoryAmounts((res) => sums.get(node)![res] + requests[res] * pods(res)),
       );
     }
   }
-  const roomOf = (node: Node) => amounts((of) => node.room[of] - ofDaemons.get(node)![of]);
+  const available = (node: KubernetesNode) =>
+    createCpuMemoryAmounts((res) => node.allocatable[res] - daemonRequests.get(node)![res]);
   return (workload) => {
     const { requests, replicas } = workload;
-    const [pool, rules] = [pools.get(workload)!, rulesOf(workload)];
-    const free = amounts((of) => sumBy(pool, (node) => roomOf(node)[of] - asked.get(node)![of]));
-    const forIt = amounts((of) => (free[of] + replicas.value * requests[of]) / pool.length);
-    const { nodes, zones } = pool.length > 0 ? listed(workload, pool) : unlisted(workload, rules);
-    const exclusive = rules.find(({ force }) => force === "exclusive");
-    const apart = exclusive?.isOfZones ? new Set(zonesOf(pool)).size || pool.length : pool.length;
-    const places = exclusive ? apart : sumBy(pool, ({ room }) => fitting(requests, room));
+    const [eligible, rules] = [pools.get(workload)!, listPodSpreadRules(workload)];
+    const free = createCpuMemoryAmounts((res) =>
+      sumBy(eligible, (node) => available(node)[res] - requested.get(node)![res]),
+    );
+    const freePerNode = createCpuMemoryAmounts((res) => (free[res] + replicas.value * requests[res]) / eligible.length);
+    const { nodes, zones } = eligible.length > 0 ? selectListedNodes(workload, eligible) : assumeNodes(workload, rules);
+    const exclusive = rules.find(({ strength }) => strength === "exclusive");
+    const slots = exclusive?.isZonal ? new Set(listNodeZones(eligible)).size || eligible.length : eligible.length;
+    const capacity = exclusive ? slots : sumBy(eligible, ({ allocatable }) => countPodsThatFit(requests, allocatable));
     return {
-      pool,
+      eligible,
       nodes,
       zones,
       rules,
       perNode: exclusive
-        ? { value: 1, why: "podAntiAffinity", at: exclusive.at }
-        : perNodeOf(workload, nodes.value, pool.length > 0 ? fitting(requests, forIt) : ANY, places || ANY),
-      places: all.length > 0 ? places : ANY,
-      scarce: RESOURCES.find((of) => requests[of] > 0 && pool.some((node) => roomOf(node)[of] > free[of] + SLACK)),
+        ? { value: 1, origin: "podAntiAffinity", at: exclusive.at }
+        : computePodsPerNode(
+            workload,
+            nodes.value,
+            eligible.length > 0 ? countPodsThatFit(requests, freePerNode) : UNLIMITED_PODS,
+            capacity || UNLIMITED_PODS,
+          ),
+      podCapacity: all.length > 0 ? capacity : UNLIMITED_PODS,
+      scarceResource: COMPUTE_RESOURCES.find(
+        (res) => requests[res] > 0 && eligible.some((node) => available(node)[res] > free[res] + RESOURCE_EPSILON),
+      ),
     };
   };
 }
@@ -69,57 +93,66 @@ export function placing(workloads: readonly Workload[], all: readonly Node[]): (
  * Computes the pod limit per node. Room for more than four times a node's share is never used, and would only slow the
  * simulation.
  */
-function perNodeOf({ replicas, container }: Workload, nodes: number, fit: number, places: number): Value<number> {
-  const share = Math.ceil(Math.min(replicas.value, places) / nodes);
+function computePodsPerNode(
+  { replicas, container }: KubernetesWorkload,
+  nodes: number,
+  fit: number,
+  capacity: number,
+): ImportedValue<number> {
+  const share = Math.ceil(Math.min(replicas.value, capacity) / nodes);
   const ample = Math.min(replicas.value, 4 * share, 250);
-  if (fit >= ample) return { value: ample, why: "as many as could come to be there" };
+  if (fit >= ample) return { value: ample, origin: "as many as could come to be there" };
   return {
     value: Math.max(share, fit),
-    why: "its requests, beside those of the others",
+    origin: "its requests, beside those of the others",
     at: container.get("resources").at,
   };
 }
 
-type Nodes = Pick<Placement, "nodes" | "zones">;
+type Nodes = Pick<PodPlacement, "nodes" | "zones">;
 
 /** Whether all the workload's pods use a single volume. */
-const hasOneVolume = ({ volume, replicas }: Workload): boolean =>
+const hasOneVolume = ({ volume, replicas }: KubernetesWorkload): boolean =>
   Boolean(volume && (volume.isShared || replicas.value === 1));
 
 /** Finds what pins all the workload's pods to one node. */
-function tieOf(workload: Workload): Value<number> | undefined {
+function findNodePin(workload: KubernetesWorkload): ImportedValue<number> | undefined {
   const { pod, volume, manifest, at } = workload;
-  if (manifest.kind === "Pod") return { value: 1, why: "a Pod that nothing makes anew", at };
-  if (volume?.isLocal && hasOneVolume(workload)) return { value: 1, why: "a local volume", at: volume.at };
-  const tie = either(pod.get("nodeName"), pod.get("nodeSelector"), pod.get("affinity"));
-  const isTied = pod.get("nodeName").text || confinedTo(pod, [HOST_LABEL]).length === 1;
-  return isTied ? { value: 1, why: tie.key, at: tie.at } : undefined;
+  if (manifest.kind === "Pod") return { value: 1, origin: "a Pod that nothing makes anew", at };
+  if (volume?.isLocal && hasOneVolume(workload)) return { value: 1, origin: "a local volume", at: volume.at };
+  const pin = firstExistingConfigNode(pod.get("nodeName"), pod.get("nodeSelector"), pod.get("affinity"));
+  const isPinned = pod.get("nodeName").text || listRequiredNodeLabelValues(pod, [HOSTNAME_LABEL_KEY]).length === 1;
+  return isPinned ? { value: 1, origin: pin.key, at: pin.at } : undefined;
 }
 
-function listed(workload: Workload, pool: readonly Node[]): Nodes {
-  const byZone = groupsOf(pool, ({ zone }) => zone);
-  const isZonal = hasOneVolume(workload) && byZone.length > 1 && pool[0]!.isRented;
-  const near = isZonal
-    ? (byZone.find((same) => same.some(({ name }) => name === workload.runsOn[0])) ?? byZone[0]!)
+function selectListedNodes(workload: KubernetesWorkload, pool: readonly KubernetesNode[]): Nodes {
+  const byZone = groupByKey(pool, ({ zone }) => zone);
+  const isZonal = hasOneVolume(workload) && byZone.length > 1 && pool[0]!.isCloud;
+  const reachable = isZonal
+    ? (byZone.find((group) => group.some(({ name }) => name === workload.runsOn[0])) ?? byZone[0]!)
     : pool;
   const enough = Math.max(6, 2 * workload.replicas.value);
   const counted =
-    near.length > enough
-      ? assumed(enough, "of many nodes a service uses 6, or twice as many as it has pods")
-      : { value: near.length, why: isZonal ? "the zone of its volume" : "nodes that take its pods", at: near[0]!.at };
-  const nodes = tieOf(workload) ?? counted;
-  const inTurn = groupsOf(zonesOf(near), String)
-    .flatMap((same) => same.map((zone, turn) => ({ zone, turn })))
+    reachable.length > enough
+      ? createAssumedValue(enough, "of many nodes a service uses 6, or twice as many as it has pods")
+      : {
+          value: reachable.length,
+          origin: isZonal ? "the zone of its volume" : "nodes that take its pods",
+          at: reachable[0]!.at,
+        };
+  const nodes = findNodePin(workload) ?? counted;
+  const roundRobin = groupByKey(listNodeZones(reachable), String)
+    .flatMap((group) => group.map((zone, turn) => ({ zone, turn })))
     .sort((a, b) => a.turn - b.turn);
-  return { nodes, zones: inTurn.slice(0, nodes.value).map(({ zone }) => zone) };
+  return { nodes, zones: roundRobin.slice(0, nodes.value).map(({ zone }) => zone) };
 }
 
-function unlisted(workload: Workload, rules: readonly Rule[]): Nodes {
-  const named = confinedTo(workload.pod, ZONE_LABELS);
-  const isSpread = named.length === 0 && rules.some(({ isOfZones }) => isOfZones);
-  const why = isSpread
+function assumeNodes(workload: KubernetesWorkload, rules: readonly PodSpreadRule[]): Nodes {
+  const named = listRequiredNodeLabelValues(workload.pod, ZONE_LABEL_KEYS);
+  const isSpread = named.length === 0 && rules.some(({ isZonal }) => isZonal);
+  const origin = isSpread
     ? "pods that are spread over zones have three, with a node for each pod and one to spare"
     : "a node for each pod and one to spare, 3 at least, in no zones (add: kubectl get nodes -o json)";
-  const nodes = tieOf(workload) ?? assumed(Math.max(3, workload.replicas.value + 1), why);
-  return { nodes, zones: dealtOut(nodes.value, isSpread ? SOME_ZONES : named) };
+  const nodes = findNodePin(workload) ?? createAssumedValue(Math.max(3, workload.replicas.value + 1), origin);
+  return { nodes, zones: assignZonesRoundRobin(nodes.value, isSpread ? PLACEHOLDER_ZONES : named) };
 }

@@ -1,88 +1,101 @@
-import type { Place } from "../../input/source/source.js";
-import type { Tree } from "../../input/source/tree.js";
-import { nameOf } from "../description/replicas.js";
-import { type Node, ZONE_LABELS } from "./nodes.js";
-import { type Amounts, field, hasLabels, RESOURCES, selects } from "./objects.js";
-import { tolerates, type Workload } from "./workloads.js";
+import type { SourceLocation } from "../../input/source/source.js";
+import type { YamlConfigNode } from "../../input/source/tree.js";
+import { extractLeadingIdentifier } from "../description/replicas.js";
+import { type KubernetesNode, ZONE_LABEL_KEYS } from "./nodes.js";
+import {
+  COMPUTE_RESOURCES,
+  type CpuMemoryAmounts,
+  getManifestField,
+  hasAllLabels,
+  matchesLabelSelector,
+} from "./objects.js";
+import { type KubernetesWorkload, toleratesTaint } from "./workloads.js";
 
 /** An anti-affinity rule or topology spread constraint that keeps a workload's pods apart. */
-export interface Rule {
-  readonly at: Place;
-  readonly isOfZones: boolean;
+export interface PodSpreadRule {
+  readonly at: SourceLocation;
+  readonly isZonal: boolean;
   /** "exclusive" means that no two pods may be together. */
-  readonly force: "exclusive" | "required" | "preferred";
+  readonly strength: "exclusive" | "required" | "preferred";
 }
 
 const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-export const ANY = Number.POSITIVE_INFINITY;
+export const UNLIMITED_PODS = Number.POSITIVE_INFINITY;
 
-export function rulesOf({ pod, labels }: Workload): Rule[] {
-  const apart = pod.get("affinity", "podAntiAffinity");
-  const rule = (term: Tree, force: Rule["force"]): Rule[] =>
-    selects(term.get("labelSelector"), labels)
-      ? [{ at: term.at, isOfZones: ZONE_LABELS.includes(term.get("topologyKey").text ?? ""), force }]
+export function listPodSpreadRules({ pod, labels }: KubernetesWorkload): PodSpreadRule[] {
+  const antiAffinity = pod.get("affinity", "podAntiAffinity");
+  const rule = (term: YamlConfigNode, strength: PodSpreadRule["strength"]): PodSpreadRule[] =>
+    matchesLabelSelector(term.get("labelSelector"), labels)
+      ? [{ at: term.at, isZonal: ZONE_LABEL_KEYS.includes(term.get("topologyKey").text ?? ""), strength }]
       : [];
   return [
-    ...apart.get(REQUIRED).items.flatMap((term) => rule(term, "exclusive")),
+    ...antiAffinity.get(REQUIRED).items.flatMap((term) => rule(term, "exclusive")),
     ...pod
       .get("topologySpreadConstraints")
       .items.flatMap((term) =>
         rule(term, term.get("whenUnsatisfiable").text === "ScheduleAnyway" ? "preferred" : "required"),
       ),
-    ...apart
+    ...antiAffinity
       .get("preferredDuringSchedulingIgnoredDuringExecution")
-      .items.flatMap((one) => rule(one.get("podAffinityTerm"), "preferred")),
+      .items.flatMap((values) => rule(values.get("podAffinityTerm"), "preferred")),
   ];
 }
 
-const termsOf = (pod: Tree): readonly Tree[] =>
+const listAffinityTerms = (pod: YamlConfigNode): readonly YamlConfigNode[] =>
   pod.get("affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms").items;
 
-export function takes(node: Node, { pod, requests }: Workload): boolean {
+export function nodeAcceptsWorkload(node: KubernetesNode, { pod, requests }: KubernetesWorkload): boolean {
   if (pod.get("nodeName").text) return pod.get("nodeName").text === node.name;
-  const isTolerated = (taint: Tree) =>
+  const isTolerated = (taint: YamlConfigNode) =>
     pod
       .get("tolerations")
-      .items.some((one) => tolerates(one, ...["key", "effect", "value"].map((key) => field(taint, key).text)));
+      .items.some((values) =>
+        toleratesTaint(values, ...["key", "effect", "value"].map((key) => getManifestField(taint, key).text)),
+      );
   return (
     !node.isCordoned &&
-    hasLabels(pod.get("nodeSelector"), node.labels) &&
-    (termsOf(pod).length === 0 || termsOf(pod).some((term) => selects(term, node.labels))) &&
+    hasAllLabels(pod.get("nodeSelector"), node.labels) &&
+    (listAffinityTerms(pod).length === 0 ||
+      listAffinityTerms(pod).some((term) => matchesLabelSelector(term, node.labels))) &&
     node.taints.every(isTolerated) &&
-    fitting(requests, node.room) > 0
+    countPodsThatFit(requests, node.allocatable) > 0
   );
 }
 
 /** A tolerance for rounding, because millicores do not add up exactly in floating point. */
-export const SLACK = 1e-9;
+export const RESOURCE_EPSILON = 1e-9;
 
-export const fitting = (requests: Amounts, room: Amounts): number =>
-  Math.min(...RESOURCES.map((of) => (requests[of] > 0 ? Math.floor(room[of] / requests[of] + SLACK) : ANY)));
+export const countPodsThatFit = (requests: CpuMemoryAmounts, capacity: CpuMemoryAmounts): number =>
+  Math.min(
+    ...COMPUTE_RESOURCES.map((res) =>
+      requests[res] > 0 ? Math.floor(capacity[res] / requests[res] + RESOURCE_EPSILON) : UNLIMITED_PODS,
+    ),
+  );
 
 /** Lists the values of a node label to which a pod is confined; empty if it is unconstrained. */
-export function confinedTo(pod: Tree, keys: readonly string[]): string[] {
-  const inTerms = termsOf(pod).map((term) =>
+export function listRequiredNodeLabelValues(pod: YamlConfigNode, keys: readonly string[]): string[] {
+  const inTerms = listAffinityTerms(pod).map((term) =>
     term
       .get("matchExpressions")
-      .items.filter((one) => keys.includes(one.get("key").text ?? "") && one.get("operator").text === "In")
-      .flatMap((one) => one.get("values").items),
+      .items.filter((values) => keys.includes(values.get("key").text ?? "") && values.get("operator").text === "In")
+      .flatMap((values) => values.get("values").items),
   );
   const named = [
     ...keys.map((key) => pod.get("nodeSelector", key)),
-    ...(inTerms.every((one) => one[0]) ? inTerms.flat() : []),
+    ...(inTerms.every((values) => values[0]) ? inTerms.flat() : []),
   ];
-  return [...new Set(named.flatMap(({ text }) => nameOf(text) ?? []))];
+  return [...new Set(named.flatMap(({ text }) => extractLeadingIdentifier(text) ?? []))];
 }
 
 /**
  * Finds a selector that was meant for the workload's own pods but misses them: that of a spread constraint, or one that
  * uses the workload's labels instead of the pods'.
  */
-export function idleRuleOf({ pod, labels, manifest }: Workload): Tree | undefined {
-  const apart = pod
+export function findSelectorMissingOwnPods({ pod, labels, manifest }: KubernetesWorkload): YamlConfigNode | undefined {
+  const antiAffinity = pod
     .get("affinity", "podAntiAffinity", REQUIRED)
-    .items.filter((term) => selects(term.get("labelSelector"), manifest.metadata.get("labels")));
-  return [...apart, ...pod.get("topologySpreadConstraints").items]
+    .items.filter((term) => matchesLabelSelector(term.get("labelSelector"), manifest.metadata.get("labels")));
+  return [...antiAffinity, ...pod.get("topologySpreadConstraints").items]
     .map((term) => term.get("labelSelector"))
-    .find((selector) => !selects(selector, labels));
+    .find((selector) => !matchesLabelSelector(selector, labels));
 }

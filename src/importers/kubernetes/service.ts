@@ -1,30 +1,52 @@
-import { counted, said } from "../../input/format/said.js";
-import type { Tree } from "../../input/source/tree.js";
-import { type Notes, timeOf } from "../description/notes.js";
-import { dealtOut, inZones, neededOf, RENTED } from "../description/replicas.js";
-import { assumed, type Fields, platformFields, type Service, type Value } from "../description/service.js";
-import { areRented, gracePeriodOf, spreadOver } from "./nodes.js";
-import type { Placement } from "./placement.js";
-import { tolerationOf, type Workload } from "./workloads.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/said.js";
+import type { YamlConfigNode } from "../../input/source/tree.js";
+import { createImportedDuration, type ImportDiagnostics } from "../description/notes.js";
+import {
+  assignZonesRoundRobin,
+  assumeRequiredReplicas,
+  buildZoneFailureDomains,
+  CLOUD_VM_SCENARIO_FIELDS,
+} from "../description/replicas.js";
+import {
+  buildPlatformScenarioFields,
+  createAssumedValue,
+  type ImportedScenarioFields,
+  type ImportedService,
+  type ImportedValue,
+} from "../description/service.js";
+import { areCloudNodes, defaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
+import type { PodPlacement } from "./placement.js";
+import { findUnreachableToleration, type KubernetesWorkload } from "./workloads.js";
 
 /** Builds the service for a workload on its nodes, without findings. */
-export function serviceOf(workload: Workload, placement: Placement, notes: Notes): Service {
-  const { name, at, manifest, replicas, most, software, volume } = workload;
-  const { nodes, zones, pool } = placement;
+export function kubernetesWorkloadToService(
+  workload: KubernetesWorkload,
+  placement: PodPlacement,
+  notes: ImportDiagnostics,
+): ImportedService {
+  const { name, at, manifest, replicas, maxReplicas, software, volume } = workload;
+  const { nodes, zones, eligible } = placement;
   const hasState = software.hasData || volume !== undefined || manifest.kind === "StatefulSet";
   const fields = {
     nodes,
-    state: { value: hasState ? "stateful" : "stateless", why: "" },
-    ...(areRented(pool) && RENTED),
+    state: { value: hasState ? "stateful" : "stateless", origin: "" },
+    ...(areCloudNodes(eligible) && CLOUD_VM_SCENARIO_FIELDS),
   };
-  const summary = said(
-    manifest.kind === "Pod" ? "Kubernetes Pod" : `Kubernetes ${manifest.kind} of ${counted(replicas.value, "pod")}`,
-    most !== undefined && `autoscaled up to ${most}`,
+  const summary = flattenAndDropFalsy(
+    manifest.kind === "Pod" ? "Kubernetes Pod" : `Kubernetes ${manifest.kind} of ${pluralize(replicas.value, "pod")}`,
+    maxReplicas !== undefined && `autoscaled up to ${maxReplicas}`,
   ).join(", ");
-  const onOneNode: Service = { name, at, summary, design: "sharesLoad", fields, domains: inZones(zones) };
+  const onOneNode: ImportedService = {
+    name,
+    at,
+    summary,
+    design: "sharesLoad",
+    fields,
+    domains: buildZoneFailureDomains(zones),
+  };
   if (nodes.value === 1) return onOneNode;
   if (software.isPatroni && replicas.value > 1) return withPatroni(onOneNode, replicas, zones);
-  const pods = podFields(workload, placement);
+  const pods = buildPodFields(workload, placement);
   const othersServe = Number(pods["pods.count"]?.value) > Number(pods["pods.need"]?.value);
   return {
     ...onOneNode,
@@ -32,16 +54,20 @@ export function serviceOf(workload: Workload, placement: Placement, notes: Notes
     fields: {
       ...fields,
       ...pods,
-      ...platformFields("kubernetes", settingsOf(workload, placement, notes)),
+      ...buildPlatformScenarioFields("kubernetes", buildSettings(workload, placement, notes)),
     },
     othersServe,
-    timeout: `platform.settings.${othersServe ? "gracePeriod" : "toleration"}`,
+    timeoutPath: `platform.settings.${othersServe ? "gracePeriod" : "toleration"}`,
   };
 }
 
 /** Models the workload as Patroni, which promotes a standby long before Kubernetes reschedules a pod. */
-function withPatroni(service: Service, replicas: Value<number>, zones: readonly string[]): Service {
-  const why = "Patroni's defaults: asynchronous, ttl 30 s (those in force: patronictl show-config)";
+function withPatroni(
+  service: ImportedService,
+  replicas: ImportedValue<number>,
+  zones: readonly string[],
+): ImportedService {
+  const origin = "Patroni's defaults: asynchronous, ttl 30 s (those in force: patronictl show-config)";
   return {
     ...service,
     summary: `Patroni in a ${service.summary}`,
@@ -49,87 +75,98 @@ function withPatroni(service: Service, replicas: Value<number>, zones: readonly 
     fields: {
       ...service.fields,
       nodes: replicas,
-      "replication.mode": assumed("async", why),
-      ...platformFields("patroni", {
-        store: assumed("kubernetes", "Kubernetes as Patroni's store"),
-        ttl: timeOf("ttl", 30, "s"),
+      "replication.mode": createAssumedValue("async", origin),
+      ...buildPlatformScenarioFields("patroni", {
+        store: createAssumedValue("kubernetes", "Kubernetes as Patroni's store"),
+        ttl: createImportedDuration("ttl", 30, "s"),
       }),
     },
-    domains: inZones(dealtOut(replicas.value, zones)),
-    timeout: "platform.settings.ttl",
+    domains: buildZoneFailureDomains(assignZonesRoundRobin(replicas.value, zones)),
+    timeoutPath: "platform.settings.ttl",
   };
 }
 
-function podFields(workload: Workload, placement: Placement): Fields {
-  const count = countOf(workload, placement);
+function buildPodFields(workload: KubernetesWorkload, placement: PodPlacement): ImportedScenarioFields {
+  const count = countRunningPods(workload, placement);
   const [budget] = workload.budgets;
-  const { votes } = workload.software;
-  const isNeed = !votes && budget?.why === "minAvailable" && budget.value > 1 && budget.value < count.value;
-  const rule = placement.rules.find(({ isOfZones, force }) => isOfZones && force !== "preferred");
-  const usual = spreadOver(placement.zones)["pods.spread"];
+  const { needsQuorum } = workload.software;
+  const isNeed = !needsQuorum && budget?.origin === "minAvailable" && budget.value > 1 && budget.value < count.value;
+  const rule = placement.rules.find(({ isZonal, strength }) => isZonal && strength !== "preferred");
+  const defaultSpread = defaultZoneSpreadFields(placement.zones)["pods.spread"];
   return {
     "pods.count": count,
     "pods.perNode": placement.perNode,
     "pods.need": isNeed
-      ? assumed(budget.value, "as many pods must serve as minAvailable keeps")
-      : neededOf(count.value, votes),
+      ? createAssumedValue(budget.value, "as many pods must serve as minAvailable keeps")
+      : assumeRequiredReplicas(count.value, needsQuorum),
     "pods.minAvailable": budget?.value ? budget : undefined,
-    "pods.spread": usual && rule ? { value: "required", why: "spread over zones", at: rule.at } : usual,
+    "pods.spread":
+      defaultSpread && rule ? { value: "required", origin: "spread over zones", at: rule.at } : defaultSpread,
   };
 }
 
-function countOf({ replicas, volume }: Workload, { places }: Placement): Value<number> {
+function countRunningPods(
+  { replicas, volume }: KubernetesWorkload,
+  { podCapacity }: PodPlacement,
+): ImportedValue<number> {
   if (volume?.isShared && replicas.value > 1)
-    return { value: 1, why: "all are on the node of their volume", at: volume.at };
-  return places > 0 && places < replicas.value
-    ? { ...replicas, value: places, why: "those that have a place" }
+    return { value: 1, origin: "all are on the node of their volume", at: volume.at };
+  return podCapacity > 0 && podCapacity < replicas.value
+    ? { ...replicas, value: podCapacity, origin: "those that have a place" }
     : replicas;
 }
 
-const USUAL_TOLERATION = timeOf("tolerationSeconds of node.kubernetes.io/unreachable", 300, "s");
+const DEFAULT_TOLERATION = createImportedDuration("tolerationSeconds of node.kubernetes.io/unreachable", 300, "s");
 
-function settingsOf(workload: Workload, { pool }: Placement, notes: Notes): Fields {
+function buildSettings(
+  workload: KubernetesWorkload,
+  { eligible }: PodPlacement,
+  notes: ImportDiagnostics,
+): ImportedScenarioFields {
   const { pod, container } = workload;
-  const bound = boundBy(workload);
+  const bound = findRescheduleBlocker(workload);
   // The API treats 0 as unset.
-  const unlessZero = (value: Value<number> | undefined) => (value?.value ? value : undefined);
+  const unlessZero = (value: ImportedValue<number> | undefined) => (value?.value ? value : undefined);
   return {
     workload: bound,
     freedBy:
-      bound && areRented(pool) ? assumed("nodeDeleted", "the cloud deletes the node of a lost machine") : undefined,
-    gracePeriod: gracePeriodOf(pool),
-    toleration: notes.time(tolerationOf(workload)?.get("tolerationSeconds"), "s") ?? USUAL_TOLERATION,
-    probePeriod: unlessZero(notes.time(container.get("livenessProbe", "periodSeconds"), "s")),
-    probeFailures: unlessZero(notes.count(container.get("livenessProbe", "failureThreshold"))),
-    termination: notes.time(pod.get("terminationGracePeriodSeconds"), "s"),
-    ...startOf(pod, notes),
+      bound && areCloudNodes(eligible)
+        ? createAssumedValue("nodeDeleted", "the cloud deletes the node of a lost machine")
+        : undefined,
+    gracePeriod: getNodeMonitorGracePeriod(eligible),
+    toleration:
+      notes.parseTime(findUnreachableToleration(workload)?.get("tolerationSeconds"), "s") ?? DEFAULT_TOLERATION,
+    probePeriod: unlessZero(notes.parseTime(container.get("livenessProbe", "periodSeconds"), "s")),
+    probeFailures: unlessZero(notes.parseCount(container.get("livenessProbe", "failureThreshold"))),
+    termination: notes.parseTime(pod.get("terminationGracePeriodSeconds"), "s"),
+    ...buildStartupFields(pod, notes),
   };
 }
 
 /** Finds what prevents a pod on a lost node from restarting elsewhere automatically. */
-function boundBy(workload: Workload): Value<string> | undefined {
+function findRescheduleBlocker(workload: KubernetesWorkload): ImportedValue<string> | undefined {
   const { manifest, volume, at } = workload;
-  if (manifest.kind === "StatefulSet") return { value: "statefulset", why: "a StatefulSet", at };
-  if (volume) return { value: "volume", why: "a volume for one node", at: volume.at };
-  const toleration = tolerationOf(workload);
+  if (manifest.kind === "StatefulSet") return { value: "statefulset", origin: "a StatefulSet", at };
+  if (volume) return { value: "volume", origin: "a volume for one node", at: volume.at };
+  const toleration = findUnreachableToleration(workload);
   if (!toleration || toleration.get("tolerationSeconds").exists) return undefined;
-  return { value: "statefulset", why: "a toleration without tolerationSeconds", at: toleration.at };
+  return { value: "statefulset", origin: "a toleration without tolerationSeconds", at: toleration.at };
 }
 
 /** The platform's preset range for pod startup, in seconds. */
-const START = { from: 5, to: 30 };
+const DEFAULT_START = { from: 5, to: 30 };
 
 /** Builds the startup time from the probes' initial delays, because no pod is ready before its first probe. */
-function startOf(pod: Tree, notes: Notes): Fields {
+function buildStartupFields(pod: YamlConfigNode, notes: ImportDiagnostics): ImportedScenarioFields {
   const [delay] = pod
     .get("containers")
-    .items.flatMap((one) => [one.get("readinessProbe"), one.get("startupProbe")])
-    .flatMap((probe) => notes.time(probe.get("initialDelaySeconds"), "s") ?? [])
+    .items.flatMap((tree) => [tree.get("readinessProbe"), tree.get("startupProbe")])
+    .flatMap((probe) => notes.parseTime(probe.get("initialDelaySeconds"), "s") ?? [])
     .sort((a, b) => b.value - a.value);
-  if (!delay || delay.value <= START.from) return {};
-  const more = START.to - START.from;
+  if (!delay || delay.value <= DEFAULT_START.from) return {};
+  const range = DEFAULT_START.to - DEFAULT_START.from;
   return {
     startFrom: delay,
-    startTo: { ...delay, value: delay.value + more, why: `${delay.why}, and up to ${more} s` },
+    startTo: { ...delay, value: delay.value + range, origin: `${delay.origin}, and up to ${range} s` },
   };
 }

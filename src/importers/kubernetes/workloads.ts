@@ -1,39 +1,47 @@
-import type { Place } from "../../input/source/source.js";
-import { either, type Tree } from "../../input/source/tree.js";
+import type { SourceLocation } from "../../input/source/source.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/source/tree.js";
 import { sumBy } from "../../kernel/collections.js";
-import { type Software, softwareOf } from "../description/images.js";
-import type { Notes } from "../description/notes.js";
-import type { Value } from "../description/service.js";
-import { type Amounts, amounts, beside, field, type Manifest, quantityOf, selects } from "./objects.js";
+import { type ContainerImageTraits, classifyContainerImage } from "../description/images.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import type { ImportedValue } from "../description/service.js";
+import {
+  type CpuMemoryAmounts,
+  createCpuMemoryAmounts,
+  getManifestField,
+  type KubernetesManifest,
+  listSameNamespaceManifests,
+  matchesLabelSelector,
+  parseResourceQuantity,
+} from "./objects.js";
 
 /** A controller or pod that keeps pods running, combined with what other objects specify about it. */
-export interface Workload {
-  readonly manifest: Manifest;
+export interface KubernetesWorkload {
+  readonly manifest: KubernetesManifest;
   readonly name: string;
-  readonly at: Place;
+  readonly at: SourceLocation;
   /** The pod spec, the pod labels and the main container. */
-  readonly pod: Tree;
-  readonly labels: Tree;
-  readonly container: Tree;
-  readonly software: Software;
-  readonly replicas: Value<number>;
+  readonly pod: YamlConfigNode;
+  readonly labels: YamlConfigNode;
+  readonly container: YamlConfigNode;
+  readonly software: ContainerImageTraits;
+  readonly replicas: ImportedValue<number>;
   /** The autoscaler's upper limit. */
-  readonly most: number | undefined;
-  readonly requests: Amounts;
-  readonly budgets: readonly Budget[];
+  readonly maxReplicas: number | undefined;
+  readonly requests: CpuMemoryAmounts;
+  readonly budgets: readonly DisruptionBudget[];
   readonly volume: Volume | undefined;
   /** The node of each pod, if the pods are listed. */
   readonly runsOn: readonly string[];
 }
 
 /** A PodDisruptionBudget, as the number of pods that a drain must leave running. */
-interface Budget extends Value<number> {
-  readonly at: Place;
+interface DisruptionBudget extends ImportedValue<number> {
+  readonly at: SourceLocation;
 }
 
 /** A volume that only one node can mount at a time. */
 interface Volume {
-  readonly at: Place;
+  readonly at: SourceLocation;
   /** Whether all pods use the same claim, and the files declare it single-node. */
   readonly isShared: boolean;
   /** Whether it is a disk of the node itself. */
@@ -42,50 +50,63 @@ interface Volume {
 
 const KINDS = /^(Deployment(Config)?|StatefulSet|ReplicaSet|ReplicationController|Rollout|DaemonSet|Pod)$/;
 
-const templateOf = (one: Manifest) =>
-  one.kind === "Pod" ? one : { spec: one.spec.get("template", "spec"), metadata: one.spec.get("template", "metadata") };
+const getPodTemplate = (manifest: KubernetesManifest) =>
+  manifest.kind === "Pod"
+    ? manifest
+    : { spec: manifest.spec.get("template", "spec"), metadata: manifest.spec.get("template", "metadata") };
 
-export const isOwned = ({ kind, metadata }: Manifest): boolean =>
+export const isOwnedByController = ({ kind, metadata }: KubernetesManifest): boolean =>
   /^(Pod|Replica\w+)$/.test(kind) && metadata.get("ownerReferences").items.length > 0;
 
-export const hasPods = ({ kind }: Manifest): boolean => KINDS.test(kind);
+export const isWorkloadKind = ({ kind }: KubernetesManifest): boolean => KINDS.test(kind);
 
-export function workloadsIn(all: readonly Manifest[], notes: Notes): Workload[] {
-  const own = all.filter((one) => hasPods(one) && !isOwned(one) && templateOf(one).spec.get("containers").items[0]);
-  return own.map((manifest) => {
-    const { spec: pod, metadata } = templateOf(manifest);
+export function parseKubernetesWorkloads(
+  all: readonly KubernetesManifest[],
+  notes: ImportDiagnostics,
+): KubernetesWorkload[] {
+  const owners = all.filter(
+    (manifest) =>
+      isWorkloadKind(manifest) &&
+      !isOwnedByController(manifest) &&
+      getPodTemplate(manifest).spec.get("containers").items[0],
+  );
+  return owners.map((manifest) => {
+    const { spec: pod, metadata } = getPodTemplate(manifest);
     const labels = metadata.get("labels");
     const container = pod.get("containers").items[0]!;
-    const scale = scaleOf(manifest, all, notes);
+    const scale = parseScale(manifest, all, notes);
     return {
       manifest,
-      name: nameAmong(own, manifest),
+      name: makeUniqueName(owners, manifest),
       at: manifest.metadata.at,
       pod,
       labels,
       container,
-      software: softwareOf(container.get("image").text),
+      software: classifyContainerImage(container.get("image").text),
       ...scale,
-      requests: requestsOf(pod, notes),
-      budgets: beside(manifest, all, "PodDisruptionBudget")
-        .filter(({ spec }) => selects(spec.get("selector"), labels))
+      requests: sumPodRequests(pod, notes),
+      budgets: listSameNamespaceManifests(manifest, all, "PodDisruptionBudget")
+        .filter(({ spec }) => matchesLabelSelector(spec.get("selector"), labels))
         .flatMap((budget) =>
-          budgetOf(budget, scale.replicas.value, othersIn(budget, manifest, own, all, notes), notes),
+          parseBudget(budget, scale.replicas.value, countOtherPods(budget, manifest, owners, all, notes), notes),
         ),
-      volume: volumeOf(manifest, pod, all),
-      runsOn: beside(manifest, all, "Pod")
+      volume: findVolume(manifest, pod, all),
+      runsOn: listSameNamespaceManifests(manifest, all, "Pod")
         .filter(
-          (one) => isOwned(one) && one.name.startsWith(manifest.name) && one.status.get("phase").text === "Running",
+          (one) =>
+            isOwnedByController(one) &&
+            one.name.startsWith(manifest.name) &&
+            one.status.get("phase").text === "Running",
         )
-        .filter((one) => selects(manifest.spec.get("selector"), one.metadata.get("labels")))
+        .filter((one) => matchesLabelSelector(manifest.spec.get("selector"), one.metadata.get("labels")))
         .flatMap(({ spec }) => spec.get("nodeName").text ?? []),
     };
   });
 }
 
-function nameAmong(all: readonly Manifest[], { name, namespace, kind }: Manifest): string {
-  const same = all.filter((one) => one.name === name);
-  const inNamespace = same.filter((one) => one.namespace === namespace);
+function makeUniqueName(all: readonly KubernetesManifest[], { name, namespace, kind }: KubernetesManifest): string {
+  const same = all.filter((manifest) => manifest.name === name);
+  const inNamespace = same.filter((manifest) => manifest.namespace === namespace);
   return [inNamespace.length < same.length && namespace, inNamespace.length > 1 && kind, name]
     .filter(Boolean)
     .join("/");
@@ -94,17 +115,21 @@ function nameAmong(all: readonly Manifest[], { name, namespace, kind }: Manifest
 /**
  * Parses the replica count. An autoscaler overrides `replicas`; its minimum is used, because failures may occur then.
  */
-function scaleOf(manifest: Manifest, all: readonly Manifest[], notes: Notes): Pick<Workload, "replicas" | "most"> {
-  const stated = notes.count(manifest.spec.get("replicas"));
-  const scaler = beside(manifest, all, "HorizontalPodAutoscaler").find(({ spec }) =>
+function parseScale(
+  manifest: KubernetesManifest,
+  all: readonly KubernetesManifest[],
+  notes: ImportDiagnostics,
+): Pick<KubernetesWorkload, "replicas" | "maxReplicas"> {
+  const stated = notes.parseCount(manifest.spec.get("replicas"));
+  const scaler = listSameNamespaceManifests(manifest, all, "HorizontalPodAutoscaler").find(({ spec }) =>
     (["name", "kind"] as const).every((key) => spec.get("scaleTargetRef", key).text === manifest[key]),
   );
   if (!scaler || stated?.value === 0)
-    return { replicas: stated ?? { value: 1, why: "replicas", at: manifest.spec.at }, most: undefined };
-  const least = notes.count(scaler.spec.get("minReplicas"));
+    return { replicas: stated ?? { value: 1, origin: "replicas", at: manifest.spec.at }, maxReplicas: undefined };
+  const min = notes.parseCount(scaler.spec.get("minReplicas"));
   return {
-    replicas: least?.value ? least : { value: 1, why: "minReplicas", at: scaler.spec.at },
-    most: notes.count(scaler.spec.get("maxReplicas"))?.value,
+    replicas: min?.value ? min : { value: 1, origin: "minReplicas", at: scaler.spec.at },
+    maxReplicas: notes.parseCount(scaler.spec.get("maxReplicas"))?.value,
   };
 }
 
@@ -112,67 +137,86 @@ function scaleOf(manifest: Manifest, all: readonly Manifest[], notes: Notes): Pi
  * Sums a pod's resource requests. A limit serves as the request where there is none. Init containers run one at a time
  * before the others, unless they are sidecars.
  */
-function requestsOf(pod: Tree, notes: Notes): Amounts {
-  const first = pod.get("initContainers").items;
-  const staying = [
+function sumPodRequests(pod: YamlConfigNode, notes: ImportDiagnostics): CpuMemoryAmounts {
+  const init = pod.get("initContainers").items;
+  const running = [
     ...pod.get("containers").items,
-    ...first.filter((one) => one.get("restartPolicy").text === "Always"),
+    ...init.filter((tree) => tree.get("restartPolicy").text === "Always"),
   ];
-  return amounts((resource) => {
-    const of = (one: Tree) =>
-      quantityOf(either(one.get("resources", "requests", resource), one.get("resources", "limits", resource)), notes) ??
-      0;
-    return Math.max(sumBy(staying, of), ...first.map(of));
+  return createCpuMemoryAmounts((resource) => {
+    const request = (tree: YamlConfigNode) =>
+      parseResourceQuantity(
+        firstExistingConfigNode(tree.get("resources", "requests", resource), tree.get("resources", "limits", resource)),
+        notes,
+      ) ?? 0;
+    return Math.max(sumBy(running, request), ...init.map(request));
   });
 }
 
 /** Counts the pods of other workloads that a budget also selects. */
-function othersIn(budget: Manifest, one: Manifest, own: readonly Manifest[], all: readonly Manifest[], notes: Notes) {
-  const others = own.filter((other) => other !== one && other.namespace === one.namespace);
+function countOtherPods(
+  budget: KubernetesManifest,
+  manifest: KubernetesManifest,
+  owners: readonly KubernetesManifest[],
+  all: readonly KubernetesManifest[],
+  notes: ImportDiagnostics,
+) {
+  const others = owners.filter((other) => other !== manifest && other.namespace === manifest.namespace);
   const counted = others.filter((other) =>
-    selects(budget.spec.get("selector"), templateOf(other).metadata.get("labels")),
+    matchesLabelSelector(budget.spec.get("selector"), getPodTemplate(other).metadata.get("labels")),
   );
-  return sumBy(counted, (other) => scaleOf(other, all, notes).replicas.value);
+  return sumBy(counted, (other) => parseScale(other, all, notes).replicas.value);
 }
 
 /** Parses a disruption budget. Percentages round up for both `minAvailable` and `maxUnavailable`. */
-function budgetOf({ spec }: Manifest, replicas: number, others: number, notes: Notes): Budget[] {
-  const limit = either(spec.get("minAvailable"), spec.get("maxUnavailable"));
+function parseBudget(
+  { spec }: KubernetesManifest,
+  replicas: number,
+  others: number,
+  notes: ImportDiagnostics,
+): DisruptionBudget[] {
+  const limit = firstExistingConfigNode(spec.get("minAvailable"), spec.get("maxUnavailable"));
   const percent = /^(\d+)%$/.exec(limit.text ?? "")?.[1];
-  const pods = percent ? Math.ceil((Number(percent) * (replicas + others)) / 100) : notes.count(limit)?.value;
+  const pods = percent ? Math.ceil((Number(percent) * (replicas + others)) / 100) : notes.parseCount(limit)?.value;
   if (pods === undefined) return [];
   const kept = limit.key === "minAvailable" ? pods - others : replicas - pods;
-  return [{ value: Math.max(0, Math.min(replicas, kept)), why: limit.key, at: limit.at }];
+  return [{ value: Math.max(0, Math.min(replicas, kept)), origin: limit.key, at: limit.at }];
 }
 
 const DISKS = ["awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "cinder", "vsphereVolume"];
 
-function volumeOf(manifest: Manifest, pod: Tree, all: readonly Manifest[]): Volume | undefined {
-  const claims = beside(manifest, all, "PersistentVolumeClaim");
-  const claimed = (spec: Tree, at: Place, isShared: boolean): Volume[] =>
+function findVolume(
+  manifest: KubernetesManifest,
+  pod: YamlConfigNode,
+  all: readonly KubernetesManifest[],
+): Volume | undefined {
+  const claims = listSameNamespaceManifests(manifest, all, "PersistentVolumeClaim");
+  const claimed = (spec: YamlConfigNode, at: SourceLocation, isShared: boolean): Volume[] =>
     spec.get("accessModes").items.some(({ text }) => text?.endsWith("Many"))
       ? []
       : [{ at, isShared, isLocal: /local|hostpath/.test(spec.get("storageClassName").text ?? "") }];
   const named = pod.get("volumes").items.flatMap((volume): Volume[] => {
     const name = volume.get("persistentVolumeClaim", "claimName");
-    const claim = claims.find((one) => one.name === name.text);
+    const claim = claims.find((manifest) => manifest.name === name.text);
     if (claim) return claimed(claim.spec, name.at, true);
     // Several pods that use a claim missing from the files could not run unless it were multi-node.
-    const isAlone = (manifest.spec.get("replicas").text ?? "1") === "1";
+    const isSingle = (manifest.spec.get("replicas").text ?? "1") === "1";
     const isDisk = name.exists || DISKS.some((key) => volume.get(key).exists);
-    return isAlone && isDisk ? [{ at: volume.at, isShared: false, isLocal: false }] : [];
+    return isSingle && isDisk ? [{ at: volume.at, isShared: false, isLocal: false }] : [];
   });
-  const own = manifest.spec.get("volumeClaimTemplates").items.flatMap((one) => claimed(one.get("spec"), one.at, false));
-  return [...own, ...named][0];
+  const templated = manifest.spec
+    .get("volumeClaimTemplates")
+    .items.flatMap((tree) => claimed(tree.get("spec"), tree.at, false));
+  return [...templated, ...named][0];
 }
 
-export function tolerates(toleration: Tree, key = "", effect = "", value = ""): boolean {
-  const own = (name: string) => field(toleration, name).text ?? "";
-  const isMeant =
-    own("operator") === "Exists" ? ["", key].includes(own("key")) : own("key") === key && own("value") === value;
-  return isMeant && ["", effect].includes(own("effect"));
+export function toleratesTaint(toleration: YamlConfigNode, key = "", effect = "", value = ""): boolean {
+  const get = (name: string) => getManifestField(toleration, name).text ?? "";
+  const matchesKey =
+    get("operator") === "Exists" ? ["", key].includes(get("key")) : get("key") === key && get("value") === value;
+  return matchesKey && ["", effect].includes(get("effect"));
 }
 
 /** Finds the toleration that sets how long a workload's pods stay on an unreachable node. */
-export const tolerationOf = ({ pod }: Workload): Tree | undefined =>
-  pod.get("tolerations").items.find((one) => tolerates(one, "node.kubernetes.io/unreachable", "NoExecute"));
+export const findUnreachableToleration = ({ pod }: KubernetesWorkload): YamlConfigNode | undefined =>
+  pod.get("tolerations").items.find((tree) => toleratesTaint(tree, "node.kubernetes.io/unreachable", "NoExecute"));

@@ -1,75 +1,101 @@
-import { anyMoment } from "../../input/dates/moment.js";
-import { nearest } from "../../input/diagnostics/nearest.js";
-import { quote } from "../../input/diagnostics/problem.js";
-import { Unreadable } from "../../input/source/source.js";
-import { inferColumns, isTime } from "./inferColumns.js";
-import { endsOf, isBareNumber, lengthOf, unitIn } from "./length.js";
-import { DOWN, isTold, NAMES, UP, wordsOfName } from "./names.js";
-import type { Choices } from "./options.js";
-import type { Column, Columns, Table } from "./table.js";
+import { parseDateTimeAnyOrder } from "../../input/dates/moment.js";
+import { findClosestMatch } from "../../input/diagnostics/nearest.js";
+import { quoteValue } from "../../input/diagnostics/problem.js";
+import { UnparsableFileError } from "../../input/source/source.js";
+import { inferTimeColumnsFromCells, isTime } from "./inferColumns.js";
+import { findHeaderTimeUnit, isBareNumber, parseDurationCell, splitTimeRange } from "./length.js";
+import {
+  DOWN_STATUS_PATTERN,
+  looksLikeTimeCell,
+  normalizeColumnHeader,
+  OUTAGE_COLUMN_HEADER_PATTERNS,
+  UP_STATUS_PATTERN,
+} from "./names.js";
+import type { ParsedOutageHistoryOptions } from "./options.js";
+import type { OutageColumnsByRole, OutageTable, OutageTableColumn } from "./table.js";
 
-const LOOKED_AT = 20;
-const MOST_COLUMNS = 200;
+const SAMPLE_SIZE = 20;
+const MAX_COLUMNS = 200;
 
 /**
  * Assigns roles to a table's columns: by header name, by content if there is no header, and by the user's choices.
  * @throws UnreadableFileError
  */
-export function columnsOf(table: Table, chosen: Choices["columns"]): Columns & { readonly isInferred?: boolean } {
-  const width = table.names.length || table.rows.reduce((most, { cells }) => Math.max(most, cells.length), 0);
-  const all = Array.from({ length: Math.min(width, MOST_COLUMNS) }, (_, index) => columnAt(table, index));
-  const found = { ...byName(all), ...(table.names.length === 0 && byContent(all, table)) };
+export function detectColumnRoles(
+  table: OutageTable,
+  chosen: ParsedOutageHistoryOptions["columns"],
+): OutageColumnsByRole & { readonly isInferred?: boolean } {
+  const width = table.header.length || table.rows.reduce((max, { cells }) => Math.max(max, cells.length), 0);
+  const all = Array.from({ length: Math.min(width, MAX_COLUMNS) }, (_, index) => describeColumn(table, index));
+  const roles = { ...detectByName(all), ...(table.header.length === 0 && detectByContent(all, table)) };
   for (const [role, name] of chosen) {
-    const column = called(name, all, table);
+    const column = findColumn(name, all, table);
     if (role === "service" || role === "cause" || role === "impact" || role === "state" || role === "planned")
-      found[role] = [column];
+      roles[role] = [column];
     else if (role === "start" || role === "end")
-      found[role] = [column, ...found[role].filter(({ holds }) => holds !== column.holds)];
+      roles[role] = [column, ...roles[role].filter(({ cellType }) => cellType !== column.cellType)];
     else {
-      found.length = [{ ...column, unit: unitIn(role) ?? column.unit }];
-      if (!chosen.has("end")) found.end = [];
+      roles.length = [{ ...column, unit: findHeaderTimeUnit(role) ?? column.unit }];
+      if (!chosen.has("end")) roles.end = [];
     }
   }
-  const inferred = table.names.length > 0 ? inferColumns(all, found, table.rows) : {};
-  const isOverruled = chosen.has("start") && inferred.start?.[0]?.index !== found.start[0]?.index;
-  return inferred.start && !isOverruled ? { ...found, ...inferred, isInferred: true } : found;
+  const inferred = table.header.length > 0 ? inferTimeColumnsFromCells(all, roles, table.rows) : {};
+  const isOverridden = chosen.has("start") && inferred.start?.[0]?.index !== roles.start[0]?.index;
+  return inferred.start && !isOverridden ? { ...roles, ...inferred, isInferred: true } : roles;
 }
 
-function columnAt({ names, rows }: Table, index: number): Column {
-  const told = rows.map(({ cells }) => cells[index] ?? "").filter(isTold);
-  const kinds = told.slice(0, LOOKED_AT).map(kindOf);
-  const often = (kind: Column["holds"]) => kinds.filter((one) => one === kind).length / (kind === "text" ? 3 : 1);
-  const [holds] = kinds.toSorted((a, b) => often(b) - often(a));
-  const words = wordsOfName(names[index] ?? "");
-  return { index, name: names[index] || `column ${index + 1}`, words, holds, unit: unitIn(words) };
+function describeColumn({ header, rows }: OutageTable, index: number): OutageTableColumn {
+  const values = rows.map(({ cells }) => cells[index] ?? "").filter(looksLikeTimeCell);
+  const kinds = values.slice(0, SAMPLE_SIZE).map(classifyCell);
+  const score = (kind: OutageTableColumn["cellType"]) =>
+    kinds.filter((one) => one === kind).length / (kind === "text" ? 3 : 1);
+  const [cellType] = kinds.toSorted((a, b) => score(b) - score(a));
+  const normalizedName = normalizeColumnHeader(header[index] ?? "");
+  return {
+    index,
+    name: header[index] || `column ${index + 1}`,
+    normalizedName,
+    cellType,
+    unit: findHeaderTimeUnit(normalizedName),
+  };
 }
 
-function kindOf(cell: string): Column["holds"] {
-  const moment = anyMoment(endsOf(cell)[0]);
-  if (moment) return moment.day === undefined ? "clock" : "day";
+function classifyCell(cell: string): OutageTableColumn["cellType"] {
+  const parts = parseDateTimeAnyOrder(splitTimeRange(cell)[0]);
+  if (parts) return parts.day === undefined ? "clock" : "day";
   if (isBareNumber(cell)) return "number";
-  return cell.length < 40 && lengthOf(cell) !== undefined ? "length" : "text";
+  return cell.length < 40 && parseDurationCell(cell) !== undefined ? "length" : "text";
 }
 
-function byName(all: readonly Column[]): Columns {
+function detectByName(all: readonly OutageTableColumn[]): OutageColumnsByRole {
   // Prefer the entry's own `created_at` to `service.created_at`.
-  const nearFirst = all.toSorted((a, b) => a.name.split(".").length - b.name.split(".").length);
+  const shallowFirst = all.toSorted((a, b) => a.name.split(".").length - b.name.split(".").length);
   const named = (names: readonly RegExp[]) => [
-    ...new Set(names.flatMap((name) => nearFirst.filter(({ words }) => name.test(words)))),
+    ...new Set(names.flatMap((name) => shallowFirst.filter(({ normalizedName }) => name.test(normalizedName)))),
   ];
-  const saysEnd = ({ words }: Column) => NAMES.start[1].test(words) || NAMES.end[0].test(words);
-  const hasUpTime = all.some((one) => isTime(one) && /^(up time|time up)$/.test(one.words));
-  const length = named(NAMES.length).filter(
-    (one) =>
-      !saysEnd(one) && (one.holds !== "day" || one.unit) && !(one.holds === "clock" && isMomentName(one, hasUpTime)),
+  const namesEndpoint = ({ normalizedName }: OutageTableColumn) =>
+    OUTAGE_COLUMN_HEADER_PATTERNS.start[1].test(normalizedName) ||
+    OUTAGE_COLUMN_HEADER_PATTERNS.end[0].test(normalizedName);
+  const hasUpTime = all.some((column) => isTime(column) && /^(up time|time up)$/.test(column.normalizedName));
+  const length = named(OUTAGE_COLUMN_HEADER_PATTERNS.length).filter(
+    (column) =>
+      !namesEndpoint(column) &&
+      (column.cellType !== "day" || column.unit) &&
+      !(column.cellType === "clock" && isTimeOfDayName(column, hasUpTime)),
   );
-  const mayBeTime = (one: Column) => !length.includes(one) && !/\b(estimated|expected|id|number)\b/.test(one.words);
-  const end = named(NAMES.end).filter((one) => mayBeTime(one) && (isTime(one) || !one.holds));
-  const start = named(NAMES.start).filter((one) => mayBeTime(one) && isTime(one) && !end.includes(one));
+  const mayBeTime = (column: OutageTableColumn) =>
+    !length.includes(column) && !/\b(estimated|expected|id|number)\b/.test(column.normalizedName);
+  const end = named(OUTAGE_COLUMN_HEADER_PATTERNS.end).filter(
+    (column) => mayBeTime(column) && (isTime(column) || !column.cellType),
+  );
+  const start = named(OUTAGE_COLUMN_HEADER_PATTERNS.start).filter(
+    (column) => mayBeTime(column) && isTime(column) && !end.includes(column),
+  );
   // Pair `downtime_end` with `downtime_start` rather than `started_at`.
-  const isPartner = ({ words }: Column) => Number(words.replace("start", "end") === end[0]?.words);
+  const isPartner = ({ normalizedName }: OutageTableColumn) =>
+    Number(normalizedName.replace("start", "end") === end[0]?.normalizedName);
   start.sort((a, b) => isPartner(b) - isPartner(a));
-  const { service, state, impact, planned, cause } = NAMES;
+  const { service, state, impact, planned, cause } = OUTAGE_COLUMN_HEADER_PATTERNS;
   return {
     start,
     end,
@@ -83,30 +109,31 @@ function byName(all: readonly Column[]): Columns {
 }
 
 /** Whether a header that usually names a duration means a time of day when its cells hold one. */
-const isMomentName = ({ words }: Column, hasUpTime: boolean): boolean =>
-  /^re\w+ time$/.test(words) || (hasUpTime && /^(down time|time down)$/.test(words));
+const isTimeOfDayName = ({ normalizedName }: OutageTableColumn, hasUpTime: boolean): boolean =>
+  /^re\w+ time$/.test(normalizedName) || (hasUpTime && /^(down time|time down)$/.test(normalizedName));
 
-function byContent(all: readonly Column[], { rows }: Table): Partial<Columns> {
-  const holding = (kind: Column["holds"]) => all.filter(({ holds }) => holds === kind);
+function detectByContent(all: readonly OutageTableColumn[], { rows }: OutageTable): Partial<OutageColumnsByRole> {
+  const ofKind = (kind: OutageTableColumn["cellType"]) => all.filter(({ cellType }) => cellType === kind);
   // A five-digit number is more likely an entry id than a spreadsheet serial date.
-  const days = holding("day").filter(({ index }) => !rows.some(({ cells }) => /^\d{5}$/.test(cells[index] ?? "")));
-  const clocks = holding("clock");
+  const days = ofKind("day").filter(({ index }) => !rows.some(({ cells }) => /^\d{5}$/.test(cells[index] ?? "")));
+  const clocks = ofKind("clock");
   const hasClock = rows.some(({ cells }) => cells[days[0]?.index ?? 0]?.includes(":"));
   const times = hasClock ? [days] : [days, clocks];
-  const isState = (cell = "") => UP.test(cell) || DOWN.test(cell);
+  const isState = (cell = "") => UP_STATUS_PATTERN.test(cell) || DOWN_STATUS_PATTERN.test(cell);
   const isEven = 2 * rows.filter(({ cells }) => cells.length === all.length).length >= rows.length;
   return {
-    start: times.flatMap((some) => some.slice(0, 1)),
-    end: times.flatMap((some) => (some.length === 2 ? some.slice(1) : [])),
-    length: isEven ? holding("length") : [],
+    start: times.flatMap((group) => group.slice(0, 1)),
+    end: times.flatMap((group) => (group.length === 2 ? group.slice(1) : [])),
+    length: isEven ? ofKind("length") : [],
     state: all.filter(({ index }) => rows.every(({ cells }) => isState(cells[index]))),
-    cause: [...holding("text"), ...holding(undefined)],
+    cause: [...ofKind("text"), ...ofKind(undefined)],
   };
 }
 
-function called(name: string, all: readonly Column[], { names, file }: Table): Column {
-  const column = all.find(({ words }) => words === wordsOfName(name)) ?? all[Number(name) - 1];
+function findColumn(name: string, all: readonly OutageTableColumn[], { header, file }: OutageTable): OutageTableColumn {
+  const column =
+    all.find(({ normalizedName }) => normalizedName === normalizeColumnHeader(name)) ?? all[Number(name) - 1];
   if (column) return column;
-  const message = `has no column ${quote(name)}: --columns takes a name, or a number from 1 to ${all.length}`;
-  throw new Unreadable({ file }, message, nearest(name, names));
+  const message = `has no column ${quoteValue(name)}: --columns takes a name, or a number from 1 to ${all.length}`;
+  throw new UnparsableFileError({ file }, message, findClosestMatch(name, header));
 }

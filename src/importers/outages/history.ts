@@ -1,48 +1,48 @@
 /** A time interval, in seconds since 1970. */
-export interface Span {
+export interface TimeSpan {
   readonly from: number;
   readonly to: number;
 }
 
 /** Statuspage's impact levels, from least to most severe. */
-export const IMPACTS = ["none", "minor", "major", "critical"] as const;
-export type Impact = (typeof IMPACTS)[number];
+export const STATUSPAGE_IMPACT_LEVELS = ["none", "minor", "major", "critical"] as const;
+export type IncidentImpactLevel = (typeof STATUSPAGE_IMPACT_LEVELS)[number];
 
 /** An entry of an outage history. An open incident lasts until the history ends, regardless of `to`. */
-export interface Incident extends Span {
+export interface OutageIncident extends TimeSpan {
   readonly services: readonly string[];
   readonly isOpen: boolean;
   readonly isPlanned?: boolean;
-  readonly impact?: Impact | undefined;
+  readonly impact?: IncidentImpactLevel | undefined;
   /** The severity label as written, whether or not it was recognized. */
   readonly severity?: string | undefined;
   /** False if only the date is known, so that the time of day is arbitrary. */
-  readonly hasClock: boolean;
+  readonly hasTimeOfDay: boolean;
   /** The title and reason, which are searched for causes. Never included in output. */
-  readonly words?: string;
+  readonly causeText?: string;
 }
 
 /** The outage records of one file. */
-export interface History {
+export interface OutageHistory {
   readonly file: string;
   /** The kind of file, and which of its columns were used. */
-  readonly understood: string;
-  readonly incidents: readonly Incident[];
+  readonly description: string;
+  readonly incidents: readonly OutageIncident[];
   /**
    * Whether the services are interchangeable units, such as nodes, to be averaged. Otherwise they are parts of one
    * system that is down when any of them is.
    */
   readonly isFleet: boolean;
   /** The periods during which the record is known to have been kept, with or without outages. */
-  readonly watched: readonly Span[];
+  readonly observed: readonly TimeSpan[];
   /** When monitoring of each service began, if the file says. */
-  readonly added?: ReadonlyMap<string, number>;
+  readonly monitoredSince?: ReadonlyMap<string, number>;
   /** The series of a metrics file, before those of all files are merged into `incidents` and `sampled`. */
-  readonly series?: readonly (Series & { readonly step: number })[];
+  readonly series?: readonly (MetricSeries & { readonly step: number })[];
   /** The periods in which each service's state is known, if it is sampled. All other time is neither up nor down. */
-  readonly sampled?: ReadonlyMap<string, readonly Span[]>;
+  readonly sampled?: ReadonlyMap<string, readonly TimeSpan[]>;
   /** The ends at which the file is known to be incomplete. */
-  readonly truncations?: readonly Truncation[];
+  readonly truncations?: readonly OutageHistoryTruncation[];
   /** Whether it is a log of regular checks, in which even a short gap between entries was unobserved. */
   readonly isPolled?: boolean;
   /** Identifies the status page that it comes from, where the file says. */
@@ -53,7 +53,7 @@ export interface History {
 }
 
 /** One time series of a metrics file, with its samples in time order. */
-export interface Series {
+export interface MetricSeries {
   readonly labels: ReadonlyMap<string, string>;
   /** Sample times in seconds since 1970. */
   readonly times: readonly number[];
@@ -62,7 +62,7 @@ export interface Series {
 }
 
 /** Why a file is known to lack entries, and whether they are earlier or later than those it has. */
-export interface Truncation {
+export interface OutageHistoryTruncation {
   readonly missing: "earlier" | "later";
   /** The first or last timestamp that the file covers. */
   readonly at: number;
@@ -77,7 +77,7 @@ export interface Truncation {
 }
 
 /** Returns the span from the earliest start to the latest end. */
-export const around = (spans: readonly Span[]): Span => ({
+export const enclosingTimeSpan = (spans: readonly TimeSpan[]): TimeSpan => ({
   from: spans.reduce((first, { from }) => Math.min(first, from), Number.POSITIVE_INFINITY),
   to: spans.reduce((last, { to }) => Math.max(last, to), Number.NEGATIVE_INFINITY),
 });
@@ -86,5 +86,5 @@ export const around = (spans: readonly Span[]): Span => ({
  * Removes the scheme, credentials and query from a service named by its URL, because they may contain a password or
  * token.
  */
-export const serviceName = (written: string): string =>
-  written.includes("://") ? written.replace(/^.*:\/\/(.*@)?|[?#].*/g, "") : written;
+export const sanitizeServiceName = (raw: string): string =>
+  raw.includes("://") ? raw.replace(/^.*:\/\/(.*@)?|[?#].*/g, "") : raw;

@@ -13,14 +13,14 @@ export function normalizeLabel(label: string): string {
 }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal color codes and NUL padding are what it removes.
-const DEBRIS = /\u001b\[[\d;]*m|\0|<\/?(?:a|b|i|u|p|em|strong|span|div|font|code)(?: [^<>]{0,200})?>/gi;
+const PASTE_ARTIFACTS = /\u001b\[[\d;]*m|\0|<\/?(?:a|b|i|u|p|em|strong|span|div|font|code)(?: [^<>]{0,200})?>/gi;
 const EMPHASIS = /(?<![\w*])(\*\*|__|`)([^*`\n]{1,200}?)\1(?![\w*])/g;
 const FULL_WIDTH = /[\uff01-\uff5e]/g;
 
 /** Removes what copying leaves in a cell (color codes, HTML tags, Markdown emphasis) and folds full-width characters to ASCII. */
-export function cleanCell(cell: string): string {
+export function cleanPastedCell(cell: string): string {
   return cell
-    .replace(DEBRIS, "")
+    .replace(PASTE_ARTIFACTS, "")
     .replaceAll("&nbsp;", " ")
     .replace(EMPHASIS, "$2")
     .replace(FULL_WIDTH, (character) => character.normalize("NFKC"))
@@ -31,7 +31,7 @@ export function cleanCell(cell: string): string {
 const MAX_LISTED = 8;
 
 /** Joins distinct labels for a message, truncating a long list. */
-export function listLabels(labels: Iterable<string>): string {
+export function formatLabelList(labels: Iterable<string>): string {
   const distinct = [...new Set(labels)];
   return distinct.slice(0, MAX_LISTED).join(", ") + (distinct.length > MAX_LISTED ? "…" : "");
 }

@@ -10,7 +10,8 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
 ];
 
 /** Returns the seconds in the unit that a header names, as in "duration in mins". */
-export const unitIn = (words: string): number | undefined => UNITS.find(([name]) => name.test(words))?.[1];
+export const findHeaderTimeUnit = (header: string): number | undefined =>
+  UNITS.find(([name]) => name.test(header))?.[1];
 
 export const isBareNumber = (text: string): boolean => /^\d[\d.,]*(e[+-]?\d+)?$/i.test(text);
 
@@ -18,8 +19,8 @@ export const isBareNumber = (text: string): boolean => /^\d[\d.,]*(e[+-]?\d+)?$/
  * Parses `15 hrs, 38 mins`, `~2h`, `1 day, 2:03:04`, `1:30` or a bare number of `unit` into seconds. Returns undefined
  * for any other text.
  */
-export function lengthOf(written: string, unit?: number): number | undefined {
-  const text = written
+export function parseDurationCell(raw: string, unit?: number): number | undefined {
+  const text = raw
     .toLowerCase()
     .replace(/^([~≈<>]|about|approx\w*\.?|around|ca\.?)|\([^()]*\)|\+|,(?= )|\band\b/g, "")
     .replace(/\b(std|stunden?|horas?|heures?)\b\.?/, "h")
@@ -38,15 +39,15 @@ export function lengthOf(written: string, unit?: number): number | undefined {
     );
     return Number.isFinite(number) ? number * unit : undefined;
   }
-  const read = parseDuration(text);
-  return "value" in read ? read.value : undefined;
+  const parsed = parseDuration(text);
+  return "value" in parsed ? parsed.value : undefined;
 }
 
 /**
  * Splits a range such as `14:05-14:50` or `3 May 2024 14:05 to 14:50` into its ends, and returns any other cell whole.
  * A dash after seconds starts a UTC offset.
  */
-export function endsOf(cell: string): [string, string?] {
+export function splitTimeRange(cell: string): [string, string?] {
   const [, from, to] =
     /^(.{0,60}\d:\d\d.{0,8}?)(?: (?:-|to|bis) | ?[–—→] ?|(?<![:T]\d\d:\d\d|\.\d+| )-)(.{0,30}\d:\d\d.*)$/.exec(cell) ??
     [];

@@ -1,5 +1,5 @@
 /** Converts a header to lowercase words: `Start Time (UTC)` and `startTimeUTC` become "start time utc". */
-export const wordsOfName = (name: string): string =>
+export const normalizeColumnHeader = (name: string): string =>
   name
     .normalize("NFD")
     .replace(/\p{M}/gu, "")
@@ -9,11 +9,12 @@ export const wordsOfName = (name: string): string =>
     .trim();
 
 /** The header that serves as the end of a closed incident if no column is named so. PagerDuty exports have no other. */
-export const LAST_CHANGE = /^last status change (on|at)$/;
-export const OF_A_FLEET = /^(node|host|server|machine|device|instance|asset|equipment) ?(id|name|num)?$/;
+export const LAST_STATUS_CHANGE_PATTERN = /^last status change (on|at)$/;
+export const HOST_COLUMN_HEADER_PATTERN =
+  /^(node|host|server|machine|device|instance|asset|equipment) ?(id|name|num)?$/;
 
 /** Header patterns for each column role, the likeliest first. */
-export const NAMES = {
+export const OUTAGE_COLUMN_HEADER_PATTERNS = {
   start: [
     /^scheduled for$/,
     /\b(start\w*|beg[iau]n\w*|(time)?from|since|von|anfang|debut|inicio|inizio|desde)\b/,
@@ -26,7 +27,7 @@ export const NAMES = {
     /\b(restor\w+|recover\w*|up|online|back|reconnect\w*|mitigated|fixed|repaired)\b/,
     /\b(resol\w+|clear\w*|complet\w+)\b/,
     /\b(close\w*|until)\b/,
-    LAST_CHANGE,
+    LAST_STATUS_CHANGE_PATTERN,
   ],
   length: [
     /\b(down ?time|time down|ausfallzeit)\b/,
@@ -36,7 +37,7 @@ export const NAMES = {
   ],
   service: [
     /^((attributes|affected|impacted) )?(service|component|monitor|check|system|site|app|application|product|dienst|servicio)s?( (name|summary|affected))?$/,
-    OF_A_FLEET,
+    HOST_COLUMN_HEADER_PATTERN,
     /^(attributes )?((service|monitor|site) (id|url)|provider|vendor|url|target|endpoint)( name)?$/,
   ],
   state: [/^((attributes|event|incident|current) )?(status|state|event|type)$/],
@@ -53,18 +54,19 @@ export const NAMES = {
 } as const;
 
 /** Matches a status cell that means up. */
-export const UP =
+export const UP_STATUS_PATTERN =
   /^(up|on[ -]?line|ok|operational|available|healthy|(re)?connected|restored|recovered|started|paused|resumed)\.?$/i;
-export const DOWN =
+export const DOWN_STATUS_PATTERN =
   /^(down|off[ -]?line|unavailable|unreachable|unhealthy|critical|disconnected|((major|partial|full)[ _-]?)?outage|fail(ed|ure)?)\.?$/i;
-export const OPEN =
+export const OPEN_STATUS_PATTERN =
   /^((still )?(open|down)|ongoing|now|present|active|unresolved|investigating|identified|monitoring|verifying|in.?progress|triggered|acknowledged)\.?$/i;
-export const CLOSED = /^(resolved|closed|completed|post.?mortem|done|fixed)\.?$/i;
-export const NOT_BEGUN = /^(scheduled|upcoming|cancell?ed)\.?$/i;
-export const PLANNED =
+export const CLOSED_STATUS_PATTERN = /^(resolved|closed|completed|post.?mortem|done|fixed)\.?$/i;
+export const NOT_STARTED_STATUS_PATTERN = /^(scheduled|upcoming|cancell?ed)\.?$/i;
+export const PLANNED_WORK_PATTERN =
   /(?<!\b(un|not|non|nicht)[ _-])\b(planned(_\w+)?|geplante?|scheduled.{0,30}(maintenance|downtime|upgrade))\b|^(under[ _-])?(maintenance|wartung)([ _-]window)?\.?$|^scheduled$/i;
-export const YES = /^(y|yes|t|true|1|x|✓|✔|j|ja|wahr|oui|vrai|s[ií]|sim|planned|scheduled|maintenance|geplant)\.?$/i;
-export const NO = /^(|-|n|no|f|false|0|nein|falsch|non|faux|não|nee|un(planned|scheduled)|ungeplant)\.?$/i;
+export const YES_CELL_PATTERN =
+  /^(y|yes|t|true|1|x|✓|✔|j|ja|wahr|oui|vrai|s[ií]|sim|planned|scheduled|maintenance|geplant)\.?$/i;
+export const NO_CELL_PATTERN = /^(|-|n|no|f|false|0|nein|falsch|non|faux|não|nee|un(planned|scheduled)|ungeplant)\.?$/i;
 
 /** Whether a cell is meant to hold a time. Programs write year 0 or 1 for "none", and people add a total below. */
-export const isTold = (cell: string): boolean => /\d/.test(cell) && !/^(000[01]-|total|sum)/i.test(cell);
+export const looksLikeTimeCell = (cell: string): boolean => /\d/.test(cell) && !/^(000[01]-|total|sum)/i.test(cell);

@@ -1,24 +1,24 @@
 import {
-  anyMoment,
   DATE_ORDERS,
   type DateOrder,
+  inferDateOrders,
   isUnixTime,
-  ordersOf,
-  parseMoment,
-  secondsOf,
+  parseDateTime,
+  parseDateTimeAnyOrder,
+  toUnixSeconds,
 } from "../../input/dates/moment.js";
 import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
-import { type Problem, quote } from "../../input/diagnostics/problem.js";
+import { type Problem, quoteValue } from "../../input/diagnostics/problem.js";
 import { DAY } from "../../input/units/time.js";
-import { IMPACTS, type Impact } from "./history.js";
+import { type IncidentImpactLevel, STATUSPAGE_IMPACT_LEVELS } from "./history.js";
 import { normalizeLabel } from "./labels.js";
-import { parseThreshold } from "./severity.js";
+import { parseImpactThreshold } from "./severity.js";
 
 /**
  * Options for reading an outage history: what the file cannot state, and which entries count. Each is a flag of
  * `hasim fit`.
  */
-export interface HistoryOptions {
+export interface OutageHistoryOptions {
   /** The first day that the history covers, such as "2024-01-01". `until` is the last. */
   readonly since?: string;
   readonly until?: string;
@@ -29,7 +29,7 @@ export interface HistoryOptions {
   /** Assigns roles to columns, by name or number: "start=Seen,minutes=3". */
   readonly columns?: string;
   /** The lowest impact that counts. Default: "minor". */
-  readonly impact?: Impact;
+  readonly impact?: IncidentImpactLevel;
   /** Counts planned maintenance as an outage. */
   readonly planned?: boolean;
   /** Maps the file's own severity labels to impact levels: "red=critical,amber=minor". */
@@ -46,7 +46,7 @@ export interface HistoryOptions {
   readonly forecast?: string;
 }
 
-export const ROLES = [
+export const OUTAGE_COLUMN_ROLES = [
   "start",
   "end",
   "length",
@@ -61,46 +61,53 @@ export const ROLES = [
 ];
 
 /** `OutageHistoryOptions` after parsing and validation. */
-export interface Choices extends Omit<HistoryOptions, "since" | "until" | "columns" | "severities"> {
+export interface ParsedOutageHistoryOptions
+  extends Omit<OutageHistoryOptions, "since" | "until" | "columns" | "severities"> {
   readonly since: number | undefined;
   readonly until: number | undefined;
   /** The column name or number for each role. */
   readonly columns: ReadonlyMap<string, string>;
   /** The impact level for each normalized label. */
-  readonly severities: ReadonlyMap<string, Impact>;
+  readonly severities: ReadonlyMap<string, IncidentImpactLevel>;
   readonly zone: TimeZone;
 }
 
 /** Parses history options, adding any errors to `problems`. */
-export function choicesOf(options: HistoryOptions, zone: TimeZone, problems: Problem[]): Choices {
-  const wrong = (key: keyof HistoryOptions, message: string, suggestion?: string): undefined =>
-    void problems.push({ file: `--${key}`, path: "", message: `${quote(options[key])} ${message}`, suggestion });
-  const moment = (key: "since" | "until", clock: number): number | undefined => {
+export function parseOutageHistoryOptions(
+  options: OutageHistoryOptions,
+  zone: TimeZone,
+  problems: Problem[],
+): ParsedOutageHistoryOptions {
+  const reject = (key: keyof OutageHistoryOptions, message: string, suggestion?: string): undefined =>
+    void problems.push({ file: `--${key}`, path: "", message: `${quoteValue(options[key])} ${message}`, suggestion });
+  const parseBound = (key: "since" | "until", clock: number): number | undefined => {
     if (options[key] === undefined) return undefined;
     const text = String(options[key]);
-    const [order, other] = options.dates ? [options.dates] : ordersOf([text]);
-    if (other) return wrong(key, "can mean two days: write the year first, as in 2024-01-31");
-    const read = parseMoment(text, order!) ?? anyMoment(text);
-    if (read?.day === undefined) return wrong(key, "is no day, such as 2024-01-31");
-    const seconds = secondsOf({ clock, ...read });
-    return read.zone === undefined && !isUnixTime(text) ? toUtc(zone, seconds) : seconds;
+    const [order, other] = options.dates ? [options.dates] : inferDateOrders([text]);
+    if (other) return reject(key, "can mean two days: write the year first, as in 2024-01-31");
+    const parts = parseDateTime(text, order!) ?? parseDateTimeAnyOrder(text);
+    if (parts?.day === undefined) return reject(key, "is no day, such as 2024-01-31");
+    const seconds = toUnixSeconds({ clock, ...parts });
+    return parts.zone === undefined && !isUnixTime(text) ? toUtc(zone, seconds) : seconds;
   };
-  const [since, until] = [moment("since", 0), moment("until", DAY)];
-  if (since !== undefined && until !== undefined && until <= since) wrong("until", "is not after --since");
-  if (options.dates && !DATE_ORDERS.includes(options.dates)) wrong("dates", `is none of ${DATE_ORDERS.join(", ")}`);
-  const impact = IMPACTS.find((one) => one === parseThreshold(String(options.impact).toLowerCase()));
-  if (options.impact && !impact) wrong("impact", `is none of ${IMPACTS.join(", ")}`);
+  const [since, until] = [parseBound("since", 0), parseBound("until", DAY)];
+  if (since !== undefined && until !== undefined && until <= since) reject("until", "is not after --since");
+  if (options.dates && !DATE_ORDERS.includes(options.dates)) reject("dates", `is none of ${DATE_ORDERS.join(", ")}`);
+  const impact = STATUSPAGE_IMPACT_LEVELS.find(
+    (item) => item === parseImpactThreshold(String(options.impact).toLowerCase()),
+  );
+  if (options.impact && !impact) reject("impact", `is none of ${STATUSPAGE_IMPACT_LEVELS.join(", ")}`);
   const columns = new Map(parsePairs(options.columns).map(([role, name]) => [ROLE_ALIASES.get(role) ?? role, name]));
-  if ([...columns].some(([role, name]) => !ROLES.includes(role) || name === ""))
-    wrong("columns", `is not like start=Seen,end=Fixed; a column can be ${ROLES.join(", ")}`);
-  const severities = new Map<string, Impact>();
+  if ([...columns].some(([role, name]) => !OUTAGE_COLUMN_ROLES.includes(role) || name === ""))
+    reject("columns", `is not like start=Seen,end=Fixed; a column can be ${OUTAGE_COLUMN_ROLES.join(", ")}`);
+  const severities = new Map<string, IncidentImpactLevel>();
   const labels = parsePairs(options.severities);
   for (const [label, level] of labels) {
-    const mapped = IMPACTS.find((one) => one === level.toLowerCase());
+    const mapped = STATUSPAGE_IMPACT_LEVELS.find((item) => item === level.toLowerCase());
     if (mapped) severities.set(normalizeLabel(label), mapped);
   }
   if (labels.some(([label]) => !severities.has(normalizeLabel(label))))
-    wrong("severities", `must map labels to ${IMPACTS.join(", ")}`, "red=critical,amber=minor");
+    reject("severities", `must map labels to ${STATUSPAGE_IMPACT_LEVELS.join(", ")}`, "red=critical,amber=minor");
   return { ...options, ...(impact && { impact }), since, until, columns, severities, zone };
 }
 

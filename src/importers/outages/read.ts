@@ -1,17 +1,17 @@
 import type { Problem } from "../../input/diagnostics/problem.js";
-import { type Source, Unreadable } from "../../input/source/source.js";
-import { treesOf } from "../../input/source/tree.js";
-import { columnsOf } from "./columns.js";
-import type { History } from "./history.js";
-import { historyOf } from "./incidents.js";
-import { cleanCell } from "./labels.js";
-import { NAMES, wordsOfName } from "./names.js";
-import type { Choices } from "./options.js";
-import { readPrometheus } from "./prometheus/history.js";
-import { isPrometheus } from "./prometheus/response.js";
-import { tablesOfRecords } from "./records.js";
-import { type Columns, type Table, tablesIn } from "./table.js";
-import { isUpptime, upptimeHistory } from "./upptime.js";
+import { type ImportedTextFile, UnparsableFileError } from "../../input/source/source.js";
+import { parseYamlConfigDocuments } from "../../input/source/tree.js";
+import { detectColumnRoles } from "./columns.js";
+import type { OutageHistory } from "./history.js";
+import { tableToOutageHistory } from "./incidents.js";
+import { cleanPastedCell } from "./labels.js";
+import { normalizeColumnHeader, OUTAGE_COLUMN_HEADER_PATTERNS } from "./names.js";
+import type { ParsedOutageHistoryOptions } from "./options.js";
+import { parsePrometheusHistory } from "./prometheus/history.js";
+import { isPrometheusResponse } from "./prometheus/response.js";
+import { jsonRecordsToOutageTables } from "./records.js";
+import { type OutageColumnsByRole, type OutageTable, parseOutageTables } from "./table.js";
+import { isUpptimeSummary, parseUpptimeSummary } from "./upptime.js";
 
 /** Matches the start of JSON or of a YAML list. */
 const RECORDS = /^\s*(?:(?:#.*|\/\/.*|---)\n\s*)*(?:\{|\[\s*[{\]]|(?:\w+: *\n\s*)?- \w+: )/;
@@ -23,56 +23,70 @@ const JOINED_RESPONSES = /(?<=\})(?=\{"status":)/g;
  * Parses the outage history in a file. Unreadable cells are added to `problems`.
  * @throws UnreadableFileError
  */
-export function readHistory(source: Source, choices: Choices, problems: Problem[]): History {
+export function parseOutageHistory(
+  source: ImportedTextFile,
+  choices: ParsedOutageHistoryOptions,
+  problems: Problem[],
+): OutageHistory {
   const { file, text } = source;
-  if (text.trim() === "") throw new Unreadable(source, "is empty");
-  if (text.slice(0, 16).includes("\0")) throw new Unreadable(source, "is no text; save a spreadsheet as CSV");
-  const documents = RECORDS.test(text) ? treesOf({ file, text: text.replaceAll(JOINED_RESPONSES, "\n") }) : undefined;
-  if (documents?.length && documents.every(isPrometheus)) return readPrometheus(source, documents);
+  if (text.trim() === "") throw new UnparsableFileError(source, "is empty");
+  if (text.slice(0, 16).includes("\0")) throw new UnparsableFileError(source, "is no text; save a spreadsheet as CSV");
+  const documents = RECORDS.test(text)
+    ? parseYamlConfigDocuments({ file, text: text.replaceAll(JOINED_RESPONSES, "\n") })
+    : undefined;
+  if (documents?.length && documents.every(isPrometheusResponse)) return parsePrometheusHistory(source, documents);
   const sites = documents?.[0]?.items ?? [];
-  if (isUpptime(sites)) return upptimeHistory(file, sites);
-  const tables = (documents ? tablesOfRecords(file, documents) : tablesIn(source)).map(cleanTable);
-  if (tables.length === 1 && isWithoutEntries(tables[0]!))
-    return { file, understood: "an empty list", incidents: [], isFleet: false, watched: [], notes: [] };
-  const [table, ...others] = likeliestFirst(tables);
-  const columns = table && columnsOf(table, choices.columns);
-  if (!table || !(choices.columns.has("start") || columns?.start.some(({ holds }) => holds === "day")))
-    throw new Unreadable(source, NO_BEGINNINGS);
+  if (isUpptimeSummary(sites)) return parseUpptimeSummary(file, sites);
+  const tables = (documents ? jsonRecordsToOutageTables(file, documents) : parseOutageTables(source)).map(cleanTable);
+  if (tables.length === 1 && isEmptyList(tables[0]!))
+    return { file, description: "an empty list", incidents: [], isFleet: false, observed: [], notes: [] };
+  const [table, ...others] = sortByScore(tables);
+  const columns = table && detectColumnRoles(table, choices.columns);
+  if (!table || !(choices.columns.has("start") || columns?.start.some(({ cellType }) => cellType === "day")))
+    throw new UnparsableFileError(source, NO_START_TIMES);
   const unread = others
-    .filter((one) => !documents && worthOf(one) > 1)
+    .filter((pattern) => !documents && scoreTable(pattern) > 1)
     .map(({ rows }) => `the table at line ${rows[0]!.line} has other columns, and is left out`);
   const inferred = columns!.isInferred ? [describeInference(columns!)] : [];
-  return historyOf({ ...table, notes: [...table.notes, ...inferred, ...unread] }, columns!, choices, problems);
+  return tableToOutageHistory(
+    { ...table, notes: [...table.notes, ...inferred, ...unread] },
+    columns!,
+    choices,
+    problems,
+  );
 }
 
-const cleanTable = (table: Table): Table => ({
+const cleanTable = (table: OutageTable): OutageTable => ({
   ...table,
-  names: table.names.map(cleanCell),
-  rows: table.rows.map(({ cells, line }) => ({ cells: cells.map(cleanCell), line })),
+  header: table.header.map(cleanPastedCell),
+  rows: table.rows.map(({ cells, line }) => ({ cells: cells.map(cleanPastedCell), line })),
 });
 
-function describeInference(columns: Columns): string {
+function describeInference(columns: OutageColumnsByRole): string {
   const roles = (["start", "end", "length", "state", "impact"] as const)
     .filter((role) => columns[role].length > 0)
     .map((role) => `${role}=${columns[role].map(({ name }) => name).join(" + ")}`);
   return `columns were identified by their contents: ${roles.join(", ")}; correct or add to that with --columns`;
 }
 
-const NO_BEGINNINGS =
+const NO_START_TIMES =
   "is no history of outages that hasim can read: no column is called start, date or the like and holds days with their year; " +
   "where one has another name, give that: --columns start=NAME,end=NAME";
 
-const isWithoutEntries = ({ rows, names, kind }: Table): boolean =>
+const isEmptyList = ({ rows, header, kind }: OutageTable): boolean =>
   rows.length === 0 &&
-  (kind === "a list" || names.some((name) => NAMES.start.some((one) => one.test(wordsOfName(name)))));
+  (kind === "a list" ||
+    header.some((name) =>
+      OUTAGE_COLUMN_HEADER_PATTERNS.start.some((pattern) => pattern.test(normalizeColumnHeader(name))),
+    ));
 
 /**
  * Scores a table: 1 if it has start times, 2 if it also has ends, and slightly less if its header does not name them.
  */
-function worthOf(table: Table): number {
-  const { start, end, length, isInferred } = columnsOf(table, new Map());
+function scoreTable(table: OutageTable): number {
+  const { start, end, length, isInferred } = detectColumnRoles(table, new Map());
   return start.length === 0 ? 0 : 1 + Math.sign(end.length + length.length) - (isInferred ? 0.25 : 0);
 }
 
-const likeliestFirst = (tables: readonly Table[]): Table[] =>
-  tables.toSorted((a, b) => worthOf(b) - worthOf(a) || b.rows.length - a.rows.length);
+const sortByScore = (tables: readonly OutageTable[]): OutageTable[] =>
+  tables.toSorted((a, b) => scoreTable(b) - scoreTable(a) || b.rows.length - a.rows.length);

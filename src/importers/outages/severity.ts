@@ -1,9 +1,9 @@
-import { IMPACTS, type Impact } from "./history.js";
+import { type IncidentImpactLevel, STATUSPAGE_IMPACT_LEVELS } from "./history.js";
 import { normalizeLabel } from "./labels.js";
-import { wordsOfName } from "./names.js";
+import { normalizeColumnHeader } from "./names.js";
 
 /** Severity words of status pages, monitors and ticket systems, in lowercase and without accents. */
-const WORDS: Readonly<Record<Impact, RegExp>> = {
+const SEVERITY_WORDS: Readonly<Record<IncidentImpactLevel, RegExp>> = {
   critical:
     /^(crit(ical)?|catastrophic|blocker|emergency|disaster|fatal|highest|very high|urgent|(full|total|complete) outage|kritisch|sehr hoch|critique|critic[ao])$/,
   major:
@@ -22,11 +22,11 @@ const NUMBERED = /^(sev|severity|p|prio|priority|s)? ?(\d)(?: (.+))?$/;
  * 1 are critical, 2 is major and the rest are minor. After a bare number, as in `2 - High`, the word decides.
  * @param isRank whether a bare number is a rank on such a scale, rather than a count of users, for example.
  */
-export function parseSeverity(label: string, isRank = false): Impact | undefined {
-  const words = wordsOfName(label);
+export function parseSeverity(label: string, isRank = false): IncidentImpactLevel | undefined {
+  const words = normalizeColumnHeader(label);
   const [, prefix, digit, rest = ""] = NUMBERED.exec(words) ?? [];
   const word = (digit === undefined ? words : rest).replace(FILLER, "").replace(/ +/g, " ").trim();
-  const named = IMPACTS.find((impact) => WORDS[impact].test(word));
+  const named = STATUSPAGE_IMPACT_LEVELS.find((impact) => SEVERITY_WORDS[impact].test(word));
   // "S3 bucket unreachable" and "3 users" are not ranks.
   const isRanked = digit !== undefined && (rest === "" ? isRank || prefix : prefix && prefix !== "s");
   if (!isRanked || named === "none") return named;
@@ -37,7 +37,7 @@ export function parseSeverity(label: string, isRank = false): Impact | undefined
  * Parses the value of `--impact`, which may also be a synonym of major or critical such as `high` or `SEV1`. Other text
  * is returned unchanged: `medium` and `low` are both minor, so neither can serve as a threshold.
  */
-export function parseThreshold(text: string): string {
+export function parseImpactThreshold(text: string): string {
   const impact = parseSeverity(text);
   return impact === "major" || impact === "critical" ? impact : text;
 }
@@ -53,10 +53,10 @@ export interface SeverityCell {
  * unknown one.
  * @param overrides the user's own mapping (`--severities`), by normalized label.
  */
-export function rateSeverity(
+export function classifyIncidentSeverity(
   cells: readonly SeverityCell[],
-  overrides: ReadonlyMap<string, Impact>,
-): { impact: Impact | undefined; severity: string | undefined } {
+  overrides: ReadonlyMap<string, IncidentImpactLevel>,
+): { impact: IncidentImpactLevel | undefined; severity: string | undefined } {
   const rated = cells
     // A priority of "none" means that nobody set one, not that the incident was harmless.
     .filter(({ text, column }) => text !== "" && !(/prio|urgency/.test(column) && /^no(ne)?$/i.test(text)))

@@ -1,14 +1,14 @@
-import type { Span } from "./history.js";
+import type { TimeSpan } from "./history.js";
 
 /** Appends a span to a list in time order, extending the last one if they touch. */
-export function appendSpan<One extends Span>(spans: One[], span: One): void {
+export function appendOrExtendTimeSpan<One extends TimeSpan>(spans: One[], span: One): void {
   const last = spans.at(-1);
   if (last && span.from <= last.to) spans[spans.length - 1] = { ...last, to: Math.max(last.to, span.to) };
   else spans.push(span);
 }
 
 /** Removes from `spans` the time that `holes` cover. Each list must be in time order and free of overlaps. */
-export function subtractSpans<One extends Span>(spans: readonly One[], holes: readonly Span[]): One[] {
+export function subtractTimeSpans<One extends TimeSpan>(spans: readonly One[], holes: readonly TimeSpan[]): One[] {
   const rest: One[] = [];
   let first = 0;
   for (const span of spans) {

@@ -1,7 +1,7 @@
-import { Block } from "../../input/source/block.js";
-import type { Entry, Place, Source } from "../../input/source/source.js";
-import type { Notes } from "../description/notes.js";
-import type { Value } from "../description/service.js";
+import { ConfigFileDirective } from "../../input/source/block.js";
+import type { ImportedTextFile, LocatedConfigEntry, SourceLocation } from "../../input/source/source.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import type { ImportedValue } from "../description/service.js";
 
 /**
  * Pacemaker's configuration (the CIB), independent of the form in which it was printed. It holds:
@@ -10,12 +10,17 @@ import type { Value } from "../description/service.js";
  * - `location ID`;
  * - `quorum`, as in corosync.conf, if the form includes it.
  */
-export type Cib = Block;
+export type PacemakerCib = ConfigFileDirective;
 
-export const emptyCib = ({ file }: Source): Cib => new Block("", { file, line: 1 });
+export const createEmptyCib = ({ file }: ImportedTextFile): PacemakerCib =>
+  new ConfigFileDirective("", { file, line: 1 });
 
 /** Adds the words of the form `name=value` to a block. */
-export function addPairs(block: Block | undefined, words: readonly string[], at: Place): void {
+export function addNameValuePairs(
+  block: ConfigFileDirective | undefined,
+  words: readonly string[],
+  at: SourceLocation,
+): void {
   for (const word of words) {
     const [, name, value = ""] = /^([\w-]+)=(.*)$/.exec(word) ?? [];
     if (name) block?.add(name, at, value);
@@ -26,12 +31,12 @@ export function addPairs(block: Block | undefined, words: readonly string[], at:
  * Looks up a cluster property under all its spellings. Pacemaker 3 says "fencing" for "stonith", and early versions
  * wrote `_` for `-`.
  */
-export const propertyOf = (cib: Cib, name: string): Block | undefined =>
+export const getCibProperty = (cib: PacemakerCib, name: string): ConfigFileDirective | undefined =>
   cib.get("property", name.replace("stonith", "fencing")) ??
   cib.get("property", name) ??
   cib.get("property", name.replaceAll("-", "_"));
 
-export const isFenceDevice = ({ words }: Block): boolean => words[1] === "stonith";
+export const isFenceDevice = ({ args }: ConfigFileDirective): boolean => args[1] === "stonith";
 
 const UNITS: readonly [RegExp, number][] = [
   [/^(s|$)/, 1],
@@ -42,7 +47,10 @@ const UNITS: readonly [RegExp, number][] = [
 ];
 
 /** Parses an interval: seconds, a number with a unit, or an ISO 8601 period. */
-export function intervalOf(entry: Entry | undefined, notes: Notes): Value<number> | undefined {
+export function parsePacemakerInterval(
+  entry: LocatedConfigEntry | undefined,
+  notes: ImportDiagnostics,
+): ImportedValue<number> | undefined {
   if (!entry?.text) return undefined;
   const text = entry.text.trim().toLowerCase();
   const parts = /^pt?(\d+[hms])+$/.test(text) ? text.match(/\d+[hms]/g)! : [text];
@@ -50,6 +58,6 @@ export function intervalOf(entry: Entry | undefined, notes: Notes): Value<number
     const [, count, unit = ""] = /^(-?\d{1,9}(?:\.\d+)?)\s*([a-z]*)$/.exec(part) ?? [];
     return seconds + Number(count) * Number(UNITS.find(([name]) => name.test(unit))?.[1]);
   }, 0);
-  if (Number.isNaN(value)) return notes.refuse(entry, "a time such as 10s");
-  return { value, why: entry.key, at: entry.at, written: (seconds) => `${seconds}s` };
+  if (Number.isNaN(value)) return notes.reject(entry, "a time such as 10s");
+  return { value, origin: entry.key, at: entry.at, formatTime: (seconds) => `${seconds}s` };
 }

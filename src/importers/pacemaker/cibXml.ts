@@ -1,65 +1,69 @@
-import { Block } from "../../input/source/block.js";
-import type { Source } from "../../input/source/source.js";
-import { elementsOf } from "../../input/source/xml.js";
-import { type Cib, emptyCib } from "./cib.js";
+import { ConfigFileDirective } from "../../input/source/block.js";
+import type { ImportedTextFile } from "../../input/source/source.js";
+import { parseXmlElements } from "../../input/source/xml.js";
+import { createEmptyCib, type PacemakerCib } from "./cib.js";
 
-export const isCibXml = ({ text }: Source): boolean => /(^[ \t]*|>)<(cib|crm_config)[\s/>]/m.test(text);
+export const isCibXml = ({ text }: ImportedTextFile): boolean => /(^[ \t]*|>)<(cib|crm_config)[\s/>]/m.test(text);
 
-const attribute = (element: Block, name: string): string => element.get(`@${name}`)?.text ?? "";
+const attribute = (element: ConfigFileDirective, name: string): string => element.get(`@${name}`)?.text ?? "";
 
 /** Finds the elements with this name at any depth. */
-const below = ({ inside }: Block, name: string): Block[] =>
-  inside.flatMap((one) => (one.key === name ? [one] : below(one, name)));
+const findDescendants = ({ children }: ConfigFileDirective, name: string): ConfigFileDirective[] =>
+  children.flatMap((block) => (block.key === name ? [block] : findDescendants(block, name)));
 
 /**
  * Parses an element's nvpairs. The first of two with the same name wins, so the order is reversed. Sets under a rule
  * apply only at times and are skipped.
  */
-const pairsOf = ({ inside }: Block): Block[] =>
-  inside
+const parseNvPairs = ({ children }: ConfigFileDirective): ConfigFileDirective[] =>
+  children
     .filter((set) => /_attributes$|_set$/.test(set.key) && !set.get("rule"))
-    .flatMap((set) => below(set, "nvpair"))
+    .flatMap((set) => findDescendants(set, "nvpair"))
     .filter((pair) => attribute(pair, "value") !== "")
-    .map((pair) => new Block(attribute(pair, "name"), pair.at, [attribute(pair, "value")]))
+    .map((pair) => new ConfigFileDirective(attribute(pair, "name"), pair.at, [attribute(pair, "value")]))
     .reverse();
 
 /**
  * Parses the output of `cibadmin --query`, ignoring shell prompts around it.
  * @throws UnreadableFileError
  */
-export function cibInXml(source: Source): Cib {
+export function parseCibXml(source: ImportedTextFile): PacemakerCib {
   const text = source.text
     .replace(/^[^<]*(<\?xml[^>]*>)?/, (before) => before.replace(/.+/g, ""))
     .replace(/(?<=<\/cib>)[^<]*$/, "");
-  const root = elementsOf({ ...source, text });
-  const [configuration = root] = below(root, "configuration");
-  const all = (name: string) => below(configuration, name);
-  const templates = new Map(all("template").map((one) => [attribute(one, "id"), one]));
-  return new Block(
+  const root = parseXmlElements({ ...source, text });
+  const [configuration = root] = findDescendants(root, "configuration");
+  const all = (name: string) => findDescendants(configuration, name);
+  const templates = new Map(all("template").map((block) => [attribute(block, "id"), block]));
+  return new ConfigFileDirective(
     "",
-    emptyCib(source).at,
+    createEmptyCib(source).at,
     [],
     [
-      ...all("crm_config").map((one) => new Block("property", one.at, [], pairsOf(one))),
+      ...all("crm_config").map((block) => new ConfigFileDirective("property", block.at, [], parseNvPairs(block))),
       ...all("node")
         .filter((node) => attribute(node, "type") !== "remote")
-        .map((node) => new Block("node", node.at, [attribute(node, "uname")], pairsOf(node))),
-      ...all("primitive").map((one) => primitiveOf(one, templates.get(attribute(one, "template")))),
-      ...all("rsc_location").map((one) => new Block("location", one.at, [attribute(one, "id")])),
+        .map((node) => new ConfigFileDirective("node", node.at, [attribute(node, "uname")], parseNvPairs(node))),
+      ...all("primitive").map((block) => parsePrimitive(block, templates.get(attribute(block, "template")))),
+      ...all("rsc_location").map((block) => new ConfigFileDirective("location", block.at, [attribute(block, "id")])),
     ],
   );
 }
 
-function primitiveOf(own: Block, template: Block | undefined): Block {
-  const words = [attribute(own, "id"), attribute(template ?? own, "class"), attribute(template ?? own, "type")];
-  const inside = (template ? [template, own] : [own]).flatMap((one) => [
-    ...pairsOf(one),
-    ...below(one, "op").map(opOf),
+function parsePrimitive(element: ConfigFileDirective, template: ConfigFileDirective | undefined): ConfigFileDirective {
+  const words = [
+    attribute(element, "id"),
+    attribute(template ?? element, "class"),
+    attribute(template ?? element, "type"),
+  ];
+  const children = (template ? [template, element] : [element]).flatMap((block) => [
+    ...parseNvPairs(block),
+    ...findDescendants(block, "op").map(parseOperation),
   ]);
-  return new Block("primitive", own.at, words, inside);
+  return new ConfigFileDirective("primitive", element.at, words, children);
 }
 
-function opOf(op: Block): Block {
-  const pairs = op.inside.map(({ key, at, words }) => new Block(key.replace("@", ""), at, words));
-  return new Block("op", op.at, [attribute(op, "name")], pairs);
+function parseOperation(op: ConfigFileDirective): ConfigFileDirective {
+  const pairs = op.children.map(({ key, at, args }) => new ConfigFileDirective(key.replace("@", ""), at, args));
+  return new ConfigFileDirective("op", op.at, [attribute(op, "name")], pairs);
 }

@@ -1,164 +1,203 @@
-import { counted, said } from "../../input/format/said.js";
-import { Block } from "../../input/source/block.js";
-import { placeText, type Source, Unreadable } from "../../input/source/source.js";
-import { MAX_RING_NODES } from "../../platforms/corosync.js";
-import { hostsOf, isCorosyncConf, nodesOf, type Ring, ringFindings, ringIn, timesOf } from "../corosync/ring.js";
-import type { Format } from "../description/format.js";
-import { grouped } from "../description/lists.js";
-import type { Notes } from "../description/notes.js";
-import { assumed, type Finding, noFailover, platformFields, type Service, type Value } from "../description/service.js";
-import { voterFindings } from "../description/voters.js";
-import { type Cib, propertyOf } from "./cib.js";
-import { cibInXml, isCibXml } from "./cibXml.js";
-import { cibInCrm, isCrmText } from "./crmText.js";
-import { fencingOf } from "./fencing.js";
-import { cibInPcs, isPcsText } from "./pcsText.js";
-import { quorumOf, twoWriters } from "./quorum.js";
-import { resourceFindings, resourcesOf, slowestMonitor } from "./resources.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/said.js";
+import { ConfigFileDirective } from "../../input/source/block.js";
+import { formatSourceLocation, type ImportedTextFile, UnparsableFileError } from "../../input/source/source.js";
+import { MAX_COROSYNC_RING_NODES } from "../../platforms/corosync.js";
+import {
+  type CorosyncConf,
+  countCorosyncNodes,
+  isCorosyncConf,
+  listCorosyncFindings,
+  listCorosyncHosts,
+  parseCorosyncConf,
+  readTotemTimeouts,
+} from "../corosync/ring.js";
+import type { ConfigFileImporter } from "../description/format.js";
+import { groupByMatch } from "../description/lists.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import {
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedService,
+  type ImportedValue,
+  noFailoverFinding,
+} from "../description/service.js";
+import { checkVoterCount } from "../description/voters.js";
+import { getCibProperty, type PacemakerCib } from "./cib.js";
+import { isCibXml, parseCibXml } from "./cibXml.js";
+import { isCrmConfig, parseCrmConfig } from "./crmText.js";
+import { analyzePacemakerFencing } from "./fencing.js";
+import { isPcsConfig, parsePcsConfig } from "./pcsText.js";
+import { analyzePacemakerQuorum, listSplitBrainFindings } from "./quorum.js";
+import { findLongestMonitorInterval, listCibResourceFindings, listCibResources } from "./resources.js";
 
 /**
  * Imports Corosync and Pacemaker together, because a cluster's safety depends on both the votes of one and the fencing
  * of the other.
  */
-export const pacemakerConfig: Format = {
+export const pacemakerImporter: ConfigFileImporter = {
   name: "Corosync and Pacemaker",
   files: "`corosync.conf` (1.x to 3.x), `cibadmin --query`, `crm configure show`, `pcs config`",
-  reads: "nodes, token, consensus, votes, two_node, quorum device, no-quorum-policy, fencing and its delays, monitors",
-  recognises: (source) => [isCorosyncConf, isCibXml, isCrmText, isPcsText].some((is) => is(source)),
-  read(sources, notes) {
-    const rings = sources.filter(isCorosyncConf).map(ringIn);
-    const cibs = putTogether(sources.flatMap((source) => cibIn(source) ?? []));
-    const cibOf = (ring: Ring) => cibs.find((cib) => areOne(ring, cib));
-    const alone = cibs.filter((cib) => !rings.some((ring) => cibOf(ring) === cib));
+  extracts:
+    "nodes, token, consensus, votes, two_node, quorum device, no-quorum-policy, fencing and its delays, monitors",
+  recognizes: (source) => [isCorosyncConf, isCibXml, isCrmConfig, isPcsConfig].some((matches) => matches(source)),
+  parse(sources, notes) {
+    const confs = sources.filter(isCorosyncConf).map(parseCorosyncConf);
+    const cibs = mergePartialCibs(sources.flatMap((source) => parseCib(source) ?? []));
+    const findCib = (conf: CorosyncConf) => cibs.find((cib) => isSameCluster(conf, cib));
+    const unmatched = cibs.filter((cib) => !confs.some((conf) => findCib(conf) === cib));
     return [
-      ...rings.map((ring) => clusterOf(ring, cibOf(ring), notes)),
-      ...alone.map((cib) => clusterOf(ringBelow(cib, notes), cib, notes)),
+      ...confs.map((conf) => buildService(conf, findCib(conf), notes)),
+      ...unmatched.map((cib) => buildService(assumeCorosyncConf(cib, notes), cib, notes)),
     ];
   },
 };
 
-function cibIn(source: Source): Cib | undefined {
+function parseCib(source: ImportedTextFile): PacemakerCib | undefined {
   if (isCorosyncConf(source)) return undefined;
-  return (isCibXml(source) ? cibInXml : isPcsText(source) ? cibInPcs : cibInCrm)(source);
+  return (isCibXml(source) ? parseCibXml : isPcsConfig(source) ? parsePcsConfig : parseCrmConfig)(source);
 }
 
 /** Merges fragments. A CIB without nodes is a fragment, as kept for `crm configure load`. */
-const putTogether = (cibs: readonly Cib[]): Cib[] =>
-  grouped(cibs, (one, first) => !one.get("node") || !first.get("node")).map(
+const mergePartialCibs = (cibs: readonly PacemakerCib[]): PacemakerCib[] =>
+  groupByMatch(cibs, (block, first) => !block.get("node") || !first.get("node")).map(
     (parts) =>
-      new Block(
+      new ConfigFileDirective(
         "",
         parts[0].at,
         [],
-        parts.flatMap(({ inside }) => inside),
+        parts.flatMap(({ children }) => children),
       ),
   );
 
-const namesOf = ({ file }: Ring, cib: Cib | undefined): string[] =>
-  said(file.get("totem", "cluster_name")?.text, cib && propertyOf(cib, "cluster-name")?.text);
+const listClusterNames = ({ root }: CorosyncConf, cib: PacemakerCib | undefined): string[] =>
+  flattenAndDropFalsy(root.get("totem", "cluster_name")?.text, cib && getCibProperty(cib, "cluster-name")?.text);
 
-const nodesIn = (cib: Cib | undefined): string[] => [
-  ...new Set(cib?.all("node").map(({ text }) => text.toLowerCase())),
+const listNodeNames = (cib: PacemakerCib | undefined): string[] => [
+  ...new Set(cib?.findAll("node").map(({ text }) => text.toLowerCase())),
 ];
 
 /** Whether both describe the same cluster: true unless their names differ and they have no node in common. */
-const areOne = (ring: Ring, cib: Cib): boolean =>
-  new Set(namesOf(ring, cib)).size < 2 || nodesIn(cib).some((node) => hostsOf(ring).includes(node));
+const isSameCluster = (conf: CorosyncConf, cib: PacemakerCib): boolean =>
+  new Set(listClusterNames(conf, cib)).size < 2 ||
+  listNodeNames(cib).some((node) => listCorosyncHosts(conf).includes(node));
 
 /** Assumes the Corosync version that shipped with this Pacemaker, with its defaults. */
-function ringBelow(cib: Cib, notes: Notes): Ring {
-  const [stack = "", release = ""] = ["cluster-infrastructure", "dc-version"].map((key) => propertyOf(cib, key)?.text);
+function assumeCorosyncConf(cib: PacemakerCib, notes: ImportDiagnostics): CorosyncConf {
+  const [stack = "", release = ""] = ["cluster-infrastructure", "dc-version"].map(
+    (key) => getCibProperty(cib, key)?.text,
+  );
   const file = /cman/i.test(stack) ? "cman's cluster.conf" : /heartbeat/i.test(stack) ? "Heartbeat's ha.cf" : undefined;
-  const lacking = file ? `${file}, which hasim does not read` : "corosync.conf, which can be given beside this file";
-  notes.leaveOut(cib.at, `times and votes in ${lacking}: Corosync's defaults are taken`);
-  return { file: cib, version: /openais/i.test(stack) ? 1 : /^[01]\./.test(release) ? 2 : 3, stray: [] };
+  const missing = file ? `${file}, which hasim does not read` : "corosync.conf, which can be given beside this file";
+  notes.omit(cib.at, `times and votes in ${missing}: Corosync's defaults are taken`);
+  return { root: cib, version: /openais/i.test(stack) ? 1 : /^[01]\./.test(release) ? 2 : 3, strayLines: [] };
 }
 
-function clusterOf(ring: Ring, cib: Cib | undefined, notes: Notes): Service {
-  const named = nodesIn(cib);
-  const inCib = named.length > 0 ? { value: named.length, why: "nodes", at: cib!.all("node")[0]!.at } : undefined;
-  const nodes = nodesOf(ring, notes) ?? inCib ?? assumed(2, "2 nodes, as the file does not count them");
-  const { at } = cib ?? ring.file;
-  if (nodes.value > MAX_RING_NODES) throw new Unreadable(nodes.at ?? at, `a ring has at most ${MAX_RING_NODES} nodes`);
-  const told =
-    nodes.value === 1 ? oneNode(nodes, cib) : cib ? managed(ring, cib, nodes, notes) : bare(ring, nodes, notes);
+function buildService(conf: CorosyncConf, cib: PacemakerCib | undefined, notes: ImportDiagnostics): ImportedService {
+  const named = listNodeNames(cib);
+  const inCib =
+    named.length > 0 ? { value: named.length, origin: "nodes", at: cib!.findAll("node")[0]!.at } : undefined;
+  const nodes =
+    countCorosyncNodes(conf, notes) ?? inCib ?? createAssumedValue(2, "2 nodes, as the file does not count them");
+  const { at } = cib ?? conf.root;
+  if (nodes.value > MAX_COROSYNC_RING_NODES)
+    throw new UnparsableFileError(nodes.at ?? at, `a ring has at most ${MAX_COROSYNC_RING_NODES} nodes`);
+  const cluster =
+    nodes.value === 1
+      ? describeSingleNode(nodes, cib)
+      : cib
+        ? describeWithPacemaker(conf, cib, nodes, notes)
+        : describeCorosyncOnly(conf, nodes, notes);
   return {
-    ...told,
-    name: namesOf(ring, cib)[0] ?? (cib ? "pacemaker" : "corosync"),
+    ...cluster,
+    name: listClusterNames(conf, cib)[0] ?? (cib ? "pacemaker" : "corosync"),
     at,
     design: "failsOver",
-    hosts: [...hostsOf(ring), ...named],
-    findings: said<Finding>(
-      told.findings,
-      cib && resourceFindings(cib, notes),
-      ringFindings(ring, nodes.value),
+    hosts: [...listCorosyncHosts(conf), ...named],
+    findings: flattenAndDropFalsy<ConfigFinding>(
+      cluster.findings,
+      cib && listCibResourceFindings(cib, notes),
+      listCorosyncFindings(conf, nodes.value),
       inCib &&
         inCib.value !== nodes.value && {
           code: "files-disagree",
           severity: "warning",
           at: inCib.at,
-          text: `${counted(inCib.value, "node")} here, ${nodes.value} in ${placeText(nodes.at!)}, which is taken`,
+          text: `${pluralize(inCib.value, "node")} here, ${nodes.value} in ${formatSourceLocation(nodes.at!)}, which is taken`,
           change: "name the same nodes in both",
         },
     ),
   };
 }
 
-type Cluster = Pick<Service, "summary" | "fields" | "timeout" | "findings">;
+type Cluster = Pick<ImportedService, "summary" | "fields" | "timeoutPath" | "findings">;
 
-const oneNode = (nodes: Value<number>, cib: Cib | undefined): Cluster => ({
+const describeSingleNode = (nodes: ImportedValue<number>, cib: PacemakerCib | undefined): Cluster => ({
   summary: cib ? "Pacemaker" : "Corosync",
   fields: { nodes },
-  findings: voterFindings(1, nodes.at!, "node"),
+  findings: checkVoterCount(1, nodes.at!, "node"),
 });
 
 /** Describes a Corosync ring without a CIB, so that what runs on it is unknown. */
-function bare(ring: Ring, nodes: Value<number>, notes: Notes): Cluster {
-  const [times, quorum] = [timesOf(ring, nodes, notes), quorumOf(ring, undefined, nodes.value, notes)];
-  notes.leaveOut(
-    ring.file.at,
-    "fencing and the start of what runs on the ring; Pacemaker's CIB can be given beside it",
-  );
+function describeCorosyncOnly(conf: CorosyncConf, nodes: ImportedValue<number>, notes: ImportDiagnostics): Cluster {
+  const [times, quorum] = [
+    readTotemTimeouts(conf, nodes, notes),
+    analyzePacemakerQuorum(conf, undefined, nodes.value, notes),
+  ];
+  notes.omit(conf.root.at, "fencing and the start of what runs on the ring; Pacemaker's CIB can be given beside it");
   return {
-    summary: `Corosync, ${times.told}, ${quorum.told}`,
-    fields: { nodes, ...quorum.fields, ...platformFields("corosync", times.ring) },
-    timeout: "platform.settings.token",
-    findings: [...quorum.findings, ...twoWriters(quorum, undefined, nodes.value)],
+    summary: `Corosync, ${times.summary}, ${quorum.summary}`,
+    fields: { nodes, ...quorum.fields, ...buildPlatformScenarioFields("corosync", times.settings) },
+    timeoutPath: "platform.settings.token",
+    findings: [...quorum.findings, ...listSplitBrainFindings(quorum, undefined, nodes.value)],
   };
 }
 
-function managed(ring: Ring, cib: Cib, nodes: Value<number>, notes: Notes): Cluster {
-  const [times, quorum] = [timesOf(ring, nodes, notes), quorumOf(ring, cib, nodes.value, notes)];
-  const fencing = fencingOf(cib, quorum.kept === "two_node", notes);
-  const paused = notes.flag(propertyOf(cib, "maintenance-mode"));
-  const byHand = said(
-    fencing.byHand,
+function describeWithPacemaker(
+  conf: CorosyncConf,
+  cib: PacemakerCib,
+  nodes: ImportedValue<number>,
+  notes: ImportDiagnostics,
+): Cluster {
+  const [times, quorum] = [
+    readTotemTimeouts(conf, nodes, notes),
+    analyzePacemakerQuorum(conf, cib, nodes.value, notes),
+  ];
+  const fencing = analyzePacemakerFencing(cib, quorum.mode === "two_node", notes);
+  const paused = notes.parseFlag(getCibProperty(cib, "maintenance-mode"));
+  const manual = flattenAndDropFalsy(
+    fencing.manualFinding,
     paused?.value &&
-      noFailover(paused.at!, "in maintenance mode nothing is restarted or moved", "maintenance-mode=false"),
+      noFailoverFinding(paused.at!, "in maintenance mode nothing is restarted or moved", "maintenance-mode=false"),
   );
-  if (byHand[0]) notes.leaveOut(byHand[0].at, "in the time of a failover, the wait for a person; the downtime has it");
-  const resources = resourcesOf(cib);
+  if (manual[0]) notes.omit(manual[0].at, "in the time of a failover, the wait for a person; the downtime has it");
+  const resources = listCibResources(cib);
   if (resources[0])
-    notes.leaveOut(
+    notes.omit(
       resources[0].at,
       "constraints, and how long resources take to start: they are one service that any node can run",
     );
   return {
-    summary: `Pacemaker with ${counted(resources.length, "resource")}, ${fencing.told}, ${times.told}, ${quorum.told}`,
+    summary: `Pacemaker with ${pluralize(resources.length, "resource")}, ${fencing.summary}, ${times.summary}, ${quorum.summary}`,
     fields: {
       nodes,
       ...quorum.fields,
-      "fencing.action": fencing.off ? undefined : { value: "immediate", why: "the platform counts its time" },
-      coverage: byHand[0] && { value: "0%", why: "each takeover waits for a person", at: byHand[0].at },
-      ...platformFields("pacemaker", {
-        ...Object.fromEntries(Object.entries(times.ring).map(([key, value]) => [`ring.${key}`, value])),
-        quorum: { value: quorum.kept, why: quorum.told },
-        monitor: slowestMonitor(cib, notes),
-        fencing: fencing.takes,
+      "fencing.action": fencing.disabledBy ? undefined : { value: "immediate", origin: "the platform counts its time" },
+      coverage: manual[0] && { value: "0%", origin: "each takeover waits for a person", at: manual[0].at },
+      ...buildPlatformScenarioFields("pacemaker", {
+        ...Object.fromEntries(Object.entries(times.settings).map(([key, value]) => [`ring.${key}`, value])),
+        quorum: { value: quorum.mode, origin: quorum.summary },
+        monitor: findLongestMonitorInterval(cib, notes),
+        fencing: fencing.duration,
       }),
-      "platform.faults.application": { value: "databaseKill", why: "a resource that dies is found by its monitor" },
+      "platform.faults.application": { value: "databaseKill", origin: "a resource that dies is found by its monitor" },
     },
-    timeout: "platform.settings.ring.token",
-    findings: [...byHand, ...quorum.findings, ...twoWriters(quorum, fencing, nodes.value), ...fencing.findings],
+    timeoutPath: "platform.settings.ring.token",
+    findings: [
+      ...manual,
+      ...quorum.findings,
+      ...listSplitBrainFindings(quorum, fencing, nodes.value),
+      ...fencing.findings,
+    ],
   };
 }

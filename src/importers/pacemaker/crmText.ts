@@ -1,8 +1,8 @@
-import { Block } from "../../input/source/block.js";
-import { type Line, linesOf, type Source, wordsOf } from "../../input/source/source.js";
-import { addPairs, type Cib, emptyCib } from "./cib.js";
+import { ConfigFileDirective } from "../../input/source/block.js";
+import { type ImportedTextFile, type SourceLine, splitConfigLines, tokenizeLine } from "../../input/source/source.js";
+import { addNameValuePairs, createEmptyCib, type PacemakerCib } from "./cib.js";
 
-export const isCrmText = ({ text }: Source): boolean =>
+export const isCrmConfig = ({ text }: ImportedTextFile): boolean =>
   /^[ \t]*primitive[ \t]+\S+[ \t]+(\w+:\w|@\w|\\|[\w-]+[ \t]+(\\|params|op|meta))/m.test(text) ||
   /^[ \t]*property[ \t]+(\S*cib-bootstrap-options|stonith-enabled=|no-quorum-policy=)/m.test(text);
 
@@ -10,54 +10,57 @@ export const isCrmText = ({ text }: Source): boolean =>
  * Parses the output of `crm configure show`, or the input of `crm configure load`.
  * @throws UnreadableFileError
  */
-export function cibInCrm(source: Source): Cib {
-  const cib = emptyCib(source);
-  for (const [first, ...words] of statementsOf(source)) {
+export function parseCrmConfig(source: ImportedTextFile): PacemakerCib {
+  const cib = createEmptyCib(source);
+  for (const [first, ...words] of splitStatements(source)) {
     if (first === undefined) continue;
     const [id = "", agent = ""] = words
       .map(({ text }) => text)
       .filter((word) => !/^\$id=|:$/.test(word))
-      .map(asName);
+      .map(extractName);
     if (first.text === "node" && id.endsWith(":remote")) continue;
     const parts = agent.split(":");
-    fill(cib.add(first.text, first.at, id.split(":")[0]!, parts[0]!, parts.at(-1)!), words);
+    addStatementWords(cib.add(first.text, first.at, id.split(":")[0]!, parts[0]!, parts.at(-1)!), words);
   }
-  return withTemplates(cib);
+  return applyTemplates(cib);
 }
 
 /** Keeps only the name in a word. Names are printed, and a stray quote may have joined parameters to one. */
-const asName = (word: string): string => word.split(/[\s=]/)[0]!;
+const extractName = (word: string): string => word.split(/[\s=]/)[0]!;
 
 /**
  * Splits a file into statements, each as words with their source lines. A `#` within a line is not a comment, because
  * rules use `#uname`.
  */
-function statementsOf(source: Source): Line[][] {
-  const statements: Line[][] = [];
-  const written = source.text.split("\n");
-  for (const { text, at } of linesOf({ ...source, text: source.text.replace(/\\[ \t]*$/gm, "") }, /^#.*/)) {
-    const words = wordsOf(text).map((word) => ({ text: word, at }));
-    const goesOn = written[at.line - 2]?.trimEnd().endsWith("\\") || /^((op|params|meta)\s|[\w-]+=)/.test(text);
-    statements.push(goesOn ? [...(statements.pop() ?? []), ...words] : words);
+function splitStatements(source: ImportedTextFile): SourceLine[][] {
+  const statements: SourceLine[][] = [];
+  const rawLines = source.text.split("\n");
+  for (const { text, at } of splitConfigLines({ ...source, text: source.text.replace(/\\[ \t]*$/gm, "") }, /^#.*/)) {
+    const words = tokenizeLine(text).map((word) => ({ text: word, at }));
+    const continues = rawLines[at.line - 2]?.trimEnd().endsWith("\\") || /^((op|params|meta)\s|[\w-]+=)/.test(text);
+    statements.push(continues ? [...(statements.pop() ?? []), ...words] : words);
   }
   return statements;
 }
 
-function fill(statement: Block, words: readonly Line[]): void {
-  let into = statement;
+function addStatementWords(statement: ConfigFileDirective, words: readonly SourceLine[]): void {
+  let target = statement;
   for (const [i, { text, at }] of words.entries()) {
-    if (text === "op") into = statement.add("op", at, words[i + 1]?.text ?? "");
-    else if (text === "params" || text === "meta") into = statement;
-    else addPairs(into, [text], at);
+    if (text === "op") target = statement.add("op", at, words[i + 1]?.text ?? "");
+    else if (text === "params" || text === "meta") target = statement;
+    else addNameValuePairs(target, [text], at);
   }
 }
 
-function withTemplates(cib: Cib): Cib {
-  const templates = new Map(cib.all("rsc_template").map((one) => [`@${one.text}`, one]));
-  const inside = cib.inside.map((own) => {
-    const template = own.key === "primitive" && templates.get(own.words[1]!);
-    if (!template) return own;
-    return new Block(own.key, own.at, template.words.with(0, own.text), [...template.inside, ...own.inside]);
+function applyTemplates(cib: PacemakerCib): PacemakerCib {
+  const templates = new Map(cib.findAll("rsc_template").map((block) => [`@${block.text}`, block]));
+  const children = cib.children.map((block) => {
+    const template = block.key === "primitive" && templates.get(block.args[1]!);
+    if (!template) return block;
+    return new ConfigFileDirective(block.key, block.at, template.args.with(0, block.text), [
+      ...template.children,
+      ...block.children,
+    ]);
   });
-  return new Block("", cib.at, [], inside);
+  return new ConfigFileDirective("", cib.at, [], children);
 }

@@ -1,71 +1,94 @@
-import { said } from "../../input/format/said.js";
-import type { Block } from "../../input/source/block.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import type { ConfigFileDirective } from "../../input/source/block.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { Notes } from "../description/notes.js";
-import { assumed, type Finding, noFailover, partitioned, type Value } from "../description/service.js";
-import { type Cib, intervalOf, isFenceDevice, propertyOf } from "./cib.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import {
+  buildTwoRackPartitionPatch,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedValue,
+  noFailoverFinding,
+} from "../description/service.js";
+import { getCibProperty, isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 /** How a Pacemaker cluster makes sure that a lost node is off. */
-export interface Fencing {
-  readonly told: string;
+export interface PacemakerFencing {
+  readonly summary: string;
   /** The setting that turns fencing off. */
-  readonly off?: Value<boolean>;
+  readonly disabledBy?: ImportedValue<boolean>;
   /** The time until fencing is confirmed. If undefined, the preset applies. */
-  readonly takes?: Value | undefined;
+  readonly duration?: ImportedValue | undefined;
   /** The finding that explains why only an operator can confirm fencing. */
-  readonly byHand?: Finding | undefined;
-  readonly findings: readonly Finding[];
+  readonly manualFinding?: ConfigFinding | undefined;
+  readonly findings: readonly ConfigFinding[];
 }
 
 /** Matches agents that rely on the lost node itself, or on an operator. */
-const UNFIT = /^(external\/|fence_)?(ssh|suicide|meatware|manual)$/;
+const UNRELIABLE_AGENT = /^(external\/|fence_)?(ssh|suicide|meatware|manual)$/;
 /** Matches agents with which two nodes cannot power each other off. */
-const WITHOUT_RACE = /scsi|mpath|kdump|watchdog/;
+const RACE_FREE_AGENT = /scsi|mpath|kdump|watchdog/;
 /** The duration of a fence action, as in the platform's presets. */
-const SHOT = 10;
+const FENCE_SECONDS = 10;
 
 /**
  * Analyzes a CIB's fencing setup.
  * @param isPair whether each of two nodes continues without the other.
  */
-export function fencingOf(cib: Cib, isPair: boolean, notes: Notes): Fencing {
-  const enabled = notes.flag(propertyOf(cib, "stonith-enabled"));
+export function analyzePacemakerFencing(
+  cib: PacemakerCib,
+  isPair: boolean,
+  notes: ImportDiagnostics,
+): PacemakerFencing {
+  const enabled = notes.parseFlag(getCibProperty(cib, "stonith-enabled"));
   if (enabled?.value === false)
-    return { told: "no fencing", off: enabled, takes: { ...enabled, value: "0s" }, findings: [] };
+    return { summary: "no fencing", disabledBy: enabled, duration: { ...enabled, value: "0s" }, findings: [] };
   const devices = cib
-    .all("primitive")
-    .filter((one) => isFenceDevice(one) && one.get("target-role")?.text.toLowerCase() !== "stopped");
-  const fit = devices.filter((device) => !UNFIT.test(agentOf(device)));
-  const watchdog = intervalOf(propertyOf(cib, "stonith-watchdog-timeout"), notes);
-  if (fit[0]) return byDevices(cib, fit, isPair, notes);
+    .findAll("primitive")
+    .filter((block) => isFenceDevice(block) && block.get("target-role")?.text.toLowerCase() !== "stopped");
+  const reliable = devices.filter((device) => !UNRELIABLE_AGENT.test(getAgent(device)));
+  const watchdog = parsePacemakerInterval(getCibProperty(cib, "stonith-watchdog-timeout"), notes);
+  if (reliable[0]) return analyzeDevices(cib, reliable, isPair, notes);
   if (watchdog?.value)
-    return { told: "fencing by watchdog", takes: watchdog.value > 0 ? watchdog : undefined, findings: [] };
-  const [unfit] = devices;
-  if (!unfit && cib.all("property").every(({ inside }) => inside.length === 0)) {
-    notes.leaveOut(cib.at, "properties and fence devices, which are not in the file: fencing is taken to work");
-    return { told: "fencing not in the file", findings: [] };
+    return { summary: "fencing by watchdog", duration: watchdog.value > 0 ? watchdog : undefined, findings: [] };
+  const [unreliable] = devices;
+  if (!unreliable && cib.findAll("property").every(({ children }) => children.length === 0)) {
+    notes.omit(cib.at, "properties and fence devices, which are not in the file: fencing is taken to work");
+    return { summary: "fencing not in the file", findings: [] };
   }
-  const text = unfit
-    ? `${agentOf(unfit)} cannot fence a host that is dead or cut off: nothing is taken over until a person confirms it`
+  const text = unreliable
+    ? `${getAgent(unreliable)} cannot fence a host that is dead or cut off: nothing is taken over until a person confirms it`
     : "fencing is on and there is no fence device: Pacemaker starts no resource, and takes none over";
-  const byHand = {
-    ...noFailover(unfit?.at ?? enabled?.at ?? cib.at, text, "add a device that cuts the power or the storage, or SBD"),
+  const manualFinding = {
+    ...noFailoverFinding(
+      unreliable?.at ?? enabled?.at ?? cib.at,
+      text,
+      "add a device that cuts the power or the storage, or SBD",
+    ),
     code: "no-fence-device",
   };
-  return { told: unfit ? `fencing by ${agentOf(unfit)}` : "no fence device", byHand, findings: [] };
+  return {
+    summary: unreliable ? `fencing by ${getAgent(unreliable)}` : "no fence device",
+    manualFinding,
+    findings: [],
+  };
 }
 
-const agentOf = ({ words }: Block): string => words[2] ?? "";
+const getAgent = ({ args }: ConfigFileDirective): string => args[2] ?? "";
 
-function byDevices(cib: Cib, devices: readonly Block[], isPair: boolean, notes: Notes): Fencing {
-  const priority = intervalOf(propertyOf(cib, "priority-fencing-delay"), notes)?.value ?? 0;
-  const delay = priority + devices.reduce((most, device) => Math.max(most, delayOf(device, notes)), 0);
-  const racing = isPair && delay === 0 && devices.find((device) => !WITHOUT_RACE.test(agentOf(device)));
-  const why = `${SHOT} s to fence the node that serves, after the longest delay in the file (${formatDuration(delay)} on average)`;
+function analyzeDevices(
+  cib: PacemakerCib,
+  devices: readonly ConfigFileDirective[],
+  isPair: boolean,
+  notes: ImportDiagnostics,
+): PacemakerFencing {
+  const priority = parsePacemakerInterval(getCibProperty(cib, "priority-fencing-delay"), notes)?.value ?? 0;
+  const delay = priority + devices.reduce((max, device) => Math.max(max, meanDelay(device, notes)), 0);
+  const racing = isPair && delay === 0 && devices.find((device) => !RACE_FREE_AGENT.test(getAgent(device)));
+  const origin = `${FENCE_SECONDS} s to fence the node that serves, after the longest delay in the file (${formatDuration(delay)} on average)`;
   return {
-    told: `fencing by ${[...new Set(devices.map(agentOf))].join(" and ")}`,
-    takes: delay > 0 ? assumed(`${SHOT + delay}s`, why) : undefined,
-    findings: said<Finding>(
+    summary: `fencing by ${[...new Set(devices.map(getAgent))].join(" and ")}`,
+    duration: delay > 0 ? createAssumedValue(`${FENCE_SECONDS + delay}s`, origin) : undefined,
+    findings: flattenAndDropFalsy<ConfigFinding>(
       racing && {
         code: "fence-race",
         severity: "warning",
@@ -73,9 +96,11 @@ function byDevices(cib: Cib, devices: readonly Block[], isPair: boolean, notes: 
         text: "when the two lose sight of each other both fence at once, and both may go off",
         change: "priority-fencing-delay=15s with a priority on the resources, or pcmk_delay_base=15s for one node",
         effect: {
-          of: "downtime",
-          given: { fields: { ...partitioned(2).fields, fencing: {}, "platform.settings.fencing": "0s" } },
-          mended: { fields: { fencing: { delayIfServing: "15s" } } },
+          metric: "downtime",
+          conditions: {
+            fields: { ...buildTwoRackPartitionPatch(2).fields, fencing: {}, "platform.settings.fencing": "0s" },
+          },
+          fixed: { fields: { fencing: { delayIfServing: "15s" } } },
         },
       },
     ),
@@ -86,11 +111,13 @@ function byDevices(cib: Cib, devices: readonly Block[], isPair: boolean, notes: 
  * Returns a device's mean delay in seconds: the agent's own, plus Pacemaker's between base and max. The base may be set
  * per node: `a:0s;b:10s`.
  */
-function delayOf(device: Block, notes: Notes): number {
-  const [own = 0, base = 0, most = 0] = ["delay", "pcmk_delay_base", "pcmk_delay_max"].map((key) => {
+function meanDelay(device: ConfigFileDirective, notes: ImportDiagnostics): number {
+  const [agentDelay = 0, base = 0, max = 0] = ["delay", "pcmk_delay_base", "pcmk_delay_max"].map((key) => {
     const { text = "", at = device.at } = device.get(key) ?? {};
-    const each = text.split(/[;\s]+/).map((part) => intervalOf({ key, at, text: part.split(":").at(-1) }, notes));
-    return each.reduce((longest, one) => Math.max(longest, one?.value ?? 0), 0);
+    const delays = text
+      .split(/[;\s]+/)
+      .map((part) => parsePacemakerInterval({ key, at, text: part.split(":").at(-1) }, notes));
+    return delays.reduce((longest, value) => Math.max(longest, value?.value ?? 0), 0);
   });
-  return own + (most > 0 ? (Math.min(base, most) + most) / 2 : base);
+  return agentDelay + (max > 0 ? (Math.min(base, max) + max) / 2 : base);
 }

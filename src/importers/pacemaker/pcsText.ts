@@ -1,8 +1,8 @@
-import type { Block } from "../../input/source/block.js";
-import { type Line, linesOf, type Source, wordsOf } from "../../input/source/source.js";
-import { addPairs, type Cib, emptyCib } from "./cib.js";
+import type { ConfigFileDirective } from "../../input/source/block.js";
+import { type ImportedTextFile, type SourceLine, splitConfigLines, tokenizeLine } from "../../input/source/source.js";
+import { addNameValuePairs, createEmptyCib, type PacemakerCib } from "./cib.js";
 
-export const isPcsText = ({ text }: Source): boolean =>
+export const isPcsConfig = ({ text }: ImportedTextFile): boolean =>
   /^[ \t]*((Corosync|Pacemaker) Nodes:|Cluster Properties:|Resource: \S+ \(class=)/m.test(text);
 
 const HEADING =
@@ -13,23 +13,23 @@ const HEADING =
  * it.
  * @throws UnreadableFileError
  */
-export function cibInPcs(source: Source): Cib {
-  const cib = emptyCib(source);
+export function parsePcsConfig(source: ImportedTextFile): PacemakerCib {
+  const cib = createEmptyCib(source);
   const properties = cib.add("property", cib.at);
   let heading = "Resources";
-  const lines = linesOf(source, /^#.*/).map((line) => {
+  const lines = splitConfigLines(source, /^#.*/).map((line) => {
     heading = HEADING.exec(line.text)?.[1] ?? heading;
     return { ...line, heading, text: line.text.replace(HEADING, "").trim() };
   });
   const under = (...headings: string[]) => lines.filter((line) => line.text && headings.includes(line.heading));
   const [nodes] = [...under("Corosync Nodes"), ...under("Pacemaker Nodes")];
-  for (const name of wordsOf(nodes?.text ?? "")) cib.add("node", nodes!.at, name);
-  for (const { text, at } of under("Cluster Name")) properties.add("cluster-name", at, wordsOf(text)[0]!);
+  for (const name of tokenizeLine(nodes?.text ?? "")) cib.add("node", nodes!.at, name);
+  for (const { text, at } of under("Cluster Name")) properties.add("cluster-name", at, tokenizeLine(text)[0]!);
   for (const line of under("Cluster Properties")) addPair(properties, line);
   for (const { text, at } of under("Node Attributes"))
-    addPairs(
-      cib.all("node").find((node) => text.startsWith(`${node.text}:`)),
-      wordsOf(text),
+    addNameValuePairs(
+      cib.findAll("node").find((node) => text.startsWith(`${node.text}:`)),
+      tokenizeLine(text),
       at,
     );
   for (const { text, at } of under("Location Constraints"))
@@ -39,29 +39,30 @@ export function cibInPcs(source: Source): Cib {
   return cib;
 }
 
-const addPair = (block: Block, { text, at }: Line): void => addPairs(block, wordsOf(text.replace(/:\s+/, "=")), at);
+const addPair = (block: ConfigFileDirective, { text, at }: SourceLine): void =>
+  addNameValuePairs(block, tokenizeLine(text.replace(/:\s+/, "=")), at);
 
-function addResources(cib: Cib, lines: readonly Line[]): void {
-  let resource: Block | undefined;
-  let into: Block | undefined;
+function addResources(cib: PacemakerCib, lines: readonly SourceLine[]): void {
+  let resource: ConfigFileDirective | undefined;
+  let target: ConfigFileDirective | undefined;
   for (const { text, at } of lines) {
     const [, id, kind = "", type = ""] = /^Resource: (\S+) \((?=.*class=([\w-]+))(?=.*type=([^\s)]+))/.exec(text) ?? [];
     const [, operation] = /^(?:Operations:\s+)?([a-z][\w-]*)[:\s]/.exec(text) ?? [];
     if (id) resource = cib.add("primitive", at, id, kind, type);
     else if (/^(Group|Clone|Master|Bundle):/.test(text)) resource = undefined;
-    if (operation) into = resource?.add("op", at, operation);
-    else if (/^[A-Z][\w ]*:/.test(text)) into = resource;
-    addPairs(into, wordsOf(text), at);
+    if (operation) target = resource?.add("op", at, operation);
+    else if (/^[A-Z][\w ]*:/.test(text)) target = resource;
+    addNameValuePairs(target, tokenizeLine(text), at);
   }
 }
 
-function addQuorum(cib: Cib, lines: readonly Line[]): void {
-  let into = cib.add("quorum", lines[0]?.at ?? cib.at);
+function addQuorum(cib: PacemakerCib, lines: readonly SourceLine[]): void {
+  let target = cib.add("quorum", lines[0]?.at ?? cib.at);
   for (const line of lines) {
     if (line.text.startsWith("Model:")) {
-      const device = into.add("device", line.at);
+      const device = target.add("device", line.at);
       device.add("model", line.at, "net");
-      into = device.add("net", line.at);
-    } else addPair(into, line);
+      target = device.add("net", line.at);
+    } else addPair(target, line);
   }
 }

@@ -1,52 +1,68 @@
-import { said } from "../../input/format/said.js";
-import { hostOf, isLocal, type Source } from "../../input/source/source.js";
-import { either, type Tree, treesOf } from "../../input/source/tree.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { extractHost, type ImportedTextFile, isLoopbackOrWildcardHost } from "../../input/source/source.js";
+import { firstExistingConfigNode, parseYamlConfigDocuments, type YamlConfigNode } from "../../input/source/tree.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { Format } from "../description/format.js";
-import { type Notes, timeOf } from "../description/notes.js";
-import { assumed, type Finding, noFailover, platformFields, type Service, type Value } from "../description/service.js";
-import { type Dcs, dcsIn, dcsService } from "./dcsConfig.js";
+import type { ConfigFileImporter } from "../description/format.js";
+import { createImportedDuration, type ImportDiagnostics } from "../description/notes.js";
+import {
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedService,
+  type ImportedValue,
+  noFailoverFinding,
+} from "../description/service.js";
+import { buildDcsService, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";
 
-const has = (text: string, key: string): boolean => new RegExp(`(^[ \\t]*|["{] ?)(${key})"?[ \\t]*:`, "m").test(text);
+const hasKey = (text: string, key: string): boolean =>
+  new RegExp(`(^[ \\t]*|["{] ?)(${key})"?[ \\t]*:`, "m").test(text);
 
-export const patroniConfig: Format = {
+export const patroniImporter: ConfigFileImporter = {
   name: "Patroni",
   files: "`patroni.yml`, `patronictl show-config`, `patroni.dynamic.json`",
-  reads: "ttl, loop_wait, retry_timeout, the store, synchronous mode, pause, watchdog",
-  recognises: ({ text }) =>
-    has(text, "loop_wait|maximum_lag_on_failover|use_pg_rewind") ||
-    (has(text, "postgresql|bootstrap") && has(text, "scope|restapi|retry_timeout")),
-  read: clustersIn,
+  extracts: "ttl, loop_wait, retry_timeout, the store, synchronous mode, pause, watchdog",
+  recognizes: ({ text }) =>
+    hasKey(text, "loop_wait|maximum_lag_on_failover|use_pg_rewind") ||
+    (hasKey(text, "postgresql|bootstrap") && hasKey(text, "scope|restapi|retry_timeout")),
+  parse: parseServices,
 };
 
 /**
  * Parses Patroni clusters. A node's file holds the bootstrap settings; `show-config` output holds those in effect and
  * takes precedence.
  */
-function clustersIn(sources: readonly Source[], notes: Notes): Service[] {
-  const trees = sources.flatMap(treesOf).filter(({ entries }) => entries.length > 0);
-  const ofNodes = trees.filter((tree) => ["scope", "name", "restapi", "bootstrap"].some((key) => tree.get(key).exists));
-  const shown = trees.find((tree) => !ofNodes.includes(tree));
-  return (ofNodes.length > 0 ? ofNodes : trees).flatMap((tree) => {
-    const peers = ofNodes.filter((other) => other.get("scope").text === tree.get("scope").text);
-    const inForce =
-      ofNodes.length > 0 && shown ? shown : tree.get("bootstrap").exists ? tree.get("bootstrap", "dcs") : tree;
-    return clusterIn(tree, inForce, peers, notes);
+function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
+  const trees = sources.flatMap(parseYamlConfigDocuments).filter(({ entries }) => entries.length > 0);
+  const nodeFiles = trees.filter((tree) =>
+    ["scope", "name", "restapi", "bootstrap"].some((key) => tree.get(key).exists),
+  );
+  const shown = trees.find((tree) => !nodeFiles.includes(tree));
+  return (nodeFiles.length > 0 ? nodeFiles : trees).flatMap((tree) => {
+    const peers = nodeFiles.filter((other) => other.get("scope").text === tree.get("scope").text);
+    const effective =
+      nodeFiles.length > 0 && shown ? shown : tree.get("bootstrap").exists ? tree.get("bootstrap", "dcs") : tree;
+    return buildServices(tree, effective, peers, notes);
   });
 }
 
-function clusterIn(file: Tree, dynamic: Tree, peers: readonly Tree[], notes: Notes): Service[] {
-  const time = (key: string, usual: number) => notes.time(dynamic.get(key), "s") ?? timeOf(key, usual, "s");
+function buildServices(
+  file: YamlConfigNode,
+  dynamic: YamlConfigNode,
+  peers: readonly YamlConfigNode[],
+  notes: ImportDiagnostics,
+): ImportedService[] {
+  const time = (key: string, fallback: number) =>
+    notes.parseTime(dynamic.get(key), "s") ?? createImportedDuration(key, fallback, "s");
   const ttl = time("ttl", 30);
-  const dcs = dcsIn(file, notes);
-  const store = dcs && dcsService(dcs);
-  const hosts = hostsOf(peers, dcs);
-  const nodes = nodesOf(hosts, peers, dcs);
+  const dcs = parsePatroniDcs(file, notes);
+  const store = dcs && buildDcsService(dcs);
+  const hosts = inferHosts(peers, dcs);
+  const nodes = inferNodeCount(hosts, peers, dcs);
   const mode = dynamic.get("synchronous_mode");
-  const isSync = mode.text?.toLowerCase() === "quorum" || notes.flag(mode)?.value === true;
-  const pause = notes.flag(dynamic.get("pause"));
-  leaveOut(file, dynamic, isSync, notes);
-  const service: Service = {
+  const isSync = mode.text?.toLowerCase() === "quorum" || notes.parseFlag(mode)?.value === true;
+  const pause = notes.parseFlag(dynamic.get("pause"));
+  noteOmissions(file, dynamic, isSync, notes);
+  const service: ImportedService = {
     name: file.get("scope").text ?? "patroni",
     at: file.at,
     summary: `Patroni${dcs ? ` on ${dcs.name}` : ""}, ttl ${formatDuration(ttl.value)}, ${isSync ? "" : "a"}synchronous`,
@@ -55,12 +71,12 @@ function clusterIn(file: Tree, dynamic: Tree, peers: readonly Tree[], notes: Not
       nodes,
       "replication.mode": {
         value: isSync ? "sync" : "async",
-        why: `synchronous_mode is ${isSync ? "on" : "off"}`,
+        origin: `synchronous_mode is ${isSync ? "on" : "off"}`,
         at: mode.exists ? mode.at : undefined,
       },
       coverage: pause?.value ? { ...pause, value: "0%" } : undefined,
-      ...platformFields("patroni", {
-        store: dcs?.store ?? assumed("etcd", "etcd as the store, as the file names none"),
+      ...buildPlatformScenarioFields("patroni", {
+        store: dcs?.store ?? createAssumedValue("etcd", "etcd as the store, as the file names none"),
         ttl,
         loopWait: time("loop_wait", 10),
         retryTimeout: time("retry_timeout", 10),
@@ -68,30 +84,30 @@ function clusterIn(file: Tree, dynamic: Tree, peers: readonly Tree[], notes: Not
       }),
     },
     hosts: hosts.map(({ value }) => value),
-    dependsOn: said(store?.name),
-    timeout: "platform.settings.ttl",
-    findings: said<Finding>(
+    dependsOn: flattenAndDropFalsy(store?.name),
+    timeoutPath: "platform.settings.ttl",
+    findings: flattenAndDropFalsy<ConfigFinding>(
       pause?.value &&
-        noFailover(
+        noFailoverFinding(
           pause.at!,
           "the cluster is paused: no standby is promoted until a person does it",
           "patronictl resume",
         ),
-      isSync && nodes.value === 2 && strictPair(dynamic.get("synchronous_mode_strict"), notes),
-      misplaced(file),
-      withoutWatchdog(either(file.get("watchdog", "mode"), dynamic.get("watchdog", "mode"))),
+      isSync && nodes.value === 2 && checkStrictSync(dynamic.get("synchronous_mode_strict"), notes),
+      checkMisplacedSettings(file),
+      checkWatchdog(firstExistingConfigNode(file.get("watchdog", "mode"), dynamic.get("watchdog", "mode"))),
     ),
   };
-  return said(service, store);
+  return flattenAndDropFalsy(service, store);
 }
 
 /**
  * Infers the database hosts from the files: their own addresses, the partners of Patroni's built-in Raft, or single
  * hosts allowed to replicate.
  */
-function hostsOf(peers: readonly Tree[], dcs: Dcs | undefined): Value<string>[] {
+function inferHosts(peers: readonly YamlConfigNode[], dcs: PatroniDcs | undefined): ImportedValue<string>[] {
   const own = peers.map((tree) =>
-    either(tree.get("postgresql", "connect_address"), tree.get("restapi", "connect_address")),
+    firstExistingConfigNode(tree.get("postgresql", "connect_address"), tree.get("restapi", "connect_address")),
   );
   const replicating = peers
     .flatMap((tree) => [tree.get("bootstrap"), tree.get("postgresql"), tree.get("bootstrap", "dcs", "postgresql")])
@@ -100,50 +116,61 @@ function hostsOf(peers: readonly Tree[], dcs: Dcs | undefined): Value<string>[] 
       at,
       text: /^host\w*\s+replication\s+\S+\s+((?:\d+\.){3}[1-9]\d*)\/\d+\s/.exec(text)?.[1],
     }));
-  const ways = {
+  const candidates = {
     "members of its Raft": dcs?.isBuiltIn ? dcs.hosts.map((text) => ({ text, at: dcs.at })) : [],
     "hosts that pg_hba lets replicate": replicating,
     "nodes whose files are given": own,
   };
-  return Object.entries(ways)
-    .map(([why, named]) => {
-      const hosts = named.map(({ text = "", at }) => ({ value: hostOf(text), why, at }));
-      return hosts.filter(({ value }, i) => !isLocal(value) && hosts.findIndex((one) => one.value === value) === i);
+  return Object.entries(candidates)
+    .map(([reason, named]) => {
+      const hosts = named.map(({ text = "", at }) => ({ value: extractHost(text), origin: reason, at }));
+      return hosts.filter(
+        ({ value }, i) => !isLoopbackOrWildcardHost(value) && hosts.findIndex((other) => other.value === value) === i,
+      );
     })
-    .reduce((most, hosts) => (hosts.length > most.length ? hosts : most));
+    .reduce((max, hosts) => (hosts.length > max.length ? hosts : max));
 }
 
 /** Infers the node count. No Patroni file lists the nodes, which find each other through the DCS. */
-function nodesOf(hosts: readonly Value<string>[], peers: readonly Tree[], dcs: Dcs | undefined): Value<number> {
-  const asMany = (nodes: number, why: string) => assumed(nodes, `${nodes} nodes, ${why} (--nodes)`);
-  if (hosts.length > 1) return asMany(hosts.length, `as many as ${hosts[0]!.why}`);
+function inferNodeCount(
+  hosts: readonly ImportedValue<string>[],
+  peers: readonly YamlConfigNode[],
+  dcs: PatroniDcs | undefined,
+): ImportedValue<number> {
+  const assume = (nodes: number, reason: string) => createAssumedValue(nodes, `${nodes} nodes, ${reason} (--nodes)`);
+  if (hosts.length > 1) return assume(hosts.length, `as many as ${hosts[0]!.origin}`);
   const names = new Set(peers.map((tree) => tree.get("name").text));
-  if (names.size > 1) return asMany(names.size, "as many as files are given");
-  const isOnThem = dcs?.hosts.some((host) => host === hosts[0]?.value);
-  if (dcs && isOnThem && dcs.hosts.length > 1) return asMany(dcs.hosts.length, `one on each host of ${dcs.name}`);
-  return asMany(2, "as Patroni's files do not count them");
+  if (names.size > 1) return assume(names.size, "as many as files are given");
+  const isOnDcsHost = dcs?.hosts.some((host) => host === hosts[0]?.value);
+  if (dcs && isOnDcsHost && dcs.hosts.length > 1) return assume(dcs.hosts.length, `one on each host of ${dcs.name}`);
+  return assume(2, "as Patroni's files do not count them");
 }
 
-function leaveOut(file: Tree, dynamic: Tree, isSync: boolean, notes: Notes): void {
-  const isOn = (tree: Tree) => notes.flag(tree)?.value === true && tree;
-  const things = [
+function noteOmissions(file: YamlConfigNode, dynamic: YamlConfigNode, isSync: boolean, notes: ImportDiagnostics): void {
+  const isOn = (tree: YamlConfigNode) => notes.parseFlag(tree)?.value === true && tree;
+  const omissions = [
     [
-      !isSync && either(dynamic.get("maximum_lag_on_failover"), file.get("postgresql", "maximum_lag_on_failover")),
+      !isSync &&
+        firstExistingConfigNode(
+          dynamic.get("maximum_lag_on_failover"),
+          file.get("postgresql", "maximum_lag_on_failover"),
+        ),
       "counts bytes, and the file has no write rate; as a time it is replication.maxLag",
     ],
     [
-      either(dynamic.get("primary_start_timeout"), dynamic.get("master_start_timeout")),
+      firstExistingConfigNode(dynamic.get("primary_start_timeout"), dynamic.get("master_start_timeout")),
       "a crashed PostgreSQL is taken to start again within it",
     ],
     [isOn(dynamic.get("failsafe_mode")), "the primary goes on without the store while it reaches all members"],
     [isOn(file.get("tags", "nofailover")), "this node never takes over; count only those that do (--nodes)"],
     [dynamic.get("standby_cluster"), "it follows another cluster, which is not in the file"],
   ] as const;
-  for (const [tree, why] of things) if (tree !== false && tree.exists) notes.leaveOut(tree.at, `${tree.key}: ${why}`);
+  for (const [tree, reason] of omissions)
+    if (tree !== false && tree.exists) notes.omit(tree.at, `${tree.key}: ${reason}`);
 }
 
-const strictPair = (strict: Tree, notes: Notes): Finding | false =>
-  notes.flag(strict)?.value === true && {
+const checkStrictSync = (strict: YamlConfigNode, notes: ImportDiagnostics): ConfigFinding | false =>
+  notes.parseFlag(strict)?.value === true && {
     code: "strict-without-spare",
     severity: "warning",
     at: strict.at,
@@ -151,23 +178,23 @@ const strictPair = (strict: Tree, notes: Notes): Finding | false =>
     change: "add a third node",
     // A write needs two nodes, like a majority of two or three.
     effect: {
-      of: "downtime",
-      given: { design: "majorityDecides", fields: { replication: undefined } },
-      mended: { fields: { nodes: 3 } },
+      metric: "downtime",
+      conditions: { design: "majorityDecides", fields: { replication: undefined } },
+      fixed: { fields: { nodes: 3 } },
     },
   };
 
-const DYNAMIC = ["ttl", "loop_wait", "retry_timeout", "synchronous_mode", "maximum_lag_on_failover"];
+const DYNAMIC_KEYS = ["ttl", "loop_wait", "retry_timeout", "synchronous_mode", "maximum_lag_on_failover"];
 
 /**
  * Reports dynamic settings outside `bootstrap.dcs`. Files without `bootstrap` predate 1.0, when these were at the top
  * level.
  */
-function misplaced(file: Tree): Finding[] {
+function checkMisplacedSettings(file: YamlConfigNode): ConfigFinding[] {
   const blocks = file.get("bootstrap").exists
     ? [file, file.get("bootstrap"), file.get("dcs"), file.get("bootstrap", "dcs", "postgresql")]
     : [];
-  const stray = blocks.flatMap(({ entries }) => entries).filter(({ key }) => DYNAMIC.includes(key));
+  const stray = blocks.flatMap(({ entries }) => entries).filter(({ key }) => DYNAMIC_KEYS.includes(key));
   return stray.map(({ key, at }) => ({
     code: "setting-ignored",
     severity: "warning",
@@ -177,7 +204,7 @@ function misplaced(file: Tree): Finding[] {
   }));
 }
 
-const withoutWatchdog = ({ text = "", at }: Tree): Finding | false =>
+const checkWatchdog = ({ text = "", at }: YamlConfigNode): ConfigFinding | false =>
   /^(off|false|no|disabled?)$/i.test(text) && {
     code: "no-watchdog",
     severity: "note",

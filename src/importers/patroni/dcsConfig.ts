@@ -1,15 +1,15 @@
-import { hostOf, isLocal, type Place } from "../../input/source/source.js";
-import type { Tree } from "../../input/source/tree.js";
-import type { Notes } from "../description/notes.js";
-import { assumed, type Service, type Value } from "../description/service.js";
-import { voterFindings } from "../description/voters.js";
+import { extractHost, isLoopbackOrWildcardHost, type SourceLocation } from "../../input/source/source.js";
+import type { YamlConfigNode } from "../../input/source/tree.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import { createAssumedValue, type ImportedService, type ImportedValue } from "../description/service.js";
+import { checkVoterCount } from "../description/voters.js";
 
 /** The distributed configuration store (DCS) that holds Patroni's leader key, as the file names it. */
-export interface Dcs {
+export interface PatroniDcs {
   readonly name: string;
-  readonly at: Place;
+  readonly at: SourceLocation;
   /** The value of the platform's `store` setting. */
-  readonly store: Value<string>;
+  readonly store: ImportedValue<string>;
   /** One host per address; empty if they are discovered. */
   readonly hosts: readonly string[];
   /** Whether the Patroni nodes run the store themselves. */
@@ -27,23 +27,23 @@ const STORES = [
   { key: "zookeeper", name: "ZooKeeper", store: "zookeeper" },
 ];
 
-export function dcsIn(file: Tree, notes: Notes): Dcs | undefined {
+export function parsePatroniDcs(file: YamlConfigNode, notes: ImportDiagnostics): PatroniDcs | undefined {
   const [first, ...others] = STORES.filter(({ key }) => file.get(key).exists);
   if (first === undefined) return undefined;
   for (const { key } of others)
-    notes.leaveOut(file.get(key).at, `${key}: Patroni uses one store, and ${first.key} is taken`);
+    notes.omit(file.get(key).at, `${key}: Patroni uses one store, and ${first.key} is taken`);
   const { key, name, store } = first;
   const section = file.get(key);
   const addresses = ["hosts", "host", "url", "self_addr", "partner_addrs"]
-    .flatMap((of) => [section.get(of), ...section.get(of).items])
+    .flatMap((field) => [section.get(field), ...section.get(field).items])
     .flatMap(({ text }) => text?.match(/[^\s,'"]+/g) ?? []);
   return {
     name,
     at: section.at,
     store: store
-      ? { value: store, why: key, at: section.at }
-      : assumed("etcd", "a key of Patroni's own Raft runs out as one of etcd does"),
-    hosts: [...new Set(addresses)].map(hostOf),
+      ? { value: store, origin: key, at: section.at }
+      : createAssumedValue("etcd", "a key of Patroni's own Raft runs out as one of etcd does"),
+    hosts: [...new Set(addresses)].map(extractHost),
     isBuiltIn: store === undefined,
   };
 }
@@ -52,25 +52,28 @@ export function dcsIn(file: Tree, notes: Notes): Dcs | undefined {
  * Builds the DCS as a service that the database depends on. A single local address is an agent, or one member of
  * several.
  */
-export function dcsService({ name, at, hosts, isBuiltIn }: Dcs): Service | undefined {
+export function buildDcsService({ name, at, hosts, isBuiltIn }: PatroniDcs): ImportedService | undefined {
   if (hosts.length === 0) return undefined;
-  const findings = hosts.length === 1 && isLocal(hosts[0]!) ? [] : voterFindings(hosts.length, at, `member of ${name}`);
-  const why = `addresses of ${name}`;
+  const findings =
+    hosts.length === 1 && isLoopbackOrWildcardHost(hosts[0]!)
+      ? []
+      : checkVoterCount(hosts.length, at, `member of ${name}`);
+  const origin = `addresses of ${name}`;
   return {
     name,
     at,
     summary: name,
     design: "majorityDecides",
-    fields: { nodes: hosts.length > 1 ? { value: hosts.length, why, at } : assumed(1, why) },
+    fields: { nodes: hosts.length > 1 ? { value: hosts.length, origin, at } : createAssumedValue(1, origin) },
     hosts,
-    standIn: {
+    stub: {
       formats: [name],
-      isAside: true,
-      leavesOut: `that Patroni rides out what is shorter than retry_timeout: each outage of ${name} counts in full`,
+      isUnmodeled: true,
+      omission: `that Patroni rides out what is shorter than retry_timeout: each outage of ${name} counts in full`,
     },
-    findings: findings.map((one) => ({
-      ...one,
-      text: `${isBuiltIn ? "" : "if the file names all of them, "}${one.text}; without its store the primary stops writing`,
+    findings: findings.map((finding) => ({
+      ...finding,
+      text: `${isBuiltIn ? "" : "if the file names all of them, "}${finding.text}; without its store the primary stops writing`,
     })),
   };
 }

@@ -1,16 +1,16 @@
-import { nearest } from "../../input/diagnostics/nearest.js";
-import { type Problem, quote } from "../../input/diagnostics/problem.js";
-import { alike } from "../../input/document/keys.js";
-import { said } from "../../input/format/said.js";
-import { type Place, placeText } from "../../input/source/source.js";
-import { formatWindow, parseWindow } from "../../input/units/window.js";
-import { Notes } from "../description/notes.js";
-import type { SloDefinition, SloValues } from "./definitions.js";
+import { findClosestMatch } from "../../input/diagnostics/nearest.js";
+import { type Problem, quoteValue } from "../../input/diagnostics/problem.js";
+import { foldSpelling } from "../../input/document/keys.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { formatSourceLocation, type SourceLocation } from "../../input/source/source.js";
+import { formatSloWindow, parseSloWindow } from "../../input/units/window.js";
+import { ImportDiagnostics } from "../description/notes.js";
+import type { SloDefinition, SloTargetAndWindow } from "./definitions.js";
 
 /** An SLO that was read from a Sloth, Pyrra or OpenSLO file. */
 export interface ImportedSlo {
   readonly name: string;
-  readonly at: Place;
+  readonly at: SourceLocation;
   /** The value for the `slo:` key of a scenario. */
   readonly slo: { readonly target: string; readonly window?: string };
   /** Sentences that say which SLO was selected and how it was interpreted. */
@@ -18,7 +18,7 @@ export interface ImportedSlo {
 }
 
 /** The selected SLO, the problems with the files or the name, or the reason why there is no availability SLO. */
-export type Selection = ImportedSlo | { readonly problems: readonly Problem[] } | { readonly none: string };
+export type SloSelection = ImportedSlo | { readonly problems: readonly Problem[] } | { readonly none: string };
 
 const isAboutAvailability = ({ measures }: SloDefinition): boolean =>
   measures !== "latency" && measures !== "threshold";
@@ -26,45 +26,54 @@ const isAboutAvailability = ({ measures }: SloDefinition): boolean =>
 const qualify = ({ scope, name }: SloDefinition): string => (scope === undefined ? name : `${scope}/${name}`);
 
 /** Lists names in a sentence, with the scope where a name is not unique. */
-function listNames(some: readonly SloDefinition[], all: readonly SloDefinition[]): string {
-  const shown = some.slice(0, 6).map((one) => nameUniquely(one, all));
-  return said(shown, some.length > shown.length && `${some.length - shown.length} more`).join(", ");
+function listNames(definitions: readonly SloDefinition[], all: readonly SloDefinition[]): string {
+  const shown = definitions.slice(0, 6).map((value) => nameUniquely(value, all));
+  return flattenAndDropFalsy(
+    shown,
+    definitions.length > shown.length && `${definitions.length - shown.length} more`,
+  ).join(", ");
 }
 
-const nameUniquely = (one: SloDefinition, all: readonly SloDefinition[]): string =>
-  all.some((other) => other !== one && other.name === one.name) ? qualify(one) : one.name;
+const nameUniquely = (value: SloDefinition, all: readonly SloDefinition[]): string =>
+  all.some((other) => other !== value && other.name === value.name) ? qualify(value) : value.name;
 
 /**
  * Selects one availability SLO: the strictest of those that `name` matches (an SLO, a service, or `service/slo`), or of all of them.
  * @param nameOption what the caller calls the name, for messages: "--slo-name".
  */
-export function selectSlo(all: readonly SloDefinition[], name: string | undefined, nameOption: string): Selection {
-  const matches = (one: SloDefinition) =>
-    [one.name, one.scope, qualify(one)].some((known) => known !== undefined && alike(known) === alike(name!));
+export function selectStrictestSlo(
+  all: readonly SloDefinition[],
+  name: string | undefined,
+  nameOption: string,
+): SloSelection {
+  const matches = (value: SloDefinition) =>
+    [value.name, value.scope, qualify(value)].some(
+      (known) => known !== undefined && foldSpelling(known) === foldSpelling(name!),
+    );
   const named = name === undefined ? all : all.filter(matches);
   if (all.length === 0) return { none: "defines no SLO" };
   if (named.length === 0) {
-    const message = `${quote(name)} is none of these SLOs: ${listNames(all, all)}`;
-    const suggestion = nearest(name!, [...new Set(all.map((one) => one.name))]);
+    const message = `${quoteValue(name)} is none of these SLOs: ${listNames(all, all)}`;
+    const suggestion = findClosestMatch(name!, [...new Set(all.map((value) => value.name))]);
     return { problems: [{ file: nameOption, path: "", message, suggestion }] };
   }
   const candidates = named.filter(isAboutAvailability);
   if (candidates.length === 0) {
-    const what = named.every(({ measures }) => measures === "latency") ? "latency" : "a threshold";
-    return { none: `${listNames(named, all)} ${named.length > 1 ? "are" : "is"} about ${what}, not availability` };
+    const subject = named.every(({ measures }) => measures === "latency") ? "latency" : "a threshold";
+    return { none: `${listNames(named, all)} ${named.length > 1 ? "are" : "is"} about ${subject}, not availability` };
   }
-  const notes = new Notes();
-  const values = candidates.map((one) => one.read(notes));
+  const notes = new ImportDiagnostics();
+  const values = candidates.map((value) => value.read(notes));
   if (notes.problems.length > 0) return { problems: notes.problems.slice(0, 20) };
-  const best = values.reduce((first, one, i) => (one!.percent > values[first]!.percent ? i : first), 0);
+  const best = values.reduce((first, value, i) => (value!.percent > values[first]!.percent ? i : first), 0);
   const [chosen, { percent, window }] = [candidates[best]!, values[best]!];
-  const others = candidates.filter((one) => one !== chosen);
-  const skipped = named.filter((one) => !isAboutAvailability(one));
+  const others = candidates.filter((value) => value !== chosen);
+  const skipped = named.filter((value) => !isAboutAvailability(value));
   return {
     name: nameUniquely(chosen, all),
     at: chosen.at,
     slo: { target: `${percent}%`, ...(window !== undefined && { window }) },
-    notes: said(
+    notes: flattenAndDropFalsy(
       describe(chosen, values[best]!, all),
       values[best]!.remark,
       REMARKS[chosen.measures],
@@ -79,8 +88,12 @@ const REMARKS: Readonly<Partial<Record<SloDefinition["measures"], string>>> = {
   slices: "Its time slices are treated as continuous time: a short outage does not cost a whole slice.",
 };
 
-function describe(one: SloDefinition, { percent, window }: SloValues, all: readonly SloDefinition[]): string {
-  const parsed = window === undefined ? undefined : parseWindow(window);
-  const period = parsed && "value" in parsed ? ` per ${formatWindow(parsed.value)}` : ", no window given";
-  return `${placeText(one.at)}: ${one.format} SLO ${nameUniquely(one, all)}, ${percent}%${period}.`;
+function describe(
+  value: SloDefinition,
+  { percent, window }: SloTargetAndWindow,
+  all: readonly SloDefinition[],
+): string {
+  const parsed = window === undefined ? undefined : parseSloWindow(window);
+  const period = parsed && "value" in parsed ? ` per ${formatSloWindow(parsed.value)}` : ", no window given";
+  return `${formatSourceLocation(value.at)}: ${value.format} SLO ${nameUniquely(value, all)}, ${percent}%${period}.`;
 }

@@ -1,35 +1,35 @@
 import type { Problem } from "../../input/diagnostics/problem.js";
-import { type Source, Unreadable } from "../../input/source/source.js";
-import { findSlos, type SloFile } from "./definitions.js";
-import { type ImportedSlo, selectSlo } from "./select.js";
+import { type ImportedTextFile, UnparsableFileError } from "../../input/source/source.js";
+import { parseSloFile, type SloFile } from "./definitions.js";
+import { type ImportedSlo, selectStrictestSlo } from "./select.js";
 
 /** The SLOs among the files of a system. */
-export interface SeparatedSlos {
+export interface ExtractedSlos {
   /** The files that contain only SLOs, each with the name of its format. */
-  readonly dedicated: ReadonlyMap<Source, string>;
+  readonly dedicated: ReadonlyMap<ImportedTextFile, string>;
   /** The strictest availability SLO, if there is one. */
   readonly slo: ImportedSlo | undefined;
   readonly problems: readonly Problem[];
 }
 
 /** Finds the SLOs in the files of a system. An invalid one is a problem only if some file contains nothing but SLOs. */
-export function separateSlos(sources: readonly Source[]): SeparatedSlos {
+export function extractSlosFromFiles(sources: readonly ImportedTextFile[]): ExtractedSlos {
   const problems: Problem[] = [];
-  const found = new Map<Source, SloFile>();
+  const files = new Map<ImportedTextFile, SloFile>();
   for (const source of sources) {
     try {
-      const file = findSlos(source);
-      if (file) found.set(source, file);
+      const file = parseSloFile(source);
+      if (file) files.set(source, file);
     } catch (error) {
-      if (!(error instanceof Unreadable)) throw error;
+      if (!(error instanceof UnparsableFileError)) throw error;
       problems.push(error.problem);
     }
   }
   const dedicated = new Map(
-    [...found].flatMap(([source, file]) => (file.holdsOnlySlos ? [[source, file.format]] : [])),
+    [...files].flatMap(([source, file]) => (file.holdsOnlySlos ? [[source, file.format]] : [])),
   );
-  const definitions = [...found.values()].flatMap((file) => file.definitions);
-  const selection = selectSlo(definitions, undefined, "--slo-name");
+  const definitions = [...files.values()].flatMap((file) => file.definitions);
+  const selection = selectStrictestSlo(definitions, undefined, "--slo-name");
   if ("problems" in selection && dedicated.size > 0) problems.push(...selection.problems);
   if (dedicated.size > 0 && dedicated.size === sources.length) {
     const message = "defines SLOs but no cluster; give it together with the cluster's config files";

@@ -1,44 +1,66 @@
-import { said } from "../../input/format/said.js";
-import { type Notes, timeOf } from "../description/notes.js";
-import { type Fields, type Finding, platformFields } from "../description/service.js";
-import { linked, pointingTo } from "./links.js";
-import { type Estate, type Resource, textsOf, within } from "./resources.js";
-import { machine, type Readers, sizeOf, type Tier } from "./tier.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { createImportedDuration, type ImportDiagnostics } from "../description/notes.js";
+import {
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  type ImportedScenarioFields,
+} from "../description/service.js";
+import { findReferencedResources, findReferringResources } from "./links.js";
+import { getNestedAttribute, listStringValues, type TerraformInventory, type TerraformResource } from "./resources.js";
+import {
+  createSingleMachineGroup,
+  readFirstKnownNodeCount,
+  type TerraformMachineGroup,
+  type TerraformResourceReaders,
+} from "./tier.js";
 
 const SUBNET = /^aws_(default_)?subnet$/;
 const BALANCER = /^aws_(a?lb_target_group|elb)$/;
 
-export const zoneOf = ({ values }: Resource): string[] => textsOf(values.get("availability_zone"));
+export const getAwsAvailabilityZones = ({ values }: TerraformResource): string[] =>
+  listStringValues(values.get("availability_zone"));
 
 /** Returns the zones of the subnets that an attribute refers to. Each subnet is in one zone. */
-function zonesBy(estate: Estate, resource: Resource, ...path: string[]): Tier["zones"] {
-  const subnets = linked(estate, resource, SUBNET, ...path);
-  const ids = textsOf(within(resource.values, ...path));
-  const zones = subnets.flatMap(zoneOf);
+function findSubnetZones(
+  inventory: TerraformInventory,
+  resource: TerraformResource,
+  ...path: string[]
+): TerraformMachineGroup["zones"] {
+  const subnets = findReferencedResources(inventory, resource, SUBNET, ...path);
+  const ids = listStringValues(getNestedAttribute(resource.values, ...path));
+  const zones = subnets.flatMap(getAwsAvailabilityZones);
   if (zones.length > 0 && zones.length >= Math.max(subnets.length, ids.length)) return zones;
   return (ids.length || subnets.length) === 1 ? 1 : [];
 }
 
 /** Builds the fields for a load balancer's health check when the group replaces instances that fail it. */
-function replacedBy(balancer: Resource | undefined, notes: Notes): Fields | undefined {
+function buildReplacementFields(
+  balancer: TerraformResource | undefined,
+  notes: ImportDiagnostics,
+): ImportedScenarioFields | undefined {
   if (!balancer) return undefined;
-  const check = (key: string) => within(balancer.values, "health_check", key);
-  const interval = notes.time(check("interval"), "s") ?? timeOf("interval", 30, "s");
+  const check = (key: string) => getNestedAttribute(balancer.values, "health_check", key);
+  const interval = notes.parseTime(check("interval"), "s") ?? createImportedDuration("interval", 30, "s");
   // A network load balancer's timeout may be as long as the interval.
-  const isOfHttp = balancer.values.get("protocol").text?.startsWith("HTTP");
-  const timeout = isOfHttp ? notes.time(check("timeout"), "s") : undefined;
-  return platformFields("aws-alb", {
+  const isHttp = balancer.values.get("protocol").text?.startsWith("HTTP");
+  const timeout = isHttp ? notes.parseTime(check("timeout"), "s") : undefined;
+  return buildPlatformScenarioFields("aws-alb", {
     interval,
-    timeout: timeout?.value ? timeout : timeOf("timeout", Math.max(2, Math.min(5, interval.value - 1)), "s"),
-    unhealthy: notes.count(check("unhealthy_threshold")),
-    healthy: notes.count(check("healthy_threshold")),
+    timeout: timeout?.value
+      ? timeout
+      : createImportedDuration("timeout", Math.max(2, Math.min(5, interval.value - 1)), "s"),
+    unhealthy: notes.parseCount(check("unhealthy_threshold")),
+    healthy: notes.parseCount(check("healthy_threshold")),
   });
 }
 
 /** Builds the fields for a load balancer's health check when it only routes around instances that fail it. */
-function checkedBy(balancer: Resource | undefined, notes: Notes): Fields | undefined {
+function buildDetectionFields(
+  balancer: TerraformResource | undefined,
+  notes: ImportDiagnostics,
+): ImportedScenarioFields | undefined {
   const [every, misses] = ["interval", "unhealthy_threshold"].map((key) =>
-    notes.count(balancer && within(balancer.values, "health_check", key), 1),
+    notes.parseCount(balancer && getNestedAttribute(balancer.values, "health_check", key), 1),
   );
   return (
     every &&
@@ -46,45 +68,60 @@ function checkedBy(balancer: Resource | undefined, notes: Notes): Fields | undef
   );
 }
 
-function instance(resource: Resource, estate: Estate, notes: Notes): Tier {
+function readInstance(
+  resource: TerraformResource,
+  inventory: TerraformInventory,
+  notes: ImportDiagnostics,
+): TerraformMachineGroup {
   const [balancer] = [
-    ...pointingTo(estate, resource, /^aws_a?lb_target_group_attachment$/, "target_id").flatMap((one) =>
-      linked(estate, one, BALANCER, "target_group_arn"),
+    ...findReferringResources(inventory, resource, /^aws_a?lb_target_group_attachment$/, "target_id").flatMap(
+      (resource) => findReferencedResources(inventory, resource, BALANCER, "target_group_arn"),
     ),
-    ...pointingTo(estate, resource, /^aws_elb$/, "instances"),
+    ...findReferringResources(inventory, resource, /^aws_elb$/, "instances"),
   ];
-  const own = machine(resource, balancer ? "EC2 behind a balancer" : "EC2", zoneOf(resource));
+  const base = createSingleMachineGroup(
+    resource,
+    balancer ? "EC2 behind a balancer" : "EC2",
+    getAwsAvailabilityZones(resource),
+  );
   return {
-    ...own,
-    partOf: balancer?.address ?? own.partOf,
-    zones: zoneOf(resource).length > 0 ? own.zones : linked(estate, resource, SUBNET, "subnet_id").flatMap(zoneOf),
-    failover: checkedBy(balancer, notes),
+    ...base,
+    partOf: balancer?.address ?? base.partOf,
+    zones:
+      getAwsAvailabilityZones(resource).length > 0
+        ? base.zones
+        : findReferencedResources(inventory, resource, SUBNET, "subnet_id").flatMap(getAwsAvailabilityZones),
+    failover: buildDetectionFields(balancer, notes),
     isSpot:
       resource.type.includes("spot") ||
-      within(resource.values, "instance_market_options", "market_type").text === "spot",
+      getNestedAttribute(resource.values, "instance_market_options", "market_type").text === "spot",
   };
 }
 
-function group(resource: Resource, estate: Estate, notes: Notes): Tier {
+function readAutoScalingGroup(
+  resource: TerraformResource,
+  inventory: TerraformInventory,
+  notes: ImportDiagnostics,
+): TerraformMachineGroup {
   const { values, address } = resource;
   const keys = ["target_group_arns", "load_balancers", "lb_target_group_arn", "alb_target_group_arn", "elb"];
   const [balancer] = [
     resource,
-    ...pointingTo(estate, resource, /^aws_autoscaling_attachment$/, "autoscaling_group_name"),
-  ].flatMap((one) => keys.flatMap((key) => linked(estate, one, BALANCER, key)));
+    ...findReferringResources(inventory, resource, /^aws_autoscaling_attachment$/, "autoscaling_group_name"),
+  ].flatMap((resource) => keys.flatMap((key) => findReferencedResources(inventory, resource, BALANCER, key)));
   const checkType = values.get("health_check_type");
-  const isHeeded = checkType.text?.includes("ELB");
-  const zones = textsOf(values.get("availability_zones"));
+  const usesElbCheck = checkType.text?.includes("ELB");
+  const zones = listStringValues(values.get("availability_zones"));
   return {
-    what: balancer ? "Auto Scaling group behind a balancer" : "Auto Scaling group",
+    label: balancer ? "Auto Scaling group behind a balancer" : "Auto Scaling group",
     role: "machines",
-    nodes: sizeOf(notes, values.get("desired_capacity"), values.get("min_size")),
-    zones: zones.length > 0 ? zones : zonesBy(estate, resource, "vpc_zone_identifier"),
-    mend: "min_size = 2, with subnets in two zones",
-    failover: (isHeeded ? replacedBy : checkedBy)(balancer, notes),
-    findings: said<Finding>(
+    nodes: readFirstKnownNodeCount(notes, values.get("desired_capacity"), values.get("min_size")),
+    zones: zones.length > 0 ? zones : findSubnetZones(inventory, resource, "vpc_zone_identifier"),
+    fix: "min_size = 2, with subnets in two zones",
+    failover: (usesElbCheck ? buildReplacementFields : buildDetectionFields)(balancer, notes),
+    findings: flattenAndDropFalsy<ConfigFinding>(
       balancer &&
-        !isHeeded && {
+        !usesElbCheck && {
           code: "health-check-unheeded",
           severity: "warning",
           at: checkType.at,
@@ -95,33 +132,36 @@ function group(resource: Resource, estate: Estate, notes: Notes): Tier {
   };
 }
 
-export const AWS: Readers = {
-  aws_instance: instance,
-  aws_spot_instance_request: instance,
-  aws_autoscaling_group: group,
-  aws_ecs_service: (resource, estate, notes) => ({
-    what: "ECS service",
+export const AWS_COMPUTE_READERS: TerraformResourceReaders = {
+  aws_instance: readInstance,
+  aws_spot_instance_request: readInstance,
+  aws_autoscaling_group: readAutoScalingGroup,
+  aws_ecs_service: (resource, inventory, notes) => ({
+    label: "ECS service",
     role: "machines",
-    nodes: sizeOf(notes, resource.values.get("desired_count")),
-    zones: zonesBy(estate, resource, "network_configuration", "subnets"),
-    mend: "desired_count = 2, with subnets in two zones",
-    failover: replacedBy(linked(estate, resource, BALANCER, "load_balancer", "target_group_arn")[0], notes),
+    nodes: readFirstKnownNodeCount(notes, resource.values.get("desired_count")),
+    zones: findSubnetZones(inventory, resource, "network_configuration", "subnets"),
+    fix: "desired_count = 2, with subnets in two zones",
+    failover: buildReplacementFields(
+      findReferencedResources(inventory, resource, BALANCER, "load_balancer", "target_group_arn")[0],
+      notes,
+    ),
   }),
-  aws_eks_node_group: (resource, estate, notes) => ({
-    what: "EKS",
+  aws_eks_node_group: (resource, inventory, notes) => ({
+    label: "EKS",
     role: "kubernetes",
-    partOf: linked(estate, resource, /^aws_eks_cluster$/, "cluster_name")[0]?.address,
-    nodes: sizeOf(notes, within(resource.values, "scaling_config", "desired_size")),
-    zones: zonesBy(estate, resource, "subnet_ids"),
-    mend: "desired_size = 2, with subnets in two zones",
+    partOf: findReferencedResources(inventory, resource, /^aws_eks_cluster$/, "cluster_name")[0]?.address,
+    nodes: readFirstKnownNodeCount(notes, getNestedAttribute(resource.values, "scaling_config", "desired_size")),
+    zones: findSubnetZones(inventory, resource, "subnet_ids"),
+    fix: "desired_size = 2, with subnets in two zones",
     isSpot: resource.values.get("capacity_type").text === "SPOT",
   }),
 };
 
 /** Reports a single NAT gateway in a deployment that has a service in several zones. */
-export function oneGateway({ resources }: Estate): Finding | undefined {
+export function checkSingleNatGateway({ resources }: TerraformInventory): ConfigFinding | undefined {
   const [gateway, second] = resources.filter(({ type, isData }) => type === "aws_nat_gateway" && !isData);
-  const zones = new Set(resources.filter(({ type }) => SUBNET.test(type)).flatMap(zoneOf));
+  const zones = new Set(resources.filter(({ type }) => SUBNET.test(type)).flatMap(getAwsAvailabilityZones));
   if (!gateway || second || zones.size < 2 || gateway.values.get("availability_mode").text === "regional")
     return undefined;
   return {

@@ -1,115 +1,153 @@
-import { said } from "../../input/format/said.js";
-import { type Source, Unreadable } from "../../input/source/source.js";
-import type { Format } from "../description/format.js";
-import type { Notes } from "../description/notes.js";
-import { groupsOf, someOf, toldOnce } from "../description/replicas.js";
-import type { Finding, Service } from "../description/service.js";
-import { AWS, oneGateway } from "./aws.js";
-import { AWS_DATABASES } from "./awsDatabases.js";
-import { AZURE } from "./azure.js";
-import { GOOGLE } from "./google.js";
-import { type Estate, estateOf, type Resource, SHOW, textsOf } from "./resources.js";
-import { serviceOf, type Tier } from "./tier.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { type ImportedTextFile, UnparsableFileError } from "../../input/source/source.js";
+import type { ConfigFileImporter } from "../description/format.js";
+import type { ImportDiagnostics } from "../description/notes.js";
+import { dedupeFindingsAcrossServices, formatDistinctNames, groupByKey } from "../description/replicas.js";
+import type { ConfigFinding, ImportedService } from "../description/service.js";
+import { AWS_COMPUTE_READERS, checkSingleNatGateway } from "./aws.js";
+import { AWS_DATABASE_READERS } from "./awsDatabases.js";
+import { AZURE_RESOURCE_READERS } from "./azure.js";
+import { GOOGLE_RESOURCE_READERS } from "./google.js";
+import {
+  listStringValues,
+  parseTerraformInventory,
+  TERRAFORM_SHOW_COMMAND,
+  type TerraformInventory,
+  type TerraformResource,
+} from "./resources.js";
+import { buildServiceFromMachineGroups, type TerraformMachineGroup } from "./tier.js";
 
 /** Terraform files that do not state what will exist, each with the command that produces one that does. */
-const WITHOUT_VALUES = [
+const UNSUPPORTED_FORMS = [
   [/^PK\p{Cc}{2}[\s\S]*tfplan/u, "is a plan in Terraform's binary form", "terraform show -json PLAN > plan.json"],
   [
     /^((resource|data) +"?[\w-]+"? +"?[\w-]+"?|(module|provider|variable|output) +"[\w-]+"|terraform) *\{/m,
     "is the source of Terraform: counts and zones are known only once it is planned",
-    SHOW,
+    TERRAFORM_SHOW_COMMAND,
   ],
-  [/^\S{0,20}(Terraform|OpenTofu) will perform the following actions/m, "is a plan as it is printed for people", SHOW],
+  [
+    /^\S{0,20}(Terraform|OpenTofu) will perform the following actions/m,
+    "is a plan as it is printed for people",
+    TERRAFORM_SHOW_COMMAND,
+  ],
 ] as const;
 
-const IN_JSON =
+const TERRAFORM_JSON =
   /"(terraform_version|planned_values|resource_changes|lineage)" *:|"@module" *: *"(terraform|tofu)\.ui"|^\{"format_version":"[\d.]+"\}/;
 
-export const terraformConfig: Format = {
+export const terraformImporter: ConfigFileImporter = {
   name: "Terraform",
   files: "`terraform show -json` of a plan or a state, `terraform.tfstate`, `terraform plan -json`",
-  reads:
+  extracts:
     "machines, groups, node pools and databases of AWS, Azure and Google with their zones; health checks of AWS's balancers",
-  recognises: ({ text }) =>
-    (IN_JSON.test(text) && /^\s*((\/\/|#).*\n\s*)*[{[]/.test(text) && !/^\s*\{\s*"(apiVersion|kind)"/.test(text)) ||
-    WITHOUT_VALUES.some(([sign]) => sign.test(text)),
-  read: (sources, notes) => sources.flatMap((source) => servicesIn(source, notes)),
+  recognizes: ({ text }) =>
+    (TERRAFORM_JSON.test(text) &&
+      /^\s*((\/\/|#).*\n\s*)*[{[]/.test(text) &&
+      !/^\s*\{\s*"(apiVersion|kind)"/.test(text)) ||
+    UNSUPPORTED_FORMS.some(([pattern]) => pattern.test(text)),
+  parse: (sources, notes) => sources.flatMap((source) => parseServices(source, notes)),
 };
 
 /** The omission reported for a plan unless its scenario has a cloud environment. */
-export const REGION_LOSS = "the loss of a whole region";
+export const REGION_LOSS_UNMODELED_NOTE = "the loss of a whole region";
 
-const READERS = new Map(Object.entries({ ...AWS, ...AWS_DATABASES, ...AZURE, ...GOOGLE }));
-const ROLES: readonly Tier["role"][] = ["database", "kubernetes", "machines"];
+const READERS = new Map(
+  Object.entries({
+    ...AWS_COMPUTE_READERS,
+    ...AWS_DATABASE_READERS,
+    ...AZURE_RESOURCE_READERS,
+    ...GOOGLE_RESOURCE_READERS,
+  }),
+);
+const ROLES: readonly TerraformMachineGroup["role"][] = ["database", "kubernetes", "machines"];
 
-type Read = Tier & Resource;
+type ResourceTier = TerraformMachineGroup & TerraformResource;
 
-function servicesIn(source: Source, notes: Notes): Service[] {
-  for (const [sign, message, instead] of WITHOUT_VALUES)
-    if (sign.test(source.text)) throw new Unreadable(source, message, instead);
-  const estate = estateOf(source);
-  const own = estate.resources.filter(({ isData }) => !isData);
-  const tiers = tiersOf(own, estate, notes).sort((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role));
-  if (own.length > 0 && own.every(({ values }) => !values.exists)) {
-    if (tiers.length === 0) throw new Unreadable(source, "has the names of resources and no values", SHOW);
-    notes.leaveOut(own[0]!.at, `zones, sizes and settings: these lines have only names (all is in: ${SHOW})`);
-  }
-  if (tiers.length === 0) {
-    const has = someOf(own.map(({ type }) => type)) || "no resources";
-    throw new Unreadable(
-      source,
-      `runs no machine, group, node pool or database that hasim knows of AWS, Azure or Google (it has ${has})`,
+function parseServices(source: ImportedTextFile, notes: ImportDiagnostics): ImportedService[] {
+  for (const [pattern, message, suggestion] of UNSUPPORTED_FORMS)
+    if (pattern.test(source.text)) throw new UnparsableFileError(source, message, suggestion);
+  const inventory = parseTerraformInventory(source);
+  const managed = inventory.resources.filter(({ isData }) => !isData);
+  const tiers = readTiers(managed, inventory, notes).sort((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role));
+  if (managed.length > 0 && managed.every(({ values }) => !values.exists)) {
+    if (tiers.length === 0)
+      throw new UnparsableFileError(source, "has the names of resources and no values", TERRAFORM_SHOW_COMMAND);
+    notes.omit(
+      managed[0]!.at,
+      `zones, sizes and settings: these lines have only names (all is in: ${TERRAFORM_SHOW_COMMAND})`,
     );
   }
-  leaveOut(own, tiers, notes);
-  const named = [...new Set(tiers.flatMap(({ zones }) => (typeof zones === "number" ? [] : zones)))];
+  if (tiers.length === 0) {
+    const contents = formatDistinctNames(managed.map(({ type }) => type)) || "no resources";
+    throw new UnparsableFileError(
+      source,
+      `runs no machine, group, node pool or database that hasim knows of AWS, Azure or Google (it has ${contents})`,
+    );
+  }
+  noteOmissions(managed, tiers, notes);
+  const namedZones = [...new Set(tiers.flatMap(({ zones }) => (typeof zones === "number" ? [] : zones)))];
 
-  const groups = groupsOf(tiers, ({ partOf, address }) => partOf ?? address);
-  const names = shortened(groups.map(([{ partOf, address }]) => partOf ?? address));
-  const services = groups.map((same, i) => serviceOf(names[i]!, same, named));
+  const groups = groupByKey(tiers, ({ partOf, address }) => partOf ?? address);
+  const names = shortenAddresses(groups.map(([{ partOf, address }]) => partOf ?? address));
+  const services = groups.map((group, i) => buildServiceFromMachineGroups(names[i]!, group, namedZones));
   const spread = services.find(({ domains = [] }) => domains.length > 1);
-  return toldOnce(
-    services.map((one) =>
-      one === spread ? { ...one, findings: said<Finding>(one.findings, oneGateway(estate)) } : one,
+  return dedupeFindingsAcrossServices(
+    services.map((service) =>
+      service === spread
+        ? {
+            ...service,
+            findings: flattenAndDropFalsy<ConfigFinding>(service.findings, checkSingleNatGateway(inventory)),
+          }
+        : service,
     ),
     ["single-replica"],
   );
 }
 
 /** Shortens addresses to service names: `module.db.aws_db_instance.this[0]` becomes `db`, unless that is ambiguous. */
-function shortened(addresses: readonly string[]): string[] {
+function shortenAddresses(addresses: readonly string[]): string[] {
   const short = addresses.map((address) =>
     address.replace(/\bmodule\.|\[0\]|\.(aws|azurerm|google)_\w+(\.this(?![\w-]))?/g, ""),
   );
   return short.map((name, i) => (short.indexOf(name) === short.lastIndexOf(name) ? name : addresses[i]!));
 }
 
-function tiersOf(own: readonly Resource[], estate: Estate, notes: Notes): Read[] {
-  return own.flatMap((resource) =>
-    [READERS.get(resource.type)?.(resource, estate, notes) ?? []].flat().flatMap((tier) => {
-      const whyNot = typeof tier === "string" ? tier : whyNotOf(tier, resource);
-      if (whyNot) notes.leaveOut(resource.at, `${resource.address}: ${whyNot}`);
-      if (whyNot || typeof tier === "string") return [];
+function readTiers(
+  managed: readonly TerraformResource[],
+  inventory: TerraformInventory,
+  notes: ImportDiagnostics,
+): ResourceTier[] {
+  return managed.flatMap((resource) =>
+    [READERS.get(resource.type)?.(resource, inventory, notes) ?? []].flat().flatMap((tier) => {
+      const reason = typeof tier === "string" ? tier : findSkipReason(tier, resource);
+      if (reason) notes.omit(resource.at, `${resource.address}: ${reason}`);
+      if (reason || typeof tier === "string") return [];
       return {
         ...resource,
         ...tier,
-        findings: said<Finding>(tier.findings, tier.role === "database" && replaced(resource, estate)),
+        findings: flattenAndDropFalsy<ConfigFinding>(
+          tier.findings,
+          tier.role === "database" && checkDatabaseReplaced(resource, inventory),
+        ),
       };
     }),
   );
 }
 
-function whyNotOf({ nodes, role }: Tier, { values }: Resource): string | false {
+function findSkipReason({ nodes, role }: TerraformMachineGroup, { values }: TerraformResource): string | false {
   if (!values.exists && (role !== "machines" || nodes.isAssumed)) return "the file has only its name";
   return nodes.value === 0 && "scaled to 0";
 }
 
 /** Reports a plan that destroys a database. Cluster instances are exempt, because they hold no data of their own. */
-function replaced({ address, type }: Resource, { changes }: Estate): Finding | false {
-  const actions = changes.find((one) => one.get("address").text === address)?.get("change", "actions");
+function checkDatabaseReplaced(
+  { address, type }: TerraformResource,
+  { changes }: TerraformInventory,
+): ConfigFinding | false {
+  const actions = changes.find((tree) => tree.get("address").text === address)?.get("change", "actions");
   return (
     actions !== undefined &&
-    textsOf(actions).includes("delete") &&
+    listStringValues(actions).includes("delete") &&
     !type.endsWith("cluster_instance") && {
       code: "database-replaced",
       severity: "error",
@@ -121,19 +159,24 @@ function replaced({ address, type }: Resource, { changes }: Estate): Finding | f
 }
 
 /** Matches resource types that serve traffic, unlike networks, rules and roles. */
-const SERVING =
+const SERVING_TYPE =
   /_([ae]?lb|(nat|application)_gateway|forwarding_rule|cluster|instance(_v\d)?|server|droplet|virtual_machine|database|domain|broker|cache|function|app|service|dynamodb_table|bucket|queue|file_system|distribution|api|(storage|cosmosdb)_account|release|deployment|environment)$/;
 
-function leaveOut(own: readonly Resource[], tiers: readonly Read[], notes: Notes): void {
-  const others = own.filter(
-    ({ type, address }) => SERVING.test(type) && !READERS.has(type) && !tiers.some(({ partOf }) => partOf === address),
+function noteOmissions(
+  managed: readonly TerraformResource[],
+  tiers: readonly ResourceTier[],
+  notes: ImportDiagnostics,
+): void {
+  const others = managed.filter(
+    ({ type, address }) =>
+      SERVING_TYPE.test(type) && !READERS.has(type) && !tiers.some(({ partOf }) => partOf === address),
   );
-  if (others[0]) notes.leaveOut(others[0].at, `outages of ${[...new Set(others.map(({ type }) => type))].join(", ")}`);
+  if (others[0]) notes.omit(others[0].at, `outages of ${[...new Set(others.map(({ type }) => type))].join(", ")}`);
   const spot = tiers.filter(({ isSpot }) => isSpot);
   if (spot[0])
-    notes.leaveOut(
+    notes.omit(
       spot[0].at,
-      `${someOf(spot.map(({ address }) => address))}: that the provider takes spot or preemptible machines back`,
+      `${formatDistinctNames(spot.map(({ address }) => address))}: that the provider takes spot or preemptible machines back`,
     );
-  notes.leaveOut(tiers[0]!.at, REGION_LOSS);
+  notes.omit(tiers[0]!.at, REGION_LOSS_UNMODELED_NOTE);
 }

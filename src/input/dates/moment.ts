@@ -1,12 +1,12 @@
 import { DAY, HOUR } from "../units/time.js";
-import { startOfDay } from "./calendar.js";
+import { calendarDateToTimestamp } from "./calendar.js";
 
 /** The possible orders of day, month and year in an all-numeric date that does not start with a four-digit year. */
 export const DATE_ORDERS = ["dmy", "mdy", "ymd"] as const;
 export type DateOrder = (typeof DATE_ORDERS)[number];
 
 /** The parts of a parsed date and time, in seconds. At least one of `day` and `clock` (the time of day) is present. */
-export interface Moment {
+export interface DateTimeParts {
   /** Midnight of the date, in seconds since 1970. */
   readonly day?: number;
   readonly clock?: number;
@@ -15,7 +15,7 @@ export interface Moment {
 }
 
 /** Converts parsed parts to seconds since 1970. A time without a zone is taken as UTC. */
-export const secondsOf = ({ day = 0, clock = 0, zone = 0 }: Moment): number => day + clock - zone;
+export const toUnixSeconds = ({ day = 0, clock = 0, zone = 0 }: DateTimeParts): number => day + clock - zone;
 
 /** Prefixes of the month names in English, German, French, Spanish, Italian, Portuguese and Dutch, without accents. */
 const MONTHS =
@@ -32,34 +32,35 @@ const ZONES = new Map(
   }),
 );
 
-const CLOCK =
+const TIME_OF_DAY =
   /(?<![\d:])(\d\d?)(?:[:h](\d\d)(?::(\d\d(?:[.,]\d+)?))?|(?= ?[ap]\.?m\b))(?: ?([ap])\.?m\b\.?)?(?: ?(?:utc|gmt)?([+-])(\d\d?):?(00|30|45)?(?![\d:]))?/;
-const LONGEST_TEXT = 80;
-const MOST_WORDS = 4;
+const MAX_TEXT_LENGTH = 80;
+const MAX_WORDS = 4;
 
 /** Parses a date, a time of day or both, in common human and machine formats. Returns undefined for any other text. */
-export function parseMoment(written: string, order: DateOrder): Moment | undefined {
-  if (written.length > LONGEST_TEXT) return undefined;
-  const text = plain(written);
-  if (/^\d+(\.\d+)?$/.test(text)) return counted(Number(text));
-  const time = CLOCK.exec(text);
-  const rest = text.replace(CLOCK, " ");
+export function parseDateTime(raw: string, order: DateOrder): DateTimeParts | undefined {
+  if (raw.length > MAX_TEXT_LENGTH) return undefined;
+  const text = normalizeDateText(raw);
+  if (/^\d+(\.\d+)?$/.test(text)) return parseNumericTime(Number(text));
+  const time = TIME_OF_DAY.exec(text);
+  const rest = text.replace(TIME_OF_DAY, " ");
   const words = rest.match(/[a-z]+/g) ?? [];
-  const ofDay = time ? timeOfDay(time, words) : {};
-  if (!ofDay || words.length > MOST_WORDS) return undefined;
-  if (!/\d/.test(rest)) return time ? ofDay : undefined;
-  const day = dayIn(rest, words, order);
-  return day === undefined ? undefined : { day, ...ofDay };
+  const timeParts = time ? parseTimeOfDay(time, words) : {};
+  if (!timeParts || words.length > MAX_WORDS) return undefined;
+  if (!/\d/.test(rest)) return time ? timeParts : undefined;
+  const day = parseDate(rest, words, order);
+  return day === undefined ? undefined : { day, ...timeParts };
 }
 
 /** Parses a date and time, trying day-first order and then month-first. */
-export const anyMoment = (text: string): Moment | undefined => parseMoment(text, "dmy") ?? parseMoment(text, "mdy");
+export const parseDateTimeAnyOrder = (text: string): DateTimeParts | undefined =>
+  parseDateTime(text, "dmy") ?? parseDateTime(text, "mdy");
 
 /**
  * Lowercases the text and strips accents and remarks. Adds separators to `20240309T140500`, and turns `14.05` after a
  * date into `14:05`.
  */
-const plain = (text: string): string =>
+const normalizeDateText = (text: string): string =>
   text
     .normalize("NFKD")
     .toLowerCase()
@@ -80,58 +81,60 @@ const SHEET_EPOCH = 25569;
  * Reads a number as a Unix time (seconds to nanoseconds) or a spreadsheet serial date, whichever falls between 1990 and
  * 2100.
  */
-function counted(count: number): Moment | undefined {
+function parseNumericTime(count: number): DateTimeParts | undefined {
   const seconds = [count, count / 1e3, count / 1e6, count / 1e9, Math.round((count - SHEET_EPOCH) * DAY)].find(
     (one) => one > 6.3e8 && one < 4.1e9,
   );
   return seconds === undefined ? undefined : { day: seconds - (seconds % DAY), clock: seconds % DAY };
 }
 
-function timeOfDay(found: RegExpExecArray, words: readonly string[]): Moment | undefined {
-  const [, h, m = "0", s = "0", half, sign, hoursAhead, minutesAhead = "0"] = found;
-  const hour = half && Number(h) <= 12 ? (Number(h) % 12) + (half === "p" ? 12 : 0) : Number(h);
+function parseTimeOfDay(match: RegExpExecArray, words: readonly string[]): DateTimeParts | undefined {
+  const [, h, m = "0", s = "0", meridiem, sign, hoursAhead, minutesAhead = "0"] = match;
+  const hour = meridiem && Number(h) <= 12 ? (Number(h) % 12) + (meridiem === "p" ? 12 : 0) : Number(h);
   const second = Number(s.replace(",", "."));
   const clock = hour * HOUR + Number(m) * 60 + second;
   if (clock > DAY || Number(m) > 59 || second >= 61 || Number(hoursAhead) > 14) return undefined;
-  const ahead = sign
+  const offset = sign
     ? Number(`${sign}1`) * (Number(hoursAhead) + Number(minutesAhead) / 60)
     : ZONES.get(words.find((word) => ZONES.has(word)) ?? "");
-  return ahead === undefined ? { clock } : { clock, zone: ahead * HOUR };
+  return offset === undefined ? { clock } : { clock, zone: offset * HOUR };
 }
 
-function dayIn(text: string, words: readonly string[], order: DateOrder): number | undefined {
+function parseDate(text: string, words: readonly string[], order: DateOrder): number | undefined {
   const numbers = text.match(/\d+/g) ?? [];
   const [a = "", b = "", c = ""] = numbers;
   const isYearFirst = a.length === 4 || order === "ymd";
   if (numbers.length === 2) {
     // Take the last match: the French for Tuesday (mardi) begins like March.
     const month = words.map((word) => MONTHS.findIndex((name) => name.test(word)) + 1).findLast(Boolean) ?? 0;
-    if (a.length === 4) return dayOf(a, month, b);
-    return b.length < 4 && /\d ?[-–/]+ ?\d/.test(text) && !/[a-z][-/]\d/.test(text) ? undefined : dayOf(b, month, a);
+    if (a.length === 4) return toMidnight(a, month, b);
+    return b.length < 4 && /\d ?[-–/]+ ?\d/.test(text) && !/[a-z][-/]\d/.test(text)
+      ? undefined
+      : toMidnight(b, month, a);
   }
   if (numbers.length !== 3 || !/\d(?:([./ -]) ?\d+\1|[年년] ?\d+\D+) ?\d/.test(text.normalize())) return undefined;
-  if (isYearFirst) return dayOf(a, Number(b), c);
-  return order === "dmy" ? dayOf(c, Number(b), a) : dayOf(c, Number(a), b);
+  if (isYearFirst) return toMidnight(a, Number(b), c);
+  return order === "dmy" ? toMidnight(c, Number(b), a) : toMidnight(c, Number(a), b);
 }
 
-function dayOf(written: string, month: number, day: string): number | undefined {
-  const century = Number(written) < 70 ? 2000 : 1900;
-  const year = Number(written) + (written.length === 2 ? century : 0);
-  return year >= 1970 && year < 2100 ? startOfDay(year, month, Number(day)) : undefined;
+function toMidnight(yearText: string, month: number, day: string): number | undefined {
+  const century = Number(yearText) < 70 ? 2000 : 1900;
+  const year = Number(yearText) + (yearText.length === 2 ? century : 0);
+  return year >= 1970 && year < 2100 ? calendarDateToTimestamp(year, month, Number(day)) : undefined;
 }
 
 /** Returns the date order under which the most texts parse. Returns several if they tie and give different dates. */
-export function ordersOf(texts: readonly string[]): DateOrder[] {
-  const open = texts.filter((text) => /(?<![\d:./-])\d\d?([./ -]) ?\d\d?\1 ?\d\d/.test(text));
-  const mayBeginWithYear = open.some((text) => /^\d\d-\d\d-\d\d\b/.test(text));
+export function inferDateOrders(texts: readonly string[]): DateOrder[] {
+  const ambiguous = texts.filter((text) => /(?<![\d:./-])\d\d?([./ -]) ?\d\d?\1 ?\d\d/.test(text));
+  const mayBeginWithYear = ambiguous.some((text) => /^\d\d-\d\d-\d\d\b/.test(text));
   const tried = DATE_ORDERS.filter((order) => order !== "ymd" || mayBeginWithYear).map((order) => ({
     order,
-    days: open.flatMap((text) => parseMoment(text, order)?.day ?? []),
+    days: ambiguous.flatMap((text) => parseDateTime(text, order)?.day ?? []),
   }));
-  const most = Math.max(...tried.map(({ days }) => days.length));
-  const best = tried.filter(({ days }) => days.length === most);
+  const max = Math.max(...tried.map(({ days }) => days.length));
+  const best = tried.filter(({ days }) => days.length === max);
   // Dates written with dots put the day first.
   const isSettled =
-    open.every((text) => /\d\. ?\d+\./.test(text)) || new Set(best.map(({ days }) => days.join())).size === 1;
+    ambiguous.every((text) => /\d\. ?\d+\./.test(text)) || new Set(best.map(({ days }) => days.join())).size === 1;
   return best.slice(0, isSettled ? 1 : undefined).map(({ order }) => order);
 }

@@ -1,9 +1,15 @@
 import type { z } from "zod";
-import { isName } from "../document/fields.js";
-import { alike } from "../document/keys.js";
-import { ONE_OR_THOUSAND } from "../document/scalars.js";
-import { nearest } from "./nearest.js";
-import { type Finding, MOST_PROBLEMS, type PathPart, pathText, quote } from "./problem.js";
+import { isNameOrKindKey } from "../document/fields.js";
+import { foldSpelling } from "../document/keys.js";
+import { AMBIGUOUS_THOUSANDS_PATTERN } from "../document/scalars.js";
+import { findClosestMatch } from "./nearest.js";
+import {
+  type FieldPathSegment,
+  formatFieldPath,
+  MAX_REPORTED_INPUT_ERRORS,
+  quoteValue,
+  type ValidationFinding,
+} from "./problem.js";
 
 type Issue = z.core.$ZodIssue;
 
@@ -19,61 +25,73 @@ const EXPECTED: Readonly<Record<string, string>> = {
 };
 
 /** Converts zod issues into findings worded for the scenario's author. Each unknown key gets its own finding. */
-export function findings(
+export function zodIssuesToFindings(
   issues: readonly Issue[],
-  above: readonly PathPart[] = [],
-  places: Places = () => [],
-): Finding[] {
-  const misnamed = new Set(issues.filter(({ code }) => code === "unrecognized_keys").map(placeOf));
+  parentPath: readonly FieldPathSegment[] = [],
+  findPaths: AllowedKeyPathsLookup = () => [],
+): ValidationFinding[] {
+  const misnamed = new Set(issues.filter(({ code }) => code === "unrecognized_keys").map(formatIssuePath));
   // A block with a misspelled key is not also reported as missing one of its alternative keys.
-  const kept = issues.filter((issue) => issue.code !== "custom" || !misnamed.has(placeOf(issue)));
+  const kept = issues.filter((issue) => issue.code !== "custom" || !misnamed.has(formatIssuePath(issue)));
   return kept
-    .slice(0, MOST_PROBLEMS)
-    .flatMap((issue) => worded(issue, [...above, ...issue.path.map((part) => part as PathPart)], places));
+    .slice(0, MAX_REPORTED_INPUT_ERRORS)
+    .flatMap((issue) =>
+      describeIssue(issue, [...parentPath, ...issue.path.map((part) => part as FieldPathSegment)], findPaths),
+    );
 }
 
-function placeOf(issue: Issue): string {
-  return pathText(issue.path as PathPart[]);
+function formatIssuePath(issue: Issue): string {
+  return formatFieldPath(issue.path as FieldPathSegment[]);
 }
 
-function worded(issue: Issue, path: readonly PathPart[], places: Places): Finding[] {
-  const say = (message: string, suggestion?: string): Finding[] => [{ path, message, suggestion }];
+function describeIssue(
+  issue: Issue,
+  path: readonly FieldPathSegment[],
+  findPaths: AllowedKeyPathsLookup,
+): ValidationFinding[] {
+  const report = (message: string, suggestion?: string): ValidationFinding[] => [{ path, message, suggestion }];
   switch (issue.code) {
     case "unrecognized_keys":
-      return issue.keys.slice(0, MOST_PROBLEMS).map((key) => unknownKey(key, path, issue.message.split(" "), places));
+      return issue.keys
+        .slice(0, MAX_REPORTED_INPUT_ERRORS)
+        .map((key) => describeUnknownKey(key, path, issue.message.split(" "), findPaths));
     case "invalid_type":
-      if (issue.input === undefined) return say(`is missing: ${EXPECTED[issue.expected] ?? issue.expected} is needed`);
-      if (hasTwoMeanings(issue))
-        return say(`${quote(issue.input)}: ${meanings(String(issue.input))}? Write it without the sign`);
-      if (lacksBlank(issue)) return say(`${quote(issue.input)}: a blank is missing after the colon`);
-      return say(
-        `must be ${EXPECTED[issue.expected] ?? issue.expected}, not ${quote(issue.input)}`,
-        isName(issue.message) ? `{${issue.message}: ${String(issue.input)}}` : undefined,
+      if (issue.input === undefined)
+        return report(`is missing: ${EXPECTED[issue.expected] ?? issue.expected} is needed`);
+      if (isAmbiguousNumber(issue))
+        return report(`${quoteValue(issue.input)}: ${formatMeanings(String(issue.input))}? Write it without the sign`);
+      if (lacksSpaceAfterColon(issue)) return report(`${quoteValue(issue.input)}: a blank is missing after the colon`);
+      return report(
+        `must be ${EXPECTED[issue.expected] ?? issue.expected}, not ${quoteValue(issue.input)}`,
+        isNameOrKindKey(issue.message) ? `{${issue.message}: ${String(issue.input)}}` : undefined,
       );
     case "invalid_value": {
       const known = issue.values.map(String);
-      if (issue.input === undefined) return say(`is missing: one of ${known.join(", ")} is needed`);
-      return say(`${quote(issue.input)} is not one of ${known.join(", ")}`, nearest(String(issue.input), known));
+      if (issue.input === undefined) return report(`is missing: one of ${known.join(", ")} is needed`);
+      return report(
+        `${quoteValue(issue.input)} is not one of ${known.join(", ")}`,
+        findClosestMatch(String(issue.input), known),
+      );
     }
     case "too_small":
-      return say(tooSmall(issue.origin, String(issue.minimum), issue.inclusive === true, issue.input));
+      return report(describeTooSmall(issue.origin, String(issue.minimum), issue.inclusive === true, issue.input));
     case "too_big":
       if (Array.isArray(issue.input))
-        return say(`may have at most ${issue.maximum} entries, not ${issue.input.length}`);
-      return say(
-        `must be ${issue.inclusive === true ? "at most" : "less than"} ${issue.maximum}, not ${quote(issue.input)}`,
+        return report(`may have at most ${issue.maximum} entries, not ${issue.input.length}`);
+      return report(
+        `must be ${issue.inclusive === true ? "at most" : "less than"} ${issue.maximum}, not ${quoteValue(issue.input)}`,
       );
     case "invalid_key":
       return [{ path, message: issue.issues[0]!.message, at: "key" }];
     case "invalid_union":
-      if (issue.errors.length === 0) return unknownVariant(issue, path);
-      return closestBranch(issue.errors, issue.input, path, places);
+      if (issue.errors.length === 0) return describeUnknownVariant(issue, path);
+      return describeUnionError(issue.errors, issue.input, path, findPaths);
     case "custom": {
       const suggestion: unknown = issue.params?.suggestion;
-      return say(issue.message, suggestion === undefined ? undefined : String(suggestion));
+      return report(issue.message, suggestion === undefined ? undefined : String(suggestion));
     }
     default:
-      return say(issue.message.charAt(0).toLowerCase() + issue.message.slice(1));
+      return report(issue.message.charAt(0).toLowerCase() + issue.message.slice(1));
   }
 }
 
@@ -81,113 +99,128 @@ function worded(issue: Issue, path: readonly PathPart[], places: Places): Findin
  * Whether a number has a point or comma before exactly three digits: a decimal mark or a thousands separator, depending
  * on the locale.
  */
-const hasTwoMeanings = ({ expected, input }: z.core.$ZodIssueInvalidType): boolean =>
-  (expected === "number" || expected === "int") && typeof input === "string" && ONE_OR_THOUSAND.test(input);
+const isAmbiguousNumber = ({ expected, input }: z.core.$ZodIssueInvalidType): boolean =>
+  (expected === "number" || expected === "int") && typeof input === "string" && AMBIGUOUS_THOUSANDS_PATTERN.test(input);
 
 /**
  * Lists the meanings of an ambiguous number: "12.000" → "12, or 12000". Repeated marks can only be thousands
  * separators.
  */
-const meanings = (text: string): string =>
+const formatMeanings = (text: string): string =>
   [text.replace(",", "."), text.replace(/[.,]/g, "")].map(Number).filter(Number.isFinite).join(", or ");
 
 /** Detects `need:2` below `service:`, which YAML parses as a string instead of a mapping. */
-const lacksBlank = ({ expected, input }: z.core.$ZodIssueInvalidType): boolean =>
+const lacksSpaceAfterColon = ({ expected, input }: z.core.$ZodIssueInvalidType): boolean =>
   expected === "object" && typeof input === "string" && /^[\w-]+:[^\s:/]/.test(input);
 
 /**
  * Reports an unknown key as a spelling variant, a key that belongs elsewhere, or a typo. Suggests nothing if none of
  * these is likely.
  */
-function unknownKey(key: string, path: readonly PathPart[], known: readonly string[], places: Places): Finding {
-  const say = (message: string, suggestion?: string): Finding => ({
+function describeUnknownKey(
+  key: string,
+  path: readonly FieldPathSegment[],
+  known: readonly string[],
+  findPaths: AllowedKeyPathsLookup,
+): ValidationFinding {
+  const report = (message: string, suggestion?: string): ValidationFinding => ({
     path: [...path, key],
     message,
     suggestion,
     at: "key",
   });
-  const sameWord = known.find((other) => alike(other) === alike(key));
-  if (sameWord !== undefined) return say("unknown key", sameWord);
-  const elsewhere = places(key);
+  const equivalent = known.find((other) => foldSpelling(other) === foldSpelling(key));
+  if (equivalent !== undefined) return report("unknown key", equivalent);
+  const elsewhere = findPaths(key);
   if (elsewhere.length > 0) {
-    return say(
-      `unknown key here; it belongs to ${inWords(elsewhere)}`,
-      path.length === 0 && PLAIN.test(elsewhere[0]!) ? elsewhere[0] : undefined,
+    return report(
+      `unknown key here; it belongs to ${formatParentPaths(elsewhere)}`,
+      path.length === 0 && DOTTED_PATH.test(elsewhere[0]!) ? elsewhere[0] : undefined,
     );
   }
-  const meant = nearest(key, known) ?? beginningOf(key, known);
-  return meant === undefined ? say(`unknown key; known here: ${known.join(", ")}`) : say("unknown key", meant);
+  const closest = findClosestMatch(key, known) ?? findKeyByPrefix(key, known);
+  return closest === undefined
+    ? report(`unknown key; known here: ${known.join(", ")}`)
+    : report("unknown key", closest);
 }
 
 /**
  * Matches a path that can be written as a top-level key, such as `objectives.rto`. A path through a list or a
  * user-chosen name cannot.
  */
-const PLAIN = /^\w+(?:\.\w+)+$/;
+const DOTTED_PATH = /^\w+(?:\.\w+)+$/;
 
 /** The shortest known key that may be suggested as a prefix of an unknown one. */
-const LONG_ENOUGH = 3;
+const MIN_PREFIX_LENGTH = 3;
 
 /** Finds the only known key that is a prefix of `key`: `downAfter` for the platform's own `down-after-milliseconds`. */
-function beginningOf(key: string, known: readonly string[]): string | undefined {
-  const found = known.filter((other) => other.length >= LONG_ENOUGH && alike(key).startsWith(alike(other)));
-  return found.length === 1 ? found[0] : undefined;
+function findKeyByPrefix(key: string, known: readonly string[]): string | undefined {
+  const matches = known.filter(
+    (other) => other.length >= MIN_PREFIX_LENGTH && foldSpelling(key).startsWith(foldSpelling(other)),
+  );
+  return matches.length === 1 ? matches[0] : undefined;
 }
 
 /** Returns every path in the document at which a key is allowed. */
-export type Places = (key: string) => readonly string[];
+export type AllowedKeyPathsLookup = (key: string) => readonly string[];
 
 /** How many paths a message lists before it only counts the rest. */
-const MOST_PLACES = 3;
+const MAX_LISTED_PATHS = 3;
 
-function inWords(places: readonly string[]): string {
-  const told = places.slice(0, MOST_PLACES).map((place) => place.split(".").slice(0, -1).join(".") || "the top level");
-  const more = places.length - told.length;
-  return `${[...new Set(told)].join(" or ")}${more > 0 ? ` or ${more} other ${more === 1 ? "place" : "places"}` : ""}`;
+function formatParentPaths(paths: readonly string[]): string {
+  const listed = paths
+    .slice(0, MAX_LISTED_PATHS)
+    .map((path) => path.split(".").slice(0, -1).join(".") || "the top level");
+  const more = paths.length - listed.length;
+  return `${[...new Set(listed)].join(" or ")}${more > 0 ? ` or ${more} other ${more === 1 ? "place" : "places"}` : ""}`;
 }
 
-function tooSmall(origin: string, minimum: string, inclusive: boolean, input: unknown): string {
+function describeTooSmall(origin: string, minimum: string, inclusive: boolean, input: unknown): string {
   if (origin === "array") return `needs at least ${minimum} entr${minimum === "1" ? "y" : "ies"}`;
-  return `must be ${inclusive ? "at least" : "more than"} ${minimum}, not ${quote(input)}`;
+  return `must be ${inclusive ? "at least" : "more than"} ${minimum}, not ${quoteValue(input)}`;
 }
 
 /** Reports a discriminated union whose discriminator matches no variant. */
-function unknownVariant(issue: Issue, path: readonly PathPart[]): Finding[] {
+function describeUnknownVariant(issue: Issue, path: readonly FieldPathSegment[]): ValidationFinding[] {
   const { options = [], discriminator = "" } = issue as { options?: readonly unknown[]; discriminator?: string };
   const known = options.map(String);
   const word = (issue.input as Record<string, unknown> | undefined)?.[discriminator];
   if (word === undefined) return [{ path, message: `is missing: one of ${known.join(", ")} is needed` }];
   return [
-    { path, message: `${quote(word)} is not one of ${known.join(", ")}`, suggestion: nearest(String(word), known) },
+    {
+      path,
+      message: `${quoteValue(word)} is not one of ${known.join(", ")}`,
+      suggestion: findClosestMatch(String(word), known),
+    },
   ];
 }
 
 /** Reports a failed union such as "text or block", using only the branch that matches the type of the input. */
-function closestBranch(
+function describeUnionError(
   branches: readonly Issue[][],
   input: unknown,
-  path: readonly PathPart[],
-  places: Places,
-): Finding[] {
-  const forms = branches.map(([first]) => formOf(first)).filter((form) => form !== undefined);
-  const fitting = branches.filter((issues) => !issues.some(isOtherType));
+  path: readonly FieldPathSegment[],
+  findPaths: AllowedKeyPathsLookup,
+): ValidationFinding[] {
+  const forms = branches.map(([first]) => describeExpected(first)).filter((form) => form !== undefined);
+  const fitting = branches.filter((issues) => !issues.some(isTypeMismatch));
   const words = fitting.flatMap(([first]) => (first.code === "invalid_value" ? first.values.map(String) : []));
   if (fitting.length > 1 && words.length > 0 && typeof input === "string" && /^[a-z]/i.test(input)) {
-    const suggestion = nearest(input, words);
-    return [{ path, message: `${quote(input)} is neither ${forms.join(" nor ")}`, suggestion }];
+    const suggestion = findClosestMatch(input, words);
+    return [{ path, message: `${quoteValue(input)} is neither ${forms.join(" nor ")}`, suggestion }];
   }
-  if (fitting.length > 0) return findings(fitting[fitting.length - 1], path, places);
-  return [{ path, message: `must be ${forms.join(" or ")}, not ${quote(input)}` }];
+  if (fitting.length > 0) return zodIssuesToFindings(fitting[fitting.length - 1], path, findPaths);
+  return [{ path, message: `must be ${forms.join(" or ")}, not ${quoteValue(input)}` }];
 }
 
 /** Describes what a union branch would have accepted. */
-function formOf(issue: Issue): string | undefined {
+function describeExpected(issue: Issue): string | undefined {
   if (issue.code === "invalid_type") return EXPECTED[issue.expected];
   if (issue.code === "invalid_value") return `one of ${issue.values.join(", ")}`;
   return issue.code === "custom" ? `a ${String(issue.params?.kind)}` : undefined;
 }
 
-function isOtherType(issue: Issue): boolean {
+function isTypeMismatch(issue: Issue): boolean {
   if (issue.path.length > 0) return false;
   if (issue.code === "custom") return issue.params?.otherType === true;
   return issue.code === "invalid_type" || (issue.code === "invalid_value" && typeof issue.input !== "string");

@@ -1,7 +1,7 @@
 /**
  * Patterns that precede a secret in a config file: `password=`, `requirepass `, `api_key: `, or any `ENV_VARIABLE=`.
  */
-const INTRODUCERS = [
+const SECRET_PREFIXES = [
   /(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|auth|(?:api|access|private)[-_]?key)["']?[\s=:]+(?=\S)/i,
   /[A-Z][A-Z\d_]{2}=(?=[^\s=])/,
   // A line of .pgpass is host:port:database:user:password.
@@ -13,9 +13,9 @@ const INTRODUCERS = [
  * word that introduces a secret. Returns the text unchanged if there are none.
  */
 export function maskSecrets(text: string): string {
-  return INTRODUCERS.reduce((masked, introducer) => {
-    const found = introducer.exec(masked);
-    return found ? `${masked.slice(0, found.index + found[0].length)}***` : masked;
+  return SECRET_PREFIXES.reduce((masked, prefix) => {
+    const match = prefix.exec(masked);
+    return match ? `${masked.slice(0, match.index + match[0].length)}***` : masked;
   }, maskUserInfo(text));
 }
 

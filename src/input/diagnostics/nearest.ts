@@ -1,36 +1,37 @@
-const LONGEST = 40;
+const MAX_WORD_LENGTH = 40;
 /** The shortest word that may be treated as an abbreviation of a candidate. */
-const CUT_SHORT = 3;
+const MIN_PREFIX_LENGTH = 3;
 
 /**
  * Returns the candidate most likely meant by `word`, for a "did you mean" suggestion. Returns undefined if more than a
  * third of the letters differ from every candidate and `word` is not a prefix of exactly one.
  */
-export function nearest(word: string, candidates: readonly string[]): string | undefined {
-  if (word.length > LONGEST) return undefined;
+export function findClosestMatch(word: string, candidates: readonly string[]): string | undefined {
+  if (word.length > MAX_WORD_LENGTH) return undefined;
   const possible = candidates.filter((candidate) =>
-    numbersIn(word).every((number) => numbersIn(candidate).includes(number)),
+    listNumbers(word).every((number) => listNumbers(candidate).includes(number)),
   );
-  return alike(word, possible) ?? longer(word, possible);
+  return findByEditDistance(word, possible) ?? findByPrefix(word, possible);
 }
 
 /** Lists the numbers in a word. They must match exactly: `1+1` is no typo for `n+1`, nor `node-9` for `node-3`. */
-const numbersIn = (word: string): readonly string[] => word.match(/\d+/g) ?? [];
+const listNumbers = (word: string): readonly string[] => word.match(/\d+/g) ?? [];
 
-function longer(word: string, candidates: readonly string[]): string | undefined {
-  const found = candidates.filter((candidate) => candidate.toLowerCase().startsWith(word.toLowerCase()));
-  return word.length >= CUT_SHORT && found.length === 1 ? found[0] : undefined;
+function findByPrefix(word: string, candidates: readonly string[]): string | undefined {
+  const matches = candidates.filter((candidate) => candidate.toLowerCase().startsWith(word.toLowerCase()));
+  return word.length >= MIN_PREFIX_LENGTH && matches.length === 1 ? matches[0] : undefined;
 }
 
-function alike(word: string, candidates: readonly string[]): string | undefined {
+function findByEditDistance(word: string, candidates: readonly string[]): string | undefined {
   let best: string | undefined;
   // A one-letter word must match exactly, since one edit would replace all of it.
-  let least = word.length < 2 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;
+  let min = word.length < 2 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;
   for (const candidate of candidates) {
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
     // On a tie, an extra letter is likelier than a wrong one: "nodee" means "node".
-    const isBegun = best !== undefined && distance === least && word.toLowerCase().startsWith(candidate.toLowerCase());
-    if (distance < least || isBegun) [best, least] = [candidate, distance];
+    const isPrefixTie =
+      best !== undefined && distance === min && word.toLowerCase().startsWith(candidate.toLowerCase());
+    if (distance < min || isPrefixTie) [best, min] = [candidate, distance];
   }
   return best;
 }

@@ -15,8 +15,8 @@ export interface Problem {
 }
 
 /** A problem reported by a check, before its field path is resolved to a source location. */
-export interface Finding {
-  readonly path: readonly PathPart[];
+export interface ValidationFinding {
+  readonly path: readonly FieldPathSegment[];
   readonly message: string;
   readonly suggestion?: string | undefined;
   /** An example of a valid value, for when the intended one cannot be guessed. */
@@ -27,34 +27,36 @@ export interface Finding {
    * Other parts of the document that the check read. If one of them is malformed, this finding is only a follow-on
    * error.
    */
-  readonly reads?: readonly string[] | undefined;
+  readonly dependsOn?: readonly string[] | undefined;
 }
 
-export type PathPart = string | number;
+export type FieldPathSegment = string | number;
 
 /** The maximum number of problems reported. Nobody fixes more at once, and hostile input could produce a million. */
-export const MOST_PROBLEMS = 100;
+export const MAX_REPORTED_INPUT_ERRORS = 100;
 
 /** Formats a problem as one line: `file:line:col path: message; try "…"`. */
-export function formatProblem(problem: Problem): string {
-  const place = problem.line === undefined ? problem.file : `${problem.file}:${problem.line}:${problem.column ?? 1}`;
+export function formatInputError(problem: Problem): string {
+  const location = problem.line === undefined ? problem.file : `${problem.file}:${problem.line}:${problem.column ?? 1}`;
   const path = problem.path === "" ? "" : ` ${problem.path}`;
-  const advice = problem.suggestion === undefined ? "" : `; try "${problem.suggestion}"`;
-  return `${place}${path}: ${problem.message}${advice}`;
+  const hint = problem.suggestion === undefined ? "" : `; try "${problem.suggestion}"`;
+  return `${location}${path}: ${problem.message}${hint}`;
 }
 
 /** Orders problems by line and column. Flags have no line and come first. */
-export function byPosition(a: Problem, b: Problem): number {
+export function compareBySourcePosition(a: Problem, b: Problem): number {
   return (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0);
 }
 
 /** Formats `["nodeClasses", 0, "count"]` as `nodeClasses[0].count`. */
-export function pathText(path: readonly PathPart[]): string {
-  return path.map((part, i) => (typeof part === "number" ? `[${part}]` : i === 0 ? part : `.${part}`)).join("");
+export function formatFieldPath(path: readonly FieldPathSegment[]): string {
+  return path
+    .map((segment, i) => (typeof segment === "number" ? `[${segment}]` : i === 0 ? segment : `.${segment}`))
+    .join("");
 }
 
 /** Quotes a value for a message, truncating long ones and escaping control characters. */
-export function quote(value: unknown): string {
+export function quoteValue(value: unknown): string {
   if (value === null) return "nothing";
   const text = typeof value === "string" ? value : (JSON.stringify(value) ?? String(value));
   const short = text.length > 40 ? `${text.slice(0, 37)}…` : text;

@@ -1,37 +1,37 @@
 import type { z } from "zod";
-import { type Finding, type PathPart, quote } from "../diagnostics/problem.js";
-import { findMisplacedValue, findValueWarning } from "../diagnostics/valueChecks.js";
-import { ALL_WEEK } from "../units/dayHours.js";
-import { parseWeekdays } from "../units/weekdays.js";
-import { isName } from "./fields.js";
-import { type Block, formsOf } from "./forms.js";
-import { alike } from "./keys.js";
-import { type Scalars, scalarAsMeant } from "./scalars.js";
+import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../diagnostics/problem.js";
+import { findAmbiguousValueWarning, findValueUnsuitedToKey } from "../diagnostics/valueChecks.js";
+import { AROUND_THE_CLOCK_PATTERN } from "../units/dayHours.js";
+import { parseDaysPerWeek } from "../units/weekdays.js";
+import { isNameOrKindKey } from "./fields.js";
+import { type AcceptedObjectShape, getAcceptedInputShapes } from "./forms.js";
+import { foldSpelling } from "./keys.js";
+import { type AcceptedScalarTypes, coerceScalarToFieldType } from "./scalars.js";
 
 /**
  * Known names for fields that accept any text, as maps from folded spelling to canonical name. Indexed by the key of
  * the field, or by the key of the block whose keys are the names.
  */
-export type KnownNames = Readonly<Record<string, ReadonlyMap<string, string>>>;
+export type CanonicalSpellingsByField = Readonly<Record<string, ReadonlyMap<string, string>>>;
 
 /** A document rewritten in the canonical spelling of its schema. */
-export interface Meant {
+export interface SpellingNormalizationResult {
   readonly data: unknown;
   /** Errors for ambiguous input. Their paths use the source spelling. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ValidationFinding[];
   /** Values that are accepted but may not mean what their author meant. Their paths use the canonical spelling. */
-  readonly warnings: readonly Finding[];
+  readonly warnings: readonly ValidationFinding[];
   /** Converts a canonical path back to the path as spelled in the source. */
-  written(path: readonly PathPart[]): readonly PathPart[];
+  sourcePath(path: readonly FieldPathSegment[]): readonly FieldPathSegment[];
 }
 
-interface Reading {
-  readonly names: KnownNames;
-  readonly found: Finding[];
-  readonly warnings: Finding[];
+interface Context {
+  readonly names: CanonicalSpellingsByField;
+  readonly findings: ValidationFinding[];
+  readonly warnings: ValidationFinding[];
   /** Maps a canonical path to the key written in the source, or to null if normalization added that level. */
-  readonly places: Map<string, PathPart | null>;
-  textOf(path: readonly PathPart[], value: unknown, isQuantity: boolean): string;
+  readonly sourceKeys: Map<string, FieldPathSegment | null>;
+  getSourceText(path: readonly FieldPathSegment[], value: unknown, isQuantity: boolean): string;
 }
 
 /**
@@ -40,174 +40,196 @@ interface Reading {
  * is changed; the schema rejects the rest.
  * @param getSourceText returns the source text of a value that was parsed as a non-string.
  */
-export function asMeant(
+export function normalizeInputSpelling(
   schema: z.core.$ZodType,
   data: unknown,
-  names: KnownNames,
-  textOf: Reading["textOf"] = (_, value) => String(value),
-): Meant {
-  const reading: Reading = { names, found: [], warnings: [], places: new Map(), textOf };
-  const meant = partOf(reading, schema, data, [], "");
-  const { found, warnings, places } = reading;
-  return { data: meant, findings: found, warnings, written: (path) => writtenPath(places, path) };
+  names: CanonicalSpellingsByField,
+  getSourceText: Context["getSourceText"] = (_, value) => String(value),
+): SpellingNormalizationResult {
+  const context: Context = { names, findings: [], warnings: [], sourceKeys: new Map(), getSourceText };
+  const result = normalizeValue(context, schema, data, [], "");
+  const { findings, warnings, sourceKeys } = context;
+  return { data: result, findings, warnings, sourcePath: (path) => toSourcePath(sourceKeys, path) };
 }
 
-const placeOf = (path: readonly PathPart[]): string => path.join("\0");
+const toPathKey = (path: readonly FieldPathSegment[]): string => path.join("\0");
 
-function writtenPath(places: Reading["places"], path: readonly PathPart[]): readonly PathPart[] {
-  if (places.size === 0) return path;
+function toSourcePath(
+  sourceKeys: Context["sourceKeys"],
+  path: readonly FieldPathSegment[],
+): readonly FieldPathSegment[] {
+  if (sourceKeys.size === 0) return path;
   return path.flatMap((part, i) => {
-    const written = places.get(placeOf(path.slice(0, i + 1)));
-    return written === undefined ? [part] : written === null ? [] : [written];
+    const sourceKey = sourceKeys.get(toPathKey(path.slice(0, i + 1)));
+    return sourceKey === undefined ? [part] : sourceKey === null ? [] : [sourceKey];
   });
 }
 
-function partOf(
-  reading: Reading,
+function normalizeValue(
+  context: Context,
   schema: z.core.$ZodType,
   data: unknown,
-  path: readonly PathPart[],
+  path: readonly FieldPathSegment[],
   field: string,
 ): unknown {
-  const { blocks, record, list, ...scalars } = formsOf(schema);
-  const entry = (one: unknown, i: number) => partOf(reading, list!, one, [...path, i], field);
-  if (Array.isArray(data)) return list ? changed(data, data.map(entry)) : data;
+  const { blocks, record, list, ...scalars } = getAcceptedInputShapes(schema);
+  const entry = (item: unknown, i: number) => normalizeValue(context, list!, item, [...path, i], field);
+  if (Array.isArray(data)) return list ? reuseIfEqual(data, data.map(entry)) : data;
   if (data === null || data === undefined) return data;
-  const alone = (inside: PathPart) => reading.places.set(placeOf([...path, inside]), null);
+  const markImplicit = (segment: FieldPathSegment) => context.sourceKeys.set(toPathKey([...path, segment]), null);
   if (typeof data === "object") {
-    const block = blockFor(blocks, data);
-    if (block) return blockOf(reading, block, data, path);
-    if (record) return recordOf(reading, record, data, path, field);
+    const blockForm = selectVariant(blocks, data);
+    if (blockForm) return normalizeBlock(context, blockForm, data, path);
+    if (record) return normalizeRecord(context, record, data, path, field);
     if (!list) return data;
-    alone(0);
+    markImplicit(0);
     return [entry(data, 0)];
   }
-  const name = nameOf(reading.names, field, data);
+  const name = findCanonicalName(context.names, field, data);
   if (name !== undefined) return name;
-  if (scalars.any) return readScalar(reading, scalars, data, path);
-  const [block] = blocks;
-  const [first = ""] = Object.keys(block?.shape ?? {});
-  if (block && typeof data === "string" && (isName(first) || formsOf(block.shape[first]!).words.has(alike(data)))) {
-    alone(first);
-    return partOf(reading, schema, { [first]: data }, path, field);
+  if (scalars.any) return checkAndNormalizeScalar(context, scalars, data, path);
+  const [blockForm] = blocks;
+  const [first = ""] = Object.keys(blockForm?.shape ?? {});
+  if (
+    blockForm &&
+    typeof data === "string" &&
+    (isNameOrKindKey(first) || getAcceptedInputShapes(blockForm.shape[first]!).literals.has(foldSpelling(data)))
+  ) {
+    markImplicit(first);
+    return normalizeValue(context, schema, { [first]: data }, path, field);
   }
   if (!list) return data;
-  alone(0);
+  markImplicit(0);
   return [entry(data, 0)];
 }
 
-function readScalar(reading: Reading, scalars: Scalars, data: unknown, path: readonly PathPart[]): unknown {
-  const writtenAt = () => writtenPath(reading.places, path);
-  const getSource = () => reading.textOf(writtenAt(), data, scalars.quantity !== undefined);
-  const warning = findValueWarning(scalars, data, path, getSource);
-  if (warning !== undefined) reading.warnings.push({ path, message: warning });
-  const misplaced = findMisplacedValue(scalars, data, path);
-  if (misplaced) reading.found.push({ ...misplaced, path: writtenAt() });
-  return scalarAsMeant(scalars, data, path, () => reading.textOf(path, data, scalars.quantity !== undefined));
+function checkAndNormalizeScalar(
+  context: Context,
+  scalarForms: AcceptedScalarTypes,
+  data: unknown,
+  path: readonly FieldPathSegment[],
+): unknown {
+  const getPath = () => toSourcePath(context.sourceKeys, path);
+  const getSource = () => context.getSourceText(getPath(), data, scalarForms.quantity !== undefined);
+  const warning = findAmbiguousValueWarning(scalarForms, data, path, getSource);
+  if (warning !== undefined) context.warnings.push({ path, message: warning });
+  const misplaced = findValueUnsuitedToKey(scalarForms, data, path);
+  if (misplaced) context.findings.push({ ...misplaced, path: getPath() });
+  return coerceScalarToFieldType(scalarForms, data, path, () =>
+    context.getSourceText(path, data, scalarForms.quantity !== undefined),
+  );
 }
 
 /** Returns the canonical spelling of a field's known name, or undefined if it is unknown or already canonical. */
-function nameOf(names: KnownNames, field: string, data: unknown): string | undefined {
+function findCanonicalName(names: CanonicalSpellingsByField, field: string, data: unknown): string | undefined {
   if (!Object.hasOwn(names, field) || typeof data !== "string") return undefined;
   const known = names[field]!;
-  return [...known.values()].includes(data) ? undefined : known.get(alike(data));
+  return [...known.values()].includes(data) ? undefined : known.get(foldSpelling(data));
 }
 
 /** Returns the original list or block if normalization changed nothing in it. */
-function changed<T extends object>(data: T, meant: T): T {
+function reuseIfEqual<T extends object>(data: T, result: T): T {
   const before = Object.entries(data);
-  const after = Object.entries(meant);
+  const after = Object.entries(result);
   return before.length === after.length &&
     before.every(([key, value], i) => after[i]![0] === key && after[i]![1] === value)
     ? data
-    : meant;
+    : result;
 }
 
 /** Selects a block of a union by its discriminator, or else by the most matching keys. */
-function blockFor(blocks: readonly Block[], data: object): Block | undefined {
+function selectVariant(blocks: readonly AcceptedObjectShape[], data: object): AcceptedObjectShape | undefined {
   if (blocks.length < 2) return blocks[0];
-  const keys = Object.keys(data).map(alike);
-  const told = blocks[0]!.told;
-  if (told !== undefined) {
-    const value = Object.entries(data).find(([key]) => blocks[0]!.keys.get(alike(key)) === told)?.[1];
-    const named = blocks.find(({ shape }) => formsOf(shape[told]!).words.has(alike(String(value))));
+  const keys = Object.keys(data).map(foldSpelling);
+  const tag = blocks[0]!.discriminator;
+  if (tag !== undefined) {
+    const value = Object.entries(data).find(([key]) => blocks[0]!.keys.get(foldSpelling(key)) === tag)?.[1];
+    const named = blocks.find(({ shape }) =>
+      getAcceptedInputShapes(shape[tag]!).literals.has(foldSpelling(String(value))),
+    );
     return named ?? blocks[0];
   }
-  const fits = blocks.map((block) => keys.filter((key) => block.keys.has(key)).length);
-  return blocks[fits.indexOf(Math.max(...fits))];
+  const scores = blocks.map((blockForm) => keys.filter((key) => blockForm.keys.has(key)).length);
+  return blocks[scores.indexOf(Math.max(...scores))];
 }
 
-function blockOf(reading: Reading, { shape, keys }: Block, data: object, path: readonly PathPart[]): unknown {
-  const meant: Record<string, unknown> = {};
+function normalizeBlock(
+  context: Context,
+  { shape, keys }: AcceptedObjectShape,
+  data: object,
+  path: readonly FieldPathSegment[],
+): unknown {
+  const result: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(data)) {
-    const known = Object.hasOwn(shape, key) ? key : (keys.get(alike(key)) ?? key);
-    if (!admit(reading, meant, path, key, known)) continue;
+    const known = Object.hasOwn(shape, key) ? key : (keys.get(foldSpelling(key)) ?? key);
+    if (!registerKey(context, result, path, key, known)) continue;
     const schema = shape[known];
-    const here = [...path, known];
-    const said = schema && value === null ? nothingSaid(reading, schema, here, known) : expandSchedule(known, value);
-    if (schema && said === undefined) continue;
-    put(meant, known, schema ? partOf(reading, schema, said, here, known) : said);
+    const keyPath = [...path, known];
+    const content =
+      schema && value === null ? normalizeEmptyValue(context, schema, keyPath, known) : expandSchedule(known, value);
+    if (schema && content === undefined) continue;
+    defineOwn(result, known, schema ? normalizeValue(context, schema, content, keyPath, known) : content);
   }
-  return changed(data, meant);
+  return reuseIfEqual(data, result);
 }
 
 /** Expands `workingHours: Mon-Fri` and `workingHours: 24x7` into their blocks. */
 function expandSchedule(key: string, value: unknown): unknown {
   if (key !== "workingHours" || typeof value !== "string" || !/\D/.test(value)) return value;
-  if (ALL_WEEK.test(value)) return { days: 7, hours: "24h", holidays: 0 };
-  return "value" in parseWeekdays(value) ? { days: value } : value;
+  if (AROUND_THE_CLOCK_PATTERN.test(value)) return { days: 7, hours: "24h", holidays: 0 };
+  return "value" in parseDaysPerWeek(value) ? { days: value } : value;
 }
 
-function recordOf(
-  reading: Reading,
+function normalizeRecord(
+  context: Context,
   schema: z.core.$ZodType,
   data: object,
-  path: readonly PathPart[],
+  path: readonly FieldPathSegment[],
   field: string,
 ): unknown {
-  const meant: Record<string, unknown> = {};
+  const result: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(data)) {
-    const known = nameOf(reading.names, field, key) ?? key;
-    if (!admit(reading, meant, path, key, known)) continue;
+    const known = findCanonicalName(context.names, field, key) ?? key;
+    if (!registerKey(context, result, path, key, known)) continue;
     // A name with an empty value still declares that entry.
-    const said = value === null && formsOf(schema).blocks.length > 0 ? {} : value;
-    put(meant, known, partOf(reading, schema, said, [...path, known], known));
+    const content = value === null && getAcceptedInputShapes(schema).blocks.length > 0 ? {} : value;
+    defineOwn(result, known, normalizeValue(context, schema, content, [...path, known], known));
   }
-  return changed(data, meant);
+  return reuseIfEqual(data, result);
 }
 
 /**
  * Records the source spelling of a key. Reports a finding and returns false if another key already normalized to the
  * same name.
  */
-function admit(
-  { places, found }: Reading,
-  meant: object,
-  path: readonly PathPart[],
+function registerKey(
+  { sourceKeys, findings }: Context,
+  result: object,
+  path: readonly FieldPathSegment[],
   key: string,
   known: string,
 ): boolean {
-  const place = placeOf([...path, known]);
-  if (Object.hasOwn(meant, known)) {
-    const other = places.get(place) ?? known;
-    found.push({
-      path: [...writtenPath(places, path), key],
-      message: `says the same as ${quote(other)}; keep one of them`,
+  const pathKey = toPathKey([...path, known]);
+  if (Object.hasOwn(result, known)) {
+    const other = sourceKeys.get(pathKey) ?? known;
+    findings.push({
+      path: [...toSourcePath(sourceKeys, path), key],
+      message: `says the same as ${quoteValue(other)}; keep one of them`,
       at: "key",
     });
     return false;
   }
-  if (known !== key) places.set(place, key);
+  if (known !== key) sourceKeys.set(pathKey, key);
   return true;
 }
 
 /** Sets an own property, even one named `__proto__`. */
-function put(block: object, key: string, value: unknown): void {
+function defineOwn(block: object, key: string, value: unknown): void {
   Object.defineProperty(block, key, { value, enumerable: true, configurable: true, writable: true });
 }
 
 /** Blocks that only group other keys, so that an empty one equals an absent one. */
-const GATHERING: ReadonlySet<string> = new Set([
+const GROUPING_KEYS: ReadonlySet<string> = new Set([
   ...["service", "objectives", "prices", "data", "constraints", "settings", "faults", "after", "link"],
 ]);
 
@@ -215,16 +237,16 @@ const GATHERING: ReadonlySet<string> = new Set([
  * Normalizes a key that has no value. An optional key is dropped, with a finding if `{}` would have a meaning of its
  * own.
  */
-function nothingSaid(
-  { found, places }: Reading,
+function normalizeEmptyValue(
+  { findings, sourceKeys }: Context,
   schema: z.core.$ZodType,
-  path: readonly PathPart[],
+  path: readonly FieldPathSegment[],
   key: string,
 ): unknown {
   const { _zod } = schema as z.core.$ZodTypes;
   if (_zod.def.type !== "optional") return null;
-  if (GATHERING.has(key) || !(schema as z.ZodType).safeParse({}).success) return undefined;
+  if (GROUPING_KEYS.has(key) || !(schema as z.ZodType).safeParse({}).success) return undefined;
   const message = "is empty: {} after it asks for one with the usual values; without the key there is none";
-  found.push({ path: writtenPath(places, path), message, suggestion: `${key}: {}`, at: "key" });
+  findings.push({ path: toSourcePath(sourceKeys, path), message, suggestion: `${key}: {}`, at: "key" });
   return undefined;
 }

@@ -1,15 +1,15 @@
 import { z } from "zod";
 
-const LONGEST = 200;
+const MAX_NAME_LENGTH = 200;
 
 /**
  * Schema of a user-chosen name: one line of text. Control characters would disturb a terminal, and a longer text is a
  * mistake.
  */
-export const name = z
+export const nameSchema = z
   .string()
   .refine(
-    (text) => text.trim() !== "" && text.length <= LONGEST && !/[\p{Cc}\u2028\u2029]/u.test(text),
-    `a name is one line of text, of up to ${LONGEST} letters`,
+    (text) => text.trim() !== "" && text.length <= MAX_NAME_LENGTH && !/[\p{Cc}\u2028\u2029]/u.test(text),
+    `a name is one line of text, of up to ${MAX_NAME_LENGTH} letters`,
   )
-  .meta({ minLength: 1, maxLength: LONGEST });
+  .meta({ minLength: 1, maxLength: MAX_NAME_LENGTH });

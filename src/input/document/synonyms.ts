@@ -1,11 +1,11 @@
 import type { z } from "zod";
-import { alike } from "./keys.js";
+import { foldSpelling } from "./keys.js";
 
 /** Synonyms, by canonical word. */
-export type OtherNames = Readonly<Record<string, readonly string[]>>;
+export type SynonymTable = Readonly<Record<string, readonly string[]>>;
 
 /** Synonyms of keys. Each applies only where its key is allowed. */
-const KEYS: OtherNames = {
+const KEY_SYNONYMS: SynonymTable = {
   life: ["MTBF", "MTTF", "mean time between failures", "mean time to failure"],
   repair: ["MTTR", "mean time to repair"],
   architecture: ["arch"],
@@ -23,7 +23,7 @@ const KEYS: OtherNames = {
  * Synonyms of values. Each applies only where its value is allowed. Failure modes have none, because any new name
  * defines a new mode.
  */
-const WORDS: OtherNames = {
+const WORD_SYNONYMS: SynonymTable = {
   hot: ["hot standby"],
   warm: ["warm standby"],
   cold: ["cold standby"],
@@ -38,35 +38,39 @@ const WORDS: OtherNames = {
   immediate: ["immediately", "instant", "instantly", "at once"],
 };
 
-const inOneWriting = (table: OtherNames): ReadonlyMap<string, readonly string[]> =>
-  new Map(Object.entries(table).map(([word, others]) => [word, others.map(alike)]));
-const ofKeys = inOneWriting(KEYS);
-const ofWords = inOneWriting(WORDS);
+const foldTable = (table: SynonymTable): ReadonlyMap<string, readonly string[]> =>
+  new Map(Object.entries(table).map(([word, synonyms]) => [word, synonyms.map(foldSpelling)]));
+const keySynonyms = foldTable(KEY_SYNONYMS);
+const wordSynonyms = foldTable(WORD_SYNONYMS);
 
 /**
  * Maps each folded spelling and synonym to its canonical word. A word's own spelling takes precedence over a synonym.
  */
-function writings<W>(words: readonly W[], others: ReadonlyMap<string, readonly string[]>): ReadonlyMap<string, W> {
-  const known = new Map(words.flatMap((word) => (others.get(String(word)) ?? []).map((other) => [other, word])));
-  for (const word of words) known.set(alike(String(word)), word);
+function indexSpellings<W>(
+  words: readonly W[],
+  synonyms: ReadonlyMap<string, readonly string[]>,
+): ReadonlyMap<string, W> {
+  const known = new Map(words.flatMap((word) => (synonyms.get(String(word)) ?? []).map((other) => [other, word])));
+  for (const word of words) known.set(foldSpelling(String(word)), word);
   return known;
 }
 
-export const writingsOfKeys = (keys: readonly string[]): ReadonlyMap<string, string> => writings(keys, ofKeys);
+export const mapSpellingsToCanonicalKeys = (keys: readonly string[]): ReadonlyMap<string, string> =>
+  indexSpellings(keys, keySynonyms);
 /**
  * Maps each folded spelling and synonym of the allowed values to the canonical value.
  * @param synonyms additional synonyms for these values.
  */
-export const writingsOfWords = <W>(words: readonly W[], others: OtherNames = {}): ReadonlyMap<string, W> =>
-  writings(words, new Map([...ofWords, ...inOneWriting(others)]));
+export const mapSpellingsToEnumValues = <W>(words: readonly W[], synonyms: SynonymTable = {}): ReadonlyMap<string, W> =>
+  indexSpellings(words, new Map([...wordSynonyms, ...foldTable(synonyms)]));
 
-const ofSchemas = new WeakMap<object, OtherNames>();
+const schemaSynonyms = new WeakMap<object, SynonymTable>();
 
 /** Attaches synonyms to a schema of literal words, so that the module that owns the words can declare them. */
-export function alsoCalled<Schema extends z.ZodType>(schema: Schema, others: OtherNames): Schema {
-  ofSchemas.set(schema._zod.def, others);
+export function attachSchemaSynonyms<Schema extends z.ZodType>(schema: Schema, synonyms: SynonymTable): Schema {
+  schemaSynonyms.set(schema._zod.def, synonyms);
   return schema;
 }
 
 /** Finds the synonyms attached by `attachSchemaSynonyms`, by the schema's zod definition. */
-export const calledIn = (definition: object): OtherNames | undefined => ofSchemas.get(definition);
+export const findSchemaSynonyms = (definition: object): SynonymTable | undefined => schemaSynonyms.get(definition);

@@ -1,14 +1,14 @@
-import type { Grade } from "./presets.js";
+import type { PresetEvidenceGrade } from "./presets.js";
 
 /** A default that was used because the scenario does not specify the field. */
-export interface Assumption {
+export interface AssumedDefault {
   /** The scenario field that the default fills: "takeover", "failures.os.life". */
   readonly what: string;
   /** The value, formatted for display. */
   readonly value: string;
   readonly low?: string | undefined;
   readonly high?: string | undefined;
-  readonly grade: Grade;
+  readonly grade: PresetEvidenceGrade;
   readonly source: string;
   /** The id of the preset that it comes from, which `overridePreset` can change. */
   readonly preset: string;
@@ -17,7 +17,9 @@ export interface Assumption {
 /**
  * Describes how many of the distinct defaults used are neither measured nor published. Returns null if there are none.
  */
-export function assumedCount(assumptions: readonly Pick<Assumption, "what" | "grade">[]): string | null {
+export function describeUnsourcedDefaultCount(
+  assumptions: readonly Pick<AssumedDefault, "what" | "grade">[],
+): string | null {
   const graded = new Map(assumptions.map(({ what, grade }) => [what, grade]));
   const assumed = [...graded.values()].filter((grade) => grade === "assumed").length;
   if (assumed === 0) return null;

@@ -1,73 +1,82 @@
 import { z } from "zod";
-import { quote } from "../diagnostics/problem.js";
-import { describeLaw, describeLife } from "../distributions/law.js";
-import { type LawNotation, law, life } from "../distributions/lawNotation.js";
-import { crews, data, dataRate, duration, rate, share } from "../document/fields.js";
+import { quoteValue } from "../diagnostics/problem.js";
+import { describeDistribution, describeLifetime } from "../distributions/law.js";
+import { type DistributionNotation, distributionSchema, timeToFailureSchema } from "../distributions/lawNotation.js";
+import {
+  dataRateSchema,
+  dataSizeSchema,
+  durationSchema,
+  eventRateSchema,
+  fractionSchema,
+  repairCrewCountSchema,
+} from "../document/fields.js";
 import { formatDuration } from "../units/duration.js";
 import { YEAR } from "../units/time.js";
-import type { Assumption } from "./assumption.js";
-import type { Catalogue, Preset } from "./presets.js";
+import type { AssumedDefault } from "./assumption.js";
+import type { Preset, PresetCatalog } from "./presets.js";
 
 /** Looks up defaults in the preset catalog and records each one used, so that a report can list the assumptions. */
-export interface Defaults {
-  readonly assumptions: readonly Assumption[];
+export interface PresetDefaultsTracker {
+  readonly assumptions: readonly AssumedDefault[];
   has(preset: string): boolean;
   /** In this method and those below, `what` names the field in reports, and `preset` defaults to that name. */
-  law(what: string, preset?: string): LawNotation;
-  life(what: string, preset?: string): LawNotation;
-  seconds(what: string, preset?: string): number;
-  share(what: string, preset?: string): number;
+  law(field: string, preset?: string): DistributionNotation;
+  life(field: string, preset?: string): DistributionNotation;
+  seconds(field: string, preset?: string): number;
+  fraction(field: string, preset?: string): number;
   /** Events per second. */
-  rate(what: string, preset?: string): number;
-  word(what: string, preset?: string): string;
-  flag(what: string, preset?: string): boolean;
+  rate(field: string, preset?: string): number;
+  word(field: string, preset?: string): string;
+  flag(field: string, preset?: string): boolean;
   /** `data` is in bytes and `dataRate` in bytes per second. */
-  data(what: string, preset?: string): number;
-  dataRate(what: string, preset?: string): number;
+  data(field: string, preset?: string): number;
+  dataRate(field: string, preset?: string): number;
   /** An integer ≥ 0. */
-  count(what: string, preset?: string): number;
+  count(field: string, preset?: string): number;
   /**
    * Returns a preset that is a fixed fact, without recording an assumption. Returns undefined if there is no such
    * preset.
    */
-  nature(preset: string): unknown;
+  rawValue(preset: string): unknown;
   /** +Infinity when unlimited. */
-  crews(what: string, preset?: string): number;
+  crews(field: string, preset?: string): number;
 }
 
-const aWord = z.string();
-const aFlag = z.boolean();
-const aCount = z.int().min(0);
+const wordSchema = z.string();
+const flagSchema = z.boolean();
+const nonNegativeInt = z.int().min(0);
 
 /**
  * Creates the defaults of a catalog. Its methods throw an Error if a preset is missing or has the wrong type, which
  * means that the preset files are broken.
  */
-export function defaultsFrom(catalogue: Catalogue): Defaults {
-  const given = new Map<string, Assumption>();
-  const use = <T>(what: string, id: string | undefined, schema: z.ZodType<T>, words: (value: T) => string): T => {
-    const { value, told } = readOnce(presetOf(catalogue, id ?? what), schema, words);
-    if (told) given.set(`${what} ${id ?? what}`, { what, ...told });
+export function createPresetDefaultsTracker(catalog: PresetCatalog): PresetDefaultsTracker {
+  const used = new Map<string, AssumedDefault>();
+  const use = <T>(field: string, id: string | undefined, schema: z.ZodType<T>, format: (value: T) => string): T => {
+    const { value, assumption } = parsePresetCached(getPreset(catalog, id ?? field), schema, format);
+    if (assumption) used.set(`${field} ${id ?? field}`, { what: field, ...assumption });
     return value;
   };
   return {
     get assumptions() {
-      return [...given.values()];
+      return [...used.values()];
     },
-    has: (id) => catalogue.presets.has(id),
-    law: (what, id) => use(what, id, law, describeLaw),
-    life: (what, id) => use(what, id, life, describeLife),
-    seconds: (what, id) => use(what, id, duration, formatDuration),
-    share: (what, id) => use(what, id, share, (value) => `${Number((100 * value).toPrecision(12))} %`),
-    rate: (what, id) => use(what, id, rate, (value) => `${Number((value * YEAR).toPrecision(3))}/y`),
-    word: (what, id) => use(what, id, aWord, (value) => value),
-    flag: (what, id) => use(what, id, aFlag, String),
-    data: (what, id) => use(what, id, data, (value) => `${value / 1e9} GB`),
-    dataRate: (what, id) => use(what, id, dataRate, (value) => `${value / 1e6} MB/s`),
-    count: (what, id) => use(what, id, aCount, String),
-    nature: (id) => catalogue.presets.get(id)?.value,
-    crews: (what, id) =>
-      use(what, id, crews, (value) => (value === Number.POSITIVE_INFINITY ? "unlimited" : String(value))),
+    has: (id) => catalog.presets.has(id),
+    law: (field, id) => use(field, id, distributionSchema, describeDistribution),
+    life: (field, id) => use(field, id, timeToFailureSchema, describeLifetime),
+    seconds: (field, id) => use(field, id, durationSchema, formatDuration),
+    fraction: (field, id) => use(field, id, fractionSchema, (value) => `${Number((100 * value).toPrecision(12))} %`),
+    rate: (field, id) => use(field, id, eventRateSchema, (value) => `${Number((value * YEAR).toPrecision(3))}/y`),
+    word: (field, id) => use(field, id, wordSchema, (value) => value),
+    flag: (field, id) => use(field, id, flagSchema, String),
+    data: (field, id) => use(field, id, dataSizeSchema, (value) => `${value / 1e9} GB`),
+    dataRate: (field, id) => use(field, id, dataRateSchema, (value) => `${value / 1e6} MB/s`),
+    count: (field, id) => use(field, id, nonNegativeInt, String),
+    rawValue: (id) => catalog.presets.get(id)?.value,
+    crews: (field, id) =>
+      use(field, id, repairCrewCountSchema, (value) =>
+        value === Number.POSITIVE_INFINITY ? "unlimited" : String(value),
+      ),
   };
 }
 
@@ -75,40 +84,41 @@ export function defaultsFrom(catalogue: Catalogue): Defaults {
  * Returns the preset with this id.
  * @throws Error if there is none.
  */
-export function presetOf(catalogue: Catalogue, id: string): Preset {
-  const preset = catalogue.presets.get(id);
+export function getPreset(catalog: PresetCatalog, id: string): Preset {
+  const preset = catalog.presets.get(id);
   if (preset === undefined) throw new Error(`the presets lack "${id}"`);
   return preset;
 }
 
 /** A preset's parsed value, with the assumption to report for it. */
-interface Read<T> {
+interface ParsedPreset<T> {
   readonly schema: z.ZodType<T>;
   readonly value: T;
   /** Undefined if the scenario itself specifies the value. */
-  readonly told: Omit<Assumption, "what"> | undefined;
+  readonly assumption: Omit<AssumedDefault, "what"> | undefined;
 }
 
 /** Parsed values are cached per preset, because a plan reads the same ones for hundreds of designs. */
-const reads = new WeakMap<Preset, Read<unknown>>();
+const cache = new WeakMap<Preset, ParsedPreset<unknown>>();
 
-function readOnce<T>(preset: Preset, schema: z.ZodType<T>, words: (value: T) => string): Read<T> {
-  const known = reads.get(preset);
-  if (known?.schema === schema) return known as Read<T>;
+function parsePresetCached<T>(preset: Preset, schema: z.ZodType<T>, format: (value: T) => string): ParsedPreset<T> {
+  const cached = cache.get(preset);
+  if (cached?.schema === schema) return cached as ParsedPreset<T>;
   const { id, grade, source } = preset;
-  const value = understood(schema, preset, preset.value);
-  const side = (end: unknown) => (end === undefined ? undefined : words(understood(schema, preset, end)));
-  const told =
+  const value = parsePresetValue(schema, preset, preset.value);
+  const formatEnd = (end: unknown) => (end === undefined ? undefined : format(parsePresetValue(schema, preset, end)));
+  const assumption =
     grade === "given"
       ? undefined
-      : { value: words(value), low: side(preset.low), high: side(preset.high), grade, source, preset: id };
-  const read = { schema, value, told };
-  reads.set(preset, read);
-  return read;
+      : { value: format(value), low: formatEnd(preset.low), high: formatEnd(preset.high), grade, source, preset: id };
+  const parsed = { schema, value, assumption };
+  cache.set(preset, parsed);
+  return parsed;
 }
 
-function understood<T>(schema: z.ZodType<T>, { id }: Preset, value: unknown): T {
-  const read = schema.safeParse(value);
-  if (!read.success) throw new Error(`the preset "${id}" cannot be ${quote(value)}: ${read.error.issues[0].message}`);
-  return read.data;
+function parsePresetValue<T>(schema: z.ZodType<T>, { id }: Preset, value: unknown): T {
+  const parsed = schema.safeParse(value);
+  if (!parsed.success)
+    throw new Error(`the preset "${id}" cannot be ${quoteValue(value)}: ${parsed.error.issues[0].message}`);
+  return parsed.data;
 }

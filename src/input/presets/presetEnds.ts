@@ -1,5 +1,5 @@
-import type { Assumption } from "./assumption.js";
-import type { Catalogue } from "./presets.js";
+import type { AssumedDefault } from "./assumption.js";
+import type { PresetCatalog } from "./presets.js";
 
 /**
  * Matches presets for which a higher value is better for the service. For every other duration, rate (lifetimes are
@@ -11,21 +11,22 @@ const MORE_IS_BETTER = /(^|\.)(coverage|success|stops)$/;
  * Returns two catalogs, with every preset that a scenario relies on set to the favorable and to the unfavorable end of
  * its range.
  */
-export function atBothEnds(
-  catalogue: Catalogue,
-  assumptions: readonly Assumption[],
-): { good: Catalogue; bad: Catalogue } {
-  const good = new Map(catalogue.presets);
-  const bad = new Map(catalogue.presets);
+export function buildBestAndWorstCatalogs(
+  catalog: PresetCatalog,
+  assumptions: readonly AssumedDefault[],
+): { best: PresetCatalog; worst: PresetCatalog } {
+  const good = new Map(catalog.presets);
+  const bad = new Map(catalog.presets);
   for (const id of new Set(assumptions.map(({ preset }) => preset))) {
-    const preset = catalogue.presets.get(id);
+    const preset = catalog.presets.get(id);
     if (preset?.low === undefined || preset.high === undefined) continue;
     const [better, worse] = MORE_IS_BETTER.test(id) ? [preset.high, preset.low] : [preset.low, preset.high];
     good.set(id, { ...preset, value: better });
     bad.set(id, { ...preset, value: worse });
   }
-  return { good: { presets: good }, bad: { presets: bad } };
+  return { best: { presets: good }, worst: { presets: bad } };
 }
 
 /** Returns the unfavorable end of an assumption's range, formatted for display. */
-export const worstOf = ({ preset, low, high }: Assumption): string => (MORE_IS_BETTER.test(preset) ? low : high) ?? "";
+export const formatWorstCasePresetValue = ({ preset, low, high }: AssumedDefault): string =>
+  (MORE_IS_BETTER.test(preset) ? low : high) ?? "";

@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { remembered } from "../../kernel/remembered.js";
-import { findings } from "../diagnostics/findings.js";
-import { type Finding, formatProblem } from "../diagnostics/problem.js";
-import { block } from "../document/fields.js";
-import { readYaml } from "../yaml/yamlText.js";
-import { rangeProblem } from "./presetRange.js";
+import { memoize } from "../../kernel/remembered.js";
+import { zodIssuesToFindings } from "../diagnostics/findings.js";
+import { formatInputError, type ValidationFinding } from "../diagnostics/problem.js";
+import { strictObjectSchema } from "../document/fields.js";
+import { parseYaml } from "../yaml/yamlText.js";
+import { checkPresetRange } from "./presetRange.js";
 
-export type Grade = "measured" | "vendor" | "assumed";
+export type PresetEvidenceGrade = "measured" | "vendor" | "assumed";
 
 /** A sourced value from `models/`. `value`, `low` and `high` use scenario notation ("8h", {lognormal: …}, 0.975). */
 export interface Preset {
@@ -17,21 +17,21 @@ export interface Preset {
   readonly low?: unknown;
   readonly high?: unknown;
   /** "given" means that the scenario specifies the value, so nothing is assumed. */
-  readonly grade: Grade | "given";
+  readonly grade: PresetEvidenceGrade | "given";
   readonly source: string;
   readonly note?: string | undefined;
   /** The unit that a price applies to. */
-  readonly per?: PricedPer | undefined;
+  readonly per?: PricingUnit | undefined;
 }
 
-export type PricedPer = "node" | "cluster" | "terabyte" | "hour";
+export type PricingUnit = "node" | "cluster" | "terabyte" | "hour";
 
 /** All presets by id, in file order. */
-export interface Catalogue {
+export interface PresetCatalog {
   readonly presets: ReadonlyMap<string, Preset>;
 }
 
-const leaf = block({
+const presetSchema = strictObjectSchema({
   value: z.unknown().refine((value) => value !== undefined, "is missing"),
   low: z.unknown().optional(),
   high: z.unknown().optional(),
@@ -45,61 +45,61 @@ const leaf = block({
  * Parses the preset files. Blocks nest, and a block with the key `value` is a preset.
  * @throws Error listing every problem with its source location, if a file is invalid.
  */
-export function readCatalogue(files: readonly { readonly name: string; readonly text: string }[]): Catalogue {
+export function parsePresetCatalog(files: readonly { readonly name: string; readonly text: string }[]): PresetCatalog {
   const presets = new Map<string, Preset>();
   const problems: string[] = [];
   for (const { name, text } of files) {
-    const yaml = readYaml(text, name);
-    problems.push(...yaml.problems.map(formatProblem));
-    const say = (found: readonly Finding[]) =>
-      problems.push(...found.map((finding) => formatProblem(yaml.locate(finding))));
-    collect(yaml.data, [], presets, say);
+    const yaml = parseYaml(text, name);
+    problems.push(...yaml.problems.map(formatInputError));
+    const report = (findings: readonly ValidationFinding[]) =>
+      problems.push(...findings.map((finding) => formatInputError(yaml.locate(finding))));
+    collectPresets(yaml.data, [], presets, report);
   }
   if (problems.length > 0) throw new Error(`the presets cannot be used:\n${problems.join("\n")}`);
   return { presets };
 }
 
-function collect(
+function collectPresets(
   node: unknown,
   path: readonly string[],
   presets: Map<string, Preset>,
-  say: (found: readonly Finding[]) => void,
+  report: (findings: readonly ValidationFinding[]) => void,
 ): void {
   if (typeof node !== "object" || node === null) return;
   if (!("value" in node)) {
-    for (const [key, below] of Object.entries(node)) collect(below, [...path, key], presets, say);
+    for (const [key, child] of Object.entries(node)) collectPresets(child, [...path, key], presets, report);
     return;
   }
-  const read = leaf.safeParse(node, { reportInput: true });
-  if (!read.success) return say(findings(read.error.issues, path));
-  presets.set(path.join("."), { id: path.join("."), ...read.data });
-  const wrong = rangeProblem(read.data);
-  if (wrong !== undefined) say([{ path: [...path, "value"], message: wrong }]);
+  const parsed = presetSchema.safeParse(node, { reportInput: true });
+  if (!parsed.success) return report(zodIssuesToFindings(parsed.error.issues, path));
+  presets.set(path.join("."), { id: path.join("."), ...parsed.data });
+  const error = checkPresetRange(parsed.data);
+  if (error !== undefined) report([{ path: [...path, "value"], message: error }]);
 }
 
 /** Formats a preset's value in scenario notation. */
-export function presetText(value: unknown): string {
+export function formatPresetValue(value: unknown): string {
   if (typeof value !== "object" || value === null) return String(value);
-  if (Array.isArray(value)) return `[${value.map(presetText).join(", ")}]`;
+  if (Array.isArray(value)) return `[${value.map(formatPresetValue).join(", ")}]`;
   return `{${Object.entries(value)
-    .map(([key, inner]) => `${key}: ${presetText(inner)}`)
+    .map(([key, inner]) => `${key}: ${formatPresetValue(inner)}`)
     .join(", ")}}`;
 }
 
 /** Replaces preset ids in braces, such as `{repair.crews}`, with their values. */
-export function quotingPresets(text: string, { presets }: Catalogue): string {
-  return text.replace(/\{([\w+-]+(?:\.[\w+-]+)+)\}/g, (named, id) => {
+export function expandPresetPlaceholders(text: string, { presets }: PresetCatalog): string {
+  return text.replace(/\{([\w+-]+(?:\.[\w+-]+)+)\}/g, (match, id) => {
     const preset = presets.get(id);
-    return preset === undefined ? named : presetText(preset.value);
+    return preset === undefined ? match : formatPresetValue(preset.value);
   });
 }
 
 /** Lists the names one level below `prefix`: `listPresetNames(catalog, "repair")` lists the repair contracts. */
-export const namesUnder = (catalogue: Catalogue, prefix: string): string[] => [...namesIn(catalogue)(prefix)];
+export const listPresetNames = (catalog: PresetCatalog, prefix: string): string[] => [...indexNames(catalog)(prefix)];
 
-const namesIn = remembered(
-  ({ presets }: Catalogue) =>
-    remembered((prefix: string) => {
+const indexNames = memoize(
+  ({ presets }: PresetCatalog) =>
+    memoize((prefix: string) => {
       const start = `${prefix}.`;
       const below = [...presets.keys()].filter((id) => id.startsWith(start));
       return new Set(below.map((id) => id.slice(start.length).split(".")[0]));
@@ -111,8 +111,8 @@ const namesIn = remembered(
  * Returns a copy of the catalog with one preset set to another value, for what-if analysis.
  * @throws Error for an unknown id.
  */
-export function withPreset(catalogue: Catalogue, id: string, value: unknown): Catalogue {
-  const preset = catalogue.presets.get(id);
+export function overridePreset(catalog: PresetCatalog, id: string, value: unknown): PresetCatalog {
+  const preset = catalog.presets.get(id);
   if (preset === undefined) throw new Error(`there is no preset "${id}"`);
-  return { presets: new Map(catalogue.presets).set(id, { ...preset, value }) };
+  return { presets: new Map(catalog.presets).set(id, { ...preset, value }) };
 }

@@ -1,11 +1,11 @@
 import type { Problem } from "../diagnostics/problem.js";
-import { insideFence } from "../yaml/pasted.js";
+import { unwrapCodeFence } from "../yaml/pasted.js";
 
 /**
  * A file from another program: a daemon's config, a manifest or a list of outages. It may contain passwords, so no
  * message ever quotes a line.
  */
-export interface Source {
+export interface ImportedTextFile {
   /** The path as the user gave it. */
   readonly file: string;
   /**
@@ -16,94 +16,97 @@ export interface Source {
 }
 
 /** A file and a line number, counted from 1. */
-export interface Place {
+export interface SourceLocation {
   readonly file: string;
   readonly line: number;
 }
 
 /** A raw value from a config file, with its key and source location. */
-export interface Entry {
+export interface LocatedConfigEntry {
   readonly key: string;
   /** Undefined if the value is absent or is not a scalar. */
   readonly text: string | undefined;
-  readonly at: Place;
+  readonly at: SourceLocation;
 }
 
-export interface Line {
+export interface SourceLine {
   readonly text: string;
-  readonly at: Place;
+  readonly at: SourceLocation;
 }
 
-export const placeText = ({ file, line }: Place): string => `${file}:${line}`;
+export const formatSourceLocation = ({ file, line }: SourceLocation): string => `${file}:${line}`;
 
 /** Thrown when parsing a file cannot continue. */
-export class Unreadable extends Error {
+export class UnparsableFileError extends Error {
   readonly problem: Problem;
 
-  constructor(at: Place | { readonly file: string }, message: string, suggestion?: string) {
+  constructor(at: SourceLocation | { readonly file: string }, message: string, suggestion?: string) {
     super(message);
     this.problem = { file: at.file, line: "line" in at ? at.line : undefined, path: "", message, suggestion };
   }
 }
 
 /** Matches a Jinja, Go or ERB template expression. */
-const EXPRESSION = /\{\{([^{}\n]{0,200})\}\}|<%=([^%\n]{0,200})%>/g;
-const STATEMENT = /^[ \t]*(?:\{%|<%|%\{[~ ]*(?:if|for)\b|\$‹(?:if|range|with|include|template|end)[_›])/m;
+const TEMPLATE_EXPRESSION = /\{\{([^{}\n]{0,200})\}\}|<%=([^%\n]{0,200})%>/g;
+const TEMPLATE_STATEMENT = /^[ \t]*(?:\{%|<%|%\{[~ ]*(?:if|for)\b|\$‹(?:if|range|with|include|template|end)[_›])/m;
 
 /** Creates a source file, normalizing what editors, shells, templates and web pages leave in a text. */
-export function sourceOf(file: string, saved: string): Source {
-  const visible = saved.replace(/[\ufeff\u200b]/g, "").replace(/[\u00a0\u2000-\u200a\u202f\u3000]/g, " ");
+export function createImportedTextFile(file: string, raw: string): ImportedTextFile {
+  const visible = raw.replace(/[\ufeff\u200b]/g, "").replace(/[\u00a0\u2000-\u200a\u202f\u3000]/g, " ");
   const plain = normalizeLineEnds(visible);
-  const text = (/^\s*(```|~~~)/.test(plain) && insideFence(plain)) || plain;
-  return { file, text: text.replace(EXPRESSION, (_, a?: string, b?: string) => `$‹${nameIn(a ?? b ?? "")}›`) };
+  const text = (/^\s*(```|~~~)/.test(plain) && unwrapCodeFence(plain)) || plain;
+  return {
+    file,
+    text: text.replace(TEMPLATE_EXPRESSION, (_, a?: string, b?: string) => `$‹${toPlaceholderName(a ?? b ?? "")}›`),
+  };
 }
 
 /** Ends every line in LF. Repeated conversion to Windows line endings leaves CR CR LF, which is one line ending. */
 export const normalizeLineEnds = (text: string): string =>
   text.replace(/\r+\n?/g, (ends) => (ends.endsWith("\n") ? "\n" : "\n".repeat(ends.length)));
 
-const nameIn = (expression: string): string => (expression.match(/\w+/g) ?? []).join("_");
+const toPlaceholderName = (expression: string): string => (expression.match(/\w+/g) ?? []).join("_");
 
 /** Whether a text is a placeholder that a template or shell should have filled in. */
-export const isPlaceholder = (text: string): boolean =>
+export const isTemplatePlaceholder = (text: string): boolean =>
   /\$[‹{(A-Za-z_]|^<[^<>]+>$|^(%+|@+|__)\w+(%+|@+|__)$/.test(text);
 
 /**
  * Rejects a template with control flow, because only rendering it shows which lines apply and how often.
  * @throws UnreadableFileError if it has a loop or a condition.
  */
-export function requireRendered({ file, text }: Source): void {
-  const offset = text.search(STATEMENT);
+export function assertTemplateRendered({ file, text }: ImportedTextFile): void {
+  const offset = text.search(TEMPLATE_STATEMENT);
   if (offset < 0) return;
-  throw new Unreadable(
-    { file, line: lineAt(text, offset) },
+  throw new UnparsableFileError(
+    { file, line: lineAtOffset(text, offset) },
     "is a template with a loop or a condition here; give the file that is made from it",
   );
 }
 
 /** Returns a function that gives the line of each of a series of ascending offsets, in one pass over the text. */
-export function countLines(text: string): (offset: number) => number {
-  let [line, counted] = [1, 0];
+export function createOffsetToLineMapper(text: string): (offset: number) => number {
+  let [line, scanned] = [1, 0];
   return (offset) => {
-    for (; counted < offset; counted++) if (text[counted] === "\n") line++;
+    for (; scanned < offset; scanned++) if (text[scanned] === "\n") line++;
     return line;
   };
 }
 
-export const lineAt = (text: string, offset: number): number => countLines(text)(offset);
+export const lineAtOffset = (text: string, offset: number): number => createOffsetToLineMapper(text)(offset);
 
 /**
  * Returns the non-empty lines, trimmed and without comments. A line that ends in a backslash continues on the next.
  * @throws UnreadableFileError for an unrendered template.
  */
-export function linesOf(source: Source, comment: RegExp = /(^|\s)#.*/): Line[] {
-  requireRendered(source);
+export function splitConfigLines(source: ImportedTextFile, comment: RegExp = /(^|\s)#.*/): SourceLine[] {
+  assertTemplateRendered(source);
   // The parts of a continued line are joined once, at the end: appending to a string each time would take quadratic time.
-  const lines: { parts: string[]; at: Place }[] = [];
-  for (const [i, written] of source.text.split("\n").entries()) {
-    const text = written.trim().replace(comment, "").trim();
+  const lines: { parts: string[]; at: SourceLocation }[] = [];
+  for (const [i, raw] of source.text.split("\n").entries()) {
+    const text = raw.trim().replace(comment, "").trim();
     const parts = lines.at(-1)?.parts ?? [];
-    const isComment = text === "" && written.trim() !== "";
+    const isComment = text === "" && raw.trim() !== "";
     if (parts.at(-1)?.endsWith("\\") && !isComment) parts.push(parts.pop()!.slice(0, -1), text);
     else if (text !== "") lines.push({ parts: [text], at: { file: source.file, line: i + 1 } });
   }
@@ -111,18 +114,18 @@ export function linesOf(source: Source, comment: RegExp = /(^|\s)#.*/): Line[] {
 }
 
 /** Splits a line into words at whitespace outside quotes, and removes the quotes. */
-export const wordsOf = (text: string): string[] =>
+export const tokenizeLine = (text: string): string[] =>
   (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"));
 
 /** Parses the lines of the form `key = value`, in order. */
-export const entriesOf = (lines: readonly Line[]): Entry[] =>
+export const parseKeyValueLines = (lines: readonly SourceLine[]): LocatedConfigEntry[] =>
   lines.flatMap(({ text, at }) => {
     const [, key, value = ""] = /^([\w.-]+)\s*=(.*)$/.exec(text) ?? [];
     return key === undefined ? [] : [{ key, text: value.trim().replace(/^(["'])(.*)\1$/, "$2"), at }];
   });
 
 /** Returns the host of an address, without scheme, user, password, port and path. */
-export function hostOf(address: string): string {
+export function extractHost(address: string): string {
   const bare = address
     .trim()
     .replace(/^[\w+]+:\/\//, "")
@@ -131,4 +134,5 @@ export function hostOf(address: string): string {
 }
 
 /** Whether a host is a loopback or wildcard address, and so names no particular machine. */
-export const isLocal = (host: string): boolean => /^(localhost|127\.[\d.]+|::1?|0\.0\.0\.0|\*|)$/.test(host);
+export const isLoopbackOrWildcardHost = (host: string): boolean =>
+  /^(localhost|127\.[\d.]+|::1?|0\.0\.0\.0|\*|)$/.test(host);

@@ -1,6 +1,11 @@
 import { type XMLMetaData, XMLParser, XMLValidator } from "fast-xml-parser";
-import { Block } from "./block.js";
-import { countLines, requireRendered, type Source, Unreadable } from "./source.js";
+import { ConfigFileDirective } from "./block.js";
+import {
+  assertTemplateRendered,
+  createOffsetToLineMapper,
+  type ImportedTextFile,
+  UnparsableFileError,
+} from "./source.js";
 
 type Element = Record<string | symbol, unknown>;
 
@@ -18,34 +23,41 @@ const OPTIONS = {
  * expanded.
  * @throws UnreadableFileError
  */
-export function elementsOf(source: Source): Block {
-  requireRendered(source);
+export function parseXmlElements(source: ImportedTextFile): ConfigFileDirective {
+  assertTemplateRendered(source);
   const { file, text } = source;
   const start = XMLParser.getMetaDataSymbol() as symbol;
-  const findLine = countLines(text);
-  const blocksOf = (elements: readonly Element[]): Block[] =>
+  const findLine = createOffsetToLineMapper(text);
+  const toDirectives = (elements: readonly Element[]): ConfigFileDirective[] =>
     elements.flatMap((element) => {
-      const [name, inside] = Object.entries(element).find(([, value]) => Array.isArray(value)) ?? [];
+      const [name, children] = Object.entries(element).find(([, value]) => Array.isArray(value)) ?? [];
       const { startIndex = 0 } = (element[start] ?? {}) as XMLMetaData;
       const at = { file, line: findLine(startIndex) };
-      const attributes = Object.entries(element[ATTRIBUTES] ?? {}).map(([key, is]) => new Block(key, at, [String(is)]));
-      return name ? [new Block(name, at, [], [...attributes, ...blocksOf(inside as Element[])])] : [];
+      const attributes = Object.entries(element[ATTRIBUTES] ?? {}).map(
+        ([key, value]) => new ConfigFileDirective(key, at, [String(value)]),
+      );
+      return name
+        ? [new ConfigFileDirective(name, at, [], [...attributes, ...toDirectives(children as Element[])])]
+        : [];
     });
-  return new Block("", { file, line: 1 }, [], blocksOf(parsed(source)));
+  return new ConfigFileDirective("", { file, line: 1 }, [], toDirectives(validateAndParse(source)));
 }
 
 /** Parses XML and reports errors in our own words, because the parser's messages quote the file. */
-function parsed({ file, text }: Source): Element[] {
+function validateAndParse({ file, text }: ImportedTextFile): Element[] {
   const verdict = XMLValidator.validate(text);
   if (verdict !== true) {
     const { code, line } = verdict.err;
     const cause =
       code === "InvalidAttr" ? "an attribute is broken here" : "a tag is broken or not closed; is it cut off?";
-    throw new Unreadable({ file, line }, `cannot be read as XML: ${cause}`);
+    throw new UnparsableFileError({ file, line }, `cannot be read as XML: ${cause}`);
   }
   try {
     return new XMLParser(OPTIONS).parse(text);
   } catch {
-    throw new Unreadable({ file }, "cannot be read as XML: it nests too deeply, or has a broken name or declaration");
+    throw new UnparsableFileError(
+      { file },
+      "cannot be read as XML: it nests too deeply, or has a broken name or declaration",
+    );
   }
 }

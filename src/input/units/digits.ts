@@ -1,30 +1,30 @@
 /** One interpretation of a digit string: the number, and its text as a plain decimal ("5000"). */
-export interface Digits {
+export interface NumberInterpretation {
   readonly number: number;
   readonly digits: string;
 }
 
 /** Every interpretation of the number at the start of a text, and the rest of the text after any spaces. */
-export interface LeadingNumber {
-  readonly readings: readonly Digits[];
+export interface ParsedLeadingNumber {
+  readonly variants: readonly NumberInterpretation[];
   readonly rest: string;
 }
 
 /** The longest text accepted as a quantity. Longer ones are rejected without parsing, which bounds parse time. */
-export const LONGEST_QUANTITY = 100;
+export const MAX_QUANTITY_TEXT_LENGTH = 100;
 
-const BLANKS = /[\u00a0\u2000-\u200a\u202f\u205f\u3000\t]/g;
+const UNICODE_SPACES = /[\u00a0\u2000-\u200a\u202f\u205f\u3000\t]/g;
 const FULL_WIDTH = /[\uff01-\uff5e]/g;
 
 /**
  * Converts Unicode spaces, full-width characters, dashes and apostrophes to their plain forms, and removes trailing
  * punctuation.
  */
-export function plain(text: string): string {
+export function normalizeQuantityText(text: string): string {
   const typed = /^[ -~]*$/.test(text)
     ? text
     : text
-        .replace(BLANKS, " ")
+        .replace(UNICODE_SPACES, " ")
         .replace(/[\u200b\u2060\ufeff]/g, "")
         .replace(FULL_WIDTH, (wide) => String.fromCharCode(wide.charCodeAt(0) - 0xfee0))
         .replace(/[‘’ʼ´]/g, "'")
@@ -42,9 +42,9 @@ export function plain(text: string): string {
 }
 
 /** Matches digits with separators between them. A space is a separator only before three digits. */
-const RUN = /^(?=[.,]?\d)(?:\d|[.,'_](?=\d)| (?=\d{3}(?!\d)))+\.?/;
+const DIGIT_RUN = /^(?=[.,]?\d)(?:\d|[.,'_](?=\d)| (?=\d{3}(?!\d)))+\.?/;
 /** Matches the common case: a number without a possible thousands separator. */
-const UNMARKED = /^\d+(?:\.(?!\d{3}$)\d+)?$/;
+const PLAIN_NUMBER = /^\d+(?:\.(?!\d{3}$)\d+)?$/;
 const EXPONENT = /^[eE][+-]?\d+/;
 /** Matches digits grouped in thousands, or in the Indian style (5,00,000). */
 const GROUPED = /^[1-9]\d{0,2}(?:([ '_.,])\d{3})(?:\1\d{3})*$|^[1-9]\d?(?:,\d\d)+,\d{3}$/;
@@ -56,18 +56,20 @@ const GROUPED = /^[1-9]\d{0,2}(?:([ '_.,])\d{3})(?:\1\d{3})*$|^[1-9]\d?(?:,\d\d)
  * point may be either. Otherwise a point is the decimal point, and a comma may be either, unless the digits end in zero
  * (thousands).
  */
-export function leadingNumber(text: string, thousands = false): LeadingNumber | undefined {
-  const run = text.length > LONGEST_QUANTITY ? undefined : RUN.exec(text)?.[0];
+export function parseLeadingNumber(text: string, thousands = false): ParsedLeadingNumber | undefined {
+  const run = text.length > MAX_QUANTITY_TEXT_LENGTH ? undefined : DIGIT_RUN.exec(text)?.[0];
   if (run === undefined) return undefined;
   const exponent = EXPONENT.exec(text.slice(run.length))?.[0] ?? "";
-  const readings = UNMARKED.test(run) ? [run] : waysOf(run.replace(/\.$/, ""), thousands && exponent === "");
-  const numbers = readings.map((digits) => ({ number: Number(digits + exponent), digits: digits + exponent }));
+  const variants = PLAIN_NUMBER.test(run)
+    ? [run]
+    : interpretSeparators(run.replace(/\.$/, ""), thousands && exponent === "");
+  const numbers = variants.map((digits) => ({ number: Number(digits + exponent), digits: digits + exponent }));
   if (numbers.length === 0 || !numbers.every(({ number }) => Number.isFinite(number))) return undefined;
-  return { readings: numbers, rest: text.slice(run.length + exponent.length).trimStart() };
+  return { variants: numbers, rest: text.slice(run.length + exponent.length).trimStart() };
 }
 
-function waysOf(run: string, thousands: boolean): string[] {
-  const decimal = decimalOf(run);
+function interpretSeparators(run: string, thousands: boolean): string[] {
+  const decimal = readAsDecimal(run);
   const whole = GROUPED.test(run) ? run.replace(/\D/g, "") : undefined;
   if (decimal === undefined || whole === undefined) return [decimal ?? whole ?? []].flat();
   if (run.includes(",")) return thousands || run.endsWith("0") ? [whole] : [decimal, whole];
@@ -75,7 +77,7 @@ function waysOf(run: string, thousands: boolean): string[] {
 }
 
 /** Interprets the last mark as the decimal point, if it is a point or comma that differs from the earlier marks. */
-function decimalOf(run: string): string | undefined {
+function readAsDecimal(run: string): string | undefined {
   const [, before = "", mark, after = ""] = /^(.*?)(?:([.,])(\d+))?$/.exec(run) ?? [];
   if (/^\d*$/.test(before)) return mark === undefined ? before : `${before || "0"}.${after}`;
   return mark !== undefined && !before.includes(mark) && GROUPED.test(before)
@@ -86,7 +88,7 @@ function decimalOf(run: string): string | undefined {
 /**
  * Rewrites a decimal so that its point cannot be taken for a thousands separator: "5.000" → "5", "1.536" → "1.5360".
  */
-export function unmistakable(digits: string): string {
+export function formatUnambiguousNumber(digits: string): string {
   const [, whole, after = ""] = /^(\d+)\.(\d*?)0*$/.exec(digits) ?? [];
   if (whole === undefined) return digits;
   return after === "" ? whole : `${whole}.${after}${after.length === 3 && whole !== "0" ? "0" : ""}`;
@@ -95,6 +97,6 @@ export function unmistakable(digits: string): string {
 /**
  * Converts the digits of a percentage to a fraction with a single rounding, so that "99.95" equals the literal 0.9995.
  */
-export function hundredth(digits: string): number {
+export function percentToFraction(digits: string): number {
   return /[eE]/.test(digits) ? Number(digits) / 100 : Number(`${digits}e-2`);
 }

@@ -1,24 +1,27 @@
-import { leadingNumber } from "./digits.js";
-import { reader } from "./quantity.js";
-import { unitTable } from "./unitTable.js";
+import { parseLeadingNumber } from "./digits.js";
+import { createQuantityParser } from "./quantity.js";
+import { createUnitTable } from "./unitTable.js";
 
-const METRES = unitTable([
+const METERS = createUnitTable([
   [1, "m", "metre", "meter"],
   [1000, "km", "kilometre", "kilometer"],
   [1609.344, "mi", "mile"],
 ]);
 
 /** Parses a distance such as `600km` or `40 miles` into meters ≥ 0. */
-export const parseDistance = reader<number>({
+export const parseDistance = createQuantityParser<number>({
   name: "distance",
   accepted: "a number with m, km or mi",
-  words: METRES.words,
-  ways(text) {
-    const amount = leadingNumber(text);
-    const unit = METRES.of(amount?.rest ?? "");
+  unitNames: METERS.names,
+  interpret(text) {
+    const amount = parseLeadingNumber(text);
+    const unit = METERS.lookUp(amount?.rest ?? "");
     if (!amount || unit === undefined) return [];
-    return amount.readings.map(({ number, digits }) => ({ value: number * unit, written: `${digits}${amount.rest}` }));
+    return amount.variants.map(({ number, digits }) => ({
+      value: number * unit,
+      canonical: `${digits}${amount.rest}`,
+    }));
   },
-  fault: (text) =>
-    leadingNumber(text)?.rest === "" ? { message: "has no unit (a number with m, km or mi)" } : undefined,
+  diagnose: (text) =>
+    parseLeadingNumber(text)?.rest === "" ? { message: "has no unit (a number with m, km or mi)" } : undefined,
 });

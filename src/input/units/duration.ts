@@ -1,25 +1,31 @@
-import { leadingNumber } from "./digits.js";
-import { asPeriod, flowIn, LONGEST, periods, TIMES } from "./period.js";
-import { type Kind, reader, type Way } from "./quantity.js";
+import { parseLeadingNumber } from "./digits.js";
+import {
+  frequencyWordToDurationText,
+  listTimeUnitInterpretations,
+  MAX_INPUT_DURATION_SECONDS,
+  splitRateText,
+  TIME_UNITS,
+} from "./period.js";
+import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantity.js";
 import { DAY, HOUR, MONTH, YEAR } from "./time.js";
-import { clockTimes, sumsOf, timeParts } from "./timeParts.js";
+import { interpretClockDuration, parseDurationParts, sumDurationParts } from "./timeParts.js";
 
 /** Returns the seconds in a time unit ("min" → 60), or undefined for any other word. */
-export const secondsIn = (unit: string): number | undefined => TIMES.of(unit);
+export const secondsPerTimeUnit = (unit: string): number | undefined => TIME_UNITS.lookUp(unit);
 
 const ACCEPTED = "a number with ms, s, min, h, d, w or y";
 
-const DURATION: Kind<number> = {
+const DURATION: QuantitySyntax<number> = {
   name: "duration",
   accepted: ACCEPTED,
-  words: [...TIMES.words, "month", "months"],
+  unitNames: [...TIME_UNITS.names, "month", "months"],
   bound: "upper",
-  released: {
-    form: /^(?:[\d.]+ *(?:[nuµμm]?s|sec|min|hr|yr|[mhdwy]|(?:second|minute|hour|day|week|year)s?) *)+$/,
-    way: 0,
+  legacy: {
+    pattern: /^(?:[\d.]+ *(?:[nuµμm]?s|sec|min|hr|yr|[mhdwy]|(?:second|minute|hour|day|week|year)s?) *)+$/,
+    index: 0,
   },
-  ways: (text) => (isFrequency(text) ? listIntervals(text) : listDurations(text)),
-  fault,
+  interpret: (text) => (isFrequencyPhrase(text) ? interpretFrequency(text) : listDurationInterpretations(text)),
+  diagnose,
 };
 
 /**
@@ -27,18 +33,18 @@ const DURATION: Kind<number> = {
  * minutes, a year is 8,766 h, and a month is a twelfth of that. Compound parts must go from large to small. A frequency
  * such as `twice daily` gives its interval.
  */
-export const parseDuration = reader(DURATION);
+export const parseDuration = createQuantityParser(DURATION);
 
 const FREQUENCY = /^(?:(?:once )?every\s|once\s|twice\s|[1-9]\d*(?: times| ?x)\s)/i;
 
 /** Whether a text says in words how often something happens: `every 6 hrs`, `twice daily`, `once a quarter`. */
-export const isFrequency = (text: string): boolean => FREQUENCY.test(text);
+export const isFrequencyPhrase = (text: string): boolean => FREQUENCY.test(text);
 
 /** Lists every interpretation of a frequency, as the time between two occurrences. */
-function listIntervals(text: string): readonly Way<number>[] {
+function interpretFrequency(text: string): readonly QuantityInterpretation<number>[] {
   const interval = /^(?:once )?every\s+(.*)$/i.exec(text)?.[1];
-  if (interval !== undefined) return listDurations(/^\p{L}/u.test(interval) ? `1 ${interval}` : interval);
-  const { of = "", per = "" } = flowIn(text) ?? {};
+  if (interval !== undefined) return listDurationInterpretations(/^\p{L}/u.test(interval) ? `1 ${interval}` : interval);
+  const { of = "", per = "" } = splitRateText(text) ?? {};
   const times = Number(
     of
       .replace(/^once$/i, "1")
@@ -46,32 +52,35 @@ function listIntervals(text: string): readonly Way<number>[] {
       .replace(/ ?(?:times|x)$/i, ""),
   );
   return times > 0
-    ? periods(per).map(({ value, written }) => ({ value: value / times, written: `${times} times per ${written}` }))
+    ? listTimeUnitInterpretations(per).map(({ value, canonical }) => ({
+        value: value / times,
+        canonical: `${times} times per ${canonical}`,
+      }))
     : [];
 }
 
 /** Lists every interpretation of a duration, in seconds. */
-export function listDurations(written: string): readonly Way<number>[] {
-  const text = asPeriod(written);
-  if (/^(?:0+(\.0*)?|zero)$/i.test(text)) return [{ value: 0, written: "0s" }];
-  if (text.includes(":")) return clockTimes(text);
-  const parts = timeParts(asProgramsWrite(text));
+export function listDurationInterpretations(raw: string): readonly QuantityInterpretation<number>[] {
+  const text = frequencyWordToDurationText(raw);
+  if (/^(?:0+(\.0*)?|zero)$/i.test(text)) return [{ value: 0, canonical: "0s" }];
+  if (text.includes(":")) return interpretClockDuration(text);
+  const parts = parseDurationParts(expandIsoDuration(text));
   if (!parts?.length || parts.some(({ unit }, i) => i > 0 && unit >= parts[i - 1]!.unit)) return [];
-  return sumsOf(parts).filter(({ value }) => value <= LONGEST);
+  return sumDurationParts(parts).filter(({ value }) => value <= MAX_INPUT_DURATION_SECONDS);
 }
 
 /** Rewrites an ISO 8601 duration (`PT1H30M`, `P1DT12H`, `P6M`) with ordinary units. */
-function asProgramsWrite(text: string): string {
+function expandIsoDuration(text: string): string {
   const [, days, time = ""] = /^p([\d.,ymwd]*)(?:t([\d.,hms]+))?$/i.exec(text) ?? [];
   return days === undefined ? text : `${days.replace(/m/i, "mo")} ${time.replace(/m/i, "min")}`.trim();
 }
 
-function fault(written: string): ReturnType<NonNullable<Kind<number>["fault"]>> {
-  const text = asPeriod(written);
-  const amount = leadingNumber(text);
-  const [reading] = amount?.readings ?? [];
-  if (!amount || !reading) return undefined;
-  const { number, digits } = reading;
+function diagnose(raw: string): ReturnType<NonNullable<QuantitySyntax<number>["diagnose"]>> {
+  const text = frequencyWordToDurationText(raw);
+  const amount = parseLeadingNumber(text);
+  const [first] = amount?.variants ?? [];
+  if (!amount || !first) return undefined;
+  const { number, digits } = first;
   if (amount.rest === "") {
     return {
       message: `has no unit: write ${["ms", "s", "min", "h"].map((unit) => digits + unit).join(", ")}… (${ACCEPTED})`,
@@ -81,41 +90,42 @@ function fault(written: string): ReturnType<NonNullable<Kind<number>["fault"]>> 
     return {
       message: `can mean minutes or months: write ${digits}min or ${Math.round((number * MONTH) / DAY)}d (${digits} months)`,
     };
-  const parts = timeParts(text);
+  const parts = parseDurationParts(text);
   if (!parts) return undefined;
-  if (sumsOf(parts).every(({ value }) => value > LONGEST)) return { message: "is longer than 1e15y" };
+  if (sumDurationParts(parts).every(({ value }) => value > MAX_INPUT_DURATION_SECONDS))
+    return { message: "is longer than 1e15y" };
   const sorted = parts.toSorted((a, b) => b.unit - a.unit);
-  const meant = sorted.every(({ unit }, i) => i === 0 || unit < sorted[i - 1]!.unit) ? sumsOf(sorted) : [];
+  const sums = sorted.every(({ unit }, i) => i === 0 || unit < sorted[i - 1]!.unit) ? sumDurationParts(sorted) : [];
   return {
     message: "has parts that do not go from large to small",
-    suggestion: meant.length === 1 ? meant[0]!.written : undefined,
+    suggestion: sums.length === 1 ? sums[0]!.canonical : undefined,
   };
 }
 
 /**
  * Formats seconds for display with three significant digits: `3.5 s`, `52.6 min`, `8 h`, `30 y`. +Infinity is "never".
  */
-export const formatDuration = (seconds: number): string => inItsUnit(seconds, 3);
+export const formatDuration = (seconds: number): string => formatInBestUnit(seconds, 3);
 
 /** Formats seconds for display with two significant digits. */
-export const roughDuration = (seconds: number): string => inItsUnit(seconds, 2);
+export const formatRoughDuration = (seconds: number): string => formatInBestUnit(seconds, 2);
 
-function inItsUnit(seconds: number, digits: number): string {
+function formatInBestUnit(seconds: number, digits: number): string {
   if (seconds === Number.POSITIVE_INFINITY) return "never";
-  const told = (unit: number, word: string) => `${Number((seconds / unit).toPrecision(digits))} ${word}`;
+  const format = (unit: number, word: string) => `${Number((seconds / unit).toPrecision(digits))} ${word}`;
   if (seconds === 0) return "0 s";
-  if (seconds < 0.9995e-3) return told(1e-6, "µs");
-  if (seconds < 0.9995) return told(1e-3, "ms");
-  if (seconds < 59.98) return told(1, "s");
-  if (seconds < 59.98 * 60) return told(60, "min");
-  if (seconds < 99.95 * HOUR) return told(HOUR, "h");
-  return seconds < YEAR ? told(DAY, "d") : told(YEAR, "y");
+  if (seconds < 0.9995e-3) return format(1e-6, "µs");
+  if (seconds < 0.9995) return format(1e-3, "ms");
+  if (seconds < 59.98) return format(1, "s");
+  if (seconds < 59.98 * 60) return format(60, "min");
+  if (seconds < 99.95 * HOUR) return format(HOUR, "h");
+  return seconds < YEAR ? format(DAY, "d") : format(YEAR, "y");
 }
 
 /**
  * Formats seconds at full precision in scenario notation: `250ms`, `40.95s`. Whole minutes and hours stay in seconds.
  */
-export function writtenDuration(seconds: number): string {
+export function serializeDuration(seconds: number): string {
   const digits = (value: number) => String(Number(value.toPrecision(12)));
   return seconds === 0 || seconds >= 1 ? `${digits(seconds)}s` : `${digits(seconds * 1000)}ms`;
 }

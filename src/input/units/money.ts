@@ -1,8 +1,8 @@
-import { bytesIn } from "./data.js";
-import { leadingNumber, unmistakable } from "./digits.js";
-import { flowIn, periods } from "./period.js";
-import { type Kind, reader, type Way } from "./quantity.js";
-import { scaleOf } from "./scale.js";
+import { bytesPerStorageUnit } from "./data.js";
+import { formatUnambiguousNumber, parseLeadingNumber } from "./digits.js";
+import { listTimeUnitInterpretations, splitRateText } from "./period.js";
+import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantity.js";
+import { magnitudeWordToFactor } from "./scale.js";
 import { DAY } from "./time.js";
 
 const SYMBOLS: Readonly<Record<string, string>> = {
@@ -37,10 +37,10 @@ const CURRENCY_NAMES = [...BY_NAME.keys()].sort((a, b) => b.length - a.length);
  * Returns the ISO 4217 code for the names before and after an amount. Either may be given, or both if they agree, as in
  * `$5000 CAD`.
  */
-function currencyNamed(before: string, after: string): string | undefined {
-  const [one, other] = [before, after].map((name) => BY_NAME.get(name.toLowerCase()));
-  if (one === undefined || other === undefined || one === other) return one ?? other;
-  return before === "$" && other.endsWith("D") ? other : undefined;
+function findCurrencyCode(before: string, after: string): string | undefined {
+  const [prefix, suffix] = [before, after].map((name) => BY_NAME.get(name.toLowerCase()));
+  if (prefix === undefined || suffix === undefined || prefix === suffix) return prefix ?? suffix;
+  return before === "$" && suffix.endsWith("D") ? suffix : undefined;
 }
 
 export interface Money {
@@ -56,80 +56,84 @@ export interface MoneyRate {
 }
 
 const NAMES = CURRENCY_NAMES.map((name) => name.replace("$", "\\$")).join("|");
-const BEFORE = new RegExp(`^(?:${NAMES}|)`, "i");
-const BEHIND = new RegExp(`^([a-z]*?)\\.?\\s*(${NAMES}|)$`, "i");
+const PREFIX = new RegExp(`^(?:${NAMES}|)`, "i");
+const SUFFIX = new RegExp(`^([a-z]*?)\\.?\\s*(${NAMES}|)$`, "i");
 
-function sums(text: string): readonly Way<Money>[] {
-  const before = BEFORE.exec(text)?.[0] ?? "";
-  const amount = leadingNumber(text.slice(before.length).trimStart(), true);
-  const [, scale = "", behind = ""] = BEHIND.exec(amount?.rest ?? "") ?? [];
-  const factor = scaleOf(scale) ?? (/^b$/i.test(scale) ? 1e9 : undefined);
-  const currency = currencyNamed(before, behind);
-  if (!amount || amount.rest.replace(/[\s.]/g, "") !== scale + behind || factor === undefined || !currency) return [];
-  return amount.readings.map(({ number, digits }) => ({
+function interpretAmount(text: string): readonly QuantityInterpretation<Money>[] {
+  const before = PREFIX.exec(text)?.[0] ?? "";
+  const amount = parseLeadingNumber(text.slice(before.length).trimStart(), true);
+  const [, scale = "", after = ""] = SUFFIX.exec(amount?.rest ?? "") ?? [];
+  const factor = magnitudeWordToFactor(scale) ?? (/^b$/i.test(scale) ? 1e9 : undefined);
+  const currency = findCurrencyCode(before, after);
+  if (!amount || amount.rest.replace(/[\s.]/g, "") !== scale + after || factor === undefined || !currency) return [];
+  return amount.variants.map(({ number, digits }) => ({
     value: { amount: number * factor, currency },
-    written: `${before}${unmistakable(digits)}${scale}${behind && " "}${behind}`,
+    canonical: `${before}${formatUnambiguousNumber(digits)}${scale}${after && " "}${after}`,
   }));
 }
 
 /** Reports an amount without a currency. No currency can be suggested. */
-const sumFault: Kind<Money>["fault"] = (text) =>
-  leadingNumber(text) && sums(`$${text}`).length > 0
+const diagnoseAmount: QuantitySyntax<Money>["diagnose"] = (text) =>
+  parseLeadingNumber(text) && interpretAmount(`$${text}`).length > 0
     ? { message: "has no currency (such as $5000, €20k, 120 USD)" }
     : undefined;
 
 /** Release 0.1.0 read a point as the decimal point and `/m` as per minute. */
-const RELEASED: Kind<unknown>["released"] & object = {
-  form: /^(?:[$€£¥₹]|[A-Z]{3})? *[\d.]+(?:[eE][+-]?\d+)? *(?:bn|[kKMB])? *(?:[$€£¥₹]|[A-Z]{3})?(?: *\/ *[GT]B)?(?: *[/-] *[a-zµμ]+)?$/,
-  way: 0,
+const LEGACY: QuantitySyntax<unknown>["legacy"] & object = {
+  pattern:
+    /^(?:[$€£¥₹]|[A-Z]{3})? *[\d.]+(?:[eE][+-]?\d+)? *(?:bn|[kKMB])? *(?:[$€£¥₹]|[A-Z]{3})?(?: *\/ *[GT]B)?(?: *[/-] *[a-zµμ]+)?$/,
+  index: 0,
 };
 
 /**
  * Parses an amount of money ≥ 0: `$5000`, `€20k`, `1.5M USD`, `$5,000`. k is a thousand, M a million and B a billion.
  */
-export const parseMoney = reader<Money>({
+export const parseMoney = createQuantityParser<Money>({
   name: "sum of money",
   accepted: "such as $5000, €20k, 120 USD",
-  words: [],
+  unitNames: [],
   bound: "upper",
-  released: RELEASED,
-  ways: sums,
-  fault: sumFault,
+  legacy: LEGACY,
+  interpret: interpretAmount,
+  diagnose: diagnoseAmount,
 });
 
 /** Lists every interpretation of money per time. `value` combines an amount with its period in seconds. */
-function flows<T>(text: string, value: (sum: Money, period: number) => T): readonly Way<T>[] {
-  const flow = flowIn(text);
-  return flow === undefined
+function interpretPerPeriod<T>(
+  text: string,
+  value: (sum: Money, period: number) => T,
+): readonly QuantityInterpretation<T>[] {
+  const split = splitRateText(text);
+  return split === undefined
     ? []
-    : sums(flow.of).flatMap((sum) =>
-        periods(flow.per, true).map((period) => ({
+    : interpretAmount(split.of).flatMap((sum) =>
+        listTimeUnitInterpretations(split.per, true).map((period) => ({
           value: value(sum.value, period.value),
-          written: `${sum.written}/${period.written}`,
+          canonical: `${sum.canonical}/${period.canonical}`,
         })),
       );
 }
 
-const rateOf = ({ amount, currency }: Money, period: number): MoneyRate => ({ perSecond: amount / period, currency });
-const rates = (text: string): readonly Way<MoneyRate>[] => flows(text, rateOf);
+const toRate = ({ amount, currency }: Money, period: number): MoneyRate => ({ perSecond: amount / period, currency });
+const interpretRate = (text: string): readonly QuantityInterpretation<MoneyRate>[] => interpretPerPeriod(text, toRate);
 
-const PER_TIME: Omit<Kind<never>, "ways"> = {
+const PER_TIME: Omit<QuantitySyntax<never>, "interpret"> = {
   name: "sum of money per time",
   accepted: "such as $5000/min, €1M/h, $300/y",
-  words: [],
+  unitNames: [],
   bound: "upper",
-  released: RELEASED,
-  fault(text) {
-    if (sums(text).length > 0)
+  legacy: LEGACY,
+  diagnose(text) {
+    if (interpretAmount(text).length > 0)
       return { message: `is not a sum of money per time: write ${text}/min, ${text}/h or ${text}/y` };
-    return flowIn(text) && rates(`$${text}`).length > 0
+    return splitRateText(text) && interpretRate(`$${text}`).length > 0
       ? { message: "has no currency (such as $5000/min, €1M/h)" }
       : undefined;
   },
 };
 
 /** Parses money per time: `$5000/min`, `€1M an hour`, `$300/month`. A month is a twelfth of a year. */
-export const parseMoneyRate = reader<MoneyRate>({ ...PER_TIME, ways: rates });
+export const parseMoneyRate = createQuantityParser<MoneyRate>({ ...PER_TIME, interpret: interpretRate });
 
 /** A person's pay. An hourly or daily wage applies to time worked; any other applies to calendar time. */
 export interface Wage extends MoneyRate {
@@ -137,11 +141,11 @@ export interface Wage extends MoneyRate {
 }
 
 /** Parses a wage: `$30/h` or `$240/d` for time worked, or `$60000/y` regardless of it. */
-export const parseWage = reader<Wage>({
+export const parseWage = createQuantityParser<Wage>({
   ...PER_TIME,
-  ways: (text) =>
-    flows(text, (sum, period) => ({
-      ...rateOf(sum, period),
+  interpret: (text) =>
+    interpretPerPeriod(text, (sum, period) => ({
+      ...toRate(sum, period),
       paidBy: period < DAY ? "hour" : period === DAY ? "day" : "calendar",
     })),
 });
@@ -153,26 +157,26 @@ const TERABYTE = 1e12;
 const PER_DATA = /^(.*?)\s*(?:\/|per\s)\s*([a-z]+)(?:\s*(?:[/-]|per\s|a\s)\s*([a-z]+))?$/i;
 
 /** Parses a transfer price (`$0.02/GB`) or a storage price (`$0.08/GB-month`, `$80/TB/y`) into a price per terabyte. */
-export const parseMoneyPerData = reader<MoneyPerTerabyte>({
+export const parsePricePerTerabyte = createQuantityParser<MoneyPerTerabyte>({
   name: "price of data",
   accepted: "such as $0.02/GB, $0.08/GB-month",
-  words: [],
+  unitNames: [],
   bound: "upper",
-  released: RELEASED,
-  ways(text) {
+  legacy: LEGACY,
+  interpret(text) {
     const [, sum = "", data = "", time] = PER_DATA.exec(text) ?? [];
-    const terabytes = (bytesIn(data) ?? Number.NaN) / TERABYTE;
+    const terabytes = (bytesPerStorageUnit(data) ?? Number.NaN) / TERABYTE;
     // In `$5/m` and `$500/mo` the unit is a time, although megabytes can be written that way elsewhere.
     if (!(terabytes > 0) || (time === undefined && /^mo?$/.test(data))) return [];
     if (time === undefined) {
-      return sums(sum).map(({ value, written }) => ({
+      return interpretAmount(sum).map(({ value, canonical }) => ({
         value: { ...value, amount: value.amount / terabytes, per: "terabyte" },
-        written: `${written}/${data}`,
+        canonical: `${canonical}/${data}`,
       }));
     }
-    return rates(`${sum}/${time}`).map(({ value, written }) => ({
+    return interpretRate(`${sum}/${time}`).map(({ value, canonical }) => ({
       value: { ...value, perSecond: value.perSecond / terabytes, per: "terabyte" },
-      written: written.replace("/", () => `/${data}/`),
+      canonical: canonical.replace("/", () => `/${data}/`),
     }));
   },
 });

@@ -1,14 +1,14 @@
-import type { Way } from "./quantity.js";
+import type { QuantityInterpretation } from "./quantity.js";
 import { DAY, HOUR, MONTH, YEAR } from "./time.js";
-import { type UnitTable, unitTable } from "./unitTable.js";
+import { createUnitTable, type UnitTable } from "./unitTable.js";
 
 /**
  * The longest accepted duration, in seconds. It exceeds any real use, yet squares and products of times stay finite.
  */
-export const LONGEST = 1e15 * YEAR;
+export const MAX_INPUT_DURATION_SECONDS = 1e15 * YEAR;
 
 /** Time units in seconds, including unambiguous names from other languages. */
-export const TIMES: UnitTable = unitTable(
+export const TIME_UNITS: UnitTable = createUnitTable(
   [
     [1e-9, "ns", "nsec", "nanosecond"],
     [1e-6, "us", "μs", "usec", "microsecond"],
@@ -31,7 +31,7 @@ export const TIMES: UnitTable = unitTable(
   ],
 );
 
-const MONTHS = unitTable(
+const MONTHS = createUnitTable(
   [
     [1, "mo", "mon", "mth", "mnth", "month"],
     [3, "quarter"],
@@ -40,8 +40,8 @@ const MONTHS = unitTable(
 );
 
 /** Returns the seconds in a month or a quarter, or undefined for any other word. */
-export function lookUpCalendarUnit(word: string): number | undefined {
-  const months = MONTHS.of(word);
+export function secondsPerMonthOrQuarter(word: string): number | undefined {
+  const months = MONTHS.lookUp(word);
   return months === undefined ? undefined : months * MONTH;
 }
 
@@ -58,13 +58,13 @@ const ADVERBS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Rewrites `daily`, or cron's `@daily`, as its period, `1d`. Other text is unchanged. */
-export const asPeriod = (text: string): string => {
+export const frequencyWordToDurationText = (text: string): string => {
   const unit = ADVERBS.get(text.toLowerCase().replace(/^@/, ""));
   return unit === undefined ? text : `1${unit}`;
 };
 
 /** The two halves of a rate: "$5000" and "min" for `$5000/min`, `$5000 per minute` or `$5000 a minute`. */
-export interface Flow {
+export interface RateTextParts {
   readonly of: string;
   readonly per: string;
 }
@@ -73,24 +73,24 @@ const PER = /^(.*?)\s*(?:\/|(?:(?<=[\d\s])|^)(?:per|pro|par|por|an?|each|every)\
 const ADVERB = /^(.*\S)\s+([a-z]+ly|p\.? ?a\.?)$/i;
 
 /** Splits a text at its last "per" or equivalent. Returns undefined if it names no period. */
-export function flowIn(text: string): Flow | undefined {
+export function splitRateText(text: string): RateTextParts | undefined {
   const [, of, per] = PER.exec(text) ?? [];
   if (of !== undefined && per !== undefined) return { of, per };
-  const [, what, adverb = ""] = ADVERB.exec(text) ?? [];
+  const [, amount, adverb = ""] = ADVERB.exec(text) ?? [];
   const period = ADVERBS.get(adverb.toLowerCase().replace(/[. ]/g, ""));
-  return what === undefined || period === undefined ? undefined : { of: what, per: period };
+  return amount === undefined || period === undefined ? undefined : { of: amount, per: period };
 }
 
 /**
  * Lists the lengths in seconds that a period can mean. "M" is a minute or a month; so is "m" where `months` are common,
  * as for money.
  */
-export function periods(word: string, months = false): readonly Way<number>[] {
-  if (word === "M" || (word === "m" && months)) return [way(60, "min"), way(MONTH, "month")];
-  if (word === "a") return [way(YEAR, "y")];
-  const seconds = lookUpCalendarUnit(word) ?? TIMES.of(word);
-  if (seconds === MONTH) return [way(MONTH, "month")];
-  return seconds === undefined ? [] : [way(seconds, word)];
+export function listTimeUnitInterpretations(word: string, months = false): readonly QuantityInterpretation<number>[] {
+  if (word === "M" || (word === "m" && months)) return [variant(60, "min"), variant(MONTH, "month")];
+  if (word === "a") return [variant(YEAR, "y")];
+  const seconds = secondsPerMonthOrQuarter(word) ?? TIME_UNITS.lookUp(word);
+  if (seconds === MONTH) return [variant(MONTH, "month")];
+  return seconds === undefined ? [] : [variant(seconds, word)];
 }
 
-const way = (value: number, written: string): Way<number> => ({ value, written });
+const variant = (value: number, canonical: string): QuantityInterpretation<number> => ({ value, canonical });

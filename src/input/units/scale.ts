@@ -1,7 +1,7 @@
 import { editDistance } from "../diagnostics/nearest.js";
 
 /** Multiplier words. A lowercase m also means a million, because nobody counts in thousandths. */
-const WORTH: ReadonlyMap<string, number> = new Map([
+const MULTIPLIERS: ReadonlyMap<string, number> = new Map([
   ["", 1],
   ["dozen", 12],
   ["hundred", 100],
@@ -29,15 +29,15 @@ const WORTH: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** Returns the factor of a multiplier word such as "k" or "million", 1 for "", and undefined for any other word. */
-export const scaleOf = (word: string): number | undefined =>
-  WORTH.get(word.toLowerCase().replace(/(?<=[a-z]{4})s$/, ""));
+export const magnitudeWordToFactor = (word: string): number | undefined =>
+  MULTIPLIERS.get(word.toLowerCase().replace(/(?<=[a-z]{4})s$/, ""));
 
 /** Multiplier words that are unsupported, or whose size differs between languages (`mil`, `Bio`, `Billionen`). */
-const OTHER_SIZES =
+const UNSUPPORTED_MULTIPLIERS =
   /^(?:[a-z]*illi?(?:on|ard)[a-z]*|(?:b|m|tr)ils?|(?:m|tr)ill|mil(?:a|le|liers?|joen|jard)|[bt]r?(?:io|ln?)|trn|mia|mld|mds?|thou|lacs?|cr|myriads?|kilo|mega|giga|tera|peta|exa)$/i;
 
 /** Whether a word unknown to `magnitudeWordToFactor` is probably an unsupported or misspelled multiplier. */
-export function resemblesScale(word: string): boolean {
-  if (OTHER_SIZES.test(word) || /^[PEZ]$/.test(word)) return true;
-  return [...WORTH.keys()].some((known) => known.length > 6 && editDistance(word.toLowerCase(), known) === 1);
+export function resemblesMagnitudeWord(word: string): boolean {
+  if (UNSUPPORTED_MULTIPLIERS.test(word) || /^[PEZ]$/.test(word)) return true;
+  return [...MULTIPLIERS.keys()].some((known) => known.length > 6 && editDistance(word.toLowerCase(), known) === 1);
 }

@@ -1,5 +1,5 @@
-import { ALL_WEEK } from "./dayHours.js";
-import { reader } from "./quantity.js";
+import { AROUND_THE_CLOCK_PATTERN } from "./dayHours.js";
+import { createQuantityParser } from "./quantity.js";
 
 const DAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
 const RANGE = /^([a-z]{2,}) ?(?:-|\.\.|to |through )\s*([a-z]{2,})$/i;
@@ -11,17 +11,23 @@ const findDay = (word = "?"): number => DAYS.findIndex((day) => day.startsWith(w
  * Parses `Mon-Fri`, `24x7` or `5` into a number of days per week. The simulated week begins on Monday, so a range must
  * too.
  */
-export const parseWeekdays = reader<number>({
+export const parseDaysPerWeek = createQuantityParser<number>({
   name: "range of weekdays",
   accepted: "such as Mon-Fri, or 1 to 7 days from Monday",
-  words: [],
-  ways(text) {
+  unitNames: [],
+  interpret(text) {
     const [, from, to] = RANGE.exec(text) ?? [];
-    const count = /^[1-7]$/.test(text) ? Number(text) : ALL_WEEK.test(text) ? 7 : /^weekdays$/i.test(text) ? 5 : 0;
+    const count = /^[1-7]$/.test(text)
+      ? Number(text)
+      : AROUND_THE_CLOCK_PATTERN.test(text)
+        ? 7
+        : /^weekdays$/i.test(text)
+          ? 5
+          : 0;
     const value = findDay(from) === 1 ? findDay(to) : count;
-    return value > 0 ? [{ value, written: text }] : [];
+    return value > 0 ? [{ value, canonical: text }] : [];
   },
-  fault(text) {
+  diagnose(text) {
     const [from = 0, to = 0] = RANGE.exec(text)?.slice(1).map(findDay) ?? [];
     if (from === 0 || to === 0) return undefined;
     return {

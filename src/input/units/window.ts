@@ -1,6 +1,6 @@
-import { quote } from "../diagnostics/problem.js";
+import { quoteValue } from "../diagnostics/problem.js";
 import { formatDuration, parseDuration } from "./duration.js";
-import type { Parsed } from "./quantity.js";
+import type { QuantityParseResult } from "./quantity.js";
 import { DAY, HOUR, YEAR } from "./time.js";
 
 /** Calendar periods in seconds. Months and quarters have their average length. */
@@ -13,11 +13,11 @@ const PERIODS: ReadonlyMap<string, number> = new Map([
   ["year", YEAR],
 ]);
 
-const SHORTEST = 60;
-const LONGEST = 10 * YEAR;
+const MIN_WINDOW = 60;
+const MAX_WINDOW = 10 * YEAR;
 
 /** Parses the window of an SLO into seconds: a duration (`30d`, `4w`) or a calendar period (`month`, `quarterly`, `1Q`). */
-export function parseWindow(text: string): Parsed<number> {
+export function parseSloWindow(text: string): QuantityParseResult<number> {
   const bare = text.trim().replace(/^(?:rolling|calendar)[ -]|[ -]rolling$/i, "");
   const quarters = /^(\d+) ?(?:q|quarters?)$/i.exec(bare)?.[1];
   const months = /^(\d+)M$/.exec(bare)?.[1];
@@ -25,15 +25,15 @@ export function parseWindow(text: string): Parsed<number> {
   const named = quarters ? (Number(quarters) * YEAR) / 4 : months ? (Number(months) * YEAR) / 12 : PERIODS.get(name);
   const parsed = named === undefined ? parseDuration(bare) : { value: named };
   if (!("value" in parsed)) {
-    if (/^\d+$/.test(bare)) return { message: `${quote(text)} has no unit`, suggestion: `${bare}d` };
-    return { message: `${quote(text)} is not a window (such as 30d, 4w, month or quarter)` };
+    if (/^\d+$/.test(bare)) return { message: `${quoteValue(text)} has no unit`, suggestion: `${bare}d` };
+    return { message: `${quoteValue(text)} is not a window (such as 30d, 4w, month or quarter)` };
   }
-  if (parsed.value >= SHORTEST && parsed.value <= LONGEST) return parsed;
-  return { message: `${quote(text)} is not between a minute and 10 years (such as 30d)` };
+  if (parsed.value >= MIN_WINDOW && parsed.value <= MAX_WINDOW) return parsed;
+  return { message: `${quoteValue(text)} is not between a minute and 10 years (such as 30d)` };
 }
 
 /** Formats an SLO window for use before a noun or after "per": "30 days", "month", "12 h". */
-export function formatWindow(seconds: number): string {
+export function formatSloWindow(seconds: number): string {
   const [name] = [...PERIODS].find(([, length]) => length === seconds) ?? [];
   return name ?? (seconds % DAY === 0 ? `${seconds / DAY} days` : formatDuration(seconds));
 }

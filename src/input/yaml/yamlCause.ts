@@ -1,65 +1,73 @@
 import { parseDocument, type YAMLError } from "yaml";
-import { wrongBlank } from "./wrongBlank.js";
+import { findInvalidWhitespace } from "./wrongBlank.js";
 
 /** A human-readable explanation of a YAML syntax error: its offset, a message and an optional suggestion. */
-export interface Cause {
+export interface YamlErrorDiagnosis {
   readonly offset: number;
   readonly message: string;
   readonly suggestion?: string | undefined;
 }
 
 /** Keys that hold prose. Any other line with two colons may be two keys. */
-const PROSE = /^(title|description|name|source)$/i;
+const PROSE_KEY = /^(title|description|name|source)$/i;
 const TWO_COLONS = /^( *(?:- +)?)([\w-]+): +([^"'{[|>#&*!\s][^\n]*?:\s[^\n]*)$/;
-const NO_BLANK = /^( *(?:- +)?)([\w-]+):([^\s:/][^\n]*)$/;
+const NO_SPACE_AFTER_COLON = /^( *(?:- +)?)([\w-]+):([^\s:/][^\n]*)$/;
 const KEY_AND_TEXT = /^( *(?:- +)?)([\w-]+): +(\S[^\n]*)$/;
 
 /** Finds the cause that the parser does not name, in the line of its error or an adjacent one. */
-export function causeOf(text: string, error: Pick<YAMLError, "code" | "message" | "pos">): Cause | undefined {
+export function diagnoseYamlError(
+  text: string,
+  error: Pick<YAMLError, "code" | "message" | "pos">,
+): YamlErrorDiagnosis | undefined {
   const [offset] = error.pos;
-  const blank = wrongBlank(text, offset);
-  if (blank) return blank;
-  const here = text.lastIndexOf("\n", offset - 1) + 1;
-  const before = text.lastIndexOf("\n", here - 2) + 1;
-  const after = text.indexOf("\n", here) + 1;
-  const starts = [...new Set([here, ...(here > 0 ? [before] : []), ...(after > 0 ? [after] : [])])];
-  const inALine = [colonInText, blankAfterColon].flatMap((look) => starts.flatMap((start) => look(text, start) ?? []));
-  return inALine[0] ?? signInText(text, here) ?? column(text, error);
+  const whitespace = findInvalidWhitespace(text, offset);
+  if (whitespace) return whitespace;
+  const current = text.lastIndexOf("\n", offset - 1) + 1;
+  const before = text.lastIndexOf("\n", current - 2) + 1;
+  const after = text.indexOf("\n", current) + 1;
+  const starts = [...new Set([current, ...(current > 0 ? [before] : []), ...(after > 0 ? [after] : [])])];
+  const nearby = [checkColonInText, checkSpaceAfterColon].flatMap((check) =>
+    starts.flatMap((start) => check(text, start) ?? []),
+  );
+  return nearby[0] ?? checkIndicatorInText(text, current) ?? checkIndentation(text, error);
 }
 
 const lineAt = (text: string, start: number): string => text.slice(start, `${text}\n`.indexOf("\n", start)).trimEnd();
 
-const quoted = (value: string): string =>
+const quoteScalar = (value: string): string =>
   value.includes('"') || value.includes("\\") ? `'${value.replaceAll("'", "''")}'` : `"${value}"`;
 
-function colonInText(text: string, start: number): Cause | undefined {
+function checkColonInText(text: string, start: number): YamlErrorDiagnosis | undefined {
   const [, indent = "", key = "", value] = TWO_COLONS.exec(lineAt(text, start)) ?? [];
   if (value === undefined) return undefined;
   const message = "a colon with a blank after it begins a value; text that holds one stands in quotes";
   const offset = start + indent.length + key.length + 2 + value.indexOf(": ");
-  return { offset, message, suggestion: PROSE.test(key) ? `${key}: ${quoted(value)}` : undefined };
+  return { offset, message, suggestion: PROSE_KEY.test(key) ? `${key}: ${quoteScalar(value)}` : undefined };
 }
 
-function blankAfterColon(text: string, start: number): Cause | undefined {
-  const [, indent = "", key = "", value] = NO_BLANK.exec(lineAt(text, start)) ?? [];
+function checkSpaceAfterColon(text: string, start: number): YamlErrorDiagnosis | undefined {
+  const [, indent = "", key = "", value] = NO_SPACE_AFTER_COLON.exec(lineAt(text, start)) ?? [];
   if (value === undefined) return undefined;
   const message = "a blank is missing after the colon";
   return { offset: start + indent.length + key.length, message, suggestion: `${key}: ${value}` };
 }
 
 /** Detects prose that contains a YAML indicator: `title: [DRAFT] my cluster`, `title: 'it's fine'`. */
-function signInText(text: string, start: number): Cause | undefined {
+function checkIndicatorInText(text: string, start: number): YamlErrorDiagnosis | undefined {
   const line = lineAt(text, start);
   const [, indent = "", key = "", value = ""] = KEY_AND_TEXT.exec(line) ?? [];
-  if (!PROSE.test(key) || /^[|>]/.test(value) || parseDocument(line).errors.length === 0) return undefined;
+  if (!PROSE_KEY.test(key) || /^[|>]/.test(value) || parseDocument(line).errors.length === 0) return undefined;
   const inner = /^(["'])(.+)\1$/.exec(value)?.[2] ?? value;
   const message = "text with signs that mean something to YAML stands in quotes, and with none of the same kind in it";
-  const suggestion = `${key}: ${quoted(inner)}`;
+  const suggestion = `${key}: ${quoteScalar(inner)}`;
   return { offset: start + indent.length + key.length + 2, message, suggestion };
 }
 
 /** Detects a key whose indentation matches no enclosing block. */
-function column(text: string, { code, message, pos }: Pick<YAMLError, "code" | "message" | "pos">): Cause | undefined {
+function checkIndentation(
+  text: string,
+  { code, message, pos }: Pick<YAMLError, "code" | "message" | "pos">,
+): YamlErrorDiagnosis | undefined {
   const isBelowValue = code === "BLOCK_AS_IMPLICIT_KEY" && text.slice(pos[0]).includes("\n");
   if (!isBelowValue && !/same column|without - indicator/.test(message)) return undefined;
   const line = isBelowValue ? text.indexOf("\n", pos[0]) + 1 : text.lastIndexOf("\n", pos[0]) + 1;

@@ -8,11 +8,11 @@ const SUSPECT = /[“”„‟‘’‚«»]|\d,\d|\d\.000|[{,][^{},:\n]*:[^\s:/
  * inside braces (`{flat: $5,000/h}`), a colon without a space inside braces (`{nodes:2}`), and `1.000`, which is
  * ambiguous and so stays text.
  */
-export function putRight(document: Document.Parsed, text: string): void {
+export function fixMisparsedYaml(document: Document.Parsed, text: string): void {
   if (!SUSPECT.test(text)) return;
   visit(document, {
     Map(_, map) {
-      if (map.flow) map.items = mended(map, text);
+      if (map.flow) map.items = fixFlowPairs(map, text);
     },
     Scalar(_, scalar) {
       if (scalar.type !== Scalar.PLAIN || scalar.source === undefined) return;
@@ -28,18 +28,18 @@ export function putRight(document: Document.Parsed, text: string): void {
  * Returns the pairs of a flow mapping, rejoining numbers that a comma split and splitting keys that lack a space after
  * the colon.
  */
-function mended(map: YAMLMap, text: string): Pair[] {
+function fixFlowPairs(map: YAMLMap, text: string): Pair[] {
   const pairs: Pair[] = [];
   for (const pair of map.items) {
     const { key, value } = pair;
     const before = pairs.at(-1)?.value;
-    const isAlone = isScalar(key) && key.type === Scalar.PLAIN && key.source !== undefined && isNothing(value);
-    if (!isAlone) pairs.push(pair);
+    const isBareKey = isScalar(key) && key.type === Scalar.PLAIN && key.source !== undefined && isEmpty(value);
+    if (!isBareKey) pairs.push(pair);
     else if (isPlain(before) && /\d$/.test(before.source) && /^\d/.test(key.source!) && isAfterComma(text, key)) {
       before.source += `,${key.source}`;
       before.value = before.source;
       before.range = [before.range![0], key.range![1], key.range![2]];
-    } else pairs.push(parted(key) ?? pair);
+    } else pairs.push(splitPair(key) ?? pair);
   }
   return pairs;
 }
@@ -47,15 +47,15 @@ function mended(map: YAMLMap, text: string): Pair[] {
 type Plain = Scalar & { source: string };
 const isPlain = (node: unknown): node is Plain =>
   isScalar(node) && node.type === Scalar.PLAIN && node.source !== undefined && node.source !== "";
-const isNothing = (value: unknown): boolean =>
+const isEmpty = (value: unknown): boolean =>
   value === null || (isScalar(value) && value.value === null && !value.source);
 const isAfterComma = (text: string, { range }: Scalar): boolean => text[range![0] - 1] === ",";
 
 /** Splits the scalar `nodes:2` into a key and a value. */
-function parted(key: Scalar): Pair | undefined {
+function splitPair(key: Scalar): Pair | undefined {
   const [, name, value] = /^([^\s:]+):([^\s/].*)$/s.exec(key.source ?? "") ?? [];
   if (name === undefined || value === undefined) return undefined;
-  const part = (source: string, from: number): Scalar => {
+  const toScalar = (source: string, from: number): Scalar => {
     const scalar = new Scalar<unknown>(source);
     return Object.assign(scalar, {
       type: Scalar.PLAIN,
@@ -64,5 +64,5 @@ function parted(key: Scalar): Pair | undefined {
     });
   };
   const from = key.range![0];
-  return new Pair(part(name, from), part(value, from + name.length + 1));
+  return new Pair(toScalar(name, from), toScalar(value, from + name.length + 1));
 }

@@ -1,22 +1,22 @@
 import { CST, Lexer } from "yaml";
 
-const DEEPEST = 64;
+const MAX_DEPTH = 64;
 
-const TOO_DEEP = `nests deeper than ${DEEPEST} levels; a scenario has fewer than ten: is a bracket not closed?`;
+const TOO_DEEP = `nests deeper than ${MAX_DEPTH} levels; a scenario has fewer than ten: is a bracket not closed?`;
 
 /** Limits on the size of a YAML text. */
-export interface Limits {
+export interface YamlLimits {
   readonly length: number;
   readonly aliases: number;
   readonly tokens: number;
   /** The error message for a text longer than `length`. */
-  readonly tooLong?: string;
+  readonly tooLongMessage?: string;
 }
 
-export const OF_A_SCENARIO: Limits = { length: 2 ** 20, aliases: 100, tokens: 400_000 };
+export const SCENARIO_YAML_LIMITS: YamlLimits = { length: 2 ** 20, aliases: 100, tokens: 400_000 };
 
 /** The offset at which a limit is exceeded, and a message that says which. */
-export interface Excess {
+export interface YamlLimitViolation {
   readonly offset: number;
   readonly message: string;
 }
@@ -26,9 +26,12 @@ export interface Excess {
  * Node 20 in a way that no `catch` can prevent. The lexer does not recurse, so it counts depth, aliases and tokens
  * first.
  */
-export function yamlExcess(text: string, most: Limits = OF_A_SCENARIO): Excess | undefined {
-  if (text.length > most.length)
-    return { offset: 0, message: most.tooLong ?? "is larger than 1 MiB; a scenario is a few kB" };
+export function checkYamlLimits(
+  text: string,
+  limits: YamlLimits = SCENARIO_YAML_LIMITS,
+): YamlLimitViolation | undefined {
+  if (text.length > limits.length)
+    return { offset: 0, message: limits.tooLongMessage ?? "is larger than 1 MiB; a scenario is a few kB" };
   const nul = text.indexOf("\0");
   if (nul >= 0) return { offset: nul, message: "holds a NUL byte: a scenario is text in UTF-8" };
   const columns: number[] = [];
@@ -45,18 +48,18 @@ export function yamlExcess(text: string, most: Limits = OF_A_SCENARIO): Excess |
     if (type === "newline") line = offset + token.length;
     else if (type === "flow-seq-start" || type === "flow-map-start") flow++;
     else if (type === "flow-seq-end" || type === "flow-map-end") flow = Math.max(0, flow - 1);
-    else if (type === "alias" && ++aliases > most.aliases)
-      return { offset, message: `has more than ${most.aliases} aliases; write the blocks out` };
-    else if (type !== "space" && type !== "comment" && flow === 0) enter(columns, offset - line);
-    if (flow + columns.length > DEEPEST) return { offset, message: TOO_DEEP };
-    if (++tokens > most.tokens) return { offset, message: "has too many parts; a scenario has some hundreds" };
+    else if (type === "alias" && ++aliases > limits.aliases)
+      return { offset, message: `has more than ${limits.aliases} aliases; write the blocks out` };
+    else if (type !== "space" && type !== "comment" && flow === 0) trackIndentation(columns, offset - line);
+    if (flow + columns.length > MAX_DEPTH) return { offset, message: TOO_DEEP };
+    if (++tokens > limits.tokens) return { offset, message: "has too many parts; a scenario has some hundreds" };
     offset += token.length;
   }
   return undefined;
 }
 
 /** Tracks the columns at which the enclosing blocks start, which bounds the depth of block nesting. */
-function enter(columns: number[], column: number): void {
+function trackIndentation(columns: number[], column: number): void {
   while (columns.length > 0 && columns[columns.length - 1] > column) columns.pop();
   if (columns[columns.length - 1] !== column) columns.push(column);
 }

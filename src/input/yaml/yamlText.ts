@@ -1,75 +1,92 @@
 import { type Document, LineCounter, parseDocument, visit } from "yaml";
 import { attempt } from "../../kernel/attempt.js";
-import { type Finding, MOST_PROBLEMS, type PathPart, type Problem, pathText } from "../diagnostics/problem.js";
-import { escapeReservedSigns, insideFence, withoutJsonComments } from "./pasted.js";
-import { withSpaces } from "./wrongBlank.js";
-import { causeOf } from "./yamlCause.js";
-import { putRight } from "./yamlMeant.js";
-import { oddities } from "./yamlOddities.js";
-import { offsetOf, sourceAt, startOf } from "./yamlPlace.js";
-import { type Limits, OF_A_SCENARIO, yamlExcess } from "./yamlScan.js";
+import {
+  type FieldPathSegment,
+  formatFieldPath,
+  MAX_REPORTED_INPUT_ERRORS,
+  type Problem,
+  type ValidationFinding,
+} from "../diagnostics/problem.js";
+import { escapeYamlIndicators, stripJsonComments, unwrapCodeFence } from "./pasted.js";
+import { repairYamlWhitespace } from "./wrongBlank.js";
+import { diagnoseYamlError } from "./yamlCause.js";
+import { fixMisparsedYaml } from "./yamlMeant.js";
+import { findYamlStructureErrors } from "./yamlOddities.js";
+import { findYamlFieldOffset, getYamlNodeOffset, getYamlScalarSourceText } from "./yamlPlace.js";
+import { checkYamlLimits, SCENARIO_YAML_LIMITS, type YamlLimits } from "./yamlScan.js";
 
 /** A parsed YAML or JSON document: plain data, and the source location of each part. */
-export interface YamlText {
+export interface ParsedYaml {
   /** Undefined if the text cannot be parsed, in which case there is at least one problem. */
   readonly data: unknown;
   /** If `data` is present, these are non-fatal errors (duplicate keys, NaN) that leave the rest checkable. */
   readonly problems: readonly Problem[];
   /** Resolves a finding to the line and column of its field, or else of the nearest enclosing block. */
-  locate(finding: Finding): Problem;
+  locate(finding: ValidationFinding): Problem;
   /** Returns the source text of a scalar, for a value that was parsed as a number or another non-string. */
-  textAt(path: readonly PathPart[]): string | undefined;
+  textAt(path: readonly FieldPathSegment[]): string | undefined;
 }
 
 /** Parses one YAML document. An empty document is an empty block. Never throws because of the text's content. */
-export function readYaml(written: string, file: string, most: Limits = OF_A_SCENARIO): YamlText {
-  const data = asProgramsWrite(written);
-  if (data === undefined) return parsed(written, file, most);
+export function parseYaml(raw: string, file: string, limits: YamlLimits = SCENARIO_YAML_LIMITS): ParsedYaml {
+  const data = parseCompactJson(raw);
+  if (data === undefined) return parseWithRepairs(raw, file, limits);
   // The full parse is lazy: a plan reads hundreds of these and rarely needs a source location.
-  let whole: YamlText | undefined;
-  const places = () => (whole ??= parsed(written, file, most));
-  return { data, problems: [], locate: (finding) => places().locate(finding), textAt: (path) => places().textAt(path) };
+  let full: ParsedYaml | undefined;
+  const getFull = () => (full ??= parseWithRepairs(raw, file, limits));
+  return {
+    data,
+    problems: [],
+    locate: (finding) => getFull().locate(finding),
+    textAt: (path) => getFull().textAt(path),
+  };
 }
 
 /** A text this small is within every limit, however it is nested. */
-const SHORT = { characters: 4000, blocks: 60 } as const;
+const FAST_PATH_LIMITS = { characters: 4000, blocks: 60 } as const;
 /** Matches special keys, keys that start or end with a space, escapes and unusual characters. */
-const ODD = /"(<<|__proto__)":|" | "|[^ -~€£]|\\/;
+const NEEDS_YAML_PARSER = /"(<<|__proto__)":|" | "|[^ -~€£]|\\/;
 
 /**
  * Fast path: parses a short JSON object exactly as `JSON.stringify` writes it, which YAML would read identically.
  * Returns undefined for any other text.
  */
-function asProgramsWrite(text: string): unknown {
-  if (!text.startsWith('{"') || text.length > SHORT.characters || ODD.test(text)) return undefined;
-  if (text.split(/[[{]/).length > SHORT.blocks) return undefined;
+function parseCompactJson(text: string): unknown {
+  if (!text.startsWith('{"') || text.length > FAST_PATH_LIMITS.characters || NEEDS_YAML_PARSER.test(text))
+    return undefined;
+  if (text.split(/[[{]/).length > FAST_PATH_LIMITS.blocks) return undefined;
   return attempt(() => {
     const data: unknown = JSON.parse(text);
     return JSON.stringify(data) === text ? data : undefined;
   });
 }
 
-function parsed(written: string, file: string, most: Limits): YamlText {
+function parseWithRepairs(raw: string, file: string, limits: YamlLimits): ParsedYaml {
   // The parser would treat classic Mac line endings as part of a value. The replacement keeps the length, and so the
   // source locations.
-  const text = withoutJsonComments(written.replace(/\r(?!\n)/g, "\n"));
-  const read = textRead(text, file, most);
-  if (read.data !== undefined) return read;
-  const repaired = escapeReservedSigns(withSpaces(text) ?? text);
-  const again = repaired === text ? read : textRead(repaired, file, most);
-  return again.data === undefined ? read : again;
+  const text = stripJsonComments(raw.replace(/\r(?!\n)/g, "\n"));
+  const result = parseText(text, file, limits);
+  if (result.data !== undefined) return result;
+  const repaired = escapeYamlIndicators(repairYamlWhitespace(text) ?? text);
+  const retry = repaired === text ? result : parseText(repaired, file, limits);
+  return retry.data === undefined ? result : retry;
 }
 
-function textRead(text: string, file: string, most: Limits): YamlText {
+function parseText(text: string, file: string, limits: YamlLimits): ParsedYaml {
   const lines = new LineCounter();
-  const at = (offset: number, message: string, path: readonly PathPart[] = [], suggestion?: string): Problem => {
+  const at = (
+    offset: number,
+    message: string,
+    path: readonly FieldPathSegment[] = [],
+    suggestion?: string,
+  ): Problem => {
     const { line, col } = lines.linePos(offset);
-    return { file, line, column: col, path: pathText(path), message, suggestion };
+    return { file, line, column: col, path: formatFieldPath(path), message, suggestion };
   };
-  const excess = yamlExcess(text, most);
-  if (excess !== undefined) {
-    countLines(text, excess.offset, lines);
-    return refused([at(excess.offset, excess.message)]);
+  const violation = checkYamlLimits(text, limits);
+  if (violation !== undefined) {
+    recordLineStarts(text, violation.offset, lines);
+    return createFailedYamlParse([at(violation.offset, violation.message)]);
   }
   const options = {
     lineCounter: lines,
@@ -79,44 +96,46 @@ function textRead(text: string, file: string, most: Limits): YamlText {
     merge: true,
   } as const;
   const document = parseDocument(text, options);
-  const broken = [...document.errors, ...document.warnings];
-  if (broken.length > 0) {
-    const inside = insideFence(text);
-    if (inside !== undefined) return textRead(inside, file, most);
-    const cause = causeOf(text, broken[0]!);
-    if (cause) return refused([at(cause.offset, cause.message, [], cause.suggestion)]);
-    return refused(broken.slice(0, MOST_PROBLEMS).map((one) => at(one.pos[0], wordsFor(one))));
+  const errors = [...document.errors, ...document.warnings];
+  if (errors.length > 0) {
+    const inside = unwrapCodeFence(text);
+    if (inside !== undefined) return parseText(inside, file, limits);
+    const diagnosis = diagnoseYamlError(text, errors[0]!);
+    if (diagnosis) return createFailedYamlParse([at(diagnosis.offset, diagnosis.message, [], diagnosis.suggestion)]);
+    return createFailedYamlParse(
+      errors.slice(0, MAX_REPORTED_INPUT_ERRORS).map((error) => at(error.pos[0], rewordError(error))),
+    );
   }
-  putRight(document, text);
-  const odd = oddities(document);
-  const problems = odd.map(({ offset, message, path }) => at(offset, message, path));
-  if (odd.some(({ fatal }) => fatal)) return refused(problems);
-  const data = plainData(document);
+  fixMisparsedYaml(document, text);
+  const invalid = findYamlStructureErrors(document);
+  const problems = invalid.map(({ offset, message, path }) => at(offset, message, path));
+  if (invalid.some(({ fatal }) => fatal)) return createFailedYamlParse(problems);
+  const data = toPlainData(document);
   if (data instanceof Error) {
     // Only the error's class distinguishes excessive alias expansion from an invalid merge.
     const message =
-      data instanceof ReferenceError ? "aliases of aliases expand too far; write the blocks out" : NO_BLOCK;
-    return refused([...problems, at(firstAlias(document), message)]);
+      data instanceof ReferenceError ? "aliases of aliases expand too far; write the blocks out" : INVALID_MERGE;
+    return createFailedYamlParse([...problems, at(findFirstAlias(document), message)]);
   }
-  const locate = (finding: Finding) =>
-    at(offsetOf(document, finding), finding.message, finding.path, finding.suggestion);
-  return { data, problems, locate, textAt: (path) => sourceAt(document, path) };
+  const locate = (finding: ValidationFinding) =>
+    at(findYamlFieldOffset(document, finding), finding.message, finding.path, finding.suggestion);
+  return { data, problems, locate, textAt: (path) => getYamlScalarSourceText(document, path) };
 }
 
 /** Creates the result for a text that cannot be parsed. */
-export function refused(problems: readonly Problem[]): YamlText {
+export function createFailedYamlParse(problems: readonly Problem[]): ParsedYaml {
   return { data: undefined, problems, locate: () => problems[0], textAt: () => undefined };
 }
 
 /** Records line starts for text that never reaches the parser, which normally does this. */
-function countLines(text: string, end: number, lines: LineCounter): void {
+function recordLineStarts(text: string, end: number, lines: LineCounter): void {
   lines.addNewLine(0);
   for (let i = text.indexOf("\n"); i >= 0 && i < end; i = text.indexOf("\n", i + 1)) lines.addNewLine(i + 1);
 }
 
-const NO_BLOCK = "<<: takes in blocks of keys, and this is none";
+const INVALID_MERGE = "<<: takes in blocks of keys, and this is none";
 
-function plainData(document: Document.Parsed): unknown {
+function toPlainData(document: Document.Parsed): unknown {
   try {
     return document.toJS({ maxAliasCount: 100 }) ?? {};
   } catch (error) {
@@ -124,11 +143,11 @@ function plainData(document: Document.Parsed): unknown {
   }
 }
 
-function firstAlias(document: Document.Parsed): number {
+function findFirstAlias(document: Document.Parsed): number {
   let offset = 0;
   visit(document, {
     Alias(_, alias) {
-      offset = startOf(alias);
+      offset = getYamlNodeOffset(alias);
       return visit.BREAK;
     },
   });
@@ -144,7 +163,7 @@ const REWORDED: Readonly<Record<string, string>> = {
 };
 
 /** Returns the parser's message without the source text that it quotes after a colon. */
-function wordsFor({ code, message }: { readonly code: string; readonly message: string }): string {
+function rewordError({ code, message }: { readonly code: string; readonly message: string }): string {
   if (code in REWORDED) return REWORDED[code]!;
   if (/^Unexpected double-quoted-scalar token/.test(message)) return "a comma is missing before this";
   const line = message.split("\n")[0].replace(/(?<=\w):( .*)?$/, "");

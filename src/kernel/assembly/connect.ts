@@ -1,28 +1,35 @@
-import type { Bound, Wiring } from "./part.js";
+import type { MechanismDispatchOrder, MechanismHandlers } from "./part.js";
 
-export interface Named<S, G> {
+export interface NamedHandlers<S, G> {
   readonly name: string;
-  readonly does: Bound<S, G>;
+  readonly does: MechanismHandlers<S, G>;
 }
 
 /**
  * Connects bound mechanisms: each signal gets its listeners and each gate its responders, in the order given by the
  * wiring.
  */
-export function connect<S, G>(wiring: Wiring<S, G>, bound: readonly Named<S, G>[], signals: S, gates: G): void {
-  for (const name of keysOf(wiring.signals)) {
-    signals[name] = toAll(inOrder(bound, wiring.signals[name], ({ hears }) => hears?.[name])) as S[typeof name];
+export function connectSignalsAndGates<S, G>(
+  wiring: MechanismDispatchOrder<S, G>,
+  bound: readonly NamedHandlers<S, G>[],
+  signals: S,
+  gates: G,
+): void {
+  for (const name of typedKeys(wiring.signals)) {
+    signals[name] = broadcast(
+      orderHandlers(bound, wiring.signals[name], ({ onSignal }) => onSignal?.[name]),
+    ) as S[typeof name];
   }
-  for (const name of keysOf(wiring.gates)) {
-    const { asks, otherwise } = wiring.gates[name];
-    gates[name] = toFirst(
-      inOrder(bound, asks, ({ answers }) => answers?.[name]),
-      otherwise,
+  for (const name of typedKeys(wiring.gates)) {
+    const { responders, fallback } = wiring.gates[name];
+    gates[name] = firstResponder(
+      orderHandlers(bound, responders, ({ onGate }) => onGate?.[name]),
+      fallback,
     ) as G[typeof name];
   }
 }
 
-const keysOf = <T extends object>(of: T): (keyof T)[] => Object.keys(of) as (keyof T)[];
+const typedKeys = <T extends object>(object: T): (keyof T)[] => Object.keys(object) as (keyof T)[];
 
 type Call = (...args: readonly number[]) => unknown;
 
@@ -30,22 +37,22 @@ type Call = (...args: readonly number[]) => unknown;
  * Returns the mechanisms' handlers for a signal or gate: first those named in the wiring, in its order, then the rest
  * in their own order.
  */
-function inOrder<S, G>(
-  bound: readonly Named<S, G>[],
+function orderHandlers<S, G>(
+  bound: readonly NamedHandlers<S, G>[],
   order: readonly string[],
-  pick: (does: Bound<S, G>) => unknown,
+  pick: (handlers: MechanismHandlers<S, G>) => unknown,
 ): Call[] {
-  const rank = ({ name }: Named<S, G>) => (order.includes(name) ? order.indexOf(name) : order.length);
+  const rank = ({ name }: NamedHandlers<S, G>) => (order.includes(name) ? order.indexOf(name) : order.length);
   const sorted = [...bound].sort((a, b) => rank(a) - rank(b));
-  return sorted.map(({ does }) => pick(does) as Call | undefined).filter((call) => call !== undefined);
+  return sorted.map(({ does: handlers }) => pick(handlers) as Call | undefined).filter((call) => call !== undefined);
 }
 
-const nothing = () => {};
+const noop = () => {};
 
 /** Returns one function that calls all listeners. Most signals have a single listener, which is returned directly. */
-function toAll(calls: readonly Call[]): unknown {
+function broadcast(calls: readonly Call[]): unknown {
   const [first, second, ...more] = calls;
-  if (!first) return nothing;
+  if (!first) return noop;
   if (!second) return first;
   if (more.length === 0) {
     return (a: number, b: number, c: number, d: number) => {
@@ -59,7 +66,7 @@ function toAll(calls: readonly Call[]): unknown {
 }
 
 /** Returns one function that calls the responders in order until one returns a value. */
-function toFirst(calls: readonly Call[], otherwise: unknown): unknown {
+function firstResponder(calls: readonly Call[], otherwise: unknown): unknown {
   const [first, ...more] = calls;
   if (!first) return otherwise;
   if (more.length === 0) {
@@ -67,8 +74,8 @@ function toFirst(calls: readonly Call[], otherwise: unknown): unknown {
   }
   return (a: number, b: number, c: number, d: number) => {
     for (const call of calls) {
-      const answer = call(a, b, c, d);
-      if (answer !== undefined) return answer;
+      const result = call(a, b, c, d);
+      if (result !== undefined) return result;
     }
     return (otherwise as Call)(a, b, c, d);
   };

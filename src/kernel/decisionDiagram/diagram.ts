@@ -1,24 +1,24 @@
-import { TooMuch } from "../tooMuch.js";
-import type { Logic } from "./logic.js";
+import { ComputationTooLargeError } from "../tooMuch.js";
+import type { BooleanAlgebra } from "./logic.js";
 
 /** Cells per entry: three for the key and one for the value plus 1, where 0 marks a free entry. */
 const WIDTH = 4;
 
 /** A hash map from three integers to a non-negative integer, stored in one flat array. */
-class Triples {
+class IntTripleHashMap {
   size = 0;
   private cells = new Int32Array(64 * WIDTH);
 
   /** Returns the value for a key, or −1 if there is none. */
   get(a: number, b: number, c: number): number {
-    return this.cells[this.placeOf(a, b, c) + 3]! - 1;
+    return this.cells[this.findBucket(a, b, c) + 3]! - 1;
   }
 
   /** Inserts a key, which must not be present yet. */
   add(a: number, b: number, c: number, value: number): void {
     if (2 * WIDTH * this.size >= this.cells.length) this.grow();
     const { cells } = this;
-    const at = this.placeOf(a, b, c);
+    const at = this.findBucket(a, b, c);
     cells[at] = a;
     cells[at + 1] = b;
     cells[at + 2] = c;
@@ -26,7 +26,7 @@ class Triples {
     this.size++;
   }
 
-  private placeOf(a: number, b: number, c: number): number {
+  private findBucket(a: number, b: number, c: number): number {
     const { cells } = this;
     const mask = cells.length - WIDTH;
     const hash = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b) ^ Math.imul(c, 0xc2b2ae35);
@@ -46,19 +46,19 @@ class Triples {
 }
 
 /** A node of a binary decision diagram, which stands for a Boolean function. Equal functions have equal numbers. */
-export type Statement = number;
+export type BddNode = number;
 
-const NEVER: Statement = 0;
-const ALWAYS: Statement = 1;
+const FALSE: BddNode = 0;
+const TRUE: BddNode = 1;
 /** Number of steps beyond which a structure counts as too complex to solve. Each step creates at most one node. */
-export const MOST_STEPS = 1_000_000;
+export const MAX_BDD_STEPS = 1_000_000;
 /** Maximum recursion depth of one operation, in events. The call stack holds little more. */
-const DEEPEST = 4_500;
+const MAX_DEPTH = 4_500;
 /** The event index of the terminal nodes, which sorts after every real event. */
-const NOTHING = 0x3fffffff;
+const TERMINAL_EVENT = 0x3fffffff;
 
 /** Thrown when the dependencies between services are so complex that their decision diagram exceeds the size limit. */
-export class TooEntangled extends TooMuch {
+export class BddTooLargeError extends ComputationTooLargeError {
   constructor() {
     super("the services depend on one another in too many ways to be put together; ask about a part of them");
   }
@@ -69,150 +69,150 @@ export class TooEntangled extends TooMuch {
  * on Computers 35(8), 1986). Every path tests events in index order, each at most once, so a dependency shared by
  * several services is counted once.
  */
-export class Diagram implements Logic<Statement> {
-  readonly never = NEVER;
+export class BinaryDecisionDiagram implements BooleanAlgebra<BddNode> {
+  readonly never = FALSE;
   /** For each node, the event it tests; `high` and `low` are its children if that event has and has not occurred. */
-  private readonly event = [NOTHING, NOTHING];
-  private readonly yes: Statement[] = [NEVER, ALWAYS];
-  private readonly no: Statement[] = [NEVER, ALWAYS];
-  private readonly known = new Triples();
-  private readonly answered = new Triples();
+  private readonly event = [TERMINAL_EVENT, TERMINAL_EVENT];
+  private readonly high: BddNode[] = [FALSE, TRUE];
+  private readonly low: BddNode[] = [FALSE, TRUE];
+  private readonly uniqueTable = new IntTripleHashMap();
+  private readonly computedTable = new IntTripleHashMap();
   /** The most recently queried root and its descendants, in order of creation. */
-  private last = { of: NEVER, below: new Int32Array(0) };
+  private last = { root: FALSE, descendants: new Int32Array(0) };
   /** Scratch space, indexed by node. */
-  private chance = new Float64Array([0, 1]);
+  private probabilities = new Float64Array([0, 1]);
   private reached = new Float64Array(2);
 
-  constructor(private mostSteps = MOST_STEPS) {}
+  constructor(private maxSteps = MAX_BDD_STEPS) {}
 
   /** The number of steps taken so far to build the diagram. */
   get steps(): number {
-    return this.answered.size;
+    return this.computedTable.size;
   }
 
   /** Allows another `MAX_BDD_STEPS` steps from now. */
-  allowMore(): void {
-    this.mostSteps = this.steps + MOST_STEPS;
+  extendStepLimit(): void {
+    this.maxSteps = this.steps + MAX_BDD_STEPS;
   }
 
   /** Returns the node that is true exactly when the event has occurred. */
-  happened(event: number): Statement {
-    return this.asking(event, ALWAYS, NEVER);
+  variable(event: number): BddNode {
+    return this.makeNode(event, TRUE, FALSE);
   }
 
-  either(a: Statement, b: Statement): Statement {
-    return this.choice(a, ALWAYS, b);
+  either(a: BddNode, b: BddNode): BddNode {
+    return this.ite(a, TRUE, b);
   }
 
-  both(a: Statement, b: Statement): Statement {
-    return this.choice(a, b, NEVER);
+  both(a: BddNode, b: BddNode): BddNode {
+    return this.ite(a, b, FALSE);
   }
 
-  without(a: Statement, b: Statement): Statement {
-    return this.choice(b, NEVER, a);
+  without(a: BddNode, b: BddNode): BddNode {
+    return this.ite(b, FALSE, a);
   }
 
   /**
    * Returns the probability that a function is true, given the probability of each event. Only positive terms are
    * added, so small probabilities keep their precision.
    */
-  probability(of: Statement, events: ArrayLike<number>): number {
-    const below = this.below(of);
-    const { chance, event, yes, no } = this;
-    for (let i = 0; i < below.length; i++) {
-      const statement = below[i]!;
-      const p = events[event[statement]!]!;
-      chance[statement] = p * chance[yes[statement]!]! + (1 - p) * chance[no[statement]!]!;
+  probability(root: BddNode, events: ArrayLike<number>): number {
+    const descendants = this.descendants(root);
+    const { probabilities, event, high, low } = this;
+    for (let i = 0; i < descendants.length; i++) {
+      const node = descendants[i]!;
+      const p = events[event[node]!]!;
+      probabilities[node] = p * probabilities[high[node]!]! + (1 - p) * probabilities[low[node]!]!;
     }
-    return chance[of]!;
+    return probabilities[root]!;
   }
 
   /** Returns whether a function is true when exactly these events have occurred. */
-  holds(of: Statement, happened: ReadonlySet<number>): boolean {
-    let left = of;
-    while (left > ALWAYS) left = happened.has(this.event[left]!) ? this.yes[left]! : this.no[left]!;
-    return left === ALWAYS;
+  evaluate(root: BddNode, happened: ReadonlySet<number>): boolean {
+    let node = root;
+    while (node > TRUE) node = happened.has(this.event[node]!) ? this.high[node]! : this.low[node]!;
+    return node === TRUE;
   }
 
   /**
    * Returns the Birnbaum importance of each event: the function's probability given that the event has occurred, minus
    * that given that it has not. This is the derivative with respect to the event's probability.
    */
-  importance(of: Statement, events: ArrayLike<number>): Float64Array {
-    this.probability(of, events);
-    const below = this.below(of);
-    const { chance, reached } = this;
+  importance(root: BddNode, events: ArrayLike<number>): Float64Array {
+    this.probability(root, events);
+    const descendants = this.descendants(root);
+    const { probabilities, reached } = this;
     const importance = new Float64Array(events.length);
-    reached[of] = 1;
+    reached[root] = 1;
     // A node is created after its descendants, so reverse order visits all of a node's parents before it.
-    for (let i = below.length - 1; i >= 0; i--) {
-      const statement = below[i]!;
-      const event = this.event[statement]!;
-      const yes = this.yes[statement]!;
-      const no = this.no[statement]!;
-      const here = reached[statement]!;
-      reached[statement] = 0;
-      importance[event]! += here * (chance[yes]! - chance[no]!);
-      reached[yes]! += here * events[event]!;
-      reached[no]! += here * (1 - events[event]!);
+    for (let i = descendants.length - 1; i >= 0; i--) {
+      const node = descendants[i]!;
+      const event = this.event[node]!;
+      const high = this.high[node]!;
+      const low = this.low[node]!;
+      const weight = reached[node]!;
+      reached[node] = 0;
+      importance[event]! += weight * (probabilities[high]! - probabilities[low]!);
+      reached[high]! += weight * events[event]!;
+      reached[low]! += weight * (1 - events[event]!);
     }
     return importance;
   }
 
-  private below(of: Statement): Int32Array {
-    if (this.last.of === of) return this.last.below;
-    if (this.chance.length <= of) {
-      this.chance = new Float64Array(this.event.length).fill(1, ALWAYS);
+  private descendants(root: BddNode): Int32Array {
+    if (this.last.root === root) return this.last.descendants;
+    if (this.probabilities.length <= root) {
+      this.probabilities = new Float64Array(this.event.length).fill(1, TRUE);
       this.reached = new Float64Array(this.event.length);
     }
     const { reached } = this;
-    const found: Statement[] = [];
-    const reach = (statement: Statement) => {
-      if (statement > ALWAYS && reached[statement]!++ === 0) found.push(statement);
+    const nodes: BddNode[] = [];
+    const reach = (node: BddNode) => {
+      if (node > TRUE && reached[node]!++ === 0) nodes.push(node);
     };
-    reach(of);
-    for (const statement of found) {
-      reach(this.yes[statement]!);
-      reach(this.no[statement]!);
+    reach(root);
+    for (const node of nodes) {
+      reach(this.high[node]!);
+      reach(this.low[node]!);
     }
-    for (const statement of found) reached[statement] = 0;
-    this.last = { of, below: new Int32Array(found).sort() };
-    return this.last.below;
+    for (const node of nodes) reached[node] = 0;
+    this.last = { root, descendants: new Int32Array(nodes).sort() };
+    return this.last.descendants;
   }
 
   /** The if-then-else operator: if `a` then `b` else `c`. */
-  private choice(a: Statement, b: Statement, c: Statement, depth = 0): Statement {
-    if (a === ALWAYS || b === c) return b;
-    if (a === NEVER) return c;
-    if (b === ALWAYS && c === NEVER) return a;
-    if (b === ALWAYS ? a === c : c === NEVER && a === b) return a;
-    const before = this.answered.get(a, b, c);
-    if (before >= 0) return before;
-    if (this.steps >= this.mostSteps || depth > DEEPEST) throw new TooEntangled();
+  private ite(a: BddNode, b: BddNode, c: BddNode, depth = 0): BddNode {
+    if (a === TRUE || b === c) return b;
+    if (a === FALSE) return c;
+    if (b === TRUE && c === FALSE) return a;
+    if (b === TRUE ? a === c : c === FALSE && a === b) return a;
+    const cached = this.computedTable.get(a, b, c);
+    if (cached >= 0) return cached;
+    if (this.steps >= this.maxSteps || depth > MAX_DEPTH) throw new BddTooLargeError();
     const event = Math.min(this.event[a]!, this.event[b]!, this.event[c]!);
-    const { yes, no } = this;
-    const statement = this.asking(
+    const { high, low } = this;
+    const node = this.makeNode(
       event,
-      this.choice(this.left(a, event, yes), this.left(b, event, yes), this.left(c, event, yes), depth + 1),
-      this.choice(this.left(a, event, no), this.left(b, event, no), this.left(c, event, no), depth + 1),
+      this.ite(this.cofactor(a, event, high), this.cofactor(b, event, high), this.cofactor(c, event, high), depth + 1),
+      this.ite(this.cofactor(a, event, low), this.cofactor(b, event, low), this.cofactor(c, event, low), depth + 1),
     );
-    this.answered.add(a, b, c, statement);
-    return statement;
+    this.computedTable.add(a, b, c, node);
+    return node;
   }
 
   /** Returns what remains of a function once `event` is fixed; `children` selects the value. */
-  private left(of: Statement, event: number, by: readonly Statement[]): Statement {
-    return this.event[of] === event ? by[of]! : of;
+  private cofactor(root: BddNode, event: number, children: readonly BddNode[]): BddNode {
+    return this.event[root] === event ? children[root]! : root;
   }
 
-  private asking(event: number, yes: Statement, no: Statement): Statement {
-    if (yes === no) return yes;
-    const before = this.known.get(event, yes, no);
-    if (before >= 0) return before;
+  private makeNode(event: number, high: BddNode, low: BddNode): BddNode {
+    if (high === low) return high;
+    const cached = this.uniqueTable.get(event, high, low);
+    if (cached >= 0) return cached;
     this.event.push(event);
-    this.yes.push(yes);
-    this.no.push(no);
-    this.known.add(event, yes, no, this.event.length - 1);
+    this.high.push(high);
+    this.low.push(low);
+    this.uniqueTable.add(event, high, low, this.event.length - 1);
     return this.event.length - 1;
   }
 }

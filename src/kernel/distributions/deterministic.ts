@@ -1,8 +1,8 @@
-import { withRecipe } from "../tasks/recipes.js";
-import type { Law } from "./law.js";
+import { defineReplayableFactory } from "../tasks/recipes.js";
+import type { Distribution } from "./law.js";
 import { requireDuration } from "./parameter.js";
 
-export interface Deterministic extends Law {
+export interface DeterministicDistribution extends Distribution {
   readonly kind: "deterministic";
   /** The duration in seconds. */
   readonly value: number;
@@ -13,16 +13,19 @@ export interface Deterministic extends Law {
  * The residual life beyond that age is 0.
  * @throws RangeError if the value is negative or not finite.
  */
-export const deterministic = withRecipe("deterministic", ({ value }: { readonly value: number }): Deterministic => {
-  requireDuration("deterministic", "value", value);
-  return {
-    kind: "deterministic",
-    value,
-    mean: value,
-    variance: 0,
-    sample: () => value,
-    cumulativeHazard: (age) => (age < value ? 0 : Number.POSITIVE_INFINITY),
-    inverseHazard: () => value,
-    residual: (age) => (age < value ? value - age : 0),
-  };
-});
+export const deterministic = defineReplayableFactory(
+  "deterministic",
+  ({ value }: { readonly value: number }): DeterministicDistribution => {
+    requireDuration("deterministic", "value", value);
+    return {
+      kind: "deterministic",
+      value,
+      mean: value,
+      variance: 0,
+      sample: () => value,
+      cumulativeHazard: (age) => (age < value ? 0 : Number.POSITIVE_INFINITY),
+      inverseHazard: () => value,
+      residual: (age) => (age < value ? value - age : 0),
+    };
+  },
+);

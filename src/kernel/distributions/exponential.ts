@@ -1,7 +1,7 @@
-import { withRecipe } from "../tasks/recipes.js";
-import type { Law } from "./law.js";
+import { defineReplayableFactory } from "../tasks/recipes.js";
+import type { Distribution } from "./law.js";
 
-export interface Exponential extends Law {
+export interface ExponentialDistribution extends Distribution {
   readonly kind: "exponential";
 }
 
@@ -10,21 +10,24 @@ export interface Exponential extends Law {
  * the event never happens.
  * @throws RangeError if the mean is zero, negative or NaN.
  */
-export const exponential = withRecipe("exponential", ({ mean }: { readonly mean: number }): Exponential => {
-  if (!(mean > 0)) throw new RangeError(`exponential: mean must be above zero seconds, not ${mean}`);
-  if (mean === Number.POSITIVE_INFINITY) return never;
-  return {
-    kind: "exponential",
-    mean,
-    variance: mean * mean,
-    sample: (stream) => mean * stream.exponential(),
-    cumulativeHazard: (age) => age / mean,
-    inverseHazard: (hazard) => mean * hazard,
-    residual: (_age, stream) => mean * stream.exponential(),
-  };
-});
+export const exponential = defineReplayableFactory(
+  "exponential",
+  ({ mean }: { readonly mean: number }): ExponentialDistribution => {
+    if (!(mean > 0)) throw new RangeError(`exponential: mean must be above zero seconds, not ${mean}`);
+    if (mean === Number.POSITIVE_INFINITY) return NEVER;
+    return {
+      kind: "exponential",
+      mean,
+      variance: mean * mean,
+      sample: (stream) => mean * stream.exponential(),
+      cumulativeHazard: (age) => age / mean,
+      inverseHazard: (hazard) => mean * hazard,
+      residual: (_age, stream) => mean * stream.exponential(),
+    };
+  },
+);
 
-const never: Exponential = {
+const NEVER: ExponentialDistribution = {
   kind: "exponential",
   mean: Number.POSITIVE_INFINITY,
   variance: Number.POSITIVE_INFINITY,

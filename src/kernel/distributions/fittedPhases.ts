@@ -1,7 +1,7 @@
 import { bisect, geometricMean } from "../math/bisection.js";
-import { secondOrder } from "../math/transform.js";
-import type { Law } from "./law.js";
-import { momentMatched, type Phases } from "./phases.js";
+import { laplaceSecondOrderRemainder } from "../math/transform.js";
+import type { Distribution } from "./law.js";
+import { fitPhaseTypeToMoments, type PhaseType } from "./phases.js";
 
 /**
  * Fits a small phase-type distribution that has the same mean and, as far as possible, the same Laplace transform at
@@ -9,8 +9,12 @@ import { momentMatched, type Phases } from "./phases.js";
  * they can match both rates. Otherwise, as for nearly deterministic durations, uses at most `max` phases in series and
  * matches only s.
  */
-export function fittedPhases(law: Law, [s, t]: readonly [number, number], most: number): Phases {
-  return twoPhases(law, s, t) ?? asWide(law, s, most);
+export function fitPhaseTypeToLaplaceTransform(
+  distribution: Distribution,
+  [s, t]: readonly [number, number],
+  max: number,
+): PhaseType {
+  return fitTwoPhases(distribution, s, t) ?? fitAtOneRate(distribution, s, max);
 }
 
 /**
@@ -18,52 +22,54 @@ export function fittedPhases(law: Law, [s, t]: readonly [number, number], most: 
  * (n + m)s + ds²). Matching the transform at s and t gives two linear equations in n and d, written in terms of the
  * remainder beyond 1 − ms to avoid cancellation. Returns null if no such phases exist.
  */
-function twoPhases(law: Law, s: number, t: number): Phases | null {
-  const { mean } = law;
+function fitTwoPhases(distribution: Distribution, s: number, t: number): PhaseType | null {
+  const { mean } = distribution;
   const equation = (rate: number) => {
-    const beyond = secondOrder(law, rate);
-    const value = 1 - rate * (mean - rate * beyond);
-    return [mean - rate * beyond, -value, beyond * (1 + mean * rate) - mean * mean] as const;
+    const remainder = laplaceSecondOrderRemainder(distribution, rate);
+    const value = 1 - rate * (mean - rate * remainder);
+    return [mean - rate * remainder, -value, remainder * (1 + mean * rate) - mean * mean] as const;
   };
   const [[a, b, c], [p, q, r]] = [equation(s), equation(t)];
   const n = (c * q - b * r) / (a * q - b * p);
   const d = (a * r - c * p) / (a * q - b * p);
   const half = (n + mean) / 2;
   const root = Math.sqrt(half * half - d);
-  const [slow, quick] = [half + root, half - root];
+  const [slow, fast] = [half + root, half - root];
   const skipped = n / slow;
-  if (!(quick > 0 && skipped >= 0 && skipped <= 1)) return null;
-  return { start: [1 - skipped, skipped], rates: [1 / slow, 1 / quick], next: [1, -1] };
+  if (!(fast > 0 && skipped >= 0 && skipped <= 1)) return null;
+  return { start: [1 - skipped, skipped], rates: [1 / slow, 1 / fast], next: [1, -1] };
 }
 
 /** Upper end of the bisection over the squared coefficient of variation. */
-const WIDEST = 1e6;
-const HALVINGS = 60;
+const MAX_CV_SQUARED = 1e6;
+const BISECTION_STEPS = 60;
 
 /** Returns a two-moment fit whose variance is chosen to match the Laplace transform at `rate`. */
-function asWide(law: Law, rate: number, most: number): Phases {
-  const { mean } = law;
-  const wanted = secondOrder(law, rate);
-  const fit = (variation: number) => momentMatched(mean, variation * mean * mean, most);
-  const isTooWide = (variation: number) => !(secondOrderOf(fit(variation), rate) < wanted);
-  return fit(bisect([1 / most, WIDEST], isTooWide, { midpoint: geometricMean, maxSteps: HALVINGS }).low);
+function fitAtOneRate(distribution: Distribution, rate: number, max: number): PhaseType {
+  const { mean } = distribution;
+  const target = laplaceSecondOrderRemainder(distribution, rate);
+  const fitPhases = (variation: number) => fitPhaseTypeToMoments(mean, variation * mean * mean, max);
+  const isTooWide = (variation: number) => !(phaseTypeRemainder(fitPhases(variation), rate) < target);
+  return fitPhases(
+    bisect([1 / max, MAX_CV_SQUARED], isTooWide, { midpoint: geometricMean, maxSteps: BISECTION_STEPS }).low,
+  );
 }
 
 /**
  * Returns the second-order remainder ψ of a phase-type distribution's Laplace transform. For a phase of mean τ followed
  * by a rest with remainder ψ', (1 + sτ)ψ = ψ' + τ·(mean of both).
  */
-function secondOrderOf({ start, rates, next }: Phases, s: number): number {
+function phaseTypeRemainder({ start, rates, next }: PhaseType, s: number): number {
   const mean = new Float64Array(rates.length);
-  const beyond = new Float64Array(rates.length);
+  const remainder = new Float64Array(rates.length);
   let sum = 0;
   // Phases lead only to later phases.
   for (let i = rates.length - 1; i >= 0; i--) {
     const time = 1 / rates[i]!;
     const after = next[i]!;
     mean[i] = time + (after < 0 ? 0 : mean[after]!);
-    beyond[i] = ((after < 0 ? 0 : beyond[after]!) + time * mean[i]!) / (1 + s * time);
-    sum += start[i]! * beyond[i]!;
+    remainder[i] = ((after < 0 ? 0 : remainder[after]!) + time * mean[i]!) / (1 + s * time);
+    sum += start[i]! * remainder[i]!;
   }
   return sum;
 }

@@ -1,13 +1,13 @@
 import { log, log1p, pow } from "../math/maths.js";
-import { gammaP, gammaQ, tailFraction } from "../math/special/distributions.js";
+import { regularizedGammaP, regularizedGammaQ, tailFraction } from "../math/special/distributions.js";
 import { lnGamma } from "../math/special/lnGamma.js";
-import type { Stream } from "../random/stream.js";
-import { withRecipe } from "../tasks/recipes.js";
-import { firstAbove } from "./composite/firstAbove.js";
-import type { Law } from "./law.js";
+import type { RandomStream } from "../random/stream.js";
+import { defineReplayableFactory } from "../tasks/recipes.js";
+import { invertMonotone } from "./composite/firstAbove.js";
+import type { Distribution } from "./law.js";
 import { requirePositive } from "./parameter.js";
 
-export interface Gamma extends Law {
+export interface GammaDistribution extends Distribution {
   readonly kind: "gamma";
   /**
    * The shape parameter. An integer k gives k exponential stages in series (Erlang). The coefficient of variation is
@@ -21,9 +21,9 @@ export interface Gamma extends Law {
  * the upper regularized incomplete gamma function.
  * @throws RangeError if a parameter is not positive and finite.
  */
-export const gamma = withRecipe(
+export const gamma = defineReplayableFactory(
   "gamma",
-  ({ mean, shape }: { readonly mean: number; readonly shape: number }): Gamma => {
+  ({ mean, shape }: { readonly mean: number; readonly shape: number }): GammaDistribution => {
     requirePositive("gamma", "mean", mean);
     requirePositive("gamma", "shape", shape);
     const scale = mean / shape;
@@ -34,7 +34,9 @@ export const gamma = withRecipe(
     }
     function inverseHazard(hazard: number): number {
       if (hazard <= 0) return 0;
-      return hazard < Number.POSITIVE_INFINITY ? firstAbove(cumulativeHazard, hazard, mean) : Number.POSITIVE_INFINITY;
+      return hazard < Number.POSITIVE_INFINITY
+        ? invertMonotone(cumulativeHazard, hazard, mean)
+        : Number.POSITIVE_INFINITY;
     }
 
     return {
@@ -42,7 +44,7 @@ export const gamma = withRecipe(
       shape,
       mean,
       variance: mean * scale,
-      sample: (stream) => scale * standardGamma(shape, stream),
+      sample: (stream) => scale * sampleStandardGamma(shape, stream),
       cumulativeHazard,
       inverseHazard,
       residual: (age, stream) => Math.max(0, inverseHazard(cumulativeHazard(age) + stream.exponential()) - age),
@@ -54,31 +56,31 @@ export const gamma = withRecipe(
  * Creates an Erlang distribution: `stages` exponential stages in series, with a total mean of `mean` seconds.
  * @throws RangeError unless `stages` is an integer of at least 1.
  */
-export function erlang({ mean, stages }: { readonly mean: number; readonly stages: number }): Gamma {
+export function erlang({ mean, stages }: { readonly mean: number; readonly stages: number }): GammaDistribution {
   if (!Number.isInteger(stages) || stages < 1) {
     throw new RangeError(`erlang: stages must be a whole number of at least 1, not ${stages}`);
   }
   return gamma({ mean, shape: stages });
 }
 
-const FEW_STAGES = 8;
+const MAX_SUMMED_STAGES = 8;
 
 /** Draws a gamma variate of scale 1: as a sum of exponentials for a small integer shape, otherwise by rejection. */
-function standardGamma(shape: number, stream: Stream): number {
-  if (shape <= FEW_STAGES && Number.isInteger(shape)) {
+function sampleStandardGamma(shape: number, stream: RandomStream): number {
+  if (shape <= MAX_SUMMED_STAGES && Number.isInteger(shape)) {
     let sum = 0;
     for (let stage = 0; stage < shape; stage++) sum += stream.exponential();
     return sum;
   }
-  if (shape >= 1) return byRejection(shape, stream);
-  return byRejection(shape + 1, stream) * pow(stream.uniform(), 1 / shape);
+  if (shape >= 1) return sampleMarsagliaTsang(shape, stream);
+  return sampleMarsagliaTsang(shape + 1, stream) * pow(stream.uniform(), 1 / shape);
 }
 
 /**
  * Draws a gamma variate for shape ≥ 1 (Marsaglia & Tsang, A simple method for generating gamma variables, ACM TOMS
  * 26(3), 2000).
  */
-function byRejection(shape: number, stream: Stream): number {
+function sampleMarsagliaTsang(shape: number, stream: RandomStream): number {
   const d = shape - 1 / 3;
   const c = 1 / Math.sqrt(9 * d);
   for (;;) {
@@ -92,7 +94,7 @@ function byRejection(shape: number, stream: Stream): number {
 }
 
 /** Below this value Q loses precision and then underflows. */
-const TINY = 1e-290;
+const UNDERFLOW_LIMIT = 1e-290;
 
 /**
  * Returns ln Q(a, x), where Q = Γ(a, x)/Γ(a) is the probability that a gamma variate of shape a > 0 and scale 1 exceeds
@@ -101,7 +103,7 @@ const TINY = 1e-290;
  */
 function lnGammaTail(a: number, x: number): number {
   if (x <= 0) return 0;
-  if (x < a) return log1p(-gammaP(a, x));
-  const q = gammaQ(a, x);
-  return q > TINY ? log(q) : a * log(x) - x - lnGamma(a) + log(tailFraction(a, x));
+  if (x < a) return log1p(-regularizedGammaP(a, x));
+  const q = regularizedGammaQ(a, x);
+  return q > UNDERFLOW_LIMIT ? log(q) : a * log(x) - x - lnGamma(a) + log(tailFraction(a, x));
 }

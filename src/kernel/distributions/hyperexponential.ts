@@ -1,19 +1,19 @@
-import { withRecipe } from "../tasks/recipes.js";
-import { mixed } from "./composite/mixture.js";
+import { defineReplayableFactory } from "../tasks/recipes.js";
+import { buildSharedMixtureFields } from "./composite/mixture.js";
 import { exponential } from "./exponential.js";
-import type { Law } from "./law.js";
+import type { Distribution } from "./law.js";
 import { requirePositive } from "./parameter.js";
 
-export interface Branch {
+export interface ExponentialBranch {
   /** Relative weight on input; normalized to a probability in the distribution. */
   readonly weight: number;
   /** Mean in seconds. */
   readonly mean: number;
 }
 
-export interface Hyperexponential extends Law {
+export interface HyperexponentialDistribution extends Distribution {
   readonly kind: "hyperexponential";
-  readonly branches: readonly Branch[];
+  readonly branches: readonly ExponentialBranch[];
 }
 
 /**
@@ -21,16 +21,16 @@ export interface Hyperexponential extends Law {
  * occasionally very long.
  * @throws RangeError if there is no branch, a weight is invalid, or a mean is not positive and finite.
  */
-export const hyperexponential = withRecipe(
+export const hyperexponential = defineReplayableFactory(
   "hyperexponential",
-  ({ branches }: { readonly branches: readonly Branch[] }): Hyperexponential => {
+  ({ branches }: { readonly branches: readonly ExponentialBranch[] }): HyperexponentialDistribution => {
     for (const { mean } of branches) requirePositive("hyperexponential", "mean", mean);
-    const { parts, ...law } = mixed(
+    const { parts, ...distribution } = buildSharedMixtureFields(
       "hyperexponential",
-      branches.map(({ weight, mean }) => ({ weight, law: exponential({ mean }) })),
+      branches.map(({ weight, mean }) => ({ weight, distribution: exponential({ mean }) })),
     );
-    const kept = parts.map((part) => ({ weight: part.weight, mean: part.law.mean }));
-    return { kind: "hyperexponential", branches: kept, ...law };
+    const normalized = parts.map((component) => ({ weight: component.weight, mean: component.distribution.mean }));
+    return { kind: "hyperexponential", branches: normalized, ...distribution };
   },
 );
 
@@ -40,24 +40,27 @@ export const hyperexponential = withRecipe(
  * Stochastic Models, 2003, app. B.
  * @throws RangeError if cv is below 1 or a parameter is not positive and finite.
  */
-export function hyperexponentialFromMoments(moments: { readonly mean: number; readonly cv: number }): Hyperexponential {
+export function hyperexponentialFromMoments(moments: {
+  readonly mean: number;
+  readonly cv: number;
+}): HyperexponentialDistribution {
   requirePositive("hyperexponential", "mean", moments.mean);
-  return hyperexponential({ branches: balancedBranches(moments.mean, moments.cv * moments.cv) });
+  return hyperexponential({ branches: fitBalancedHyperexponential(moments.mean, moments.cv * moments.cv) });
 }
 
 /**
  * Returns the two balanced-means branches for a mean and a squared coefficient of variation.
  * @throws RangeError if `cvSquared` is below 1.
  */
-export function balancedBranches(mean: number, cvSquared: number): [Branch, Branch] {
+export function fitBalancedHyperexponential(mean: number, cvSquared: number): [ExponentialBranch, ExponentialBranch] {
   if (!(cvSquared >= 1 && cvSquared < Number.POSITIVE_INFINITY)) {
     throw new RangeError(`hyperexponential: cv² must be a finite number of at least 1, not ${cvSquared}`);
   }
-  const lean = Math.sqrt((cvSquared - 1) / (cvSquared + 1));
-  const quick = (1 + lean) / 2;
-  const slow = 1 / ((cvSquared + 1) * (1 + lean));
+  const skew = Math.sqrt((cvSquared - 1) / (cvSquared + 1));
+  const fast = (1 + skew) / 2;
+  const slow = 1 / ((cvSquared + 1) * (1 + skew));
   return [
-    { weight: quick, mean: mean / (2 * quick) },
+    { weight: fast, mean: mean / (2 * fast) },
     { weight: slow, mean: mean / (2 * slow) },
   ];
 }

@@ -1,12 +1,12 @@
-import { withRecipe } from "../tasks/recipes.js";
-import type { Law } from "./law.js";
+import { defineReplayableFactory } from "../tasks/recipes.js";
+import type { Distribution } from "./law.js";
 
-export interface Immediate extends Law {
+export interface ImmediateDistribution extends Distribution {
   readonly kind: "immediate";
 }
 
 /** Creates the distribution of an instantaneous activity, which completes before any timed one. */
-export const immediate = withRecipe("immediate", (): Immediate => {
+export const immediate = defineReplayableFactory("immediate", (): ImmediateDistribution => {
   return {
     kind: "immediate",
     mean: 0,

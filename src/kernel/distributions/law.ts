@@ -1,11 +1,11 @@
-import type { Stream } from "../random/stream.js";
+import type { RandomStream } from "../random/stream.js";
 
 /**
  * The probability distribution of a duration, on [0, ∞) seconds. Handlers only name distributions and never sample
  * them; the solver decides how each is evaluated.
  */
-export interface Law {
-  readonly kind: LawKind;
+export interface Distribution {
+  readonly kind: DistributionKind;
   /** Mean in seconds; +Infinity if the event never happens. */
   readonly mean: number;
   /** Variance in seconds². */
@@ -16,9 +16,9 @@ export interface Law {
    */
   readonly lattice?: number;
   /** For an equilibrium (stationary residual life) distribution, the distribution it derives from. Otherwise absent. */
-  readonly restOf?: Law;
+  readonly restOf?: Distribution;
   /** Draws a duration in seconds (≥ 0), using only `stream` and deterministic math. */
-  sample(stream: Stream): number;
+  sample(stream: RandomStream): number;
   /** Returns H(age) = −ln P(X > age) for an age ≥ 0 in seconds; +Infinity beyond the support. */
   cumulativeHazard(age: number): number;
   /**
@@ -27,10 +27,10 @@ export interface Law {
    */
   inverseHazard(hazard: number): number;
   /** Draws the residual life in seconds, given survival to `age` seconds. */
-  residual(age: number, stream: Stream): number;
+  residual(age: number, stream: RandomStream): number;
 }
 
-type LawKind =
+type DistributionKind =
   | "immediate"
   | "deterministic"
   | "uniform"

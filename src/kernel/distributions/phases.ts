@@ -1,8 +1,12 @@
-import type { Mixture, Part } from "./composite/mixture.js";
-import type { Sum } from "./composite/sum.js";
-import type { Gamma } from "./gamma.js";
-import { type Branch, balancedBranches, type Hyperexponential } from "./hyperexponential.js";
-import type { Law } from "./law.js";
+import type { MixtureComponent, MixtureDistribution } from "./composite/mixture.js";
+import type { SumDistribution } from "./composite/sum.js";
+import type { GammaDistribution } from "./gamma.js";
+import {
+  type ExponentialBranch,
+  fitBalancedHyperexponential,
+  type HyperexponentialDistribution,
+} from "./hyperexponential.js";
+import type { Distribution } from "./law.js";
 import { requirePositive } from "./parameter.js";
 
 /**
@@ -10,7 +14,7 @@ import { requirePositive } from "./parameter.js";
  * i with probability `start[i]`, stays for a mean of `1/rates[i]` seconds and moves to `next[i]`, where −1 is
  * absorption.
  */
-export interface Phases {
+export interface PhaseType {
   readonly start: readonly number[];
   /** Exit rate of each phase, per second. */
   readonly rates: readonly number[];
@@ -21,7 +25,7 @@ export interface Phases {
  * Returns a single phase with the given mean in seconds; +Infinity never ends.
  * @throws RangeError unless mean > 0.
  */
-export function exponentialPhases(mean: number): Phases {
+export function exponentialPhaseType(mean: number): PhaseType {
   if (!(mean > 0)) throw new RangeError(`phases: mean must be above zero seconds, not ${mean}`);
   return { start: [1], rates: [1 / mean], next: [-1] };
 }
@@ -30,11 +34,11 @@ export function exponentialPhases(mean: number): Phases {
  * Returns k equal phases in series with a total mean of `mean` seconds: Erlang-k, with cv² = 1/k.
  * @throws RangeError unless k is an integer ≥ 1.
  */
-export function erlangPhases(mean: number, k: number): Phases {
+export function erlangPhaseType(mean: number, k: number): PhaseType {
   if (!Number.isInteger(k) || k < 1) throw new RangeError(`phases: k must be a whole number of at least 1, not ${k}`);
-  if (k === 1) return exponentialPhases(mean);
+  if (k === 1) return exponentialPhaseType(mean);
   requirePositive("phases", "mean", mean);
-  return row(k, 0, k / mean);
+  return seriesPhases(k, 0, k / mean);
 }
 
 /**
@@ -48,72 +52,73 @@ export function erlangPhases(mean: number, k: number): Phases {
  * C. Tijms, A First Course in Stochastic Models, 2003, appendix B.
  * @throws RangeError unless mean > 0 and variance ≥ 0, both finite.
  */
-export function momentMatched(mean: number, variance: number, most = 100): Phases {
+export function fitPhaseTypeToMoments(mean: number, variance: number, max = 100): PhaseType {
   requirePositive("phases", "mean", mean);
   if (!(variance >= 0 && variance < Number.POSITIVE_INFINITY)) {
     throw new RangeError(`phases: variance must be a finite number, zero or more, not ${variance}`);
   }
   const cvSquared = variance / (mean * mean);
-  if (cvSquared > 1) return parallel(balancedBranches(mean, cvSquared));
-  if (cvSquared * most < 1) return erlangPhases(mean, most);
-  const k = Math.ceil((1 - ROUNDING) / cvSquared);
-  if (k <= 1) return exponentialPhases(mean);
+  if (cvSquared > 1) return parallelPhases(fitBalancedHyperexponential(mean, cvSquared));
+  if (cvSquared * max < 1) return erlangPhaseType(mean, max);
+  const k = Math.ceil((1 - ROUNDING_TOLERANCE) / cvSquared);
+  if (k <= 1) return exponentialPhaseType(mean);
   const root = Math.sqrt(Math.max(0, k * (1 + cvSquared) - k * k * cvSquared));
-  const shorter = Math.min(1, Math.max(0, (k * cvSquared - root) / (1 + cvSquared)));
-  return row(k, shorter, (k - shorter) / mean);
+  const skipFirst = Math.min(1, Math.max(0, (k * cvSquared - root) / (1 + cvSquared)));
+  return seriesPhases(k, skipFirst, (k - skipFirst) / mean);
 }
 
 /** Keeps a cv² of 1/3, computed with rounding error, at three phases. */
-const ROUNDING = 1e-12;
+const ROUNDING_TOLERANCE = 1e-12;
 
 /**
  * Returns the exact phase-type form of an exponential, Erlang or hyperexponential distribution, or of mixtures and sums
  * of these. Returns null for other distributions, which can only be approximated.
  */
-export function exactPhases(law: Law): Phases | null {
-  if (law.kind === "exponential") return exponentialPhases(law.mean);
-  if (law.kind === "hyperexponential") return parallel((law as Hyperexponential).branches);
-  if (law.kind === "mixture") return eitherOf((law as Mixture).parts);
-  if (law.kind === "sum") return oneAfterAnother((law as Sum).terms);
-  if (law.kind !== "gamma") return null;
-  const { shape } = law as Gamma;
-  return Number.isInteger(shape) ? erlangPhases(law.mean, shape) : null;
+export function toExactPhaseType(distribution: Distribution): PhaseType | null {
+  if (distribution.kind === "exponential") return exponentialPhaseType(distribution.mean);
+  if (distribution.kind === "hyperexponential")
+    return parallelPhases((distribution as HyperexponentialDistribution).branches);
+  if (distribution.kind === "mixture") return mixturePhases((distribution as MixtureDistribution).parts);
+  if (distribution.kind === "sum") return convolvePhases((distribution as SumDistribution).terms);
+  if (distribution.kind !== "gamma") return null;
+  const { shape } = distribution as GammaDistribution;
+  return Number.isInteger(shape) ? erlangPhaseType(distribution.mean, shape) : null;
 }
 
-function eitherOf(parts: readonly Part[]): Phases | null {
-  const found = parts.map(({ law }) => exactPhases(law));
-  if (found.includes(null)) return null;
-  return sideBySide(found.map((phases, i) => ({ weight: parts[i]!.weight, phases: phases! })));
+function mixturePhases(parts: readonly MixtureComponent[]): PhaseType | null {
+  const converted = parts.map(({ distribution }) => toExactPhaseType(distribution));
+  if (converted.includes(null)) return null;
+  return mixPhases(converted.map((phases, i) => ({ weight: parts[i]!.weight, phases: phases! })));
 }
 
 /**
  * Returns the phases of a sum. A phase has only one successor, so the first term is copied once for each initial phase
  * of the second.
  */
-function oneAfterAnother([x, y]: readonly [Law, Law]): Phases | null {
-  const [first, second] = [exactPhases(x), exactPhases(y)];
+function convolvePhases([x, y]: readonly [Distribution, Distribution]): PhaseType | null {
+  const [first, second] = [toExactPhaseType(x), toExactPhaseType(y)];
   if (!first || !second) return null;
-  const begun = second.start.flatMap((weight, at) => (weight > 0 ? [{ weight, at }] : []));
-  const copies = sideBySide(begun.map(({ weight }) => ({ weight, phases: first })));
-  const behind = copies.rates.length;
+  const entries = second.start.flatMap((weight, at) => (weight > 0 ? [{ weight, at }] : []));
+  const copies = mixPhases(entries.map(({ weight }) => ({ weight, phases: first })));
+  const offset = copies.rates.length;
   return {
     start: [...copies.start, ...second.start.map(() => 0)],
     rates: [...copies.rates, ...second.rates],
     next: [
-      ...copies.next.map((next, i) => (next < 0 ? behind + begun[Math.floor(i / first.rates.length)]!.at : next)),
-      ...second.next.map((next) => (next < 0 ? next : next + behind)),
+      ...copies.next.map((next, i) => (next < 0 ? offset + entries[Math.floor(i / first.rates.length)]!.at : next)),
+      ...second.next.map((next) => (next < 0 ? next : next + offset)),
     ],
   };
 }
 
 /** Returns the weighted mixture of several phase-type distributions. */
-function sideBySide(walks: readonly { readonly weight: number; readonly phases: Phases }[]): Phases {
+function mixPhases(components: readonly { readonly weight: number; readonly phases: PhaseType }[]): PhaseType {
   const [start, rates, next]: [number[], number[], number[]] = [[], [], []];
-  for (const { weight, phases } of walks) {
-    const before = rates.length;
+  for (const { weight, phases } of components) {
+    const offset = rates.length;
     start.push(...phases.start.map((share) => share * weight));
     rates.push(...phases.rates);
-    next.push(...phases.next.map((to) => (to < 0 ? to : to + before)));
+    next.push(...phases.next.map((to) => (to < 0 ? to : to + offset)));
   }
   return { start, rates, next };
 }
@@ -122,25 +127,25 @@ function sideBySide(walks: readonly { readonly weight: number; readonly phases: 
  * Returns the equilibrium (stationary residual life) distribution, which starts in each phase in proportion to the time
  * spent there.
  */
-export function restOfPhases({ start, rates, next }: Phases): Phases {
+export function residualLifePhaseType({ start, rates, next }: PhaseType): PhaseType {
   const visits = [...start];
   // Phases lead only to later phases.
   for (const [i, to] of next.entries()) if (to >= 0) visits[to]! += visits[i]!;
   const times = visits.map((visited, i) => visited / rates[i]!);
-  const all = times.reduce((sum, time) => sum + time, 0);
-  return { start: times.map((time) => time / all), rates, next };
+  const total = times.reduce((sum, time) => sum + time, 0);
+  return { start: times.map((time) => time / total), rates, next };
 }
 
 /** Returns k phases in series, of which the first is skipped with probability `skipFirst`. */
-function row(k: number, shorter: number, rate: number): Phases {
+function seriesPhases(k: number, skipFirst: number, rate: number): PhaseType {
   return {
-    start: Array.from({ length: k }, (_, i) => (i === 0 ? 1 - shorter : i === 1 ? shorter : 0)),
+    start: Array.from({ length: k }, (_, i) => (i === 0 ? 1 - skipFirst : i === 1 ? skipFirst : 0)),
     rates: Array.from({ length: k }, () => rate),
     next: Array.from({ length: k }, (_, i) => (i === k - 1 ? -1 : i + 1)),
   };
 }
 
-function parallel(branches: readonly Branch[]): Phases {
+function parallelPhases(branches: readonly ExponentialBranch[]): PhaseType {
   return {
     start: branches.map(({ weight }) => weight),
     rates: branches.map(({ mean }) => 1 / mean),

@@ -1,10 +1,10 @@
 import { expm1, log1p } from "../math/maths.js";
-import { withRecipe } from "../tasks/recipes.js";
-import type { Deterministic } from "./deterministic.js";
-import type { Law } from "./law.js";
+import { defineReplayableFactory } from "../tasks/recipes.js";
+import type { DeterministicDistribution } from "./deterministic.js";
+import type { Distribution } from "./law.js";
 import { requireDuration } from "./parameter.js";
 
-export interface Uniform extends Law {
+export interface UniformDistribution extends Distribution {
   readonly kind: "uniform";
   /** Lower bound in seconds. */
   readonly from: number;
@@ -16,9 +16,9 @@ export interface Uniform extends Law {
  * Creates a uniform distribution between `from` and `to` seconds, within which P(X > a) = (to − a)/(to − from).
  * @throws RangeError unless 0 ≤ from < to, both finite.
  */
-export const uniform = withRecipe(
+export const uniform = defineReplayableFactory(
   "uniform",
-  ({ from, to }: { readonly from: number; readonly to: number }): Uniform => {
+  ({ from, to }: { readonly from: number; readonly to: number }): UniformDistribution => {
     requireDuration("uniform", "from", from);
     requireDuration("uniform", "to", to);
     if (!(from < to)) throw new RangeError(`uniform: from (${from}) must be below to (${to})`);
@@ -50,7 +50,7 @@ export const uniform = withRecipe(
  * Returns the equilibrium (stationary residual life) distribution of a fixed duration: the time left when it is
  * observed at a uniformly random moment.
  */
-export const restOf = withRecipe(
+export const residualLifeOfFixedDuration = defineReplayableFactory(
   "restOf",
-  (whole: Deterministic): Law => ({ ...uniform({ from: 0, to: whole.value }), restOf: whole }),
+  (period: DeterministicDistribution): Distribution => ({ ...uniform({ from: 0, to: period.value }), restOf: period }),
 );

@@ -1,10 +1,10 @@
 import { exp, expm1, pow } from "../math/maths.js";
 import { lnGamma } from "../math/special/lnGamma.js";
-import { withRecipe } from "../tasks/recipes.js";
-import type { Law } from "./law.js";
+import { defineReplayableFactory } from "../tasks/recipes.js";
+import type { Distribution } from "./law.js";
 import { requirePositive } from "./parameter.js";
 
-export interface Weibull extends Law {
+export interface WeibullDistribution extends Distribution {
   readonly kind: "weibull";
   /** The shape parameter: below 1 is infant mortality, 1 is exponential, above 1 is wear-out. */
   readonly shape: number;
@@ -17,9 +17,9 @@ export interface Weibull extends Law {
  * variance/mean² = Γ(1 + 2/shape)/Γ(1 + 1/shape)² − 1.
  * @throws RangeError if a parameter is not positive and finite.
  */
-export const weibull = withRecipe(
+export const weibull = defineReplayableFactory(
   "weibull",
-  ({ mean, shape }: { readonly mean: number; readonly shape: number }): Weibull => {
+  ({ mean, shape }: { readonly mean: number; readonly shape: number }): WeibullDistribution => {
     requirePositive("weibull", "mean", mean);
     requirePositive("weibull", "shape", shape);
     const scale = mean * exp(-lnGamma(1 + 1 / shape));

@@ -4,7 +4,7 @@ import { exp } from "./maths.js";
 const A = 18.4;
 const TERMS = 15;
 /** Number of further partial sums that are averaged with binomial weights (Euler summation of the alternating tail). */
-const AVERAGED = 11;
+const EULER_TERMS = 11;
 
 /**
  * Evaluates a function with values in [0, 1] at t > 0, given the real part of its Laplace transform at complex
@@ -16,11 +16,11 @@ export function invertLaplace(realPart: (re: number, im: number) => number, t: n
   let sum = realPart(A / (2 * t), 0) / 2;
   let average = 0;
   let weight = 1;
-  for (let k = 1; k <= TERMS + AVERAGED; k++) {
+  for (let k = 1; k <= TERMS + EULER_TERMS; k++) {
     sum += (k % 2 === 0 ? 1 : -1) * realPart(A / (2 * t), (k * Math.PI) / t);
     if (k < TERMS) continue;
     average += weight * sum;
-    weight *= (TERMS + AVERAGED - k) / (k - TERMS + 1);
+    weight *= (TERMS + EULER_TERMS - k) / (k - TERMS + 1);
   }
-  return (exp(A / 2) / t) * (average / (1 << AVERAGED));
+  return (exp(A / 2) / t) * (average / (1 << EULER_TERMS));
 }

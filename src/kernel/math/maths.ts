@@ -28,7 +28,7 @@ function powerOfTwo(n: int): number {
 }
 
 /** Returns x * 2^n for |n| <= 2000, which covers every result of `exp` and `pow`. */
-function scaled(x: number, n: int): number {
+function ldexp(x: number, n: int): number {
   if (n > 1023) return x * TWO_1023 * powerOfTwo(n - 1023 > 1023 ? 1023 : n - 1023);
   if (n >= -1022) return x * powerOfTwo(n);
   const rest = n + 969;
@@ -36,7 +36,7 @@ function scaled(x: number, n: int): number {
 }
 
 /** Evaluates c[0] + c[1]·x + c[2]·x² + … by Horner's rule. */
-export function polynomial(c: readonly number[], x: number): number {
+export function evaluatePolynomial(c: readonly number[], x: number): number {
   let sum = c[c.length - 1];
   for (let i = c.length - 2; i >= 0; i--) sum = c[i] + x * sum;
   return sum;
@@ -57,17 +57,17 @@ function logSeries(f: number, halfSquare: number): number {
 
 /** Natural logarithm, error below 1 ulp. log(0) = -Infinity, NaN below 0. */
 export function log(x: number): number {
-  if (x >= TWO_M1022 && x < TWO_1022) return logTimes(x, 0);
+  if (x >= TWO_M1022 && x < TWO_1022) return logScaled(x, 0);
   if (x === 0) return -Infinity;
   if (!(x > 0)) return NaN;
   if (x === Infinity) return x;
-  return x < 1 ? +logTimes(x * TWO_54, -54) : +logTimes(x / TWO_54, 54);
+  return x < 1 ? +logScaled(x * TWO_54, -54) : +logScaled(x / TWO_54, 54);
 }
 
 /** Returns ln(x * 2^exponent) for 2^-1022 <= x < 2^1022. */
-function logTimes(x: number, more: number): number {
+function logScaled(x: number, exponent: number): number {
   const nearest = ((highWord(x) + (ONE - SQRT_HALF)) >> 20) - 1023;
-  const k = nearest + more;
+  const k = nearest + exponent;
   const f = x * powerOfTwo(-nearest) - 1;
   const halfSquare = 0.5 * f * f;
   return logSeries(f, halfSquare) + k * LN2_LO - halfSquare + f + k * LN2_HI;
@@ -117,7 +117,7 @@ export function exp(x: number): number {
   const r = high - low;
   const c = expRemainder(r);
   const y = 1 + ((r * c) / (2 - c) - low + high);
-  return k >= -1022 && k <= 1023 ? y * powerOfTwo(k) : +scaled(y, k);
+  return k >= -1022 && k <= 1023 ? y * powerOfTwo(k) : +ldexp(y, k);
 }
 
 /** Returns e^x - 1 without cancellation for small x, with an error below 1 ulp. */
@@ -150,7 +150,7 @@ export function expm1(x: number): number {
   e = r * (e - c) - c - z;
   if (k === -1) return 0.5 * (r - e) - 0.5;
   if (k === 1) return r < -0.25 ? -2 * (e - (r + 0.5)) : 1 + 2 * (r - e);
-  if (k < 0 || k > 56) return scaled(r - e + 1, k) - 1;
+  if (k < 0 || k > 56) return ldexp(r - e + 1, k) - 1;
   if (k < 20) return (r - e + (1 - powerOfTwo(-k))) * powerOfTwo(k);
   return (r - (e + powerOfTwo(-k)) + 1) * powerOfTwo(k);
 }
@@ -181,18 +181,18 @@ export function pow(x: number, y: number): number {
   const fraction = bits & 0xfffff;
   let high = fraction | ONE;
   // Reduce a to near 1 or 1.5: [sqrt(3)/2, sqrt(3/2)] or [sqrt(3/2), sqrt(3)].
-  const nearer = fraction > 0x3988e && fraction < 0xbb67a ? 1.5 : 1;
+  const anchor = fraction > 0x3988e && fraction < 0xbb67a ? 1.5 : 1;
   if (fraction >= 0xbb67a) {
     n += 1;
     high -= 0x00100000;
   }
   a = withHighWord(a, high);
-  const u = a - nearer;
-  const v = 1 / (a + nearer);
+  const u = a - anchor;
+  const v = 1 / (a + anchor);
   const s = u * v;
   const sHigh = upperHalf(s);
-  const sumHigh = withHighWord(0, ((high >> 1) | 0x20000000) + 0x00080000 + (nearer === 1.5 ? 0x40000 : 0));
-  const sumLow = a - (sumHigh - nearer);
+  const sumHigh = withHighWord(0, ((high >> 1) | 0x20000000) + 0x00080000 + (anchor === 1.5 ? 0x40000 : 0));
+  const sumLow = a - (sumHigh - anchor);
   const sLow = v * (u - sHigh * sumHigh - sHigh * sumLow);
   const z = s * s;
   const series =
@@ -213,8 +213,8 @@ export function pow(x: number, y: number): number {
   const pHigh = upperHalf(p + q);
   const pLow = q - (pHigh - p);
   const zHigh = 9.61796700954437255859e-1 * pHigh;
-  const offsetHigh = nearer === 1.5 ? 5.84962487220764160156e-1 : 0;
-  const offsetLow = nearer === 1.5 ? 1.35003920212974897128e-8 : 0;
+  const offsetHigh = anchor === 1.5 ? 5.84962487220764160156e-1 : 0;
+  const offsetLow = anchor === 1.5 ? 1.35003920212974897128e-8 : 0;
   const zLow = -7.02846165095275826516e-9 * pHigh + pLow * 9.61796693925975554329e-1 + offsetLow;
   const logHigh = upperHalf(zHigh + zLow + offsetHigh + n);
   const logLow = zLow - (logHigh - n - offsetHigh - zHigh);
@@ -233,5 +233,5 @@ export function pow(x: number, y: number): number {
   const r = lnHigh + lnLow;
   const error = lnLow - (r - lnHigh);
   const c = expRemainder(r);
-  return scaled(1 - ((r * c) / (c - 2) - (error + r * error) - r), whole);
+  return ldexp(1 - ((r * c) / (c - 2) - (error + r * error) - r), whole);
 }

@@ -14,18 +14,18 @@ export function erlangC(servers: number, load: number): number {
 }
 
 /** The distribution of a request's time from arrival to response, in seconds. */
-export interface Sojourn {
+export interface SojournTimeDistribution {
   readonly mean: number;
   /** Returns the probability that a request takes longer than t. */
   tail(t: number): number;
   /** Returns the integral of the tail from t ≥ 0 to infinity. */
-  beyond(t: number): number;
+  tailIntegral(t: number): number;
 }
 
 /**
  * Rates whose relative difference is smaller than this are moved apart, so that dividing by their difference is safe.
  */
-const APART = 1e-6;
+const MIN_RATE_GAP = 1e-6;
 
 /**
  * Returns the steady-state sojourn time in an M/M/c queue: an Exp(μ) service time, preceded with probability C by a
@@ -33,19 +33,19 @@ const APART = 1e-6;
  * The sum has the tail e^(−μt) + C·μ·(e^(−μt) − e^(−rt)) / (r − μ), with r = cμ − λ. `arrivals` (λ) and `service` (μ,
  * of one server) are per second; requires λ < cμ.
  */
-export function sojourn(servers: number, service: number, arrivals: number): Sojourn {
+export function mmcSojournTime(servers: number, service: number, arrivals: number): SojournTimeDistribution {
   const wait = erlangC(servers, arrivals / service);
   const gap = servers * service - arrivals;
-  const drain = Math.abs(gap / service - 1) < APART ? service * (1 + APART) : gap;
+  const drain = Math.abs(gap / service - 1) < MIN_RATE_GAP ? service * (1 + MIN_RATE_GAP) : gap;
   const factor = (wait * service) / (drain - service);
   const tail = (t: number): number => {
     if (t <= 0) return 1;
     const served = exp(-service * t);
     return factor === 0 ? served : served + factor * (served - exp(-drain * t));
   };
-  const beyond = (t: number): number => {
+  const tailIntegral = (t: number): number => {
     const served = exp(-service * t) / service;
     return factor === 0 ? served : served + factor * (served - exp(-drain * t) / drain);
   };
-  return { mean: 1 / service + (wait === 0 ? 0 : wait / gap), tail, beyond };
+  return { mean: 1 / service + (wait === 0 ? 0 : wait / gap), tail, tailIntegral };
 }

@@ -1,14 +1,14 @@
 import { exp } from "../math/maths.js";
 import { type int, unsigned } from "../portable.js";
 import {
-  EXPONENTIAL_DENSITY,
-  EXPONENTIAL_INNER,
-  EXPONENTIAL_SCALE,
-  EXPONENTIAL_TAIL,
-  NORMAL_DENSITY,
-  NORMAL_INNER,
-  NORMAL_SCALE,
-  NORMAL_TAIL,
+  ZIGGURAT_EXP_ACCEPT_LIMITS,
+  ZIGGURAT_EXP_DENSITY,
+  ZIGGURAT_EXP_LAYER_WIDTHS,
+  ZIGGURAT_EXP_TAIL_START,
+  ZIGGURAT_NORMAL_ACCEPT_LIMITS,
+  ZIGGURAT_NORMAL_DENSITY,
+  ZIGGURAT_NORMAL_LAYER_WIDTHS,
+  ZIGGURAT_NORMAL_TAIL_START,
 } from "./ziggurats.js";
 
 /** 2^-52. */
@@ -22,7 +22,7 @@ const HALF_STEP = STEP / 2;
  * integers. A seed gives the same numbers on every engine. Drawing allocates nothing: the unary plus before slow-path
  * calls tells the JIT compiler that the result is a number, without which it would box the results of both paths.
  */
-export class Stream {
+export class RandomStream {
   private a: int = 0;
   private b: int = 0;
   private c: int = 0;
@@ -78,7 +78,7 @@ export class Stream {
    * Generates two signed 32-bit outputs without storing the state in between. Returns the first and leaves the second
    * in `low`.
    */
-  private pair(): int {
+  private nextPair(): int {
     const { b, c, counter } = this;
     const high = (this.a + b + counter) | 0;
     const nextB = (c + (c << 3)) | 0;
@@ -94,47 +94,48 @@ export class Stream {
 
   /** Uniform on the open interval (0, 1): the odd multiples of 2^-53, symmetric about one half. */
   uniform(): number {
-    const high: number = this.pair() >>> 6;
+    const high: number = this.nextPair() >>> 6;
     const low: number = this.low >>> 6;
     return (high * 67108864 + low + 0.5) * UNIFORM_STEP;
   }
 
   /** Exponential with mean 1, always > 0. */
   exponential(): number {
-    const high = unsigned(this.pair());
+    const high = unsigned(this.nextPair());
     const { low } = this;
     const i = low & 255;
-    const x = (high + ((low >>> 8) * STEP + HALF_STEP)) * EXPONENTIAL_SCALE[i];
-    return x < EXPONENTIAL_INNER[i] ? x : +this.exponentialOutside(i, x);
+    const x = (high + ((low >>> 8) * STEP + HALF_STEP)) * ZIGGURAT_EXP_LAYER_WIDTHS[i];
+    return x < ZIGGURAT_EXP_ACCEPT_LIMITS[i] ? x : +this.exponentialSlowPath(i, x);
   }
 
   /** Normal with mean 0 and standard deviation 1. */
   normal(): number {
-    const high: number = this.pair();
+    const high: number = this.nextPair();
     const { low } = this;
     const i = low & 255;
-    const x = (high + ((low >>> 8) * STEP + HALF_STEP)) * NORMAL_SCALE[i];
-    return Math.abs(x) < NORMAL_INNER[i] ? x : +this.normalOutside(i, x);
+    const x = (high + ((low >>> 8) * STEP + HALF_STEP)) * ZIGGURAT_NORMAL_LAYER_WIDTHS[i];
+    return Math.abs(x) < ZIGGURAT_NORMAL_ACCEPT_LIMITS[i] ? x : +this.normalSlowPath(i, x);
   }
 
   /** Handles the 1% of ziggurat draws that fall into the wedge of layer i or into the tail. */
-  private exponentialOutside(i: int, x: number): number {
-    if (i === 0) return EXPONENTIAL_TAIL + this.exponential();
-    const floor = EXPONENTIAL_DENSITY[i];
-    const y = floor + this.uniform() * (EXPONENTIAL_DENSITY[i + 1] - floor);
+  private exponentialSlowPath(i: int, x: number): number {
+    if (i === 0) return ZIGGURAT_EXP_TAIL_START + this.exponential();
+    const floor = ZIGGURAT_EXP_DENSITY[i];
+    const y = floor + this.uniform() * (ZIGGURAT_EXP_DENSITY[i + 1] - floor);
     return y < exp(-x) ? x : this.exponential();
   }
 
-  private normalOutside(i: int, x: number): number {
+  private normalSlowPath(i: int, x: number): number {
     if (i === 0) {
       // Marsaglia's tail method: rejection sampling from a shifted exponential.
       for (;;) {
-        const beyond = this.exponential() / NORMAL_TAIL;
-        if (2 * this.exponential() > beyond * beyond) return x < 0 ? -NORMAL_TAIL - beyond : NORMAL_TAIL + beyond;
+        const excess = this.exponential() / ZIGGURAT_NORMAL_TAIL_START;
+        if (2 * this.exponential() > excess * excess)
+          return x < 0 ? -ZIGGURAT_NORMAL_TAIL_START - excess : ZIGGURAT_NORMAL_TAIL_START + excess;
       }
     }
-    const floor = NORMAL_DENSITY[i];
-    const y = floor + this.uniform() * (NORMAL_DENSITY[i + 1] - floor);
+    const floor = ZIGGURAT_NORMAL_DENSITY[i];
+    const y = floor + this.uniform() * (ZIGGURAT_NORMAL_DENSITY[i + 1] - floor);
     return y < exp(-0.5 * x * x) ? x : this.normal();
   }
 }

@@ -1,5 +1,5 @@
 import seedrandom from "seedrandom";
-import { KeyedStreams, mix } from "./keyedStreams.js";
+import { KeyedRandomStreams, murmurMix32 } from "./keyedStreams.js";
 
 /** Writes a 64-bit hash of a string as two integers, over its UTF-16 code units. */
 function writeHash(text: string, into: Int32Array, at: number): void {
@@ -7,19 +7,19 @@ function writeHash(text: string, into: Int32Array, at: number): void {
   let high = 0x85a308d3;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
-    low = (mix(low ^ unit) + high) | 0;
-    high = (mix(high + Math.imul(unit, 0x9e3779b1)) ^ (low >>> 7)) | 0;
+    low = (murmurMix32(low ^ unit) + high) | 0;
+    high = (murmurMix32(high + Math.imul(unit, 0x9e3779b1)) ^ (low >>> 7)) | 0;
   }
-  low = mix(low + high);
+  low = murmurMix32(low + high);
   into[at] = low;
-  into[at + 1] = mix(high ^ low);
+  into[at + 1] = murmurMix32(high ^ low);
 }
 
 /**
  * Derives the 128-bit master key (four integers) from a user's seed, which may be any string. It uses seedrandom's
  * ARC4, which sees only the low byte of each character, so a hash of the whole string is appended.
  */
-export function masterKey(seed: string): Int32Array {
+export function deriveRngKeyFromSeed(seed: string): Int32Array {
   const hash = new Int32Array(2);
   writeHash(seed, hash, 0);
   const random = seedrandom(`${seed} ${hash.join(" ")}`);
@@ -27,7 +27,7 @@ export function masterKey(seed: string): Int32Array {
 }
 
 /** The 64-bit hashes of a list of stream names. */
-export class StreamNames {
+export class RandomStreamNameHashes {
   /** Two integers for each name. */
   readonly hashes: Int32Array;
 
@@ -35,10 +35,10 @@ export class StreamNames {
   constructor(names: readonly string[]) {
     this.hashes = new Int32Array(2 * names.length);
     for (let i = 0; i < names.length; i++) writeHash(names[i], this.hashes, 2 * i);
-    this.tellApart(names);
+    this.rejectCollisions(names);
   }
 
-  private tellApart(names: readonly string[]): void {
+  private rejectCollisions(names: readonly string[]): void {
     const { hashes } = this;
     // Fast check: sort by as many bits of the hash as a float holds, so that duplicates are adjacent.
     const keys = Float64Array.from(names, (_, i) => hashes[2 * i] * 4294967296 + hashes[2 * i + 1]).sort();
@@ -58,20 +58,23 @@ export class StreamNames {
  * name. Adding, removing or reordering names or replications changes no other draws, which gives compared designs
  * common random numbers.
  */
-export class Streams extends KeyedStreams {
-  constructor(master: Int32Array, names: StreamNames | readonly string[]) {
-    super(master.slice(0, 4), (names instanceof StreamNames ? names : new StreamNames(names)).hashes);
+export class NamedRandomStreams extends KeyedRandomStreams {
+  constructor(master: Int32Array, names: RandomStreamNameHashes | readonly string[]) {
+    super(
+      master.slice(0, 4),
+      (names instanceof RandomStreamNameHashes ? names : new RandomStreamNameHashes(names)).hashes,
+    );
   }
 
   /** Returns the state of every stream in the current replication, four integers each. */
-  positions(): Int32Array {
-    const positions = new Int32Array(2 * this.hashes.length);
-    for (let i = 0; 4 * i < positions.length; i++) this.of(i).save(positions, 4 * i);
-    return positions;
+  saveStates(): Int32Array {
+    const states = new Int32Array(2 * this.hashes.length);
+    for (let i = 0; 4 * i < states.length; i++) this.stream(i).save(states, 4 * i);
+    return states;
   }
 
   /** Restores states from `saveStates`, taken from this object or from another with the same names. */
-  moveTo(positions: Int32Array): void {
-    for (let i = 0; 4 * i < positions.length; i++) this.unseeded(i).load(positions, 4 * i);
+  restoreStates(states: Int32Array): void {
+    for (let i = 0; 4 * i < states.length; i++) this.claimUnseeded(i).load(states, 4 * i);
   }
 }

@@ -5,8 +5,8 @@ import { erfc } from "../math/special/erf.js";
 // that are not used for the position (Doornik 2005). Layer i spans 0 to X[i]; layer 0 is the base, including the tail.
 // The tables and the rare slow path use deterministic math; the fast path only multiplies and compares.
 const LAYERS = 256;
-export const EXPONENTIAL_TAIL = 7.69711747013104972;
-export const NORMAL_TAIL = 3.6541528853610088;
+export const ZIGGURAT_EXP_TAIL_START = 7.69711747013104972;
+export const ZIGGURAT_NORMAL_TAIL_START = 3.6541528853610088;
 
 interface Ziggurat {
   /** Width of layer i divided by 2^32 (by 2^31 if the position is signed). */
@@ -17,7 +17,7 @@ interface Ziggurat {
   readonly density: Float64Array;
 }
 
-function ziggurat(
+function buildZiggurat(
   tail: number,
   area: number,
   positions: number,
@@ -36,26 +36,27 @@ function ziggurat(
 }
 
 const NORMAL_AREA =
-  NORMAL_TAIL * exp(-0.5 * NORMAL_TAIL * NORMAL_TAIL) + 1.2533141373155003 * erfc(NORMAL_TAIL * Math.SQRT1_2);
+  ZIGGURAT_NORMAL_TAIL_START * exp(-0.5 * ZIGGURAT_NORMAL_TAIL_START * ZIGGURAT_NORMAL_TAIL_START) +
+  1.2533141373155003 * erfc(ZIGGURAT_NORMAL_TAIL_START * Math.SQRT1_2);
 
-const exponentialTable = ziggurat(
-  EXPONENTIAL_TAIL,
-  (EXPONENTIAL_TAIL + 1) * exp(-EXPONENTIAL_TAIL),
+const exponentialTable = buildZiggurat(
+  ZIGGURAT_EXP_TAIL_START,
+  (ZIGGURAT_EXP_TAIL_START + 1) * exp(-ZIGGURAT_EXP_TAIL_START),
   4294967296,
   (x) => exp(-x),
   (y) => -log(y),
 );
-export const EXPONENTIAL_SCALE = exponentialTable.scale;
-export const EXPONENTIAL_INNER = exponentialTable.inner;
-export const EXPONENTIAL_DENSITY = exponentialTable.density;
+export const ZIGGURAT_EXP_LAYER_WIDTHS = exponentialTable.scale;
+export const ZIGGURAT_EXP_ACCEPT_LIMITS = exponentialTable.inner;
+export const ZIGGURAT_EXP_DENSITY = exponentialTable.density;
 
-const normalTable = ziggurat(
-  NORMAL_TAIL,
+const normalTable = buildZiggurat(
+  ZIGGURAT_NORMAL_TAIL_START,
   NORMAL_AREA,
   2147483648,
   (x) => exp(-0.5 * x * x),
   (y) => Math.sqrt(-2 * log(y)),
 );
-export const NORMAL_SCALE = normalTable.scale;
-export const NORMAL_INNER = normalTable.inner;
-export const NORMAL_DENSITY = normalTable.density;
+export const ZIGGURAT_NORMAL_LAYER_WIDTHS = normalTable.scale;
+export const ZIGGURAT_NORMAL_ACCEPT_LIMITS = normalTable.inner;
+export const ZIGGURAT_NORMAL_DENSITY = normalTable.density;

@@ -1,5 +1,5 @@
-import type { Events } from "./events.js";
-import { compensatedSum, squaresAbout } from "./sum.js";
+import type { EventSizeStats } from "./events.js";
+import { compensatedSum, sumSquaredDeviations } from "./sum.js";
 
 /**
  * Infers event statistics from per-replication totals, for events that are not recorded individually. Each nonzero
@@ -8,7 +8,7 @@ import { compensatedSum, squaresAbout } from "./sum.js";
  * replications the variance is too uncertain for that. If a total is bounded by `max`, the spread of its odds is used,
  * which is larger by the factor 1/(1 − mean/max), because `compoundPoissonInterval` works with the odds.
  */
-export function bunched(totals: Float64Array, most = Number.POSITIVE_INFINITY): Events {
+export function inferEventStatsFromTotals(totals: Float64Array, max = Number.POSITIVE_INFINITY): EventSizeStats {
   let count = 0;
   let sumOfSquares = 0;
   for (let i = 0; i < totals.length; i++) {
@@ -18,13 +18,18 @@ export function bunched(totals: Float64Array, most = Number.POSITIVE_INFINITY): 
   }
   const n = totals.length;
   const sum = compensatedSum(totals);
-  if (n < KNOWN_SPREAD || count === 0) return { count, sum, sumOfSquares };
+  if (n < MIN_REPLICATIONS || count === 0) return { count, sum, sumOfSquares };
   const mean = sum / n;
-  const variance = squaresAbout(mean, totals) / (n - 1);
-  const ofOdds = Math.max(0, 1 - mean / most) * mean;
-  const alike = variance > 0 ? Math.min(MOST_ALIKE, Math.floor((n * ofOdds * ofOdds) / variance)) : MOST_ALIKE;
-  return alike > count ? { count: alike, sum, sumOfSquares: (sum * sum) / alike } : { count, sum, sumOfSquares };
+  const variance = sumSquaredDeviations(mean, totals) / (n - 1);
+  const oddsScale = Math.max(0, 1 - mean / max) * mean;
+  const effective =
+    variance > 0
+      ? Math.min(MAX_EFFECTIVE_EVENTS, Math.floor((n * oddsScale * oddsScale) / variance))
+      : MAX_EFFECTIVE_EVENTS;
+  return effective > count
+    ? { count: effective, sum, sumOfSquares: (sum * sum) / effective }
+    : { count, sum, sumOfSquares };
 }
 
-const KNOWN_SPREAD = 5;
-const MOST_ALIKE = 1e9;
+const MIN_REPLICATIONS = 5;
+const MAX_EFFECTIVE_EVENTS = 1e9;

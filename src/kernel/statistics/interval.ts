@@ -2,7 +2,7 @@
  * An estimate with its confidence interval. If nothing was observed, `mean` is null and the bounds say what can still
  * be claimed. A bound on which the data give no information is infinite.
  */
-export interface Interval {
+export interface ConfidenceInterval {
   readonly mean: number | null;
   readonly low: number;
   readonly high: number;
@@ -11,6 +11,6 @@ export interface Interval {
 }
 
 /** @throws RangeError unless level is strictly between 0 and 1. */
-export function requireLevel(level: number): void {
+export function requireConfidenceLevel(level: number): void {
   if (!(level > 0 && level < 1)) throw new RangeError(`a confidence level lies between 0 and 1, not ${level}`);
 }

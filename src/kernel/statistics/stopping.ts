@@ -1,23 +1,23 @@
-import type { Interval } from "./interval.js";
+import type { ConfidenceInterval } from "./interval.js";
 
 /** The precision at which a sequential run may stop. */
-export interface Precision {
+export interface PrecisionTarget {
   /** Largest half-width of the confidence interval relative to the true value: 0.05 for ±5%. */
   readonly relative: number;
   /** Minimum number of effective events (see `effectiveEventCount`). Default 100. */
-  readonly leastEvents?: number;
+  readonly minEvents?: number;
 }
 
 /** The stopping rule is not checked before this many replications; with fewer, sequential intervals undercover. */
-export const FIRST_LOOK = 30;
+export const MIN_REPLICATIONS_BEFORE_STOP = 30;
 
 /**
  * Returns the replication count of the next stopping check after `n`: first 30, then larger by the fraction `growth`
  * each time (default 10%; 1 doubles). It depends only on n, so a run stops at the same replication however the work was
  * scheduled.
  */
-export function nextLook(n: number, growth = 0.1): number {
-  return n < FIRST_LOOK ? FIRST_LOOK : Math.ceil(n * (1 + growth) - 1e-9);
+export function nextStopCheckReplicationCount(n: number, growth = 0.1): number {
+  return n < MIN_REPLICATIONS_BEFORE_STOP ? MIN_REPLICATIONS_BEFORE_STOP : Math.ceil(n * (1 + growth) - 1e-9);
 }
 
 /**
@@ -27,9 +27,14 @@ export function nextLook(n: number, growth = 0.1): number {
  * Analysis.
  * @throws RangeError if the target precision is not positive.
  */
-export function precisionReached(n: number, estimate: Interval, events: number, asked: Precision): boolean {
-  if (!(asked.relative > 0)) throw new RangeError(`the precision asked must be above zero, not ${asked.relative}`);
-  if (n < FIRST_LOOK || estimate.mean === null || events < (asked.leastEvents ?? 100)) return false;
+export function isPrecisionReached(
+  n: number,
+  estimate: ConfidenceInterval,
+  events: number,
+  target: PrecisionTarget,
+): boolean {
+  if (!(target.relative > 0)) throw new RangeError(`the precision asked must be above zero, not ${target.relative}`);
+  if (n < MIN_REPLICATIONS_BEFORE_STOP || estimate.mean === null || events < (target.minEvents ?? 100)) return false;
   const half = (estimate.high - estimate.low) / 2;
-  return half <= (asked.relative / (1 + asked.relative)) * Math.abs(estimate.mean);
+  return half <= (target.relative / (1 + target.relative)) * Math.abs(estimate.mean);
 }

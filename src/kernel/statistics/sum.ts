@@ -16,8 +16,8 @@ export function compensatedSum(values: ArrayLike<number>): number {
 }
 
 /** Returns the compensated sum of the squared distances of the values from `center`. */
-export function squaresAbout(centre: number, values: ArrayLike<number>): number {
+export function sumSquaredDeviations(center: number, values: ArrayLike<number>): number {
   const squares = new Float64Array(values.length);
-  for (let i = 0; i < values.length; i++) squares[i] = (values[i] - centre) * (values[i] - centre);
+  for (let i = 0; i < values.length; i++) squares[i] = (values[i] - center) * (values[i] - center);
   return compensatedSum(squares);
 }

@@ -1,58 +1,58 @@
-import type { LossCause } from "../../cluster/disruption/dataLoss.js";
+import type { DataLossCause } from "../../cluster/disruption/dataLoss.js";
 import { bisect } from "../../kernel/math/bisection.js";
-import { exactly, together } from "../../kernel/statistics/estimates.js";
-import type { Interval } from "../../kernel/statistics/interval.js";
-import type { LossByCause, LossQuantiles, RpoResult } from "../results.js";
-import type { Age } from "./ages.js";
-import { type Loss, scaled } from "./losses.js";
+import { addDependentEstimates, exactEstimate } from "../../kernel/statistics/estimates.js";
+import type { ConfidenceInterval } from "../../kernel/statistics/interval.js";
+import type { DataLossByCause, DataLossQuantiles, RpoResult } from "../results.js";
+import type { RecoveryPointAge } from "./ages.js";
+import { type DataLossMode, scaleIncidentRate } from "./losses.js";
 
-type Lost = Omit<Age, "beyond">;
+type AgeSummary = Omit<RecoveryPointAge, "survival">;
 
 /**
  * Estimates the distribution of data lost per incident: the mixture of all loss modes, weighted by their rates and
  * allowing for the uncertainty of those.
  */
-export function lossPerIncident(losses: readonly Loss[]): LossQuantiles {
-  const usual = losses.length === 1 ? losses[0]!.age : mixed(losses, ({ perYear }) => perYear.mean ?? 0);
+export function estimateDataLossPerIncident(losses: readonly DataLossMode[]): DataLossQuantiles {
+  const typical = losses.length === 1 ? losses[0]!.age : mixAges(losses, ({ perYear }) => perYear.mean ?? 0);
   const level = Math.min(...losses.map(({ perYear }) => perYear.level));
-  const isSure = losses.length === 1 || level === 1 || losses.some(({ perYear }) => !Number.isFinite(perYear.high));
-  const [least, most] = isSure ? [usual, usual] : extremes(losses, usual.mean);
-  const figure = (of: (lost: Lost) => number): Interval => {
-    const [mean, low, high] = [of(usual), of(least), of(most)];
+  const isExact = losses.length === 1 || level === 1 || losses.some(({ perYear }) => !Number.isFinite(perYear.high));
+  const [min, max] = isExact ? [typical, typical] : extremeMixtures(losses, typical.mean);
+  const estimate = (select: (ageSummary: AgeSummary) => number): ConfidenceInterval => {
+    const [mean, low, high] = [select(typical), select(min), select(max)];
     if (mean === Number.POSITIVE_INFINITY) return { mean: null, low: 0, high: mean, level: 1 };
-    return isSure ? exactly(mean) : { mean, low: Math.min(low, mean), high: Math.max(mean, high), level };
+    return isExact ? exactEstimate(mean) : { mean, low: Math.min(low, mean), high: Math.max(mean, high), level };
   };
-  const [p5, p50, p95, p99] = [0.05, 0.5, 0.95, 0.99].map((q) => figure(({ within }) => within(q)));
+  const [p5, p50, p95, p99] = [0.05, 0.5, 0.95, 0.99].map((q) => estimate(({ quantile }) => quantile(q)));
   return {
-    mean: figure(({ mean }) => mean),
+    mean: estimate(({ mean }) => mean),
     p5: p5!,
     p50: p50!,
     p95: p95!,
     p99: p99!,
-    max: ended(usual.longest),
+    max: finiteOrNull(typical.longest),
     count: 0,
   };
 }
 
 /** The best and worst mixtures: small losses at their highest rates and large ones at their lowest, and vice versa. */
-const extremes = (losses: readonly Loss[], mean: number): [Lost, Lost] => [
-  mixed(losses, ({ age, perYear }) => (age.mean <= mean ? perYear.high : perYear.low)),
-  mixed(losses, ({ age, perYear }) => (age.mean <= mean ? perYear.low : perYear.high)),
+const extremeMixtures = (losses: readonly DataLossMode[], mean: number): [AgeSummary, AgeSummary] => [
+  mixAges(losses, ({ age, perYear }) => (age.mean <= mean ? perYear.high : perYear.low)),
+  mixAges(losses, ({ age, perYear }) => (age.mean <= mean ? perYear.low : perYear.high)),
 ];
 
-function mixed(losses: readonly Loss[], rate: (loss: Loss) => number): Lost {
-  const often = losses.map(rate);
-  const all = often.reduce((sum, one) => sum + one, 0);
-  const shares = often.map((one) => (all > 0 ? one / all : 1 / losses.length));
-  const over = (of: (age: Age) => number) =>
-    losses.reduce((sum, { age }, i) => (shares[i]! > 0 ? sum + shares[i]! * of(age) : sum), 0);
+function mixAges(losses: readonly DataLossMode[], rate: (loss: DataLossMode) => number): AgeSummary {
+  const rates = losses.map(rate);
+  const total = rates.reduce((sum, value) => sum + value, 0);
+  const shares = rates.map((value) => (total > 0 ? value / total : 1 / losses.length));
+  const average = (select: (age: RecoveryPointAge) => number) =>
+    losses.reduce((sum, { age }, i) => (shares[i]! > 0 ? sum + shares[i]! * select(age) : sum), 0);
   const finite = Math.max(0, ...losses.map(({ age }) => age.longest).filter(Number.isFinite));
   return {
-    mean: over(({ mean }) => mean),
+    mean: average(({ mean }) => mean),
     longest: Math.max(...losses.map(({ age }) => age.longest)),
-    within(q) {
-      if (over((age) => age.beyond(finite)) > 1 - q) return Number.POSITIVE_INFINITY;
-      const isTooShort = (seconds: number) => over((age) => age.beyond(seconds)) > 1 - q;
+    quantile(q) {
+      if (average((age) => age.survival(finite)) > 1 - q) return Number.POSITIVE_INFINITY;
+      const isTooShort = (seconds: number) => average((age) => age.survival(seconds)) > 1 - q;
       return bisect([0, finite], (seconds) => !isTooShort(seconds), { maxSteps: HALVINGS }).high;
     },
   };
@@ -62,33 +62,33 @@ function mixed(losses: readonly Loss[], rate: (loss: Loss) => number): Lost {
 const HALVINGS = 60;
 
 /** Estimates the incidents per year, over all loss modes, that lose more than the RPO allows. */
-export function violationsPerYear(losses: readonly Loss[], objective: number): Interval {
-  const each = losses.map(({ perYear, age }) => scaled(perYear, age.beyond(objective)));
-  const seen = each.filter(({ mean }) => mean !== null);
+export function estimateRpoViolationRate(losses: readonly DataLossMode[], objective: number): ConfidenceInterval {
+  const rates = losses.map(({ perYear, age }) => scaleIncidentRate(perYear, age.survival(objective)));
+  const observed = rates.filter(({ mean }) => mean !== null);
   return {
-    mean: seen.length === 0 ? null : seen.reduce((sum, { mean }) => sum + mean!, 0),
-    low: each.reduce((sum, { low }) => sum + low, 0),
-    high: each.reduce((sum, { high }) => sum + high, 0),
-    level: Math.min(...each.map(({ level }) => level)),
+    mean: observed.length === 0 ? null : observed.reduce((sum, { mean }) => sum + mean!, 0),
+    low: rates.reduce((sum, { low }) => sum + low, 0),
+    high: rates.reduce((sum, { high }) => sum + high, 0),
+    level: Math.min(...rates.map(({ level }) => level)),
   };
 }
 
-const ended = (seconds: number): number | null => (seconds < Number.POSITIVE_INFINITY ? seconds : null);
+const finiteOrNull = (seconds: number): number | null => (seconds < Number.POSITIVE_INFINITY ? seconds : null);
 
 /**
  * Summarizes the loss modes by cause. A manually promoted replica is staler than an automatically promoted one, so both
  * worst cases are reported.
  */
-export function causesOf(losses: readonly Loss[]): RpoResult["causes"] {
-  const causes: Partial<Record<LossCause, LossByCause>> = {};
-  for (const { cause, from, perYear, age, byPerson } of losses) {
-    const longest = ended(age.longest);
-    const beside = causes[cause];
+export function groupDataLossByCause(losses: readonly DataLossMode[]): RpoResult["causes"] {
+  const causes: Partial<Record<DataLossCause, DataLossByCause>> = {};
+  for (const { cause, from, perYear, age, isManual } of losses) {
+    const longest = finiteOrNull(age.longest);
+    const previous = causes[cause];
     causes[cause] = {
       from,
-      perYear: beside ? together(beside.perYear, perYear) : perYear,
+      perYear: previous ? addDependentEstimates(previous.perYear, perYear) : perYear,
       longest,
-      ...(byPerson && { longestByItself: beside?.longest ?? 0 }),
+      ...(isManual && { longestByItself: previous?.longest ?? 0 }),
     };
   }
   return causes;

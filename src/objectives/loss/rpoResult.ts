@@ -1,25 +1,25 @@
-import type { Design } from "../../architectures/architecture.js";
-import type { CountedLoss, LossCause } from "../../cluster/disruption/dataLoss.js";
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import type { DataLossCause, DataLossCounterCause } from "../../cluster/disruption/dataLoss.js";
 import type { DisruptionClass } from "../../cluster/disruption/disruptionClass.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
-import { exactly, together, UNKNOWN } from "../../kernel/statistics/estimates.js";
-import type { Interval } from "../../kernel/statistics/interval.js";
-import { findObservations } from "../../kernel/statistics/observations.js";
-import { type AskedTime, classesOf, type TimesByClass } from "../byClass.js";
-import { weighShare } from "../evidence.js";
-import type { Common, Losing } from "../objective.js";
-import type { RpoOfClass, RpoResult } from "../results.js";
-import { each, keptOf, withWorstClass } from "../rtoResult.js";
-import { UNKNOWN_SHARE, withoutAny } from "../verdict.js";
-import { copyOf, type Loss, lossesOf, mendedPerYear } from "./losses.js";
-import { causesOf, lossPerIncident, violationsPerYear } from "./lossFigures.js";
-import { isScheduled } from "./schedule.js";
+import { addDependentEstimates, exactEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimates.js";
+import type { ConfidenceInterval } from "../../kernel/statistics/interval.js";
+import { findMeasuredDurationSamples } from "../../kernel/statistics/observations.js";
+import { listTargetedDisruptionClasses, type RtoRpoObjective, type TimesByDisruptionClass } from "../byClass.js";
+import { judgeShareWithSampleError } from "../evidence.js";
+import type { DataLossRates, ObjectiveComplianceOptions } from "../objective.js";
+import type { RpoResult, RpoResultPerDisruption } from "../results.js";
+import { computeComplianceShare, mapTargetedDisruptionClasses, withWorstDisruptionVerdict } from "../rtoResult.js";
+import { incidentFreeYearProbability, UNKNOWN_FRACTION_INTERVAL } from "../verdict.js";
+import { boundDiskLossRate, type DataLossMode, findRecoveryPointKind, listDataLossModes } from "./losses.js";
+import { estimateDataLossPerIncident, estimateRpoViolationRate, groupDataLossByCause } from "./lossFigures.js";
+import { isPeriodicRestoreSource } from "./schedule.js";
 
-type RecoveryPoint = Design["recoveryPoint"];
+type RecoveryPoint = ClusterDesign["recoveryPoint"];
 
 /** The objectives and the design that an RPO result is computed for. */
-interface Question {
-  readonly objectives: Common & { readonly rpo?: AskedTime | undefined };
+interface RpoQuery {
+  readonly objectives: ObjectiveComplianceOptions & { readonly rpo?: RtoRpoObjective | undefined };
   readonly state: "stateless" | "stateful";
   readonly spec: ClusterSpec;
   /** True to skip `lossPerIncident`, whose quantiles need a search. */
@@ -30,75 +30,83 @@ interface Question {
  * Evaluates the recovery point objective for each disruption class separately, with the copy that survives it. Returns
  * null for a stateless service, and if there is neither an RPO nor a loss to report.
  */
-export function rpoResult(
-  scenario: Question,
+export function computeRpoResult(
+  scenario: RpoQuery,
   recoveryPoint: RecoveryPoint,
-  losing: Losing,
+  lossRates: DataLossRates,
   inModel: readonly DisruptionClass[],
 ): RpoResult | null {
   const { objectives, state, spec } = scenario;
   const { rpo = null } = objectives;
   if (state === "stateless") return null;
-  if (typeof rpo === "object" && rpo !== null) return resultByClass(scenario, rpo, recoveryPoint, losing, inModel);
-  const { point, losses } = lostIn(spec, recoveryPoint, losing);
+  if (typeof rpo === "object" && rpo !== null) return evaluateByClass(scenario, rpo, recoveryPoint, lossRates, inModel);
+  const { point, losses } = findLosses(spec, recoveryPoint, lossRates);
   if (rpo === null && losses.length === 0) return null;
-  const all = resultOf(scenario, rpo, point, losses, losing.splits);
+  const all = judgeLosses(scenario, rpo, point, losses, lossRates.splitBrains);
   if (rpo === null || point === "none" || typeof objectives.compliance !== "number") return all;
-  const struck = inModel.flatMap((of) => {
-    const disruptions = losing.incidents(of);
-    return disruptions.high === 0 ? [] : [{ of, ...ofClass(scenario, rpo, recoveryPoint, losing, of) }];
+  const perClass = inModel.flatMap((of) => {
+    const disruptions = lossRates.incidents(of);
+    return disruptions.high === 0 ? [] : [{ of, ...evaluateClass(scenario, rpo, recoveryPoint, lossRates, of) }];
   });
-  return struck.length === 0 ? all : withWorstClass(all, struck);
+  return perClass.length === 0 ? all : withWorstDisruptionVerdict(all, perClass);
 }
 
 /** Evaluates the RPO for one disruption class. */
-function ofClass(
-  scenario: Question,
+function evaluateClass(
+  scenario: RpoQuery,
   objective: number,
   recoveryPoint: RecoveryPoint,
-  losing: Losing,
+  lossRates: DataLossRates,
   of: DisruptionClass,
 ) {
-  const { point, losses } = lostIn(scenario.spec, recoveryPoint, losing, of);
+  const { point, losses } = findLosses(scenario.spec, recoveryPoint, lossRates, of);
   // Partitions are hardware faults, so they belong to the node class.
-  const splits = of === "node" ? losing.splits : UNKNOWN;
-  return resultOf(scenario, objective, point, losses, splits, losing.incidents(of));
+  const splitBrains = of === "node" ? lossRates.splitBrains : UNKNOWN_ESTIMATE;
+  return judgeLosses(scenario, objective, point, losses, splitBrains, lossRates.incidents(of));
 }
 
 /** Returns the recovery point and the loss modes of one disruption class, or of all. */
-function lostIn(spec: ClusterSpec, recoveryPoint: RecoveryPoint, losing: Losing, of?: DisruptionClass) {
-  const point = copyOf(spec, recoveryPoint, of);
-  const isAlone = recoveryPoint === "none" && (of === undefined || of === "node");
-  const perYear = (cause: CountedLoss) => {
-    const seen = losing.dataLosses(cause, of);
-    return isAlone && cause === "storage" ? together(seen, mendedPerYear(spec)) : seen;
+function findLosses(spec: ClusterSpec, recoveryPoint: RecoveryPoint, lossRates: DataLossRates, of?: DisruptionClass) {
+  const point = findRecoveryPointKind(spec, recoveryPoint, of);
+  const isSingleServer = recoveryPoint === "none" && (of === undefined || of === "node");
+  const perYear = (cause: DataLossCounterCause) => {
+    const counted = lossRates.dataLosses(cause, of);
+    return isSingleServer && cause === "storage" ? addDependentEstimates(counted, boundDiskLossRate(spec)) : counted;
   };
-  return { point, losses: point === "none" ? [] : lossesOf(spec, point, perYear, of, losing.interrupted) };
+  return { point, losses: point === "none" ? [] : listDataLossModes(spec, point, perYear, of, lossRates.lostWork) };
 }
 
-function resultByClass(
-  scenario: Question,
-  asked: TimesByClass,
+function evaluateByClass(
+  scenario: RpoQuery,
+  times: TimesByDisruptionClass,
   recoveryPoint: RecoveryPoint,
-  losing: Losing,
+  lossRates: DataLossRates,
   inModel: readonly DisruptionClass[],
 ): RpoResult {
-  const byClass = each(asked, (of, objective): RpoOfClass => {
-    if (!inModel.includes(of)) return { ...unknown(objective), objective, inModel: false };
-    return { ...ofClass(scenario, objective, recoveryPoint, losing, of), objective, inModel: true };
+  const byClass = mapTargetedDisruptionClasses(times, (of, objective): RpoResultPerDisruption => {
+    if (!inModel.includes(of)) return { ...unknownResult(objective), objective, inModel: false };
+    return { ...evaluateClass(scenario, objective, recoveryPoint, lossRates, of), objective, inModel: true };
   });
   const all = Object.values(byClass);
-  const perYear = all.map((one) => one.violationsPerYear).reduce(together);
-  const classes = Object.entries(byClass).map(([of, one]) => ({ of: of as DisruptionClass, ...one }));
-  const whole = { ...unknown(null), violationsPerYear: perYear, yearWithout: withoutAny(perYear) };
-  return { ...withWorstClass(whole, classes), byClass, outOfScope: classesOf(asked, false) };
+  const perYear = all.map((entry) => entry.violationsPerYear).reduce(addDependentEstimates);
+  const classes = Object.entries(byClass).map(([of, entry]) => ({ of: of as DisruptionClass, ...entry }));
+  const overall = {
+    ...unknownResult(null),
+    violationsPerYear: perYear,
+    yearWithout: incidentFreeYearProbability(perYear),
+  };
+  return {
+    ...withWorstDisruptionVerdict(overall, classes),
+    byClass,
+    outOfScope: listTargetedDisruptionClasses(times, false),
+  };
 }
 
-const unknown = (objective: number | null): RpoResult => ({
+const unknownResult = (objective: number | null): RpoResult => ({
   objective,
-  violationsPerYear: UNKNOWN,
-  yearWithout: UNKNOWN_SHARE,
-  kept: UNKNOWN_SHARE,
+  violationsPerYear: UNKNOWN_ESTIMATE,
+  yearWithout: UNKNOWN_FRACTION_INTERVAL,
+  kept: UNKNOWN_FRACTION_INTERVAL,
   lossPerIncident: null,
   causes: {},
   verdict: "undecided",
@@ -110,55 +118,67 @@ const unknown = (objective: number | null): RpoResult => ({
  * split brain also loses one side's writes. Its duration is unknown, so if the RPO allows some loss, its rate is only
  * an upper bound on violations. A single server without a copy always misses the RPO, however rarely its disk is lost.
  */
-function resultOf(
-  { objectives: { compliance }, onlyVerdict, spec }: Question,
+function judgeLosses(
+  { objectives: { compliance }, onlyVerdict, spec }: RpoQuery,
   objective: number | null,
   recoveryPoint: RecoveryPoint,
-  losses: readonly Loss[],
-  splits: Interval,
-  disruptions: Interval = UNKNOWN,
+  losses: readonly DataLossMode[],
+  splitBrains: ConfidenceInterval,
+  disruptions: ConfidenceInterval = UNKNOWN_ESTIMATE,
 ): RpoResult {
-  if (recoveryPoint === "none") return { ...unknown(objective), verdict: "missed" };
-  const told = {
-    ...unknown(objective),
+  if (recoveryPoint === "none") return { ...unknownResult(objective), verdict: "missed" };
+  const base = {
+    ...unknownResult(objective),
     ...(losses.length > 0 && {
-      lossPerIncident: onlyVerdict ? null : lossPerIncident(losses),
-      causes: causesOf(losses),
+      lossPerIncident: onlyVerdict ? null : estimateDataLossPerIncident(losses),
+      causes: groupDataLossByCause(losses),
     }),
   };
-  if (objective === null) return told;
-  const isSafe = recoveryPoint === "replicas" || recoveryPoint === "backup" || splits.high === Number.POSITIVE_INFINITY;
-  const torn = isSafe ? exactly(0) : objective === 0 || recoveryPoint === "copy" ? splits : atMostAll(splits);
-  const perYear = losses.length > 0 ? together(violationsPerYear(losses, objective), torn) : torn;
-  const yearWithout = withoutAny(perYear);
-  const seldom = keptOf(perYear, atLeastAsOften(disruptions, losses)) ?? UNKNOWN_SHARE;
-  const byNature = keptByNature(recoveryPoint, losses, objective);
-  const kept = byNature < seldom.high ? { ...exactly(byNature), low: Math.min(byNature, seldom.low) } : seldom;
-  const result = { ...told, violationsPerYear: perYear, yearWithout, kept };
+  if (objective === null) return base;
+  const isSafe =
+    recoveryPoint === "replicas" || recoveryPoint === "backup" || splitBrains.high === Number.POSITIVE_INFINITY;
+  const conflicts = isSafe
+    ? exactEstimate(0)
+    : objective === 0 || recoveryPoint === "copy"
+      ? splitBrains
+      : asUpperBound(splitBrains);
+  const perYear =
+    losses.length > 0 ? addDependentEstimates(estimateRpoViolationRate(losses, objective), conflicts) : conflicts;
+  const yearWithout = incidentFreeYearProbability(perYear);
+  const byRate = computeComplianceShare(perYear, atLeastAsOften(disruptions, losses)) ?? UNKNOWN_FRACTION_INTERVAL;
+  const inherent = inherentCompliance(recoveryPoint, losses, objective);
+  const kept = inherent < byRate.high ? { ...exactEstimate(inherent), low: Math.min(inherent, byRate.low) } : byRate;
+  const result = { ...base, violationsPerYear: perYear, yearWithout, kept };
   const promotions = losses.filter(({ cause }) => cause === "takeover");
   const evidence = {
-    observations: promotions.length > 0 && objective > 0 ? findObservations(spec.replication?.lag) : [],
+    observations: promotions.length > 0 && objective > 0 ? findMeasuredDurationSamples(spec.replication?.lag) : [],
   };
   if (typeof compliance !== "number") {
     const promotionsPerYear = promotions.reduce((sum, loss) => sum + (loss.perYear.mean ?? 0), 0);
-    const { estimate, ...verdict } = weighShare(yearWithout, compliance.years, evidence, promotionsPerYear);
+    const { estimate, ...verdict } = judgeShareWithSampleError(
+      yearWithout,
+      compliance.years,
+      evidence,
+      promotionsPerYear,
+    );
     return { ...result, yearWithout: estimate, ...verdict };
   }
-  if (losses.some((loss) => isLimited(loss) && loss.age.longest > objective)) return { ...result, verdict: "missed" };
-  const { estimate, ...verdict } = weighShare(kept, compliance, evidence);
+  if (losses.some((loss) => isHardLimited(loss) && loss.age.longest > objective))
+    return { ...result, verdict: "missed" };
+  const { estimate, ...verdict } = judgeShareWithSampleError(kept, compliance, evidence);
   return { ...result, kept: estimate, ...verdict };
 }
 
 /** An incident that loses data tests the RPO even if the service rides through it. */
-function atLeastAsOften(disruptions: Interval, losses: readonly Loss[]): Interval {
-  return losses.reduce((most, { perYear }) => (perYear.low > most.high && most.high > 0 ? perYear : most), disruptions);
+function atLeastAsOften(disruptions: ConfidenceInterval, losses: readonly DataLossMode[]): ConfidenceInterval {
+  return losses.reduce((max, { perYear }) => (perYear.low > max.high && max.high > 0 ? perYear : max), disruptions);
 }
 
 /** A schedule bounds the age of a copy, so an RPO is a limit on it, however rarely it is needed. The same holds if no copy is left. */
-const isLimited = ({ from }: Loss): boolean => isScheduled(from) || from === "nothing";
+const isHardLimited = ({ from }: DataLossMode): boolean => isPeriodicRestoreSource(from) || from === "nothing";
 
 /** The loss that a design incurs whenever its active node fails, by recovery point. */
-const BY_NATURE: Readonly<Partial<Record<RecoveryPoint, LossCause>>> = {
+const INHERENT_CAUSES: Readonly<Partial<Record<RecoveryPoint, DataLossCause>>> = {
   copy: "takeover",
   checkpoint: "interruption",
 };
@@ -167,9 +187,11 @@ const BY_NATURE: Readonly<Partial<Record<RecoveryPoint, LossCause>>> = {
  * Returns the fraction of inherent and scheduled-copy losses that stay within the RPO. A nightly backup does not meet
  * an RPO of one hour, however rarely it is needed.
  */
-function keptByNature(recoveryPoint: RecoveryPoint, losses: readonly Loss[], objective: number): number {
-  const own = losses.filter((loss) => isLimited(loss) || (loss.cause === BY_NATURE[recoveryPoint] && !loss.byPerson));
-  return 1 - Math.max(0, ...own.map(({ age }) => age.beyond(objective)));
+function inherentCompliance(recoveryPoint: RecoveryPoint, losses: readonly DataLossMode[], objective: number): number {
+  const own = losses.filter(
+    (loss) => isHardLimited(loss) || (loss.cause === INHERENT_CAUSES[recoveryPoint] && !loss.isManual),
+  );
+  return 1 - Math.max(0, ...own.map(({ age }) => age.survival(objective)));
 }
 
-const atMostAll = (splits: Interval): Interval => ({ ...splits, mean: null, low: 0 });
+const asUpperBound = (splitBrains: ConfidenceInterval): ConfidenceInterval => ({ ...splitBrains, mean: null, low: 0 });

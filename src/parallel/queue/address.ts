@@ -1,7 +1,7 @@
 /** An error that makes a queue unusable. Its message never contains a password. */
-export class QueueError extends Error {}
+export class JobQueueError extends Error {}
 
-export interface Address {
+export interface JobQueueServerAddress {
   readonly driver: "ioredis" | "pg";
   /** The full URL including credentials, for the driver only. */
   readonly url: string;
@@ -15,16 +15,16 @@ const SCHEME = /^(rediss?|valkeys?|postgres(ql)?):\/\//i;
  * Parses and validates a Redis, Valkey or PostgreSQL URL.
  * @throws QueueError, which never quotes the input: any part of a malformed URL may be the password.
  */
-export function addressOf(given: string): Address {
-  const text = given.trim();
+export function parseJobQueueUrl(input: string): JobQueueServerAddress {
+  const text = input.trim();
   if (!SCHEME.test(text))
-    throw new QueueError(
+    throw new JobQueueError(
       "must begin with redis://, rediss://, valkey://, valkeys:// or postgres:// (such as redis://HOST:6379)",
     );
   const driver = /^p/i.test(text) ? "pg" : "ioredis";
   if (!isWellFormed(text, driver)) {
     const form = driver === "pg" ? "postgres://USER:PASSWORD@HOST:5432/DATABASE" : "redis://:PASSWORD@HOST:6379/0";
-    throw new QueueError(`is not of the form ${form}; in a password write @ / ? # % as %40 %2F %3F %23 %25`);
+    throw new JobQueueError(`is not of the form ${form}; in a password write @ / ? # % as %40 %2F %3F %23 %25`);
   }
   const { href, protocol, host, pathname } = new URL(text);
   return { driver, url: href.replace(/^valkey/, "redis"), shown: `${protocol}//${host}${pathname}` };
@@ -34,7 +34,7 @@ export function addressOf(given: string): Address {
  * The check is strict because an unescaped `/` or `?` in a password gives a valid URL with pieces of it as host and
  * path.
  */
-function isWellFormed(text: string, driver: Address["driver"]): boolean {
+function isWellFormed(text: string, driver: JobQueueServerAddress["driver"]): boolean {
   try {
     decodeURIComponent(text);
     const { hostname, pathname, search, searchParams } = new URL(text);
@@ -58,11 +58,11 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Explains a driver error in plain words. An unrecognized error keeps its own message, with secrets removed. */
-export function whyNot(error: unknown, { url }: Address): string {
-  if (error instanceof QueueError) return error.message;
+export function describeJobQueueError(error: unknown, { url }: JobQueueServerAddress): string {
+  if (error instanceof JobQueueError) return error.message;
   const { code = "", message } = error as NodeJS.ErrnoException;
-  const known = REASONS.find(([sign]) => sign.test(`${code} ${message}`));
-  if (known) return known[1];
+  const match = REASONS.find(([pattern]) => pattern.test(`${code} ${message}`));
+  if (match) return match[1];
   const { username, password, searchParams } = new URL(url);
   // Some services put a token in place of the user name.
   const secret = password || username;

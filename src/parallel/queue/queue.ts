@@ -1,12 +1,18 @@
 import { once } from "node:events";
 import { receiveMessageOnPort } from "node:worker_threads";
-import { type Hands, type Offer, type Reply, sharedCell, Ticket } from "../hands.js";
-import { started } from "../threads.js";
-import { type Address, QueueError } from "./address.js";
+import {
+  type ClaimableWorkerJob,
+  createSharedAtomicInt32,
+  JobClaimStatus,
+  type ParallelTaskExecutor,
+  type WorkerJobReply,
+} from "../hands.js";
+import { startWorkerThread } from "../threads.js";
+import { JobQueueError, type JobQueueServerAddress } from "./address.js";
 
 /** An event on a queue that should be reported to the user. */
-export type News =
-  | { readonly kind: "lost"; readonly why: string }
+export type JobQueueUserNotice =
+  | { readonly kind: "lost"; readonly reason: string }
   | { readonly kind: "foreign"; readonly build: string }
   | { readonly kind: "back" | "nobody" | "died" }
   | { readonly kind: "asked" }
@@ -16,53 +22,56 @@ export type News =
  * Runs tasks on the workers of a remote queue. Its client, `scripts/queue.ts`, runs in a separate thread whose event
  * loop keeps going while this one computes.
  */
-export class Queue implements Hands {
+export class JobQueueExecutor implements ParallelTaskExecutor {
   /** Number of results that workers delivered in time. */
   done = 0;
   /** The status cells of the jobs that may still be awaited, oldest first. */
-  private readonly tickets = new Map<number, Int32Array>();
-  private readonly threads = sharedCell();
-  private readonly client: ReturnType<typeof started>;
+  private readonly statuses = new Map<number, Int32Array>();
+  private readonly threads = createSharedAtomicInt32();
+  private readonly client: ReturnType<typeof startWorkerThread>;
   private readonly ended: Promise<unknown>;
 
   private constructor(
-    address: Address,
-    private readonly tell: (news: News) => void,
+    address: JobQueueServerAddress,
+    private readonly onEvent: (event: JobQueueUserNotice) => void,
   ) {
-    this.client = started("queue", { address, threads: this.threads });
+    this.client = startWorkerThread("queue", { address, threads: this.threads });
     this.ended = once(this.client.worker, "exit").catch(() => {});
   }
 
   /** @throws QueueError */
-  static async at(address: Address, tell: (news: News) => void): Promise<Queue> {
-    const queue = new Queue(address, tell);
-    const [refusal] = await once(queue.client.worker, "message");
-    if (refusal !== null) {
+  static async connect(
+    address: JobQueueServerAddress,
+    onEvent: (event: JobQueueUserNotice) => void,
+  ): Promise<JobQueueExecutor> {
+    const queue = new JobQueueExecutor(address, onEvent);
+    const [error] = await once(queue.client.worker, "message");
+    if (error !== null) {
       await queue.client.worker.terminate();
-      throw new QueueError(refusal);
+      throw new JobQueueError(error);
     }
     // Delivers the first events.
     queue.receive();
     return queue;
   }
 
-  count(): number {
+  capacity(): number {
     return Atomics.load(this.threads, 0);
   }
 
-  offer(offer: Offer): void {
-    for (const id of this.tickets.keys()) {
+  submit(job: ClaimableWorkerJob): void {
+    for (const id of this.statuses.keys()) {
       if (this.isWanted(id)) break;
-      this.tickets.delete(id);
+      this.statuses.delete(id);
     }
-    this.tickets.set(offer.id, offer.ticket);
-    this.client.port.postMessage(offer);
+    this.statuses.set(job.id, job.status);
+    this.client.port.postMessage(job);
   }
 
-  receive(): Reply | undefined {
+  receive(): WorkerJobReply | undefined {
     for (;;) {
-      const message: Reply | News | undefined = receiveMessageOnPort(this.client.port)?.message;
-      if (message && "kind" in message) this.tell(message);
+      const message: WorkerJobReply | JobQueueUserNotice | undefined = receiveMessageOnPort(this.client.port)?.message;
+      if (message && "kind" in message) this.onEvent(message);
       else {
         if (message?.done && this.isWanted(message.id)) this.done++;
         return message;
@@ -76,7 +85,7 @@ export class Queue implements Hands {
   }
 
   private isWanted(id: number): boolean {
-    const ticket = this.tickets.get(id);
-    return ticket !== undefined && Atomics.load(ticket, 0) !== Ticket.OVER;
+    const status = this.statuses.get(id);
+    return status !== undefined && Atomics.load(status, 0) !== JobClaimStatus.OVER;
   }
 }

@@ -2,20 +2,20 @@ import type { EventEmitter } from "node:events";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import type * as BullMQ from "bullmq";
-import { packageFolder } from "../../api/catalogue.js";
-import { type Address, QueueError } from "./address.js";
+import { packageRootDir } from "../../api/catalogue.js";
+import { JobQueueError, type JobQueueServerAddress } from "./address.js";
 
 /** After this much silence, the server drops a member and its messages, and a member gives up on the server. */
-export const LEASE = 5000;
+export const BULLMQ_RELAY_LEASE_MS = 5000;
 
 /** The maximum size of a message. */
-export const LARGEST = 64 * 1024 * 1024;
+export const MAX_RELAY_MESSAGE_BYTES = 64 * 1024 * 1024;
 
 /** Modules loaded this way stay out of the bundle. */
-const load = createRequire(join(packageFolder, "package.json"));
+const load = createRequire(join(packageRootDir, "package.json"));
 
 /** @throws QueueError */
-function bullmqWith(driver: Address["driver"]): typeof BullMQ {
+function loadBullmq(driver: JobQueueServerAddress["driver"]): typeof BullMQ {
   try {
     load.resolve(driver);
     const bullmq: typeof BullMQ = load("bullmq");
@@ -24,7 +24,7 @@ function bullmqWith(driver: Address["driver"]): typeof BullMQ {
     if ((error as NodeJS.ErrnoException).code !== "MODULE_NOT_FOUND") throw error;
   }
   const pinned = load("./package.json").devDependencies;
-  throw new QueueError(
+  throw new JobQueueError(
     `it takes two packages beside hasim: npm install bullmq@${pinned.bullmq} ${driver}@${pinned[driver]} (with -g if hasim was installed so)`,
   );
 }
@@ -33,25 +33,32 @@ function bullmqWith(driver: Address["driver"]): typeof BullMQ {
  * Creates a member of BullMQ's relay, which has an inbox on the server as long as it renews its lease.
  * @throws QueueError
  */
-export function relayAt({ driver, url }: Address, name: string): BullMQ.Relay<object> {
-  const { Relay, createPostgresRelayBackend } = bullmqWith(driver);
+export function createBullmqRelay({ driver, url }: JobQueueServerAddress, name: string): BullMQ.Relay<object> {
+  const { Relay, createPostgresRelayBackend } = loadBullmq(driver);
   // BullMQ's warnings about versions and eviction concern persistent jobs, and would be printed for every connection.
   console.warn = () => {};
   return new Relay<object>({
     name,
     namespace: "hasim",
-    leaseDuration: LEASE,
-    heartbeatInterval: LEASE / 5,
-    sweepInterval: LEASE / 2,
-    blockTimeout: LEASE / 5,
-    maxMessageSize: LARGEST,
+    leaseDuration: BULLMQ_RELAY_LEASE_MS,
+    heartbeatInterval: BULLMQ_RELAY_LEASE_MS / 5,
+    sweepInterval: BULLMQ_RELAY_LEASE_MS / 2,
+    blockTimeout: BULLMQ_RELAY_LEASE_MS / 5,
+    maxMessageSize: MAX_RELAY_MESSAGE_BYTES,
     ...(driver === "pg"
-      ? { connection: toPostgres(new URL(url)), backend: createPostgresRelayBackend as never }
-      : { connection: { url, connectTimeout: LEASE, commandTimeout: LEASE, retryStrategy: () => null } }),
+      ? { connection: postgresOptions(new URL(url)), backend: createPostgresRelayBackend as never }
+      : {
+          connection: {
+            url,
+            connectTimeout: BULLMQ_RELAY_LEASE_MS,
+            commandTimeout: BULLMQ_RELAY_LEASE_MS,
+            retryStrategy: () => null,
+          },
+        }),
   });
 }
 
-function toPostgres(url: URL): object {
+function postgresOptions(url: URL): object {
   // If left in the URL, these options would override the one by which BullMQ finds its schema.
   const options = url.searchParams.get("options") ?? "";
   url.searchParams.delete("options");
@@ -62,8 +69,8 @@ function toPostgres(url: URL): object {
     schema: "hasim",
     migrate: true,
     max: 2,
-    connectionTimeoutMillis: LEASE,
-    query_timeout: LEASE,
+    connectionTimeoutMillis: BULLMQ_RELAY_LEASE_MS,
+    query_timeout: BULLMQ_RELAY_LEASE_MS,
     // A connection that breaks while the schema is being created fails its query, and must not also crash the process.
     onConnect: (client: EventEmitter) => client.on("error", () => {}),
   };

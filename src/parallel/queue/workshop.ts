@@ -1,103 +1,109 @@
-import { type Offer, type Reply, sharedCell } from "../hands.js";
-import { hashOf, sealed } from "../order.js";
-import { started } from "../threads.js";
-import type { Address } from "./address.js";
-import { Link } from "./link.js";
-import { PULSE, type Request, type Response } from "./messages.js";
-import type { News } from "./queue.js";
-import { LARGEST } from "./relay.js";
+import { type ClaimableWorkerJob, createSharedAtomicInt32, type WorkerJobReply } from "../hands.js";
+import { encodeTaskResult, sha256Hex } from "../order.js";
+import { startWorkerThread } from "../threads.js";
+import type { JobQueueServerAddress } from "./address.js";
+import { JobQueueConnection } from "./link.js";
+import { QUEUE_WORKER_PING_INTERVAL_MS, type QueueJobRequest, type QueueWorkerResponse } from "./messages.js";
+import type { JobQueueUserNotice } from "./queue.js";
+import { MAX_RELAY_MESSAGE_BYTES } from "./relay.js";
 
 /** How long a job may wait for a free thread. */
-const WAIT = 1000;
+const MAX_WAIT_MS = 1000;
 
-interface Job extends Request {
+interface Job extends QueueJobRequest {
   readonly asker: string;
   readonly since: number;
 }
 
-type Thread = ReturnType<typeof started> & { job?: Job | undefined };
+type Thread = ReturnType<typeof startWorkerThread> & { job?: Job | undefined };
 
 /** A worker of a remote queue. It runs jobs in threads, so that its main thread is free to renew the lease. */
-export class Workshop {
+export class JobQueueWorker {
   /** Number of results sent. */
   done = 0;
-  private readonly link: Link<Response, Request>;
+  private readonly connection: JobQueueConnection<QueueWorkerResponse, QueueJobRequest>;
   private readonly threads = new Set<Thread>();
   /** The number of results sent to each connected client. */
-  private readonly askers = new Map<string, number>();
+  private readonly clients = new Map<string, number>();
   private waiting: Job[] = [];
   private timer: NodeJS.Timeout | undefined;
 
   constructor(
-    address: Address,
+    address: JobQueueServerAddress,
     private readonly size: number,
-    private readonly tell: (news: News) => void,
+    private readonly onEvent: (event: JobQueueUserNotice) => void,
   ) {
-    this.link = new Link(address, size, {
-      heard: (request, asker) => this.accept({ ...request, asker, since: performance.now() }),
-      lost: (why) => tell({ kind: "lost", why }),
-      back: () => tell({ kind: "back" }),
+    this.connection = new JobQueueConnection(address, size, {
+      onMessage: (request, client) => this.accept({ ...request, asker: client, since: performance.now() }),
+      lost: (reason) => onEvent({ kind: "lost", reason }),
+      back: () => onEvent({ kind: "back" }),
     });
   }
 
   /** @throws QueueError */
   async open(): Promise<void> {
-    await this.link.join();
-    this.fill();
-    this.timer = setInterval(() => this.tidy(), PULSE);
+    await this.connection.join();
+    this.startThreads();
+    this.timer = setInterval(() => this.housekeep(), QUEUE_WORKER_PING_INTERVAL_MS);
   }
 
   /** Stops the worker. Clients see it leave and give its unfinished jobs to others. */
   async close(): Promise<void> {
     clearInterval(this.timer);
-    await Promise.all([this.link.close(), ...[...this.threads].map((thread) => this.stop(thread))]);
+    await Promise.all([this.connection.close(), ...[...this.threads].map((thread) => this.stop(thread))]);
   }
 
   private accept(job: Job): void {
-    if (!this.askers.has(job.asker)) {
-      this.askers.set(job.asker, 0);
-      this.tell({ kind: "asked" });
+    if (!this.clients.has(job.asker)) {
+      this.clients.set(job.asker, 0);
+      this.onEvent({ kind: "asked" });
     }
     this.waiting.push(job);
-    this.begin();
+    this.assignJobs();
   }
 
-  private begin(): void {
+  private assignJobs(): void {
     for (const thread of this.threads) {
       if (thread.job) continue;
       thread.job = this.waiting.shift();
       if (!thread.job) return;
-      const about = { hash: hashOf(thread.job.about), bytes: Buffer.from(thread.job.about) };
-      thread.port.postMessage({ ...thread.job, about, ticket: sharedCell(), bell: sharedCell() } satisfies Offer);
+      const about = { hash: sha256Hex(thread.job.about), bytes: Buffer.from(thread.job.about) };
+      thread.port.postMessage({
+        ...thread.job,
+        about,
+        status: createSharedAtomicInt32(),
+        replyCounter: createSharedAtomicInt32(),
+      } satisfies ClaimableWorkerJob);
     }
   }
 
-  private finish(thread: Thread, done?: Reply["done"]): void {
+  private finish(thread: Thread, done?: WorkerJobReply["done"]): void {
     if (!thread.job) return;
-    const { id, key, asker } = thread.job;
+    const { id, key, asker: client } = thread.job;
     thread.job = undefined;
-    this.begin();
-    const bytes = done && sealed(key, done.result);
-    if (!bytes || bytes.length > LARGEST / 2) return void this.link.send(asker, { kind: "failed", id });
+    this.assignJobs();
+    const bytes = done && encodeTaskResult(key, done.result);
+    if (!bytes || bytes.length > MAX_RELAY_MESSAGE_BYTES / 2)
+      return void this.connection.send(client, { kind: "failed", id });
     this.done++;
-    this.askers.set(asker, this.askers.get(asker)! + 1);
-    void this.link.send(asker, { kind: "done", id, sealed: bytes.toString("base64") });
+    this.clients.set(client, this.clients.get(client)! + 1);
+    void this.connection.send(client, { kind: "done", id, encoded: bytes.toString("base64") });
   }
 
   /** Starts threads until there are `size` of them. */
-  private fill(): void {
+  private startThreads(): void {
     while (this.threads.size < this.size) {
-      const thread: Thread = started("thread");
+      const thread: Thread = startWorkerThread("thread");
       this.threads.add(thread);
-      thread.port.on("message", ({ done }: Reply) => this.finish(thread, done));
+      thread.port.on("message", ({ done }: WorkerJobReply) => this.finish(thread, done));
       thread.worker.on("error", () => {});
       thread.worker.on("exit", () => {
         if (!this.threads.delete(thread)) return;
-        this.tell({ kind: "died" });
+        this.onEvent({ kind: "died" });
         this.finish(thread);
       });
     }
-    this.begin();
+    this.assignJobs();
   }
 
   private stop(thread: Thread): Promise<unknown> {
@@ -107,22 +113,22 @@ export class Workshop {
   }
 
   /** Returns jobs that have waited too long, and stops those whose client is gone. */
-  private tidy(): void {
-    this.fill();
-    while (this.waiting[0] && performance.now() - this.waiting[0].since > WAIT) {
-      const { asker, id } = this.waiting.shift()!;
-      void this.link.send(asker, { kind: "busy", id });
+  private housekeep(): void {
+    this.startThreads();
+    while (this.waiting[0] && performance.now() - this.waiting[0].since > MAX_WAIT_MS) {
+      const { asker: client, id } = this.waiting.shift()!;
+      void this.connection.send(client, { kind: "busy", id });
     }
-    for (const asker of this.askers.keys())
-      void this.link.send(asker, { kind: "ping" }).then((arrived) => arrived || this.forget(asker));
+    for (const client of this.clients.keys())
+      void this.connection.send(client, { kind: "ping" }).then((arrived) => arrived || this.dropClient(client));
   }
 
-  private forget(asker: string): void {
-    const blocks = this.askers.get(asker);
+  private dropClient(client: string): void {
+    const blocks = this.clients.get(client);
     if (blocks === undefined) return;
-    this.askers.delete(asker);
-    this.waiting = this.waiting.filter((job) => job.asker !== asker);
-    for (const thread of this.threads) if (thread.job?.asker === asker) void this.stop(thread);
-    this.tell({ kind: "served", blocks });
+    this.clients.delete(client);
+    this.waiting = this.waiting.filter((job) => job.asker !== client);
+    for (const thread of this.threads) if (thread.job?.asker === client) void this.stop(thread);
+    this.onEvent({ kind: "served", blocks });
   }
 }

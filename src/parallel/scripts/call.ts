@@ -3,38 +3,43 @@
 import { type MessagePort, workerData } from "node:worker_threads";
 import * as answers from "../../api/answers.js";
 import { ScenarioError } from "../../api/given.js";
-import { withPool } from "../../kernel/tasks/task.js";
-import { TooMuch } from "../../kernel/tooMuch.js";
-import type { Progress, TimeLimit } from "../../study/method/ask.js";
-import { Dispatcher } from "../dispatcher.js";
-import { Kept } from "../kept.js";
-import { Threads } from "../threads.js";
-import type { Call, Told } from "../twins.js";
+import { withTaskPool } from "../../kernel/tasks/task.js";
+import { ComputationTooLargeError } from "../../kernel/tooMuch.js";
+import type { ProgressCallback, WallClockLimit } from "../../study/method/ask.js";
+import { TaskDispatcher } from "../dispatcher.js";
+import { DiskResultCache } from "../kept.js";
+import { ThreadExecutor } from "../threads.js";
+import type { WorkerApiCallRequest, WorkerApiCallResponse } from "../twins.js";
 
-const { name, given, ask, workers, keep, left, stop, port } = workerData as Call & { port: MessagePort };
-const tell = (told: Told): void => port.postMessage(told);
+const { name, given, ask, workers, keep, left, stop, port } = workerData as WorkerApiCallRequest & {
+  port: MessagePort;
+};
+const post = (message: WorkerApiCallResponse): void => port.postMessage(message);
 
 const start = performance.now();
-const limit: TimeLimit = {
+const limit: WallClockLimit = {
   goOn: stop && (() => Atomics.load(stop, 0) === 0),
   left: left === undefined ? undefined : () => left - (performance.now() - start),
 };
 
-const EVERY_MS = 100;
+const PROGRESS_INTERVAL_MS = 100;
 let next = 0;
-const progress: Progress = (done, of, soFar, what) => {
+const progress: ProgressCallback = (done, total, soFar, label) => {
   if (performance.now() < next) return;
-  next = performance.now() + EVERY_MS;
-  tell({ progress: [done, of, soFar?.() ?? null, what] });
+  next = performance.now() + PROGRESS_INTERVAL_MS;
+  post({ progress: [done, total, soFar?.() ?? null, label] });
 };
 
-const answer = { ...answers }[name] as (...given: unknown[]) => unknown;
-const pool = new Dispatcher([new Threads(workers)], keep === undefined ? undefined : new Kept(keep));
-withPool(pool, () => answer(...given, { ...ask, ...limit, progress })).then(
-  (result) => tell({ result }),
+const apiFunction = { ...answers }[name] as (...given: unknown[]) => unknown;
+const pool = new TaskDispatcher(
+  [new ThreadExecutor(workers)],
+  keep === undefined ? undefined : new DiskResultCache(keep),
+);
+withTaskPool(pool, () => apiFunction(...given, { ...ask, ...limit, progress })).then(
+  (result) => post({ result }),
   (error: unknown) => {
-    if (error instanceof ScenarioError) tell({ problems: error.problems });
-    else if (error instanceof TooMuch) tell({ tooMuch: error.message });
+    if (error instanceof ScenarioError) post({ problems: error.problems });
+    else if (error instanceof ComputationTooLargeError) post({ tooMuch: error.message });
     else throw error;
   },
 );

@@ -2,133 +2,141 @@
 // results.
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
-import { type Offer, reply, Ticket, take } from "../hands.js";
-import { build, unsealed } from "../order.js";
-import { type Address, whyNot } from "../queue/address.js";
-import { Link, type Member } from "../queue/link.js";
-import { PULSE, type Request, type Response } from "../queue/messages.js";
-import type { News } from "../queue/queue.js";
+import { type ClaimableWorkerJob, JobClaimStatus, sendWorkerJobReply, tryClaimJob } from "../hands.js";
+import { decodeTaskResult, getBuildId } from "../order.js";
+import { describeJobQueueError, type JobQueueServerAddress } from "../queue/address.js";
+import { JobQueueConnection, type JobQueueWorkerListing } from "../queue/link.js";
+import { QUEUE_WORKER_PING_INTERVAL_MS, type QueueJobRequest, type QueueWorkerResponse } from "../queue/messages.js";
+import type { JobQueueUserNotice } from "../queue/queue.js";
 
-const { address, threads, port } = workerData as { address: Address; threads: Int32Array; port: MessagePort };
+const { address, threads, port } = workerData as {
+  address: JobQueueServerAddress;
+  threads: Int32Array;
+  port: MessagePort;
+};
 
 /** Jobs in flight per worker thread: one runs while the other is in transit. */
-const DEPTH = 2;
+const JOBS_PER_THREAD = 2;
 /** Interval at which the list of workers is refreshed. */
-const GLANCE = 500;
+const POLL_INTERVAL_MS = 500;
 /** A worker that is silent for this long loses its jobs, well before the server would notice. */
-const SILENCE = 3 * PULSE;
+const SILENCE_TIMEOUT_MS = 3 * QUEUE_WORKER_PING_INTERVAL_MS;
 /** A busy or silent worker gets no jobs for this long, unless it finishes one. */
-const RESPITE = 5000;
+const BACKOFF_MS = 5000;
 
-interface Remote extends Member {
-  readonly holds: Map<number, Offer>;
+interface RemoteWorker extends JobQueueWorkerListing {
+  readonly jobs: Map<number, ClaimableWorkerJob>;
   busyUntil: number;
   silentSince: number;
 }
 
-const workers = new Map<string, Remote>();
+const workers = new Map<string, RemoteWorker>();
 /** Oldest first. */
-let waiting: Offer[] = [];
+let waiting: ClaimableWorkerJob[] = [];
 
-const tell = (news: News): void => port.postMessage(news);
-const loadOf = ({ holds, threads }: Remote): number => holds.size / threads;
+const emit = (event: JobQueueUserNotice): void => port.postMessage(event);
+const getLoad = ({ jobs, threads }: RemoteWorker): number => jobs.size / threads;
 
-const link = new Link<Request, Response>(address, 0, {
-  heard,
-  lost(why) {
-    tell({ kind: "lost", why });
-    present([]);
+const connection = new JobQueueConnection<QueueJobRequest, QueueWorkerResponse>(address, 0, {
+  onMessage,
+  lost(reason) {
+    emit({ kind: "lost", reason });
+    updateWorkers([]);
   },
-  back: () => tell({ kind: "back" }),
+  back: () => emit({ kind: "back" }),
 });
 
-function shareOut(): void {
+function assignJobs(): void {
   while (waiting.length > 0) {
-    const free = [...workers.values()].filter((one) => loadOf(one) < DEPTH && one.busyUntil < performance.now());
+    const free = [...workers.values()].filter(
+      (worker) => getLoad(worker) < JOBS_PER_THREAD && worker.busyUntil < performance.now(),
+    );
     if (free.length === 0) return;
-    const offer = waiting.shift()!;
-    if (!take(offer)) continue;
-    const worker = free.reduce((a, b) => (loadOf(b) < loadOf(a) ? b : a));
-    const { id, key, name, about, part } = offer;
-    if (worker.holds.size === 0) worker.silentSince = performance.now();
-    worker.holds.set(id, offer);
-    void link.send(worker.id, { id, key, name, about: Buffer.from(about.bytes).toString(), part }).then((arrived) => {
-      if (!arrived) heard({ kind: "busy", id }, worker.id);
-    });
+    const job = waiting.shift()!;
+    if (!tryClaimJob(job)) continue;
+    const worker = free.reduce((a, b) => (getLoad(b) < getLoad(a) ? b : a));
+    const { id, key, name, about, part } = job;
+    if (worker.jobs.size === 0) worker.silentSince = performance.now();
+    worker.jobs.set(id, job);
+    void connection
+      .send(worker.id, { id, key, name, about: Buffer.from(about.bytes).toString(), part })
+      .then((arrived) => {
+        if (!arrived) onMessage({ kind: "busy", id }, worker.id);
+      });
   }
 }
 
-function heard(response: Response, from: string): void {
+function onMessage(response: QueueWorkerResponse, from: string): void {
   const worker = workers.get(from);
   if (!worker) return;
   worker.silentSince = performance.now();
   if (response.kind === "ping") return;
-  worker.busyUntil = response.kind === "busy" ? performance.now() + RESPITE : 0;
-  const offer = worker.holds.get(response.id);
-  if (!offer) return;
-  worker.holds.delete(offer.id);
-  if (response.kind === "busy") reopen(offer);
-  else if (response.kind !== "done") reply(port, offer);
-  else reply(port, offer, unsealed(offer.key, Buffer.from(response.sealed, "base64")));
-  shareOut();
+  worker.busyUntil = response.kind === "busy" ? performance.now() + BACKOFF_MS : 0;
+  const job = worker.jobs.get(response.id);
+  if (!job) return;
+  worker.jobs.delete(job.id);
+  if (response.kind === "busy") reopen(job);
+  else if (response.kind !== "done") sendWorkerJobReply(port, job);
+  else sendWorkerJobReply(port, job, decodeTaskResult(job.key, Buffer.from(response.encoded, "base64")));
+  assignJobs();
 }
 
 /** Releases a job, so that another worker or the calling thread (which is woken) can claim it. */
-function reopen(offer: Offer): void {
-  Atomics.compareExchange(offer.ticket, 0, Ticket.TAKEN, Ticket.OPEN);
-  waiting.unshift(offer);
-  Atomics.add(offer.bell, 0, 1);
-  Atomics.notify(offer.bell, 0);
+function reopen(job: ClaimableWorkerJob): void {
+  Atomics.compareExchange(job.status, 0, JobClaimStatus.TAKEN, JobClaimStatus.OPEN);
+  waiting.unshift(job);
+  Atomics.add(job.replyCounter, 0, 1);
+  Atomics.notify(job.replyCounter, 0);
 }
 
-function relieveSilent(): void {
+function reclaimFromSilent(): void {
   const now = performance.now();
   for (const worker of workers.values()) {
-    if (worker.holds.size === 0 || now - worker.silentSince < SILENCE) continue;
-    worker.holds.forEach(reopen);
-    worker.holds.clear();
-    worker.busyUntil = now + RESPITE;
+    if (worker.jobs.size === 0 || now - worker.silentSince < SILENCE_TIMEOUT_MS) continue;
+    worker.jobs.forEach(reopen);
+    worker.jobs.clear();
+    worker.busyUntil = now + BACKOFF_MS;
   }
-  shareOut();
+  assignJobs();
 }
 
 /** Replaces the set of known workers, releasing the jobs of those that are gone. */
-function present(members: readonly Member[]): void {
+function updateWorkers(members: readonly JobQueueWorkerListing[]): void {
   const ids = new Set(members.map(({ id }) => id));
-  for (const { id, holds } of workers.values()) {
+  for (const { id, jobs } of workers.values()) {
     if (ids.has(id)) continue;
     workers.delete(id);
-    holds.forEach(reopen);
+    jobs.forEach(reopen);
   }
-  for (const one of members)
-    if (!workers.has(one.id)) workers.set(one.id, { ...one, holds: new Map(), busyUntil: 0, silentSince: 0 });
-  const count = members.reduce((sum, one) => sum + one.threads, 0);
+  for (const worker of members)
+    if (!workers.has(worker.id)) workers.set(worker.id, { ...worker, jobs: new Map(), busyUntil: 0, silentSince: 0 });
+  const count = members.reduce((sum, worker) => sum + worker.threads, 0);
   Atomics.store(threads, 0, count);
-  shareOut();
+  assignJobs();
 }
 
-async function look(): Promise<void> {
-  waiting = waiting.filter(({ ticket }) => Atomics.load(ticket, 0) === Ticket.OPEN);
-  const all = await link.workers();
+async function pollWorkers(): Promise<void> {
+  waiting = waiting.filter(({ status }) => Atomics.load(status, 0) === JobClaimStatus.OPEN);
+  const all = await connection.workers();
   if (!all) return;
-  for (const other of new Set(all.map((one) => one.build)))
-    if (other !== build()) tell({ kind: "foreign", build: other });
-  if (all.length === 0) tell({ kind: "nobody" });
-  present(all.filter((one) => one.build === build()));
+  for (const other of new Set(all.map((worker) => worker.build)))
+    if (other !== getBuildId()) emit({ kind: "foreign", build: other });
+  if (all.length === 0) emit({ kind: "nobody" });
+  updateWorkers(all.filter((worker) => worker.build === getBuildId()));
 }
 
-port.on("message", (offer: Offer) => {
-  waiting.push(offer);
-  shareOut();
+port.on("message", (job: ClaimableWorkerJob) => {
+  waiting.push(job);
+  assignJobs();
 });
-parentPort!.once("message", () => link.close().then(() => process.exit()));
+parentPort!.once("message", () => connection.close().then(() => process.exit()));
 
 async function serve(): Promise<never> {
-  await link.join();
-  await look();
+  await connection.join();
+  await pollWorkers();
   parentPort!.postMessage(null);
-  setInterval(relieveSilent, PULSE);
-  for (;;) await sleep(GLANCE).then(look);
+  setInterval(reclaimFromSilent, QUEUE_WORKER_PING_INTERVAL_MS);
+  for (;;) await sleep(POLL_INTERVAL_MS).then(pollWorkers);
 }
 
-serve().catch((error: unknown) => parentPort!.postMessage(whyNot(error, address)));
+serve().catch((error: unknown) => parentPort!.postMessage(describeJobQueueError(error, address)));

@@ -1,29 +1,29 @@
 // A worker thread, which runs each job that no other thread has claimed first.
 import { type MessagePort, workerData } from "node:worker_threads";
-import { perform } from "../../kernel/tasks/task.js";
+import { runTaskByName } from "../../kernel/tasks/task.js";
 import "../tasks.js";
-import { type Offer, reply, take } from "../hands.js";
-import { unpacked } from "../packing.js";
+import { type ClaimableWorkerJob, sendWorkerJobReply, tryClaimJob } from "../hands.js";
+import { deserializeTaskInput } from "../packing.js";
 
 const port: MessagePort = workerData.port;
 
 /** LRU cache of recent jobs' inputs, oldest first, so that the next block of a model finds it already built. */
-const known = new Map<string, object>();
-const MOST_KNOWN = 256;
+const inputCache = new Map<string, object>();
+const MAX_CACHED_INPUTS = 256;
 
-function aboutOf({ about: { hash, bytes }, part }: Offer): object {
-  const about = known.get(hash) ?? unpacked(Buffer.from(bytes).toString());
-  known.delete(hash);
-  if (part.length > 0) known.set(hash, about);
-  if (known.size > MOST_KNOWN) known.delete(known.keys().next().value!);
+function loadInput({ about: { hash, bytes }, part }: ClaimableWorkerJob): object {
+  const about = inputCache.get(hash) ?? deserializeTaskInput(Buffer.from(bytes).toString());
+  inputCache.delete(hash);
+  if (part.length > 0) inputCache.set(hash, about);
+  if (inputCache.size > MAX_CACHED_INPUTS) inputCache.delete(inputCache.keys().next().value!);
   return about;
 }
 
-port.on("message", (offer: Offer) => {
-  if (!take(offer)) return;
+port.on("message", (job: ClaimableWorkerJob) => {
+  if (!tryClaimJob(job)) return;
   try {
-    reply(port, offer, { result: perform({ ...offer, about: aboutOf(offer) }) });
+    sendWorkerJobReply(port, job, { result: runTaskByName({ ...job, about: loadInput(job) }) });
   } catch {
-    reply(port, offer);
+    sendWorkerJobReply(port, job);
   }
 });

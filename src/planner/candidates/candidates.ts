@@ -1,74 +1,93 @@
-import type { Architecture, Design } from "../../architectures/architecture.js";
-import { ARCHITECTURES, architectureNamed } from "../../architectures/registry.js";
-import { neededAtMost } from "../../cluster/demands/loadPeriods.js";
+import type { Architecture, ClusterDesign } from "../../architectures/architecture.js";
+import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
+import { countPeakSlotsNeeded } from "../../cluster/demands/loadPeriods.js";
 import { isClusterModel } from "../../cluster/model.js";
-import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
-import { doesOneJob, spansSites } from "../../cluster/traits.js";
-import { periodOf } from "../../objectives/moneyPer.js";
-import type { Purchase } from "../../objectives/objective.js";
-import type { CandidateName, UnderLoad } from "../../results/plan.js";
-import type { Safeguards } from "../../results/safeguards.js";
-import { contractsOf, listOf, priceListName } from "../../scenario/prices/prices.js";
-import type { Safeguard } from "../../scenario/prices/safeguardsSchema.js";
+import { listSitesWithNodes } from "../../cluster/site/sitesSpec.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/traits.js";
+import { parseBillingPeriod } from "../../objectives/moneyPer.js";
+import type { PricedDesign } from "../../objectives/objective.js";
+import type { CandidateIdentity, PeakLoadMetrics } from "../../results/plan.js";
+import type { SafeguardSummary } from "../../results/safeguards.js";
+import {
+  findPriceListOfRepairContract,
+  getPriceListName,
+  listRepairContractsForPriceList,
+} from "../../scenario/prices/prices.js";
+import type { DataSafeguardKind } from "../../scenario/prices/safeguardsSchema.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import { designOf } from "../../study/answer.js";
-import { infrastructureLines } from "../../study/cost.js";
-import { block, type Document } from "../document.js";
-import { findSpreadKind } from "../environment/assumeEnvironment.js";
-import { describeExposure } from "../environment/describeExposure.js";
-import type { Exposure } from "../environment/exposure.js";
-import type { PracticeName } from "../environment/practices.js";
-import { addUpkeep, describeZonesOfSites } from "../environment/surroundings.js";
-import { underLoadOf } from "../evaluation/underLoad.js";
-import { type Asked, scenarioWith } from "../question.js";
+import { buildDesignFromScenario } from "../../study/answer.js";
+import { listInfrastructureCosts } from "../../study/cost.js";
+import { asMapping, type RawScenarioFields } from "../document.js";
+import { findSpreadDomainKind } from "../environment/assumeEnvironment.js";
+import { computeExternalOutageProfile } from "../environment/describeExposure.js";
+import type { ExternalOutageProfile } from "../environment/exposure.js";
+import type { OperatingPracticeName } from "../environment/practices.js";
+import { addMultiZoneStaffHours, expandSiteZones } from "../environment/surroundings.js";
+import { computePeakLoadMetrics } from "../evaluation/underLoad.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../question.js";
 import { addSafeguards } from "../safeguards/addSafeguards.js";
 import { listSafeguards } from "../safeguards/listSafeguards.js";
 import { findRequiredSafeguards } from "../safeguards/policy.js";
-import { explainUnsafe, isUnsafe } from "../safeguards/unsafe.js";
-import { barredBy, isAskedFor, leftOut, tornBy } from "./barred.js";
-import { dashed } from "./names.js";
-import { afterALoss, sizesOf, workersOf } from "./sizes.js";
-import { hostsSeveral, sharesOneService } from "./usualServices.js";
-import { arbiters } from "./variants/arbiters.js";
-import { checkpoints } from "./variants/checkpoints.js";
-import { copies } from "./variants/copies.js";
-import { FAR, placements, placesOf, spreadOut } from "./variants/places.js";
-import { platforms } from "./variants/platforms.js";
-import { restarts } from "./variants/restarts.js";
-import { AS_IT_IS, both, crossed, type Way } from "./variants/way.js";
+import { explainSplitBrainRejection, isSplitBrainReason } from "../safeguards/unsafe.js";
+import {
+  explainArchitectureExclusion,
+  explainMultiWriterExclusion,
+  isArchitectureAllowed,
+  listExcludedDesignChoices,
+} from "./barred.js";
+import { hyphenate } from "./names.js";
+import { countJobWorkers, listInitialNodeCounts, listSizesSurvivingDomainLoss } from "./sizes.js";
+import { allNodesServeOneService, hostsMultipleServices } from "./usualServices.js";
+import { listArbitrationChoices } from "./variants/arbiters.js";
+import { listCheckpointIntervalChoices } from "./variants/checkpoints.js";
+import { listDataReplicationChoices } from "./variants/copies.js";
+import {
+  countAvailableFailureDomains,
+  FACILITY_DOMAIN_KINDS,
+  listNodePlacements,
+  listZoneOrRackPlacements,
+} from "./variants/places.js";
+import { listPlatformChoices } from "./variants/platforms.js";
+import { listRestartInPlaceChoices } from "./variants/restarts.js";
+import {
+  crossProductOfDesignChoices,
+  type DesignChoice,
+  mergeDesignChoices,
+  NO_CHANGE_DESIGN_CHOICE,
+} from "./variants/way.js";
 
 /**
  * One purchase that a plan could recommend: a design with a repair contract, in as many copies as the services require.
  */
-export interface Candidate extends CandidateName {
+export interface PlanCandidate extends CandidateIdentity {
   readonly strategy: Architecture["strategy"];
   /** The scenario of one copy. */
   readonly scenario: Scenario;
   /** The fields in which `scenario` differs from the request. */
-  readonly changes: Document;
-  readonly design: Design;
+  readonly changes: RawScenarioFields;
+  readonly design: ClusterDesign;
   /** Annual infrastructure cost of all copies. */
   readonly infrastructure: number;
-  readonly askedBy: Purchase["askedBy"];
+  readonly inputPeriods: PricedDesign["inputPeriods"];
   /** The round trip to another failure domain that each write waits for, in seconds. */
   readonly roundTrip: number;
   /** Null if no demand is specified. */
-  readonly underLoad: UnderLoad | null;
-  readonly safeguards: Safeguards;
+  readonly underLoad: PeakLoadMetrics | null;
+  readonly safeguards: SafeguardSummary;
   /** The candidate before `tuning` was applied. Both are absent if it is not tuned. */
-  readonly plain?: Candidate;
-  readonly set?: Way;
+  readonly untuned?: PlanCandidate;
+  readonly tuning?: DesignChoice;
   /** The outages from outside its cluster; absent if the plan counts none. `scenario` and `design` exclude them. */
-  readonly exposure?: Exposure;
-  readonly practices?: readonly PracticeName[];
+  readonly exposure?: ExternalOutageProfile;
+  readonly practices?: readonly OperatingPracticeName[];
   /** True if the plan has spread its nodes over the zones or racks of the environment. */
   readonly isSpread?: boolean;
   /** Once practices are chosen, the same candidate without them. */
-  readonly cluster?: Candidate;
+  readonly cluster?: PlanCandidate;
 }
 
 /** An architecture, or some of its design choices, that a plan does not consider, with the reason. */
-export interface Unfit {
+export interface RejectedDesign {
   readonly architecture: string;
   readonly why: string;
 }
@@ -80,21 +99,25 @@ const ROUNDING = 1e-9;
  * Generates every candidate worth assessing (architecture × size × repair contract × design choices), in registry
  * order.
  */
-export function candidatesFor(asked: Asked): { readonly candidates: Candidate[]; readonly unfit: Unfit[] } {
-  const candidates: Candidate[] = [];
-  const unfit: Unfit[] = [];
-  const contracts = contractsFor(asked);
+export function generateCandidates(context: ParsedPlanRequest): {
+  readonly candidates: PlanCandidate[];
+  readonly unfit: RejectedDesign[];
+} {
+  const candidates: PlanCandidate[] = [];
+  const unfit: RejectedDesign[] = [];
+  const contracts = listRepairContractChoices(context);
   for (const architecture of ARCHITECTURES) {
-    const barred = barredBy(asked, architecture) ?? tornBy(asked, architecture);
-    const tried = barred === undefined ? purchases(asked, architecture, contracts) : [];
-    const found = tried.filter((one): one is Candidate => typeof one !== "string");
-    const whys = tried.filter((one): one is string => typeof one === "string");
-    candidates.push(...found);
-    const unsafe = [...new Set(whys.filter(isUnsafe))];
+    const exclusion =
+      explainArchitectureExclusion(context, architecture) ?? explainMultiWriterExclusion(context, architecture);
+    const attempts = exclusion === undefined ? listForArchitecture(context, architecture, contracts) : [];
+    const built = attempts.filter((entry): entry is PlanCandidate => typeof entry !== "string");
+    const reasons = attempts.filter((entry): entry is string => typeof entry === "string");
+    candidates.push(...built);
+    const unsafe = [...new Set(reasons.filter(isSplitBrainReason))];
     const missing =
-      found.length > 0
-        ? [...leftOut(asked, architecture), ...unsafe]
-        : [barred ?? unsafe[0] ?? whys[0] ?? "no number of nodes fits"];
+      built.length > 0
+        ? [...listExcludedDesignChoices(context, architecture), ...unsafe]
+        : [exclusion ?? unsafe[0] ?? reasons[0] ?? "no number of nodes fits"];
     unfit.push(...missing.map((why) => ({ architecture: architecture.name, why })));
   }
   return { candidates, unfit };
@@ -104,14 +127,17 @@ export function candidatesFor(asked: Asked): { readonly candidates: Candidate[];
  * Finds the rejected design that came closest: one excluded only for having multiple writers, else one that was tried,
  * else one that the request allows.
  */
-export function nearestOf(asked: Asked, unfit: readonly Unfit[]): Unfit | undefined {
-  const first = (is: (architecture: Architecture) => boolean) =>
-    unfit.find(({ architecture }) => is(architectureNamed(architecture)!));
-  const isOpen = (one: Architecture) => barredBy(asked, one) === undefined;
+export function findClosestRejectedDesign(
+  context: ParsedPlanRequest,
+  unfit: readonly RejectedDesign[],
+): RejectedDesign | undefined {
+  const first = (matches: (architecture: Architecture) => boolean) =>
+    unfit.find(({ architecture }) => matches(findArchitecture(architecture)!));
+  const isAllowed = (design: Architecture) => explainArchitectureExclusion(context, design) === undefined;
   return (
-    first((one) => isOpen(one) && tornBy(asked, one) !== undefined) ??
-    first(isOpen) ??
-    first(({ name }) => isAskedFor(asked, name))
+    first((design) => isAllowed(design) && explainMultiWriterExclusion(context, design) !== undefined) ??
+    first(isAllowed) ??
+    first(({ name }) => isArchitectureAllowed(context, name))
   );
 }
 
@@ -119,16 +145,25 @@ export function nearestOf(asked: Asked, unfit: readonly Unfit[]): Unfit | undefi
  * Builds an architecture's candidates for every size, design choice and contract. A string explains why one does not
  * fit.
  */
-function purchases(asked: Asked, architecture: Architecture, contracts: readonly Way[]): (Candidate | string)[] {
+function listForArchitecture(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  contracts: readonly DesignChoice[],
+): (PlanCandidate | string)[] {
   // Slower repairs require more spares.
   const sized = contracts.flatMap((contract) => {
-    const read = scenarioWith(asked, contract.changes);
-    return sizesOf(asked, architecture, "problems" in read ? asked.base : read).map((size) => ({ ...size, contract }));
+    const derived = deriveCandidateScenario(context, contract.changes);
+    return listInitialNodeCounts(context, architecture, "problems" in derived ? context.base : derived).map((size) => ({
+      ...size,
+      contract,
+    }));
   });
-  const sizes = new Map(sized.map(({ nodes, places }) => [`${nodes} ${places}`, { nodes, places }]));
-  return [...sizes.values()].flatMap(({ nodes, places }) => {
-    const having = sized.filter((one) => one.nodes === nodes && one.places === places).map(({ contract }) => contract);
-    return purchasesOf(asked, architecture, nodes, having, places);
+  const sizes = new Map(sized.map(({ nodes, domainCount }) => [`${nodes} ${domainCount}`, { nodes, domainCount }]));
+  return [...sizes.values()].flatMap(({ nodes, domainCount }) => {
+    const applicable = sized
+      .filter((entry) => entry.nodes === nodes && entry.domainCount === domainCount)
+      .map(({ contract }) => contract);
+    return listCandidatesOfSize(context, architecture, nodes, applicable, domainCount);
   });
 }
 
@@ -136,90 +171,105 @@ function purchases(asked: Asked, architecture: Architecture, contracts: readonly
  * Builds an architecture's candidates of one size, spread over at least `domainCount` failure domains. A string
  * explains why one does not fit.
  */
-export function purchasesOf(
-  asked: Asked,
+export function listCandidatesOfSize(
+  context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
-  contracts = contractsFor(asked),
-  places = 0,
-): (Candidate | string)[] {
-  const ways = waysFor(asked, architecture, nodes, places);
-  if (ways.length === 0) return ["nodes so far apart share no storage, and it keeps no copy"];
-  return ways.flatMap((way) => contracts.map((contract) => candidateOf(asked, architecture, nodes, way, contract)));
+  contracts = listRepairContractChoices(context),
+  domainCount = 0,
+): (PlanCandidate | string)[] {
+  const choices = listDesignChoices(context, architecture, nodes, domainCount);
+  if (choices.length === 0) return ["nodes so far apart share no storage, and it keeps no copy"];
+  return choices.flatMap((choice) =>
+    contracts.map((contract) => buildCandidate(context, architecture, nodes, choice, contract)),
+  );
 }
 
 /** Returns the candidate with changed settings; undefined if the result is invalid. */
-export function withWay(asked: Asked, plain: Candidate, set: Way): Candidate | undefined {
-  const { architecture, nodes, settings: words, changes, roundTrip, repairContract } = plain;
-  const way = both({ words, changes, roundTrip }, set);
-  const contract = { words: repairContract, changes: {} };
-  const added = plain.safeguards.included.filter((one) => one.added).map(({ name }) => name);
-  const found = candidateOf(asked, architectureNamed(architecture)!, nodes, way, contract, added);
-  return typeof found === "string" ? undefined : { ...found, plain, set };
+export function applyTuningToCandidate(
+  context: ParsedPlanRequest,
+  untuned: PlanCandidate,
+  tuning: DesignChoice,
+): PlanCandidate | undefined {
+  const { architecture, nodes, settings: label, changes, roundTrip, repairContract } = untuned;
+  const choice = mergeDesignChoices({ label, changes, roundTrip }, tuning);
+  const contract = { label: repairContract, changes: {} };
+  const added = untuned.safeguards.included.filter((entry) => entry.added).map(({ name }) => name);
+  const built = buildCandidate(context, findArchitecture(architecture)!, nodes, choice, contract, added);
+  return typeof built === "string" ? undefined : { ...built, untuned, tuning };
 }
 
 /**
  * Returns the candidate with a different node count, for a demand that requires `need` serving nodes; null if that is
  * not possible.
  */
-export function resized(asked: Asked, candidate: Candidate, need: number, nodes: number): Candidate | null {
-  const { plain, set } = candidate;
-  if (plain && set) {
-    const other = resized(asked, plain, need, nodes);
-    return (other && withWay(carrying(asked, need), other, set)) ?? null;
+export function resizeCandidate(
+  context: ParsedPlanRequest,
+  candidate: PlanCandidate,
+  need: number,
+  nodes: number,
+): PlanCandidate | null {
+  const { untuned, tuning } = candidate;
+  if (untuned && tuning) {
+    const other = resizeCandidate(context, untuned, need, nodes);
+    return (other && applyTuningToCandidate(withDemandForNodes(context, need), other, tuning)) ?? null;
   }
-  const less = carrying(asked, need);
-  const architecture = architectureNamed(candidate.architecture)!;
-  const way = waysFor(less, architecture, nodes).find(({ words }) => words === candidate.settings);
-  const contract = contractsFor(asked).find(({ words }) => words === candidate.repairContract);
-  const found = way && contract ? candidateOf(less, architecture, nodes, way, contract) : "";
+  const reduced = withDemandForNodes(context, need);
+  const architecture = findArchitecture(candidate.architecture)!;
+  const choice = listDesignChoices(reduced, architecture, nodes).find(({ label }) => label === candidate.settings);
+  const contract = listRepairContractChoices(context).find(({ label }) => label === candidate.repairContract);
+  const built = choice && contract ? buildCandidate(reduced, architecture, nodes, choice, contract) : "";
   // Candidates of the same size may carry different demands, so the id includes the need.
-  return typeof found === "string" ? null : { ...found, id: `${found.id}, ${need} serving` };
+  return typeof built === "string" ? null : { ...built, id: `${built.id}, ${need} serving` };
 }
 
 /** Returns the context with the demand that exactly fills `need` nodes. */
-function carrying(asked: Asked, need: number): Asked {
-  const { capacityPerNode, minimum } = asked.base.spec.load!;
+function withDemandForNodes(context: ParsedPlanRequest, need: number): ParsedPlanRequest {
+  const { capacityPerNode, minimum } = context.base.spec.load!;
   const demand = ((1 - ROUNDING) * need * capacityPerNode) / minimum;
-  const one = { demand, capacityPerNode, growth: undefined, season: undefined, peak: undefined };
-  const services = (asked.needs.services ?? [{}]).map((service) => ({ ...service, ...one }));
-  return { ...asked, needs: { ...asked.needs, services }, nodesPerService: need };
+  const load = { demand, capacityPerNode, growth: undefined, season: undefined, peak: undefined };
+  const services = (context.needs.services ?? [{}]).map((service) => ({ ...service, ...load }));
+  return { ...context, needs: { ...context.needs, services }, nodesPerService: need };
 }
 
 /**
  * Lists the repair contracts to consider: those that the needs allow, else the scenario's, else all that match the
  * price lists. A null label stands for the scenario's own repair times.
  */
-export function contractsFor(asked: Asked): readonly Way[] {
-  const names = asked.needs.constraints?.repairContracts ?? usualContracts(asked);
-  return names.length === 0 ? [AS_IT_IS] : names.map((name) => contractNamed(asked, name));
+export function listRepairContractChoices(context: ParsedPlanRequest): readonly DesignChoice[] {
+  const names = context.needs.constraints?.repairContracts ?? listDefaultContracts(context);
+  return names.length === 0 ? [NO_CHANGE_DESIGN_CHOICE] : names.map((name) => buildRepairContractChoice(context, name));
 }
 
-function usualContracts({ needs, base: { contract, assumptions, prices }, question }: Asked): readonly string[] {
+function listDefaultContracts({
+  needs,
+  base: { contract, assumptions, prices },
+  request,
+}: ParsedPlanRequest): readonly string[] {
   if (!contract) return [];
   const isAssumed = assumptions.some(({ what }) => what === "repairContract");
-  const lists = needs.prices?.map((list) => priceListName(list)!) ?? [prices.name];
+  const lists = needs.prices?.map((list) => getPriceListName(list)!) ?? [prices.name];
   return lists.flatMap((list) =>
-    isAssumed || list !== prices.name ? contractsOf(question.catalogue, list) : [contract.name],
+    isAssumed || list !== prices.name ? listRepairContractsForPriceList(request.catalog, list) : [contract.name],
   );
 }
 
 /** Returns the design choice for a repair contract, together with its price list. */
-export function contractNamed(asked: Asked, name: string): Way {
-  const { needs, base, document, question } = asked;
-  const list = listOf(question.catalogue, name) ?? base.prices.name;
-  const among = needs.prices?.findIndex((prices) => priceListName(prices) === list) ?? -1;
+export function buildRepairContractChoice(context: ParsedPlanRequest, name: string): DesignChoice {
+  const { needs, base, document, request } = context;
+  const list = findPriceListOfRepairContract(request.catalog, name) ?? base.prices.name;
+  const index = needs.prices?.findIndex((prices) => getPriceListName(prices) === list) ?? -1;
   const prices =
-    among < 0 ? pricesNamed(list, base, document) : (document.needs as { prices: unknown[] }).prices[among];
-  return { words: name, changes: { repairContract: name, ...(prices !== document.prices && { prices }) } };
+    index < 0 ? resolvePriceList(list, base, document) : (document.needs as { prices: unknown[] }).prices[index];
+  return { label: name, changes: { repairContract: name, ...(prices !== document.prices && { prices }) } };
 }
 
 /** Lists the price lists to choose from if the scenario has its own repair times, so that no contract selects one. */
-function priceLists({ needs, base, document }: Asked): readonly Way[] {
-  if (!needs.prices || base.contract || needs.constraints?.repairContracts) return [AS_IT_IS];
+function listPriceChoices({ needs, base, document }: ParsedPlanRequest): readonly DesignChoice[] {
+  if (!needs.prices || base.contract || needs.constraints?.repairContracts) return [NO_CHANGE_DESIGN_CHOICE];
   return needs.prices.map((list, i, all) => ({
-    words: all.length > 1 ? `${priceListName(list)} prices` : null,
-    changes: { prices: (block(document.needs).prices as unknown[])[i] },
+    label: all.length > 1 ? `${getPriceListName(list)} prices` : null,
+    changes: { prices: (asMapping(document.needs).prices as unknown[])[i] },
   }));
 }
 
@@ -227,7 +277,7 @@ function priceLists({ needs, base, document }: Asked): readonly Way[] {
  * Returns the scenario's own price list if it has this name, or else a reference to the named list in the scenario's
  * currency.
  */
-function pricesNamed(list: string, base: Scenario, { prices }: Document): unknown {
+function resolvePriceList(list: string, base: Scenario, { prices }: RawScenarioFields): unknown {
   if (list === base.prices.name) return prices;
   const { exchange } = typeof prices === "object" ? (prices as { exchange?: unknown }) : {};
   return exchange === undefined ? list : { like: list, exchange };
@@ -237,123 +287,164 @@ function pricesNamed(list: string, base: Scenario, { prices }: Document): unknow
  * Lists all combinations of placement, replication, arbitration, in-place restart, platform and prices; for a job, of
  * checkpoint intervals and prices.
  */
-function waysFor(asked: Asked, architecture: Architecture, nodes: number, least = 0): Way[] {
-  if (doesOneJob(architecture)) {
-    const spares = nodes - workersOf(asked.base);
-    const service = { ...(asked.document.service as object), spares };
-    const idle = { words: `${spares === 0 ? "no" : spares} spare${spares > 1 ? "s" : ""}`, changes: { service } };
-    return crossed(
-      crossed([idle], priceLists(asked)),
-      checkpoints(asked, { architecture: architecture.name, nodes, service }),
+function listDesignChoices(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  nodes: number,
+  minDomains = 0,
+): DesignChoice[] {
+  if (runsSingleJob(architecture)) {
+    const spares = nodes - countJobWorkers(context.base);
+    const service = { ...(context.document.service as object), spares };
+    const idle = { label: `${spares === 0 ? "no" : spares} spare${spares > 1 ? "s" : ""}`, changes: { service } };
+    return crossProductOfDesignChoices(
+      crossProductOfDesignChoices([idle], listPriceChoices(context)),
+      listCheckpointIntervalChoices(context, { architecture: architecture.name, nodes, service }),
     );
   }
-  const spread = spreadOut(asked, architecture, nodes, asked.environment ? afterALoss(asked, architecture) : []);
-  const open = [
-    ...placements(asked, architecture, nodes, least).filter(({ places }) => places >= least),
+  const spread = listZoneOrRackPlacements(
+    context,
+    architecture,
+    nodes,
+    context.environment ? listSizesSurvivingDomainLoss(context, architecture) : [],
+  );
+  const placed = [
+    ...listNodePlacements(context, architecture, nodes, minDomains).filter(
+      ({ domainCount }) => domainCount >= minDomains,
+    ),
     ...spread,
-  ].map((place) => addUpkeep(asked, architecture, place));
-  const settled = open.flatMap((place) => (copies(asked, architecture, place) ?? []).map((copy) => both(place, copy)));
-  const hosted = settled.map((way) => both(hostServices(asked, architecture, nodes), way));
-  const ways = crossed(crossed(hosted, arbiters(asked, architecture, nodes)), restarts(asked, architecture));
-  return crossed(nodes === 1 ? ways : crossed(ways, platforms(asked, architecture)), priceLists(asked));
+  ].map((placement) => addMultiZoneStaffHours(context, architecture, placement));
+  const replicated = placed.flatMap((placement) =>
+    (listDataReplicationChoices(context, architecture, placement) ?? []).map((copy) =>
+      mergeDesignChoices(placement, copy),
+    ),
+  );
+  const hosted = replicated.map((choice) => mergeDesignChoices(hostServices(context, architecture, nodes), choice));
+  const choices = crossProductOfDesignChoices(
+    crossProductOfDesignChoices(hosted, listArbitrationChoices(context, architecture, nodes)),
+    listRestartInPlaceChoices(context, architecture),
+  );
+  return crossProductOfDesignChoices(
+    nodes === 1 ? choices : crossProductOfDesignChoices(choices, listPlatformChoices(context, architecture)),
+    listPriceChoices(context),
+  );
 }
 
 /** The default number of spares in a design that can have any number. */
 const DEFAULT_SPARES = 2;
 
 /** Puts all services on one cluster: as pods on its hosts, or on a node each, with the remaining nodes as spares. */
-function hostServices({ base, document, services }: Asked, architecture: Architecture, nodes: number): Way {
-  if (architecture.placesPods && base.spec.pods?.are === "services")
-    return { words: null, changes: { pods: { ...block(document.pods), count: services } } };
-  const spares = nodes - services;
-  if (!architecture.namesWithSpares || spares <= DEFAULT_SPARES || base.spec.spares !== undefined) return AS_IT_IS;
-  return { words: `${spares} spares`, changes: { service: { ...block(document.service), spares } } };
-}
-
-function candidateOf(
-  asked: Asked,
+function hostServices(
+  { base, document, services }: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
-  way: Way,
-  contract: Way,
-  alreadyAdded: readonly Safeguard[] = [],
-): Candidate | string {
+): DesignChoice {
+  if (architecture.placesPods && base.spec.pods?.are === "services")
+    return { label: null, changes: { pods: { ...asMapping(document.pods), count: services } } };
+  const spares = nodes - services;
+  if (!architecture.namesWithSpares || spares <= DEFAULT_SPARES || base.spec.spares !== undefined)
+    return NO_CHANGE_DESIGN_CHOICE;
+  return { label: `${spares} spares`, changes: { service: { ...asMapping(document.service), spares } } };
+}
+
+function buildCandidate(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  nodes: number,
+  choice: DesignChoice,
+  contract: DesignChoice,
+  alreadyAdded: readonly DataSafeguardKind[] = [],
+): PlanCandidate | string {
   const { name } = architecture;
-  const zones = describeZonesOfSites(asked, architecture, nodes, way.changes);
-  const chosen = { ...way.changes, ...zones, ...contract.changes, architecture: name, nodes };
-  const { changes, added } = addSafeguards(asked, architecture, nodes, chosen);
-  const parsed = scenarioWith(asked, changes);
+  const zones = expandSiteZones(context, architecture, nodes, choice.changes);
+  const chosen = { ...choice.changes, ...zones, ...contract.changes, architecture: name, nodes };
+  const { changes, added } = addSafeguards(context, architecture, nodes, chosen);
+  const parsed = deriveCandidateScenario(context, changes);
   if ("problems" in parsed) return parsed.problems[0]?.message ?? "cannot be read";
-  const read = { ...parsed, needs: { ...parsed.needs, safeguards: findRequiredSafeguards(asked) } };
-  const fitted = designOf(sharesOneService(architecture, asked.base) ? withOneServing(read, asked) : read);
-  if ("complaints" in fitted) return fitted.complaints.at(-1)?.message ?? "does not fit";
-  const { scenario, design } = fitted;
-  const times = asked.services / design.model.services.count;
-  if (!Number.isInteger(times))
-    return `${design.model.services.count} services on ${nodes} nodes, and ${asked.services} are asked for`;
-  if (hostsSeveral(architecture, asked.base) && times > 1) return "several of it would share fewer spares than one";
-  const most = asked.needs.constraints?.maxNodes ?? Number.POSITIVE_INFINITY;
-  if (times * nodes > most) return `${times * nodes} nodes are more than the ${most} allowed`;
-  const unsafe = explainUnsafe(scenario);
+  const derived = { ...parsed, needs: { ...parsed.needs, safeguards: findRequiredSafeguards(context) } };
+  const resolved = buildDesignFromScenario(
+    allNodesServeOneService(architecture, context.base) ? withDefaultNeed(derived, context) : derived,
+  );
+  if ("validationErrors" in resolved) return resolved.validationErrors.at(-1)?.message ?? "does not fit";
+  const { scenario, design } = resolved;
+  const copyCount = context.services / design.model.services.count;
+  if (!Number.isInteger(copyCount))
+    return `${design.model.services.count} services on ${nodes} nodes, and ${context.services} are asked for`;
+  if (hostsMultipleServices(architecture, context.base) && copyCount > 1)
+    return "several of it would share fewer spares than one";
+  const max = context.needs.constraints?.maxNodes ?? Number.POSITIVE_INFINITY;
+  if (copyCount * nodes > max) return `${copyCount * nodes} nodes are more than the ${max} allowed`;
+  const unsafe = explainSplitBrainRejection(scenario);
   if (unsafe) return unsafe;
-  const exposure = describeExposure(asked, changes, scenario);
-  const [domain] = placesOf(asked) === 0 && !spansSites(architecture) ? (scenario.spec.sites ?? []) : [];
-  if (domain && exposure?.name && domain.kind !== findSpreadKind(exposure.name))
+  const exposure = computeExternalOutageProfile(context, changes, scenario);
+  const [domain] =
+    countAvailableFailureDomains(context) === 0 && !isMultiSiteArchitecture(architecture)
+      ? (scenario.spec.sites ?? [])
+      : [];
+  if (domain && exposure?.name && domain.kind !== findSpreadDomainKind(exposure.name))
     return `a ${exposure.name} environment has no ${domain.kind}s to choose from`;
-  const lines = infrastructureLines(scenario, design);
-  const infrastructure = times * lines.reduce((sum, { perYear }) => sum + perYear, 0);
-  const words = [contract.words, way.words].filter((text) => text !== null);
+  const lines = listInfrastructureCosts(scenario, design);
+  const infrastructure = copyCount * lines.reduce((sum, { perYear }) => sum + perYear, 0);
+  const labels = [contract.label, choice.label].filter((text) => text !== null);
   return {
-    id: dashed([times > 1 ? `${times}x-${name}` : name, nodes, ...words].join("/")),
+    id: hyphenate([copyCount > 1 ? `${copyCount}x-${name}` : name, nodes, ...labels].join("/")),
     architecture: name,
     nodes,
-    copies: times,
-    repairContract: contract.words,
-    settings: way.words,
-    strategy: strategyOf(architecture, scenario, design),
+    copies: copyCount,
+    repairContract: contract.label,
+    settings: choice.label,
+    strategy: classifyStrategy(architecture, scenario, design),
     scenario,
     changes,
     design,
     infrastructure,
-    askedBy: periodsIn(asked.document),
-    roundTrip: way.roundTrip ?? roundTripOf(asked, architecture, scenario),
-    underLoad: underLoadOf(scenario, design),
+    inputPeriods: findInputPeriods(context.document),
+    roundTrip: choice.roundTrip ?? findWriteRoundTrip(context, architecture, scenario),
+    underLoad: computePeakLoadMetrics(scenario, design),
     safeguards: listSafeguards(scenario, design, [...added, ...alreadyAdded]),
     ...(exposure && { exposure, practices: [], isSpread: domain !== undefined }),
   };
 }
 
-function periodsIn(document: Document): Candidate["askedBy"] {
-  const { budget, downtimeCost = document.downtimeCost } = block(document.needs);
-  return { budget: periodOf(budget), downtimeCost: periodOf(block(downtimeCost).flat ?? downtimeCost) };
+function findInputPeriods(document: RawScenarioFields): PlanCandidate["inputPeriods"] {
+  const { budget, downtimeCost = document.downtimeCost } = asMapping(document.needs);
+  return {
+    budget: parseBillingPeriod(budget),
+    downtimeCost: parseBillingPeriod(asMapping(downtimeCost).flat ?? downtimeCost),
+  };
 }
 
 /**
  * Returns the strategy that a design has at this size. If all nodes are needed for the load, there is no redundancy.
  */
-function strategyOf(
+function classifyStrategy(
   { strategy, sharesLoad }: Architecture,
   scenario: Scenario,
-  { model }: Design,
+  { model }: ClusterDesign,
 ): Architecture["strategy"] {
   if (strategy !== "ha") return strategy;
-  if (sharesLoad && isClusterModel(model) && neededAtMost(model.cluster.plant) >= scenario.spec.nodes) return "none";
-  return outlivesPlaces(scenario) ? "ha+dr" : strategy;
+  if (sharesLoad && isClusterModel(model) && countPeakSlotsNeeded(model.cluster.config) >= scenario.spec.nodes)
+    return "none";
+  return spansFacilities(scenario) ? "ha+dr" : strategy;
 }
 
 /** A write waits for a synchronous replica or, in a quorum, for the nearest other failure domain. */
-function roundTripOf({ base }: Asked, { majorityDecides }: Architecture, scenario: Scenario): number {
-  const { replication } = majorityDecides && outlivesPlaces(scenario) ? base.spec : scenario.spec;
+function findWriteRoundTrip(
+  { base }: ParsedPlanRequest,
+  { majorityDecides }: Architecture,
+  scenario: Scenario,
+): number {
+  const { replication } = majorityDecides && spansFacilities(scenario) ? base.spec : scenario.spec;
   return replication?.roundTrip ?? 0;
 }
 
 /** Whether the nodes are in two or more separate facilities (sites, zones or regions). */
-function outlivesPlaces({ spec: { sites = [] } }: Scenario): boolean {
-  return sitesWithNodes(sites).filter(({ kind }) => FAR.includes(kind)).length > 1;
+function spansFacilities({ spec: { sites = [] } }: Scenario): boolean {
+  return listSitesWithNodes(sites).filter(({ kind }) => FACILITY_DOMAIN_KINDS.includes(kind)).length > 1;
 }
 
 /** If the scenario specifies no workload, assumes the minimum number of serving nodes. */
-function withOneServing(scenario: Scenario, { nodesPerService }: Asked): Scenario {
+function withDefaultNeed(scenario: Scenario, { nodesPerService }: ParsedPlanRequest): Scenario {
   const { spec } = scenario;
   return spec.need !== undefined || spec.load || spec.checkpoints
     ? scenario

@@ -1,16 +1,16 @@
 import type { Architecture } from "../../architectures/architecture.js";
-import { FIVE_NINES } from "../../cluster/node/commonCauseSection.js";
-import { shareWorked } from "../../cluster/repair/repairsAtATime.js";
+import { FIVE_NINES_UNAVAILABILITY } from "../../cluster/node/commonCauseSection.js";
+import { workingTimeFraction } from "../../cluster/repair/repairsAtATime.js";
 import type { ClusterSpec, FailureModeSpec } from "../../cluster/spec.js";
-import { doesOneJob } from "../../cluster/traits.js";
+import { runsSingleJob } from "../../cluster/traits.js";
 import { YEAR } from "../../input/units/time.js";
-import { timesIn } from "../../objectives/byClass.js";
-import { shareAsked } from "../../objectives/verdict.js";
+import { listRtoRpoTargets } from "../../objectives/byClass.js";
+import { getRequiredComplianceShare } from "../../objectives/verdict.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import { priceNode } from "../../study/cost.js";
-import { describeHourlyPrice } from "../../study/outageCost.js";
-import { expectShortfall, tooFewRepaired } from "../capacity/kOfN.js";
-import { MAX_NODES } from "../question.js";
+import { computeAnnualNodeCost } from "../../study/cost.js";
+import { getHourlyDowntimeCostProfile } from "../../study/outageCost.js";
+import { meanCapacityShortfall, repairQueueUnavailability } from "../capacity/kOfN.js";
+import { MAX_PLAN_NODES } from "../question.js";
 
 /** A pool of nodes, some number of which must be up. */
 export interface NodePool {
@@ -27,14 +27,14 @@ export interface NodePool {
 }
 
 /** How many spares to evaluate. */
-export interface SpareRange {
+export interface SpareNodeCountRange {
   /** The number that the queueing model expects to be best. */
   readonly likely: number;
   readonly max: number;
 }
 
 /** Spare counts up to these are always considered: for a service, and for a job, which stalls without a spare. */
-const USUAL = { service: 2, job: 4 };
+const MIN_SPARES_CONSIDERED = { service: 2, job: 4 };
 /** Of the recoveries that may miss the RTO, this fraction may do so for lack of a spare. */
 const RTO_ALLOWANCE = 0.25;
 
@@ -43,46 +43,51 @@ const RTO_ALLOWANCE = 0.25;
  * many as save more downtime than they cost. The range goes one step further. It only selects the candidates: each is
  * then solved or simulated, and `refineClusterSizes` continues the search if the estimate was too low.
  */
-export function estimateSpares(scenario: Scenario, architecture: Architecture, pool: NodePool): SpareRange {
+export function estimateSpareNodeCount(
+  scenario: Scenario,
+  architecture: Architecture,
+  pool: NodePool,
+): SpareNodeCountRange {
   const { spec, objectives, downtimeCost, slaCredit } = scenario;
   const { minNodes, forFullLoad, failsInParts, copies } = pool;
   const { ratio, crews } = describeRepairs(spec);
   const needed = (nodes: number): number => pool.needed ?? Math.floor(nodes / 2) + 1;
   const down = (nodes: number): number =>
-    (failsInParts ? expectShortfall : tooFewRepaired)(nodes, needed(nodes), ratio, crews);
+    (failsInParts ? meanCapacityShortfall : repairQueueUnavailability)(nodes, needed(nodes), ratio, crews);
   const best = (loss: (nodes: number) => number): number =>
     minimizeOverSpares(loss, minNodes, Math.max(minNodes, forFullLoad ?? 0), ratio);
 
   const { availability = 0, degraded = 1 } = objectives;
   // An availability of 100% is unattainable, so size for five nines.
-  const allowed = availability === 1 ? FIVE_NINES : 1 - availability;
+  const allowed = availability === 1 ? FIVE_NINES_UNAVAILABILITY : 1 - availability;
   const tooDegraded = (nodes: number): number =>
     degraded === 1 || forFullLoad === undefined
       ? 0
-      : beyond(tooFewRepaired(nodes, forFullLoad, ratio, crews), degraded);
-  const forDowntime = (limit: number): number => best((nodes) => beyond(down(nodes), limit) + tooDegraded(nodes));
+      : excess(repairQueueUnavailability(nodes, forFullLoad, ratio, crews), degraded);
+  const forDowntime = (limit: number): number => best((nodes) => excess(down(nodes), limit) + tooDegraded(nodes));
 
   // A failure finds no spare if the remaining nodes are too few.
-  const waits = allowWaits(scenario, failsInParts ? 1 : needed(minNodes));
-  const forRto = waits < 1 ? best((nodes) => beyond(tooFewRepaired(nodes - 1, needed(nodes), ratio, crews), waits)) : 0;
+  const waits = computeAllowedWaitShare(scenario, failsInParts ? 1 : needed(minNodes));
+  const forRto =
+    waits < 1 ? best((nodes) => excess(repairQueueUnavailability(nodes - 1, needed(nodes), ratio, crews), waits)) : 0;
 
   const yearlyPrice = YEAR * maxDowntimePrice(scenario);
-  const sparePrice = copies * priceNode(scenario);
+  const sparePrice = copies * computeAnnualNodeCost(scenario);
   const forMoney = best((nodes) => (nodes - minNodes) * sparePrice + down(nodes) * yearlyPrice);
 
   const forUptime = Math.max(forDowntime(allowed), forMoney);
   const likely = Math.max(forUptime, forRto);
-  if (doesOneJob(architecture)) return { likely, max: Math.max(USUAL.job, likely + 2) };
+  if (runsSingleJob(architecture)) return { likely, max: Math.max(MIN_SPARES_CONSIDERED.job, likely + 2) };
   // The plan also reports what a higher downtime cost would justify.
-  const ifPriced = downtimeCost || slaCredit ? forDowntime(Math.min(allowed, FIVE_NINES)) : 0;
+  const ifPriced = downtimeCost || slaCredit ? forDowntime(Math.min(allowed, FIVE_NINES_UNAVAILABILITY)) : 0;
   const step = pool.needed === undefined ? 2 : 1;
-  return { likely, max: Math.max(USUAL.service, forRto, Math.max(forUptime, ifPriced) + step) };
+  return { likely, max: Math.max(MIN_SPARES_CONSIDERED.service, forRto, Math.max(forUptime, ifPriced) + step) };
 }
 
-const beyond = (down: number, allowed: number): number => Math.max(0, down - allowed);
+const excess = (down: number, allowed: number): number => Math.max(0, down - allowed);
 
 /** Another spare must reduce the loss by at least 0.1%. */
-const IMPROVEMENT = 0.999;
+const IMPROVEMENT_FACTOR = 0.999;
 
 /**
  * Finds the number of spares with the least loss. While spares are fewer than the nodes in repair, one more hardly helps, so the search
@@ -98,10 +103,14 @@ function minimizeOverSpares(
   const inRepair = fullSize * ratio;
   const atLeast = fullSize - minNodes + inRepair + 6 * Math.sqrt(inRepair);
   let best = 0;
-  let least = loss(minNodes);
-  for (let spares = 1; least > 0 && spares <= Math.max(best, atLeast) + 2 && minNodes + spares <= MAX_NODES; spares++) {
+  let min = loss(minNodes);
+  for (
+    let spares = 1;
+    min > 0 && spares <= Math.max(best, atLeast) + 2 && minNodes + spares <= MAX_PLAN_NODES;
+    spares++
+  ) {
     const next = loss(minNodes + spares);
-    if (next < IMPROVEMENT * least) [best, least] = [spares, next];
+    if (next < IMPROVEMENT_FACTOR * min) [best, min] = [spares, next];
   }
   return best;
 }
@@ -109,23 +118,23 @@ function minimizeOverSpares(
 /** The highest price of a second of downtime, at any hour and however long the outage has lasted. */
 function maxDowntimePrice(scenario: Scenario): number {
   const { perSecond = 0, later = [] } = scenario.downtimeCost ?? {};
-  return Math.max(perSecond * (describeHourlyPrice(scenario)?.peakFactor ?? 1), later.at(-1)?.perSecond ?? 0);
+  return Math.max(perSecond * (getHourlyDowntimeCostProfile(scenario)?.peakFactor ?? 1), later.at(-1)?.perSecond ?? 0);
 }
 
 /** Returns the fraction of node failures that may find no spare within the RTO; 1 if the RTO does not limit them. */
-function allowWaits({ spec, objectives: { rto, compliance } }: Scenario, nodesPerService: number): number {
-  const seconds = timesIn(rto).find(({ of = "node" }) => of === "node")?.seconds;
+function computeAllowedWaitShare({ spec, objectives: { rto, compliance } }: Scenario, nodesPerService: number): number {
+  const seconds = listRtoRpoTargets(rto).find(({ of = "node" }) => of === "node")?.seconds;
   const modes = spec.classes[0]?.modes ?? [];
   // With exponential repair times, 5% take more than three times the mean.
   if (seconds === undefined || modes.every((mode) => 3 * meanRepair(spec, mode) < seconds)) return 1;
   const failuresPerYear = nodesPerService * modes.reduce((sum, { life }) => sum + YEAR / life.mean, 0);
   const chances = typeof compliance === "number" ? 1 : Math.max(1, failuresPerYear);
-  return Math.max(FIVE_NINES, (RTO_ALLOWANCE * (1 - shareAsked(compliance))) / chances);
+  return Math.max(FIVE_NINES_UNAVAILABILITY, (RTO_ALLOWANCE * (1 - getRequiredComplianceShare(compliance))) / chances);
 }
 
 /** Returns the mean repair time in seconds, including nights and weekends. */
 function meanRepair({ workingHours }: ClusterSpec, { repair, needsCrew, aroundTheClock }: FailureModeSpec): number {
-  return workingHours && needsCrew && !aroundTheClock ? repair.mean / shareWorked(workingHours) : repair.mean;
+  return workingHours && needsCrew && !aroundTheClock ? repair.mean / workingTimeFraction(workingHours) : repair.mean;
 }
 
 /** Returns a node's ratio of MTTR to MTTF, and how many nodes can be repaired at once. */

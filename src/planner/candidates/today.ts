@@ -1,56 +1,66 @@
 import type { Architecture } from "../../architectures/architecture.js";
-import { architectureNamed } from "../../architectures/registry.js";
-import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
-import { nearest } from "../../input/diagnostics/nearest.js";
-import { type Problem, quote } from "../../input/diagnostics/problem.js";
-import type { CandidateName } from "../../results/plan.js";
+import { findArchitecture } from "../../architectures/registry.js";
+import { listSitesWithNodes } from "../../cluster/site/sitesSpec.js";
+import { findClosestMatch } from "../../input/diagnostics/nearest.js";
+import { type Problem, quoteValue } from "../../input/diagnostics/problem.js";
+import type { CandidateIdentity } from "../../results/plan.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import type { Terms } from "../evaluation/judge.js";
-import type { Asked } from "../question.js";
-import { withAnySettings } from "../settings/bettered.js";
-import { type Candidate, contractNamed, contractsFor, purchasesOf } from "./candidates.js";
-import { dashed } from "./names.js";
-import { hostsSeveral } from "./usualServices.js";
+import type { PlanRequirements } from "../evaluation/judge.js";
+import type { ParsedPlanRequest } from "../question.js";
+import { listTunedCandidateVariants } from "../settings/bettered.js";
+import {
+  buildRepairContractChoice,
+  listCandidatesOfSize,
+  listRepairContractChoices,
+  type PlanCandidate,
+} from "./candidates.js";
+import { hyphenate } from "./names.js";
+import { hostsMultipleServices } from "./usualServices.js";
 
 /** The cluster that the user runs now (`needs.today`), expressed as a candidate. */
-export interface Today {
-  readonly name: Omit<CandidateName, "id">;
+export interface CurrentDeployment {
+  readonly name: Omit<CandidateIdentity, "id">;
   /** Null if it cannot run the workload, regardless of the objectives. */
-  readonly candidate: Candidate | null;
+  readonly candidate: PlanCandidate | null;
   /** Why `candidate` is null. */
-  readonly why: string | null;
+  readonly reason: string | null;
   /** The same design at this size and slightly larger, with every design choice that the needs allow. */
-  readonly around: readonly Candidate[];
+  readonly nearby: readonly PlanCandidate[];
 }
 
 /** Sizes up to this many nodes above the current one are always considered. */
-const MOST_MORE = 2;
+const MAX_EXTRA_NODES = 2;
 
 /**
  * Resolves `needs.today` to a candidate, even if the constraints would exclude it. Returns null if it is not specified.
  */
-export function todayOf(asked: Asked, terms: Terms): Today | { readonly problem: Problem } | null {
-  const { today } = asked.needs;
+export function resolveCurrentDeployment(
+  context: ParsedPlanRequest,
+  requirements: PlanRequirements,
+): CurrentDeployment | { readonly problem: Problem } | null {
+  const { today } = context.needs;
   if (!today) return null;
-  const architecture = architectureNamed(today.architecture)!;
+  const architecture = findArchitecture(today.architecture)!;
   const { nodes = architecture.defaultNodes, repairContract: contract, settings } = today;
-  const sites = asked.needs.sites && { ...asked.needs.sites, max: undefined };
-  const free = { ...asked, needs: { ...asked.needs, sites, constraints: undefined } };
-  const contracts = contract === undefined ? contractsFor(asked) : [contractNamed(asked, contract)];
-  const tried = purchasesOf(free, architecture, nodes, contracts);
-  const fit = tried.filter((one): one is Candidate => typeof one !== "string");
-  const known = likeliest(fit, asked.base, settings);
+  const sites = context.needs.sites && { ...context.needs.sites, max: undefined };
+  const unconstrained = { ...context, needs: { ...context.needs, sites, constraints: undefined } };
+  const contracts =
+    contract === undefined ? listRepairContractChoices(context) : [buildRepairContractChoice(context, contract)];
+  const attempts = listCandidatesOfSize(unconstrained, architecture, nodes, contracts);
+  const fit = attempts.filter((candidate): candidate is PlanCandidate => typeof candidate !== "string");
+  const match = findBestMatch(fit, context.base, settings);
   // Settings that an earlier plan recommended may be in place by now.
-  const set = () => fit.flatMap((one) => withAnySettings(free, one, terms));
-  const candidate = known ?? (settings === undefined ? undefined : likeliest(set(), asked.base, settings));
-  if (fit.length > 0 && !candidate) return { problem: unknownSettings(asked, fit) };
-  const copies = hostsSeveral(architecture, asked.base) ? 1 : asked.services;
+  const matchTuned = () =>
+    fit.flatMap((candidate) => listTunedCandidateVariants(unconstrained, candidate, requirements));
+  const candidate = match ?? (settings === undefined ? undefined : findBestMatch(matchTuned(), context.base, settings));
+  if (fit.length > 0 && !candidate) return { problem: reportUnknownSettings(context, fit) };
+  const copies = hostsMultipleServices(architecture, context.base) ? 1 : context.services;
   const name = { architecture: architecture.name, nodes, copies, repairContract: contract ?? null, settings: null };
   return {
     name: candidate ?? name,
     candidate: candidate ?? null,
-    why: candidate ? null : String(tried[0]),
-    around: sizesAround(asked, architecture, nodes),
+    reason: candidate ? null : String(attempts[0]),
+    nearby: listNearbySizes(context, architecture, nodes),
   };
 }
 
@@ -58,17 +68,25 @@ export function todayOf(asked: Asked, terms: Terms): Today | { readonly problem:
  * Finds the candidate that best matches the current setup. By default it has the scenario's placement and replication
  * mode, no extras, and the cheapest contract.
  */
-function likeliest(fit: readonly Candidate[], base: Scenario, settings: string | undefined): Candidate | undefined {
-  const isIt = ({ settings: own, scenario }: Candidate) =>
-    settings === undefined ? standsIn(scenario) === standsIn(base) : dashed(own ?? "") === dashed(settings);
-  const copiesAlike = ({ scenario }: Candidate) => !scenario.spec.replication?.lag === !base.spec.replication?.lag;
-  const first = fit.filter(copiesAlike).find(isIt) ?? fit.find(isIt) ?? (settings === undefined ? fit[0] : undefined);
-  const alike = fit.filter((one) => one.settings === first?.settings);
+function findBestMatch(
+  fit: readonly PlanCandidate[],
+  base: Scenario,
+  settings: string | undefined,
+): PlanCandidate | undefined {
+  const matches = ({ settings: own, scenario }: PlanCandidate) =>
+    settings === undefined
+      ? joinOccupiedSites(scenario) === joinOccupiedSites(base)
+      : hyphenate(own ?? "") === hyphenate(settings);
+  const hasSameReplication = ({ scenario }: PlanCandidate) =>
+    !scenario.spec.replication?.lag === !base.spec.replication?.lag;
+  const first =
+    fit.filter(hasSameReplication).find(matches) ?? fit.find(matches) ?? (settings === undefined ? fit[0] : undefined);
+  const alike = fit.filter((candidate) => candidate.settings === first?.settings);
   return alike.toSorted((a, b) => a.infrastructure - b.infrastructure)[0];
 }
 
-const standsIn = ({ spec: { sites = [] } }: Scenario): string =>
-  sitesWithNodes(sites)
+const joinOccupiedSites = ({ spec: { sites = [] } }: Scenario): string =>
+  listSitesWithNodes(sites)
     .map(({ name }) => name)
     .join();
 
@@ -76,27 +94,34 @@ const standsIn = ({ spec: { sites = [] } }: Scenario): string =>
  * Adds the current setup and its larger neighbors to the candidates, if its design is considered but not at these
  * sizes.
  */
-export function withToday(candidates: readonly Candidate[], { name, around }: Today): readonly Candidate[] {
+export function addCurrentDeploymentSizes(
+  candidates: readonly PlanCandidate[],
+  { name, nearby }: CurrentDeployment,
+): readonly PlanCandidate[] {
   const sizes = candidates.filter(({ architecture }) => architecture === name.architecture).map(({ nodes }) => nodes);
-  const most = Math.max(...sizes);
-  return sizes.length === 0 || name.nodes < most
+  const max = Math.max(...sizes);
+  return sizes.length === 0 || name.nodes < max
     ? candidates
-    : [...candidates, ...around.filter(({ nodes }) => nodes > most)];
+    : [...candidates, ...nearby.filter(({ nodes }) => nodes > max)];
 }
 
-function sizesAround(asked: Asked, architecture: Architecture, nodes: number): Candidate[] {
-  if (asked.question.overrides?.nodes !== undefined) return [];
-  const sizes = Array.from({ length: MOST_MORE + 1 }, (_, more) => nodes + more);
-  const all = sizes.flatMap((size) => purchasesOf(asked, architecture, size));
-  return all.filter((one): one is Candidate => typeof one !== "string");
+function listNearbySizes(context: ParsedPlanRequest, architecture: Architecture, nodes: number): PlanCandidate[] {
+  if (context.request.overrides?.nodes !== undefined) return [];
+  const sizes = Array.from({ length: MAX_EXTRA_NODES + 1 }, (_, more) => nodes + more);
+  const all = sizes.flatMap((size) => listCandidatesOfSize(context, architecture, size));
+  return all.filter((candidate): candidate is PlanCandidate => typeof candidate !== "string");
 }
 
-function unknownSettings(asked: Asked, fit: readonly Candidate[]): Problem {
+function reportUnknownSettings(context: ParsedPlanRequest, fit: readonly PlanCandidate[]): Problem {
   const known = fit.flatMap(({ settings }) => settings ?? []);
-  const settings = asked.needs.today?.settings ?? "";
+  const settings = context.needs.today?.settings ?? "";
   const message =
     known.length > 0
-      ? `${quote(settings)} is none of the ways to have it: ${known.join("; ")}`
+      ? `${quoteValue(settings)} is none of the ways to have it: ${known.join("; ")}`
       : "there is only one way to have it here: leave this out";
-  return asked.problemAt({ path: ["needs", "today", "settings"], message, suggestion: nearest(settings, known) });
+  return context.problemAt({
+    path: ["needs", "today", "settings"],
+    message,
+    suggestion: findClosestMatch(settings, known),
+  });
 }

@@ -1,30 +1,34 @@
-import type { Architecture, Design } from "../../architectures/architecture.js";
-import { remembered } from "../../kernel/remembered.js";
+import type { Architecture, ClusterDesign } from "../../architectures/architecture.js";
+import { memoize } from "../../kernel/remembered.js";
 import type { Scenario } from "../../scenario/scenario.js";
 
 /** Whether a design runs several services with shared spares at its default size. */
-export function hostsSeveral(architecture: Architecture, base: Scenario): boolean {
-  return usualServices(architecture, base).count > 1;
+export function hostsMultipleServices(architecture: Architecture, base: Scenario): boolean {
+  return getArchitectureDefaultServices(architecture, base).count > 1;
 }
 
 /** Whether every node of a design serves the same service. */
-export function sharesOneService(architecture: Architecture, base: Scenario): boolean {
-  return !usualServices(architecture, base).marked;
+export function allNodesServeOneService(architecture: Architecture, base: Scenario): boolean {
+  return !getArchitectureDefaultServices(architecture, base).marked;
 }
 
 /** Returns the services of a design at its default size. */
-export const usualServices = (architecture: Architecture, base: Scenario): Services => knownOf(base)(architecture);
+export const getArchitectureDefaultServices = (architecture: Architecture, base: Scenario): Services =>
+  cachedServices(base)(architecture);
 
-type Services = Design["model"]["services"];
+type Services = ClusterDesign["model"]["services"];
 
-const knownOf = remembered((base: Scenario) => remembered((one: Architecture) => servicesOf(one, base)), new WeakMap());
+const cachedServices = memoize(
+  (base: Scenario) => memoize((architecture: Architecture) => computeServices(architecture, base)),
+  new WeakMap(),
+);
 
-function servicesOf(architecture: Architecture, { spec }: Scenario): Services {
+function computeServices(architecture: Architecture, { spec }: Scenario): Services {
   const { defaultNodes: nodes } = architecture;
   const [first] = spec.classes;
   const classes = first ? [{ ...first, count: nodes }] : [];
   // The actual pod count follows from the requested services.
   const pods = spec.pods?.are === "services" ? { ...spec.pods, count: 2 } : spec.pods;
-  const usual = { ...spec, nodes, classes, pods, need: undefined, spares: undefined, load: undefined };
-  return architecture.design(usual).model.services;
+  const defaults = { ...spec, nodes, classes, pods, need: undefined, spares: undefined, load: undefined };
+  return architecture.design(defaults).model.services;
 }

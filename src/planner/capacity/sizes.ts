@@ -1,39 +1,45 @@
-import { architectureNamed, designsThat, UNNAMED } from "../../architectures/registry.js";
-import { doesOneJob, spansSites } from "../../cluster/traits.js";
+import { DEFAULT_ARCHITECTURE, findArchitecture, listArchitectureNames } from "../../architectures/registry.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/traits.js";
 import type { InvalidInput, Problem } from "../../input/diagnostics/problem.js";
 import { getOrCompute } from "../../kernel/remembered.js";
-import { type Begun, pool, task } from "../../kernel/tasks/task.js";
-import { exactFigures } from "../../metrics/exact.js";
-import type { Spread } from "../../results/capacity.js";
-import type { Estimate, Result } from "../../results/result.js";
-import { answer, assumptionsOf, designOf, type Question } from "../../study/answer.js";
-import { infrastructureLines } from "../../study/cost.js";
-import { DEFAULT_ASK, type Progress } from "../../study/method/ask.js";
-import { usualServices } from "../candidates/usualServices.js";
-import type { Document } from "../document.js";
-import { type Asked, scenarioWith } from "../question.js";
-import { shareUnserved, tooFewUp } from "./kOfN.js";
+import { currentTaskPool, type PendingTask, registerTaskFunction } from "../../kernel/tasks/task.js";
+import { computeExactMetrics } from "../../metrics/exact.js";
+import type { LoadSharingMode } from "../../results/capacity.js";
+import type { Estimate, RunResult } from "../../results/result.js";
+import {
+  buildDesignFromScenario,
+  evaluateDesign,
+  listDefaultsUsedByDesign,
+  type ScenarioWithDesign,
+} from "../../study/answer.js";
+import { listInfrastructureCosts } from "../../study/cost.js";
+import { DEFAULT_RUN_OPTIONS, type ProgressCallback } from "../../study/method/ask.js";
+import { getArchitectureDefaultServices } from "../candidates/usualServices.js";
+import type { RawScenarioFields } from "../document.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../question.js";
+import { kOutOfNUnavailability, meanFractionOfServicesDown } from "./kOfN.js";
 
 /** The default architecture: all nodes serve, and some may fail. */
-const USUAL = designsThat(({ sharesLoad }) => sharesLoad)[0]!;
+const DEFAULT_DESIGN = listArchitectureNames(({ sharesLoad }) => sharesLoad)[0]!;
 /** Enough effort to tell whether another spare is needed. */
-const ASK = { ...DEFAULT_ASK, maxEvents: 200_000, mttfEvents: 1_000 };
+const RUN_OPTIONS = { ...DEFAULT_RUN_OPTIONS, maxEvents: 200_000, mttfEvents: 1_000 };
 
-const unavailabilityOf = task(
+const unavailabilityTask = registerTaskFunction(
   "size",
-  ({ scenario, design }: Question) => answer(scenario, design, ASK).perService.unavailability,
+  ({ scenario, design }: ScenarioWithDesign) => evaluateDesign(scenario, design, RUN_OPTIONS).perService.unavailability,
 );
 
-export const architectureOf = ({ document }: Asked): string => String(document.architecture ?? USUAL);
+export const getCapacityArchitecture = ({ document }: ParsedPlanRequest): string =>
+  String(document.architecture ?? DEFAULT_DESIGN);
 
 /**
  * One design at any size, given as the number of serving nodes and of spares. If each shard has its own cluster, spares
  * are per shard.
  */
-export interface Sizes {
-  readonly spread: Spread;
+export interface ScalableDesign {
+  readonly spread: LoadSharingMode;
   /** Lists the problems that the design has at any size. */
-  problemsOf(need: number): readonly Problem[];
+  listProblems(need: number): readonly Problem[];
   /**
    * Returns the total node count, which may be `need` + `spares` + 1 because some designs require two nodes. Undefined
    * if the design cannot have that many spares.
@@ -42,85 +48,92 @@ export interface Sizes {
   /** Returns the unavailability of one service. Results are cached. */
   unavailability(need: number, spares: number): Estimate;
   /** Starts computing an unavailability that may be requested soon. */
-  foresee(need: number, spares: number): void;
+  prefetch(need: number, spares: number): void;
   /**
    * Returns the unavailability if each node is down independently with probability `down` and nothing else causes
    * downtime.
    */
   closedForm(need: number, spares: number, down: number): number;
   /** Lists the defaults used at this size. */
-  assumptions(need: number, spares: number): Result["assumptions"];
+  assumptions(need: number, spares: number): RunResult["assumptions"];
   /** Returns the annual infrastructure cost. */
   infrastructure(need: number, spares: number): number;
 }
 
 /** A design at one size, with the number of copies bought. */
-interface Sized extends Question {
+interface SizedDesign extends ScenarioWithDesign {
   readonly copies: number;
 }
 
-type Found = Sized | InvalidInput;
+type SizingResult = SizedDesign | InvalidInput;
 
 /**
  * Returns the requested design as a function of its size, or the reasons why capacity planning does not apply to it.
  */
-export function sizesOf(asked: Asked, progress: Progress = () => {}): Sizes | InvalidInput {
-  const architecture = architectureOf(asked);
-  const spread = spreadOf(asked, architecture);
+export function createScalableDesign(
+  context: ParsedPlanRequest,
+  progress: ProgressCallback = () => {},
+): ScalableDesign | InvalidInput {
+  const architecture = getCapacityArchitecture(context);
+  const spread = findLoadSharingMode(context, architecture);
   if (typeof spread === "object") return { problems: [spread] };
-  const inSize = (need: number, more: number): Found => {
+  const build = (need: number, requested: number): SizingResult => {
     // A pool has at least one spare.
-    const spares = spread === "pooled" ? Math.max(1, more) : more;
+    const spares = spread === "pooled" ? Math.max(1, requested) : requested;
     const [copies, nodes] = spread === "own" ? [need, 1 + spares] : [1, need + spares];
     const service = { shared: { need }, pooled: { spares }, own: undefined }[spread];
-    const found = contender(asked, { architecture, nodes, service });
-    return "problems" in found ? found : { ...found, copies };
+    const result = resolveVariant(context, { architecture, nodes, service });
+    return "problems" in result ? result : { ...result, copies };
   };
-  const sized = (need: number, spares: number): Found => {
-    const found = inSize(need, spares);
-    const larger = "problems" in found ? inSize(need, spares + 1) : found;
-    return "problems" in larger ? found : larger;
+  const buildValid = (need: number, spares: number): SizingResult => {
+    const result = build(need, spares);
+    const larger = "problems" in result ? build(need, spares + 1) : result;
+    return "problems" in larger ? result : larger;
   };
-  const seen = new Map<string, Estimate>();
-  const begun = new Map<string, Begun<Estimate>>();
-  const begin = (need: number, { scenario, design }: Sized): string => {
+  const cache = new Map<string, Estimate>();
+  const pending = new Map<string, PendingTask<Estimate>>();
+  const submit = (need: number, { scenario, design }: SizedDesign): string => {
     // If each shard has its own cluster, all of them are identical.
     const size = `${spread === "own" ? 1 : need} of ${scenario.spec.nodes}`;
-    if (!begun.has(size)) begun.set(size, pool.begin(unavailabilityOf({ scenario, design })));
+    if (!pending.has(size)) pending.set(size, currentTaskPool.submit(unavailabilityTask({ scenario, design })));
     return size;
   };
   return {
     spread,
-    problemsOf(need) {
-      const found = sized(need, 0);
-      return "problems" in found ? found.problems : [];
+    listProblems(need) {
+      const result = buildValid(need, 0);
+      return "problems" in result ? result.problems : [];
     },
     nodes(need, spares) {
-      const found = sized(need, spares);
-      return "problems" in found ? undefined : found.copies * found.scenario.spec.nodes;
+      const result = buildValid(need, spares);
+      return "problems" in result ? undefined : result.copies * result.scenario.spec.nodes;
     },
     unavailability(need, spares) {
-      const size = begin(need, possible(sized(need, spares)));
-      progress(seen.size, null);
-      return getOrCompute(seen, size, () => begun.get(size)!.result());
+      const size = submit(need, unwrap(buildValid(need, spares)));
+      progress(cache.size, null);
+      return getOrCompute(cache, size, () => pending.get(size)!.result());
     },
-    foresee(need, spares) {
-      const found = pool.room() > 0 && sized(need, spares);
-      if (found && !("problems" in found)) begin(need, found);
+    prefetch(need, spares) {
+      const result = currentTaskPool.lookahead() > 0 && buildValid(need, spares);
+      if (result && !("problems" in result)) submit(need, result);
     },
     closedForm(need, spares, down) {
-      const { nodes } = possible(sized(need, spares)).scenario.spec;
-      if (spread === "shared") return tooFewUp(nodes, need, down);
-      if (spread === "pooled") return shareUnserved(nodes, need, down);
-      return tooFewUp(nodes, architectureNamed(architecture)?.majorityDecides ? Math.floor(nodes / 2) + 1 : 1, down);
+      const { nodes } = unwrap(buildValid(need, spares)).scenario.spec;
+      if (spread === "shared") return kOutOfNUnavailability(nodes, need, down);
+      if (spread === "pooled") return meanFractionOfServicesDown(nodes, need, down);
+      return kOutOfNUnavailability(
+        nodes,
+        findArchitecture(architecture)?.majorityDecides ? Math.floor(nodes / 2) + 1 : 1,
+        down,
+      );
     },
     assumptions(need, spares) {
-      const { scenario, design } = possible(sized(need, spares));
-      return assumptionsOf(scenario, design);
+      const { scenario, design } = unwrap(buildValid(need, spares));
+      return listDefaultsUsedByDesign(scenario, design);
     },
     infrastructure(need, spares) {
-      const { scenario, design, copies } = possible(sized(need, spares));
-      return copies * infrastructureLines(scenario, design).reduce((sum, { perYear }) => sum + perYear, 0);
+      const { scenario, design, copies } = unwrap(buildValid(need, spares));
+      return copies * listInfrastructureCosts(scenario, design).reduce((sum, { perYear }) => sum + perYear, 0);
     },
   };
 }
@@ -129,39 +142,46 @@ export function sizesOf(asked: Asked, progress: Progress = () => {}): Sizes | In
  * Returns how a design scales beyond one node or, if capacity planning does not apply to it, a problem that suggests an
  * alternative.
  */
-function spreadOf({ base, document }: Asked, name: string): Spread | Problem {
-  const architecture = architectureNamed(name);
-  const not = (message: string, suggestion: string): Problem => ({ file: "--arch", path: "", message, suggestion });
-  if (!architecture || spansSites(architecture))
-    return not(`${name} stands at sites, whose sizes the scenario gives; size one of them`, USUAL);
-  if (doesOneJob(architecture)) return not(`${name} does one job, of which nothing is asked each second`, USUAL);
+function findLoadSharingMode({ base, document }: ParsedPlanRequest, name: string): LoadSharingMode | Problem {
+  const architecture = findArchitecture(name);
+  const reject = (message: string, suggestion: string): Problem => ({ file: "--arch", path: "", message, suggestion });
+  if (!architecture || isMultiSiteArchitecture(architecture))
+    return reject(`${name} stands at sites, whose sizes the scenario gives; size one of them`, DEFAULT_DESIGN);
+  if (runsSingleJob(architecture))
+    return reject(`${name} does one job, of which nothing is asked each second`, DEFAULT_DESIGN);
   if (architecture.placesPods && document.pods !== undefined)
-    return not("pods share nodes as pods: says; vary their nodes instead", "hasim sweep --vary nodes=3..12");
-  const { count, marked } = usualServices(architecture, base);
+    return reject("pods share nodes as pods: says; vary their nodes instead", "hasim sweep --vary nodes=3..12");
+  const { count, marked } = getArchitectureDefaultServices(architecture, base);
   if (!marked) return "shared";
   return count > 1 ? "pooled" : "own";
 }
 
 /** Returns the steady-state unavailability of a single node. */
-export function aloneDown(asked: Asked): number {
-  const changes = { architecture: UNNAMED.name, nodes: 1, sites: undefined, service: undefined };
-  const { design } = possible(contender(asked, changes));
-  return exactFigures(design.model, 0, { insight: false }).unavailability.mean ?? 0;
+export function solveNodeUnavailability(context: ParsedPlanRequest): number {
+  const changes = { architecture: DEFAULT_ARCHITECTURE.name, nodes: 1, sites: undefined, service: undefined };
+  const { design } = unwrap(resolveVariant(context, changes));
+  return computeExactMetrics(design.model, 0, { insight: false }).unavailability.mean ?? 0;
 }
 
 /** Removes the sections that depend on a load; only the number of serving nodes matters here. */
-const UNASKED: Document = { stream: undefined, requests: undefined, pattern: undefined };
+const NO_WORKLOAD: RawScenarioFields = { stream: undefined, requests: undefined, pattern: undefined };
 
-function contender(asked: Asked, changes: Document): Question | InvalidInput {
-  const read = scenarioWith(asked, { ...UNASKED, ...changes });
+function resolveVariant(context: ParsedPlanRequest, changes: RawScenarioFields): ScenarioWithDesign | InvalidInput {
+  const derived = deriveCandidateScenario(context, { ...NO_WORKLOAD, ...changes });
   // The document was generated here, so its line numbers mean nothing to the user.
-  if ("problems" in read) return { problems: read.problems.map((problem) => ({ ...problem, line: undefined })) };
-  const fitted = designOf({ ...read, spec: { ...read.spec, load: undefined } });
-  if (!("complaints" in fitted)) return fitted;
-  return { problems: fitted.complaints.map(({ path, ...said }) => ({ file: asked.question.fileName, path, ...said })) };
+  if ("problems" in derived) return { problems: derived.problems.map((problem) => ({ ...problem, line: undefined })) };
+  const resolved = buildDesignFromScenario({ ...derived, spec: { ...derived.spec, load: undefined } });
+  if (!("validationErrors" in resolved)) return resolved;
+  return {
+    problems: resolved.validationErrors.map(({ path, ...details }) => ({
+      file: context.request.fileName,
+      path,
+      ...details,
+    })),
+  };
 }
 
-function possible<T extends object>(found: T | InvalidInput): T {
-  if ("problems" in found) throw new Error(found.problems[0]?.message);
-  return found as T;
+function unwrap<T extends object>(result: T | InvalidInput): T {
+  if ("problems" in result) throw new Error(result.problems[0]?.message);
+  return result as T;
 }

@@ -4,28 +4,28 @@
  * spare count suffices for.
  * @param prefetch called with sizes that may be evaluated soon.
  */
-export function sparesFor(
+export function findMinSpares(
   first: number,
   last: number,
-  most: number,
-  keeps: (need: number, spares: number) => boolean,
-  foresee: (need: number, spares: number) => void = () => {},
+  max: number,
+  meetsTarget: (need: number, spares: number) => boolean,
+  prefetch: (need: number, spares: number) => void = () => {},
 ): number[] | null {
-  const found: number[] = [];
-  for (let spares = 0; first + found.length <= last; spares++) {
-    if (spares > most) return null;
-    const from = first + found.length;
-    foresee(last, spares);
-    if (!keeps(from, spares)) continue;
-    let [good, bad] = keeps(last, spares) ? [last, last + 1] : [from, last];
+  const result: number[] = [];
+  for (let spares = 0; first + result.length <= last; spares++) {
+    if (spares > max) return null;
+    const from = first + result.length;
+    prefetch(last, spares);
+    if (!meetsTarget(from, spares)) continue;
+    let [good, bad] = meetsTarget(last, spares) ? [last, last + 1] : [from, last];
     while (bad - good > 1) {
       const middle = Math.floor((good + bad) / 2);
-      foresee(Math.floor((good + middle) / 2), spares);
-      foresee(Math.floor((middle + bad) / 2), spares);
-      if (keeps(middle, spares)) good = middle;
+      prefetch(Math.floor((good + middle) / 2), spares);
+      prefetch(Math.floor((middle + bad) / 2), spares);
+      if (meetsTarget(middle, spares)) good = middle;
       else bad = middle;
     }
-    for (let need = from; need <= good; need++) found.push(spares);
+    for (let need = from; need <= good; need++) result.push(spares);
   }
-  return found;
+  return result;
 }

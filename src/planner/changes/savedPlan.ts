@@ -1,24 +1,30 @@
 import { attempt } from "../../kernel/attempt.js";
-import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
-import { jsonText } from "../../results/json.js";
-import { type PlanResult, planSchema } from "../../results/plan.js";
+import { FILE_FORMAT_VERSION_HISTORY, getVersionedFormatName, upgradeToCurrentFormat } from "../../results/formats.js";
+import { formatJson } from "../../results/json.js";
+import { type PlanResult, planResultSchema } from "../../results/plan.js";
 
 /** Serializes a plan for saving: the `--json` output plus its format identifier. */
-export const planToSave = (plan: PlanResult): string => jsonText({ ...plan, format: formatInForce("plan") });
+export const serializePlan = (plan: PlanResult): string =>
+  formatJson({ ...plan, format: getVersionedFormatName("plan") });
 
 /**
  * Parses a plan saved by this or an earlier version. Returns the format version if a later release wrote it, and
  * undefined if the text is not a plan.
  */
-export function savedPlan(text: string): PlanResult | { readonly newer: string } | undefined {
+export function parseSavedPlan(text: string): PlanResult | { readonly newer: string } | undefined {
   return attempt(() => {
-    const known = upgraded(JSON.parse(text, unbounded) as Record<string, unknown>, FORMATS.plan);
-    if ("newer" in known) return known;
-    const plan = known.document;
-    return planSchema.safeParse(JSON.parse(jsonText(plan))).success ? (plan as unknown as PlanResult) : undefined;
+    const upgrade = upgradeToCurrentFormat(
+      JSON.parse(text, reviveInfinity) as Record<string, unknown>,
+      FILE_FORMAT_VERSION_HISTORY.plan,
+    );
+    if ("newer" in upgrade) return upgrade;
+    const plan = upgrade.document;
+    return planResultSchema.safeParse(JSON.parse(formatJson(plan))).success
+      ? (plan as unknown as PlanResult)
+      : undefined;
   });
 }
 
 /** JSON has no infinity, so an unbounded upper limit is stored as null. */
-const unbounded = (key: string, value: unknown): unknown =>
+const reviveInfinity = (key: string, value: unknown): unknown =>
   key === "high" && value === null ? Number.POSITIVE_INFINITY : value;

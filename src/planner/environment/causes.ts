@@ -1,9 +1,9 @@
 import { YEAR } from "../../input/units/time.js";
-import type { EnvironmentSummary } from "../../results/planEnvironment.js";
-import type { Outage } from "./outageCosts.js";
+import type { HostingEnvironmentSummary } from "../../results/planEnvironment.js";
+import type { ExternalOutage } from "./outageCosts.js";
 
 /** Lists the downtime of each cause and its share of the total, largest first. */
-export function listCauses(outages: readonly Outage[]): EnvironmentSummary["causes"] {
+export function listDowntimeCauses(outages: readonly ExternalOutage[]): HostingEnvironmentSummary["causes"] {
   const total = outages.reduce((sum, { unavailability }) => sum + unavailability, 0);
   return outages
     .map(({ cause, unavailability }) => ({

@@ -1,4 +1,4 @@
-import type { Candidate } from "../candidates/candidates.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
 
 /** Returns the candidate before its practices were chosen. All its variants share its solution or simulation. */
-export const findCluster = (candidate: Candidate): Candidate => candidate.cluster ?? candidate;
+export const getCandidateBeforePractices = (candidate: PlanCandidate): PlanCandidate => candidate.cluster ?? candidate;

@@ -1,48 +1,49 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
-import type { Document } from "../document.js";
-import type { Outage } from "./outageCosts.js";
-import type { PracticeName } from "./practices.js";
+import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import type { RawScenarioFields } from "../document.js";
+import type { ExternalOutage } from "./outageCosts.js";
+import type { OperatingPracticeName } from "./practices.js";
 
 /** A combination of operating practices, and the outages that the environment causes under it. */
-export interface PracticeSet {
+export interface PracticesWithOutages {
   /** The practices that are adopted beyond today's. */
-  readonly practices: readonly PracticeName[];
+  readonly practices: readonly OperatingPracticeName[];
   /** Staff hours a year for each of `practices`. */
   readonly hours: readonly number[];
   /** The scenario keys `changes:` and `practices:` that describe it. */
-  readonly keys: Document;
-  readonly outages: readonly Outage[];
+  readonly keys: RawScenarioFields;
+  readonly outages: readonly ExternalOutage[];
   /** The fraction of time in which any of these outages is in progress. */
   readonly unavailability: number;
   /** `unavailability` weighted by the cost of downtime, as in `CandidateMetrics.costWeighted`. */
-  readonly paid: number;
+  readonly costWeighted: number;
 }
 
 /** Sums the staff hours per year that a set of practices takes. */
-export const sumHours = ({ hours }: PracticeSet): number => hours.reduce((sum, one) => sum + one, 0);
+export const sumPracticeStaffHours = ({ hours }: PracticesWithOutages): number =>
+  hours.reduce((sum, value) => sum + value, 0);
 
 /** The outages that the environment causes for one candidate, under each combination of practices. */
-export interface Exposure {
+export interface ExternalOutageProfile {
   /** Undefined if no environment is assumed, so that the only outages are the bad releases of `changes:`. */
-  readonly name: EnvironmentName | undefined;
+  readonly name: HostingEnvironmentName | undefined;
   /** The practices chosen for this candidate. */
-  readonly adopted: PracticeSet;
+  readonly adopted: PracticesWithOutages;
   /** Every combination of the practices that would help, the current practices first. */
-  readonly all: readonly PracticeSet[];
+  readonly all: readonly PracticesWithOutages[];
   /** The Pareto-efficient combinations in price and downtime, cheapest first. */
-  readonly efficient: readonly PracticeSet[];
+  readonly efficient: readonly PracticesWithOutages[];
 }
 
 /** The outages from outside the cluster that a plan adds to its candidates. */
-export interface PlanEnvironment {
+export interface PlanExternalOutageSources {
   /**
    * `typical` selects the environment by each candidate's prices. Undefined if there is no environment but the request
    * has `changes:`.
    */
-  readonly name: Exclude<EnvironmentName, "none"> | "typical" | undefined;
+  readonly name: Exclude<HostingEnvironmentName, "none"> | "typical" | undefined;
   /** Cache of exposures. Most candidates share one. */
-  readonly exposures: Map<string, Exposure>;
+  readonly exposures: Map<string, ExternalOutageProfile>;
   /** One object for all equal disruptions, so that their distributions are integrated once. */
   readonly disruptions: Map<string, DisruptionSpec>;
 }

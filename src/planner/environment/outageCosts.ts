@@ -1,17 +1,17 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import { YEAR } from "../../input/units/time.js";
-import { inTurn } from "../../kernel/distributions/composite/sum.js";
+import { sumDistributions } from "../../kernel/distributions/composite/sum.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
-import type { Law } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 import { exp, log } from "../../kernel/math/maths.js";
-import type { Stream } from "../../kernel/random/stream.js";
-import { remembered } from "../../kernel/remembered.js";
-import { type DowntimeCost, dearerBy } from "../../scenario/prices/growingCost.js";
-import { creditFor, type SlaCredit } from "../../scenario/prices/slaCredit.js";
+import type { RandomStream } from "../../kernel/random/stream.js";
+import { memoize } from "../../kernel/remembered.js";
+import { computeOutageEscalationCost, type DowntimeCostRates } from "../../scenario/prices/growingCost.js";
+import { computeSlaCredit, type SlaCreditTerms } from "../../scenario/prices/slaCredit.js";
 import type { Scenario } from "../../scenario/scenario.js";
 
 /** Outages of the whole service that arrive as a Poisson process, independently of the cluster. */
-export interface Outage {
+export interface ExternalOutage {
   readonly cause: string;
   readonly perYear: number;
   readonly unavailability: number;
@@ -23,11 +23,14 @@ export interface Outage {
 }
 
 /** Returns the fraction of time in which at least one of two independent components is down. */
-export const combineUnavailability = (one: number, other: number): number => one + other - one * other;
+export const combineUnavailability = (first: number, second: number): number => first + second - first * second;
 
-const buildDuration = remembered(({ found, mended }: DisruptionSpec): Law => inTurn([found, mended]), new WeakMap());
+const buildDuration = memoize(
+  ({ found, mended }: DisruptionSpec): Distribution => sumDistributions([found, mended]),
+  new WeakMap(),
+);
 
-const survival = (duration: Law, seconds: number): number => exp(-duration.cumulativeHazard(seconds));
+const survival = (duration: Distribution, seconds: number): number => exp(-duration.cumulativeHazard(seconds));
 
 /**
  * The ratio between neighboring grid points of a tail integral, and the fraction of the mean below which the remaining
@@ -40,7 +43,7 @@ const NEGLIGIBLE = 1e-6;
  * Returns the expected time by which a duration exceeds `after` > 0 seconds: the integral of its survival function, on
  * a logarithmic grid.
  */
-function integrateTail(duration: Law, after: number): number {
+function integrateTail(duration: Distribution, after: number): number {
   let sum = 0;
   for (let from = after; ; from *= TAIL_RATIO) {
     const middle = from * Math.sqrt(TAIL_RATIO);
@@ -50,15 +53,21 @@ function integrateTail(duration: Law, after: number): number {
   }
 }
 
-const rememberTails = remembered(
-  (disruption: DisruptionSpec) => remembered((after: number) => integrateTail(buildDuration(disruption), after)),
+const cachedTails = memoize(
+  (disruption: DisruptionSpec) => memoize((after: number) => integrateTail(buildDuration(disruption), after)),
   new WeakMap(),
 );
 
 /** Returns the annual surcharge for long outages, where the cost per second rises with their duration. */
-export function priceLongOutages(outages: readonly Outage[], { perSecond, later = [] }: DowntimeCost): number {
+export function computeLongOutageSurcharge(
+  outages: readonly ExternalOutage[],
+  { perSecond, later = [] }: DowntimeCostRates,
+): number {
   return later.reduce((total, { after, perSecond: price }, i) => {
-    const secondsBeyond = outages.reduce((sum, one) => sum + one.perYear * rememberTails(one.disruption)(after), 0);
+    const secondsBeyond = outages.reduce(
+      (sum, outage) => sum + outage.perYear * cachedTails(outage.disruption)(after),
+      0,
+    );
     return total + (price - (later[i - 1]?.perSecond ?? perSecond)) * secondsBeyond;
   }, 0);
 }
@@ -70,7 +79,7 @@ const STEPS = 100;
  * For each j from 0 to `STEPS`, returns the mean number of outages in a period of which more than (j + ½) steps lie in
  * that period, at one outage per year. An outage that crosses the end of a period counts on both sides.
  */
-function countOutagesBeyond(duration: Law, period: number, allowed: number): Float64Array {
+function countOutagesBeyond(duration: Distribution, period: number, allowed: number): Float64Array {
   const step = allowed / STEPS;
   let rest = duration.mean;
   return Float64Array.from({ length: STEPS + 1 }, (_, j) => {
@@ -86,7 +95,7 @@ function countOutagesBeyond(duration: Law, period: number, allowed: number): Flo
  * (ASTIN Bulletin 12, 1981).
  */
 function computeMissProbability(counts: readonly Float64Array[]): number {
-  const beyond = Float64Array.from({ length: STEPS + 1 }, (_, j) => counts.reduce((sum, one) => sum + one[j]!, 0));
+  const beyond = Float64Array.from({ length: STEPS + 1 }, (_, j) => counts.reduce((sum, count) => sum + count[j]!, 0));
   const mass = new Float64Array(STEPS + 1);
   mass[0] = exp(-beyond[0]!);
   let within = mass[0];
@@ -97,22 +106,26 @@ function computeMissProbability(counts: readonly Float64Array[]): number {
   return 1 - within;
 }
 
-const rememberCounts = remembered(
+const cachedCounts = memoize(
   (disruption: DisruptionSpec) =>
-    remembered((period: number) =>
-      remembered((allowed: number) => countOutagesBeyond(buildDuration(disruption), period, allowed)),
+    memoize((period: number) =>
+      memoize((allowed: number) => countOutagesBeyond(buildDuration(disruption), period, allowed)),
     ),
   new WeakMap(),
 );
 
 /** The outage rate and unavailability of a cluster without its environment. */
-type OwnOutages = Pick<Outage, "perYear" | "unavailability">;
+type ClusterOutages = Pick<ExternalOutage, "perYear" | "unavailability">;
 
 /**
  * Returns what outages add per year to the SLA credits that a cluster already causes. A period is credited once, so the
  * two do not simply add up; to find their overlap, the cluster's own outage durations are assumed to be exponential.
  */
-export function priceAddedCredits(outages: readonly Outage[], sla: SlaCredit, own?: OwnOutages): number {
+export function computeAddedSlaCredits(
+  outages: readonly ExternalOutage[],
+  sla: SlaCreditTerms,
+  own?: ClusterOutages,
+): number {
   const { fee, period, steps } = sla;
   const ownDuration =
     own && own.perYear * own.unavailability > 0 && exponential({ mean: (own.unavailability * YEAR) / own.perYear });
@@ -121,7 +134,7 @@ export function priceAddedCredits(outages: readonly Outage[], sla: SlaCredit, ow
       ? [countOutagesBeyond(ownDuration, period, down).map((count) => count * own.perYear)]
       : [];
     const added = outages.map(({ disruption, perYear }) =>
-      rememberCounts(disruption)(period)(down).map((count) => count * perYear),
+      cachedCounts(disruption)(period)(down).map((count) => count * perYear),
     );
     const missed = computeMissProbability([...before, ...added]) - computeMissProbability(before);
     return total + fee.perSecond * YEAR * (credit - (steps[i - 1]?.credit ?? 0)) * missed;
@@ -129,10 +142,10 @@ export function priceAddedCredits(outages: readonly Outage[], sla: SlaCredit, ow
 }
 
 /** Samples one year of outages, and returns its seconds of downtime and their cost. */
-export function sampleYear(
-  outages: readonly Outage[],
+export function sampleYearOfExternalOutages(
+  outages: readonly ExternalOutage[],
   { downtimeCost, slaCredit }: Pick<Scenario, "downtimeCost" | "slaCredit">,
-  stream: Stream,
+  stream: RandomStream,
 ): { readonly down: number; readonly cost: number } {
   const periods = new Float64Array(slaCredit ? Math.round(YEAR / slaCredit.period) : 1);
   let [down, cost] = [0, 0];
@@ -141,9 +154,9 @@ export function sampleYear(
       const seconds = disruption.found.sample(stream) + disruption.mended.sample(stream);
       periods[Math.floor(at * periods.length)]! += seconds;
       down += seconds;
-      if (downtimeCost) cost += seconds * downtimeCost.perSecond + dearerBy(downtimeCost, seconds);
+      if (downtimeCost) cost += seconds * downtimeCost.perSecond + computeOutageEscalationCost(downtimeCost, seconds);
     }
   }
-  if (slaCredit) for (const seconds of periods) cost += creditFor(slaCredit, seconds);
+  if (slaCredit) for (const seconds of periods) cost += computeSlaCredit(slaCredit, seconds);
   return { down, cost };
 }

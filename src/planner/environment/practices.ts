@@ -1,17 +1,17 @@
-import type { Defaults } from "../../input/presets/defaults.js";
-import { block, type Document } from "../document.js";
+import type { PresetDefaultsTracker } from "../../input/presets/defaults.js";
+import { asMapping, type RawScenarioFields } from "../document.js";
 
 /** The operating practices that a plan may recommend, in the order in which they are listed. */
-export const PRACTICE_NAMES = [
+export const OPERATING_PRACTICE_NAMES = [
   "canary",
   "fast-rollback",
   "on-call",
   "overload-protection",
   "dependency-fallbacks",
 ] as const;
-export type PracticeName = (typeof PRACTICE_NAMES)[number];
+export type OperatingPracticeName = (typeof OPERATING_PRACTICE_NAMES)[number];
 
-const LABELS: Readonly<Record<PracticeName, string>> = {
+const LABELS: Readonly<Record<OperatingPracticeName, string>> = {
   canary: "canary releases",
   "fast-rollback": "faster rollback",
   "on-call": "on-call",
@@ -19,7 +19,7 @@ const LABELS: Readonly<Record<PracticeName, string>> = {
   "dependency-fallbacks": "dependency fallbacks",
 };
 
-const TAGS: Readonly<Record<PracticeName, string>> = {
+const TAGS: Readonly<Record<OperatingPracticeName, string>> = {
   canary: "canary",
   "fast-rollback": "rollback",
   "on-call": "oncall",
@@ -28,29 +28,33 @@ const TAGS: Readonly<Record<PracticeName, string>> = {
 };
 
 /** Returns the suffix that practices add to a candidate's id: "/canary+rollback". */
-export function tagPractices(names: readonly string[]): string {
+export function formatPracticeIdSuffix(names: readonly string[]): string {
   if (names.length === 0) return "";
-  return names.length === PRACTICE_NAMES.length
+  return names.length === OPERATING_PRACTICE_NAMES.length
     ? "/all-practices"
-    : `/${names.map((name) => TAGS[name as PracticeName]).join("+")}`;
+    : `/${names.map((name) => TAGS[name as OperatingPracticeName]).join("+")}`;
 }
 
 /** Returns the name of a practice for use in a sentence. */
-export const labelPractice = (name: string): string => LABELS[name as PracticeName] ?? name;
+export const getPracticeLabel = (name: string): string => LABELS[name as OperatingPracticeName] ?? name;
 
 /** Joins phrases as "a, b and c". */
 export const joinWithAnd = (phrases: readonly string[]): string =>
   phrases.length < 2 ? phrases.join("") : `${phrases.slice(0, -1).join(", ")} and ${phrases.at(-1)}`;
 
 /** Lists practices in a sentence: "canary releases and on-call". */
-export const formatPractices = (names: readonly string[]): string => joinWithAnd(names.map(labelPractice));
+export const formatOperatingPractices = (names: readonly string[]): string => joinWithAnd(names.map(getPracticeLabel));
 
 /**
  * Returns the keys `changes:` and `practices:` for a team that works as in `document` and also adopts these practices.
  */
-export function adoptPractices(document: Document, names: readonly PracticeName[], presets: Defaults): Document {
+export function buildPracticeScenarioFields(
+  document: RawScenarioFields,
+  names: readonly OperatingPracticeName[],
+  presets: PresetDefaultsTracker,
+): RawScenarioFields {
   const changes = {
-    ...block(document.changes),
+    ...asMapping(document.changes),
     ...(names.includes("canary") && { rollout: "canary" }),
     ...(names.includes("fast-rollback") && {
       rollback: `${presets.seconds("changes.rollback", "settings.practices.fast-rollback.takes") / 60}min`,
@@ -65,5 +69,5 @@ export function adoptPractices(document: Document, names: readonly PracticeName[
 }
 
 /** Returns the staff hours per year that a practice takes, for the whole team. */
-export const countPracticeHours = (name: PracticeName, presets: Defaults): number =>
+export const getPracticeStaffHours = (name: OperatingPracticeName, presets: PresetDefaultsTracker): number =>
   presets.count(`hours a year for ${LABELS[name]}`, `settings.practices.${name}.hours`);

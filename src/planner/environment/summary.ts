@@ -1,54 +1,58 @@
-import type { Assumption } from "../../input/presets/assumption.js";
+import type { AssumedDefault } from "../../input/presets/assumption.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/time.js";
 import { omitUndefined } from "../../kernel/collections.js";
-import type { EnvironmentSummary } from "../../results/planEnvironment.js";
-import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { block, type Document } from "../document.js";
-import { type Asked, scenarioWith } from "../question.js";
-import { planPresets } from "../settings/planPresets.js";
-import { findTypical } from "./assumeEnvironment.js";
-import { listCauses } from "./causes.js";
-import { describePractices } from "./describeExposure.js";
-import { sumHours } from "./exposure.js";
-import { adoptPractices, countPracticeHours } from "./practices.js";
+import type { HostingEnvironmentSummary } from "../../results/planEnvironment.js";
+import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { asMapping, type RawScenarioFields } from "../document.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../question.js";
+import { createPlanPresetReader } from "../settings/planPresets.js";
+import { findEnvironmentForPriceList } from "./assumeEnvironment.js";
+import { listDowntimeCauses } from "./causes.js";
+import { computeOutagesUnderPractices } from "./describeExposure.js";
+import { sumPracticeStaffHours } from "./exposure.js";
+import { buildPracticeScenarioFields, getPracticeStaffHours } from "./practices.js";
 
 /** Returns a candidate's environment, or else the one that is typical of its prices. */
-export const nameSurroundings = ({ exposure, scenario }: Candidate): EnvironmentName =>
-  exposure?.name ?? findTypical(scenario.prices.name);
+export const getCandidateHostingEnvironment = ({ exposure, scenario }: PlanCandidate): HostingEnvironmentName =>
+  exposure?.name ?? findEnvironmentForPriceList(scenario.prices.name);
 
 /** Summarizes which environment a plan assumed and what it adds to a candidate, or what a typical one would add. */
-export function summarizeEnvironment(asked: Asked, candidate: Candidate, isRecommended: boolean): EnvironmentSummary {
+export function summarizeHostingEnvironment(
+  context: ParsedPlanRequest,
+  candidate: PlanCandidate,
+  isRecommended: boolean,
+): HostingEnvironmentSummary {
   const { exposure, changes, practices = [] } = candidate;
-  const name = nameSurroundings(candidate);
+  const name = getCandidateHostingEnvironment(candidate);
   const isIncluded = exposure?.name !== undefined;
   const counted = exposure?.adopted.outages ?? [];
   const outages = isIncluded
     ? counted
-    : (describePractices(asked, changes, name, practices)?.outages ?? []).filter(({ cause }) =>
-        counted.every((one) => one.cause !== cause),
+    : (computeOutagesUnderPractices(context, changes, name, practices)?.outages ?? []).filter(({ cause }) =>
+        counted.every((outage) => outage.cause !== cause),
       );
   const downtimePerYear = outages.reduce((sum, { unavailability }) => sum + unavailability * YEAR, 0);
-  const isSpecified = asked.document.environment !== undefined;
-  const [added, place] = [
+  const isSpecified = context.document.environment !== undefined;
+  const [added, label] = [
     formatDuration(downtimePerYear),
     `${isSpecified && isIncluded ? "" : "typical "}${name} environment`,
   ];
-  const source = `${isSpecified ? "Includes the" : "Assumes a"} ${place}`;
+  const source = `${isSpecified ? "Includes the" : "Assumes a"} ${label}`;
   const included = isRecommended ? `${source}, which causes ${added}/year of the downtime.` : `${source}.`;
   return {
     name,
     isIncluded,
     isSpecified,
     downtimePerYear,
-    causes: listCauses(outages),
-    text: isIncluded ? included : `Not included: a ${place} would add ${added} of downtime/year.`,
+    causes: listDowntimeCauses(outages),
+    text: isIncluded ? included : `Not included: a ${label} would add ${added} of downtime/year.`,
   };
 }
 
 /** Returns notes on how to read a plan's metrics when an environment is included. */
-export function explainEnvironment({ exposure, scenario }: Candidate): string[] {
+export function listExternalOutageNotes({ exposure, scenario }: PlanCandidate): string[] {
   if (!exposure) return [];
   const { rangeFactor } = scenario.environment;
   return [
@@ -62,11 +66,14 @@ export function explainEnvironment({ exposure, scenario }: Candidate): string[] 
 }
 
 /** Adds the environment and the practices to the scenario of a candidate's cluster, so that `run` counts what the plan counted. */
-export function writeEnvironment(scenario: Document, { exposure, copies }: Candidate): Document {
+export function addEnvironmentToScenario(
+  scenario: RawScenarioFields,
+  { exposure, copies }: PlanCandidate,
+): RawScenarioFields {
   if (!exposure) return scenario;
   const { adopted } = exposure;
-  const objectives = block(scenario.objectives);
-  const hours = sumHours(adopted) / copies;
+  const objectives = asMapping(scenario.objectives);
+  const hours = sumPracticeStaffHours(adopted) / copies;
   return {
     ...scenario,
     ...omitUndefined(adopted.keys),
@@ -76,14 +83,15 @@ export function writeEnvironment(scenario: Document, { exposure, copies }: Candi
 }
 
 /** Lists the presets behind a candidate's practices and its environment's outages. */
-export function listEnvironmentAssumptions(asked: Asked, candidate: Candidate): Assumption[] {
+export function listExternalOutageAssumptions(context: ParsedPlanRequest, candidate: PlanCandidate): AssumedDefault[] {
   const { exposure, changes, scenario } = candidate;
   if (!exposure) return [];
   const { practices, keys } = exposure.adopted;
-  const presets = planPresets(asked);
-  adoptPractices(asked.document, practices, presets);
-  for (const practice of practices) countPracticeHours(practice, presets);
-  const modeled = scenarioWith(asked, { ...changes, ...keys, state: scenario.state });
-  const isNew = ({ what }: Assumption): boolean => scenario.assumptions.every((one) => one.what !== what);
+  const presets = createPlanPresetReader(context);
+  buildPracticeScenarioFields(context.document, practices, presets);
+  for (const practice of practices) getPracticeStaffHours(practice, presets);
+  const modeled = deriveCandidateScenario(context, { ...changes, ...keys, state: scenario.state });
+  const isNew = ({ what }: AssumedDefault): boolean =>
+    scenario.assumptions.every((assumption) => assumption.what !== what);
   return [...("problems" in modeled ? [] : modeled.assumptions.filter(isNew)), ...presets.assumptions];
 }

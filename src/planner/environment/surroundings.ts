@@ -1,47 +1,57 @@
-import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
-import { spansSites, type Traits } from "../../cluster/traits.js";
+import type { RawFailureDomain } from "../../cluster/site/sitesSection.js";
+import { type ArchitectureTraits, isMultiSiteArchitecture } from "../../cluster/traits.js";
 import { omitUndefined } from "../../kernel/collections.js";
-import { listSites, placeInEnvironment } from "../../scenario/environment/placement.js";
-import type { Written } from "../../scenario/schema.js";
-import type { Placement } from "../candidates/variants/places.js";
-import type { Document } from "../document.js";
-import type { Asked } from "../question.js";
-import { planPresets } from "../settings/planPresets.js";
-import { nameEnvironment } from "./assumeEnvironment.js";
+import { listClusterSites, placeNodesInEnvironment } from "../../scenario/environment/placement.js";
+import type { RawScenario } from "../../scenario/schema.js";
+import type { NodePlacement } from "../candidates/variants/places.js";
+import type { RawScenarioFields } from "../document.js";
+import type { ParsedPlanRequest } from "../question.js";
+import { createPlanPresetReader } from "../settings/planPresets.js";
+import { resolveHostingEnvironment } from "./assumeEnvironment.js";
 
 /**
  * Returns the scenario changes that spell out the zones that the environment puts inside each of several sites. Another
  * site can take over from a lost zone, so these zones must be part of the candidate's cluster model.
  */
-export function describeZonesOfSites(asked: Asked, design: Traits, nodes: number, changes: Document): Document {
-  const name = nameEnvironment(asked, asked.base.prices.name);
+export function expandSiteZones(
+  context: ParsedPlanRequest,
+  design: ArchitectureTraits,
+  nodes: number,
+  changes: RawScenarioFields,
+): RawScenarioFields {
+  const name = resolveHostingEnvironment(context, context.base.prices.name);
   if (name === undefined || name === "none") return {};
-  const written = { ...asked.document, ...changes } as Written;
-  const described = (written.disruptions ?? []).map(({ kind }) => kind);
-  const { sites } = placeInEnvironment(name, listSites(written, design, nodes, name), described);
-  return sites ? { sites: sites.map(makeWritable) } : {};
+  const raw = { ...context.document, ...changes } as RawScenario;
+  const described = (raw.disruptions ?? []).map(({ kind }) => kind);
+  const { sites } = placeNodesInEnvironment(name, listClusterSites(raw, design, nodes, name), described);
+  return sites ? { sites: sites.map(toScenarioDomain) } : {};
 }
 
 /**
  * Charges staff hours for each additional cloud zone or region that the plan itself adds. On premises the price list
  * has a WAN link or a rack for that, and a two-site design has its own hours.
  */
-export function addUpkeep(asked: Asked, design: Traits, placement: Placement): Placement {
-  const [first, ...further] = (placement.changes.sites ?? []) as readonly WrittenDomain[];
-  const isCloud = placement.isSpread || nameEnvironment(asked, asked.base.prices.name) === "cloud";
+export function addMultiZoneStaffHours(
+  context: ParsedPlanRequest,
+  design: ArchitectureTraits,
+  placement: NodePlacement,
+): NodePlacement {
+  const [first, ...further] = (placement.changes.sites ?? []) as readonly RawFailureDomain[];
+  const isCloud = placement.isSpread || resolveHostingEnvironment(context, context.base.prices.name) === "cloud";
   const isPriced = first?.kind === "zone" || first?.kind === "region";
-  if (!isCloud || !isPriced || further.length === 0 || asked.document.sites || spansSites(design)) return placement;
-  const hours = planPresets(asked).count(
+  if (!isCloud || !isPriced || further.length === 0 || context.document.sites || isMultiSiteArchitecture(design))
+    return placement;
+  const hours = createPlanPresetReader(context).count(
     `hours a year for a further ${first.kind}`,
     `settings.places.${first.kind}.hours`,
   );
-  const staffHours = Number(asked.document.staffHours ?? 0) + further.length * hours;
+  const staffHours = Number(context.document.staffHours ?? 0) + further.length * hours;
   return { ...placement, changes: { ...placement.changes, staffHours } };
 }
 
 /** The environment's domain names contain a slash, which a scenario does not allow. */
-const makeWritable = ({ name, inside, ...domain }: WrittenDomain): WrittenDomain => ({
+const toScenarioDomain = ({ name, inside, ...domain }: RawFailureDomain): RawFailureDomain => ({
   name: name.split("/").toReversed().join(" of "),
   ...omitUndefined(domain),
-  ...(inside && { inside: inside.map(makeWritable) }),
+  ...(inside && { inside: inside.map(toScenarioDomain) }),
 });

@@ -1,13 +1,18 @@
 import { YEAR } from "../../input/units/time.js";
 import { minBy } from "../../kernel/collections.js";
-import { remembered } from "../../kernel/remembered.js";
-import { budget } from "../../objectives/budget.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { judge, only, priceOf, type Terms } from "../evaluation/judge.js";
-import { cautious, type Gauge } from "../evaluation/measure.js";
-import { findCluster } from "./cluster.js";
-import { type PracticeSet, sumHours } from "./exposure.js";
-import { tagPractices } from "./practices.js";
+import { memoize } from "../../kernel/remembered.js";
+import { budgetObjective } from "../../objectives/budget.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import {
+  assessCandidate,
+  computeCandidateCost,
+  type PlanRequirements,
+  withOnlyObjective,
+} from "../evaluation/judge.js";
+import { type CandidateEvaluator, meanOrUpperBound } from "../evaluation/measure.js";
+import { getCandidateBeforePractices } from "./cluster.js";
+import { type PracticesWithOutages, sumPracticeStaffHours } from "./exposure.js";
+import { formatPracticeIdSuffix } from "./practices.js";
 
 /*
  * Practices change the environment's outages but not the cluster. So a candidate set lists each cluster once, and
@@ -15,94 +20,107 @@ import { tagPractices } from "./practices.js";
  */
 
 /** Returns the annual cost of a set of practices. All copies of a candidate share one team. */
-const pricePractices = ({ scenario }: Candidate, set: PracticeSet): number =>
-  sumHours(set) * (scenario.prices.items.staffHour?.amount ?? 0);
+const pricePractices = ({ scenario }: PlanCandidate, set: PracticesWithOutages): number =>
+  sumPracticeStaffHours(set) * (scenario.prices.items.staffHour?.amount ?? 0);
 
-const rememberVariants = remembered(
-  (cluster: Candidate) =>
-    remembered(
-      (set: PracticeSet): Candidate => ({
+const cachedVariants = memoize(
+  (cluster: PlanCandidate) =>
+    memoize(
+      (set: PracticesWithOutages): PlanCandidate => ({
         ...cluster,
-        id: cluster.id + tagPractices(set.practices),
+        id: cluster.id + formatPracticeIdSuffix(set.practices),
         practices: set.practices,
         infrastructure: cluster.infrastructure + pricePractices(cluster, set),
         exposure: { ...cluster.exposure!, adopted: set },
         cluster,
-        ...(cluster.plain && { plain: withPractices(cluster.plain, set.practices) }),
+        ...(cluster.untuned && { untuned: withOperatingPractices(cluster.untuned, set.practices) }),
       }),
     ),
   new WeakMap(),
 );
 
 /** Returns the variant of a candidate's cluster with these practices, omitting any that would not help it. */
-export function withPractices(candidate: Candidate, practices: Candidate["practices"] = []): Candidate {
-  const cluster = findCluster(candidate);
+export function withOperatingPractices(
+  candidate: PlanCandidate,
+  practices: PlanCandidate["practices"] = [],
+): PlanCandidate {
+  const cluster = getCandidateBeforePractices(candidate);
   if (!cluster.exposure) return cluster;
-  const set = cluster.exposure.all.findLast((one) => one.practices.every((name) => practices.includes(name)))!;
-  return rememberVariants(cluster)(set);
+  const set = cluster.exposure.all.findLast((set) => set.practices.every((name) => practices.includes(name)))!;
+  return cachedVariants(cluster)(set);
 }
 
 /**
  * Lists the variants of a cluster that could be the best under some requirements, cheapest first. Returns just the
  * candidate if there is nothing left to choose.
  */
-export function listVariants(candidate: Candidate): Candidate[] {
+export function listPracticeVariants(candidate: PlanCandidate): PlanCandidate[] {
   const { exposure, cluster } = candidate;
-  return exposure && !cluster ? exposure.efficient.map(rememberVariants(candidate)) : [candidate];
+  return exposure && !cluster ? exposure.efficient.map(cachedVariants(candidate)) : [candidate];
 }
 
 /** Returns the annual cost of a variant if its cluster never fails. */
-export const priceWithoutFailures = ({ infrastructure, exposure }: Candidate, { downtimeCost }: Terms): number =>
-  infrastructure + (exposure ? exposure.adopted.paid * YEAR * downtimeCost : 0);
+export const computeFailureFreeCost = (
+  { infrastructure, exposure }: PlanCandidate,
+  { downtimeCost }: PlanRequirements,
+): number => infrastructure + (exposure ? exposure.adopted.costWeighted * YEAR * downtimeCost : 0);
 
 /** Returns the part of a variant's total cost that is due to its practices and to the environment's outages. */
-export const priceEnvironment = (candidate: Candidate, terms: Terms): number =>
-  priceWithoutFailures(candidate, terms) - findCluster(candidate).infrastructure;
+export const sumPracticeAndExternalCost = (candidate: PlanCandidate, requirements: PlanRequirements): number =>
+  computeFailureFreeCost(candidate, requirements) - getCandidateBeforePractices(candidate).infrastructure;
 
 /** Lists the variants within the budget, or the cheapest if none is. */
-function listAffordableVariants(candidate: Candidate, { objectives }: Terms): Candidate[] {
+function listAffordableVariants(candidate: PlanCandidate, { objectives }: PlanRequirements): PlanCandidate[] {
   const { budget: limit } = objectives;
-  return listVariants(candidate).filter(
-    (one, i) => i === 0 || limit === undefined || budget.judge(limit, one).verdict === "met",
+  return listPracticeVariants(candidate).filter(
+    (candidate, i) => i === 0 || limit === undefined || budgetObjective.judge(limit, candidate).verdict === "met",
   );
 }
 
 /** Finds the affordable variant of a cluster with the least downtime. */
-export const findStrongestVariant = (candidate: Candidate, terms: Terms): Candidate =>
-  minBy(listAffordableVariants(candidate, terms), (one) => one.exposure!.adopted.unavailability);
+export const findMostAvailableVariant = (candidate: PlanCandidate, requirements: PlanRequirements): PlanCandidate =>
+  minBy(listAffordableVariants(candidate, requirements), (candidate) => candidate.exposure!.adopted.unavailability);
 
 /** Lists the affordable variants in which the environment alone does not violate the availability target. */
-export const listPlausibleVariants = (candidate: Candidate, terms: Terms): Candidate[] =>
-  listAffordableVariants(candidate, terms).filter(
-    ({ exposure }) => !exposure || exposure.adopted.unavailability <= 1 - (terms.objectives.availability ?? 0),
+export const listViablePracticeVariants = (candidate: PlanCandidate, requirements: PlanRequirements): PlanCandidate[] =>
+  listAffordableVariants(candidate, requirements).filter(
+    ({ exposure }) => !exposure || exposure.adopted.unavailability <= 1 - (requirements.objectives.availability ?? 0),
   );
 
 /**
  * Returns a lower bound on the total cost of a candidate with its chosen practices, without solving or simulating it.
  */
-export function boundTotalCost(candidate: Candidate, terms: Terms): number {
-  const plausible = listPlausibleVariants(candidate, terms);
-  const variants = plausible.length > 0 ? plausible : [findStrongestVariant(candidate, terms)];
-  return Math.min(...variants.map((one) => priceWithoutFailures(one, terms)));
+export function totalCostLowerBound(candidate: PlanCandidate, requirements: PlanRequirements): number {
+  const plausible = listViablePracticeVariants(candidate, requirements);
+  const variants = plausible.length > 0 ? plausible : [findMostAvailableVariant(candidate, requirements)];
+  return Math.min(...variants.map((candidate) => computeFailureFreeCost(candidate, requirements)));
 }
 
 /**
  * Chooses the practices for a cluster: those with the lowest total cost that meet the objectives that practices affect.
  * If none do, it returns the affordable variant with the least downtime, which shows how close the cluster can come.
  */
-export function choosePractices(gauge: Gauge, candidate: Candidate, terms: Terms): Candidate {
-  const affordable = listAffordableVariants(candidate, terms);
+export function chooseCheapestPractices(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): PlanCandidate {
+  const affordable = listAffordableVariants(candidate, requirements);
   if (affordable.length === 1) return affordable[0]!;
   const affected = (["availability", "deadline"] as const).map((name) => ({
-    ...only(terms, name),
+    ...withOnlyObjective(requirements, name),
     dataLossCost: undefined,
   }));
-  const isEnough = (one: Candidate): boolean => affected.every((alone) => judge(gauge, one, alone, "short").feasible);
+  const meetsTargets = (candidate: PlanCandidate): boolean =>
+    affected.every((alone) => assessCandidate(evaluator, candidate, alone, "short").feasible);
   // A deadline requires a simulation for each variant, so the most available one is tried first.
-  const strongest = findStrongestVariant(candidate, terms);
-  if (!isEnough(strongest)) return strongest;
+  const mostAvailable = findMostAvailableVariant(candidate, requirements);
+  if (!meetsTargets(mostAvailable)) return mostAvailable;
   return affordable
-    .map((one) => ({ one, total: cautious(priceOf(one, gauge.measure(one), terms).total) }))
+    .map((candidate) => ({
+      variant: candidate,
+      total: meanOrUpperBound(computeCandidateCost(candidate, evaluator.measure(candidate), requirements).total),
+    }))
     .sort((a, b) => a.total - b.total)
-    .find(({ one }) => isEnough(one))!.one;
+    .find(({ variant }) => meetsTargets(variant))!.variant;
 }

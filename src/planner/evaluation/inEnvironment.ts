@@ -1,21 +1,30 @@
-import { designNamed } from "../../architectures/registry.js";
-import { NO_COMMON_CAUSE } from "../../cluster/node/commonCauseSection.js";
+import { buildClusterDesign } from "../../architectures/registry.js";
+import { NO_COMMON_CAUSE_WARNING_CODE } from "../../cluster/node/commonCauseSection.js";
 import { YEAR } from "../../input/units/time.js";
-import { masterKey, Streams } from "../../kernel/random/streams.js";
-import { exactly, inAll, plus } from "../../kernel/statistics/estimates.js";
+import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../kernel/random/streams.js";
+import { exactEstimate, shiftEstimate, sumDependentEstimates } from "../../kernel/statistics/estimates.js";
 import type { Estimate } from "../../results/result.js";
-import type { Question } from "../../study/answer.js";
-import type { Candidate } from "../candidates/candidates.js";
-import type { PracticeSet } from "../environment/exposure.js";
-import { combineUnavailability, type Outage, priceAddedCredits, sampleYear } from "../environment/outageCosts.js";
-import type { Measured } from "./measured.js";
-import type { AddedYear } from "./years.js";
+import type { ScenarioWithDesign } from "../../study/answer.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import type { PracticesWithOutages } from "../environment/exposure.js";
+import {
+  combineUnavailability,
+  computeAddedSlaCredits,
+  type ExternalOutage,
+  sampleYearOfExternalOutages,
+} from "../environment/outageCosts.js";
+import type { CandidateMetrics } from "./measured.js";
+import type { AnnualExternalOutageImpact } from "./years.js";
 
 /**
  * Adds the environment's outages to the metrics of a cluster. They are independent of it, so their contribution has a
  * closed form.
  */
-export function addEnvironment(cluster: Measured, { scenario, design }: Candidate, set: PracticeSet): Measured {
+export function addExternalOutagesToMetrics(
+  cluster: CandidateMetrics,
+  { scenario, design }: PlanCandidate,
+  set: PracticesWithOutages,
+): CandidateMetrics {
   const { outages, unavailability: added } = set;
   const widen = ({ mean, low, high, level }: Estimate): Estimate => ({
     mean: mean === null && added === 0 ? null : combineUnavailability(mean ?? 0, added),
@@ -23,17 +32,17 @@ export function addEnvironment(cluster: Measured, { scenario, design }: Candidat
     high: combineUnavailability(high, added),
     level,
   });
-  const { perService } = cluster.figures;
+  const { perService } = cluster.modelMetrics;
   const own = { perYear: perService.outagesPerYear.mean ?? 0, unavailability: cluster.unavailability.mean ?? 0 };
   const up = 1 - own.unavailability;
-  const charge = (accounts: Measured["origins"], shares: (outage: Outage) => [string, number][]) => {
-    const all = { ...accounts };
+  const charge = (accounts: CandidateMetrics["origins"], shares: (outage: ExternalOutage) => [string, number][]) => {
+    const totals = { ...accounts };
     for (const outage of outages) {
       const seconds = outage.unavailability * up * YEAR * design.model.services.count;
       for (const [name, share] of shares(outage))
-        all[name] = inAll([all[name] ?? exactly(0), exactly(share * seconds)]);
+        totals[name] = sumDependentEstimates([totals[name] ?? exactEstimate(0), exactEstimate(share * seconds)]);
     }
-    return all;
+    return totals;
   };
   const { credits, confirmedWithin: within } = cluster;
   const unavailability = widen(cluster.unavailability);
@@ -43,28 +52,42 @@ export function addEnvironment(cluster: Measured, { scenario, design }: Candidat
     ...cluster,
     cluster,
     unavailability,
-    paid: plus({ ...cluster.paid, mean: cluster.paid.mean ?? 0 }, set.paid * up),
+    costWeighted: shiftEstimate(
+      { ...cluster.costWeighted, mean: cluster.costWeighted.mean ?? 0 },
+      set.costWeighted * up,
+    ),
     ...(within && { confirmedWithin: { ...within, low: dilute(within.low), high: dilute(within.high) } }),
-    figures: { ...cluster.figures, perService: { ...perService, unavailability: widen(perService.unavailability) } },
-    credits: credits && inAll([credits, exactly(priceAddedCredits(outages, scenario.slaCredit!, own))]),
+    modelMetrics: {
+      ...cluster.modelMetrics,
+      perService: { ...perService, unavailability: widen(perService.unavailability) },
+    },
+    credits:
+      credits &&
+      sumDependentEstimates([credits, exactEstimate(computeAddedSlaCredits(outages, scenario.slaCredit!, own))]),
     origins: charge(cluster.origins, ({ cause }) => [[cause, 1]]),
     phases: charge(cluster.phases, ({ disruption: { found, mended, mending } }) => [
       ["detection", found.mean / (found.mean + mended.mean)],
       [mending, mended.mean / (found.mean + mended.mean)],
     ]),
-    warnings: cluster.warnings.filter(({ code }) => code !== NO_COMMON_CAUSE),
+    warnings: cluster.warnings.filter(({ code }) => code !== NO_COMMON_CAUSE_WARNING_CODE),
   };
 }
 
 /** Builds a candidate's model including the environment's outages, for deadlines, which have no closed form. */
-export function modelEnvironment({ scenario, architecture }: Candidate, { outages }: PracticeSet): Question {
+export function buildModelWithExternalOutages(
+  { scenario, architecture }: PlanCandidate,
+  { outages }: PracticesWithOutages,
+): ScenarioWithDesign {
   const disruptions = [...(scenario.spec.disruptions ?? []), ...outages.map(({ disruption }) => disruption)];
   const spec = { ...scenario.spec, disruptions };
-  return { scenario: { ...scenario, spec }, design: designNamed(architecture, spec) };
+  return { scenario: { ...scenario, spec }, design: buildClusterDesign(architecture, spec) };
 }
 
 /** Returns a function that samples successive years of the environment's outages. */
-export function drawEnvironmentYears({ scenario }: Candidate, { outages }: PracticeSet): () => AddedYear {
-  const stream = new Streams(masterKey(scenario.seed), ["plan/environment"]).of(0);
-  return () => sampleYear(outages, scenario, stream);
+export function createExternalOutageSampler(
+  { scenario }: PlanCandidate,
+  { outages }: PracticesWithOutages,
+): () => AnnualExternalOutageImpact {
+  const stream = new NamedRandomStreams(deriveRngKeyFromSeed(scenario.seed), ["plan/environment"]).stream(0);
+  return () => sampleYearOfExternalOutages(outages, scenario, stream);
 }

@@ -1,129 +1,152 @@
 import { YEAR } from "../../input/units/time.js";
-import { getOrCompute, remembered } from "../../kernel/remembered.js";
-import { complement, times } from "../../kernel/statistics/estimates.js";
-import { dearer, credits as paidBack } from "../../metrics/charges.js";
-import { approximates } from "../../metrics/exact.js";
-import type { Figures } from "../../metrics/figures.js";
-import type { Sample } from "../../metrics/sample.js";
-import { workFigures } from "../../metrics/workFigures.js";
-import type { OneTime } from "../../objectives/byClass.js";
-import type { Compliance } from "../../objectives/verdict.js";
+import { getOrCompute, memoize } from "../../kernel/remembered.js";
+import { complementEstimate, scaleEstimate } from "../../kernel/statistics/estimates.js";
+import { estimateLongOutageSurcharge, estimateYearlySlaCredits as paidBack } from "../../metrics/charges.js";
+import { hasApproximatedDistributions } from "../../metrics/exact.js";
+import type { ModelMetrics } from "../../metrics/figures.js";
+import type { MonteCarloSample } from "../../metrics/sample.js";
+import { estimateWorkloadMetrics } from "../../metrics/workFigures.js";
+import type { RtoRpoTarget } from "../../objectives/byClass.js";
+import type { ComplianceTarget } from "../../objectives/verdict.js";
 import type { Estimate } from "../../results/result.js";
-import { firstPrice } from "../../scenario/prices/growingCost.js";
-import { estimatePaidShare, outageCosts } from "../../study/outageCost.js";
-import { warningsOf } from "../../study/warnings.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { findCluster } from "../environment/cluster.js";
-import type { PracticeSet } from "../environment/exposure.js";
-import { estimateSplitBrains } from "../safeguards/unsafe.js";
-import { addEnvironment, drawEnvironmentYears, modelEnvironment } from "./inEnvironment.js";
-import type { Measured } from "./measured.js";
-import { Solver } from "./solver.js";
-import { AVAILABILITY_LOOK, type BadYear, MOST_LOOKS, Years } from "./years.js";
+import { findFirstNonzeroCostRate } from "../../scenario/prices/growingCost.js";
+import { computeOutageCosts, estimateCostWeightedDowntime } from "../../study/outageCost.js";
+import { listResultWarnings } from "../../study/warnings.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { getCandidateBeforePractices } from "../environment/cluster.js";
+import type { PracticesWithOutages } from "../environment/exposure.js";
+import { estimateSplitBrainRate } from "../safeguards/unsafe.js";
+import {
+  addExternalOutagesToMetrics,
+  buildModelWithExternalOutages,
+  createExternalOutageSampler,
+} from "./inEnvironment.js";
+import type { CandidateMetrics } from "./measured.js";
+import { CandidateSolver } from "./solver.js";
+import {
+  AVAILABILITY_SIM_STAGE_INDEX,
+  MAX_SIMULATION_STAGES,
+  type P95AnnualDowntimeAndCost,
+  StagedCandidateSimulation,
+} from "./years.js";
 
-export type { Measured };
+export type { CandidateMetrics };
 
 /**
  * Measures candidates and caches the results. Results do not depend on the order of calls, except for whether a
  * candidate is solved or simulated (see `CandidateSolver`).
  */
-export interface Gauge {
+export interface CandidateEvaluator {
   /**
    * Returns a candidate's metrics.
    * @param next lists the candidates that may be measured after it, for prefetching.
    */
-  measure(candidate: Candidate, next?: () => readonly Candidate[]): Measured;
+  measure(candidate: PlanCandidate, next?: () => readonly PlanCandidate[]): CandidateMetrics;
   /**
    * Checks downtime that was solved with exponential approximations against a simulation, once per candidate. If it
    * lies outside the simulation's confidence interval, the simulated downtime replaces it. Returns true if `measure`
    * gives a new result from now on.
    */
-  crossCheck(candidate: Candidate): boolean;
+  crossCheck(candidate: PlanCandidate): boolean;
   /**
    * Estimates how often one service meets a recovery time, as a fraction of disruptions or of years, depending on
    * `compliance`. Stages count from 0; each includes the years of the previous one and has several times as many.
    * Returns null if there is no such stage.
    */
-  kept(candidate: Candidate, time: OneTime, look: number, compliance: Compliance): Estimate | null;
+  rtoCompliance(
+    candidate: PlanCandidate,
+    time: RtoRpoTarget,
+    stage: number,
+    compliance: ComplianceTarget,
+  ): Estimate | null;
   /**
    * Estimates the workload metrics, such as the fraction of years in which a deadline is met, from the years of a
    * stage. Empty if the model does not track work.
    */
-  work(candidate: Candidate, look: number): Readonly<Record<string, Estimate>>;
+  workloadMetrics(candidate: PlanCandidate, stage: number): Readonly<Record<string, Estimate>>;
   /**
    * Estimates the 95th-percentile year of all copies from the years of a stage. Null for a job, which also loses work.
    */
-  badYear(candidate: Candidate, look: number): BadYear | null;
+  badYear(candidate: PlanCandidate, stage: number): P95AnnualDowntimeAndCost | null;
 }
 
 /** The default confidence level of a verdict. It is high because a plan makes many. */
-const LEVEL = 0.99;
+const DEFAULT_CONFIDENCE = 0.99;
 
 /**
  * Creates an evaluator with an empty cache.
  * @param level the confidence level of each simulated interval.
  */
-export function newGauge(level = LEVEL): Gauge {
-  const measured = new Map<string, Measured>();
-  const solver = new Solver(level);
+export function createCandidateEvaluator(level = DEFAULT_CONFIDENCE): CandidateEvaluator {
+  const cache = new Map<string, CandidateMetrics>();
+  const solver = new CandidateSolver(level);
 
   /** Measure first, so that the metrics come from the first years however many are simulated later. */
-  function yearsOf(candidate: Candidate): Years {
+  function getYears(candidate: PlanCandidate): StagedCandidateSimulation {
     measure(candidate);
-    return solver.yearsOf(findCluster(candidate));
+    return solver.getYears(getCandidateBeforePractices(candidate));
   }
 
-  const inEnvironment = remembered((_: Measured) => new Map<PracticeSet, Measured>());
+  const withEnvironment = memoize((_: CandidateMetrics) => new Map<PracticesWithOutages, CandidateMetrics>());
 
-  function measure(candidate: Candidate, next?: () => readonly Candidate[]): Measured {
-    const cluster = measureCluster(findCluster(candidate), next && (() => next().map(findCluster)));
+  function measure(candidate: PlanCandidate, next?: () => readonly PlanCandidate[]): CandidateMetrics {
+    const cluster = measureCluster(
+      getCandidateBeforePractices(candidate),
+      next && (() => next().map(getCandidateBeforePractices)),
+    );
     const set = candidate.exposure?.adopted;
     if (!set) return cluster;
-    const known = inEnvironment(cluster);
-    return getOrCompute(known, set, () => addEnvironment(cluster, candidate, set));
+    const cached = withEnvironment(cluster);
+    return getOrCompute(cached, set, () => addExternalOutagesToMetrics(cluster, candidate, set));
   }
 
-  const modeled = new Map<string, Years>();
+  const modeled = new Map<string, StagedCandidateSimulation>();
 
   /** The simulated years for workload metrics. They include the environment's outages, which delay work too. */
-  function simulateWork(candidate: Candidate): Years {
+  function simulateWork(candidate: PlanCandidate): StagedCandidateSimulation {
     const { id, exposure } = candidate;
-    if (!exposure) return yearsOf(candidate);
-    return getOrCompute(modeled, id, () => new Years(modelEnvironment(candidate, exposure.adopted), level));
+    if (!exposure) return getYears(candidate);
+    return getOrCompute(
+      modeled,
+      id,
+      () => new StagedCandidateSimulation(buildModelWithExternalOutages(candidate, exposure.adopted), level),
+    );
   }
 
-  function measureCluster(candidate: Candidate, next?: () => readonly Candidate[]): Measured {
-    const known = measured.get(candidate.id);
-    if (known) return known;
-    if (next) solver.foresee([candidate, ...next().filter(({ id }) => !measured.has(id))]);
-    const figures = solver.figuresOf(candidate);
-    const isExact = figures.method === "exact";
-    const found: Measured = {
-      ...describeDowntime(candidate, figures, figures),
-      incidents: figures.incidents,
-      dataLosses: figures.dataLosses,
-      splits: estimateSplitBrains(candidate.scenario, figures.splitBrain.incidentsPerYear),
-      approximated: isExact && approximates(figures.notes),
-      warnings: warningsOf(candidate.scenario, candidate.design, figures),
+  function measureCluster(candidate: PlanCandidate, next?: () => readonly PlanCandidate[]): CandidateMetrics {
+    const cached = cache.get(candidate.id);
+    if (cached) return cached;
+    if (next) solver.prefetch([candidate, ...next().filter(({ id }) => !cache.has(id))]);
+    const modelMetrics = solver.computeMetrics(candidate);
+    const isExact = modelMetrics.method === "exact";
+    const metrics: CandidateMetrics = {
+      ...deriveDowntimeMetrics(candidate, modelMetrics, modelMetrics),
+      incidents: modelMetrics.incidents,
+      dataLosses: modelMetrics.dataLosses,
+      splitBrains: estimateSplitBrainRate(candidate.scenario, modelMetrics.splitBrain.incidentsPerYear),
+      approximated: isExact && hasApproximatedDistributions(modelMetrics.notes),
+      warnings: listResultWarnings(candidate.scenario, candidate.design, modelMetrics),
     };
-    measured.set(candidate.id, found);
-    return found;
+    cache.set(candidate.id, metrics);
+    return metrics;
   }
 
   /** Derives the downtime metrics from `source`, and takes the others from `rest`. */
-  function describeDowntime(candidate: Candidate, source: Figures, rest: Figures) {
+  function deriveDowntimeMetrics(candidate: PlanCandidate, source: ModelMetrics, rest: ModelMetrics) {
     const { unavailability } = source.perService;
     // A solved candidate has no working hours, so all hours are alike.
     const inHours = source.method === "exact" ? undefined : source.work?.availabilityInHours;
-    const paid = estimatePaidShare(candidate.scenario, source);
+    const costWeighted = estimateCostWeightedDowntime(candidate.scenario, source);
     return {
       method: source.method,
       unavailability,
-      figures: {
+      modelMetrics: {
         ...rest,
-        perService: { ...rest.perService, unavailability: inHours ? complement(inHours) : unavailability },
+        perService: { ...rest.perService, unavailability: inHours ? complementEstimate(inHours) : unavailability },
       },
-      ...paidFor(candidate, paid, level, () => solver.yearsOf(candidate).sample(AVAILABILITY_LOOK)),
+      ...priceDowntime(candidate, costWeighted, level, () =>
+        solver.getYears(candidate).sample(AVAILABILITY_SIM_STAGE_INDEX),
+      ),
       origins: source.downtimeByOrigin,
       phases: source.downtimeByPhase,
     };
@@ -131,38 +154,38 @@ export function newGauge(level = LEVEL): Gauge {
 
   const checked = new Set<string>();
 
-  function crossCheck(candidate: Candidate): boolean {
+  function crossCheck(candidate: PlanCandidate): boolean {
     const solved = measureCluster(candidate);
     const { mean } = solved.unavailability;
     if (!solved.approximated || !mean || checked.has(candidate.id)) return false;
     checked.add(candidate.id);
-    const simulated = solver.simulateClosely(candidate, mean);
+    const simulated = solver.simulateForCrossCheck(candidate, mean);
     if (!simulated) return false;
     const { low, high } = simulated.perService.unavailability;
-    const news =
+    const update =
       low <= mean && mean <= high
         ? { confirmedWithin: { low: low / mean, high: high / mean, level } }
-        : describeDowntime(candidate, simulated, solved.figures);
-    measured.set(candidate.id, { ...solved, ...news });
+        : deriveDowntimeMetrics(candidate, simulated, solved.modelMetrics);
+    cache.set(candidate.id, { ...solved, ...update });
     return true;
   }
 
   return {
     measure,
-    crossCheck: (candidate) => crossCheck(findCluster(candidate)),
-    kept: (candidate, time, look, compliance) =>
+    crossCheck: (candidate) => crossCheck(getCandidateBeforePractices(candidate)),
+    rtoCompliance: (candidate, time, stage, compliance) =>
       typeof compliance === "number"
-        ? yearsOf(candidate).keptAfter(time, look, level)
-        : yearsOf(candidate).keptIn(time, look, level),
-    work: (candidate, look) => workFigures(simulateWork(candidate).sample(look), level),
-    badYear(candidate, look) {
+        ? getYears(candidate).complianceByIncidents(time, stage, level)
+        : getYears(candidate).complianceByYears(time, stage, level),
+    workloadMetrics: (candidate, stage) => estimateWorkloadMetrics(simulateWork(candidate).sample(stage), level),
+    badYear(candidate, stage) {
       const { scenario, copies, exposure } = candidate;
       if (scenario.spec.checkpoints) return null;
-      return yearsOf(candidate).badYear(
-        look,
+      return getYears(candidate).badYear(
+        stage,
         copies,
         level,
-        exposure && drawEnvironmentYears(candidate, exposure.adopted),
+        exposure && createExternalOutageSampler(candidate, exposure.adopted),
       );
     },
   };
@@ -172,52 +195,55 @@ export function newGauge(level = LEVEL): Gauge {
  * Returns the confidence level at which all of `verdicts` hold together with probability 1 − `alpha`, however many
  * stages each takes (Bonferroni correction).
  */
-export const levelOfEach = (verdicts: number, alpha: number): number => 1 - (2 * alpha) / (verdicts * MOST_LOOKS);
+export const bonferroniLevel = (verdicts: number, alpha: number): number =>
+  1 - (2 * alpha) / (verdicts * MAX_SIMULATION_STAGES);
 
 /**
  * Prices downtime. If long outages cost more or SLA credits are due, individual outages and months matter, so a
  * simulation is run.
  */
-function paidFor(
-  { scenario, design }: Candidate,
+function priceDowntime(
+  { scenario, design }: PlanCandidate,
   unavailability: Estimate,
   level: number,
-  sample: () => Sample,
-): Pick<Measured, "paid" | "credits"> {
+  sample: () => MonteCarloSample,
+): Pick<CandidateMetrics, "costWeighted" | "credits"> {
   const { downtimeCost: cost, slaCredit } = scenario;
-  if (!cost?.later && !slaCredit) return { paid: unavailability, credits: null };
-  const about = [sample(), design.model.services.count, level] as const;
-  const { outage, credits } = outageCosts(scenario, unavailability, {
-    dearer: dearer(...about),
-    credits: paidBack(...about),
+  if (!cost?.later && !slaCredit) return { costWeighted: unavailability, credits: null };
+  const args = [sample(), design.model.services.count, level] as const;
+  const { outage, credits } = computeOutageCosts(scenario, unavailability, {
+    dearer: estimateLongOutageSurcharge(...args),
+    credits: paidBack(...args),
   });
-  const paid = outage && cost?.later ? times(outage, 1 / (YEAR * firstPrice(cost))) : unavailability;
-  return { paid, credits };
+  const costWeighted =
+    outage && cost?.later ? scaleEstimate(outage, 1 / (YEAR * findFirstNonzeroCostRate(cost))) : unavailability;
+  return { costWeighted, credits };
 }
 
 /**
  * Returns the metrics to report: an approximate solution gets the confidence interval of the simulation that confirmed
  * it.
  */
-export function addSimulatedInterval(measured: Measured): Measured {
-  const { confirmedWithin: within, unavailability, paid } = measured;
-  if (!within) return measured;
+export function withSimulatedConfidenceInterval(metrics: CandidateMetrics): CandidateMetrics {
+  const { confirmedWithin: within, unavailability, costWeighted } = metrics;
+  if (!within) return metrics;
   const widen = ({ mean, low, high }: Estimate): Estimate => ({
     mean,
     low: Math.min(low, (mean ?? low) * within.low),
     high: Math.max(high, (mean ?? high) * within.high),
     level: within.level,
   });
-  return { ...measured, unavailability: widen(unavailability), paid: widen(paid) };
+  return { ...metrics, unavailability: widen(unavailability), costWeighted: widen(costWeighted) };
 }
 
 /** Returns the mean of an estimate, or its upper confidence bound if no event was observed. */
-export function cautious({ mean, high }: Estimate): number {
+export function meanOrUpperBound({ mean, high }: Estimate): number {
   return mean ?? high;
 }
 
 /** Returns the seconds of downtime per year of one service. */
-export const secondsDown = ({ unavailability }: Measured): number => cautious(unavailability) * YEAR;
+export const annualDowntime = ({ unavailability }: CandidateMetrics): number => meanOrUpperBound(unavailability) * YEAR;
 
 /** Returns the seconds of downtime per year of one service, weighted by their cost. */
-export const secondsPaid = ({ paid }: Measured): number => cautious(paid) * YEAR;
+export const costWeightedDowntime = ({ costWeighted }: CandidateMetrics): number =>
+  meanOrUpperBound(costWeighted) * YEAR;

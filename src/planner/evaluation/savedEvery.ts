@@ -1,12 +1,12 @@
-import { interruptionRate } from "../../solvers/markov/steadyState/interruptionRate.js";
-import { bestOf, planOf } from "../../study/work/checkpoints/savedWork.js";
-import type { Candidate } from "../candidates/candidates.js";
+import { singleFaultOutageRate } from "../../solvers/markov/steadyState/interruptionRate.js";
+import { buildOptimalCheckpointSchedule, resolveCheckpointSchedule } from "../../study/work/checkpoints/savedWork.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
 
 /** A job's checkpoint schedule, in seconds. */
-interface Saving {
+interface CheckpointSchedule {
   /** Work between checkpoints; `optimal` is the best interval if there were no RPO. */
   readonly every: number;
-  readonly best: number;
+  readonly optimal: number;
   /** Mean time between interruptions. */
   readonly between: number;
   /** How long the job stalls for each checkpoint. */
@@ -14,10 +14,10 @@ interface Saving {
 }
 
 /** Returns a candidate's checkpoint schedule; null for a service and for a job without checkpoints. */
-export function savedEvery({ scenario, design }: Candidate): Saving | null {
+export function findJobCheckpointSchedule({ scenario, design }: PlanCandidate): CheckpointSchedule | null {
   const { checkpoints } = scenario.spec;
   if (!checkpoints || checkpoints.every === "never") return null;
-  const between = 1 / interruptionRate(design.model);
-  const { every, stall } = planOf(checkpoints, between);
-  return { every, stall, between, best: bestOf(stall, checkpoints.lag, between).every };
+  const between = 1 / singleFaultOutageRate(design.model);
+  const { every, stall } = resolveCheckpointSchedule(checkpoints, between);
+  return { every, stall, between, optimal: buildOptimalCheckpointSchedule(stall, checkpoints.lag, between).every };
 }

@@ -1,28 +1,28 @@
-import { PRICED_DOWN } from "../../cluster/demands/priceProfile.js";
-import { COUNTED } from "../../cluster/disruption/dataLoss.js";
-import { classNumber, DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/demands/priceProfile.js";
+import { DATA_LOSS_COUNTER_CAUSES } from "../../cluster/disruption/dataLoss.js";
+import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
 import { isClusterModel } from "../../cluster/model.js";
-import { usesCalendar } from "../../cluster/repair/calendar/calendar.js";
-import { getOrCompute, remembered } from "../../kernel/remembered.js";
-import { type Begun, pool, task } from "../../kernel/tasks/task.js";
-import { acceleratedFigures } from "../../metrics/accelerated.js";
-import { exactFigures } from "../../metrics/exact.js";
-import type { Figures } from "../../metrics/figures.js";
-import { solvedInsight } from "../../metrics/insight.js";
-import { simulatedFigures } from "../../metrics/simulated.js";
-import { solvedWork, workFigures } from "../../metrics/workFigures.js";
-import type { Insight } from "../../results/result.js";
-import { TooManyStates } from "../../solvers/markov/stateSpace/enumerate.js";
-import { observationOf, type Question } from "../../study/answer.js";
-import { AcceleratedRun } from "../../study/method/accelerated.js";
-import { goesByAge } from "../../study/method/warmup.js";
-import { fewestStates, worthTrying } from "../../study/method/wide.js";
-import { accountsOf } from "../../study/work/accounts.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { AVAILABILITY_LOOK, Years } from "./years.js";
+import { usesCrewCalendar } from "../../cluster/repair/calendar/calendar.js";
+import { getOrCompute, memoize } from "../../kernel/remembered.js";
+import { currentTaskPool, type PendingTask, registerTaskFunction } from "../../kernel/tasks/task.js";
+import { computeRareEventMetrics } from "../../metrics/accelerated.js";
+import { computeExactMetrics } from "../../metrics/exact.js";
+import type { ModelMetrics } from "../../metrics/figures.js";
+import { solveAndAnalyzeSensitivity } from "../../metrics/insight.js";
+import { computeMonteCarloMetrics } from "../../metrics/simulated.js";
+import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../../metrics/workFigures.js";
+import type { MarkovSensitivityAnalysis } from "../../results/result.js";
+import { TooManyStatesError } from "../../solvers/markov/stateSpace/enumerate.js";
+import { buildObservationSpec, type ScenarioWithDesign } from "../../study/answer.js";
+import { ImportanceSamplingRun } from "../../study/method/accelerated.js";
+import { hasSynchronizedAging } from "../../study/method/warmup.js";
+import { chooseMarkovStateLimit, estimateMinChainStates } from "../../study/method/wide.js";
+import { buildWorkloadTrackers } from "../../study/work/accounts.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { AVAILABILITY_SIM_STAGE_INDEX, StagedCandidateSimulation } from "./years.js";
 
 /** Larger chains are simulated, because solving them would take longer. */
-const MOST_STATES = 3_000;
+const MAX_STATES = 3_000;
 
 /**
  * With more pods on a node, their restarts alone exceed `MAX_STATES`, and finding that out takes longer than the
@@ -30,14 +30,14 @@ const MOST_STATES = 3_000;
  */
 const MAX_SOLVED_PODS = 10;
 
-const CAUSES = [undefined, ...COUNTED];
+const CAUSES = [undefined, ...DATA_LOSS_COUNTER_CAUSES];
 const CLASSES = [undefined, ...DISRUPTION_CLASSES];
 
 /**
  * Converts metrics to plain data for transfer between threads: functions become tables. Per-year results come from
  * `StagedCandidateSimulation` instead.
  */
-const tabled = ({ solved: _, incidents, dataLosses, ...figures }: Figures) => ({
+const toPlainData = ({ solved: _, incidents, dataLosses, ...figures }: ModelMetrics) => ({
   ...figures,
   yearly: null,
   yearlyCost: null,
@@ -45,16 +45,16 @@ const tabled = ({ solved: _, incidents, dataLosses, ...figures }: Figures) => ({
   dataLosses: CAUSES.map((cause) => CLASSES.map((of) => dataLosses(cause, of))),
 });
 
-type Tabled = ReturnType<typeof tabled>;
+type PlainMetrics = ReturnType<typeof toPlainData>;
 
-const fromTables = (found: Tabled): Figures => ({
-  ...found,
-  incidents: (of) => found.incidents[classNumber(of)]!,
-  dataLosses: (cause, of) => found.dataLosses[CAUSES.indexOf(cause)]![CLASSES.indexOf(of)]!,
+const fromPlainData = (metrics: PlainMetrics): ModelMetrics => ({
+  ...metrics,
+  incidents: (of) => metrics.incidents[disruptionClassIndex(of)]!,
+  dataLosses: (cause, of) => metrics.dataLosses[CAUSES.indexOf(cause)]![CLASSES.indexOf(of)]!,
 });
 
 /** A candidate's design, and the confidence level of its simulated intervals. */
-interface Subject extends Question {
+interface SolverInput extends ScenarioWithDesign {
   readonly level: number;
 }
 
@@ -62,41 +62,44 @@ interface Subject extends Question {
  * Solves the Markov chain; null if it is too large. Transient metrics are skipped, because they take the longest and
  * plans do not use them.
  */
-const solutionOf = task("chain", ({ scenario, design }: Subject): Tabled | null => {
+const solveTask = registerTaskFunction("chain", ({ scenario, design }: SolverInput): PlainMetrics | null => {
   try {
-    const found = exactFigures(design.model, 0, { maxStates: MOST_STATES, insight: false, onlyMeans: true });
-    return tabled({ ...found, work: solvedWork(accountsOf(scenario, design), found) });
-  } catch (problem) {
-    if (problem instanceof TooManyStates) return null;
-    throw problem;
+    const metrics = computeExactMetrics(design.model, 0, { maxStates: MAX_STATES, insight: false, onlyMeans: true });
+    return toPlainData({ ...metrics, work: solveWorkloadMetrics(buildWorkloadTrackers(scenario, design), metrics) });
+  } catch (error) {
+    if (error instanceof TooManyStatesError) return null;
+    throw error;
   }
 });
 
-const yearsOf = remembered((subject: Subject) => new Years(subject, subject.level), new WeakMap());
+const cachedYears = memoize((input: SolverInput) => new StagedCandidateSimulation(input, input.level), new WeakMap());
 
-const simulationOf = task("years", (subject: Subject) => {
-  const { design, level } = subject;
-  const years = yearsOf(subject);
-  const seen = years.sample(AVAILABILITY_LOOK);
-  const simulated = simulatedFigures(design.model, seen, null, level);
-  const rare = areFew(simulated) ? rareFigures(subject, level) : null;
-  return { figures: tabled({ ...(rare ?? simulated), work: workFigures(seen, level) }), looks: years.looks };
+const simulateTask = registerTaskFunction("years", (input: SolverInput) => {
+  const { design, level } = input;
+  const years = cachedYears(input);
+  const sample = years.sample(AVAILABILITY_SIM_STAGE_INDEX);
+  const simulated = computeMonteCarloMetrics(design.model, sample, null, level);
+  const rare = observedTooFewOutages(simulated) ? estimateByRareEventSimulation(input, level) : null;
+  return {
+    figures: toPlainData({ ...(rare ?? simulated), work: estimateWorkloadMetrics(sample, level) }),
+    stages: years.stages,
+  };
 });
 
 /**
  * Returns a key for the structure of a chain. If one is too large, so are those that differ only in repair contract,
  * placement or anything else that adds no state.
  */
-const shapeOf = ({ architecture, nodes, design: { model }, scenario: { spec } }: Candidate): string =>
+const chainShapeKey = ({ architecture, nodes, design: { model }, scenario: { spec } }: PlanCandidate): string =>
   [architecture, nodes, spec.need, model.layout.size, ...model.activities.map(({ name }) => name)].join();
 
 /** Whether a candidate has the architecture of another, at least as many nodes, and all its kinds of activity. */
-function isAtLeastAsLarge(one: Candidate, other: Candidate): boolean {
-  const activities = new Set(one.design.model.activities.map(({ name }) => name));
+function isAtLeastAsLarge(candidate: PlanCandidate, other: PlanCandidate): boolean {
+  const activities = new Set(candidate.design.model.activities.map(({ name }) => name));
   return (
-    one.architecture === other.architecture &&
-    one.nodes >= other.nodes &&
-    one.scenario.spec.need === other.scenario.spec.need &&
+    candidate.architecture === other.architecture &&
+    candidate.nodes >= other.nodes &&
+    candidate.scenario.spec.need === other.scenario.spec.need &&
     other.design.model.activities.every(({ name }) => activities.has(name))
   );
 }
@@ -105,52 +108,53 @@ function isAtLeastAsLarge(one: Candidate, other: Candidate): boolean {
  * Whether repairs wait for working hours, or maintenance for quiet hours. A Markov chain would end these hours at
  * random times.
  */
-const goesByClock = ({ design: { model }, scenario: { spec } }: Candidate): boolean =>
-  (isClusterModel(model) && usesCalendar(model.cluster)) || (spec.maintenance ?? []).some((one) => one.inQuietHours);
+const dependsOnCalendar = ({ design: { model }, scenario: { spec } }: PlanCandidate): boolean =>
+  (isClusterModel(model) && usesCrewCalendar(model.cluster)) ||
+  (spec.maintenance ?? []).some((task) => task.inQuietHours);
 
 /** Whether a solution lacks a metric that the cost of outages depends on. */
-const lacksPrice = ({ work = {} }: Tabled): boolean =>
-  [work.effectiveTime, work[PRICED_DOWN]].some((one) => one?.mean === null);
+const lacksCostMetrics = ({ work = {} }: PlainMetrics): boolean =>
+  [work.effectiveTime, work[COST_WEIGHTED_DOWNTIME_REWARD]].some((estimate) => estimate?.mean === null);
 
 /** Relative half-width of the confidence interval against which an approximate solution is checked. */
-const CLOSELY = 0.07;
+const CROSS_CHECK_PRECISION = 0.07;
 
 /**
  * Computes the metrics of candidates by solving their Markov chains, or by simulation if a chain is too large or would
  * misrepresent the model.
  */
-export class Solver {
+export class CandidateSolver {
   /** By shape, whether the last chain was small enough. */
   private readonly fits = new Map<string, boolean>();
-  private readonly tooLarge: Candidate[] = [];
-  private readonly subjects = new Map<string, Subject>();
-  private readonly solving = new Map<string, Begun<Tabled | null>>();
-  private readonly simulating = remembered((subject: Subject) => pool.begin(simulationOf(subject)));
+  private readonly tooLarge: PlanCandidate[] = [];
+  private readonly inputs = new Map<string, SolverInput>();
+  private readonly solving = new Map<string, PendingTask<PlainMetrics | null>>();
+  private readonly simulating = memoize((input: SolverInput) => currentTaskPool.submit(simulateTask(input)));
 
   constructor(private readonly level: number) {}
 
   /** Starts work on the candidates that may be requested next, in this order. */
-  foresee(candidates: readonly Candidate[]): void {
+  prefetch(candidates: readonly PlanCandidate[]): void {
     const shapes = new Set<string>();
-    for (const one of candidates.slice(0, pool.room())) {
-      const shape = shapeOf(one);
-      if (!this.isWorthSolving(one)) this.simulate(one);
+    for (const candidate of candidates.slice(0, currentTaskPool.lookahead())) {
+      const shape = chainShapeKey(candidate);
+      if (!this.isWorthSolving(candidate)) this.simulate(candidate);
       // One candidate of each shape shows whether the others are worth solving.
-      else if (this.fits.get(shape) || !shapes.has(shape)) this.solve(one);
+      else if (this.fits.get(shape) || !shapes.has(shape)) this.solve(candidate);
       shapes.add(shape);
     }
   }
 
-  figuresOf(candidate: Candidate): Figures {
+  computeMetrics(candidate: PlanCandidate): ModelMetrics {
     if (this.isWorthSolving(candidate)) {
-      const found = this.solve(candidate).result();
-      this.fits.set(shapeOf(candidate), found !== null);
-      if (!found) this.tooLarge.push(candidate);
-      if (found && !lacksPrice(found)) return fromTables(found);
+      const metrics = this.solve(candidate).result();
+      this.fits.set(chainShapeKey(candidate), metrics !== null);
+      if (!metrics) this.tooLarge.push(candidate);
+      if (metrics && !lacksCostMetrics(metrics)) return fromPlainData(metrics);
     }
-    const { figures, looks } = this.simulate(candidate).result();
-    this.yearsOf(candidate).told = looks;
-    return fromTables(figures);
+    const { figures, stages } = this.simulate(candidate).result();
+    this.getYears(candidate).importedStages = stages;
+    return fromPlainData(figures);
   }
 
   /**
@@ -158,89 +162,96 @@ export class Solver {
    * anyway, if they confirm it, and otherwise by rare-event simulation. Returns null if neither observed enough
    * outages.
    */
-  simulateClosely(candidate: Candidate, solved: number): Figures | null {
+  simulateForCrossCheck(candidate: PlanCandidate, solved: number): ModelMetrics | null {
     const { level } = this;
-    const seen = this.yearsOf(candidate).sample(AVAILABILITY_LOOK);
-    const plain = simulatedFigures(candidate.design.model, seen, null, level);
-    const { low, high } = plain.perService.unavailability;
-    const isConfirmed = low <= solved && solved <= high && high - low <= 2 * CLOSELY * solved;
-    const found = (isConfirmed ? null : rareFigures(candidate, level, CLOSELY)) ?? (areFew(plain) ? null : plain);
-    return found?.perService.unavailability.mean ? { ...found, work: workFigures(seen, level) } : null;
+    const sample = this.getYears(candidate).sample(AVAILABILITY_SIM_STAGE_INDEX);
+    const monteCarlo = computeMonteCarloMetrics(candidate.design.model, sample, null, level);
+    const { low, high } = monteCarlo.perService.unavailability;
+    const isConfirmed = low <= solved && solved <= high && high - low <= 2 * CROSS_CHECK_PRECISION * solved;
+    const metrics =
+      (isConfirmed ? null : estimateByRareEventSimulation(candidate, level, CROSS_CHECK_PRECISION)) ??
+      (observedTooFewOutages(monteCarlo) ? null : monteCarlo);
+    return metrics?.perService.unavailability.mean
+      ? { ...metrics, work: estimateWorkloadMetrics(sample, level) }
+      : null;
   }
 
   /** Returns a candidate's simulated years. Its metrics must have been computed first. */
-  yearsOf(candidate: Candidate): Years {
-    return yearsOf(this.subjectOf(candidate));
+  getYears(candidate: PlanCandidate): StagedCandidateSimulation {
+    return cachedYears(this.getInput(candidate));
   }
 
-  private isWorthSolving(candidate: Candidate): boolean {
+  private isWorthSolving(candidate: PlanCandidate): boolean {
     if (
-      goesByAge(candidate.scenario.spec) ||
-      goesByClock(candidate) ||
-      fewestStates(candidate.design.model) > MOST_STATES
+      hasSynchronizedAging(candidate.scenario.spec) ||
+      dependsOnCalendar(candidate) ||
+      estimateMinChainStates(candidate.design.model) > MAX_STATES
     )
       return false;
     if ((candidate.scenario.spec.pods?.perNode ?? 1) > MAX_SOLVED_PODS) return false;
     // An environment doubles the shapes by adding a spread version of each, and finding that a chain is too large takes
     // as long as simulating it.
     if (candidate.exposure && this.tooLarge.some((other) => isAtLeastAsLarge(candidate, other))) return false;
-    return this.fits.get(shapeOf(candidate)) !== false;
+    return this.fits.get(chainShapeKey(candidate)) !== false;
   }
 
-  private subjectOf({ id, scenario, design }: Candidate): Subject {
-    return getOrCompute(this.subjects, id, () => ({ scenario, design, level: this.level }));
+  private getInput({ id, scenario, design }: PlanCandidate): SolverInput {
+    return getOrCompute(this.inputs, id, () => ({ scenario, design, level: this.level }));
   }
 
-  private solve(candidate: Candidate): Begun<Tabled | null> {
+  private solve(candidate: PlanCandidate): PendingTask<PlainMetrics | null> {
     const { id } = candidate;
-    return getOrCompute(this.solving, id, () => pool.begin(solutionOf(this.subjectOf(candidate))));
+    return getOrCompute(this.solving, id, () => currentTaskPool.submit(solveTask(this.getInput(candidate))));
   }
 
-  private simulate(candidate: Candidate) {
+  private simulate(candidate: PlanCandidate) {
     this.solving.get(candidate.id)?.drop();
-    return this.simulating(this.subjectOf(candidate));
+    return this.simulating(this.getInput(candidate));
   }
 }
 
 /** Larger chains get no sensitivity analysis, which would take longer than the plan itself. */
-const MOST_FOR_LEVERS = 10_000;
+const MAX_SENSITIVITY_STATES = 10_000;
 
 /**
  * Computes the sensitivity of a candidate's downtime and the failures that take its service down; null if its chain is
  * too large.
  */
-export const leversOf = task("levers", ({ model }: Question["design"]): Insight | null => {
-  try {
-    return solvedInsight(model, { maxStates: worthTrying(model, MOST_FOR_LEVERS) });
-  } catch (problem) {
-    if (problem instanceof TooManyStates) return null;
-    throw problem;
-  }
-});
+export const downtimeSensitivityTask = registerTaskFunction(
+  "levers",
+  ({ model }: ScenarioWithDesign["design"]): MarkovSensitivityAnalysis | null => {
+    try {
+      return solveAndAnalyzeSensitivity(model, { maxStates: chooseMarkovStateLimit(model, MAX_SENSITIVITY_STATES) });
+    } catch (error) {
+      if (error instanceof TooManyStatesError) return null;
+      throw error;
+    }
+  },
+);
 
 /** With fewer observed outages, the rare long ones that make up much of the downtime may be missing. */
-const ENOUGH = 100;
+const MIN_OUTAGES = 100;
 
 /**
  * Whether a simulation observed few outages. False if it observed none, since these are too rare even for rare-event
  * simulation.
  */
-function areFew({ perService: { services, outagesPerYear }, simulatedYears }: Figures): boolean {
-  const seen = (outagesPerYear.mean ?? 0) * services * simulatedYears;
-  return seen > 0 && seen < ENOUGH;
+function observedTooFewOutages({ perService: { services, outagesPerYear }, simulatedYears }: ModelMetrics): boolean {
+  const observed = (outagesPerYear.mean ?? 0) * services * simulatedYears;
+  return observed > 0 && observed < MIN_OUTAGES;
 }
 
 /** The effort that a candidate is worth: a precision of 10%, or this many events. */
-const TARGET = { replications: "auto", precision: 0.1, maxEvents: 200_000 } as const;
+const STOPPING_RULE = { replications: "auto", precision: 0.1, maxEvents: 200_000 } as const;
 
 /** Estimates a candidate's metrics by rare-event simulation. Returns null if that is not applicable or not reliable. */
-function rareFigures(
-  { design: { model }, scenario }: Question,
+function estimateByRareEventSimulation(
+  { design: { model }, scenario }: ScenarioWithDesign,
   level: number,
-  precision: number = TARGET.precision,
-): Figures | null {
-  const run = new AcceleratedRun(model, observationOf(scenario), scenario.seed);
-  const sample = run.until({ ...TARGET, precision, level });
-  if ("refused" in sample || sample.doubts.length > 0) return null;
-  return acceleratedFigures(model, sample, 0, level);
+  precision: number = STOPPING_RULE.precision,
+): ModelMetrics | null {
+  const run = new ImportanceSamplingRun(model, buildObservationSpec(scenario), scenario.seed);
+  const sample = run.runUntil({ ...STOPPING_RULE, precision, level });
+  if ("refused" in sample || sample.diagnostics.length > 0) return null;
+  return computeRareEventMetrics(model, sample, 0, level);
 }

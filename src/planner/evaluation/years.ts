@@ -1,25 +1,30 @@
-import { classNumber, DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
+import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
 import { YEAR } from "../../input/units/time.js";
-import { type DurationBin, Durations } from "../../kernel/statistics/durations/durations.js";
-import { clopperPearson } from "../../kernel/statistics/shares/clopperPearson.js";
-import { estimateCompliance } from "../../metrics/compliance.js";
-import { estimateOnTime, type Sample, type Struck, struckBy } from "../../metrics/sample.js";
-import type { OneTime } from "../../objectives/byClass.js";
-import { UNKNOWN_SHARE } from "../../objectives/verdict.js";
+import { type DurationBin, DurationHistogram } from "../../kernel/statistics/durations/durations.js";
+import { clopperPearsonInterval } from "../../kernel/statistics/shares/clopperPearson.js";
+import { estimateRtoCompliance } from "../../metrics/compliance.js";
+import {
+  countIncidentsOfKinds,
+  estimateOnTimeRecoveryShare,
+  type IncidentAndFaultCounts,
+  type MonteCarloSample,
+} from "../../metrics/sample.js";
+import type { RtoRpoTarget } from "../../objectives/byClass.js";
+import { UNKNOWN_FRACTION_INTERVAL } from "../../objectives/verdict.js";
 import type { Estimate } from "../../results/result.js";
-import { accountedFor, type Question } from "../../study/answer.js";
-import { Replications } from "../../study/method/replications.js";
-import { longestRepair } from "../../study/method/warmup.js";
-import { BAD_YEAR } from "../../study/outageCost.js";
+import { buildWorkloadObservationSpec, type ScenarioWithDesign } from "../../study/answer.js";
+import { SequentialMonteCarloRun } from "../../study/method/replications.js";
+import { findLongestMeanRepair } from "../../study/method/warmup.js";
+import { BAD_YEAR_QUANTILE } from "../../study/outageCost.js";
 
 /** The service-years simulated by each stage, and the number of events after which the current stage is the last. */
-const USUAL = { looks: [300, 3_000, 12_000, 48_000], events: 800_000 };
+const DEFAULT_LIMITS = { stages: [300, 3_000, 12_000, 48_000], events: 800_000 };
 /** The same number of stages as by default, so that verdicts have the same confidence. */
-const THOROUGH = { looks: [300, 3_000, 48_000, 768_000], events: 12_800_000 };
+const THOROUGH_LIMITS = { stages: [300, 3_000, 48_000, 768_000], events: 12_800_000 };
 /** The most stages of simulated years that one verdict may use. */
-export const MOST_LOOKS = USUAL.looks.length;
+export const MAX_SIMULATION_STAGES = DEFAULT_LIMITS.stages.length;
 /** The stage whose years estimate availability if the chain is too large. */
-export const AVAILABILITY_LOOK = 1;
+export const AVAILABILITY_SIM_STAGE_INDEX = 1;
 /**
  * A simulated year counts as a year of at most this many services. Services share hosts and sites, so the years of a hundred of them
  * contain far fewer rare failures than as many years of one.
@@ -29,7 +34,7 @@ const INDEPENDENT_SERVICES = 6;
  * Every candidate sees at least this many years of the environment, the same ones, so that their bad years are
  * comparable.
  */
-const ADDED_YEARS = 3_000;
+const MIN_ENVIRONMENT_YEARS = 3_000;
 /** The length of a replication, a whole number of years. */
 const HORIZON = 10 * YEAR;
 
@@ -38,11 +43,11 @@ const HORIZON = 10 * YEAR;
  * is stored, which gives the compliance with every RTO from the same years. So compliance is monotone in the RTO, and
  * results for different RTOs are consistent.
  */
-export class Years {
-  private readonly run: Replications;
-  private readonly most: typeof USUAL;
+export class StagedCandidateSimulation {
+  private readonly run: SequentialMonteCarloRun;
+  private readonly limits: typeof DEFAULT_LIMITS;
   /** The factor by which each stage is enlarged because many services share the same failures. */
-  private readonly crowding: number;
+  private readonly dependenceFactor: number;
   /** Service-years simulated, over all services. */
   private years = 0;
   /**
@@ -52,45 +57,62 @@ export class Years {
   /** Seconds of downtime and outage cost in each year, averaged over the services. */
   private readonly down: number[] = [];
   private readonly cost: number[] = [];
-  readonly looks: Look[] = [];
+  readonly stages: Stage[] = [];
   /**
    * The first stages, if a task has already computed them. They are simulated here only on the way to a later stage.
    */
-  told: readonly Look[] = [];
+  importedStages: readonly Stage[] = [];
 
-  constructor(question: Question, level: number) {
-    const { design, scenario } = question;
-    const observation = { ...accountedFor(scenario, design), horizon: HORIZON, unseenOutage: incidentOf(question) };
-    this.most = scenario.needs?.thorough ? THOROUGH : USUAL;
-    this.crowding = Math.max(1, design.model.services.count / INDEPENDENT_SERVICES);
+  constructor(query: ScenarioWithDesign, level: number) {
+    const { design, scenario } = query;
+    const observation = {
+      ...buildWorkloadObservationSpec(scenario, design),
+      horizon: HORIZON,
+      unseenOutage: assumeUnobservedOutageDuration(query),
+    };
+    this.limits = scenario.needs?.thorough ? THOROUGH_LIMITS : DEFAULT_LIMITS;
+    this.dependenceFactor = Math.max(1, design.model.services.count / INDEPENDENT_SERVICES);
     // The run is extended stage by stage, so the planned replication count does not matter.
-    const planned = { seed: scenario.seed, replications: LEAST, precision: 1, maxEvents: 0, level, byYear: true };
-    this.run = new Replications(design.model, observation, planned);
+    const planned = {
+      seed: scenario.seed,
+      replications: MIN_REPLICATIONS,
+      precision: 1,
+      maxEvents: 0,
+      level,
+      byYear: true,
+    };
+    this.run = new SequentialMonteCarloRun(design.model, observation, planned);
   }
 
   /**
    * Estimates the fraction of a stage's years in which no recovery (of the class, if given) exceeded the RTO. Returns
    * null if there is no such stage.
    */
-  keptIn({ of, seconds }: OneTime, look: number, level: number): Estimate | null {
-    const seen = this.at(look);
-    if (!seen) return null;
-    const worst = seen.worst[of === undefined ? 0 : 1 + classNumber(of)]!;
-    return clopperPearson(seen.years - worst.reduce((late, one) => late + Number(one > seconds), 0), seen.years, level);
+  complianceByYears({ of, seconds }: RtoRpoTarget, stage: number, level: number): Estimate | null {
+    const snapshot = this.getStage(stage);
+    if (!snapshot) return null;
+    const worst = snapshot.worst[of === undefined ? 0 : 1 + disruptionClassIndex(of)]!;
+    return clopperPearsonInterval(
+      snapshot.years - worst.reduce((late, value) => late + Number(value > seconds), 0),
+      snapshot.years,
+      level,
+    );
   }
 
   /**
    * Estimates the fraction of a class's disruptions in a stage that met the RTO; without a class, that of the worst
    * class. Returns null if there is no such stage.
    */
-  keptAfter({ of, seconds }: OneTime, look: number, level: number): Estimate | null {
-    const struck = this.at(look)?.struck;
-    if (!struck) return null;
+  complianceByIncidents({ of, seconds }: RtoRpoTarget, stage: number, level: number): Estimate | null {
+    const incidents = this.getStage(stage)?.incidents;
+    if (!incidents) return null;
     const onTime = ([kind]: readonly number[]) =>
-      estimateOnTime(struck[kind!]!, longerThan(struck[kind!]!.recoveries, seconds), level);
-    const classes = of === undefined ? [...DISRUPTION_CLASSES.keys()] : [classNumber(of)];
-    const kept = classes.flatMap((one) => estimateCompliance([one], onTime) ?? []);
-    return kept.length === 0 ? UNKNOWN_SHARE : kept.reduce((least, one) => (one.low < least.low ? one : least));
+      estimateOnTimeRecoveryShare(incidents[kind!]!, countLongerThan(incidents[kind!]!.recoveries, seconds), level);
+    const classes = of === undefined ? [...DISRUPTION_CLASSES.keys()] : [disruptionClassIndex(of)];
+    const kept = classes.flatMap((item) => estimateRtoCompliance([item], onTime) ?? []);
+    return kept.length === 0
+      ? UNKNOWN_FRACTION_INTERVAL
+      : kept.reduce((min, item) => (item.low < min.low ? item : min));
   }
 
   /**
@@ -98,20 +120,25 @@ export class Years {
    * its downtime in seconds, averaged over the services, and its outage cost.
    * @param drawAdded samples what the environment adds to a year of all copies.
    */
-  badYear(look: number, copies: number, level: number, drawAdded?: () => AddedYear): BadYear {
-    const { down, cost } = this.at(look) ?? this.looks.at(-1)!;
+  badYear(
+    stage: number,
+    copies: number,
+    level: number,
+    drawAdded?: () => AnnualExternalOutageImpact,
+  ): P95AnnualDowntimeAndCost {
+    const { down, cost } = this.getStage(stage) ?? this.stages.at(-1)!;
     const years = down.length;
     const count = Math.floor(years / copies);
-    const added = drawAdded ? Array.from({ length: Math.max(count, ADDED_YEARS) }, drawAdded) : [];
-    const at = (values: readonly number[], figure: keyof AddedYear): Estimate => {
+    const added = drawAdded ? Array.from({ length: Math.max(count, MIN_ENVIRONMENT_YEARS) }, drawAdded) : [];
+    const quantile = (values: readonly number[], key: keyof AnnualExternalOutageImpact): Estimate => {
       const estimate = (length: number): Estimate => {
-        const together = new Durations();
+        const histogram = new DurationHistogram();
         for (let year = 0; year < length; year++) {
           const first = (year % count) * copies;
-          const own = values.slice(first, first + copies).reduce((sum, one) => sum + one) / copies;
-          together.add(own + (added[year]?.[figure] ?? 0));
+          const own = values.slice(first, first + copies).reduce((sum, value) => sum + value) / copies;
+          histogram.add(own + (added[year]?.[key] ?? 0));
         }
-        return together.quantileInterval(BAD_YEAR, level);
+        return histogram.quantileInterval(BAD_YEAR_QUANTILE, level);
       };
       const once = estimate(count);
       if (count === 0 || added.length <= count) return once;
@@ -119,53 +146,56 @@ export class Years {
       const reused = estimate(added.length);
       return { ...reused, low: Math.min(once.low, reused.low), high: Math.max(once.high, reused.high) };
     };
-    return { down: at(down, "down"), cost: at(cost, "cost"), years };
+    return { down: quantile(down, "down"), cost: quantile(cost, "cost"), years };
   }
 
   /** Returns the whole sample after simulating through the given stage and all imported ones. */
-  sample(look: number): Sample {
-    this.simulated(Math.max(look, this.told.length - 1));
+  sample(stage: number): MonteCarloSample {
+    this.simulateThrough(Math.max(stage, this.importedStages.length - 1));
     return this.run.sample();
   }
 
-  private at(look: number): Look | null {
-    return this.told[look] ?? this.simulated(look);
+  private getStage(stage: number): Stage | null {
+    return this.importedStages[stage] ?? this.simulateThrough(stage);
   }
 
-  private simulated(look: number): Look | null {
-    while (this.looks.length <= look && !this.isSpent()) this.nextLook();
-    return this.looks[look] ?? null;
+  private simulateThrough(stage: number): Stage | null {
+    while (this.stages.length <= stage && !this.isExhausted()) this.runNextStage();
+    return this.stages[stage] ?? null;
   }
 
-  private isSpent(): boolean {
-    return this.looks.length === MOST_LOOKS || this.run.events >= this.most.events;
+  private isExhausted(): boolean {
+    return this.stages.length === MAX_SIMULATION_STAGES || this.run.events >= this.limits.events;
   }
 
-  private nextLook(): void {
+  private runNextStage(): void {
     const { run, worst } = this;
-    const wanted = this.most.looks[this.looks.length]! * this.crowding;
+    const wanted = this.limits.stages[this.stages.length]! * this.dependenceFactor;
     const forYears = (wanted * DISRUPTION_CLASSES.length) / run.worstOfYears.length;
     const from = Math.max(1, run.done);
-    while (run.done < LEAST || (this.years < wanted && run.events < this.most.events)) {
+    while (run.done < MIN_REPLICATIONS || (this.years < wanted && run.events < this.limits.events)) {
       // The cost of a replication is unknown until the first has run.
-      if (run.done === from) run.foresee(Math.ceil(Math.min(forYears, (from * this.most.events) / run.events)));
+      if (run.done === from) run.prefetch(Math.ceil(Math.min(forYears, (from * this.limits.events) / run.events)));
       run.advance();
-      this.note(run.worstOfYears);
-      this.down.push(...run.ofYears.down);
-      this.cost.push(...run.ofYears.cost);
+      this.recordYears(run.worstOfYears);
+      this.down.push(...run.yearlyTotals.down);
+      this.cost.push(...run.yearlyTotals.cost);
     }
     const sample = run.sample();
-    this.looks.push({
+    this.stages.push({
       years: this.years,
       worst: worst.map((list) => list.slice()),
       down: this.down.slice(),
       cost: this.cost.slice(),
-      struck: sample.durations.recoveries.map((one, kind) => ({ ...struckBy(sample, [kind]), recoveries: one.bins() })),
+      incidents: sample.durations.recoveries.map((histogram, kind) => ({
+        ...countIncidentsOfKinds(sample, [kind]),
+        recoveries: histogram.bins(),
+      })),
     });
   }
 
   /** The array holds one year after another, each with its longest recovery per class. */
-  private note(years: Float64Array): void {
+  private recordYears(years: Float64Array): void {
     const classes = DISRUPTION_CLASSES.length;
     for (let year = 0; year < years.length; year += classes) {
       let longest = 0;
@@ -181,23 +211,23 @@ export class Years {
 }
 
 /** A snapshot after a number of years, with the longest recovery, in seconds, of each year that had one. */
-interface Look {
+interface Stage {
   readonly years: number;
   readonly worst: readonly (readonly number[])[];
   readonly down: readonly number[];
   readonly cost: readonly number[];
   /** For each incident kind, the incident counts and the histogram of recovery times. */
-  readonly struck: readonly (Struck & { readonly recoveries: readonly DurationBin[] })[];
+  readonly incidents: readonly (IncidentAndFaultCounts & { readonly recoveries: readonly DurationBin[] })[];
 }
 
 /** The seconds of downtime that the environment adds to one year, and their cost. */
-export interface AddedYear {
+export interface AnnualExternalOutageImpact {
   readonly down: number;
   readonly cost: number;
 }
 
 /** The 95th percentile of annual downtime and outage cost. */
-export interface BadYear {
+export interface P95AnnualDowntimeAndCost {
   /** Downtime in seconds. */
   readonly down: Estimate;
   /** Outage cost; zero if outages are not priced. */
@@ -207,14 +237,14 @@ export interface BadYear {
 }
 
 /** At least two replications are always run. */
-const LEAST = 2;
+const MIN_REPLICATIONS = 2;
 
 /** Counts the recoveries longer than `seconds`, interpolating linearly within a bin. */
-function longerThan(bins: readonly DurationBin[], seconds: number): number {
+function countLongerThan(bins: readonly DurationBin[], seconds: number): number {
   let longer = 0;
-  for (const { count, min, max, atLeast } of bins) {
+  for (const { count, min, max, minCount } of bins) {
     if (min > seconds) longer += count;
-    else if (max > seconds) longer += Math.round(((count - atLeast) * (max - seconds)) / (max - min));
+    else if (max > seconds) longer += Math.round(((count - minCount) * (max - seconds)) / (max - min));
   }
   return longer;
 }
@@ -223,6 +253,6 @@ function longerThan(bins: readonly DurationBin[], seconds: number): number {
  * Returns the seconds of downtime assumed for an incident that has not been observed yet: the manual recovery time or,
  * without a standby, the repair time.
  */
-export function incidentOf({ design, scenario: { spec } }: Question): number {
-  return spec.nodes > design.model.services.count ? spec.takeover.manual.mean : longestRepair(spec);
+export function assumeUnobservedOutageDuration({ design, scenario: { spec } }: ScenarioWithDesign): number {
+  return spec.nodes > design.model.services.count ? spec.takeover.manual.mean : findLongestMeanRepair(spec);
 }

@@ -1,37 +1,40 @@
-import type { Warning } from "../../cluster/section.js";
+import type { ScenarioWarning } from "../../cluster/section.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { takesVote } from "../../study/cost.js";
-import type { Candidate } from "../candidates/candidates.js";
+import { needsImplicitWitness } from "../../study/cost.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
 
 /** Lists what a recommendation relies on besides its purchases: who arbitrates, and what operators must do. */
-export function grantedBy({ scenario, design, plain, set }: Candidate): string[] {
+export function listOperationalPrerequisites({ scenario, design, untuned, tuning }: PlanCandidate): string[] {
   const { recovery, backup } = scenario.spec;
-  const byPerson = (what: string, mean: number) =>
+  const byOperator = (what: string, mean: number) =>
     `a person who declares that ${what}, ${formatDuration(mean)} after it was noticed on average`;
   // A tuned declaration time is already listed with the tuning.
-  const before = plain?.scenario.spec;
-  const isUsual = [before?.recovery ?? recovery, before?.backup ?? backup].every(
-    (one, i) => one?.declare.mean === [recovery, backup][i]?.declare.mean,
+  const before = untuned?.scenario.spec;
+  const isUntuned = [before?.recovery ?? recovery, before?.backup ?? backup].every(
+    (section, i) => section?.declare.mean === [recovery, backup][i]?.declare.mean,
   );
   return [
-    ...(takesVote(scenario) || recovery?.automatic
+    ...(needsImplicitWitness(scenario) || recovery?.automatic
       ? ["a witness at a third site, which both sites reach: it tells a lost site from a cut line"]
       : []),
-    ...(recovery && !recovery.automatic && isUsual ? [byPerson("a site is lost", recovery.declare.mean)] : []),
-    ...(design.recoveryPoint === "backup" && isUsual
-      ? [byPerson("the server is lost and rebuilt", backup.declare.mean)]
+    ...(recovery && !recovery.automatic && isUntuned ? [byOperator("a site is lost", recovery.declare.mean)] : []),
+    ...(design.recoveryPoint === "backup" && isUntuned
+      ? [byOperator("the server is lost and rebuilt", backup.declare.mean)]
       : []),
-    ...(set?.words ? [set.words] : []),
+    ...(tuning?.label ? [tuning.label] : []),
   ];
 }
 
 /** Rewords the partition warning for a pair that pays for a witness, so that it does not claim that there is none. */
-export const warningsBeside = ({ scenario }: Candidate, warnings: readonly Warning[]): readonly Warning[] =>
-  warnings.map((one) =>
-    one.code === "pair-partition-not-modelled" && takesVote(scenario)
+export const rewordWarningForPaidWitness = (
+  { scenario }: PlanCandidate,
+  warnings: readonly ScenarioWarning[],
+): readonly ScenarioWarning[] =>
+  warnings.map((warning) =>
+    warning.code === "pair-partition-not-modelled" && needsImplicitWitness(scenario)
       ? {
-          ...one,
+          ...warning,
           text: "failures of the witness and of the line between the sites are not in these figures (network:)",
         }
-      : one,
+      : warning,
   );

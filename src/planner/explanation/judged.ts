@@ -1,93 +1,122 @@
-import { duration, sum } from "../../input/format/numbers.js";
+import { formatDurationEstimate, formatMoneyAmount } from "../../input/format/numbers.js";
 import { YEAR } from "../../input/units/time.js";
-import { plus, times } from "../../kernel/statistics/estimates.js";
-import type { CandidateName, Judged } from "../../results/plan.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { estimateTotal, type Market, priced } from "../candidates/search.js";
-import { priceEnvironment } from "../environment/variants.js";
-import { type Judgement, priceOf, type Terms } from "../evaluation/judge.js";
-import { addSimulatedInterval } from "../evaluation/measure.js";
+import { scaleEstimate, shiftEstimate } from "../../kernel/statistics/estimates.js";
+import type { CandidateIdentity, CandidateResult } from "../../results/plan.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { type CandidateSet, estimateCandidateCost, estimateTotal } from "../candidates/search.js";
+import { sumPracticeAndExternalCost } from "../environment/variants.js";
+import { type CandidateAssessment, computeCandidateCost, type PlanRequirements } from "../evaluation/judge.js";
+import { withSimulatedConfidenceInterval } from "../evaluation/measure.js";
 
-const TIE = "a tie: what it costs in total cannot be told from the advice";
+const TIE_REASON = "a tie: what it costs in total cannot be told from the advice";
 
 /** No price is accurate to 1%, so smaller differences are ties. */
-const SAME = 1.01;
+const TIE_FACTOR = 1.01;
 
 /**
  * Whether a candidate does not differ significantly from the recommendation in total cost nor, if downtime is not
  * priced, in downtime.
  */
-export const tied = (market: Market, chosen: Judgement, other: Judgement, terms: Terms): boolean =>
-  costsTheSame(market, chosen, other, terms) && (hasPrice(terms) || isAsUp(chosen, other));
+export const isTiedWithRecommendation = (
+  candidateSet: CandidateSet,
+  chosen: CandidateAssessment,
+  other: CandidateAssessment,
+  requirements: PlanRequirements,
+): boolean =>
+  hasSameCost(candidateSet, chosen, other, requirements) && (hasPrice(requirements) || isAsAvailable(chosen, other));
 
-const costsTheSame = (market: Market, chosen: Judgement, other: Judgement, terms: Terms): boolean =>
-  priced(market, other.candidate, terms).total.low <=
-  SAME * priced(market, chosen.candidate, terms).total.high - (SAME - 1) * priceEnvironment(chosen.candidate, terms);
+const hasSameCost = (
+  candidateSet: CandidateSet,
+  chosen: CandidateAssessment,
+  other: CandidateAssessment,
+  requirements: PlanRequirements,
+): boolean =>
+  estimateCandidateCost(candidateSet, other.candidate, requirements).total.low <=
+  TIE_FACTOR * estimateCandidateCost(candidateSet, chosen.candidate, requirements).total.high -
+    (TIE_FACTOR - 1) * sumPracticeAndExternalCost(chosen.candidate, requirements);
 
-const hasPrice = ({ downtimeCost, slaCredit }: Terms): boolean => downtimeCost > 0 || slaCredit;
+const hasPrice = ({ downtimeCost, slaCredit }: PlanRequirements): boolean => downtimeCost > 0 || slaCredit;
 
-const isAsUp = (chosen: Judgement, other: Judgement): boolean =>
-  other.measured.unavailability.low <= SAME * chosen.measured.unavailability.high;
+const isAsAvailable = (chosen: CandidateAssessment, other: CandidateAssessment): boolean =>
+  other.metrics.unavailability.low <= TIE_FACTOR * chosen.metrics.unavailability.high;
 
 /** Builds the reported result of a candidate, compared with the recommendation if there is one. */
-export function judgedOf(market: Market, judgement: Judgement, chosen: Judgement | null, terms: Terms): Judged {
-  const { candidate, feasible, unclear, misses, found } = judgement;
-  const measured = addSimulatedInterval(judgement.measured);
-  const { infrastructure, outage, credits, dataLoss, total } = priceOf(candidate, measured, terms);
-  const isTied = chosen !== null && tied(market, chosen, judgement, terms);
+export function buildCandidateResult(
+  candidateSet: CandidateSet,
+  assessment: CandidateAssessment,
+  chosen: CandidateAssessment | null,
+  requirements: PlanRequirements,
+): CandidateResult {
+  const { candidate, feasible, unclear, misses, byObjective } = assessment;
+  const metrics = withSimulatedConfidenceInterval(assessment.metrics);
+  const { infrastructure, outage, credits, dataLoss, total } = computeCandidateCost(candidate, metrics, requirements);
+  const isTied = chosen !== null && isTiedWithRecommendation(candidateSet, chosen, assessment, requirements);
   const lost =
-    feasible && chosen && chosen !== judgement ? [isTied ? TIE : dearer(market, judgement, chosen, terms)] : [];
+    feasible && chosen && chosen !== assessment
+      ? [isTied ? TIE_REASON : explainWhyItLost(candidateSet, assessment, chosen, requirements)]
+      : [];
   return {
-    ...named(candidate),
+    ...extractCandidateIdentity(candidate),
     strategy: candidate.strategy,
     feasible,
     unclear,
     why: [...misses.map(({ text }) => text), ...lost],
     infrastructure,
-    outageCost: terms.downtimeCost > 0 ? outage : null,
+    outageCost: requirements.downtimeCost > 0 ? outage : null,
     credits,
     dataLossCost: dataLoss,
     total,
-    unavailability: measured.unavailability,
-    downtimePerYear: times(measured.unavailability, YEAR),
-    method: measured.method,
+    unavailability: metrics.unavailability,
+    downtimePerYear: scaleEstimate(metrics.unavailability, YEAR),
+    method: metrics.method,
     underLoad: candidate.underLoad,
-    rto: found.rto?.verdict ?? null,
-    rpo: found.rpo?.verdict ?? null,
-    kept: found.rto?.kept ?? null,
-    badYear: feasible ? badYearOf(market, candidate, terms, chosen === judgement ? 1 : 0) : null,
+    rto: byObjective.rto?.verdict ?? null,
+    rpo: byObjective.rpo?.verdict ?? null,
+    kept: byObjective.rto?.kept ?? null,
+    badYear: feasible ? estimateBadYear(candidateSet, candidate, requirements, chosen === assessment ? 1 : 0) : null,
     safeguards: candidate.safeguards,
-    warnings: measured.warnings,
+    warnings: metrics.warnings,
   };
 }
 
 /** The recommendation uses a later stage, with more years, than the other candidates. */
-function badYearOf({ gauge }: Market, candidate: Candidate, terms: Terms, look: number): Judged["badYear"] {
-  const seen = gauge.badYear(candidate, look);
-  if (!seen) return null;
-  const { down, cost, years } = seen;
-  const outageCost = terms.downtimeCost > 0 || terms.slaCredit ? cost : null;
+function estimateBadYear(
+  { evaluator }: CandidateSet,
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+  stage: number,
+): CandidateResult["badYear"] {
+  const estimate = evaluator.badYear(candidate, stage);
+  if (!estimate) return null;
+  const { down, cost, years } = estimate;
+  const outageCost = requirements.downtimeCost > 0 || requirements.slaCredit ? cost : null;
   return {
     downtime: down,
     outageCost,
-    total: outageCost && plus(outageCost, candidate.infrastructure),
+    total: outageCost && shiftEstimate(outageCost, candidate.infrastructure),
     simulatedYears: years,
   };
 }
 
 /** Explains why a feasible candidate was not recommended. */
-function dearer(market: Market, judgement: Judgement, chosen: Judgement, terms: Terms): string {
-  const { candidate, measured } = judgement;
-  if (costsTheSame(market, chosen, judgement, terms)) {
-    const down = ({ unavailability }: typeof measured) => duration(times(unavailability, YEAR));
-    return `costs the same and is down ${down(measured)} a year, the advice ${down(chosen.measured)}`;
+function explainWhyItLost(
+  candidateSet: CandidateSet,
+  assessment: CandidateAssessment,
+  chosen: CandidateAssessment,
+  requirements: PlanRequirements,
+): string {
+  const { candidate, metrics } = assessment;
+  if (hasSameCost(candidateSet, chosen, assessment, requirements)) {
+    const down = ({ unavailability }: typeof metrics) => formatDurationEstimate(scaleEstimate(unavailability, YEAR));
+    return `costs the same and is down ${down(metrics)} a year, the advice ${down(chosen.metrics)}`;
   }
-  const more = estimateTotal(market, candidate, terms) - estimateTotal(market, chosen.candidate, terms);
-  return `costs ${sum(more, candidate.scenario.prices.currency)} a year more`;
+  const more =
+    estimateTotal(candidateSet, candidate, requirements) - estimateTotal(candidateSet, chosen.candidate, requirements);
+  return `costs ${formatMoneyAmount(more, candidate.scenario.prices.currency)} a year more`;
 }
 
 /** Extracts the identifying fields of a candidate. */
-export function named(candidate: CandidateName): CandidateName {
+export function extractCandidateIdentity(candidate: CandidateIdentity): CandidateIdentity {
   const { id, architecture, nodes, repairContract, copies, settings, practices } = candidate;
   return { id, architecture, nodes, repairContract, settings, copies, ...(practices && { practices }) };
 }

@@ -1,50 +1,56 @@
-import { count } from "../../input/format/numbers.js";
-import { exactly } from "../../kernel/statistics/estimates.js";
-import type { Search } from "../../results/plan.js";
-import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { kindsAsked } from "../candidates/variants/places.js";
-import type { Judgement } from "../evaluation/judge.js";
-import type { Asked } from "../question.js";
+import { formatCountEstimate } from "../../input/format/numbers.js";
+import { exactEstimate } from "../../kernel/statistics/estimates.js";
+import type { ShortlistingStatistics } from "../../results/plan.js";
+import { requiresDataSafeguard } from "../../scenario/prices/safeguardsSchema.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { listDomainKindsWithRtoRpo } from "../candidates/variants/places.js";
+import type { CandidateAssessment } from "../evaluation/judge.js";
+import type { ParsedPlanRequest } from "../question.js";
 
 /** The note shown if the recommendation's Markov chain is too large for a sensitivity analysis. */
-export const NO_LEVERS = "what moves the downtime of the advice is not told: too many states to solve";
+export const SENSITIVITY_SKIPPED_NOTE = "what moves the downtime of the advice is not told: too many states to solve";
 
 /** Returns notes on how the shortlist was made; none if there was no race. */
-export function searchNotes(search: Search | null): string[] {
+export function listShortlistNotes(search: ShortlistingStatistics | null): string[] {
   if (!search) return [];
   const { candidates, excluded, untold, confidence, years } = search;
-  const sure = `${Math.round(100 * confidence)} %`;
+  const percent = `${Math.round(100 * confidence)} %`;
   return [
-    `a race over ${count(exactly(years))} simulated years excluded ${excluded} of ${candidates} candidates; that none of them is better, and the verdicts on those shown, hold together with a confidence of ${sure}`,
+    `a race over ${formatCountEstimate(exactEstimate(years))} simulated years excluded ${excluded} of ${candidates} candidates; that none of them is better, and the verdicts on those shown, hold together with a confidence of ${percent}`,
     ...(untold > 0 ? [`${untold} more could not be told from the best, and were not looked at closely`] : []),
     "the figures shown do not come from the race: they are solved, or simulated with fresh seeds; what would change the advice was looked for among those shown, and not in how often things fail or how long repairs take",
   ];
 }
 
 /** Returns a note on the candidates that were skipped on price alone. */
-export const dearerNotes = (left: number): string[] =>
-  left === 0
+export const listPrunedCandidateNotes = (pruned: number): string[] =>
+  pruned === 0
     ? []
     : [
-        `not looked at: ${left} more, dearer to have than the advice is in total; what would change the advice was looked for among those shown (--thorough looks at all)`,
+        `not looked at: ${pruned} more, dearer to have than the advice is in total; what would change the advice was looked for among those shown (--thorough looks at all)`,
       ];
 
 /**
  * Describes where the search for larger clusters ended, for a plan with no feasible candidate. Null if the node count
  * was specified.
  */
-export function searchEnd({ question, base }: Asked, candidates: readonly Candidate[]): string | null {
-  const most = Math.max(0, ...candidates.map(({ scenario }) => scenario.spec.nodes));
-  if (question.overrides?.nodes !== undefined || most < 2) return null;
+export function describeSizeSearchLimit(
+  { request, base }: ParsedPlanRequest,
+  candidates: readonly PlanCandidate[],
+): string | null {
+  const max = Math.max(0, ...candidates.map(({ scenario }) => scenario.spec.nodes));
+  if (request.overrides?.nodes !== undefined || max < 2) return null;
   const { crews } = base.spec;
-  const repaired = crews < most ? ` and waits for ${crews === 1 ? "the only crew" : `one of ${crews} crews`}` : "";
-  return `no more than ${most} nodes were considered: one step beyond the number that is enough, or comes nearest, where each fails by itself${repaired} (--nodes asks for others)`;
+  const repaired = crews < max ? ` and waits for ${crews === 1 ? "the only crew" : `one of ${crews} crews`}` : "";
+  return `no more than ${max} nodes were considered: one step beyond the number that is enough, or comes nearest, where each fails by itself${repaired} (--nodes asks for others)`;
 }
 
 /** Returns notes on how to read the request and the metrics. */
-export function notesOf({ notes, services, base, document, needs }: Asked, judgements: readonly Judgement[]): string[] {
-  const approximated = judgements.some(({ measured }) => measured.approximated);
+export function listPlanCaveats(
+  { notes, services, base, document, needs }: ParsedPlanRequest,
+  assessments: readonly CandidateAssessment[],
+): string[] {
+  const approximated = assessments.some(({ metrics }) => metrics.approximated);
   return [
     ...notes,
     ...(approximated
@@ -52,13 +58,13 @@ export function notesOf({ notes, services, base, document, needs }: Asked, judge
           "availability is solved with exponential laws of the same means in place of those that are not; that of the advice is checked against a simulation",
         ]
       : []),
-    ...(!document.sites && kindsAsked(base.objectives).length > 1
+    ...(!document.sites && listDomainKindsWithRtoRpo(base.objectives).length > 1
       ? ["lines and votes between the zones of one region have no price here"]
       : []),
     ...(needs.data?.size !== undefined && base.assumptions.some(({ what }) => what === "backup.restore")
       ? ["how long a restore takes is assumed, and does not follow from the size of the data (--restore-rate)"]
       : []),
-    ...(document.repair !== undefined && judgements.some(({ candidate }) => candidate.repairContract)
+    ...(document.repair !== undefined && assessments.some(({ candidate }) => candidate.repairContract)
       ? ["a repair takes as long as the scenario says (repair:), whichever contract is paid for"]
       : []),
     ...(services > 1 ? ["downtime and objectives are those of each service; money is for all of them"] : []),
@@ -68,7 +74,7 @@ export function notesOf({ notes, services, base, document, needs }: Asked, judge
     ...(base.state === "stateful" &&
     !base.spec.storage &&
     !base.spec.replication &&
-    !requiresSafeguard(judgements[0]?.candidate.scenario.needs?.safeguards, "storage")
+    !requiresDataSafeguard(assessments[0]?.candidate.scenario.needs?.safeguards, "storage")
       ? ["a standby is taken to reach the same data; that storage does not fail in this model"]
       : []),
   ];

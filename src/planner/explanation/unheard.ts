@@ -1,58 +1,62 @@
-import { architectureNamed, designsFor } from "../../architectures/registry.js";
-import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
-import { doesOneJob } from "../../cluster/traits.js";
-import type { Needs } from "../../scenario/prices/needsSchema.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { block } from "../document.js";
-import { restoreSeconds } from "../implied.js";
-import type { Asked } from "../question.js";
+import { createArchitectureLookup, findArchitecture } from "../../architectures/registry.js";
+import { listSitesWithNodes } from "../../cluster/site/sitesSpec.js";
+import { runsSingleJob } from "../../cluster/traits.js";
+import type { PlanRequirementsSection } from "../../scenario/prices/needsSchema.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { asMapping } from "../document.js";
+import { computeRestoreTime } from "../implied.js";
+import type { ParsedPlanRequest } from "../question.js";
 
 /** Fields that can appear both in a scenario and under `needs:`. */
-const TWICE = ["downtimeCost", "slaCredit", "horizon"] as const satisfies readonly (keyof Needs)[];
+const DUPLICATED_FIELDS = [
+  "downtimeCost",
+  "slaCredit",
+  "horizon",
+] as const satisfies readonly (keyof PlanRequirementsSection)[];
 
-const IN_VAIN = ": changes nothing, as ";
+const IGNORED_MARKER = ": changes nothing, as ";
 
-const IN_ONE_PLACE = "no design was looked at that stands in several places (needs.sites.max)";
+const SINGLE_SITE_REASON = "no design was looked at that stands in several places (needs.sites.max)";
 
-const NO_ENVIRONMENT = "the plan counts no environment (--environment)";
+const NO_ENVIRONMENT_REASON = "the plan counts no environment (--environment)";
 
-const isInSeveralPlaces = ({ spec }: Candidate["scenario"]): boolean => sitesWithNodes(spec.sites ?? []).length > 1;
+const isMultiSite = ({ spec }: PlanCandidate["scenario"]): boolean => listSitesWithNodes(spec.sites ?? []).length > 1;
 
 /**
  * Explains each field of the file that has no effect on the plan, since its author presumably expects one.
  * @param candidates the candidates that were considered.
  * @param losesData whether any of them has a data loss cost.
  */
-export function unheard(
-  { written, document, needs, base, environment }: Asked,
-  candidates: readonly Candidate[],
+export function explainIgnoredFields(
+  { original: raw, document, needs, base, environment }: ParsedPlanRequest,
+  candidates: readonly PlanCandidate[],
   losesData: boolean,
 ): string[] {
-  const twice = TWICE.filter((field) => written[field] !== undefined && needs[field] !== undefined);
+  const duplicated = DUPLICATED_FIELDS.filter((field) => raw[field] !== undefined && needs[field] !== undefined);
   const grows = needs.services?.some(({ growth }) => growth);
-  const isJob = doesOneJob(designsFor(base.architecture).design);
-  const objectives = { ...block(document.objectives), ...needs.objectives };
+  const isJob = runsSingleJob(createArchitectureLookup(base.architecture).design);
+  const objectives = { ...asMapping(document.objectives), ...needs.objectives };
   const { rto, rpo } = base.objectives;
-  const isInOnePlace = candidates.every(({ scenario }) => !isInSeveralPlaces(scenario));
-  const nothing: readonly (readonly [field: string, isVain: boolean, why: string])[] = [
+  const isSingleSite = candidates.every(({ scenario }) => !isMultiSite(scenario));
+  const checks: readonly (readonly [field: string, isVain: boolean, why: string])[] = [
     [
       "architecture",
-      written.architecture !== undefined && candidates.some(({ architecture }) => architecture !== base.architecture),
+      raw.architecture !== undefined && candidates.some(({ architecture }) => architecture !== base.architecture),
       "a plan looks for the design itself (--arch, needs.constraints.architectures, or needs.today for what there is)",
     ],
     [
       "nodes",
-      written.nodes !== undefined && !isJob,
+      raw.nodes !== undefined && !isJob,
       "a plan looks for their number itself (--nodes, or needs.constraints.maxNodes)",
     ],
     [
       "horizon",
-      (needs.horizon ?? written.horizon) !== undefined && !grows,
+      (needs.horizon ?? raw.horizon) !== undefined && !grows,
       "what is asked does not grow (needs.services.growth)",
     ],
     [
       "recovery",
-      written.recovery !== undefined && candidates.every(({ scenario }) => !scenario.spec.recovery),
+      raw.recovery !== undefined && candidates.every(({ scenario }) => !scenario.spec.recovery),
       "no design was looked at in which a second site takes over (needs.sites)",
     ],
     [
@@ -67,11 +71,11 @@ export function unheard(
     ],
     [
       "writeRate",
-      needs.data?.writeRate !== undefined && isInOnePlace,
+      needs.data?.writeRate !== undefined && isSingleSite,
       "no design was looked at that sends the data to another place",
     ],
-    ["writeWithin", needs.sites?.writeWithin !== undefined && isInOnePlace, IN_ONE_PLACE],
-    ["third", needs.sites?.third === true && isInOnePlace && !document.network, IN_ONE_PLACE],
+    ["writeWithin", needs.sites?.writeWithin !== undefined && isSingleSite, SINGLE_SITE_REASON],
+    ["third", needs.sites?.third === true && isSingleSite && !document.network, SINGLE_SITE_REASON],
     [
       "restoreRate",
       needs.data?.restoreRate !== undefined && needs.data.size === undefined,
@@ -79,40 +83,41 @@ export function unheard(
     ],
     [
       "restore",
-      block(written.backup).restore !== undefined && restoreSeconds(needs) !== undefined,
+      asMapping(raw.backup).restore !== undefined && computeRestoreTime(needs) !== undefined,
       "a backup is restored in the time that size and restoreRate of needs.data give",
     ],
     [
       "repairContracts",
-      written.repairContracts !== undefined &&
-        candidates.every(({ repairContract }) => !((repairContract ?? "") in block(written.repairContracts))),
+      raw.repairContracts !== undefined &&
+        candidates.every(({ repairContract }) => !((repairContract ?? "") in asMapping(raw.repairContracts))),
       "none of them was looked at (repair, repairContract, needs.constraints.repairContracts)",
     ],
     [
       "cascade",
-      written.cascade !== undefined &&
-        candidates.every(({ architecture }) => !architectureNamed(architecture)!.sharesLoad),
+      raw.cascade !== undefined && candidates.every(({ architecture }) => !findArchitecture(architecture)!.sharesLoad),
       "no design was looked at whose nodes share the load",
     ],
     ["rpo", rpo !== undefined && base.state === "stateless", "the service keeps no data"],
     ["rtoFrom", objectives.rtoFrom !== undefined && rto === undefined, "no RTO is asked (--rto)"],
     [
       "compliance",
-      objectives.compliance !== undefined && (rto ?? rpo ?? written.batch ?? written.stream) === undefined,
+      objectives.compliance !== undefined && (rto ?? rpo ?? raw.batch ?? raw.stream) === undefined,
       "no time is asked that has to be kept (--rto, --rpo)",
     ],
-    ["practices", written.practices !== undefined && !environment, NO_ENVIRONMENT],
-    ["calibration", written.calibration !== undefined && !environment, NO_ENVIRONMENT],
-    ["slo", written.slo !== undefined, "it is a question for hasim run; a plan designs for --availability"],
-    ["drill", written.drill !== undefined, "it is a question for hasim drill"],
-    ["experiment", written.experiment !== undefined, "it is a question for hasim drill"],
+    ["practices", raw.practices !== undefined && !environment, NO_ENVIRONMENT_REASON],
+    ["calibration", raw.calibration !== undefined && !environment, NO_ENVIRONMENT_REASON],
+    ["slo", raw.slo !== undefined, "it is a question for hasim run; a plan designs for --availability"],
+    ["drill", raw.drill !== undefined, "it is a question for hasim drill"],
+    ["experiment", raw.experiment !== undefined, "it is a question for hasim drill"],
   ];
   return [
-    ...twice.map((field) => `${field}${IN_VAIN}another is given among the needs or by a flag, which is taken`),
-    ...nothing.filter(([, isVain]) => isVain).map(([field, , why]) => `${field}${IN_VAIN}${why}`),
+    ...duplicated.map(
+      (field) => `${field}${IGNORED_MARKER}another is given among the needs or by a flag, which is taken`,
+    ),
+    ...checks.filter(([, isIgnored]) => isIgnored).map(([field, , why]) => `${field}${IGNORED_MARKER}${why}`),
   ];
 }
 
 /** Extracts the names of the ignored fields from a plan's notes. */
-export const unheardIn = (notes: readonly string[]): string[] =>
-  notes.filter((note) => note.includes(IN_VAIN)).map((note) => note.slice(0, note.indexOf(IN_VAIN)));
+export const parseIgnoredFieldsFromNotes = (notes: readonly string[]): string[] =>
+  notes.filter((note) => note.includes(IGNORED_MARKER)).map((note) => note.slice(0, note.indexOf(IGNORED_MARKER)));

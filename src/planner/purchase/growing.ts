@@ -1,57 +1,64 @@
 import { YEAR } from "../../input/units/time.js";
-import type { Growing } from "../../results/plan.js";
-import { type Candidate, resized } from "../candidates/candidates.js";
-import { needsOver } from "../capacity/needsOver.js";
-import { sparesFor } from "../capacity/sparesFor.js";
-import { findCluster } from "../environment/cluster.js";
-import { withPractices } from "../environment/variants.js";
-import { judge, priceOf, type Terms } from "../evaluation/judge.js";
-import { cautious, newGauge } from "../evaluation/measure.js";
-import type { Asked } from "../question.js";
+import type { PurchaseSchedule } from "../../results/plan.js";
+import { type PlanCandidate, resizeCandidate } from "../candidates/candidates.js";
+import { listDemandGrowthSteps } from "../capacity/needsOver.js";
+import { findMinSpares } from "../capacity/sparesFor.js";
+import { getCandidateBeforePractices } from "../environment/cluster.js";
+import { withOperatingPractices } from "../environment/variants.js";
+import { assessCandidate, computeCandidateCost, type PlanRequirements } from "../evaluation/judge.js";
+import { createCandidateEvaluator, meanOrUpperBound } from "../evaluation/measure.js";
+import type { ParsedPlanRequest } from "../question.js";
 
 /**
  * Schedules when each node must be bought, if the recommendation is sized for future demand. For each additional
  * serving node it takes the fewest spares that meet the requirements and cost no more in total than one more would.
  * Returns null if the node count does not grow.
  */
-export function growingOf(asked: Asked, advice: Candidate, terms: Terms): Growing | null {
-  const { base, demand } = asked;
+export function schedulePurchases(
+  context: ParsedPlanRequest,
+  recommended: PlanCandidate,
+  requirements: PlanRequirements,
+): PurchaseSchedule | null {
+  const { base, demand } = context;
   const { load } = base.spec;
-  const needs = demand && load && base.spec.need === undefined ? needsOver(demand, load) : [];
-  if (needs.length < 2) return null;
-  const [first, last] = [needs[0]!.need, needs.at(-1)!.need];
-  const sites = !advice.isSpread && advice.strategy === "ha+dr" && advice.nodes >= 2 * last ? 2 : 1;
-  const most = advice.nodes - sites * last;
+  const demandSteps = demand && load && base.spec.need === undefined ? listDemandGrowthSteps(demand, load) : [];
+  if (demandSteps.length < 2) return null;
+  const [first, last] = [demandSteps[0]!.need, demandSteps.at(-1)!.need];
+  const sites = !recommended.isSpread && recommended.strategy === "ha+dr" && recommended.nodes >= 2 * last ? 2 : 1;
+  const max = recommended.nodes - sites * last;
   /** A design may need one node more than those that serve, such as a standby. */
-  const having = (need: number, spares: number): Candidate | null => {
+  const sizedFor = (need: number, spares: number): PlanCandidate | null => {
     const nodes = sites * need + spares;
-    if (need === last && spares === most) return advice;
-    const cluster = findCluster(advice);
-    const smaller = resized(asked, cluster, need, nodes) ?? resized(asked, cluster, need, nodes + 1);
-    return smaller && withPractices(smaller, advice.practices);
+    if (need === last && spares === max) return recommended;
+    const cluster = getCandidateBeforePractices(recommended);
+    const smaller =
+      resizeCandidate(context, cluster, need, nodes) ?? resizeCandidate(context, cluster, need, nodes + 1);
+    return smaller && withOperatingPractices(smaller, recommended.practices);
   };
-  const gauge = newGauge();
-  const total = (one: Candidate | null) =>
-    one ? cautious(priceOf(one, gauge.measure(one), terms).total) : Number.POSITIVE_INFINITY;
-  const keeps = (need: number, spares: number): boolean => {
-    if (spares === most) return true;
-    const one = having(need, spares);
-    if (!one || !judge(gauge, one, terms, "thorough").feasible) return false;
-    return terms.downtimeCost === 0 || total(one) <= total(having(need, spares + 1));
+  const evaluator = createCandidateEvaluator();
+  const total = (candidate: PlanCandidate | null) =>
+    candidate
+      ? meanOrUpperBound(computeCandidateCost(candidate, evaluator.measure(candidate), requirements).total)
+      : Number.POSITIVE_INFINITY;
+  const isEnough = (need: number, spares: number): boolean => {
+    if (spares === max) return true;
+    const candidate = sizedFor(need, spares);
+    if (!candidate || !assessCandidate(evaluator, candidate, requirements, "thorough").feasible) return false;
+    return requirements.downtimeCost === 0 || total(candidate) <= total(sizedFor(need, spares + 1));
   };
-  const spares = sparesFor(first, last, most, keeps);
-  const sizes = needs.map(({ need }, i) => spares && having(need, spares[i]!));
+  const spares = findMinSpares(first, last, max, isEnough);
+  const sizes = demandSteps.map(({ need }, i) => spares && sizedFor(need, spares[i]!));
   if (!sizes.every((size) => size !== null)) return null;
   const { horizon } = base;
-  const paid = sizes.map(({ infrastructure }, i) => {
-    const until = needs[i + 1]?.after ?? horizon;
-    return (infrastructure * (until - needs[i]!.after)) / YEAR;
+  const costs = sizes.map(({ infrastructure }, i) => {
+    const until = demandSteps[i + 1]?.after ?? horizon;
+    return (infrastructure * (until - demandSteps[i]!.after)) / YEAR;
   });
-  const steps = sizes.map(({ nodes }, i) => ({ after: needs[i]!.after, nodes: advice.copies * nodes }));
+  const steps = sizes.map(({ nodes }, i) => ({ after: demandSteps[i]!.after, nodes: recommended.copies * nodes }));
   return {
     steps: steps.filter(({ nodes }, i) => nodes !== steps[i - 1]?.nodes),
     horizon,
-    asNeeded: paid.reduce((sum, money) => sum + money, 0),
-    atOnce: (advice.infrastructure * horizon) / YEAR,
+    asNeeded: costs.reduce((sum, cost) => sum + cost, 0),
+    atOnce: (recommended.infrastructure * horizon) / YEAR,
   };
 }

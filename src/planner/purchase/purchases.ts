@@ -1,26 +1,26 @@
 import { YEAR } from "../../input/units/time.js";
-import type { Purchase } from "../../results/plan.js";
-import { itemsOf } from "../../study/cost.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { labelPractice } from "../environment/practices.js";
+import type { BillOfMaterialsItem } from "../../results/plan.js";
+import { listInfrastructureItems } from "../../study/cost.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { getPracticeLabel } from "../environment/practices.js";
 
 /** Lists everything to buy for all copies of a candidate. */
-export function purchasesFor({ scenario, design, copies, exposure }: Candidate): Purchase[] {
+export function listBillOfMaterials({ scenario, design, copies, exposure }: PlanCandidate): BillOfMaterialsItem[] {
   const { practices = [], hours = [] } = exposure?.adopted ?? {};
   const staffHours = practices.map(
-    (name, i): Purchase => ({
-      what: `staffHour for ${labelPractice(name)}`,
+    (name, i): BillOfMaterialsItem => ({
+      what: `staffHour for ${getPracticeLabel(name)}`,
       quantity: hours[i]!,
       each: scenario.prices.items.staffHour?.amount ?? 0,
       every: YEAR,
       perNode: false,
     }),
   );
-  const items = itemsOf(scenario, design).map(({ name, quantity, price, lasts = YEAR }) => ({
+  const items = listInfrastructureItems(scenario, design).map(({ name, quantity, price, lifetime = YEAR }) => ({
     what: name,
     quantity: copies * quantity,
     each: price.amount,
-    every: lasts,
+    every: lifetime,
     perNode: price.per === "node" && quantity === scenario.spec.nodes,
   }));
   return [...items, ...staffHours];

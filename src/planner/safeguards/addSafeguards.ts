@@ -1,29 +1,29 @@
 import type { Architecture } from "../../architectures/architecture.js";
-import { lags, type WrittenReplication } from "../../cluster/replication/replicationSchema.js";
-import { nodesIn, type WrittenDomain } from "../../cluster/site/sitesSection.js";
-import { doesOneJob, spansSites } from "../../cluster/traits.js";
-import { type Platform, platformNamed } from "../../platforms/registry.js";
-import { requiresSafeguard, type Safeguard } from "../../scenario/prices/safeguardsSchema.js";
-import { block, type Document } from "../document.js";
-import { restoreSeconds } from "../implied.js";
-import type { Asked } from "../question.js";
-import { planPresets } from "../settings/planPresets.js";
-import type { Draft } from "./draft.js";
+import { isAsyncReplication, type RawDataReplication } from "../../cluster/replication/replicationSchema.js";
+import { countNodesInDomain, type RawFailureDomain } from "../../cluster/site/sitesSection.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/traits.js";
+import { getPlatform, type PlatformName } from "../../platforms/registry.js";
+import { type DataSafeguardKind, requiresDataSafeguard } from "../../scenario/prices/safeguardsSchema.js";
+import { asMapping, type RawScenarioFields } from "../document.js";
+import { computeRestoreTime } from "../implied.js";
+import type { ParsedPlanRequest } from "../question.js";
+import { createPlanPresetReader } from "../settings/planPresets.js";
+import type { CandidateBeforeSafeguards } from "./draft.js";
 import { findRequiredSafeguards } from "./policy.js";
-import { addSingleWriter } from "./singleWriter.js";
+import { ensureSingleWriter } from "./singleWriter.js";
 
 /** The sections of a scenario that hold each safeguard. */
-const SECTIONS: Readonly<Record<Safeguard, readonly string[]>> = {
+const SECTIONS: Readonly<Record<DataSafeguardKind, readonly string[]>> = {
   fencing: ["quorum", "fencing"],
   storage: ["storage", "replication"],
   backup: ["backup"],
 };
 
 /** Storage comes first: how a design keeps to one writer depends on where its data is. */
-const STEPS: readonly (readonly [Safeguard, (draft: Draft) => Document])[] = [
+const STEPS: readonly (readonly [DataSafeguardKind, (draft: CandidateBeforeSafeguards) => RawScenarioFields])[] = [
   ["storage", addStorage],
   ["storage", addPromotion],
-  ["fencing", addSingleWriter],
+  ["fencing", ensureSingleWriter],
   ["fencing", removeStall],
   ["backup", addBackup],
 ];
@@ -33,19 +33,19 @@ const STEPS: readonly (readonly [Safeguard, (draft: Draft) => Document])[] = [
  * added in only one way, so that safeguards do not multiply the candidates. It is idempotent.
  */
 export function addSafeguards(
-  asked: Asked,
+  context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
-  chosen: Document,
-): { readonly changes: Document; readonly added: readonly Safeguard[] } {
-  const required = findRequiredSafeguards(asked);
+  chosen: RawScenarioFields,
+): { readonly changes: RawScenarioFields; readonly added: readonly DataSafeguardKind[] } {
+  const required = findRequiredSafeguards(context);
   let changes = chosen;
-  const added: Safeguard[] = [];
-  for (const [safeguard, add] of STEPS.filter(([safeguard]) => requiresSafeguard(required, safeguard))) {
-    const document = { ...asked.document, ...changes };
-    const more = add({ asked, architecture, nodes, document });
+  const added: DataSafeguardKind[] = [];
+  for (const [safeguard, add] of STEPS.filter(([safeguard]) => requiresDataSafeguard(required, safeguard))) {
+    const document = { ...context.document, ...changes };
+    const more = add({ context, architecture, nodes, document });
     const isNew = SECTIONS[safeguard].some(
-      (key) => key in more && (document[key] ?? block(document.needs)[key]) === undefined,
+      (key) => key in more && (document[key] ?? asMapping(document.needs)[key]) === undefined,
     );
     if (isNew) added.push(safeguard);
     changes = { ...changes, ...more };
@@ -54,19 +54,19 @@ export function addSafeguards(
 }
 
 /** Gives a standby a synchronous replica, and designs whose nodes share their data a storage system that can fail. */
-function addStorage({ asked, architecture, nodes, document }: Draft): Document {
+function addStorage({ context, architecture, nodes, document }: CandidateBeforeSafeguards): RawScenarioFields {
   if (document.storage !== undefined || document.replication !== undefined) return {};
-  const platform = block(document.platform).name as Platform | undefined;
-  const hasOwnCopies = architecture.majorityDecides || (platform && platformNamed(platform).writtenEverywhere);
-  if ((hasOwnCopies && nodes > 1) || doesOneJob(architecture)) return {};
-  if (spansSites(architecture)) return addSiteReplica(asked, architecture, document);
+  const platform = asMapping(document.platform).name as PlatformName | undefined;
+  const hasOwnCopies = architecture.majorityDecides || (platform && getPlatform(platform).writtenEverywhere);
+  if ((hasOwnCopies && nodes > 1) || runsSingleJob(architecture)) return {};
+  if (isMultiSiteArchitecture(architecture)) return addSiteReplica(context, architecture, document);
   if (architecture.standbysFollow && document.volume === undefined) return { replication: { mode: "sync" } };
-  const sites = document.sites as readonly WrittenDomain[] | undefined;
+  const sites = document.sites as readonly RawFailureDomain[] | undefined;
   // A server that is rebuilt at another site gets new disks there, while `storage:` would stay where it is.
   if (sites && architecture.strategy === "dr") return {};
-  const isRented = (block(document.prices).like ?? document.prices ?? asked.base.prices.name) === "cloud";
-  const seconds = restoreSeconds(asked.needs);
-  const restore = block(document.backup).restore ?? planPresets(asked).nature("backup.restore");
+  const isRented = (asMapping(document.prices).like ?? document.prices ?? context.base.prices.name) === "cloud";
+  const seconds = computeRestoreTime(context.needs);
+  const restore = asMapping(document.backup).restore ?? createPlanPresetReader(context).rawValue("backup.restore");
   const domain = sites && findEnclosingDomain(sites, nodes);
   return {
     storage: {
@@ -78,8 +78,8 @@ function addStorage({ asked, architecture, nodes, document }: Draft): Document {
 }
 
 /** Returns the name of the innermost failure domain that holds all nodes, if there is one. */
-function findEnclosingDomain(sites: readonly WrittenDomain[], nodes: number): string | undefined {
-  const domain = sites.find((site) => nodesIn(site) === nodes);
+function findEnclosingDomain(sites: readonly RawFailureDomain[], nodes: number): string | undefined {
+  const domain = sites.find((site) => countNodesInDomain(site) === nodes);
   return domain && (findEnclosingDomain(domain.inside ?? [], nodes) ?? domain.name);
 }
 
@@ -87,41 +87,51 @@ function findEnclosingDomain(sites: readonly WrittenDomain[], nodes: number): st
  * A replica that the plan designs is already running, so promoting it is faster than the default failover, which mounts
  * storage and starts the service.
  */
-function addPromotion({ asked, architecture, document }: Draft): Document {
+function addPromotion({ context, architecture, document }: CandidateBeforeSafeguards): RawScenarioFields {
   const hasReplica =
     architecture.majorityDecides || (architecture.standbysFollow && document.replication !== undefined);
   const specified = [
-    asked.document.replication,
+    context.document.replication,
     document.takeover,
     document.platform,
     document.volume,
     document.standby,
   ];
   if (!hasReplica || specified.some((section) => section !== undefined)) return {};
-  return { takeover: planPresets(asked).nature("safeguards.promotion") };
+  return { takeover: createPlanPresetReader(context).rawValue("safeguards.promotion") };
 }
 
 /**
  * Where three or more nodes need a majority, writes wait for any one standby. Losing the last one is an outage for lack of quorum, and
  * must not count as a stall as well.
  */
-function removeStall({ asked, architecture, nodes, document }: Draft): Document {
-  const replication = block(document.replication) as Partial<WrittenReplication>;
-  const hasAddedMajority = nodes > 2 && asked.document.quorum === undefined && document.quorum !== undefined;
-  if (!architecture.standbysFollow || !hasAddedMajority || !replication.mode || lags(replication.mode)) return {};
+function removeStall({ context, architecture, nodes, document }: CandidateBeforeSafeguards): RawScenarioFields {
+  const replication = asMapping(document.replication) as Partial<RawDataReplication>;
+  const hasAddedMajority = nodes > 2 && context.document.quorum === undefined && document.quorum !== undefined;
+  if (!architecture.standbysFollow || !hasAddedMajority || !replication.mode || isAsyncReplication(replication.mode))
+    return {};
   return { replication: { ...replication, stall: replication.stall ?? "immediate" } };
 }
 
 /** Writes out the asynchronous replica that a design with two sites has by default, unless `recovery.lag` describes it. */
-function addSiteReplica(asked: Asked, { secondSite }: Architecture, { recovery }: Document): Document {
-  if (block(recovery).lag !== undefined) return {};
-  return { replication: { mode: "async", ...(secondSite && { lag: planPresets(asked).nature("recovery.lag") }) } };
+function addSiteReplica(
+  context: ParsedPlanRequest,
+  { secondSite }: Architecture,
+  { recovery }: RawScenarioFields,
+): RawScenarioFields {
+  if (asMapping(recovery).lag !== undefined) return {};
+  return {
+    replication: {
+      mode: "async",
+      ...(secondSite && { lag: createPlanPresetReader(context).rawValue("recovery.lag") }),
+    },
+  };
 }
 
 /** Adds a backup whose restore can fail, keeping any backup settings in the scenario and its needs. */
-function addBackup({ asked, document }: Draft): Document {
-  const presets = planPresets(asked);
-  const defaults = { every: presets.nature("backup.every"), success: presets.nature("safeguards.backupSuccess") };
-  const needed = document.backup === asked.document.backup ? block(block(asked.document.needs).backup) : {};
-  return { backup: { ...defaults, ...block(document.backup), ...needed } };
+function addBackup({ context, document }: CandidateBeforeSafeguards): RawScenarioFields {
+  const presets = createPlanPresetReader(context);
+  const defaults = { every: presets.rawValue("backup.every"), success: presets.rawValue("safeguards.backupSuccess") };
+  const needed = document.backup === context.document.backup ? asMapping(asMapping(context.document.needs).backup) : {};
+  return { backup: { ...defaults, ...asMapping(document.backup), ...needed } };
 }

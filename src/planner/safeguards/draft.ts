@@ -1,12 +1,12 @@
 import type { Architecture } from "../../architectures/architecture.js";
-import type { Document } from "../document.js";
-import type { Asked } from "../question.js";
+import type { RawScenarioFields } from "../document.js";
+import type { ParsedPlanRequest } from "../question.js";
 
 /** A candidate before its safeguards are added. */
-export interface Draft {
-  readonly asked: Asked;
+export interface CandidateBeforeSafeguards {
+  readonly context: ParsedPlanRequest;
   readonly architecture: Architecture;
   readonly nodes: number;
   /** The user's scenario with the candidate's changes. */
-  readonly document: Document;
+  readonly document: RawScenarioFields;
 }

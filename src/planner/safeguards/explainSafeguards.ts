@@ -1,22 +1,22 @@
-import { said } from "../../input/format/said.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { Safeguards } from "../../results/safeguards.js";
-import type { Candidate } from "../candidates/candidates.js";
+import type { SafeguardSummary } from "../../results/safeguards.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
 import { joinWithAnd } from "../environment/practices.js";
-import { SELF_FENCING } from "./listSafeguards.js";
+import { SELF_FENCING_LABEL } from "./listSafeguards.js";
 
 /** Says which safeguards of a design an existing cluster may lack, because the scenario does not describe them. */
-export function formatAdditions({ included }: Safeguards): string[] {
-  const added = included.filter((one) => one.added).map(({ text }) => text);
+export function formatAddedSafeguards({ included }: SafeguardSummary): string[] {
+  const added = included.filter((entry) => entry.added).map(({ text }) => text);
   return added.length === 0 ? [] : [`make sure it has ${joinWithAnd(added)}`];
 }
 
 /** Returns the notes on what the safeguards of a recommendation assume. */
-export function explainSafeguards({ safeguards: { required, included }, scenario, changes }: Candidate): string[] {
+export function explainSafeguards({ safeguards: { required, included }, scenario, changes }: PlanCandidate): string[] {
   if (!required) return [];
-  return said(
-    included.some(({ text }) => text === SELF_FENCING) &&
-      `${SELF_FENCING}: the primary stops writing as soon as it loses quorum, as with a leader lease or DRBD quorum`,
+  return flattenAndDropFalsy(
+    included.some(({ text }) => text === SELF_FENCING_LABEL) &&
+      `${SELF_FENCING_LABEL}: the primary stops writing as soon as it loses quorum, as with a leader lease or DRBD quorum`,
     changes.takeover !== undefined &&
       `a running replica is assumed to take over in ${formatDuration(scenario.spec.takeover.law.mean)} on average (--takeover)`,
     scenario.needs?.data?.size === undefined &&

@@ -1,30 +1,30 @@
-import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
-import { doesOneJob, spansSites } from "../../cluster/traits.js";
-import { findPartitionRules, type PartitionRules } from "../../platforms/partitionRules.js";
-import type { Platform } from "../../platforms/registry.js";
-import { settingsOf } from "../../platforms/shared/settings/defaults.js";
-import { FAR } from "../candidates/variants/places.js";
-import { block, type Document } from "../document.js";
-import { planPresets } from "../settings/planPresets.js";
-import type { Draft } from "./draft.js";
+import type { RawFailureDomain } from "../../cluster/site/sitesSection.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/traits.js";
+import { getPartitionServingRules, type PartitionServingRules } from "../../platforms/partitionRules.js";
+import type { PlatformName } from "../../platforms/registry.js";
+import { resolvePlatformSettings } from "../../platforms/shared/settings/defaults.js";
+import { FACILITY_DOMAIN_KINDS } from "../candidates/variants/places.js";
+import { asMapping, type RawScenarioFields } from "../document.js";
+import { createPlanPresetReader } from "../settings/planPresets.js";
+import type { CandidateBeforeSafeguards } from "./draft.js";
 
 /**
  * Returns the sections that keep a design to one writer in a network partition: a majority of votes, with a witness if their number is
  * even, and fencing unless a primary without quorum stops writing by itself. Sections that the user wrote are completed, never replaced.
  */
-export function addSingleWriter(draft: Draft): Document {
-  const { asked, architecture, nodes, document } = draft;
-  if (nodes === 1 || doesOneJob(architecture) || spansSites(architecture)) return {};
+export function ensureSingleWriter(draft: CandidateBeforeSafeguards): RawScenarioFields {
+  const { context, architecture, nodes, document } = draft;
+  if (nodes === 1 || runsSingleJob(architecture) || isMultiSiteArchitecture(architecture)) return {};
   if (architecture.majorityDecides) return nodes === 2 ? addWitness(draft) : {};
   const { changes, rules } = configurePlatform(draft);
   if (architecture.placesPods || rules?.isManaged) return changes;
   const countsVotes = rules === undefined || rules.decidedBy !== "nobody" || rules.hasConfigurableQuorum === true;
   const votes = countsVotes ? addVotes(draft, rules) : {};
-  const written = votes.quorum ?? document.quorum;
-  const quorum = readQuorum(written);
-  if (asked.document.fencing !== undefined) return { ...changes, ...votes };
+  const raw = votes.quorum ?? document.quorum;
+  const quorum = readQuorum(raw);
+  if (context.document.fencing !== undefined) return { ...changes, ...votes };
   // A platform stops the old primary itself, unless it follows the scenario's quorum, which then has to say so.
-  if (rules?.oldPrimary === "stops" && !(rules.hasConfigurableQuorum && written)) return { ...changes, ...votes };
+  if (rules?.oldPrimary === "stops" && !(rules.hasConfigurableQuorum && raw)) return { ...changes, ...votes };
   // A primary with a replica needs the standby or the witness to commit, so it cannot write once it has lost both.
   const canStop = rules ? rules.oldPrimary === "stops" : document.replication !== undefined && hasWitness(quorum);
   if (canStop && stopsWithoutQuorum(quorum)) return { ...changes, quorum: { ...quorum, stop: "immediate" } };
@@ -35,19 +35,25 @@ export function addSingleWriter(draft: Draft): Document {
  * Returns the partition rules of the design's platform, applying the settings that make it safe unless the user set
  * them.
  */
-function configurePlatform({ asked, nodes, document }: Draft): { changes: Document; rules?: PartitionRules } {
-  const written = block(document.platform);
-  const name = written.name as Platform | undefined;
+function configurePlatform({ context, nodes, document }: CandidateBeforeSafeguards): {
+  changes: RawScenarioFields;
+  rules?: PartitionServingRules;
+} {
+  const raw = asMapping(document.platform);
+  const name = raw.name as PlatformName | undefined;
   if (name === undefined) return { changes: {} };
-  const { platform } = asked.base;
-  const inForce = platform?.name === name ? platform.settings : settingsOf(name, {}, asked.question.catalogue).settings;
-  const rules = findPartitionRules(name, inForce, nodes);
-  const specified = block(block(asked.document.platform).name === name && block(asked.document.platform).settings);
+  const { platform } = context.base;
+  const inForce =
+    platform?.name === name ? platform.settings : resolvePlatformSettings(name, {}, context.request.catalog).settings;
+  const rules = getPartitionServingRules(name, inForce, nodes);
+  const specified = asMapping(
+    asMapping(context.document.platform).name === name && asMapping(context.document.platform).settings,
+  );
   const safe = rules.singleWriterSettings;
   if (!safe || Object.keys(safe).some((key) => specified[key] !== undefined)) return { changes: {}, rules };
   return {
-    changes: { platform: { ...written, settings: { ...block(written.settings), ...safe } } },
-    rules: findPartitionRules(name, { ...inForce, ...safe }, nodes),
+    changes: { platform: { ...raw, settings: { ...asMapping(raw.settings), ...safe } } },
+    rules: getPartitionServingRules(name, { ...inForce, ...safe }, nodes),
   };
 }
 
@@ -55,18 +61,18 @@ function configurePlatform({ asked, nodes, document }: Draft): { changes: Docume
  * Adds a majority rule with an odd number of votes. A pair that cannot have a witness lets fencing decide, as
  * Corosync's two_node does.
  */
-function addVotes(draft: Draft, rules: PartitionRules | undefined): Document {
-  const { asked, nodes, document } = draft;
+function addVotes(draft: CandidateBeforeSafeguards, rules: PartitionServingRules | undefined): RawScenarioFields {
+  const { context, nodes, document } = draft;
   if (document.quorum !== undefined) return nodes === 2 ? addWitness(draft) : {};
   if (nodes > 2) return { quorum: { policy: "majority" }, ...(nodes % 2 === 0 && addWitness(draft)) };
-  if (asked.document.fencing !== undefined) return {};
+  if (context.document.fencing !== undefined) return {};
   const witness = document.fencing === undefined ? addWitness(draft) : {};
   if (witness.quorum !== undefined || rules?.oldPrimary === "stops") return witness;
   return { quorum: { policy: "votequorum", twoNode: true } };
 }
 
 /** Adds a witness to a quorum that has no tie-breaker, if a third site is available. */
-function addWitness({ asked: { needs }, document }: Draft): Document {
+function addWitness({ context: { needs }, document }: CandidateBeforeSafeguards): RawScenarioFields {
   const quorum = readQuorum(document.quorum);
   const breaksTies = hasWitness(quorum) || quorum.twoNode || (quorum.tieBreaker ?? quorum.autoTieBreaker) !== undefined;
   if (breaksTies || needs.sites?.third === false) return {};
@@ -77,17 +83,17 @@ function addWitness({ asked: { needs }, document }: Draft): Document {
 }
 
 /** Normalizes `quorum:` to a mapping with a policy. */
-const readQuorum = (written: unknown): Document =>
-  typeof written === "string" ? { policy: written } : { policy: "majority", ...block(written) };
+const readQuorum = (raw: unknown): RawScenarioFields =>
+  typeof raw === "string" ? { policy: raw } : { policy: "majority", ...asMapping(raw) };
 
-const hasWitness = ({ witness, device }: Document): boolean => (witness ?? device) !== undefined;
+const hasWitness = ({ witness, device }: RawScenarioFields): boolean => (witness ?? device) !== undefined;
 
 /** Whether at most one side of a partition can have quorum. */
-const needsMajority = ({ policy, twoNode, lastManStanding, noQuorumPolicy }: Document): boolean =>
+const needsMajority = ({ policy, twoNode, lastManStanding, noQuorumPolicy }: RawScenarioFields): boolean =>
   policy !== "none" && !twoNode && !lastManStanding && noQuorumPolicy !== "ignore";
 
 /** Whether the quorum allows a primary that has lost it to stop at once. */
-function stopsWithoutQuorum(quorum: Document): boolean {
+function stopsWithoutQuorum(quorum: RawScenarioFields): boolean {
   const { noQuorumPolicy = "stop", stop = "immediate" } = quorum;
   return needsMajority(quorum) && noQuorumPolicy === "stop" && stop === "immediate";
 }
@@ -95,15 +101,18 @@ function stopsWithoutQuorum(quorum: Document): boolean {
 /**
  * Chooses power fencing, or a watchdog between sites, where a partition also cuts off the other node's fence device.
  */
-function chooseFencing({ asked, nodes, document }: Draft, quorum: Document): Document {
-  const presets = planPresets(asked);
-  const sites = (document.sites ?? []) as readonly WrittenDomain[];
-  const isSpread = sites.filter(({ kind = "site" }) => FAR.includes(kind)).length > 1;
+function chooseFencing(
+  { context, nodes, document }: CandidateBeforeSafeguards,
+  quorum: RawScenarioFields,
+): RawScenarioFields {
+  const presets = createPlanPresetReader(context);
+  const sites = (document.sites ?? []) as readonly RawFailureDomain[];
+  const isSpread = sites.filter(({ kind = "site" }) => FACILITY_DOMAIN_KINDS.includes(kind)).length > 1;
   if (isSpread && needsMajority(quorum) && document.platform === undefined)
-    return { watchdog: presets.nature("safeguards.watchdog") };
+    return { watchdog: presets.rawValue("safeguards.watchdog") };
   const canRace = nodes === 2 && !hasWitness(quorum);
   return {
-    success: presets.nature("fencing.success"),
-    ...(canRace && { delayIfServing: presets.nature("safeguards.fenceDelay") }),
+    success: presets.rawValue("fencing.success"),
+    ...(canRace && { delayIfServing: presets.rawValue("safeguards.fenceDelay") }),
   };
 }

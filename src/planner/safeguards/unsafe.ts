@@ -1,40 +1,40 @@
-import { designsFor } from "../../architectures/registry.js";
+import { createArchitectureLookup } from "../../architectures/registry.js";
 import type { QuorumSpec } from "../../cluster/quorum/quorumSpec.js";
-import { doesOneJob, servesEverywhere } from "../../cluster/traits.js";
-import { type Estimate, exactly } from "../../kernel/statistics/estimates.js";
-import { findPartitionRules } from "../../platforms/partitionRules.js";
-import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
+import { runsSingleJob, servesFromAllSites } from "../../cluster/traits.js";
+import { type Estimate, exactEstimate } from "../../kernel/statistics/estimates.js";
+import { getPartitionServingRules } from "../../platforms/partitionRules.js";
+import { requiresDataSafeguard } from "../../scenario/prices/safeguardsSchema.js";
 import type { Scenario } from "../../scenario/scenario.js";
 
 /** The suffix of every reason for rejecting an unsafe design. */
-const WAY_OUT = " (--waive fencing accepts that risk)";
+const WAIVER_HINT = " (--waive fencing accepts that risk)";
 
 /** Whether a rejection reason says that the design is unsafe in a partition. */
-export const isUnsafe = (why: string): boolean => why.endsWith(WAY_OUT);
+export const isSplitBrainReason = (why: string): boolean => why.endsWith(WAIVER_HINT);
 
 /** Explains why a design that has all the safeguards it can have must still not be recommended. Returns undefined if it is safe. */
-export function explainUnsafe(scenario: Scenario): string | undefined {
-  if (!requiresSafeguard(scenario.needs?.safeguards, "fencing")) return undefined;
-  const why = explainTwoWriters(scenario) ?? explainTiedVotes(scenario);
-  return why && why + WAY_OUT;
+export function explainSplitBrainRejection(scenario: Scenario): string | undefined {
+  if (!requiresDataSafeguard(scenario.needs?.safeguards, "fencing")) return undefined;
+  const why = explainHowSplitBrainOccurs(scenario) ?? explainTiedVotes(scenario);
+  return why && why + WAIVER_HINT;
 }
 
 /** Explains how a complete network partition gives a design two writers. Returns undefined if it cannot. */
-export function explainTwoWriters({ spec, state, platform, architecture }: Scenario): string | undefined {
-  const { design } = designsFor(architecture);
+export function explainHowSplitBrainOccurs({ spec, state, platform, architecture }: Scenario): string | undefined {
+  const { design } = createArchitectureLookup(architecture);
   const { nodes, quorum, fencing } = spec;
-  if (state === "stateless" || nodes === 1 || doesOneJob(design) || design.secondSite) return undefined;
-  if (servesEverywhere(design)) return "every site goes on writing in a network partition";
+  if (state === "stateless" || nodes === 1 || runsSingleJob(design) || design.secondSite) return undefined;
+  if (servesFromAllSites(design)) return "every site goes on writing in a network partition";
   const ignoresQuorum = quorum?.policy === "none" || quorum?.whenLost === "ignore";
   if (design.majorityDecides)
     return ignoresQuorum && !platform ? "with its quorum ignored, both sides of a partition write" : undefined;
   if (platform) {
-    const { oldPrimary, leavesOpen, hasConfigurableQuorum } = findPartitionRules(
+    const { oldPrimary, limitation, hasConfigurableQuorum } = getPartitionServingRules(
       platform.name,
       platform.settings,
       nodes,
     );
-    if (design.sharesLoad) return leavesOpen && `${platform.name} ${leavesOpen}`;
+    if (design.sharesLoad) return limitation && `${platform.name} ${limitation}`;
     const stops = oldPrimary === "stops" && !(hasConfigurableQuorum && quorum && !stopsAtOnce(quorum));
     return stops || fencing ? undefined : `on ${platform.name} a node that is cut off can still write`;
   }
@@ -53,12 +53,12 @@ function stopsAtOnce({ policy, votequorum, whenLost, stop }: QuorumSpec): boolea
 
 /** Two votes without a third survive no loss, which `check` reports as an error (even-voters). */
 function explainTiedVotes({ spec: { nodes, quorum }, platform, architecture }: Scenario): string | undefined {
-  const { design } = designsFor(architecture);
+  const { design } = createArchitectureLookup(architecture);
   if (nodes !== 2 || quorum?.witness || quorum?.votes || quorum?.tieBreaker !== undefined) return undefined;
   const { twoNode, autoTieBreaker } = quorum?.votequorum ?? {};
   const counts = quorum
     ? ["majority", "votequorum"].includes(quorum.policy) && !twoNode && autoTieBreaker === undefined
-    : platform && findPartitionRules(platform.name, platform.settings, nodes).decidedBy === "majority";
+    : platform && getPartitionServingRules(platform.name, platform.settings, nodes).decidedBy === "majority";
   return design.majorityDecides || counts
     ? "two votes survive no failure, and there is no place for a witness"
     : undefined;
@@ -68,7 +68,7 @@ function explainTiedVotes({ spec: { nodes, quorum }, platform, architecture }: S
  * Returns a design's rate of split-brain incidents. If fencing is required and a simulation observed none, the rate is
  * 0 rather than a confidence bound that would leave an RPO inconclusive.
  */
-export function estimateSplitBrains(scenario: Scenario, seen: Estimate): Estimate {
-  const isPrevented = requiresSafeguard(scenario.needs?.safeguards, "fencing");
-  return isPrevented && !seen.mean ? exactly(0) : seen;
+export function estimateSplitBrainRate(scenario: Scenario, observed: Estimate): Estimate {
+  const isPrevented = requiresDataSafeguard(scenario.needs?.safeguards, "fencing");
+  return isPrevented && !observed.mean ? exactEstimate(0) : observed;
 }

@@ -1,30 +1,38 @@
-import type { Obstacle } from "../../results/plan.js";
-import { requiresSafeguard } from "../../scenario/prices/safeguardsSchema.js";
-import { candidatesFor, type Unfit } from "../candidates/candidates.js";
-import { nameOf } from "../candidates/names.js";
-import { cheapest } from "../candidates/search.js";
-import type { Terms } from "../evaluation/judge.js";
-import { newGauge } from "../evaluation/measure.js";
-import type { Asked } from "../question.js";
-import { shortlist } from "../selection/shortlist.js";
-import { settingsOpen } from "../settings/bettered.js";
+import type { InfeasibilityReport } from "../../results/plan.js";
+import { requiresDataSafeguard } from "../../scenario/prices/safeguardsSchema.js";
+import { generateCandidates, type RejectedDesign } from "../candidates/candidates.js";
+import { formatCandidate } from "../candidates/names.js";
+import { findCheapestFeasible } from "../candidates/search.js";
+import type { PlanRequirements } from "../evaluation/judge.js";
+import { createCandidateEvaluator } from "../evaluation/measure.js";
+import type { ParsedPlanRequest } from "../question.js";
+import { shortlistCandidates } from "../selection/shortlist.js";
+import { planRequestIfTuningAllowed } from "../settings/bettered.js";
 import { findRequiredSafeguards } from "./policy.js";
-import { isUnsafe } from "./unsafe.js";
+import { isSplitBrainReason } from "./unsafe.js";
 
 /**
  * Finds the design that would meet the requirements if fencing were waived. It searches only if a constraint rules out
  * a witness or a design, because a waiver is bad advice for an objective that is merely tight.
  */
-export function findWaiver(asked: Asked, unfit: readonly Unfit[], terms: Terms): Pick<Obstacle, "waiver"> {
-  const required = findRequiredSafeguards(asked);
-  const isConstrained = asked.needs.sites?.third === false || unfit.some(({ why }) => isUnsafe(why));
-  if (!requiresSafeguard(required, "fencing") || !isConstrained) return {};
+export function findUnfencedAlternative(
+  context: ParsedPlanRequest,
+  unfit: readonly RejectedDesign[],
+  requirements: PlanRequirements,
+): Pick<InfeasibilityReport, "waiver"> {
+  const required = findRequiredSafeguards(context);
+  const isConstrained = context.needs.sites?.third === false || unfit.some(({ why }) => isSplitBrainReason(why));
+  if (!requiresDataSafeguard(required, "fencing") || !isConstrained) return {};
   const safeguards = { ...required, waive: [...(required?.waive ?? []), "fencing" as const] };
-  const waived = { ...asked, needs: { ...asked.needs, safeguards } };
-  const { candidates, level } = shortlist(candidatesFor(waived).candidates, terms, () => {});
-  const market = { candidates, gauge: newGauge(level), asked: settingsOpen(waived) };
-  const found = cheapest(market, terms, "thorough")?.candidate;
-  if (!found) return {};
-  const text = `--waive fencing, with ${nameOf(found)}: a network partition can then make two writers`;
-  return { waiver: { safeguard: "fencing", to: found.id, text } };
+  const waived = { ...context, needs: { ...context.needs, safeguards } };
+  const { candidates, level } = shortlistCandidates(generateCandidates(waived).candidates, requirements, () => {});
+  const candidateSet = {
+    candidates,
+    evaluator: createCandidateEvaluator(level),
+    tuningContext: planRequestIfTuningAllowed(waived),
+  };
+  const best = findCheapestFeasible(candidateSet, requirements, "thorough")?.candidate;
+  if (!best) return {};
+  const text = `--waive fencing, with ${formatCandidate(best)}: a network partition can then make two writers`;
+  return { waiver: { safeguard: "fencing", to: best.id, text } };
 }

@@ -1,4 +1,9 @@
-import { type Contender, Field, openOf, type Race } from "./field.js";
+import {
+  findUndecidedContenders,
+  type RankingAndSelectionOptions,
+  RankingAndSelectionStatistics,
+  type SelectionContender,
+} from "./field.js";
 
 /**
  * How a race ended: one contender remains (`decided`), the best is within the indifference zone of all survivors
@@ -7,36 +12,36 @@ import { type Contender, Field, openOf, type Race } from "./field.js";
 type Ending = "decided" | "tie" | "none" | "spent";
 
 /** The outcome of a race: its winner, its survivors and the replications spent. */
-export interface Raced {
+export interface RankingAndSelectionResult {
   readonly ending: Ending;
   /** Null if no contender is known to meet its limits. */
   readonly best: number | null;
   /** Indices of the contenders not eliminated: the best feasible one, then the others, cheapest first. */
-  readonly left: readonly number[];
+  readonly survivors: readonly number[];
   /** Replications over all contenders. */
-  readonly draws: number;
+  readonly replications: number;
   /** Replications of each contender, in input order. */
-  readonly each: readonly number[];
+  readonly perContender: readonly number[];
 }
 
 /** Replications before a contender is first compared, and contenders admitted per round. */
-const FIRST = 10;
-const NEWCOMERS = 10;
+const INITIAL_REPLICATIONS = 10;
+const ENTRANTS_PER_ROUND = 10;
 /** Replications per round for an undecided contender: this many, or `ROUND_GROWTH` of its count so far. */
-const ROUND = 3;
-const GROWTH = 0.1;
+const MIN_ROUND_SIZE = 3;
+const ROUND_GROWTH = 0.1;
 
 /** Chooses who gets the next replications, given the survivors and the undecided ones among them. */
-type Sharing = (left: readonly number[], open: readonly number[]) => readonly number[];
+type Allocation = (survivors: readonly number[], undecided: readonly number[]) => readonly number[];
 
 /** Called after each round with the number eliminated and the current leader. */
-type Told = (out: number, best: number | null) => void;
+type RoundListener = (eliminated: number, best: number | null) => void;
 
 /** Gives replications only to undecided contenders. */
-const toOpen: Sharing = (_left, open) => open;
+const allocateToUndecided: Allocation = (_survivors, undecided) => undecided;
 
 /** Equal allocation: every surviving contender gets replications. */
-export const toAll: Sharing = (left) => left;
+export const allocateSamplesEqually: Allocation = (survivors) => survivors;
 
 /**
  * Finds the cheapest contender that meets its limits, by sequential elimination (ranking and selection with an
@@ -47,28 +52,41 @@ export const toAll: Sharing = (left) => left;
  * time, the true best is not eliminated and the leader is within the indifference zone of it; see
  * `RankingAndSelectionStatistics`. A contender whose lower bound exceeds the best cost is never simulated.
  */
-export function race(contenders: readonly Contender[], asked: Race, sharing = toOpen, told: Told = () => {}): Raced {
-  let waiting = contenders.map((_, i) => i).sort((a, b) => contenders[a]!.floor - contenders[b]!.floor || a - b);
-  const field = new Field(contenders, asked);
-  const ended = (ending: Ending, left: readonly number[]): Raced => {
-    return { ending, best, left, draws: field.draws, each: contenders.map((_, i) => field.drawsOf(i)) };
+export function selectCheapestCandidate(
+  contenders: readonly SelectionContender[],
+  options: RankingAndSelectionOptions,
+  allocate = allocateToUndecided,
+  onRound: RoundListener = () => {},
+): RankingAndSelectionResult {
+  let waiting = contenders
+    .map((_, i) => i)
+    .sort((a, b) => contenders[a]!.lowerBound - contenders[b]!.lowerBound || a - b);
+  const stats = new RankingAndSelectionStatistics(contenders, options);
+  const finish = (ending: Ending, survivors: readonly number[]): RankingAndSelectionResult => {
+    return {
+      ending,
+      best,
+      survivors,
+      replications: stats.replications,
+      perContender: contenders.map((_, i) => stats.replicationCount(i)),
+    };
   };
   let alive: number[] = [];
   let best: number | null = null;
   for (;;) {
-    const most = best === null ? Number.POSITIVE_INFINITY : field.atMost(best);
-    waiting = waiting.filter((one) => contenders[one]!.floor < most);
-    const started = waiting.splice(0, NEWCOMERS);
-    field.draw(started.map((one) => [one, FIRST]));
-    alive = [...alive, ...started].filter((one) => !field.isOut(one));
-    best = field.leader(alive);
-    alive = alive.filter((one) => best === null || one === best || field.difference(one, best).low <= 0);
-    alive.sort((a, b) => Number(b === best) - Number(a === best) || field.costs(a) - field.costs(b) || a - b);
-    told(contenders.length - waiting.length - alive.length, best);
-    const open = openOf(field, alive, best, asked);
-    if (waiting.length === 0 && open.length === 0) return ended(endingOf(alive, best), alive);
-    if (field.draws >= asked.most) return ended("spent", [...alive, ...waiting]);
-    goOn(field, best, sharing(alive, open));
+    const max = best === null ? Number.POSITIVE_INFINITY : stats.costUpperBound(best);
+    waiting = waiting.filter((id) => contenders[id]!.lowerBound < max);
+    const started = waiting.splice(0, ENTRANTS_PER_ROUND);
+    stats.draw(started.map((id) => [id, INITIAL_REPLICATIONS]));
+    alive = [...alive, ...started].filter((id) => !stats.isInfeasible(id));
+    best = stats.findLeader(alive);
+    alive = alive.filter((id) => best === null || id === best || stats.costDifference(id, best).low <= 0);
+    alive.sort((a, b) => Number(b === best) - Number(a === best) || stats.meanCost(a) - stats.meanCost(b) || a - b);
+    onRound(contenders.length - waiting.length - alive.length, best);
+    const undecided = findUndecidedContenders(stats, alive, best, options);
+    if (waiting.length === 0 && undecided.length === 0) return finish(classifyEnding(alive, best), alive);
+    if (stats.replications >= options.maxReplications) return finish("spent", [...alive, ...waiting]);
+    drawNextRound(stats, best, allocate(alive, undecided));
   }
 }
 
@@ -76,15 +94,15 @@ export function race(contenders: readonly Contender[], asked: Race, sharing = to
  * Runs the next replications of the chosen contenders. Comparisons are paired, so a leader with fewer replications than
  * another contender catches up first.
  */
-function goOn(field: Field, best: number | null, chosen: readonly number[]): void {
-  const met = best === null ? Number.POSITIVE_INFINITY : field.drawsOf(best);
-  const due = chosen.filter((one) => field.drawsOf(one) <= met);
-  field.draw(due.map((one) => [one, Math.max(ROUND, Math.ceil(GROWTH * field.drawsOf(one)))]));
-  const longest = chosen.reduce((most, one) => Math.max(most, field.drawsOf(one)), 0);
-  if (best !== null) field.draw([[best, Math.max(0, longest - field.drawsOf(best))]]);
+function drawNextRound(stats: RankingAndSelectionStatistics, best: number | null, chosen: readonly number[]): void {
+  const bestCount = best === null ? Number.POSITIVE_INFINITY : stats.replicationCount(best);
+  const due = chosen.filter((id) => stats.replicationCount(id) <= bestCount);
+  stats.draw(due.map((id) => [id, Math.max(MIN_ROUND_SIZE, Math.ceil(ROUND_GROWTH * stats.replicationCount(id)))]));
+  const longest = chosen.reduce((max, id) => Math.max(max, stats.replicationCount(id)), 0);
+  if (best !== null) stats.draw([[best, Math.max(0, longest - stats.replicationCount(best))]]);
 }
 
-function endingOf(alive: readonly number[], best: number | null): Ending {
+function classifyEnding(alive: readonly number[], best: number | null): Ending {
   if (alive.length === 0) return "none";
   return alive.length === 1 && best !== null ? "decided" : "tie";
 }

@@ -1,49 +1,58 @@
 import { groupBy, minBy } from "../../kernel/collections.js";
-import { objectiveNamed } from "../../objectives/registry.js";
-import type { Search } from "../../results/plan.js";
-import type { Progress } from "../../study/method/ask.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { bestSoFar } from "../candidates/names.js";
-import { findCluster } from "../environment/cluster.js";
-import { findStrongestVariant, listPlausibleVariants, priceWithoutFailures } from "../environment/variants.js";
-import { misfits, stated, type Terms, without } from "../evaluation/judge.js";
-import { levelOfEach } from "../evaluation/measure.js";
-import { contenderOf, limitsOf, YEARS } from "./contender.js";
-import type { Race } from "./field.js";
-import { race } from "./race.js";
+import { getObjectiveDefinition } from "../../objectives/registry.js";
+import type { ShortlistingStatistics } from "../../results/plan.js";
+import type { ProgressCallback } from "../../study/method/ask.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { formatBestCandidateProgress } from "../candidates/names.js";
+import { getCandidateBeforePractices } from "../environment/cluster.js";
+import {
+  computeFailureFreeCost,
+  findMostAvailableVariant,
+  listViablePracticeVariants,
+} from "../environment/variants.js";
+import {
+  listObjectivesMissedByDesign,
+  listStatedObjectives,
+  type PlanRequirements,
+  withoutObjective,
+} from "../evaluation/judge.js";
+import { bonferroniLevel } from "../evaluation/measure.js";
+import { createSelectionContender, listStochasticConstraints, YEARS_PER_SELECTION_SAMPLE } from "./contender.js";
+import type { RankingAndSelectionOptions } from "./field.js";
+import { selectCheapestCandidate } from "./race.js";
 
 /** Up to this many candidates are all evaluated in full. Above that, a race selects the ones worth it. */
-const FEW = 40;
+const MAX_WITHOUT_RACE = 40;
 /**
  * How many candidates are kept of those that beat the race's best by no more than `COST_INDIFFERENCE`, unless the plan
  * is thorough.
  */
-const TIED = 10;
+const MAX_TIED = 10;
 /**
  * The probability that the recommendation is wrong: half for the races eliminating the best, half for a wrong verdict
  * on a survivor.
  */
 const ALPHA = 0.01;
 /** Cost differences below 2% do not matter. */
-const COST = 0.02;
+const COST_INDIFFERENCE = 0.02;
 /** Mean replications per candidate after which a race stops with the candidates that remain. */
-const MOST = 40;
+const REPLICATION_BUDGET = 40;
 
 /** This many candidates closest to the current setup are always evaluated in full. */
-const NEAREST = 10;
+const NEAREST_KEPT = 10;
 
 /**
  * With a budget, this many of the most available candidates are kept, after `UPTIME_RACE_BUDGET` replications per
  * candidate.
  */
-const STEADIEST = 10;
-const STEADY = 20;
+const MOST_AVAILABLE_KEPT = 10;
+const UPTIME_RACE_BUDGET = 20;
 
 /** The candidates selected for full evaluation. */
-export interface Shortlist {
-  readonly candidates: readonly Candidate[];
+export interface CandidateShortlist {
+  readonly candidates: readonly PlanCandidate[];
   /** Null if there was no race. */
-  readonly search: Search | null;
+  readonly search: ShortlistingStatistics | null;
   /**
    * The confidence level per interval at which all verdicts on the shortlist hold together; undefined if no joint
    * confidence is claimed.
@@ -56,96 +65,119 @@ export interface Shortlist {
  * is not. Candidates excluded by budget, distance or the lack of a data copy do not enter. Those that lose data in
  * different ways race separately, because only a full evaluation checks the RPO.
  */
-export function shortlist(
-  candidates: readonly Candidate[],
-  terms: Terms,
-  progress: Progress,
-  nearest: readonly Candidate[] = [],
-): Shortlist {
-  if (candidates.length <= FEW || !isTold(terms)) return { candidates, search: null };
+export function shortlistCandidates(
+  candidates: readonly PlanCandidate[],
+  requirements: PlanRequirements,
+  progress: ProgressCallback,
+  nearest: readonly PlanCandidate[] = [],
+): CandidateShortlist {
+  if (candidates.length <= MAX_WITHOUT_RACE || !canRace(requirements)) return { candidates, search: null };
   const hasEnvironment = candidates.some(({ exposure }) => exposure);
   // A race sees the cluster alone, and cannot tell how the environment's outages delay work.
-  if (hasEnvironment && terms.objectives.deadline) return { candidates, search: null };
-  const fit = candidates.filter((candidate) => misfits(candidate, terms).length === 0);
-  const contending = fit.flatMap((one) => listContendingVariants(one, terms));
-  const groups = groupsOf(contending, terms);
-  const kept = new Set([...cheapestOfEach(candidates), ...nearest.slice(0, NEAREST)]);
-  const open: Candidate[] = [];
-  let draws = 0;
+  if (hasEnvironment && requirements.objectives.deadline) return { candidates, search: null };
+  const eligible = candidates.filter((candidate) => listObjectivesMissedByDesign(candidate, requirements).length === 0);
+  const contending = eligible.flatMap((candidate) => listContendingVariants(candidate, requirements));
+  const groups = groupForRaces(contending, requirements);
+  const kept = new Set([...cheapestPerArchitecture(candidates), ...nearest.slice(0, NEAREST_KEPT)]);
+  const undecided: PlanCandidate[] = [];
+  let replications = 0;
   for (const group of groups) {
-    const contenders = group.map((one) => contenderOf(one, terms));
-    const raced = race(contenders, raceOf(group, terms, ALPHA / 2 / groups.length), undefined, (out, best) =>
-      progress(out, group.length, () => (best === null ? null : bestSoFar(group[best]!)), "candidates excluded"),
+    const contenders = group.map((candidate) => createSelectionContender(candidate, requirements));
+    const result = selectCheapestCandidate(
+      contenders,
+      buildRankingAndSelectionOptions(group, requirements, ALPHA / 2 / groups.length),
+      undefined,
+      (eliminated, best) =>
+        progress(
+          eliminated,
+          group.length,
+          () => (best === null ? null : formatBestCandidateProgress(group[best]!)),
+          "candidates excluded",
+        ),
     );
-    const left = [...new Set(raced.left.map((i) => findCluster(group[i]!)))];
-    const isTie = raced.best !== null && raced.ending === "tie" && !group[0]!.scenario.needs?.thorough;
-    const most = Math.min(isTie ? TIED : FEW, Math.ceil(FEW / groups.length));
-    for (const one of left.slice(0, most)) kept.add(one);
-    open.push(...left);
-    draws += raced.draws;
+    const survivors = [...new Set(result.survivors.map((i) => getCandidateBeforePractices(group[i]!)))];
+    const isTie = result.best !== null && result.ending === "tie" && !group[0]!.scenario.needs?.thorough;
+    const max = Math.min(isTie ? MAX_TIED : MAX_WITHOUT_RACE, Math.ceil(MAX_WITHOUT_RACE / groups.length));
+    for (const candidate of survivors.slice(0, max)) kept.add(candidate);
+    undecided.push(...survivors);
+    replications += result.replications;
   }
   // If the environment makes the target unreachable, the result says what can be reached.
-  const needsSteadiest = terms.objectives.budget !== undefined || (hasEnvironment && open.length === 0);
-  const steadiest = needsSteadiest ? steadiestOf(fit, terms) : { left: [], draws: 0 };
-  for (const one of steadiest.left) kept.add(one);
-  draws += steadiest.draws;
-  const untold = open.filter((one) => !kept.has(one)).length;
+  const needsUptimeRace = requirements.objectives.budget !== undefined || (hasEnvironment && undecided.length === 0);
+  const mostAvailable = needsUptimeRace ? raceForUptime(eligible, requirements) : { survivors: [], replications: 0 };
+  for (const candidate of mostAvailable.survivors) kept.add(candidate);
+  replications += mostAvailable.replications;
+  const untold = undecided.filter((candidate) => !kept.has(candidate)).length;
   const search = {
     candidates: candidates.length,
     excluded: candidates.length - kept.size - untold,
     untold,
     confidence: 1 - ALPHA,
-    replications: draws,
-    years: draws * YEARS,
+    replications,
+    years: replications * YEARS_PER_SELECTION_SAMPLE,
   };
   // Downtime is always reported, so it counts as one verdict.
-  const verdicts = kept.size * (1 + limitsOf(without(terms, "availability")).length);
-  const level = levelOfEach(verdicts, ALPHA / 2);
-  return { candidates: candidates.filter((one) => kept.has(one)), search, level };
+  const verdicts = kept.size * (1 + listStochasticConstraints(withoutObjective(requirements, "availability")).length);
+  const level = bonferroniLevel(verdicts, ALPHA / 2);
+  return { candidates: candidates.filter((candidate) => kept.has(candidate)), search, level };
 }
 
 /**
  * Lists the variants of a cluster that enter the race: the cheapest in total and, in case it misses an availability
  * target, those with less downtime.
  */
-function listContendingVariants(candidate: Candidate, terms: Terms): Candidate[] {
-  const variants = listPlausibleVariants(candidate, terms);
-  const totals = variants.map((one) => priceWithoutFailures(one, terms));
+function listContendingVariants(candidate: PlanCandidate, requirements: PlanRequirements): PlanCandidate[] {
+  const variants = listViablePracticeVariants(candidate, requirements);
+  const totals = variants.map((candidate) => computeFailureFreeCost(candidate, requirements));
   const first = totals.indexOf(Math.min(...totals));
-  if (terms.slaCredit) return variants;
-  return variants.slice(first, terms.objectives.availability === undefined ? first + 1 : undefined);
+  if (requirements.slaCredit) return variants;
+  return variants.slice(first, requirements.objectives.availability === undefined ? first + 1 : undefined);
 }
 
 /** Whether a race can handle every objective, by checking it or by separating the candidates that differ in it. */
-const isTold = (terms: Terms): boolean =>
-  stated(terms)
-    .map(objectiveNamed)
-    .every(({ by, limits, apart }) => by === "purchase" || limits || apart);
+const canRace = (requirements: PlanRequirements): boolean =>
+  listStatedObjectives(requirements)
+    .map(getObjectiveDefinition)
+    .every(({ basis, raceConstraints, raceGroupKey }) => basis === "purchase" || raceConstraints || raceGroupKey);
 
 /** Races the affordable candidates for the least downtime, which the race for cost says nothing about. */
-function steadiestOf(fit: readonly Candidate[], terms: Terms) {
-  const held = fit.some(({ exposure }) => exposure) ? without(terms, "availability") : terms;
-  const contenders = fit.map((one) => contenderOf(findStrongestVariant(one, terms), held, "uptime"));
-  const { left, draws } = race(contenders, { ...raceOf(fit, held), most: STEADY * fit.length });
-  return { left: left.slice(0, STEADIEST).map((i) => fit[i]!), draws };
+function raceForUptime(eligible: readonly PlanCandidate[], requirements: PlanRequirements) {
+  const raceRequirements = eligible.some(({ exposure }) => exposure)
+    ? withoutObjective(requirements, "availability")
+    : requirements;
+  const contenders = eligible.map((candidate) =>
+    createSelectionContender(findMostAvailableVariant(candidate, requirements), raceRequirements, "uptime"),
+  );
+  const { survivors, replications } = selectCheapestCandidate(contenders, {
+    ...buildRankingAndSelectionOptions(eligible, raceRequirements),
+    maxReplications: UPTIME_RACE_BUDGET * eligible.length,
+  });
+  return { survivors: survivors.slice(0, MOST_AVAILABLE_KEPT).map((i) => eligible[i]!), replications };
 }
 
 /** Returns the options for a race of these candidates that eliminates the best with probability at most `alpha`. */
-export const raceOf = (group: readonly Candidate[], terms: Terms, alpha = ALPHA / 2): Race => ({
+export const buildRankingAndSelectionOptions = (
+  group: readonly PlanCandidate[],
+  requirements: PlanRequirements,
+  alpha = ALPHA / 2,
+): RankingAndSelectionOptions => ({
   alpha,
-  zones: [COST, ...limitsOf(terms).map(({ zone }) => zone)],
-  most: MOST * group.length,
+  indifferenceZones: [
+    COST_INDIFFERENCE,
+    ...listStochasticConstraints(requirements).map(({ indifference }) => indifference),
+  ],
+  maxReplications: REPLICATION_BUDGET * group.length,
 });
 
-function groupsOf(candidates: readonly Candidate[], terms: Terms): Candidate[][] {
-  const getKey = (candidate: Candidate) =>
-    stated(terms)
-      .flatMap((name) => objectiveNamed(name).apart?.(candidate) ?? [])
+function groupForRaces(candidates: readonly PlanCandidate[], requirements: PlanRequirements): PlanCandidate[][] {
+  const getKey = (candidate: PlanCandidate) =>
+    listStatedObjectives(requirements)
+      .flatMap((name) => getObjectiveDefinition(name).raceGroupKey?.(candidate) ?? [])
       .join();
   return [...groupBy(candidates, getKey).values()];
 }
 
-function cheapestOfEach(candidates: readonly Candidate[]): Candidate[] {
+function cheapestPerArchitecture(candidates: readonly PlanCandidate[]): PlanCandidate[] {
   const groups = groupBy(candidates, ({ architecture }) => architecture);
   return [...groups.values()].map((group) => minBy(group, ({ infrastructure }) => infrastructure));
 }

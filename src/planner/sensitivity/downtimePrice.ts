@@ -1,86 +1,120 @@
 import { HOUR } from "../../input/units/time.js";
-import { DAILY, HOURLY, moneyPer, type Period, YEARLY } from "../../objectives/moneyPer.js";
-import type { Flip } from "../../results/plan.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { nameBeside } from "../candidates/names.js";
-import { cheapest, type Market, priced, withEveryVariant } from "../candidates/search.js";
-import { findCluster } from "../environment/cluster.js";
-import { judge, type Terms } from "../evaluation/judge.js";
-import { secondsPaid } from "../evaluation/measure.js";
+import {
+  type BillingPeriod,
+  DAILY_BILLING_PERIOD,
+  formatMoneyPerPeriod,
+  HOURLY_BILLING_PERIOD,
+  YEARLY_BILLING_PERIOD,
+} from "../../objectives/moneyPer.js";
+import type { BreakEvenPoint } from "../../results/plan.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { formatAlternativeCandidate } from "../candidates/names.js";
+import {
+  type CandidateSet,
+  estimateCandidateCost,
+  expandPracticeVariants,
+  findCheapestFeasible,
+} from "../candidates/search.js";
+import { getCandidateBeforePractices } from "../environment/cluster.js";
+import { assessCandidate, type PlanRequirements } from "../evaluation/judge.js";
+import { costWeightedDowntime } from "../evaluation/measure.js";
 
 /**
  * Break-even points at which an hour of downtime costs more than this many years of infrastructure are unrealistic and
  * not reported.
  */
-const MOST_YEARS_AN_HOUR = 1000;
+const MAX_HOURLY_COST_FACTOR = 1000;
 /** The relative offset at which both sides of a break-even price are checked. */
-const ASIDE = 1e-4;
+const CHECK_OFFSET = 1e-4;
 
 /** Finds the downtime costs at which another candidate becomes cheapest in total. */
-export const downtimePriceFlips = (market: Market, chosen: Candidate, terms: Terms): (Flip | null)[] => [
-  dearerDowntime(market, chosen, terms),
-  cheaperDowntime(market, chosen, terms),
+export const findDowntimeCostBreakEvens = (
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): (BreakEvenPoint | null)[] => [
+  findUpperBreakEven(candidateSet, chosen, requirements),
+  findLowerBreakEven(candidateSet, chosen, requirements),
 ];
 
 /** Total cost is linear in the downtime cost, so the first line to cross from above takes over. */
-function dearerDowntime(market: Market, chosen: Candidate, terms: Terms): Flip | null {
-  const most = (MOST_YEARS_AN_HOUR * chosen.infrastructure) / HOUR;
-  const crossings = crossingsOf(market, chosen, terms).filter(
-    ({ at, steeper }) => !steeper && at > terms.downtimeCost && at < most,
+function findUpperBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): BreakEvenPoint | null {
+  const max = (MAX_HOURLY_COST_FACTOR * chosen.infrastructure) / HOUR;
+  const crossings = listCrossings(candidateSet, chosen, requirements).filter(
+    ({ at, steeper }) => !steeper && at > requirements.downtimeCost && at < max,
   );
   crossings.sort((a, b) => a.at - b.at);
-  return confirmed(market, chosen, terms, crossings, "above");
+  return confirmBreakEven(candidateSet, chosen, requirements, crossings, "above");
 }
 
-function cheaperDowntime(market: Market, chosen: Candidate, terms: Terms): Flip | null {
-  const crossings = crossingsOf(market, chosen, terms).filter(
-    ({ at, steeper }) => steeper && at > 0 && at < terms.downtimeCost,
+function findLowerBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): BreakEvenPoint | null {
+  const crossings = listCrossings(candidateSet, chosen, requirements).filter(
+    ({ at, steeper }) => steeper && at > 0 && at < requirements.downtimeCost,
   );
   crossings.sort((a, b) => b.at - a.at);
-  return confirmed(market, chosen, terms, crossings, "below");
+  return confirmBreakEven(candidateSet, chosen, requirements, crossings, "below");
 }
 
 interface Crossing {
-  readonly other: Candidate;
+  readonly other: PlanCandidate;
   /** The cost per second of downtime at which both have the same total. */
   readonly at: number;
   /** True if the other candidate has more cost-weighted downtime. */
   readonly steeper: boolean;
 }
 
-function crossingsOf(market: Market, chosen: Candidate, terms: Terms): Crossing[] {
-  const free = { ...terms, downtimeCost: 0 };
-  const line = (candidate: Candidate) => {
-    const measured = market.gauge.measure(candidate);
-    return { fixed: priced(market, candidate, free).total.low, down: secondsPaid(measured), ...measured.paid };
+function listCrossings(candidateSet: CandidateSet, chosen: PlanCandidate, requirements: PlanRequirements): Crossing[] {
+  const unpriced = { ...requirements, downtimeCost: 0 };
+  const line = (candidate: PlanCandidate) => {
+    const metrics = candidateSet.evaluator.measure(candidate);
+    return {
+      fixed: estimateCandidateCost(candidateSet, candidate, unpriced).total.low,
+      down: costWeightedDowntime(metrics),
+      ...metrics.costWeighted,
+    };
   };
   const own = line(chosen);
-  return withEveryVariant(market).candidates.flatMap((other) => {
+  return expandPracticeVariants(candidateSet).candidates.flatMap((other) => {
     const { fixed, down, low, high } = line(other);
     // If the slopes do not differ significantly, the crossing is meaningless. Variants of one cluster share its
     // sampling error.
-    const isAlike = findCluster(other) === findCluster(chosen) ? down === own.down : low <= own.high && own.low <= high;
+    const isAlike =
+      getCandidateBeforePractices(other) === getCandidateBeforePractices(chosen)
+        ? down === own.down
+        : low <= own.high && own.low <= high;
     if (isAlike) return [];
     return [{ other, at: (fixed - own.fixed) / (own.down - down), steeper: down > own.down }];
   });
 }
 
-function confirmed(
-  market: Market,
-  chosen: Candidate,
-  terms: Terms,
+function confirmBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
   crossings: Crossing[],
-  direction: Flip["direction"],
-): Flip | null {
-  const crossing = crossings.find(({ other }) => judge(market.gauge, other, terms, "thorough").feasible);
+  direction: BreakEvenPoint["direction"],
+): BreakEvenPoint | null {
+  const crossing = crossings.find(
+    ({ other }) => assessCandidate(candidateSet.evaluator, other, requirements, "thorough").feasible,
+  );
   if (!crossing) return null;
   const { at, other } = crossing;
-  const adviceAt = (downtimeCost: number) => cheapest(market, { ...terms, downtimeCost }, "thorough")?.candidate.id;
-  const [near, far] = direction === "above" ? [1 - ASIDE, 1 + ASIDE] : [1 + ASIDE, 1 - ASIDE];
-  if (adviceAt(at * near) !== chosen.id || adviceAt(at * far) !== other.id) return null;
+  const recommendAt = (downtimeCost: number) =>
+    findCheapestFeasible(candidateSet, { ...requirements, downtimeCost }, "thorough")?.candidate.id;
+  const [near, far] =
+    direction === "above" ? [1 - CHECK_OFFSET, 1 + CHECK_OFFSET] : [1 + CHECK_OFFSET, 1 - CHECK_OFFSET];
+  if (recommendAt(at * near) !== chosen.id || recommendAt(at * far) !== other.id) return null;
   const { prices, downtimeCost: cost } = chosen.scenario;
-  const price = `${priceText(at, prices.currency, chosen.askedBy.downtimeCost)}${cost?.profile ? " on average over all hours" : ""}${cost?.later ? " at first, and later in proportion" : ""}`;
-  const text = `downtime ${direction === "above" ? "costs more" : "costs less"} than ${price}: then ${nameBeside(other, chosen)}`;
+  const price = `${formatCostRate(at, prices.currency, chosen.inputPeriods.downtimeCost)}${cost?.profile ? " on average over all hours" : ""}${cost?.later ? " at first, and later in proportion" : ""}`;
+  const text = `downtime ${direction === "above" ? "costs more" : "costs less"} than ${price}: then ${formatAlternativeCandidate(other, chosen)}`;
   return { input: "downtimeCost", direction, value: at, surelyAt: at * far, to: other.id, text };
 }
 
@@ -88,8 +122,10 @@ function confirmed(
  * Formats a cost per second in the period that the request used. If there is none, or the amount would be below 1, it
  * uses the shortest period in which the amount is at least 100.
  */
-function priceText(perSecond: number, currency: string, asked: Period | undefined): string {
-  const usual = [HOURLY, DAILY].find(({ seconds }) => perSecond * seconds >= 100) ?? YEARLY;
-  const period = asked && perSecond * asked.seconds >= 1 ? asked : usual;
-  return moneyPer(perSecond * period.seconds, currency, period);
+function formatCostRate(perSecond: number, currency: string, inputPeriod: BillingPeriod | undefined): string {
+  const fallback =
+    [HOURLY_BILLING_PERIOD, DAILY_BILLING_PERIOD].find(({ seconds }) => perSecond * seconds >= 100) ??
+    YEARLY_BILLING_PERIOD;
+  const period = inputPeriod && perSecond * inputPeriod.seconds >= 1 ? inputPeriod : fallback;
+  return formatMoneyPerPeriod(perSecond * period.seconds, currency, period);
 }

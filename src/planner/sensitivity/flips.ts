@@ -1,11 +1,11 @@
-import type { Flip } from "../../results/plan.js";
-import type { Market } from "../candidates/search.js";
-import type { Judgement, Terms } from "../evaluation/judge.js";
-import { availabilityFlips } from "./availability.js";
-import { downtimePriceFlips } from "./downtimePrice.js";
-import { machinePriceFlips } from "./machinePrice.js";
-import { modelFlips } from "./model.js";
-import { recoveryTimeFlips } from "./recoveryTime.js";
+import type { BreakEvenPoint } from "../../results/plan.js";
+import type { CandidateSet } from "../candidates/search.js";
+import type { CandidateAssessment, PlanRequirements } from "../evaluation/judge.js";
+import { findAvailabilityBreakEvens } from "./availability.js";
+import { findDowntimeCostBreakEvens } from "./downtimePrice.js";
+import { findMachinePriceBreakEvens } from "./machinePrice.js";
+import { findParameterBreakEvens } from "./model.js";
+import { findRtoBreakEvens } from "./recoveryTime.js";
 
 /**
  * Finds the input values at which the recommendation changes. Each is found by search and confirmed by choosing again
@@ -13,26 +13,26 @@ import { recoveryTimeFlips } from "./recoveryTime.js";
  * @param variesModel whether to vary the model's parameters too; each step of that solves every candidate again.
  * @param onProgress called before each kind of search, as these may be slow.
  */
-export function flipsOf(
-  market: Market,
-  chosen: Judgement,
-  others: readonly Judgement[],
-  terms: Terms,
-  ofModel: boolean,
-  looking: (part: number, of: number) => void = () => {},
-): Flip[] {
+export function findBreakEvenPoints(
+  candidateSet: CandidateSet,
+  chosen: CandidateAssessment,
+  others: readonly CandidateAssessment[],
+  requirements: PlanRequirements,
+  variesModel: boolean,
+  onProgress: (done: number, total: number) => void = () => {},
+): BreakEvenPoint[] {
   const { candidate } = chosen;
-  const kinds = [
-    () => downtimePriceFlips(market, candidate, terms),
-    () => availabilityFlips(market, chosen, terms),
-    () => machinePriceFlips(market, candidate, terms),
-    () => recoveryTimeFlips(market, candidate, terms),
-    () => (ofModel ? modelFlips(market, [chosen, ...others], terms) : []),
+  const searches = [
+    () => findDowntimeCostBreakEvens(candidateSet, candidate, requirements),
+    () => findAvailabilityBreakEvens(candidateSet, chosen, requirements),
+    () => findMachinePriceBreakEvens(candidateSet, candidate, requirements),
+    () => findRtoBreakEvens(candidateSet, candidate, requirements),
+    () => (variesModel ? findParameterBreakEvens(candidateSet, [chosen, ...others], requirements) : []),
   ];
-  return kinds
+  return searches
     .flatMap((find, i) => {
-      looking(i, kinds.length);
+      onProgress(i, searches.length);
       return find();
     })
-    .filter((flip) => flip !== null);
+    .filter((point) => point !== null);
 }

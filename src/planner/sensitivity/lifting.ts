@@ -1,21 +1,23 @@
-import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
-import type { Constraint, Relaxation } from "../../results/plan.js";
-import { type Candidate, candidatesFor } from "../candidates/candidates.js";
-import { nameOf } from "../candidates/names.js";
-import { cheapest, type Market } from "../candidates/search.js";
-import { asking, only, type Terms } from "../evaluation/judge.js";
-import { newGauge } from "../evaluation/measure.js";
-import type { Asked } from "../question.js";
-import { shortlist } from "../selection/shortlist.js";
-import { settingsOpen } from "../settings/bettered.js";
+import { listSitesWithNodes } from "../../cluster/site/sitesSpec.js";
+import type { PlanConstraintPath, RequirementRelaxation } from "../../results/plan.js";
+import { generateCandidates, type PlanCandidate } from "../candidates/candidates.js";
+import { formatCandidate } from "../candidates/names.js";
+import { type CandidateSet, findCheapestFeasible } from "../candidates/search.js";
+import { type PlanRequirements, withObjective, withOnlyObjective } from "../evaluation/judge.js";
+import { createCandidateEvaluator } from "../evaluation/measure.js";
+import type { ParsedPlanRequest } from "../question.js";
+import { shortlistCandidates } from "../selection/shortlist.js";
+import { planRequestIfTuningAllowed } from "../settings/bettered.js";
 
 /**
  * For each constraint, describes what the newly feasible candidate needs to be allowed, and how many sites or nodes
  * that is.
  */
-const WORDS: Readonly<Record<Constraint, (found: Candidate) => readonly [words: string, value: number]>> = {
+const DESCRIBERS: Readonly<
+  Record<PlanConstraintPath, (best: PlanCandidate) => readonly [words: string, value: number]>
+> = {
   "sites.max": ({ scenario }) => {
-    const sites = sitesWithNodes(scenario.spec.sites ?? []).length;
+    const sites = listSitesWithNodes(scenario.spec.sites ?? []).length;
     return [sites === 2 ? "a second site" : `${sites} sites`, sites];
   },
   "sites.third": () => ["a third place for a vote", 1],
@@ -24,37 +26,53 @@ const WORDS: Readonly<Record<Constraint, (found: Candidate) => readonly [words: 
   "constraints.architectures": () => ["another design", 1],
   "constraints.platforms": () => ["other cluster software", 1],
   "constraints.cloud": () => ["a cloud", 1],
-  "constraints.settings": ({ set }) => [set?.words ?? "other settings", 1],
+  "constraints.settings": ({ tuning }) => [tuning?.label ?? "other settings", 1],
   "constraints.automaticSiteFailover": () => ["a failover between sites that nobody has to declare", 1],
 };
 
 /** Finds each constraint whose removal alone makes a candidate feasible. */
-export function liftingsOf(asked: Asked, considered: readonly Candidate[], seen: Market, terms: Terms): Relaxation[] {
-  const known = new Set(considered.map(({ id }) => id));
-  return (Object.keys(WORDS) as Constraint[]).flatMap((constraint): Relaxation[] => {
-    const free = without(asked, constraint);
-    if (!free || (constraint === "constraints.repairContracts" && isBeyondRepair(seen, terms))) return [];
+export function findConstraintRelaxations(
+  context: ParsedPlanRequest,
+  considered: readonly PlanCandidate[],
+  evaluated: CandidateSet,
+  requirements: PlanRequirements,
+): RequirementRelaxation[] {
+  const knownIds = new Set(considered.map(({ id }) => id));
+  return (Object.keys(DESCRIBERS) as PlanConstraintPath[]).flatMap((constraint): RequirementRelaxation[] => {
+    const relaxed = withoutConstraint(context, constraint);
+    if (!relaxed || (constraint === "constraints.repairContracts" && isRpoUnreachable(evaluated, requirements)))
+      return [];
     // Allowing other settings adds no candidates; it tunes the existing ones.
-    const isToBuy = constraint !== "constraints.settings";
-    const more = isToBuy ? candidatesFor(free).candidates.filter(({ id }) => !known.has(id)) : considered;
-    const { candidates, level } = shortlist(more, terms, () => {});
-    const market = { candidates, gauge: newGauge(level), asked: settingsOpen(free) };
-    const found = cheapest(market, terms, "thorough")?.candidate;
-    if (!found) return [];
-    const [words, value] = WORDS[constraint](found);
-    return [{ objective: constraint, value, to: found.id, text: `${words}, with ${nameOf(found)}` }];
+    const addsCandidates = constraint !== "constraints.settings";
+    const more = addsCandidates
+      ? generateCandidates(relaxed).candidates.filter(({ id }) => !knownIds.has(id))
+      : considered;
+    const { candidates, level } = shortlistCandidates(more, requirements, () => {});
+    const candidateSet = {
+      candidates,
+      evaluator: createCandidateEvaluator(level),
+      tuningContext: planRequestIfTuningAllowed(relaxed),
+    };
+    const best = findCheapestFeasible(candidateSet, requirements, "thorough")?.candidate;
+    if (!best) return [];
+    const [text, value] = DESCRIBERS[constraint](best);
+    return [{ objective: constraint, value, to: best.id, text: `${text}, with ${formatCandidate(best)}` }];
   });
 }
 
 /** Whether no candidate meets both the RPO and the write latency. No repair contract makes a copy newer or nearer. */
-const isBeyondRepair = (seen: Market, terms: Terms): boolean =>
-  !seen.isShortlist &&
-  cheapest(seen, asking(only(terms, "rpo"), "latency", terms.objectives.latency), "thorough") === null;
+const isRpoUnreachable = (evaluated: CandidateSet, requirements: PlanRequirements): boolean =>
+  !evaluated.isShortlist &&
+  findCheapestFeasible(
+    evaluated,
+    withObjective(withOnlyObjective(requirements, "rpo"), "latency", requirements.objectives.latency),
+    "thorough",
+  ) === null;
 
 /** Returns the context without a constraint; null if that constraint is not in force. */
-function without(asked: Asked, constraint: Constraint): Asked | null {
-  const [block, field] = constraint.split(".") as ["sites" | "constraints", string];
-  const stated = (asked.needs[block] ?? {}) as Readonly<Record<string, unknown>>;
+function withoutConstraint(context: ParsedPlanRequest, constraint: PlanConstraintPath): ParsedPlanRequest | null {
+  const [section, field] = constraint.split(".") as ["sites" | "constraints", string];
+  const stated = (context.needs[section] ?? {}) as Readonly<Record<string, unknown>>;
   if (stated[field] === undefined || stated[field] === true) return null;
-  return { ...asked, needs: { ...asked.needs, [block]: { ...stated, [field]: undefined } } };
+  return { ...context, needs: { ...context.needs, [section]: { ...stated, [field]: undefined } } };
 }

@@ -1,84 +1,90 @@
-import { designNamed } from "../../architectures/registry.js";
+import { buildClusterDesign } from "../../architectures/registry.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { formatShare } from "../../input/units/share.js";
-import { stretched } from "../../kernel/distributions/composite/stretched.js";
+import { formatPercent } from "../../input/units/share.js";
+import { scaleDistribution } from "../../kernel/distributions/composite/stretched.js";
 import { bisect, geometricMean } from "../../kernel/math/bisection.js";
-import { resultsOf, task } from "../../kernel/tasks/task.js";
-import type { Flip } from "../../results/plan.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { cheapest, insteadText, inTheWayOf, type Market, priced } from "../candidates/search.js";
-import { quickerInPlace } from "../candidates/variants/restarts.js";
-import { findCluster } from "../environment/cluster.js";
-import { boundTotalCost } from "../environment/variants.js";
-import type { Judgement, Terms } from "../evaluation/judge.js";
-import { newGauge } from "../evaluation/measure.js";
+import { registerTaskFunction, yieldTaskResultsInOrder } from "../../kernel/tasks/task.js";
+import type { BreakEvenPoint } from "../../results/plan.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import {
+  type CandidateSet,
+  estimateCandidateCost,
+  findCheapestFeasible,
+  findRecommendationChange,
+  formatReplacementCandidate,
+} from "../candidates/search.js";
+import { listFailuresFasterToRestart } from "../candidates/variants/restarts.js";
+import { getCandidateBeforePractices } from "../environment/cluster.js";
+import { totalCostLowerBound } from "../environment/variants.js";
+import type { CandidateAssessment, PlanRequirements } from "../evaluation/judge.js";
+import { createCandidateEvaluator } from "../evaluation/measure.js";
 
 /** A model parameter that is varied to find break-even points. */
-interface Lever {
-  readonly input: Flip["input"];
+interface ModelParameter {
+  readonly input: BreakEvenPoint["input"];
   /**
    * Returns its current value; undefined if it does not apply to the design. It must be positive, because the search
    * multiplies it.
    */
-  now(spec: ClusterSpec): number | undefined;
+  read(spec: ClusterSpec): number | undefined;
   /** Returns the specification with the parameter multiplied by `factor`. */
-  times(spec: ClusterSpec, factor: number): ClusterSpec;
+  scale(spec: ClusterSpec, factor: number): ClusterSpec;
   /** Describes the break-even condition. */
-  says(value: number, direction: Flip["direction"]): string;
+  describe(value: number, direction: BreakEvenPoint["direction"]): string;
 }
 
 /** Parameters are assumed to be wrong by no more than this factor. */
-const FURTHEST = 10;
+const MAX_FACTOR = 10;
 /** A break-even point is located to 0.5%, and the new recommendation is confirmed 1% beyond it. */
-const NARROW = 1.005;
-const BEYOND = 1.01;
+const BRACKET_RATIO = 1.005;
+const CONFIRMATION_FACTOR = 1.01;
 
-const failing: Lever = {
+const failedFailovers: ModelParameter = {
   input: "takeoversThatFail",
-  now: ({ takeover: { coverage } }) => Math.max(1 - coverage, 1e-4),
-  times: (spec, factor) => {
+  read: ({ takeover: { coverage } }) => Math.max(1 - coverage, 1e-4),
+  scale: (spec, factor) => {
     const failing = Math.min(1, Math.max(1 - spec.takeover.coverage, 1e-4) * factor);
     return { ...spec, takeover: { ...spec.takeover, coverage: 1 - failing } };
   },
-  says: (value, direction) =>
-    `${direction === "above" ? "more" : "fewer"} than ${formatShare(value)} of takeovers need a person`,
+  describe: (value, direction) =>
+    `${direction === "above" ? "more" : "fewer"} than ${formatPercent(value)} of takeovers need a person`,
 };
 
-const repairs: Lever = {
+const repairTime: ModelParameter = {
   input: "repairTime",
-  now: ({ classes }) => classes.flatMap(({ modes }) => modes).find(({ needsCrew }) => needsCrew)?.repair.mean,
-  times: (spec, factor) =>
-    withModes(spec, (mode) => (mode.needsCrew ? { ...mode, repair: stretched(mode.repair, factor) } : mode)),
-  says: (value, direction) =>
+  read: ({ classes }) => classes.flatMap(({ modes }) => modes).find(({ needsCrew }) => needsCrew)?.repair.mean,
+  scale: (spec, factor) =>
+    withModes(spec, (mode) => (mode.needsCrew ? { ...mode, repair: scaleDistribution(mode.repair, factor) } : mode)),
+  describe: (value, direction) =>
     `a repair takes ${direction === "above" ? "longer" : "less"} than ${formatDuration(value)} on average`,
 };
 
-const failures: Lever = {
+const nodeMttf: ModelParameter = {
   input: "nodeLife",
-  now: ({ classes }) => {
+  read: ({ classes }) => {
     const rate = (classes[0]?.modes ?? []).reduce((sum, { life }) => sum + 1 / life.mean, 0);
     return rate > 0 ? 1 / rate : undefined;
   },
-  times: (spec, factor) => withModes(spec, (mode) => ({ ...mode, life: stretched(mode.life, factor) })),
-  says: (value, direction) =>
+  scale: (spec, factor) => withModes(spec, (mode) => ({ ...mode, life: scaleDistribution(mode.life, factor) })),
+  describe: (value, direction) =>
     `a node fails ${direction === "above" ? "less" : "more"} often than every ${formatDuration(value)}`,
 };
 
-const places: Lever = {
+const domainMttf: ModelParameter = {
   input: "placeLife",
-  now: ({ sites = [] }) => sites.find(({ fails }) => fails)?.fails?.life.mean,
-  times: (spec, factor) => ({
+  read: ({ sites = [] }) => sites.find(({ fails }) => fails)?.fails?.life.mean,
+  scale: (spec, factor) => ({
     ...spec,
     sites: spec.sites?.map((site) =>
-      site.fails ? { ...site, fails: { ...site.fails, life: stretched(site.fails.life, factor) } } : site,
+      site.fails ? { ...site, fails: { ...site.fails, life: scaleDistribution(site.fails.life, factor) } } : site,
     ),
   }),
-  says: (value, direction) =>
+  describe: (value, direction) =>
     `a place fails ${direction === "above" ? "less" : "more"} often than every ${formatDuration(value)}`,
 };
 
-const LEVERS = [failing, repairs, failures, places];
+const PARAMETERS = [failedFailovers, repairTime, nodeMttf, domainMttf];
 
 type Mode = ClusterSpec["classes"][number]["modes"][number];
 
@@ -92,84 +98,112 @@ const withModes = (spec: ClusterSpec, change: (mode: Mode) => Mode): ClusterSpec
  * solved candidates, and only plans that need no simulated years (for an RTO, a deadline or duration-dependent outage
  * costs). Otherwise each step would take as long as the plan.
  */
-export function modelFlips(market: Market, judgements: readonly Judgement[], terms: Terms): (Flip | null)[] {
-  const [chosen] = judgements;
-  const isSeen = ({ found }: Judgement) => Object.values(found).some(({ isSimulated }) => isSimulated);
-  const isTimed = terms.slaCredit || chosen!.candidate.scenario.downtimeCost?.later !== undefined;
-  if (chosen!.measured.method !== "exact" || isTimed || judgements.some(isSeen)) return [];
-  const isSolved = (one: Candidate) => market.gauge.measure(one).method === "exact";
-  const solved = { candidates: market.candidates.filter(isSolved), isShortlist: market.isShortlist === true };
-  const unsolved = market.candidates.filter((one) => !isSolved(one)).map((one) => boundTotalCost(one, terms));
-  const search = { market: solved, chosen: chosen!.candidate, terms, rivals: Math.min(...unsolved) };
+export function findParameterBreakEvens(
+  candidateSet: CandidateSet,
+  assessments: readonly CandidateAssessment[],
+  requirements: PlanRequirements,
+): (BreakEvenPoint | null)[] {
+  const [chosen] = assessments;
+  const usedSimulation = ({ byObjective }: CandidateAssessment) =>
+    Object.values(byObjective).some(({ isSimulated }) => isSimulated);
+  const dependsOnDurations = requirements.slaCredit || chosen!.candidate.scenario.downtimeCost?.later !== undefined;
+  if (chosen!.metrics.method !== "exact" || dependsOnDurations || assessments.some(usedSimulation)) return [];
+  const isSolved = (candidate: PlanCandidate) => candidateSet.evaluator.measure(candidate).method === "exact";
+  const solved = {
+    candidates: candidateSet.candidates.filter(isSolved),
+    isShortlist: candidateSet.isShortlist === true,
+  };
+  const unsolved = candidateSet.candidates
+    .filter((candidate) => !isSolved(candidate))
+    .map((candidate) => totalCostLowerBound(candidate, requirements));
+  const search = { solved, chosen: chosen!.candidate, requirements, unsolvedBound: Math.min(...unsolved) };
   // With an environment, the zone of an unspread cluster fails outside the model, where no parameter affects it.
-  const isMovable = (lever: Lever): boolean => lever !== places || !chosen!.candidate.exposure;
-  const searches = LEVERS.flatMap((lever, i) =>
-    isMovable(lever) ? [flipBy(search, i, FURTHEST), flipBy(search, i, 1 / FURTHEST)] : [],
+  const isMovable = (parameter: ModelParameter): boolean => parameter !== domainMttf || !chosen!.candidate.exposure;
+  const searches = PARAMETERS.flatMap((parameter, i) =>
+    isMovable(parameter) ? [breakEvenTask(search, i, MAX_FACTOR), breakEvenTask(search, i, 1 / MAX_FACTOR)] : [],
   );
-  return [...resultsOf(searches)];
+  return [...yieldTaskResultsInOrder(searches)];
 }
 
-interface Search {
-  readonly market: Pick<Market, "candidates" | "isShortlist">;
-  readonly chosen: Candidate;
-  readonly terms: Terms;
+interface BreakEvenSearch {
+  readonly solved: Pick<CandidateSet, "candidates" | "isShortlist">;
+  readonly chosen: PlanCandidate;
+  readonly requirements: PlanRequirements;
   /** The lowest cost bound of the unsolved candidates. Above it, one of them might be the recommendation. */
-  readonly rivals: number;
+  readonly unsolvedBound: number;
 }
 
-const flipBy = task("flip", (search: Search, lever: number, end: number) => flipOf(LEVERS[lever]!, search, end));
+const breakEvenTask = registerTaskFunction("flip", (search: BreakEvenSearch, index: number, end: number) =>
+  findBreakEven(PARAMETERS[index]!, search, end),
+);
 
-function flipOf(lever: Lever, search: Search, end: number): Flip | null {
-  const { market, chosen, terms, rivals } = search;
-  const now = lever.now(chosen.scenario.spec);
-  if (now === undefined) return null;
-  const found = bracketOf(lever, search, end);
-  if (!found) return null;
-  const { near, far } = found;
-  const beyond = end > 1 ? far * BEYOND : far / BEYOND;
+function findBreakEven(parameter: ModelParameter, search: BreakEvenSearch, end: number): BreakEvenPoint | null {
+  const { solved, chosen, requirements, unsolvedBound } = search;
+  const current = parameter.read(chosen.scenario.spec);
+  if (current === undefined) return null;
+  const bracket = bracketBreakEven(parameter, search, end);
+  if (!bracket) return null;
+  const { near, far } = bracket;
+  const beyond = end > 1 ? far * CONFIRMATION_FACTOR : far / CONFIRMATION_FACTOR;
   const { spec } = chosen.scenario;
   // If restarting in place beats failover at that value, the right candidate is not in this set.
-  if (quickerInPlace(lever.times(spec, beyond)).length > quickerInPlace(spec).length) return null;
+  if (listFailuresFasterToRestart(parameter.scale(spec, beyond)).length > listFailuresFasterToRestart(spec).length)
+    return null;
   // A candidate that a quick assessment leaves inconclusive may still be the recommendation.
-  const then = moved(lever, market.candidates, chosen, beyond);
-  const next = cheapest(then, terms, "thorough")?.candidate;
+  const scaled = scaleParameter(parameter, solved.candidates, chosen, beyond);
+  const next = findCheapestFeasible(scaled, requirements, "thorough")?.candidate;
   if (next?.id === chosen.id) return null;
-  if ((next ? priced(then, next, terms).total.high : Number.POSITIVE_INFINITY) > rivals) return null;
+  if ((next ? estimateCandidateCost(scaled, next, requirements).total.high : Number.POSITIVE_INFINITY) > unsolvedBound)
+    return null;
   const direction = end > 1 ? "above" : "below";
-  const value = now * Math.sqrt(near * far);
-  const text = `${lever.says(value, direction)}: then ${insteadText(market, next, chosen)}`;
-  return { input: lever.input, direction, value, surelyAt: now * beyond, to: next?.id ?? null, text };
+  const value = current * Math.sqrt(near * far);
+  const text = `${parameter.describe(value, direction)}: then ${formatReplacementCandidate(solved, next, chosen)}`;
+  return { input: parameter.input, direction, value, surelyAt: current * beyond, to: next?.id ?? null, text };
 }
 
 /**
  * Finds two nearby factors between which the recommendation changes; null if it still holds at `end`. It bisects among
  * the few candidates seen to displace the chosen one, then checks the nearer factor against all.
  */
-function bracketOf(lever: Lever, { market: { candidates }, chosen, terms }: Search, end: number) {
-  const inTheWay = (among: readonly Candidate[], factor: number) =>
-    inTheWayOf(moved(lever, among, chosen, factor), chosen, terms);
-  const seen = [findCluster(chosen).id];
+function bracketBreakEven(
+  parameter: ModelParameter,
+  { solved: { candidates }, chosen, requirements }: BreakEvenSearch,
+  end: number,
+) {
+  const findBlocker = (among: readonly PlanCandidate[], factor: number) =>
+    findRecommendationChange(scaleParameter(parameter, among, chosen, factor), chosen, requirements);
+  const contenders = [getCandidateBeforePractices(chosen).id];
   let near = end;
   let far = end;
   while (near !== 1) {
-    const other = inTheWay(candidates, near);
+    const other = findBlocker(candidates, near);
     if (other === undefined) break;
-    seen.push(other);
-    const few = candidates.filter(({ id }) => seen.includes(id));
-    const isBlocked = (factor: number) => inTheWay(few, factor) !== undefined;
-    const isNarrow = (a: number, b: number) => Math.max(b / a, a / b) <= NARROW;
+    contenders.push(other);
+    const subset = candidates.filter(({ id }) => contenders.includes(id));
+    const isBlocked = (factor: number) => findBlocker(subset, factor) !== undefined;
+    const isNarrow = (a: number, b: number) => Math.max(b / a, a / b) <= BRACKET_RATIO;
     ({ low: near, high: far } = bisect([1, near], isBlocked, { midpoint: geometricMean, isNarrow }));
   }
   return near === end ? null : { near, far };
 }
 
 /** Returns the candidate set with a parameter scaled. Repair time is scaled only under the chosen repair contract. */
-function moved(lever: Lever, candidates: readonly Candidate[], chosen: Candidate, factor: number): Market {
-  const applies = (one: Candidate) => lever !== repairs || one.repairContract === chosen.repairContract;
-  const changed = candidates.map((one): Candidate => {
-    if (!applies(one)) return one;
-    const spec = lever.times(one.scenario.spec, factor);
-    return { ...one, scenario: { ...one.scenario, spec }, design: designNamed(one.architecture, spec) };
+function scaleParameter(
+  parameter: ModelParameter,
+  candidates: readonly PlanCandidate[],
+  chosen: PlanCandidate,
+  factor: number,
+): CandidateSet {
+  const applies = (candidate: PlanCandidate) =>
+    parameter !== repairTime || candidate.repairContract === chosen.repairContract;
+  const changed = candidates.map((candidate): PlanCandidate => {
+    if (!applies(candidate)) return candidate;
+    const spec = parameter.scale(candidate.scenario.spec, factor);
+    return {
+      ...candidate,
+      scenario: { ...candidate.scenario, spec },
+      design: buildClusterDesign(candidate.architecture, spec),
+    };
   });
-  return { candidates: changed, gauge: newGauge() };
+  return { candidates: changed, evaluator: createCandidateEvaluator() };
 }

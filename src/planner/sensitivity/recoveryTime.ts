@@ -1,82 +1,118 @@
 import { formatDuration } from "../../input/units/duration.js";
-import { roundedDown, roundedUp } from "../../input/units/rounded.js";
-import type { Flip } from "../../results/plan.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { nameOf } from "../candidates/names.js";
+import { roundDurationDown, roundDurationUp } from "../../input/units/rounded.js";
+import type { BreakEvenPoint } from "../../results/plan.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { formatCandidate } from "../candidates/names.js";
 import {
-  advisedAt,
-  insteadText,
-  LONGEST,
-  type Market,
-  priced,
-  SHORTEST,
-  shortest,
-  withBestPractices,
+  type CandidateSet,
+  estimateCandidateCost,
+  findThresholdByBisection,
+  formatReplacementCandidate,
+  listCandidatesWithBestPractices,
+  MAX_SEARCHED_RTO,
+  MIN_SEARCHED_RTO,
+  recommendForRto,
   withRto,
 } from "../candidates/search.js";
-import { judge, type Terms } from "../evaluation/judge.js";
-import type { Effort } from "../evaluation/known.js";
+import { assessCandidate, type PlanRequirements } from "../evaluation/judge.js";
+import type { VerdictSimulationEffort } from "../evaluation/known.js";
 
 /** A change of recommendation must hold 1% beyond the break-even RTO. */
-const BEYOND = 1.01;
+const CONFIRMATION_FACTOR = 1.01;
 
 /** Finds the RTOs at which the recommendation changes. */
-export function recoveryTimeFlips(market: Market, chosen: Candidate, terms: Terms): (Flip | null)[] {
-  const { rto } = terms.objectives;
+export function findRtoBreakEvens(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): (BreakEvenPoint | null)[] {
+  const { rto } = requirements.objectives;
   // Only a single RTO can be searched. With one per class, each break-even point would depend on the others.
   if (typeof rto === "object") return [];
-  return [shorterRto(market, chosen, terms, rto), longerRto(market, chosen, terms, rto)];
+  return [
+    findLowerBreakEven(candidateSet, chosen, requirements, rto),
+    findUpperBreakEven(candidateSet, chosen, requirements, rto),
+  ];
 }
 
 /**
  * Finds the shortest RTO that the chosen candidate is known to meet, the longest that it is known to miss, and the
  * recommendation there.
  */
-function shorterRto(market: Market, chosen: Candidate, terms: Terms, rto: number | undefined): Flip | null {
-  const judged = (seconds: number, effort: Effort) => judge(market.gauge, chosen, withRto(terms, seconds), effort);
-  const found = shortest((seconds) => judged(seconds, "thorough").feasible, SHORTEST, rto ?? LONGEST);
-  if (!found) return rto === undefined ? anyRto(market, chosen, advisedAt(market, terms, LONGEST)) : null;
-  if (found.below === null) return null;
-  const value = Math.min(roundedUp(found.at), rto ?? LONGEST);
+function findLowerBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+  rto: number | undefined,
+): BreakEvenPoint | null {
+  const assess = (seconds: number, effort: VerdictSimulationEffort) =>
+    assessCandidate(candidateSet.evaluator, chosen, withRto(requirements, seconds), effort);
+  const bracket = findThresholdByBisection(
+    (seconds) => assess(seconds, "thorough").feasible,
+    MIN_SEARCHED_RTO,
+    rto ?? MAX_SEARCHED_RTO,
+  );
+  if (!bracket)
+    return rto === undefined
+      ? describeAnyRto(candidateSet, chosen, recommendForRto(candidateSet, requirements, MAX_SEARCHED_RTO))
+      : null;
+  if (bracket.below === null) return null;
+  const value = Math.min(roundDurationUp(bracket.at), rto ?? MAX_SEARCHED_RTO);
   // Go low enough for a quick assessment to be conclusive, so that candidates of similar speed are also cheap to
   // decide.
-  const isPossible = (seconds: number) => judged(seconds, "short").found.rto?.verdict !== "missed";
-  const missed = shortest(isPossible, SHORTEST, found.at)?.below ?? SHORTEST;
-  const surelyAt = roundedDown(Math.min(missed, value / BEYOND));
-  const next = advisedAt(market, terms, surelyAt);
-  const text = `the RTO is below ${about(value, surelyAt)}: then ${insteadText(market, next, chosen)}`;
+  const isPossible = (seconds: number) => assess(seconds, "short").byObjective.rto?.verdict !== "missed";
+  const missed = findThresholdByBisection(isPossible, MIN_SEARCHED_RTO, bracket.at)?.below ?? MIN_SEARCHED_RTO;
+  const surelyAt = roundDurationDown(Math.min(missed, value / CONFIRMATION_FACTOR));
+  const next = recommendForRto(candidateSet, requirements, surelyAt);
+  const text = `the RTO is below ${formatThreshold(value, surelyAt)}: then ${formatReplacementCandidate(candidateSet, next, chosen)}`;
   return { input: "rto", direction: "below", value, surelyAt, to: next?.id ?? null, text };
 }
 
 /** Formats a break-even time, with its inconclusive range if that is wider than about 2%. */
-function about(value: number, surelyAt: number): string {
-  const told = `about ${formatDuration(value)}`;
-  return value / surelyAt < BEYOND * BEYOND
-    ? told
-    : `${told} (down to ${formatDuration(surelyAt)} it is too close to tell)`;
+function formatThreshold(value: number, surelyAt: number): string {
+  const text = `about ${formatDuration(value)}`;
+  return value / surelyAt < CONFIRMATION_FACTOR * CONFIRMATION_FACTOR
+    ? text
+    : `${text} (down to ${formatDuration(surelyAt)} it is too close to tell)`;
 }
 
-function anyRto(market: Market, chosen: Candidate, next: Candidate | undefined): Flip | null {
+function describeAnyRto(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  next: PlanCandidate | undefined,
+): BreakEvenPoint | null {
   if (next?.id === chosen.id) return null;
-  const text = `a recovery time is asked at all, were it months: then ${insteadText(market, next, chosen)}`;
+  const text = `a recovery time is asked at all, were it months: then ${formatReplacementCandidate(candidateSet, next, chosen)}`;
   return { input: "rto", direction: "below", value: null, surelyAt: null, to: next?.id ?? null, text };
 }
 
 /** Finds the shortest RTO that a cheaper candidate is known to meet, and the recommendation just above it. */
-function longerRto(market: Market, chosen: Candidate, terms: Terms, rto: number | undefined): Flip | null {
+function findUpperBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+  rto: number | undefined,
+): BreakEvenPoint | null {
   if (rto === undefined) return null;
-  const own = priced(market, chosen, terms).total;
+  const own = estimateCandidateCost(candidateSet, chosen, requirements).total;
   let enough: number | null = null;
-  for (const candidate of withBestPractices(market, terms)) {
-    if (priced(market, candidate, terms).total.low >= own.low || candidate.id === chosen.id) continue;
-    const keeps = (seconds: number) => judge(market.gauge, candidate, withRto(terms, seconds), "thorough").feasible;
-    enough = shortest(keeps, rto, enough ?? LONGEST)?.at ?? enough;
+  for (const candidate of listCandidatesWithBestPractices(candidateSet, requirements)) {
+    if (estimateCandidateCost(candidateSet, candidate, requirements).total.low >= own.low || candidate.id === chosen.id)
+      continue;
+    const meets = (seconds: number) =>
+      assessCandidate(candidateSet.evaluator, candidate, withRto(requirements, seconds), "thorough").feasible;
+    enough = findThresholdByBisection(meets, rto, enough ?? MAX_SEARCHED_RTO)?.at ?? enough;
   }
   if (enough === null) return null;
-  const value = roundedUp(enough);
-  const surelyAt = roundedUp(value * BEYOND);
-  const next = advisedAt(market, terms, surelyAt);
-  if (!next || next.id === chosen.id || advisedAt(market, terms, enough / BEYOND)?.id !== chosen.id) return null;
-  const text = `an RTO of about ${formatDuration(value)} is enough: then ${nameOf(next)}`;
+  const value = roundDurationUp(enough);
+  const surelyAt = roundDurationUp(value * CONFIRMATION_FACTOR);
+  const next = recommendForRto(candidateSet, requirements, surelyAt);
+  if (
+    !next ||
+    next.id === chosen.id ||
+    recommendForRto(candidateSet, requirements, enough / CONFIRMATION_FACTOR)?.id !== chosen.id
+  )
+    return null;
+  const text = `an RTO of about ${formatDuration(value)} is enough: then ${formatCandidate(next)}`;
   return { input: "rto", direction: "above", value, surelyAt, to: next.id, text };
 }

@@ -1,29 +1,31 @@
-import { oldest } from "../../cluster/repair/backupSection.js";
-import { holdsData } from "../../cluster/site/sitesSpec.js";
+import { maxBackupAge } from "../../cluster/repair/backupSection.js";
+import { domainHoldsAllData } from "../../cluster/site/sitesSpec.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { HOUR, MINUTE } from "../../input/units/time.js";
-import { timesIn } from "../../objectives/byClass.js";
-import { restoredFrom } from "../../objectives/loss/losses.js";
-import type { Candidate } from "../candidates/candidates.js";
-import { block, type Document } from "../document.js";
-import { planPresets } from "./planPresets.js";
-import type { Settable, Setting } from "./setting.js";
+import { listRtoRpoTargets } from "../../objectives/byClass.js";
+import { listRestoreSources } from "../../objectives/loss/losses.js";
+import type { PlanCandidate } from "../candidates/candidates.js";
+import { asMapping, type RawScenarioFields } from "../document.js";
+import { createPlanPresetReader } from "./planPresets.js";
+import type { CandidateBeingTuned, TunableSetting } from "./setting.js";
 
 /** Common backup intervals, in seconds. Each divides a day evenly. */
-const USUAL = [
+const COMMON_INTERVALS = [
   ...[24, 12, 8, 6, 4, 3, 2, 1].map((hours) => hours * HOUR),
   ...[30, 15, 10, 5, 1].map((n) => n * MINUTE),
 ];
 
 /** Returns the maximum age of restored data that the RPO allows, in seconds; infinite if no RPO applies. */
-function oldestAllowed({ terms, candidate }: Settable): number {
-  const asked = timesIn(terms.objectives.rpo).filter(({ of }) => restoredFrom(candidate, of).length > 0);
-  return Math.min(...asked.map(({ seconds }) => seconds));
+function maxAllowedAge({ requirements, candidate }: CandidateBeingTuned): number {
+  const targets = listRtoRpoTargets(requirements.objectives.rpo).filter(
+    ({ of }) => listRestoreSources(candidate, of).length > 0,
+  );
+  return Math.min(...targets.map(({ seconds }) => seconds));
 }
 
 /** Returns the longest common interval that keeps a copy within the allowed age; undefined if none is short enough. */
-const longestWithin = (allowed: number, takes: number): number | undefined =>
-  USUAL.find((every) => takes + every <= allowed);
+const findLongestInterval = (allowed: number, takes: number): number | undefined =>
+  COMMON_INTERVALS.find((every) => takes + every <= allowed);
 
 /**
  * Chooses a backup interval that keeps the newest backup within the allowed age and leaves as much time between backups as one
@@ -31,82 +33,88 @@ const longestWithin = (allowed: number, takes: number): number | undefined =>
  */
 function chooseBackupInterval(allowed: number, takes: number): number | undefined {
   const roundedDown = [HOUR, MINUTE].map((unit) => unit * Math.floor((allowed - takes) / unit));
-  return [longestWithin(allowed, takes) ?? 0, ...roundedDown].find((every) => every > 0 && every >= 2 * takes);
+  return [findLongestInterval(allowed, takes) ?? 0, ...roundedDown].find((every) => every > 0 && every >= 2 * takes);
 }
 
 /** Whether every backup that a candidate may restore from is within the allowed age. */
-const isFine = (candidate: Candidate, allowed: number): boolean =>
-  restoredFrom(candidate).every((copy) => oldest(copy) <= allowed);
+const areBackupsFresh = (candidate: PlanCandidate, allowed: number): boolean =>
+  listRestoreSources(candidate).every((copy) => maxBackupAge(copy) <= allowed);
 
 /** Returns `backup:` with more fields. The needs override the file, and earlier tuning overrides the needs. */
-function withBackup({ asked, document }: Settable, more: Document): Document {
-  const stated = document.backup === asked.document.backup ? block(block(asked.document.needs).backup) : {};
-  return { backup: { ...block(document.backup), ...stated, ...more } };
+function withBackup({ context, document }: CandidateBeingTuned, fields: RawScenarioFields): RawScenarioFields {
+  const stated = document.backup === context.document.backup ? asMapping(asMapping(context.document.needs).backup) : {};
+  return { backup: { ...asMapping(document.backup), ...stated, ...fields } };
 }
 
 /** Formats a whole number of minutes as a scenario value: `6h`, `90min`. */
 const formatInterval = (seconds: number): string =>
   seconds % HOUR === 0 ? `${seconds / HOUR}h` : `${seconds / MINUTE}min`;
 
-export const backupInterval: Setting = {
+export const backupIntervalSetting: TunableSetting = {
   varies: "how often backups are made",
   costs: "nothing more: each holds what has changed since the last one",
   helps: "data",
-  on(to) {
-    const allowed = oldestAllowed(to);
-    const { every, takes } = to.candidate.scenario.spec.backup;
-    const often = chooseBackupInterval(allowed, takes);
-    if (isFine(to.candidate, allowed) || often === undefined || often >= every) return undefined;
+  apply(target) {
+    const allowed = maxAllowedAge(target);
+    const { every, takes } = target.candidate.scenario.spec.backup;
+    const interval = chooseBackupInterval(allowed, takes);
+    if (areBackupsFresh(target.candidate, allowed) || interval === undefined || interval >= every) return undefined;
     return {
-      words: `a backup every ${formatDuration(often)}`,
-      changes: withBackup(to, { every: formatInterval(often) }),
+      label: `a backup every ${formatDuration(interval)}`,
+      changes: withBackup(target, { every: formatInterval(interval) }),
     };
   },
 };
 
-export const backupPlace: Setting = {
+export const offsiteBackupSetting: TunableSetting = {
   varies: "where the backup lies: not in the place that it is for",
   costs: "nothing; the line to another place is taken to be there",
   helps: "data",
-  on(to) {
-    const { backup, nodes, ...spec } = to.candidate.scenario.spec;
-    const isBeside = backup.domain !== undefined && holdsData(spec, nodes, backup.domain);
-    return isBeside ? { words: "the backup at another place", changes: withBackup(to, { in: undefined }) } : undefined;
+  apply(target) {
+    const { backup, nodes, ...spec } = target.candidate.scenario.spec;
+    const isColocated = backup.domain !== undefined && domainHoldsAllData(spec, nodes, backup.domain);
+    return isColocated
+      ? { label: "the backup at another place", changes: withBackup(target, { in: undefined }) }
+      : undefined;
   },
 };
 
-export const snapshots: Setting = {
+export const snapshotSetting: TunableSetting = {
   varies: "how often snapshots are taken on the storage itself, which save from a deletion",
   costs: "`snapshots` a terabyte",
   helps: "data",
-  on(to) {
-    const allowed = oldestAllowed(to);
-    const { spec } = to.candidate.scenario;
-    const often = longestWithin(allowed, 0);
-    if (isFine(to.candidate, allowed) || !spec.corruption || often === undefined) return undefined;
+  apply(target) {
+    const allowed = maxAllowedAge(target);
+    const { spec } = target.candidate.scenario;
+    const interval = findLongestInterval(allowed, 0);
+    if (areBackupsFresh(target.candidate, allowed) || !spec.corruption || interval === undefined) return undefined;
     return {
-      words: `a snapshot every ${formatDuration(often)}`,
-      changes: withBackup(to, { snapshots: formatInterval(often) }),
+      label: `a snapshot every ${formatDuration(interval)}`,
+      changes: withBackup(target, { snapshots: formatInterval(interval) }),
     };
   },
 };
 
-export const shippedLogs: Setting = {
+export const logShippingSetting: TunableSetting = {
   varies: "whether the log is shipped to the backup, so that any moment can be gone back to",
   costs: "`logArchive`",
   helps: "data",
-  on(to) {
-    const presets = planPresets(to.asked);
-    const usual = presets.seconds("logs shipped every", "settings.logs.every");
+  apply(target) {
+    const presets = createPlanPresetReader(target.context);
+    const typical = presets.seconds("logs shipped every", "settings.logs.every");
     const takes = presets.seconds("backup.logs.takes", "backup.logs.takes");
     // If data loss is priced, reducing it may pay off regardless of the RPO.
     const allowed =
-      to.terms.dataLossCost === undefined ? oldestAllowed(to) : Math.min(oldestAllowed(to), usual + takes);
-    const often = [usual, ...USUAL.filter((every) => every < usual)].find((every) => takes + every <= allowed);
-    if (isFine(to.candidate, allowed) || often === undefined) return undefined;
+      target.requirements.dataLossCost === undefined
+        ? maxAllowedAge(target)
+        : Math.min(maxAllowedAge(target), typical + takes);
+    const interval = [typical, ...COMMON_INTERVALS.filter((every) => every < typical)].find(
+      (every) => takes + every <= allowed,
+    );
+    if (areBackupsFresh(target.candidate, allowed) || interval === undefined) return undefined;
     return {
-      words: `logs shipped every ${formatDuration(often)}`,
-      changes: withBackup(to, { logs: formatInterval(often) }),
+      label: `logs shipped every ${formatDuration(interval)}`,
+      changes: withBackup(target, { logs: formatInterval(interval) }),
     };
   },
 };

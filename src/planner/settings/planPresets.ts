@@ -1,5 +1,6 @@
-import { type Defaults, defaultsFrom } from "../../input/presets/defaults.js";
-import type { Asked } from "../question.js";
+import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../../input/presets/defaults.js";
+import type { ParsedPlanRequest } from "../question.js";
 
 /** Returns a reader for the presets in the request's catalog. */
-export const planPresets = ({ question }: Asked): Defaults => defaultsFrom(question.catalogue);
+export const createPlanPresetReader = ({ request }: ParsedPlanRequest): PresetDefaultsTracker =>
+  createPresetDefaultsTracker(request.catalog);

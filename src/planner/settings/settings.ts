@@ -1,16 +1,16 @@
-import { backupInterval, backupPlace, shippedLogs, snapshots } from "./backups.js";
-import { declaration } from "./declaration.js";
-import { drills } from "./drills.js";
-import type { Setting } from "./setting.js";
-import { timeouts } from "./timeouts.js";
+import { backupIntervalSetting, logShippingSetting, offsiteBackupSetting, snapshotSetting } from "./backups.js";
+import { fastDisasterDeclarationSetting } from "./declaration.js";
+import { failoverDrillSetting } from "./drills.js";
+import type { TunableSetting } from "./setting.js";
+import { shortTimeoutsSetting } from "./timeouts.js";
 
 /** Every setting that a plan may tune, cheapest first. */
-export const SETTINGS: readonly Setting[] = [
-  backupInterval,
-  backupPlace,
-  timeouts,
-  snapshots,
-  shippedLogs,
-  declaration,
-  drills,
+export const TUNABLE_SETTINGS: readonly TunableSetting[] = [
+  backupIntervalSetting,
+  offsiteBackupSetting,
+  shortTimeoutsSetting,
+  snapshotSetting,
+  logShippingSetting,
+  fastDisasterDeclarationSetting,
+  failoverDrillSetting,
 ];

@@ -1,27 +1,27 @@
-import { namesUnder } from "../../input/presets/presets.js";
-import { block } from "../document.js";
-import type { Setting } from "./setting.js";
+import { listPresetNames } from "../../input/presets/presets.js";
+import { asMapping } from "../document.js";
+import type { TunableSetting } from "./setting.js";
 
 /** Shortens a platform's timeouts to the values that its vendor or its operators recommend. */
-export const timeouts: Setting = {
+export const shortTimeoutsSetting: TunableSetting = {
   varies: "timeouts and tolerations of the cluster software, down to what its makers name (`settings.platforms`)",
   costs: "nothing; a short silence is then taken for a loss sooner",
   helps: "downtime",
-  on({ asked, candidate, document }) {
+  apply({ context, candidate, document }) {
     const { platform } = candidate.scenario;
     if (!platform) return undefined;
-    const { catalogue } = asked.question;
-    const above = `settings.platforms.${platform.name}`;
-    const shorter = namesUnder(catalogue, above).map((name) => [
+    const { catalog } = context.request;
+    const prefix = `settings.platforms.${platform.name}`;
+    const shorter = listPresetNames(catalog, prefix).map((name) => [
       name,
-      catalogue.presets.get(`${above}.${name}`)!.value,
+      catalog.presets.get(`${prefix}.${name}`)!.value,
     ]);
-    const written = block(document.platform);
-    const given = block(written.settings);
+    const raw = asMapping(document.platform);
+    const given = asMapping(raw.settings);
     if (shorter.length === 0 || shorter.every(([name]) => given[String(name)] !== undefined)) return undefined;
     return {
-      words: `short timeouts of ${platform.name}`,
-      changes: { platform: { ...written, settings: { ...Object.fromEntries(shorter), ...given } } },
+      label: `short timeouts of ${platform.name}`,
+      changes: { platform: { ...raw, settings: { ...Object.fromEntries(shorter), ...given } } },
     };
   },
 };

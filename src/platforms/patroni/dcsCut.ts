@@ -1,19 +1,24 @@
-import { Mark } from "../../cluster/vocabulary.js";
+import { ObserverEventKind } from "../../cluster/vocabulary.js";
 import { deterministic } from "../../kernel/distributions/deterministic.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
-import type { Law } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
-import type { Declare, Model } from "../../kernel/model.js";
-import { layOut, type World } from "../../kernel/world.js";
+import type { ActivityScheduler, Model } from "../../kernel/model.js";
+import { createWorldStateLayout, type WorldState } from "../../kernel/world.js";
 import { createIncidentModel } from "../shared/incident/incidentModel.js";
-import { LEASE_SCAN, type Lease } from "../shared/incident/lease.js";
-import { type Agent, PROMOTION, RESTART } from "./agent.js";
-import { JITTERS, LEAST_ATTEMPT, PAUSE, type Retries } from "./etcdRetries.js";
+import { ETCD_LEASE_SCAN_DELAY, type LeaseExpiry } from "../shared/incident/lease.js";
+import { PATRONI_PROMOTION_TIME, type PatroniAgentTiming, POSTGRES_RESTART_TIME } from "./agent.js";
+import {
+  ETCD_RETRY_JITTER_VALUE_COUNT,
+  type EtcdRetrySchedule,
+  MIN_ETCD_ATTEMPT_TIME,
+  MIN_ETCD_RETRY_PAUSE,
+} from "./etcdRetries.js";
 
 /** State of the primary's database. */
 const Primary = { SERVING: 0, STOPPING: 1, STANDBY: 2, PROMOTING: 3 } as const;
 
-interface CutWorld extends World {
+interface DcsCutWorld extends WorldState {
   readonly primary: Int32Array;
   /** 1 once a replica serves in the primary's place. */
   readonly replaced: Int32Array;
@@ -28,14 +33,14 @@ interface CutWorld extends World {
 
 const Activity = {
   LINK_BACK: 0,
-  LOOK: 1,
+  LOOP: 1,
   SEND: 2,
   PAUSE: 3,
   LEASE_END: 4,
   SCAN: 5,
   STOPPED: 6,
   STARTED: 7,
-  SEEN: 8,
+  RECONNECTED: 8,
   PROMOTED: 9,
   TAKEN_OVER: 10,
 } as const;
@@ -60,8 +65,8 @@ const FIELDS = { primary: value, replaced: value, linked: value, keyGone: value,
  * Time for an agent that lost its DCS to notice that it is back. Assumed: it connects, waits a second and connects
  * again.
  */
-const SEEN = uniform({ from: 0, to: 2 });
-const EQUALLY = new Array<number>(JITTERS).fill(1 / JITTERS);
+const RECONNECT = uniform({ from: 0, to: 2 });
+const JITTER_WEIGHTS = new Array<number>(ETCD_RETRY_JITTER_VALUE_COUNT).fill(1 / ETCD_RETRY_JITTER_VALUE_COUNT);
 
 /**
  * Builds the incident in which the link between a healthy Patroni primary and its DCS is cut for `faultDuration`
@@ -73,93 +78,94 @@ const EQUALLY = new Array<number>(JITTERS).fill(1 / JITTERS);
  * Sources: Patroni 3.0 to 4.1, patroni/ha.py (_run_cycle, _handle_dcs_error, demote, process_healthy_cluster),
  * patroni/dcs/etcd3.py (_update_leader, KVCache).
  */
-export function dcsCut(
-  { nextLook, leaseLeft, retryTimeout, retries, stop }: Agent,
-  { overdue = LEASE_SCAN }: Lease,
-  lasts: number,
-): Model<CutWorld> {
-  const layout = layOut([{ name: "cluster", size: 1, fields: FIELDS }]);
+export function createDcsDisconnectModel(
+  { nextLoop, leaseLeft, retryTimeout, retries, stop }: PatroniAgentTiming,
+  { releaseDelay = ETCD_LEASE_SCAN_DELAY }: LeaseExpiry,
+  faultDuration: number,
+): Model<DcsCutWorld> {
+  const layout = createWorldStateLayout([{ name: "cluster", size: 1, fields: FIELDS }]);
 
   /** Schedules the agent's next packet, or the moment it gives up. */
-  function sendNext(world: CutWorld, declare: Declare): void {
-    declare.start(Activity.SEND, 0, until(retries[world.pause[0]!]!, world.sent[0]!));
+  function sendNext(world: DcsCutWorld, scheduler: ActivityScheduler): void {
+    scheduler.start(Activity.SEND, 0, timeToPacket(retries[world.pause[0]!]!, world.sent[0]!));
   }
 
-  function looked(world: CutWorld, declare: Declare): void {
-    if (world.linked[0] === 1) return reached(world, declare);
-    world.pause[0] = declare.choose(0, 0, EQUALLY);
-    declare.start(Activity.LEASE_END, 0, leaseLeft);
-    sendNext(world, declare);
+  function onLoop(world: DcsCutWorld, scheduler: ActivityScheduler): void {
+    if (world.linked[0] === 1) return onDcsReached(world, scheduler);
+    world.pause[0] = scheduler.choose(0, 0, JITTER_WEIGHTS);
+    scheduler.start(Activity.LEASE_END, 0, leaseLeft);
+    sendNext(world, scheduler);
   }
 
-  function packetSent(world: CutWorld, declare: Declare): void {
+  function onPacket(world: DcsCutWorld, scheduler: ActivityScheduler): void {
     const { sends } = retries[world.pause[0]!]!;
     const send = sends[world.sent[0]!++];
-    if (send === undefined) return demote(world, declare);
-    if (send.of !== "connection" && sends[world.sent[0]! - 2]?.of === "connection") declare.mark(Mark.DETECTED, 0);
-    if (world.linked[0] === 0) return sendNext(world, declare);
-    if (send.of !== "members") return reached(world, declare);
-    const pause = PAUSE + world.pause[0]! / 100;
-    if (retryTimeout - pause - send.at < LEAST_ATTEMPT) return demote(world, declare);
-    declare.start(Activity.PAUSE, 0, deterministic({ value: pause }));
+    if (send === undefined) return demote(world, scheduler);
+    if (send.phase !== "connection" && sends[world.sent[0]! - 2]?.phase === "connection")
+      scheduler.mark(ObserverEventKind.DETECTED, 0);
+    if (world.linked[0] === 0) return sendNext(world, scheduler);
+    if (send.phase !== "members") return onDcsReached(world, scheduler);
+    const pause = MIN_ETCD_RETRY_PAUSE + world.pause[0]! / 100;
+    if (retryTimeout - pause - send.at < MIN_ETCD_ATTEMPT_TIME) return demote(world, scheduler);
+    scheduler.start(Activity.PAUSE, 0, deterministic({ value: pause }));
   }
 
   /** Renews the lease without any outage, or demotes the database if the leader key is already lost. */
-  function reached(world: CutWorld, declare: Declare): void {
-    if (world.keyGone[0] === 1) return demote(world, declare);
-    keepKey(declare);
-    declare.mark(Mark.KEPT, 0);
-    declare.mark(Mark.RESTORED, 0);
+  function onDcsReached(world: DcsCutWorld, scheduler: ActivityScheduler): void {
+    if (world.keyGone[0] === 1) return demote(world, scheduler);
+    cancelExpiry(scheduler);
+    scheduler.mark(ObserverEventKind.RESTORED_IN_PLACE, 0);
+    scheduler.mark(ObserverEventKind.RESTORED, 0);
   }
 
-  function keepKey(declare: Declare): void {
-    for (const activity of [Activity.LEASE_END, Activity.SCAN]) declare.cancel(activity, 0);
+  function cancelExpiry(scheduler: ActivityScheduler): void {
+    for (const activity of [Activity.LEASE_END, Activity.SCAN]) scheduler.cancel(activity, 0);
   }
 
-  function demote(world: CutWorld, declare: Declare): void {
+  function demote(world: DcsCutWorld, scheduler: ActivityScheduler): void {
     world.primary[0] = Primary.STOPPING;
-    declare.start(Activity.STOPPED, 0, stop);
+    scheduler.start(Activity.STOPPED, 0, stop);
   }
 
   /** Promotes the demoted primary again if it still holds the leader key. */
-  function renewed(world: CutWorld, declare: Declare): void {
+  function promoteIfKeyHeld(world: DcsCutWorld, scheduler: ActivityScheduler): void {
     if (world.primary[0] !== Primary.STANDBY || world.keyGone[0] === 1) return;
     world.primary[0] = Primary.PROMOTING;
-    keepKey(declare);
-    declare.start(Activity.PROMOTED, 0, PROMOTION);
+    cancelExpiry(scheduler);
+    scheduler.start(Activity.PROMOTED, 0, PATRONI_PROMOTION_TIME);
   }
 
-  function fire(activity: number, _subject: number, world: CutWorld, declare: Declare): void {
+  function fire(activity: number, _subject: number, world: DcsCutWorld, scheduler: ActivityScheduler): void {
     switch (activity) {
       case Activity.LINK_BACK:
         world.linked[0] = 1;
-        if (world.primary[0] === Primary.STANDBY) declare.start(Activity.SEEN, 0, SEEN);
+        if (world.primary[0] === Primary.STANDBY) scheduler.start(Activity.RECONNECTED, 0, RECONNECT);
         return;
-      case Activity.LOOK:
-        return looked(world, declare);
+      case Activity.LOOP:
+        return onLoop(world, scheduler);
       case Activity.SEND:
-        return packetSent(world, declare);
+        return onPacket(world, scheduler);
       case Activity.PAUSE:
-        return reached(world, declare);
+        return onDcsReached(world, scheduler);
       case Activity.LEASE_END:
-        return declare.start(Activity.SCAN, 0, overdue);
+        return scheduler.start(Activity.SCAN, 0, releaseDelay);
       case Activity.SCAN:
         world.keyGone[0] = 1;
-        return declare.start(Activity.TAKEN_OVER, 0, PROMOTION);
+        return scheduler.start(Activity.TAKEN_OVER, 0, PATRONI_PROMOTION_TIME);
       case Activity.STOPPED:
-        return declare.start(Activity.STARTED, 0, RESTART);
+        return scheduler.start(Activity.STARTED, 0, POSTGRES_RESTART_TIME);
       case Activity.STARTED:
         world.primary[0] = Primary.STANDBY;
-        return world.linked[0] === 1 ? renewed(world, declare) : undefined;
-      case Activity.SEEN:
-        return renewed(world, declare);
+        return world.linked[0] === 1 ? promoteIfKeyHeld(world, scheduler) : undefined;
+      case Activity.RECONNECTED:
+        return promoteIfKeyHeld(world, scheduler);
       case Activity.PROMOTED:
         world.primary[0] = Primary.SERVING;
-        declare.mark(Mark.KEPT, 0);
-        return declare.mark(Mark.RESTORED, 0);
+        scheduler.mark(ObserverEventKind.RESTORED_IN_PLACE, 0);
+        return scheduler.mark(ObserverEventKind.RESTORED, 0);
       case Activity.TAKEN_OVER:
         world.replaced[0] = 1;
-        return declare.mark(Mark.RESTORED, 0);
+        return scheduler.mark(ObserverEventKind.RESTORED, 0);
     }
   }
 
@@ -168,9 +174,9 @@ export function dcsCut(
     activities: ACTIVITIES.map((name) => ({ name, group: 0 })),
     choices: [{ name: "pause", group: 0 }],
     levels: ["down", "serviceDown", "twoWriters"],
-    begin(_world, declare) {
-      if (lasts < Number.POSITIVE_INFINITY) declare.start(Activity.LINK_BACK, 0, lasting(lasts));
-      declare.start(Activity.LOOK, 0, nextLook);
+    begin(_world, scheduler) {
+      if (faultDuration < Number.POSITIVE_INFINITY) scheduler.start(Activity.LINK_BACK, 0, fixedDelay(faultDuration));
+      scheduler.start(Activity.LOOP, 0, nextLoop);
     },
     fire,
     measure(world, levels) {
@@ -184,8 +190,8 @@ export function dcsCut(
 }
 
 /** Returns the time from the previous packet (or the start) to packet `next`, or to giving up after the last one. */
-function until({ sends, givesUpAt }: Retries, next: number): Law {
-  return lasting((sends[next]?.at ?? givesUpAt) - (sends[next - 1]?.at ?? 0));
+function timeToPacket({ sends, givesUpAt }: EtcdRetrySchedule, next: number): Distribution {
+  return fixedDelay((sends[next]?.at ?? givesUpAt) - (sends[next - 1]?.at ?? 0));
 }
 
-const lasting = (seconds: number): Law => (seconds > 0 ? deterministic({ value: seconds }) : immediate());
+const fixedDelay = (seconds: number): Distribution => (seconds > 0 ? deterministic({ value: seconds }) : immediate());

@@ -1,14 +1,14 @@
-import { Mark } from "../../cluster/vocabulary.js";
+import { ObserverEventKind } from "../../cluster/vocabulary.js";
 import { deterministic } from "../../kernel/distributions/deterministic.js";
 import { empirical } from "../../kernel/distributions/empirical.js";
-import type { Declare, Model } from "../../kernel/model.js";
-import { layOut, type World } from "../../kernel/world.js";
+import type { ActivityScheduler, Model } from "../../kernel/model.js";
+import { createWorldStateLayout, type WorldState } from "../../kernel/world.js";
 import type { FaultKind } from "../protocol.js";
 import { createIncidentModel } from "../shared/incident/incidentModel.js";
-import type { Lease } from "../shared/incident/lease.js";
-import { type Agent, PROMOTION, RESTART } from "./agent.js";
+import type { LeaseExpiry } from "../shared/incident/lease.js";
+import { PATRONI_PROMOTION_TIME, type PatroniAgentTiming, POSTGRES_RESTART_TIME } from "./agent.js";
 
-export interface LeaseWorld extends World {
+export interface PatroniLeaseLossState extends WorldState {
   /** 1 once the service is restored. */
   readonly serving: Int32Array;
   /** 1 while a partitioned primary still accepts writes. */
@@ -19,7 +19,7 @@ export interface LeaseWorld extends World {
   readonly demoted: Int32Array;
 }
 
-export const isDemoted = ({ demoted }: LeaseWorld): boolean => demoted[0] === 1;
+export const isPrimaryDemoted = ({ demoted }: PatroniLeaseLossState): boolean => demoted[0] === 1;
 
 /**
  * Before acquiring the leader key, a replica asks every member for its WAL position, with this timeout (patroni/ha.py
@@ -28,7 +28,7 @@ export const isDemoted = ({ demoted }: LeaseWorld): boolean => demoted[0] === 1;
 const HEALTH_CHECK_TIMEOUT = deterministic({ value: 2 });
 
 const Activity = {
-  LOOK: 0,
+  LOOP: 0,
   LEASE_END: 1,
   SCAN: 2,
   HEALTH_CHECK: 3,
@@ -54,54 +54,58 @@ const ACTIVITIES = [
  * Builds the incident in which a Patroni primary, its agent or its host fails, and the leader key expires or is
  * released.
  */
-export function leaseLost(agent: Agent, { overdue, sessionEnds }: Lease, fault: FaultKind): Model<LeaseWorld> {
-  const { nextLook, leaseLeft, retries, stop } = agent;
-  const layout = layOut([
+export function createPatroniLeaseLossModel(
+  agent: PatroniAgentTiming,
+  { releaseDelay, sessionEnds }: LeaseExpiry,
+  fault: FaultKind,
+): Model<PatroniLeaseLossState> {
+  const { nextLoop, leaseLeft, retries, stop } = agent;
+  const layout = createWorldStateLayout([
     { name: "cluster", size: 1, fields: { serving: "value", oldWrites: "value", keyGone: "value", demoted: "value" } },
   ]);
   const cutOff = fault === "partition" || fault === "linkDown";
   const silent = cutOff || fault === "hostLoss" || fault === "freeze";
-  const givingUp = empirical({ values: retries.map(({ givesUpAt }) => givesUpAt) });
+  const timeToDemote = empirical({ values: retries.map(({ givesUpAt }) => givesUpAt) });
 
-  function looked(world: LeaseWorld, declare: Declare): void {
+  function onLoop(world: PatroniLeaseLossState, scheduler: ActivityScheduler): void {
     if (fault === "databaseKill") {
-      declare.mark(Mark.DETECTED, 0);
-      declare.start(Activity.RESTART, 0, RESTART);
+      scheduler.mark(ObserverEventKind.DETECTED, 0);
+      scheduler.start(Activity.RESTART, 0, POSTGRES_RESTART_TIME);
       return;
     }
-    if (overdue && world.keyGone[0] === 0) declare.start(Activity.LEASE_END, 0, leaseLeft);
-    if (cutOff) declare.start(Activity.DEMOTE, 0, givingUp);
+    if (releaseDelay && world.keyGone[0] === 0) scheduler.start(Activity.LEASE_END, 0, leaseLeft);
+    if (cutOff) scheduler.start(Activity.DEMOTE, 0, timeToDemote);
   }
 
   /** Handles the loss of the leader key, by lease expiry or by the end of its session, whichever comes first. */
-  function keyGone(world: LeaseWorld, declare: Declare): void {
+  function onKeyGone(world: PatroniLeaseLossState, scheduler: ActivityScheduler): void {
     world.keyGone[0] = 1;
-    for (const other of [Activity.LEASE_END, Activity.SCAN, Activity.SESSION_END]) declare.cancel(other, 0);
-    declare.mark(Mark.DETECTED, 0);
-    if (silent) declare.start(Activity.HEALTH_CHECK, 0, HEALTH_CHECK_TIMEOUT);
-    else declare.start(Activity.PROMOTE, 0, PROMOTION);
+    for (const other of [Activity.LEASE_END, Activity.SCAN, Activity.SESSION_END]) scheduler.cancel(other, 0);
+    scheduler.mark(ObserverEventKind.DETECTED, 0);
+    if (silent) scheduler.start(Activity.HEALTH_CHECK, 0, HEALTH_CHECK_TIMEOUT);
+    else scheduler.start(Activity.PROMOTE, 0, PATRONI_PROMOTION_TIME);
   }
 
-  function served(world: LeaseWorld, declare: Declare): void {
+  function restoreService(world: PatroniLeaseLossState, scheduler: ActivityScheduler): void {
     world.serving[0] = 1;
-    declare.mark(Mark.RESTORED, 0);
+    scheduler.mark(ObserverEventKind.RESTORED, 0);
   }
 
-  function fire(activity: number, _subject: number, world: LeaseWorld, declare: Declare): void {
+  function fire(activity: number, _subject: number, world: PatroniLeaseLossState, scheduler: ActivityScheduler): void {
     switch (activity) {
-      case Activity.LOOK:
-        return looked(world, declare);
+      case Activity.LOOP:
+        return onLoop(world, scheduler);
       case Activity.LEASE_END:
-        return declare.start(Activity.SCAN, 0, overdue!);
+        return scheduler.start(Activity.SCAN, 0, releaseDelay!);
       case Activity.SCAN:
       case Activity.SHUTDOWN:
       case Activity.SESSION_END:
-        return keyGone(world, declare);
+        return onKeyGone(world, scheduler);
       case Activity.HEALTH_CHECK:
-        return declare.start(Activity.PROMOTE, 0, PROMOTION);
+        return scheduler.start(Activity.PROMOTE, 0, PATRONI_PROMOTION_TIME);
       case Activity.PROMOTE:
       case Activity.RESTART:
-        return served(world, declare);
+        return restoreService(world, scheduler);
       case Activity.DEMOTE:
         world.oldWrites[0] = 0;
         world.demoted[0] = 1;
@@ -112,12 +116,12 @@ export function leaseLost(agent: Agent, { overdue, sessionEnds }: Lease, fault: 
     layout,
     activities: ACTIVITIES.map((name) => ({ name, group: 0 })),
     levels: ["down", "serviceDown", "twoWriters"],
-    begin(world, declare) {
+    begin(world, scheduler) {
       world.oldWrites[0] = cutOff || fault === "agentKill" ? 1 : 0;
-      if (fault === "stop") declare.start(Activity.SHUTDOWN, 0, stop);
-      else declare.start(Activity.LOOK, 0, nextLook);
+      if (fault === "stop") scheduler.start(Activity.SHUTDOWN, 0, stop);
+      else scheduler.start(Activity.LOOP, 0, nextLoop);
       if (sessionEnds && fault !== "stop" && fault !== "databaseKill")
-        declare.start(Activity.SESSION_END, 0, sessionEnds);
+        scheduler.start(Activity.SESSION_END, 0, sessionEnds);
     },
     fire,
     measure(world, levels) {

@@ -1,18 +1,25 @@
-import { Mark } from "../../cluster/vocabulary.js";
-import { shifted } from "../../kernel/distributions/composite/shifted.js";
+import { ObserverEventKind } from "../../cluster/vocabulary.js";
+import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
 import { deterministic } from "../../kernel/distributions/deterministic.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
-import type { Law } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
-import type { Declare } from "../../kernel/model.js";
-import { EQUALLY, FIRST_TICKS, STRUCK, TICKS } from "./sentinelTimer.js";
-import { Group, type SentinelWorld } from "./sentinelWorld.js";
+import type { ActivityScheduler } from "../../kernel/model.js";
+import {
+  SENTINEL_FIRST_TICK_DELAYS,
+  SENTINEL_FIRST_TICK_WEIGHTS,
+  SENTINEL_TICK_INTERVALS,
+  SENTINEL_TICK_PROBABILITIES,
+} from "./sentinelTimer.js";
+import { type SentinelModelState, SentinelStateGroupIndex } from "./sentinelWorld.js";
 
 /** The shortest INFO period, used once the master is ODOWN or the replica reports its master link as down. */
-const CLOSE = 1;
+const FAST_PERIOD = 1;
 /** Time from an INFO to the first tick after `FAST_PERIOD`, for each timer period. */
-const CLOSE_TICKS = FIRST_TICKS.map((law) => shifted({ by: CLOSE, law }));
-const recently = uniform({ from: 0, to: CLOSE });
+const FAST_POLL_DELAYS = SENTINEL_FIRST_TICK_DELAYS.map((distribution) =>
+  shiftDistribution({ by: FAST_PERIOD, distribution }),
+);
+const restOfFastPeriod = uniform({ from: 0, to: FAST_PERIOD });
 /** A replica reports its link downtime in whole seconds, and 0 means that the link is up. */
 const LINK_GONE = deterministic({ value: 1 });
 
@@ -20,7 +27,7 @@ const Activity = { AGAIN: 0, DUE: 1, LINK_GONE: 2, HELLO: 3 } as const;
 const Choice = { RECENT: 0, TICK: 1 } as const;
 
 /** Indexes of the first activity and the first choice within the whole model. */
-interface First {
+interface FirstIndexes {
   readonly activity: number;
   readonly choice: number;
 }
@@ -33,24 +40,24 @@ interface First {
  * Source: redis 7.0 src/sentinel.c (sentinelSendPeriodicCommands, sentinelRefreshInstanceInfo,
  * sentinelForceHelloUpdateForMaster, sentinelGetCurrentMasterAddress, sentinelProcessHelloMessage).
  */
-export class InfoOfReplica {
+export class ReplicaInfoPolling {
   readonly activities = [
-    { name: "info again", group: Group.SENTINEL },
-    { name: "info", group: Group.SENTINEL },
-    { name: "link gone", group: Group.MASTER },
-    { name: "hello", group: Group.MASTER },
+    { name: "info again", group: SentinelStateGroupIndex.SENTINEL },
+    { name: "info", group: SentinelStateGroupIndex.SENTINEL },
+    { name: "link gone", group: SentinelStateGroupIndex.MASTER },
+    { name: "hello", group: SentinelStateGroupIndex.MASTER },
   ];
   readonly choices = [
-    { name: "info recent", group: Group.SENTINEL },
-    { name: "info tick", group: Group.SENTINEL },
+    { name: "info recent", group: SentinelStateGroupIndex.SENTINEL },
+    { name: "info tick", group: SentinelStateGroupIndex.SENTINEL },
   ];
-  private readonly first: First;
+  private readonly first: FirstIndexes;
   /** Fraction of the time in which the last INFO is less than `FAST_PERIOD` old. */
-  private readonly recent: number;
-  private readonly rest: Law;
-  private readonly due: Law;
+  private readonly recentFraction: number;
+  private readonly rest: Distribution;
+  private readonly due: Distribution;
   private readonly linkDrops: boolean;
-  private readonly others: boolean;
+  private readonly hasPeers: boolean;
 
   /**
    * @param period seconds between INFOs in normal operation.
@@ -58,79 +65,90 @@ export class InfoOfReplica {
    * @param hasPeers whether there are other sentinels to notify.
    * @throws RangeError if `period` is shorter than `FAST_PERIOD`.
    */
-  constructor(first: First, period: number, linkDrops: boolean, others: boolean) {
-    if (!(period >= CLOSE)) throw new RangeError(`infoPeriod (${period} s) must be at least ${CLOSE} s`);
+  constructor(first: FirstIndexes, period: number, linkDrops: boolean, hasPeers: boolean) {
+    if (!(period >= FAST_PERIOD)) throw new RangeError(`infoPeriod (${period} s) must be at least ${FAST_PERIOD} s`);
     this.first = first;
-    this.recent = CLOSE / period;
-    this.rest = deterministic({ value: period - CLOSE });
-    this.due = period > CLOSE ? uniform({ from: 0, to: period - CLOSE }) : immediate();
+    this.recentFraction = FAST_PERIOD / period;
+    this.rest = deterministic({ value: period - FAST_PERIOD });
+    this.due = period > FAST_PERIOD ? uniform({ from: 0, to: period - FAST_PERIOD }) : immediate();
     this.linkDrops = linkDrops;
-    this.others = others;
+    this.hasPeers = hasPeers;
   }
 
   /** Starts each sentinel at a random phase of its INFO period. */
-  begin(world: SentinelWorld, declare: Declare, able: number): void {
-    if (this.linkDrops) this.start(declare, Activity.LINK_GONE, 0, LINK_GONE);
-    for (let self = 0; self < able; self++) {
-      world.recent[self] = 1 - declare.choose(this.first.choice + Choice.RECENT, self, [this.recent, 1 - this.recent]);
-      if (world.recent[self] === 1) this.start(declare, Activity.AGAIN, self, recently);
-      else this.start(declare, Activity.DUE, self, this.due);
+  begin(world: SentinelModelState, scheduler: ActivityScheduler, reachable: number): void {
+    if (this.linkDrops) this.start(scheduler, Activity.LINK_GONE, 0, LINK_GONE);
+    for (let self = 0; self < reachable; self++) {
+      world.recent[self] =
+        1 - scheduler.choose(this.first.choice + Choice.RECENT, self, [this.recentFraction, 1 - this.recentFraction]);
+      if (world.recent[self] === 1) this.start(scheduler, Activity.AGAIN, self, restOfFastPeriod);
+      else this.start(scheduler, Activity.DUE, self, this.due);
     }
   }
 
   /** Stops polling, for when the replica will never be promoted. */
-  stop(declare: Declare, able: number): void {
-    for (let self = 0; self < able; self++) {
-      declare.cancel(this.first.activity + Activity.AGAIN, self);
-      declare.cancel(this.first.activity + Activity.DUE, self);
+  stop(scheduler: ActivityScheduler, reachable: number): void {
+    for (let self = 0; self < reachable; self++) {
+      scheduler.cancel(this.first.activity + Activity.AGAIN, self);
+      scheduler.cancel(this.first.activity + Activity.DUE, self);
     }
   }
 
   /** Sends INFO in the tick in which the candidate sees ODOWN, unless it has just sent one. */
-  watchClosely(world: SentinelWorld, declare: Declare): void {
+  startFastPolling(world: SentinelModelState, scheduler: ActivityScheduler): void {
     const self = world.candidate[0]!;
-    if (world.recent[self] === 0) this.ask(world, declare, self);
+    if (world.recent[self] === 0) this.sendInfo(world, scheduler, self);
   }
 
-  fire(activity: number, subject: number, world: SentinelWorld, declare: Declare): void {
+  fire(activity: number, subject: number, world: SentinelModelState, scheduler: ActivityScheduler): void {
     switch (activity - this.first.activity) {
       case Activity.AGAIN:
-        return this.secondPassed(world, declare, subject);
+        return this.onFastPeriodEnd(world, scheduler, subject);
       case Activity.DUE:
-        return this.ask(world, declare, subject);
+        return this.sendInfo(world, scheduler, subject);
       case Activity.LINK_GONE:
         world.linkGone[0] = 1;
         return;
       case Activity.HELLO:
-        declare.mark(Mark.ANNOUNCED, 0);
+        scheduler.mark(ObserverEventKind.ANNOUNCED, 0);
     }
   }
 
-  private secondPassed(world: SentinelWorld, declare: Declare, self: number): void {
+  private onFastPeriodEnd(world: SentinelModelState, scheduler: ActivityScheduler, self: number): void {
     world.recent[self] = 0;
-    const closely = world.reported[self] === 1 || world.candidate[0] === self;
-    if (closely) this.ask(world, declare, self);
-    else this.start(declare, Activity.DUE, self, this.rest);
+    const isFast = world.reported[self] === 1 || world.candidate[0] === self;
+    if (isFast) this.sendInfo(world, scheduler, self);
+    else this.start(scheduler, Activity.DUE, self, this.rest);
   }
 
-  private ask(world: SentinelWorld, declare: Declare, self: number): void {
-    if (world.served[0] === 1 && world.candidate[0] === self) return this.promotionSeen(declare, self);
-    declare.cancel(this.first.activity + Activity.DUE, self);
+  private sendInfo(world: SentinelModelState, scheduler: ActivityScheduler, self: number): void {
+    if (world.served[0] === 1 && world.candidate[0] === self) return this.onPromotionSeen(scheduler, self);
+    scheduler.cancel(this.first.activity + Activity.DUE, self);
     world.reported[self] = world.linkGone[0]!;
     world.recent[self] = 1;
-    this.start(declare, Activity.AGAIN, self, CLOSE_TICKS[this.tick(declare, self, STRUCK)]!);
+    this.start(
+      scheduler,
+      Activity.AGAIN,
+      self,
+      FAST_POLL_DELAYS[this.drawTick(scheduler, self, SENTINEL_FIRST_TICK_WEIGHTS)]!,
+    );
   }
 
-  private promotionSeen(declare: Declare, self: number): void {
-    if (!this.others) return declare.mark(Mark.ANNOUNCED, 0);
-    this.start(declare, Activity.HELLO, 0, TICKS[this.tick(declare, self, EQUALLY)]!);
+  private onPromotionSeen(scheduler: ActivityScheduler, self: number): void {
+    if (!this.hasPeers) return scheduler.mark(ObserverEventKind.ANNOUNCED, 0);
+    this.start(
+      scheduler,
+      Activity.HELLO,
+      0,
+      SENTINEL_TICK_INTERVALS[this.drawTick(scheduler, self, SENTINEL_TICK_PROBABILITIES)]!,
+    );
   }
 
-  private tick(declare: Declare, self: number, weights: readonly number[]): number {
-    return declare.choose(this.first.choice + Choice.TICK, self, weights);
+  private drawTick(scheduler: ActivityScheduler, self: number, weights: readonly number[]): number {
+    return scheduler.choose(this.first.choice + Choice.TICK, self, weights);
   }
 
-  private start(declare: Declare, activity: number, subject: number, law: Law): void {
-    declare.start(this.first.activity + activity, subject, law);
+  private start(scheduler: ActivityScheduler, activity: number, subject: number, distribution: Distribution): void {
+    scheduler.start(this.first.activity + activity, subject, distribution);
   }
 }

@@ -1,12 +1,12 @@
-import { type Layout, layOut, type World } from "../../kernel/world.js";
+import { createWorldStateLayout, type WorldState, type WorldStateLayout } from "../../kernel/world.js";
 import { createIncidentWorld } from "../shared/incident/incidentModel.js";
 
 /** A sentinel's view of the master's state. */
-export const View = { TRUSTS: 0, PING_DUE: 1, UNANSWERED: 2, OVERDUE: 3, DOWN: 4 } as const;
-export const Group = { MASTER: 0, SENTINEL: 1, PAIR: 2, ABSENCE: 3 } as const;
-export const NOBODY = -1;
+export const SentinelMasterView = { UP: 0, PING_DUE: 1, UNANSWERED: 2, OVERDUE: 3, SDOWN: 4 } as const;
+export const SentinelStateGroupIndex = { MASTER: 0, SENTINEL: 1, PAIR: 2, ABSENCE: 3 } as const;
+export const NO_SENTINEL_CANDIDATE = -1;
 
-export interface SentinelWorld extends World {
+export interface SentinelModelState extends WorldState {
   readonly served: Int32Array;
   /** The sentinel that leads the failover, and its ticks since the election. */
   readonly candidate: Int32Array;
@@ -45,9 +45,9 @@ export interface SentinelWorld extends World {
  * Returns the state layout for the master, `n` sentinels, what each knows about each other, and the given number of
  * absences.
  */
-export function sentinelLayout(n: number, absences: number): Layout {
+export function createSentinelStateLayout(n: number, absences: number): WorldStateLayout {
   const asker = Int32Array.from({ length: n * n }, (_, pair) => Math.floor(pair / n));
-  return layOut([
+  return createWorldStateLayout([
     {
       name: "master",
       size: 1,
@@ -80,8 +80,8 @@ export function sentinelLayout(n: number, absences: number): Layout {
 }
 
 /** Creates the initial state, in which all sentinels see the master as up. */
-export function newSentinelWorld(layout: Layout, cells?: Int32Array): SentinelWorld {
-  const world = createIncidentWorld<SentinelWorld>(layout, cells);
-  world.candidate[0] = NOBODY;
+export function createSentinelModelState(layout: WorldStateLayout, cells?: Int32Array): SentinelModelState {
+  const world = createIncidentWorld<SentinelModelState>(layout, cells);
+  world.candidate[0] = NO_SENTINEL_CANDIDATE;
   return world;
 }

@@ -1,12 +1,12 @@
-import { type Layout, layOut, type World } from "../../kernel/world.js";
+import { createWorldStateLayout, type WorldState, type WorldStateLayout } from "../../kernel/world.js";
 
-export const ZooState = { FOLLOWING: 0, LOOKING: 1, FINALISING: 2, DECIDED: 3, LISTENING: 4 } as const;
+export const ZooKeeperServerState = { FOLLOWING: 0, LOOKING: 1, FINALIZING: 2, DECIDED: 3, LISTENING: 4 } as const;
 
 /**
  * State of the surviving ZooKeeper servers, ranked by their latest transaction and then by id. The last one wins an
  * election.
  */
-export interface ZooWorld extends World {
+export interface ZooKeeperModelState extends WorldState {
   /** Number of servers that follow the new leader. */
   readonly joined: Int32Array;
   readonly serving: Int32Array;
@@ -23,9 +23,9 @@ export interface ZooWorld extends World {
   readonly counted: Int32Array;
 }
 
-export function zooLayout(servers: number): Layout {
+export function createZooKeeperStateLayout(servers: number): WorldStateLayout {
   const value = "value" as const;
-  return layOut([
+  return createWorldStateLayout([
     { name: "ensemble", size: 1, fields: { joined: value, serving: value } },
     { name: "server", size: servers, fields: { state: value, proposal: { link: "server" }, patience: value } },
     { name: "link", size: servers * servers, fields: { sent: { link: "server" }, counted: value } },

@@ -1,31 +1,33 @@
-import { linesWithin, textWidth } from "./style/textWidth.js";
+import { estimateTextWidth, wrapToPixels } from "./style/textWidth.js";
 
 /**
  * An unstyled Vega-Lite specification. Marks name their role (`style: "ink"`) rather than a color, and `style/theme.ts`
  * supplies the appearance.
  */
-export type Chart = Readonly<Record<string, unknown>> & { readonly title: Title };
+export type Chart = Readonly<Record<string, unknown>> & { readonly title: ChartTitle };
 
-interface Title {
+interface ChartTitle {
   readonly text: readonly string[];
   readonly subtitle?: readonly string[];
 }
 
 /** The maximum chart width, in pixels, at which a chart prints on a page without its text being scaled down. */
-export const WIDTH = 680;
+export const MAX_CHART_WIDTH = 680;
 
 /** Font sizes, in pixels. */
-export const SMALL = 12;
-export const LARGE = 15;
+export const SMALL_FONT_SIZE = 12;
+export const LARGE_FONT_SIZE = 15;
 
 /** Creates a chart title and optional subtitle, each wrapped to the chart width. */
-export function titled(text: string, subtitle?: string): Title {
-  const title = { text: linesWithin(text, WIDTH, LARGE, true) };
-  return subtitle === undefined ? title : { ...title, subtitle: linesWithin(subtitle, WIDTH, SMALL) };
+export function createChartTitle(text: string, subtitle?: string): ChartTitle {
+  const title = { text: wrapToPixels(text, MAX_CHART_WIDTH, LARGE_FONT_SIZE, true) };
+  return subtitle === undefined
+    ? title
+    : { ...title, subtitle: wrapToPixels(subtitle, MAX_CHART_WIDTH, SMALL_FONT_SIZE) };
 }
 
 /** Creates a Vega-Lite layer from its data, mark and encoding. */
-export const layer = (values: readonly object[], mark: string | object, encoding: object) => ({
+export const createVegaLiteLayer = (values: readonly object[], mark: string | object, encoding: object) => ({
   data: { values },
   mark,
   encoding,
@@ -35,7 +37,7 @@ export const layer = (values: readonly object[], mark: string | object, encoding
  * Creates the encoding for an axis with one row per name, in the order of `names`. An explicit sort would add nothing,
  * and makes Vega fail on a row named "constructor".
  */
-export const rows = (names: readonly string[]) => ({
+export const createCategoryAxisEncoding = (names: readonly string[]) => ({
   field: "row",
   type: "nominal",
   scale: { domain: names },
@@ -48,8 +50,8 @@ interface Interval {
 }
 
 /** Creates a layer of error bars from `low` to `high`. */
-export function intervals(values: readonly Interval[], y: object, x: object) {
-  return layer(
+export function createErrorBars(values: readonly Interval[], y: object, x: object) {
+  return createVegaLiteLayer(
     values.filter(({ low, high }) => high > low),
     { type: "rule", style: "ink", strokeWidth: 1.5 },
     { y, x: { ...x, field: "low" }, x2: { field: "high" } },
@@ -57,7 +59,7 @@ export function intervals(values: readonly Interval[], y: object, x: object) {
 }
 
 /** A named segment of a horizontal bar, with its start and end on the axis. */
-export interface Piece {
+export interface StackedBarSegment {
   readonly row: string;
   readonly name: string;
   readonly from: number;
@@ -65,73 +67,89 @@ export interface Piece {
 }
 
 /** Segments narrower than this many pixels are drawn without a separator. */
-const THIN = 4;
+const THIN_SEGMENT_PX = 4;
 
 /**
  * Creates the layers for segmented bars, labeling each segment that is wide enough. `scale` is the number of pixels per
  * axis unit. Without `color`, the bars are muted.
  */
-export function pieces(values: readonly Piece[], y: object, x: object, scale: number, colour?: object) {
-  const isThin = ({ from, to }: Piece) => (to - from) * scale < THIN;
-  const named = values.filter(({ name, from, to }) => (to - from) * scale > textWidth(name, SMALL) + 6);
-  const encoding = { y, x: { ...x, field: "from" }, x2: { field: "to" }, ...(colour && { color: colour }) };
-  const quiet = colour ? [] : ["quiet"];
+export function createStackedBarLayers(
+  values: readonly StackedBarSegment[],
+  y: object,
+  x: object,
+  scale: number,
+  color?: object,
+) {
+  const isThin = ({ from, to }: StackedBarSegment) => (to - from) * scale < THIN_SEGMENT_PX;
+  const labeled = values.filter(
+    ({ name, from, to }) => (to - from) * scale > estimateTextWidth(name, SMALL_FONT_SIZE) + 6,
+  );
+  const encoding = { y, x: { ...x, field: "from" }, x2: { field: "to" }, ...(color && { color }) };
+  const quiet = color ? [] : ["quiet"];
   return [
-    layer(
-      values.filter((piece) => !isThin(piece)),
+    createVegaLiteLayer(
+      values.filter((segment) => !isThin(segment)),
       { type: "bar", style: ["piece", ...quiet] },
       encoding,
     ),
     // Thin segments stay visible: they have no separator and are at least one pixel wide.
-    layer(
-      values.filter(isThin).map((piece) => ({ ...piece, to: Math.max(piece.to, piece.from + 1 / scale) })),
+    createVegaLiteLayer(
+      values.filter(isThin).map((segment) => ({ ...segment, to: Math.max(segment.to, segment.from + 1 / scale) })),
       { type: "bar", style: quiet },
       encoding,
     ),
-    layer(
-      named.map((piece) => ({ ...piece, middle: (piece.from + piece.to) / 2 })),
-      { type: "text", style: colour ? "onColour" : "soft" },
+    createVegaLiteLayer(
+      labeled.map((segment) => ({ ...segment, middle: (segment.from + segment.to) / 2 })),
+      { type: "text", style: color ? "onColour" : "soft" },
       { y, x: { ...x, field: "middle" }, text: { field: "name" } },
     ),
   ];
 }
 
 /** Creates a layer with one label per row, to the right of the plot. */
-export function words(values: readonly { readonly row: string; readonly text: string }[], y: object, width: number) {
-  return layer(values, { type: "text", align: "left" }, { y, x: { value: width + 10 }, text: { field: "text" } });
+export function createChartRowLabelLayer(
+  values: readonly { readonly row: string; readonly text: string }[],
+  y: object,
+  width: number,
+) {
+  return createVegaLiteLayer(
+    values,
+    { type: "text", align: "left" },
+    { y, x: { value: width + 10 }, text: { field: "text" } },
+  );
 }
 
 /** Returns the width of the widest of `texts` in the small font, in pixels. */
-export const roomFor = (texts: readonly string[]): number =>
-  Math.ceil(Math.max(0, ...texts.map((text) => textWidth(text, SMALL))));
+export const measureWidestLabel = (texts: readonly string[]): number =>
+  Math.ceil(Math.max(0, ...texts.map((text) => estimateTextWidth(text, SMALL_FONT_SIZE))));
 
 /** A rectangle in a diagram without axes. Coordinates are in pixels from the top left corner. */
-export interface Box {
+export interface DiagramBox {
   readonly left: number;
   readonly top: number;
   readonly right: number;
   readonly bottom: number;
 }
 
-export interface Line {
+export interface DiagramLine {
   readonly from: readonly [number, number];
   readonly to: readonly [number, number];
 }
 
-interface Words {
+interface DiagramLabel {
   readonly x: number;
   readonly y: number;
   readonly text: string;
 }
 
 /** A group of diagram shapes of one kind. Later groups are drawn on top of earlier ones. */
-export type Parts =
-  | { readonly boxes: readonly Box[]; readonly mark: object }
-  | { readonly lines: readonly Line[]; readonly mark: object }
-  | { readonly words: readonly Words[]; readonly mark?: object };
+export type DiagramShapes =
+  | { readonly boxes: readonly DiagramBox[]; readonly mark: object }
+  | { readonly lines: readonly DiagramLine[]; readonly mark: object }
+  | { readonly labels: readonly DiagramLabel[]; readonly mark?: object };
 
 /** Creates a diagram of boxes, lines and labels at fixed pixel positions. */
-export function drawing(width: number, height: number, parts: readonly Parts[]) {
+export function createBoxAndLineDiagram(width: number, height: number, groups: readonly DiagramShapes[]) {
   const scaled = (field: string, domain: number[]) => ({
     field,
     type: "quantitative",
@@ -139,29 +157,36 @@ export function drawing(width: number, height: number, parts: readonly Parts[]) 
     scale: { domain, nice: false },
   });
   const encoding = { x: scaled("x", [0, width]), y: scaled("y", [height, 0]) };
-  const layerOf = (part: Parts) => {
-    if ("words" in part)
-      return layer(part.words, { type: "text", ...part.mark }, { ...encoding, text: { field: "text" } });
+  const toLayer = (shapes: DiagramShapes) => {
+    if ("labels" in shapes)
+      return createVegaLiteLayer(
+        shapes.labels,
+        { type: "text", ...shapes.mark },
+        { ...encoding, text: { field: "text" } },
+      );
     const to = { ...encoding, x2: { field: "x2" }, y2: { field: "y2" } };
-    if ("boxes" in part) {
-      const values = part.boxes.map(({ left, top, right, bottom }) => ({ x: left, y: top, x2: right, y2: bottom }));
-      return layer(values, { type: "rect", ...part.mark }, to);
+    if ("boxes" in shapes) {
+      const values = shapes.boxes.map(({ left, top, right, bottom }) => ({ x: left, y: top, x2: right, y2: bottom }));
+      return createVegaLiteLayer(values, { type: "rect", ...shapes.mark }, to);
     }
-    const values = part.lines.map(({ from: [x, y], to: [x2, y2] }) => ({ x, y, x2, y2 }));
-    return layer(values, { type: "rule", ...part.mark }, to);
+    const values = shapes.lines.map(({ from: [x, y], to: [x2, y2] }) => ({ x, y, x2, y2 }));
+    return createVegaLiteLayer(values, { type: "rule", ...shapes.mark }, to);
   };
-  return { width, height, layer: parts.map(layerOf).filter(({ data }) => data.values.length > 0) };
+  return { width, height, layer: groups.map(toLayer).filter(({ data }) => data.values.length > 0) };
 }
 
 /** The vertical axis of a chart with one row for each value, and the plot width that the row names and labels leave. */
 export function layOutRows(values: readonly { readonly row: string; readonly text: string }[]) {
   const names = values.map(({ row }) => row);
-  return { y: rows(names), width: WIDTH - roomFor(names) - roomFor(values.map(({ text }) => text)) - 50 };
+  return {
+    y: createCategoryAxisEncoding(names),
+    width: MAX_CHART_WIDTH - measureWidestLabel(names) - measureWidestLabel(values.map(({ text }) => text)) - 50,
+  };
 }
 
 /** A layer that prints the `text` of each value. */
 export const drawLabels = (values: readonly object[], mark: object, x: object, y: object) =>
-  layer(values, { type: "text", ...mark }, { x, y, text: { field: "text" } });
+  createVegaLiteLayer(values, { type: "text", ...mark }, { x, y, text: { field: "text" } });
 
 /** Encodes a categorical field as colour, shape or dash pattern. */
 export const encodeCategory = (field: string, domain: readonly string[], range: readonly unknown[]) => ({

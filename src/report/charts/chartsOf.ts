@@ -1,84 +1,94 @@
-import type { DrillResult, ExperimentResult } from "../../results/drill.js";
-import type { Fit } from "../../results/fit.js";
-import type { Result } from "../../results/result.js";
-import { rowsOf } from "../../results/rows.js";
+import type { ChaosExperimentResult, PlatformDrillResult } from "../../results/drill.js";
+import type { OutageHistoryFitResult } from "../../results/fit.js";
+import type { RunResult } from "../../results/result.js";
+import { toNamedRunResults } from "../../results/rows.js";
 import type { StackResult } from "../../results/stack.js";
-import type { Sweep } from "../../results/sweep.js";
-import { rankDesigns } from "../forecast/designs.js";
+import type { SweepResult } from "../../results/sweep.js";
+import { rankDesignsByForecast } from "../forecast/designs.js";
 import type { Chart } from "./chart.js";
-import { type Compared, costChart, downtimeChart } from "./comparison.js";
-import { recoveryChart } from "./drill/recoveryChart.js";
-import { timelineChart } from "./drill/timelineChart.js";
-import { monthsChart } from "./history.js";
-import { layoutChart } from "./layout.js";
-import { frontChart, type Growth, growthChart, type Plan } from "./plan.js";
+import { type ComparisonChartInput, createCostComparisonChart, createDowntimeComparisonChart } from "./comparison.js";
+import { createRecoveryTimeHistogram } from "./drill/recoveryChart.js";
+import { createDrillTimelineChart } from "./drill/timelineChart.js";
+import { createMonthlyDowntimeChart } from "./history.js";
+import { createTopologyChart } from "./layout.js";
+import { type CapacityChartData, createNodeCountGrowthChart, createParetoChart, type PlanChartData } from "./plan.js";
 import {
-  causesChart,
-  checkpointsChart,
-  drawForecast,
-  leversChart,
-  outagesChart,
-  siteFailoverChart,
-  yearsChart,
+  createCheckpointIntervalChart,
+  createDowntimeCausesChart,
+  createDowntimeExceedanceChart,
+  createForecastCausesChart,
+  createOutageDurationChart,
+  createSensitivityChart,
+  createSiteFailoverChart,
 } from "./run.js";
-import { stackChart } from "./stack.js";
-import { sweepChart } from "./sweep.js";
+import { createDependencyChart } from "./stack.js";
+import { createSweepChart } from "./sweep.js";
 
 /** The charts of a result, by name. The first is the main one. */
-export type Charts = ReadonlyMap<string, Chart>;
+export type ChartsByName = ReadonlyMap<string, Chart>;
 
 /** Creates the charts of `run` and `solve`, omitting those for which the result has no data. */
-export function chartsOfResult(result: Result): Charts {
+export function createResultCharts(result: RunResult): ChartsByName {
   const { insight, layout, siteFailover, checkpoints } = result;
-  return charts({
-    causes: causesChart(result),
-    ...ofOutages(result),
-    levers: insight && insight.sensitivity.length > 0 && leversChart(insight),
-    layout: layout && layoutChart(result, layout),
-    failover: siteFailover && siteFailoverChart(siteFailover, result.rto, layout),
-    checkpoints: checkpoints && checkpointsChart(checkpoints),
-    forecast: result.forecast && drawForecast(result, result.forecast),
+  return collectCharts({
+    causes: createDowntimeCausesChart(result),
+    ...createOutageCharts(result),
+    levers: insight && insight.sensitivity.length > 0 && createSensitivityChart(insight),
+    layout: layout && createTopologyChart(result, layout),
+    failover: siteFailover && createSiteFailoverChart(siteFailover, result.rto, layout),
+    checkpoints: checkpoints && createCheckpointIntervalChart(checkpoints),
+    forecast: result.forecast && createForecastCausesChart(result, result.forecast),
   });
 }
 
 /** Creates the charts of `run` and `solve` for a stack of dependent services. */
-export const chartsOfStack = (result: StackResult): Charts =>
-  charts({
-    services: stackChart(result),
-    ...ofOutages(result),
-    forecast: result.forecast && drawForecast(result, result.forecast),
+export const createServiceStackCharts = (result: StackResult): ChartsByName =>
+  collectCharts({
+    services: createDependencyChart(result),
+    ...createOutageCharts(result),
+    forecast: result.forecast && createForecastCausesChart(result, result.forecast),
   });
 
-const ofOutages = (result: Result | StackResult) => ({
-  outages: result.outageDuration && outagesChart(result),
-  years: result.yearlyDowntime && yearsChart(result.yearlyDowntime),
+const createOutageCharts = (result: RunResult | StackResult) => ({
+  outages: result.outageDuration && createOutageDurationChart(result),
+  years: result.yearlyDowntime && createDowntimeExceedanceChart(result.yearlyDowntime),
 });
 
 /** Creates the charts of `compare`. The forecast chart shows the design that does best in production. */
-export function chartsOfComparison(comparison: Compared): Charts {
-  const [best] = rankDesigns(rowsOf(comparison));
-  return charts({
-    downtime: downtimeChart(comparison),
-    cost: costChart(comparison),
-    forecast: best && drawForecast(best, best.forecast, best.name),
+export function createComparisonCharts(comparison: ComparisonChartInput): ChartsByName {
+  const [best] = rankDesignsByForecast(toNamedRunResults(comparison));
+  return collectCharts({
+    downtime: createDowntimeComparisonChart(comparison),
+    cost: createCostComparisonChart(comparison),
+    forecast: best && createForecastCausesChart(best, best.forecast, best.name),
   });
 }
 
 /** Creates the charts of `plan`. The sensitivity chart shows the recommended design. */
-export function chartsOfPlan(plan: Plan): Charts {
+export function createPlanCharts(plan: PlanChartData): ChartsByName {
   const insight = plan.recommendation?.insight;
-  return charts({ front: frontChart(plan), levers: insight && insight.sensitivity.length > 0 && leversChart(insight) });
+  return collectCharts({
+    front: createParetoChart(plan),
+    levers: insight && insight.sensitivity.length > 0 && createSensitivityChart(insight),
+  });
 }
 
-export const chartsOfCapacity = (growth: Growth): Charts => charts({ growth: growthChart(growth) });
+export const createCapacityCharts = (growth: CapacityChartData): ChartsByName =>
+  collectCharts({ growth: createNodeCountGrowthChart(growth) });
 
-export const chartsOfFit = (fit: Fit): Charts => charts({ months: monthsChart(fit) });
+export const createOutageHistoryCharts = (fit: OutageHistoryFitResult): ChartsByName =>
+  collectCharts({ months: createMonthlyDowntimeChart(fit) });
 
-export const chartsOfSweep = (sweep: Sweep): Charts => charts({ sweep: sweepChart(sweep) });
+export const createSweepCharts = (sweep: SweepResult): ChartsByName =>
+  collectCharts({ sweep: createSweepChart(sweep) });
 
 /** Creates the charts of a drill on a cluster or on a platform. */
-export const chartsOfDrill = (result: ExperimentResult | DrillResult): Charts =>
-  charts("lanes" in result ? { timeline: timelineChart(result) } : { recovery: recoveryChart(result) });
+export const createDrillCharts = (result: ChaosExperimentResult | PlatformDrillResult): ChartsByName =>
+  collectCharts(
+    "lanes" in result
+      ? { timeline: createDrillTimelineChart(result) }
+      : { recovery: createRecoveryTimeHistogram(result) },
+  );
 
-const charts = (found: Readonly<Record<string, Chart | null | undefined | false>>): Charts =>
-  new Map(Object.entries(found).filter((one): one is [string, Chart] => Boolean(one[1])));
+const collectCharts = (candidates: Readonly<Record<string, Chart | null | undefined | false>>): ChartsByName =>
+  new Map(Object.entries(candidates).filter((entry): entry is [string, Chart] => Boolean(entry[1])));

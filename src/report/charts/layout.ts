@@ -1,21 +1,29 @@
-import type { Layout, Place, Result } from "../../results/result.js";
-import { type Box, type Chart, drawing, type Line, SMALL, titled, WIDTH } from "./chart.js";
-import { textWidth } from "./style/textWidth.js";
-import { COLOURS } from "./style/theme.js";
+import type { ClusterLayout, LayoutFailureDomain, RunResult } from "../../results/result.js";
+import {
+  type Chart,
+  createBoxAndLineDiagram,
+  createChartTitle,
+  type DiagramBox,
+  type DiagramLine,
+  MAX_CHART_WIDTH,
+  SMALL_FONT_SIZE,
+} from "./chart.js";
+import { estimateTextWidth } from "./style/textWidth.js";
+import { CHART_COLORS } from "./style/theme.js";
 
-const ROOM = WIDTH - 20;
-const PAD = 10;
+const DIAGRAM_WIDTH = MAX_CHART_WIDTH - 20;
+const PADDING = 10;
 /** The height of a failure domain's label, in pixels. */
-const HEAD = 24;
+const HEADER_HEIGHT = 24;
 /**
  * The size of a node in pixels, the number of nodes per row, and the number above which a failure domain shows only a
  * node count.
  */
-const [NODE, BREADTH, ABREAST, MOST_NODES] = [26, 38, 6, 24];
+const [NODE_HEIGHT, NODE_WIDTH, NODES_PER_ROW, MAX_NODES] = [26, 38, 6, 24];
 /** The gap between failure domains, in pixels. It is wider where links join them, to fit the links' labels. */
-const [GAP, LINED_GAP] = [14, 76];
+const [GAP, LINK_GAP] = [14, 76];
 
-interface Named extends Box {
+interface LabeledBox extends DiagramBox {
   readonly text: string;
 }
 
@@ -24,89 +32,93 @@ interface Block {
   readonly width: number;
   readonly height: number;
   /** Positions the block's top left corner. */
-  put(left: number, top: number): void;
+  placeAt(left: number, top: number): void;
 }
 
 /** Creates a diagram of where the nodes are: nested sites, rooms and racks, and the network links between them. */
-export function layoutChart({ understood }: Pick<Result, "understood">, layout: Layout): Chart {
-  const places = new Map<string, Named>();
-  const nodes: Named[] = [];
+export function createTopologyChart({ understood }: Pick<RunResult, "understood">, layout: ClusterLayout): Chart {
+  const domains = new Map<string, LabeledBox>();
+  const nodes: LabeledBox[] = [];
   const nodeBlock = (text: string, width: number): Block => ({
     width,
-    height: NODE,
-    put: (left, top) => nodes.push({ text, left, top, right: left + width, bottom: top + NODE }),
+    height: NODE_HEIGHT,
+    placeAt: (left, top) => nodes.push({ text, left, top, right: left + width, bottom: top + NODE_HEIGHT }),
   });
-  const nodesOf = ({ first, last }: Place): Block[] => {
+  const nodeBlocks = ({ first, last }: LayoutFailureDomain): Block[] => {
     const count = last - first + 1;
     if (count <= 0) return [];
-    if (count > MOST_NODES) return [nodeBlock(`${count} nodes`, 110)];
-    const each = Array.from({ length: count }, (_, i) => nodeBlock(String(first + i), BREADTH));
-    return [flowing(each, ABREAST * (BREADTH + 6), 6)];
+    if (count > MAX_NODES) return [nodeBlock(`${count} nodes`, 110)];
+    const each = Array.from({ length: count }, (_, i) => nodeBlock(String(first + i), NODE_WIDTH));
+    return [flowLayout(each, NODES_PER_ROW * (NODE_WIDTH + 6), 6)];
   };
-  const blockOf = (place: Place): Block => {
-    const inside = layout.places.filter(({ within }) => within === place.name);
-    const isLined = layout.links.some(({ from, to }) => inside.some(({ name }) => name === from || name === to));
-    const content = inside.length > 0 ? inside.map(blockOf) : nodesOf(place);
-    const body = flowing(content, ROOM - 6 * PAD, isLined ? LINED_GAP : GAP);
-    const text = nameOf(place);
-    const width = Math.max(body.width, textWidth(text, SMALL)) + 2 * PAD;
-    const height = body.height + HEAD + PAD;
+  const domainBlock = (domain: LayoutFailureDomain): Block => {
+    const inside = layout.places.filter(({ within }) => within === domain.name);
+    const hasLinks = layout.links.some(({ from, to }) => inside.some(({ name }) => name === from || name === to));
+    const content = inside.length > 0 ? inside.map(domainBlock) : nodeBlocks(domain);
+    const body = flowLayout(content, DIAGRAM_WIDTH - 6 * PADDING, hasLinks ? LINK_GAP : GAP);
+    const text = labelDomain(domain);
+    const width = Math.max(body.width, estimateTextWidth(text, SMALL_FONT_SIZE)) + 2 * PADDING;
+    const height = body.height + HEADER_HEIGHT + PADDING;
     return {
       width,
       height,
-      put(left, top) {
-        places.set(place.name, { text, left, top, right: left + width, bottom: top + height });
-        body.put(left + PAD, top + HEAD);
+      placeAt(left, top) {
+        domains.set(domain.name, { text, left, top, right: left + width, bottom: top + height });
+        body.placeAt(left + PADDING, top + HEADER_HEIGHT);
       },
     };
   };
   const outer = layout.places.filter(({ within }) => within === null);
-  const whole = flowing(outer.map(blockOf), ROOM, layout.links.length > 0 ? LINED_GAP : GAP);
-  whole.put(0, 0);
-  const lines: Line[] = [];
-  const told: { x: number; y: number; text: string }[] = [];
-  let lowest = whole.height;
+  const root = flowLayout(outer.map(domainBlock), DIAGRAM_WIDTH, layout.links.length > 0 ? LINK_GAP : GAP);
+  root.placeAt(0, 0);
+  const lines: DiagramLine[] = [];
+  const linkLabels: { x: number; y: number; text: string }[] = [];
+  let lowest = root.height;
   for (const { from, to, lines: count } of layout.links) {
-    const [a, b] = [places.get(from)!, places.get(to)!];
-    const others = [...places.values()].filter((place) => place !== a && place !== b);
-    const points = between(a, b, others, lowest + 24);
+    const [a, b] = [domains.get(from)!, domains.get(to)!];
+    const others = [...domains.values()].filter((domain) => domain !== a && domain !== b);
+    const points = routeLink(a, b, others, lowest + 24);
     lowest = Math.max(lowest, ...points.map(([, y]) => y));
     lines.push(...points.slice(1).map((to, i) => ({ from: points[i]!, to })));
     const [[x, y], [x2, y2]] = points.length > 2 ? [points[1]!, points[2]!] : [points[0]!, points[1]!];
-    if (count > 1) told.push({ x: (x + x2) / 2, y: (y + y2) / 2 - 9, text: `${count} lines` });
+    if (count > 1) linkLabels.push({ x: (x + x2) / 2, y: (y + y2) / 2 - 9, text: `${count} lines` });
   }
-  const middle = ({ left, right, top, bottom }: Box) => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
+  const middle = ({ left, right, top, bottom }: DiagramBox) => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
   return {
-    title: titled("Where the nodes stand", understood),
-    ...drawing(ROOM, lowest + 4, [
+    title: createChartTitle("Where the nodes stand", understood),
+    ...createBoxAndLineDiagram(DIAGRAM_WIDTH, lowest + 4, [
       { lines, mark: { style: "ink", strokeWidth: 2 } },
-      { boxes: [...places.values()], mark: { style: "place", cornerRadius: 4 } },
-      { boxes: nodes, mark: { color: COLOURS[0], cornerRadius: 3 } },
+      { boxes: [...domains.values()], mark: { style: "place", cornerRadius: 4 } },
+      { boxes: nodes, mark: { color: CHART_COLORS[0], cornerRadius: 3 } },
       {
-        words: [...places.values()].map(({ left, top, text }) => ({ x: left + PAD, y: top + HEAD / 2, text })),
+        labels: [...domains.values()].map(({ left, top, text }) => ({
+          x: left + PADDING,
+          y: top + HEADER_HEIGHT / 2,
+          text,
+        })),
         mark: { align: "left" },
       },
-      { words: nodes.map((node) => ({ ...middle(node), text: node.text })), mark: { style: "onColour" } },
-      { words: told },
+      { labels: nodes.map((node) => ({ ...middle(node), text: node.text })), mark: { style: "onColour" } },
+      { labels: linkLabels },
     ]),
   };
 }
 
 /** Lays out blocks from left to right, wrapping to a new row at `maxWidth`. */
-function flowing(blocks: readonly Block[], room: number, gap: number): Block {
-  const at: { readonly block: Block; readonly left: number; readonly top: number }[] = [];
+function flowLayout(blocks: readonly Block[], maxWidth: number, gap: number): Block {
+  const positions: { readonly block: Block; readonly left: number; readonly top: number }[] = [];
   let [left, top, width, height] = [0, 0, 0, 0];
   for (const block of blocks) {
-    if (left > 0 && left + block.width > room) [left, top] = [0, height + gap];
-    at.push({ block, left, top });
+    if (left > 0 && left + block.width > maxWidth) [left, top] = [0, height + gap];
+    positions.push({ block, left, top });
     width = Math.max(width, left + block.width);
     height = Math.max(height, top + block.height);
     left += block.width + gap;
   }
-  const put = (x: number, y: number) => {
-    for (const { block, left, top } of at) block.put(x + left, y + top);
+  const placeAt = (x: number, y: number) => {
+    for (const { block, left, top } of positions) block.placeAt(x + left, y + top);
   };
-  return { width, height, put };
+  return { width, height, placeAt };
 }
 
 type Point = readonly [number, number];
@@ -115,7 +127,7 @@ type Point = readonly [number, number];
  * Returns the corner points of a link between two failure domains. It runs side to side or bottom to top, or below all
  * boxes if others are in the way.
  */
-function between(a: Box, b: Box, others: readonly Box[], below: number): Point[] {
+function routeLink(a: DiagramBox, b: DiagramBox, others: readonly DiagramBox[], below: number): Point[] {
   const [first, second] = a.left <= b.left ? [a, b] : [b, a];
   if (first.right < second.left) {
     const y = (Math.max(first.top, second.top) + Math.min(first.bottom, second.bottom)) / 2;
@@ -144,7 +156,7 @@ function between(a: Box, b: Box, others: readonly Box[], below: number): Point[]
 }
 
 /** Returns a failure domain's name, adding its kind if the name does not include it. */
-function nameOf({ name, kind, first, last }: Place): string {
-  const more = [...(name.includes(kind) ? [] : [kind]), ...(last < first ? ["no nodes"] : [])];
-  return more.length === 0 ? name : `${name} (${more.join(", ")})`;
+function labelDomain({ name, kind, first, last }: LayoutFailureDomain): string {
+  const details = [...(name.includes(kind) ? [] : [kind]), ...(last < first ? ["no nodes"] : [])];
+  return details.length === 0 ? name : `${name} (${details.join(", ")})`;
 }

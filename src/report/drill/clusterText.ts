@@ -1,45 +1,55 @@
-import { grouped } from "../../input/format/digits.js";
-import { duration, share } from "../../input/format/numbers.js";
+import { groupThousands } from "../../input/format/digits.js";
+import { formatDurationEstimate, formatPercentEstimate } from "../../input/format/numbers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { formatShare } from "../../input/units/share.js";
-import type { ExperimentResult } from "../../results/drill.js";
-import type { Quantiles } from "../../results/result.js";
-import { groundsText, playedAgain, playedBy } from "../format/groundsText.js";
-import { columns, inSections, type Paint, wrapped } from "../format/layout.js";
-import { cut, inBrief } from "../format/tenSeconds.js";
-import { quantileRows } from "../run/durationsText.js";
-import { warningsText } from "../run/verdictText.js";
-import { standingLines, storyLines } from "./storyText.js";
-import { briefThresholds, thresholdsText } from "./thresholdsText.js";
+import { formatPercent } from "../../input/units/share.js";
+import type { ChaosExperimentResult } from "../../results/drill.js";
+import type { DurationQuantiles } from "../../results/result.js";
+import { formatCaveats, formatDrillProvenance, formatDrillReproductionHint } from "../format/groundsText.js";
+import { alignColumns, createSectionedFormatter, type TerminalColors, wrapText } from "../format/layout.js";
+import { createSummaryFormatter, truncateLine } from "../format/tenSeconds.js";
+import { buildQuantileRows } from "../run/durationsText.js";
+import { formatWarningLines } from "../run/verdictText.js";
+import { formatNodeStates, formatTraceEvents } from "./storyText.js";
+import { formatDrillThresholdResults, formatDrillThresholdSummary } from "./thresholdsText.js";
 
 /** The event kinds shown in the summary. Other events appear only with `--details`. */
-const TURNS = ["fault", "partition", "declared", "suspected", "takeover", "restored", "split-brain", "service", "over"];
-const MOST_TURNS = 7;
-const FAULTS = 3;
+const KEY_EVENTS = [
+  "fault",
+  "partition",
+  "declared",
+  "suspected",
+  "takeover",
+  "restored",
+  "split-brain",
+  "service",
+  "over",
+];
+const MAX_KEY_EVENTS = 7;
+const MAX_FAULTS = 3;
 /** A width large enough that no line wraps. */
-const ENDLESS = 10_000;
+const NO_WRAP_WIDTH = 10_000;
 /** The maximum number of events, and of faults, in the detailed output. */
-const MOST_LINES = 60;
+const MAX_LINES = 60;
 
 /**
  * Formats the one-screen summary of an experiment on a cluster: the injected faults, the thresholds, the key events and
  * the effect on users.
  */
-export const briefExperiment = inBrief<ExperimentResult>((result, paint, width) => {
-  const faults = faultTexts(result);
+export const formatExperimentSummary = createSummaryFormatter<ChaosExperimentResult>((result, paint, width) => {
+  const faults = describeFaults(result);
   const head = [
-    cut(result.scenario, width),
-    paint.bold(cut(playedText(result), width)),
-    ...faults.slice(0, FAULTS).map((line) => cut(line, width)),
-    ...(faults.length > FAULTS ? [`  and ${faults.length - FAULTS} more`] : []),
+    truncateLine(result.scenario, width),
+    paint.bold(truncateLine(describeExperiment(result), width)),
+    ...faults.slice(0, MAX_FAULTS).map((line) => truncateLine(line, width)),
+    ...(faults.length > MAX_FAULTS ? [`  and ${faults.length - MAX_FAULTS} more`] : []),
   ];
   const body = [
-    ...briefThresholds([...result.steadyState, ...result.thresholds], paint, width),
-    ...turns(result, width),
-    ...columns(figureRows(result)).map((line) => cut(line, width)),
-    ...neverTexts(result).map((text) => paint.yellow(`  ${text}`)),
+    ...formatDrillThresholdSummary([...result.steadyState, ...result.thresholds], paint, width),
+    ...formatKeyEvents(result, width),
+    ...alignColumns(summaryRows(result)).map((line) => truncateLine(line, width)),
+    ...describeUnresolved(result).map((text) => paint.yellow(`  ${text}`)),
     "",
-    playedAgain(result),
+    formatDrillReproductionHint(result),
   ];
   return { head, warnings: result.warnings ?? [], body };
 }, "the whole story, requests phase by phase, all quantiles, assumptions");
@@ -48,57 +58,84 @@ export const briefExperiment = inBrief<ExperimentResult>((result, paint, width) 
  * Formats the detailed output of an experiment on a cluster: thresholds, the first trial's event log, faults, requests,
  * distributions and assumptions.
  */
-export const experimentText = inSections<ExperimentResult>(
-  (result, paint, width) => [...wrapped(result.scenario, width), paint.bold(playedText(result)), ...faultTexts(result)],
-  ({ warnings = [] }, paint, width) => warningsText({ warnings }, paint, width),
-  ({ thresholds, steadyState }, paint) => [
-    ...(steadyState.length > 0 ? thresholdsText("Steady state, before the first fault", steadyState, paint) : []),
-    ...thresholdsText("Thresholds", thresholds, paint),
+export const formatExperimentDetails = createSectionedFormatter<ChaosExperimentResult>(
+  (result, paint, width) => [
+    ...wrapText(result.scenario, width),
+    paint.bold(describeExperiment(result)),
+    ...describeFaults(result),
   ],
-  timeline,
+  ({ warnings = [] }, paint, width) => formatWarningLines({ warnings }, paint, width),
+  ({ thresholds, steadyState }, paint) => [
+    ...(steadyState.length > 0
+      ? formatDrillThresholdResults("Steady state, before the first fault", steadyState, paint)
+      : []),
+    ...formatDrillThresholdResults("Thresholds", thresholds, paint),
+  ],
+  formatEventLog,
   ({ faults, trials }, paint) =>
-    faults.length === 0 ? [] : [paint.bold(`Faults${trials ? ", the first time" : ""}`), ...columns(faultRows(faults))],
-  (result, paint) => [paint.bold("Requests"), ...columns(phaseRows(result)), "", ...columns(requestRows(result))],
-  distributions,
-  groundsText,
-  playedBy,
+    faults.length === 0
+      ? []
+      : [paint.bold(`Faults${trials ? ", the first time" : ""}`), ...alignColumns(buildInjectedFaultRows(faults))],
+  (result, paint) => [
+    paint.bold("Requests"),
+    ...alignColumns(buildBeforeDuringAfterRows(result)),
+    "",
+    ...alignColumns(buildExperimentImpactRows(result)),
+  ],
+  formatDistributions,
+  formatCaveats,
+  formatDrillProvenance,
 );
 
-function playedText({ experiment: { architecture, understood, lasts }, trials }: ExperimentResult): string {
-  const times = trials ? `, played ${grouped(String(trials.count))} times` : "";
+function describeExperiment({
+  experiment: { architecture, understood, lasts },
+  trials,
+}: ChaosExperimentResult): string {
+  const times = trials ? `, played ${groupThousands(String(trials.count))} times` : "";
   return `${architecture}: ${understood}; ${formatDuration(lasts)}${times}`;
 }
 
-const faultTexts = ({ experiment }: ExperimentResult): string[] =>
+const describeFaults = ({ experiment }: ChaosExperimentResult): string[] =>
   experiment.faults.map(
-    ({ at, kind, target, told }) => `  at ${formatDuration(at)}: ${kind} ${target}${told === "" ? "" : `, ${told}`}`,
+    ({ at, kind, target, told: detail }) =>
+      `  at ${formatDuration(at)}: ${kind} ${target}${detail === "" ? "" : `, ${detail}`}`,
   );
 
 /** Formats the key events of the first trial, one per line. */
-function turns({ timeline }: ExperimentResult, width: number): string[] {
-  const told = timeline.filter(({ what }) => TURNS.includes(what));
-  const lines = storyLines(told.slice(0, MOST_TURNS), ENDLESS).map((line) => cut(line, width));
-  return [...lines, ...(told.length > MOST_TURNS ? [`  … and ${told.length - MOST_TURNS} turns more`] : []), ""];
+function formatKeyEvents({ timeline }: ChaosExperimentResult, width: number): string[] {
+  const events = timeline.filter(({ what }) => KEY_EVENTS.includes(what));
+  const lines = formatTraceEvents(events.slice(0, MAX_KEY_EVENTS), NO_WRAP_WIDTH).map((line) =>
+    truncateLine(line, width),
+  );
+  return [
+    ...lines,
+    ...(events.length > MAX_KEY_EVENTS ? [`  … and ${events.length - MAX_KEY_EVENTS} turns more`] : []),
+    "",
+  ];
 }
 
-function timeline({ status, timeline, trials }: ExperimentResult, paint: Paint, width: number): string[] {
-  const more = timeline.length - MOST_LINES;
+function formatEventLog(
+  { status, timeline, trials }: ChaosExperimentResult,
+  paint: TerminalColors,
+  width: number,
+): string[] {
+  const more = timeline.length - MAX_LINES;
   return [
     paint.bold("Before"),
-    ...standingLines(status.before),
+    ...formatNodeStates(status.before),
     paint.bold(trials ? "What happened, the first time" : "What happened"),
-    ...storyLines(timeline.slice(0, MOST_LINES), width),
+    ...formatTraceEvents(timeline.slice(0, MAX_LINES), width),
     ...(more > 0 ? [`  … and ${more} lines more: --json has all of them`] : []),
     paint.bold("After"),
-    ...standingLines(status.after),
+    ...formatNodeStates(status.after),
   ];
 }
 
 /** Builds a table of the injected faults: time, kind, target, time to detect and time to recover. */
-export function faultRows(faults: ExperimentResult["faults"]): string[][] {
+export function buildInjectedFaultRows(faults: ChaosExperimentResult["faults"]): string[][] {
   const after = (time: number | null, none: string) => (time === null ? none : formatDuration(time));
   const rows = faults
-    .slice(0, MOST_LINES)
+    .slice(0, MAX_LINES)
     .map(({ at, kind, target, detectedAfter, recoveredAfter }) => [
       formatDuration(at),
       kind,
@@ -109,36 +146,36 @@ export function faultRows(faults: ExperimentResult["faults"]): string[][] {
   return [["at", "", "struck", "detected after", "recovered after"], ...rows];
 }
 
-const PHASES = { before: "before", during: "until recovered", after: "after" } as const;
+const PHASE_LABELS = { before: "before", during: "until recovered", after: "after" } as const;
 const LATENCIES = ["mean", "p50", "p95", "p99"] as const;
 
-const seconds = (time: number): string => grouped(time.toFixed(1));
-const percent = (share: number): string => (share === 0 ? "none" : formatShare(share).replace("%", " %"));
+const formatSeconds = (time: number): string => groupThousands(time.toFixed(1));
+const formatErrorRate = (share: number): string => (share === 0 ? "none" : formatPercent(share).replace("%", " %"));
 
 /**
  * Builds a table of error rate and latency in three phases: before the first fault, until the last recovery, and
  * afterward.
  */
-export function phaseRows({ phases, latency }: ExperimentResult): string[][] {
+export function buildBeforeDuringAfterRows({ phases, latency }: ChaosExperimentResult): string[][] {
   const rows = phases.map(({ phase, from, to, errorRate, latency }) => [
-    PHASES[phase],
-    `${seconds(from)} to ${seconds(to)} s`,
-    percent(errorRate),
+    PHASE_LABELS[phase],
+    `${formatSeconds(from)} to ${formatSeconds(to)} s`,
+    formatErrorRate(errorRate),
     ...(latency ? LATENCIES.map((name) => formatDuration(latency[name])) : []),
   ]);
   return [["", "", "failed", ...(latency ? ["mean", "half within", "95 %", "99 %"] : [])], ...rows];
 }
 
 /** Builds the rows for error rate, availability, latency, data loss and split brain over all trials. */
-export function requestRows(result: ExperimentResult): string[][] {
+export function buildExperimentImpactRows(result: ChaosExperimentResult): string[][] {
   const { errorRate, latency, dataLossSeconds, splitBrainSeconds } = result;
   return [
-    ["error rate", share(errorRate)],
-    ["available", availableText(result)],
+    ["error rate", formatPercentEstimate(errorRate)],
+    ["available", describeAvailability(result)],
     ...(latency
       ? [
-          ["latency, mean", duration(latency.mean)],
-          ["latency, 99 % within", duration(latency.p99)],
+          ["latency, mean", formatDurationEstimate(latency.mean)],
+          ["latency, 99 % within", formatDurationEstimate(latency.p99)],
         ]
       : []),
     ...(dataLossSeconds > 0 ? [["data lost", formatDuration(dataLossSeconds)]] : []),
@@ -146,42 +183,48 @@ export function requestRows(result: ExperimentResult): string[][] {
   ];
 }
 
-const availableText = ({ availability }: ExperimentResult): string =>
-  availability.mean === 1 ? "all the time" : share(availability);
+const describeAvailability = ({ availability }: ChaosExperimentResult): string =>
+  availability.mean === 1 ? "all the time" : formatPercentEstimate(availability);
 
-function figureRows(result: ExperimentResult): string[][] {
+function summaryRows(result: ChaosExperimentResult): string[][] {
   const { errorRate, latency, timeToDetect, timeToRecover, dataLossSeconds, splitBrainSeconds } = result;
   return [
-    ["requests failed", `${share(errorRate)}; available ${availableText(result)}`],
-    ...timesRow("detected after", timeToDetect),
-    ...timesRow("recovered after", timeToRecover),
-    ...(latency ? [["latency", `${duration(latency.mean)}, 99 % within ${duration(latency.p99)}`]] : []),
+    ["requests failed", `${formatPercentEstimate(errorRate)}; available ${describeAvailability(result)}`],
+    ...durationRow("detected after", timeToDetect),
+    ...durationRow("recovered after", timeToRecover),
+    ...(latency
+      ? [["latency", `${formatDurationEstimate(latency.mean)}, 99 % within ${formatDurationEstimate(latency.p99)}`]]
+      : []),
     ...(splitBrainSeconds > 0 ? [["TWO WRITERS", formatDuration(splitBrainSeconds)]] : []),
     ...(dataLossSeconds > 0 ? [["data lost", formatDuration(dataLossSeconds)]] : []),
   ];
 }
 
 /** Builds the row for a duration: its value if it was observed once, otherwise its mean and p95. */
-function timesRow(name: string, times: Quantiles | null): string[][] {
+function durationRow(name: string, times: DurationQuantiles | null): string[][] {
   if (!times) return [];
   if (times.count === 1) return [[name, times.mean.mean === null ? "never" : formatDuration(times.mean.mean)]];
-  return [[name, `${duration(times.mean)}, 95 % within ${duration(times.p95)}`]];
+  return [[name, `${formatDurationEstimate(times.mean)}, 95 % within ${formatDurationEstimate(times.p95)}`]];
 }
 
-const neverTexts = ({ notDetected, notRecovered }: ExperimentResult): string[] => [
+const describeUnresolved = ({ notDetected, notRecovered }: ChaosExperimentResult): string[] => [
   ...(notDetected > 0 ? [`${notDetected} faults were never detected`] : []),
   ...(notRecovered > 0 ? [`${notRecovered} were never recovered from`] : []),
 ];
 
-function distributions(result: ExperimentResult, paint: Paint, width: number): string[] {
+function formatDistributions(result: ChaosExperimentResult, paint: TerminalColors, width: number): string[] {
   const { trials } = result;
   if (!trials) return [];
   const { ttd, ttr, latencyP99 } = trials;
-  const spread = { "to detect": ttd, "to recover": ttr, "99 % of requests": latencyP99 };
-  const missing = neverTexts(result);
+  const quantiles = { "to detect": ttd, "to recover": ttr, "99 % of requests": latencyP99 };
+  const missing = describeUnresolved(result);
   return [
     paint.bold("Over all playings, from the fault"),
-    ...columns(quantileRows(Object.entries(spread).filter((one): one is [string, Quantiles] => one[1] !== null))),
-    ...(missing.length > 0 ? wrapped(`  ${missing.join("; ")}`, width, 2).map(paint.yellow) : []),
+    ...alignColumns(
+      buildQuantileRows(
+        Object.entries(quantiles).filter((entry): entry is [string, DurationQuantiles] => entry[1] !== null),
+      ),
+    ),
+    ...(missing.length > 0 ? wrapText(`  ${missing.join("; ")}`, width, 2).map(paint.yellow) : []),
   ];
 }

@@ -1,13 +1,18 @@
 import { z } from "zod";
 import { attempt } from "../../kernel/attempt.js";
-import { type DrillResult, drillSchema, type ExperimentResult, type ThresholdResult } from "../../results/drill.js";
-import { FORMATS, formatInForce, upgraded } from "../../results/formats.js";
-import { published } from "../../results/json.js";
-import { metricText } from "../../scenario/drill/threshold.js";
-import { escaped } from "../format/layout.js";
+import {
+  type ChaosExperimentResult,
+  type DrillThresholdCheck,
+  drillResultSchema,
+  type PlatformDrillResult,
+} from "../../results/drill.js";
+import { FILE_FORMAT_VERSION_HISTORY, getVersionedFormatName, upgradeToCurrentFormat } from "../../results/formats.js";
+import { toPublicJson } from "../../results/json.js";
+import { formatThresholdValue } from "../../scenario/drill/threshold.js";
+import { escapeXml } from "../format/layout.js";
 
 /** How a drill was run: the facts for an audit record that its result does not contain. */
-export interface Circumstances {
+export interface DrillProvenance {
   readonly version: string;
   /** The SHA-256 hash of the scenario text as it was read, in hexadecimal. */
   readonly scenarioHash: string;
@@ -23,12 +28,15 @@ export interface Circumstances {
  * Creates a self-contained audit record of a drill: the hasim version, the scenario, the time, the outcome and how to
  * reproduce it.
  */
-export function evidenceOf(result: ExperimentResult | DrillResult, circumstances: Circumstances): object {
-  const { version, scenarioHash, overrides, scenarioText, playedAt } = circumstances;
+export function createDrillAuditRecord(
+  result: ChaosExperimentResult | PlatformDrillResult,
+  provenance: DrillProvenance,
+): object {
+  const { version, scenarioHash, overrides, scenarioText, playedAt } = provenance;
   const flags = Object.entries(overrides).map(([field, value]) => `${field} = ${value}`);
   return {
     formatVersion: "1.0",
-    format: formatInForce("evidence"),
+    format: getVersionedFormatName("evidence"),
     record: "hasim drill evidence",
     playedAt,
     hasim: version,
@@ -36,17 +44,19 @@ export function evidenceOf(result: ExperimentResult | DrillResult, circumstances
     seed: result.seed,
     trials: result.trials?.count ?? 1,
     passed: result.passed,
-    thresholds: allThresholds(result),
+    thresholds: listDrillThresholds(result),
     replay: `hasim ${version}, hasim drill on the scenario text above with seed ${JSON.stringify(result.seed)}${flags.length > 0 ? `, and ${flags.join(", ")}` : ""}: the same result, byte for byte`,
-    result: published(drillSchema, result),
+    result: toPublicJson(drillResultSchema, result),
   };
 }
 
 /** Lists all thresholds of a drill, including an experiment's steady-state thresholds. */
-export const allThresholds = (result: ExperimentResult | DrillResult): readonly ThresholdResult[] =>
+export const listDrillThresholds = (
+  result: ChaosExperimentResult | PlatformDrillResult,
+): readonly DrillThresholdCheck[] =>
   "steadyState" in result ? [...result.steadyState, ...result.thresholds] : result.thresholds;
 
-const historyLine = z.object({
+const historyEntrySchema = z.object({
   format: z.string().optional(),
   playedAt: z.string(),
   hasim: z.string(),
@@ -65,14 +75,17 @@ const historyLine = z.object({
  * One entry of a drill history file. Times are in seconds and rates are fractions; null means that the event never
  * occurred or was not measured.
  */
-export type HistoryLine = z.output<typeof historyLine>;
+export type DrillHistoryEntry = z.output<typeof historyEntrySchema>;
 
 /** Creates the history entry for a drill. `ttd` and `ttr` are the longest time to detect and time to recover. */
-export function historyOf(result: ExperimentResult | DrillResult, circumstances: Circumstances): HistoryLine {
-  const { version, scenarioHash, overrides, playedAt } = circumstances;
+export function createDrillHistoryEntry(
+  result: ChaosExperimentResult | PlatformDrillResult,
+  provenance: DrillProvenance,
+): DrillHistoryEntry {
+  const { version, scenarioHash, overrides, playedAt } = provenance;
   const finite = (value: number | null | undefined) => (value !== undefined && Number.isFinite(value) ? value : null);
   return {
-    format: formatInForce("history"),
+    format: getVersionedFormatName("history"),
     playedAt,
     hasim: version,
     scenario: result.scenario,
@@ -91,23 +104,26 @@ export function historyOf(result: ExperimentResult | DrillResult, circumstances:
  * A parsed drill history: its entries, and the number (from 1) of the first unrecognized line, with its format version
  * if a newer hasim wrote it.
  */
-interface History {
-  readonly lines: readonly HistoryLine[];
-  readonly wrong?: { readonly line: number; readonly newer?: string } | undefined;
+interface DrillHistory {
+  readonly entries: readonly DrillHistoryEntry[];
+  readonly invalid?: { readonly line: number; readonly newer?: string } | undefined;
 }
 
 /** Parses a drill history in JSON Lines format, written by this or an earlier version. */
-export function readHistory(text: string): History {
-  const lines: HistoryLine[] = [];
-  let wrong: History["wrong"];
+export function parseDrillHistory(text: string): DrillHistory {
+  const entries: DrillHistoryEntry[] = [];
+  let invalid: DrillHistory["invalid"];
   for (const [i, line] of text.split("\n").entries()) {
     if (line.trim() === "") continue;
-    const known = upgraded(anyObject.safeParse(attempt(() => JSON.parse(line))).data ?? {}, FORMATS.history);
-    const read = "newer" in known ? undefined : historyLine.safeParse(known.document).data;
-    if (read) lines.push(read);
-    else wrong ??= { line: i + 1, ...("newer" in known && { newer: known.newer }) };
+    const upgrade = upgradeToCurrentFormat(
+      anyObject.safeParse(attempt(() => JSON.parse(line))).data ?? {},
+      FILE_FORMAT_VERSION_HISTORY.history,
+    );
+    const entry = "newer" in upgrade ? undefined : historyEntrySchema.safeParse(upgrade.document).data;
+    if (entry) entries.push(entry);
+    else invalid ??= { line: i + 1, ...("newer" in upgrade && { newer: upgrade.newer }) };
   }
-  return { lines, wrong };
+  return { entries, invalid };
 }
 
 const anyObject = z.record(z.string(), z.unknown());
@@ -116,21 +132,21 @@ const anyObject = z.record(z.string(), z.unknown());
  * Formats a drill as JUnit XML, with one test case per threshold and the drill's target as the class name. It has no
  * timestamp, so the output is deterministic.
  */
-export function junitXml(result: ExperimentResult | DrillResult): string {
+export function formatJunitXml(result: ChaosExperimentResult | PlatformDrillResult): string {
   const { scenario, thresholds } = result;
-  const struck = "lanes" in result ? result.experiment.architecture : `${result.platform}.${result.fault}`;
+  const className = "lanes" in result ? result.experiment.architecture : `${result.platform}.${result.fault}`;
   const failures = thresholds.filter(({ passed }) => !passed).length;
   const counts = `tests="${thresholds.length}" failures="${failures}" errors="0" skipped="0"`;
   const cases = thresholds.flatMap(({ expression, metric, value, passed }) => {
-    const opened = `    <testcase classname="${escaped(struck)}" name="${escaped(expression)}"`;
-    if (passed) return [`${opened}/>`];
-    const message = escaped(`${expression}: got ${metricText(metric, value)}`);
-    return [`${opened}>`, `      <failure message="${message}" type="threshold"/>`, "    </testcase>"];
+    const openTag = `    <testcase classname="${escapeXml(className)}" name="${escapeXml(expression)}"`;
+    if (passed) return [`${openTag}/>`];
+    const message = escapeXml(`${expression}: got ${formatThresholdValue(metric, value)}`);
+    return [`${openTag}>`, `      <failure message="${message}" type="threshold"/>`, "    </testcase>"];
   });
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites ${counts}>`,
-    `  <testsuite name="${escaped(scenario)}" ${counts}>`,
+    `  <testsuite name="${escapeXml(scenario)}" ${counts}>`,
     ...cases,
     "  </testsuite>",
     "</testsuites>",

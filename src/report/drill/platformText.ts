@@ -1,90 +1,98 @@
-import { grouped } from "../../input/format/digits.js";
-import { formatDuration, writtenDuration } from "../../input/units/duration.js";
-import { settingChangeText } from "../../platforms/shared/settings/findings.js";
-import type { DrillResult } from "../../results/drill.js";
-import type { Quantiles } from "../../results/result.js";
-import { groundsText, playedAgain, playedBy } from "../format/groundsText.js";
-import { columns, histogramText, inSections, listed, type Paint, titled, wrapped } from "../format/layout.js";
-import { cut, inBrief } from "../format/tenSeconds.js";
-import { quantileRows } from "../run/durationsText.js";
-import { briefThresholds, thresholdsText } from "./thresholdsText.js";
+import { groupThousands } from "../../input/format/digits.js";
+import { formatDuration, serializeDuration } from "../../input/units/duration.js";
+import { formatAdjustedSetting } from "../../platforms/shared/settings/findings.js";
+import type { PlatformDrillResult } from "../../results/drill.js";
+import type { DurationQuantiles } from "../../results/result.js";
+import { formatCaveats, formatDrillProvenance, formatDrillReproductionHint } from "../format/groundsText.js";
+import {
+  alignColumns,
+  createSectionedFormatter,
+  formatBullets,
+  formatTextHistogram,
+  prependHeading,
+  type TerminalColors,
+  wrapText,
+} from "../format/layout.js";
+import { createSummaryFormatter, truncateLine } from "../format/tenSeconds.js";
+import { buildQuantileRows } from "../run/durationsText.js";
+import { formatDrillThresholdResults, formatDrillThresholdSummary } from "./thresholdsText.js";
 
 /** Rows of the quantile table that the summary omits. */
-const LEFT_OUT = ["5 % within", "seen"];
+const DETAIL_ONLY_ROWS = ["5 % within", "seen"];
 /** The maximum number of summary lines for settings that the platform does not use as given. */
-const SETTINGS = 6;
+const MAX_SETTING_LINES = 6;
 /**
  * The maximum number of event lines in the summary. They are shown when other members are down too, because the order
  * of events then matters.
  */
-const EVENTS = 7;
+const MAX_EVENT_LINES = 7;
 
 /**
  * Formats the one-screen summary of a drill on a platform: the injected fault, the thresholds and the recovery times.
  */
-export const briefDrill = inBrief<DrillResult>((result, paint, width) => {
+export const formatPlatformDrillSummary = createSummaryFormatter<PlatformDrillResult>((result, paint, width) => {
   const { scenario, platform, fault, thresholds } = result;
-  const changed = settings(result, paint, width);
+  const changed = formatSettingChanges(result, paint, width);
   const head = [
-    ...(scenario === `${platform}, ${fault}` ? [] : [cut(scenario, width)]),
-    ...wrapped(askedText(result), width, 2).map(paint.bold),
+    ...(scenario === `${platform}, ${fault}` ? [] : [truncateLine(scenario, width)]),
+    ...wrapText(describePlatformDrill(result), width, 2).map(paint.bold),
   ];
   const body = [
-    ...changed.slice(0, SETTINGS),
-    ...(changed.length > SETTINGS ? ["    …"] : []),
+    ...changed.slice(0, MAX_SETTING_LINES),
+    ...(changed.length > MAX_SETTING_LINES ? ["    …"] : []),
     ...(changed.length > 0 ? [""] : []),
-    ...briefThresholds(thresholds, paint, width),
-    ...columns(timesTable(result).filter(([name]) => !LEFT_OUT.includes(name!))),
-    ...outcomeText(result, width),
-    ...neverTexts(result).map((text) => paint.yellow(`  ${text}`)),
-    ...(result.warnings?.length ? ["", ...warnings(result, paint, width)] : []),
-    ...briefStory(result, paint, width),
+    ...formatDrillThresholdSummary(thresholds, paint, width),
+    ...alignColumns(buildDrillRecoveryTimeRows(result).filter(([name]) => !DETAIL_ONLY_ROWS.includes(name!))),
+    ...formatOutcome(result, width),
+    ...describeIncompleteTrials(result).map((text) => paint.yellow(`  ${text}`)),
+    ...(result.warnings?.length ? ["", ...formatWarnings(result, paint, width)] : []),
+    ...formatEventSummary(result, paint, width),
     "",
-    playedAgain(result),
+    formatDrillReproductionHint(result),
   ];
   return { head, body };
 }, "a typical trial, all quantiles, the settings and their sources");
 
-function briefStory(result: DrillResult, paint: Paint, width: number): string[] {
+function formatEventSummary(result: PlatformDrillResult, paint: TerminalColors, width: number): string[] {
   if (result.absences.length === 0) return [];
-  const lines = timelineText(result).map((line) => cut(line, width));
-  const more = lines.length - EVENTS;
-  const kept = more > 0 ? [...lines.slice(0, EVENTS - 2), `  … ${more + 1} more`, ...lines.slice(-1)] : lines;
-  return ["", paint.bold(`Trial ${result.typical}, of median recovery`), ...kept];
+  const lines = formatTimeline(result).map((line) => truncateLine(line, width));
+  const more = lines.length - MAX_EVENT_LINES;
+  const shown = more > 0 ? [...lines.slice(0, MAX_EVENT_LINES - 2), `  … ${more + 1} more`, ...lines.slice(-1)] : lines;
+  return ["", paint.bold(`Trial ${result.typical}, of median recovery`), ...shown];
 }
 
 /**
  * Formats the detailed output of a drill on a platform: thresholds, a typical trial, the distribution over all trials,
  * and assumptions.
  */
-export const drillText = inSections<DrillResult>(
-  (result, paint) => [result.scenario, paint.bold(askedText(result))],
-  settings,
-  warnings,
-  ({ thresholds }, paint) => thresholdsText("Thresholds", thresholds, paint),
-  story,
-  distribution,
+export const formatPlatformDrillDetails = createSectionedFormatter<PlatformDrillResult>(
+  (result, paint) => [result.scenario, paint.bold(describePlatformDrill(result))],
+  formatSettingChanges,
+  formatWarnings,
+  ({ thresholds }, paint) => formatDrillThresholdResults("Thresholds", thresholds, paint),
+  formatTypicalTrial,
+  formatDistribution,
   ({ histogram }, paint) =>
-    histogram.length === 0 ? [] : [paint.bold("Trials by time to recover"), ...histogramText(histogram)],
-  groundsText,
-  playedBy,
+    histogram.length === 0 ? [] : [paint.bold("Trials by time to recover"), ...formatTextHistogram(histogram)],
+  formatCaveats,
+  formatDrillProvenance,
 );
 
 /** Describes a platform drill: the platform, the fault and its duration, and the number of trials. */
-export function askedText({ platform, fault, lasts, absences, trials }: DrillResult): string {
-  const long = lasts === null ? "" : ` for ${writtenDuration(lasts)}`;
-  const away = absences.map(absenceText).join("");
-  return `${platform}: ${FAULTS[fault] ?? fault}${long}${away}, ${grouped(String(trials.count))} trials`;
+export function describePlatformDrill({ platform, fault, lasts, absences, trials }: PlatformDrillResult): string {
+  const duration = lasts === null ? "" : ` for ${serializeDuration(lasts)}`;
+  const otherFaults = absences.map(describeAbsence).join("");
+  return `${platform}: ${FAULT_DESCRIPTIONS[fault] ?? fault}${duration}${otherFaults}, ${groupThousands(String(trials.count))} trials`;
 }
 
 /** Describes an additional member's absence, such as "; sentinel-3 is killed with it, for 90s". */
-function absenceText({ target, kind, at, lasts }: DrillResult["absences"][number]): string {
+function describeAbsence({ target, kind, at, lasts }: PlatformDrillResult["absences"][number]): string {
   const what = kind === "freeze" ? "freezes" : kind === "hostLoss" ? "loses its host" : "is killed";
-  const when = at === 0 ? "with it" : `after ${writtenDuration(at)}`;
-  return `; ${target} ${what} ${when}${lasts === null ? "" : `, for ${writtenDuration(lasts)}`}`;
+  const when = at === 0 ? "with it" : `after ${serializeDuration(at)}`;
+  return `; ${target} ${what} ${when}${lasts === null ? "" : `, for ${serializeDuration(lasts)}`}`;
 }
 
-const FAULTS: Readonly<Record<string, string>> = {
+const FAULT_DESCRIPTIONS: Readonly<Record<string, string>> = {
   kill: "the process that leads or serves is killed, its host stays up",
   hostLoss: "the host of the process that leads or serves is lost, and answers nothing",
   partition: "the node that leads or serves is cut off from the others",
@@ -102,17 +110,17 @@ const FAULTS: Readonly<Record<string, string>> = {
 };
 
 /** Formats the settings that are not used as given. They precede the metrics, which reflect the effective values. */
-function settings({ settingChanges }: DrillResult, paint: Paint, width: number): string[] {
-  const lines = settingChanges.flatMap((change) => listed([settingChangeText(change)], width));
-  return titled(paint.bold("Settings not used as given"), lines.map(paint.yellow));
+function formatSettingChanges({ settingChanges }: PlatformDrillResult, paint: TerminalColors, width: number): string[] {
+  const lines = settingChanges.flatMap((change) => formatBullets([formatAdjustedSetting(change)], width));
+  return prependHeading(paint.bold("Settings not used as given"), lines.map(paint.yellow));
 }
 
-function warnings({ warnings = [] }: DrillResult, paint: Paint, width: number): string[] {
+function formatWarnings({ warnings = [] }: PlatformDrillResult, paint: TerminalColors, width: number): string[] {
   const texts = warnings.map(({ text }) => text);
-  return titled(paint.bold("Note"), listed(texts, width).map(paint.yellow));
+  return prependHeading(paint.bold("Note"), formatBullets(texts, width).map(paint.yellow));
 }
 
-function story(result: DrillResult, paint: Paint): string[] {
+function formatTypicalTrial(result: PlatformDrillResult, paint: TerminalColors): string[] {
   const { typical, faults, trials, absences } = result;
   const seconds = (time: number | null) => (time === null ? "never" : `${time.toFixed(3)} s`);
   const rows = faults.flatMap(({ at, detectedAfter, recoveredAfter, clientsBackAfter = null }) => [
@@ -123,21 +131,21 @@ function story(result: DrillResult, paint: Paint): string[] {
   ]);
   return [
     paint.bold(`A typical trial (number ${typical} of ${trials.count})`),
-    ...(absences.length > 0 ? timelineText(result) : columns(rows)),
+    ...(absences.length > 0 ? formatTimeline(result) : alignColumns(rows)),
   ];
 }
 
 /** Formats the events of the typical trial in order. */
-const timelineText = ({ timeline }: DrillResult): string[] =>
-  columns(timeline.map(({ at, subject, detail }) => [`${at.toFixed(3)} s`, subject, detail]));
+const formatTimeline = ({ timeline }: PlatformDrillResult): string[] =>
+  alignColumns(timeline.map(({ at, subject, detail }) => [`${at.toFixed(3)} s`, subject, detail]));
 
-function distribution(result: DrillResult, paint: Paint, width: number): string[] {
-  const missing = neverTexts(result);
+function formatDistribution(result: PlatformDrillResult, paint: TerminalColors, width: number): string[] {
+  const missing = describeIncompleteTrials(result);
   return [
     paint.bold("From the fault"),
-    ...columns(timesTable(result)),
-    ...outcomeText(result, width),
-    ...(missing.length > 0 ? wrapped(`  ${missing.join("; ")}`, width, 2).map(paint.yellow) : []),
+    ...alignColumns(buildDrillRecoveryTimeRows(result)),
+    ...formatOutcome(result, width),
+    ...(missing.length > 0 ? wrapText(`  ${missing.join("; ")}`, width, 2).map(paint.yellow) : []),
   ];
 }
 
@@ -145,10 +153,15 @@ function distribution(result: DrillResult, paint: Paint, width: number): string[
  * Builds the quantile table of the times from the fault to detection, recovery and client recovery. It adds the
  * service's downtime if that differs from the time to recover.
  */
-export function timesTable({ timeToDetect, timeToRecover, timeToClients, serviceDown }: DrillResult): string[][] {
-  const goesOn = serviceDown.mean.mean !== timeToRecover.mean.mean || serviceDown.max !== timeToRecover.max;
-  const down: [string, Quantiles][] = goesOn ? [["service down", serviceDown]] : [];
-  return quantileRows([
+export function buildDrillRecoveryTimeRows({
+  timeToDetect,
+  timeToRecover,
+  timeToClients,
+  serviceDown,
+}: PlatformDrillResult): string[][] {
+  const differs = serviceDown.mean.mean !== timeToRecover.mean.mean || serviceDown.max !== timeToRecover.max;
+  const down: [string, DurationQuantiles][] = differs ? [["service down", serviceDown]] : [];
+  return buildQuantileRows([
     ["to detect", timeToDetect],
     ["to recover", timeToRecover],
     ...down,
@@ -160,7 +173,7 @@ export function timesTable({ timeToDetect, timeToRecover, timeToClients, service
  * Builds the rows for the outcome of a temporary or disk fault: whether it caused a failover, who lost service and for
  * how long, and what happens to the node.
  */
-export function outcomeRows(result: DrillResult): [about: string, text: string][] {
+export function buildDrillOutcomeRows(result: PlatformDrillResult): [about: string, text: string][] {
   const { lasts, reaction, affected, oldLeader, timeToClients, clientsNotBack, unharmed, trials } = result;
   const splitBrain: [string, string][] = result.twoWriters
     ? [["two writers", "yes, because nothing fences the old primary"]]
@@ -170,7 +183,7 @@ export function outcomeRows(result: DrillResult): [about: string, text: string][
     clientsNotBack > 0 ? "until a person helps" : `back within ${formatDuration(timeToClients.max)} of the fault`;
   const rows: [string, string | null | false][] = [
     ["what happens", reaction],
-    [FAILOVER, failoverText(result)],
+    [FAILOVER_ROW, describeFailovers(result)],
     ["without service", unharmed < trials.count && affected && `${affected} (${howLong})`],
     ["the node, back too late", oldLeader],
     ...splitBrain,
@@ -178,10 +191,10 @@ export function outcomeRows(result: DrillResult): [about: string, text: string][
   return rows.filter((row): row is [string, string] => Boolean(row[1]));
 }
 
-const FAILOVER = "failover";
+const FAILOVER_ROW = "failover";
 
-function failoverText({ failovers, riddenOut, notRecovered, trials: { count } }: DrillResult): string {
-  const howOften = (some: number) => (some === count ? "each time" : `in ${some} of ${count} trials`);
+function describeFailovers({ failovers, riddenOut, notRecovered, trials: { count } }: PlatformDrillResult): string {
+  const howOften = (n: number) => (n === count ? "each time" : `in ${n} of ${count} trials`);
   if (failovers > 0) return `a failover ${howOften(failovers)}`;
   const restarts = count - riddenOut - notRecovered;
   return restarts > 0
@@ -189,18 +202,24 @@ function failoverText({ failovers, riddenOut, notRecovered, trials: { count } }:
     : "no failover: the service stayed where it was";
 }
 
-const outcomeText = (result: DrillResult, width: number): string[] =>
-  outcomeRows(result).flatMap(([about, text]) =>
-    wrapped(about === FAILOVER ? `  ${text}` : `  ${about}: ${text}`, width, 4),
+const formatOutcome = (result: PlatformDrillResult, width: number): string[] =>
+  buildDrillOutcomeRows(result).flatMap(([about, text]) =>
+    wrapText(about === FAILOVER_ROW ? `  ${text}` : `  ${about}: ${text}`, width, 4),
   );
 
 /** Describes how many trials had no outage, no detection, no recovery or no client recovery. */
-export function neverTexts({ notDetected, notRecovered, clientsNotBack, unharmed, trials }: DrillResult): string[] {
-  const told: [trials: number, text: string][] = [
+export function describeIncompleteTrials({
+  notDetected,
+  notRecovered,
+  clientsNotBack,
+  unharmed,
+  trials,
+}: PlatformDrillResult): string[] {
+  const counts: [trials: number, text: string][] = [
     [unharmed, "the service was never down"],
     [notDetected, "never detected"],
     [notRecovered, "never restored"],
     [clientsNotBack > notRecovered ? clientsNotBack : 0, "clients never back"],
   ];
-  return told.flatMap(([some, text]) => (some > 0 ? [`${text} in ${some} of ${trials.count} trials`] : []));
+  return counts.flatMap(([n, text]) => (n > 0 ? [`${text} in ${n} of ${trials.count} trials`] : []));
 }

@@ -1,41 +1,49 @@
-import { duration } from "../../input/format/numbers.js";
-import type { Told } from "../../metrics/list.js";
-import type { Result } from "../../results/result.js";
-import { COMPARED, cellOf, nameOf } from "./figureRows.js";
+import { formatDurationEstimate } from "../../input/format/numbers.js";
+import type { AllMetricValues } from "../../metrics/list.js";
+import type { RunResult } from "../../results/result.js";
+import { COMPARED_METRIC_KEYS, formatServiceMetric, getMetricLabel } from "./figureRows.js";
 
 /** A table column: its heading, and a function that formats its cell for one row's item. */
-export type Column<Of> = readonly [head: string, cell: (of: Of) => string];
+export type TableColumn<T> = readonly [head: string, cell: (item: T) => string];
 
 /** Builds a table with a header row and one row per item. */
-export const sideBySide = <Of>(all: readonly Of[], ...columns: readonly Column<Of>[]): string[][] => [
+export const tabulate = <T>(items: readonly T[], ...columns: readonly TableColumn<T>[]): string[][] => [
   columns.map(([head]) => head),
-  ...all.map((one) => columns.map(([, cell]) => cell(one))),
+  ...items.map((item) => columns.map(([, cell]) => cell(item))),
 ];
 
 /** Creates the column that shows each item's name. */
-export const named = (head = ""): Column<{ readonly name: string }> => [head, ({ name }) => name];
+export const createNameColumn = (head = ""): TableColumn<{ readonly name: string }> => [head, ({ name }) => name];
 
 /** Creates the column for a per-service metric, with its standard label and unit. */
-export const ofService = (key: keyof Told): Column<Result> => [nameOf(key), (result) => cellOf(key, result)];
+export const createServiceMetricColumn = (key: keyof AllMetricValues): TableColumn<RunResult> => [
+  getMetricLabel(key),
+  (result) => formatServiceMetric(key, result),
+];
 
 /** The column for the p95 outage duration. */
-export const BACK_WITHIN: Column<Result> = [
+export const P95_OUTAGE_COLUMN: TableColumn<RunResult> = [
   "95 % back within",
-  ({ outageDuration }) => (outageDuration ? duration(outageDuration.p95) : ""),
+  ({ outageDuration }) => (outageDuration ? formatDurationEstimate(outageDuration.p95) : ""),
 ];
 
 /** The columns for the metrics that appear in every comparison and sweep. */
-export const COMPARED_COLUMNS = COMPARED.map(ofService);
+export const COMPARED_METRIC_COLUMNS = COMPARED_METRIC_KEYS.map(createServiceMetricColumn);
 
-export const withoutInterval = (text: string): string => text.replace(/ \(.*/, "");
+export const stripConfidenceInterval = (text: string): string => text.replace(/ \(.*/, "");
 
 /** Returns a column whose cells omit their confidence intervals, for tables in which one per row is enough. */
-export const bare = <Of>([head, cell]: Column<Of>): Column<Of> => [head, (of) => withoutInterval(cell(of))];
+export const stripColumnConfidenceIntervals = <T>([head, cell]: TableColumn<T>): TableColumn<T> => [
+  head,
+  (item) => stripConfidenceInterval(cell(item)),
+];
 
 /** Joins items with commas. More than 20 are shortened to the first three, the last and the count. */
-export const abridged = (all: readonly string[]): string =>
-  all.length <= 20 ? all.join(", ") : `${all.slice(0, 3).join(", ")}, …, ${all.at(-1)} (${all.length} in all)`;
+export const formatAbridgedList = (items: readonly string[]): string =>
+  items.length <= 20
+    ? items.join(", ")
+    : `${items.slice(0, 3).join(", ")}, …, ${items.at(-1)} (${items.length} in all)`;
 
 /** Returns the clause, for a sentence about the best option, that names those not significantly different from it. */
-export const alikeText = (names: readonly string[]): string =>
-  names.length === 0 ? "" : `; ${abridged(names)} cannot be told from it`;
+export const describeStatisticalTies = (names: readonly string[]): string =>
+  names.length === 0 ? "" : `; ${formatAbridgedList(names)} cannot be told from it`;

@@ -1,17 +1,18 @@
-import type { Result } from "../../results/result.js";
-import { columns, type Paint, paintOf, type Style, wrapped } from "./layout.js";
+import type { RunResult } from "../../results/result.js";
+import { alignColumns, createTerminalColors, type TerminalColors, type TerminalStyle, wrapText } from "./layout.js";
 
 /** The maximum number of lines in a summary at 100 columns, about what a person reads in ten seconds. */
-export const MOST_LINES = 25;
+export const MAX_SUMMARY_LINES = 25;
 /** Below this width the line budget grows, because the same text takes more lines. */
-const NARROW = 60;
-export const linesAt = (width: number): number => Math.ceil(MOST_LINES * Math.max(1, NARROW / width));
+const NARROW_WIDTH = 60;
+export const getSummaryLineLimit = (width: number): number =>
+  Math.ceil(MAX_SUMMARY_LINES * Math.max(1, NARROW_WIDTH / width));
 /** The maximum number of lines for one warning before it is truncated. */
 const WARNING_LINES = 2;
 
-export interface Brief {
+export interface TerminalSummaryParts {
   readonly head: readonly string[];
-  readonly warnings?: Result["warnings"];
+  readonly warnings?: RunResult["warnings"];
   readonly body: readonly string[];
   /** Blank lines are removed if that gives the warnings up to this many lines. Default: 1. */
   readonly minWarningLines?: number;
@@ -21,56 +22,60 @@ export interface Brief {
  * Creates a formatter for the one-screen summary of a result. Its last line says that `--details` shows what is
  * `omitted`.
  */
-export const inBrief =
-  <Answer>(tell: (answer: Answer, paint: Paint, width: number) => Brief, rest: string) =>
-  (answer: Answer, style: Style): string => {
-    const paint = paintOf(style);
-    const { body, ...top } = tell(answer, paint, style.width);
-    return budgeted({ ...top, body: [...body, moreLine(rest, paint, style.width)] }, paint, style.width);
+export const createSummaryFormatter =
+  <T>(summarize: (result: T, paint: TerminalColors, width: number) => TerminalSummaryParts, omitted: string) =>
+  (result: T, style: TerminalStyle): string => {
+    const paint = createTerminalColors(style);
+    const { body, ...top } = summarize(result, paint, style.width);
+    return fitSummaryToLineLimit(
+      { ...top, body: [...body, formatDetailsHint(omitted, paint, style.width)] },
+      paint,
+      style.width,
+    );
   };
 
 /**
  * Joins the header, as many warnings as fit, and the body within the line budget. Blank lines are dropped first; one
  * line of warnings and the last line are always kept.
  */
-export function budgeted(
-  { head, warnings = [], body, minWarningLines = 1 }: Brief,
-  paint: Paint,
+export function fitSummaryToLineLimit(
+  { head, warnings = [], body, minWarningLines = 1 }: TerminalSummaryParts,
+  paint: TerminalColors,
   width: number,
 ): string {
-  const most = linesAt(width);
-  const free = most - head.length - body.length - 1;
+  const max = getSummaryLineLimit(width);
+  const free = max - head.length - body.length - 1;
   const blanks = 1 + body.filter((line) => line === "").length;
   const room = Math.max(1, free, Math.min(minWarningLines, free + blanks));
   const lines = [...head, ...warningLines(warnings, room, paint, width), "", ...body];
-  while (lines.length > most && lines.includes("")) lines.splice(lines.lastIndexOf(""), 1);
-  return `${lines.toSpliced(most - 1, lines.length - most).join("\n")}\n`;
+  while (lines.length > max && lines.includes("")) lines.splice(lines.lastIndexOf(""), 1);
+  return `${lines.toSpliced(max - 1, lines.length - max).join("\n")}\n`;
 }
 
 /** Formats the warnings that fit in `room` lines, in order, and counts the rest. */
-function warningLines(warnings: Result["warnings"], room: number, paint: Paint, width: number): string[] {
+function warningLines(warnings: RunResult["warnings"], room: number, paint: TerminalColors, width: number): string[] {
   const lines: string[] = [];
   for (const [i, { code, text }] of warnings.entries()) {
-    const own = shortened(wrapped(`warning: ${text} [${code}]`, width, 2), WARNING_LINES, width);
+    const wrapped = truncateLines(wrapText(`warning: ${text} [${code}]`, width, 2), WARNING_LINES, width);
     const left = warnings.length - i;
     const isLast = left === 1;
-    if (lines.length + own.length + (isLast ? 0 : 1) > room) {
+    if (lines.length + wrapped.length + (isLast ? 0 : 1) > room) {
       lines.push(`${left} ${lines.length > 0 ? "more " : ""}warning${isLast ? "" : "s"}: --details`);
       break;
     }
-    lines.push(...own);
+    lines.push(...wrapped);
   }
   return lines.map(paint.yellow);
 }
 
 /** Keeps the first `max` lines, ending with an ellipsis if any were dropped. */
-export function shortened(lines: readonly string[], most: number, width: number): string[] {
-  if (lines.length <= most) return [...lines];
-  return [...lines.slice(0, most - 1), cut(`${lines[most - 1]} …`, width)];
+export function truncateLines(lines: readonly string[], max: number, width: number): string[] {
+  if (lines.length <= max) return [...lines];
+  return [...lines.slice(0, max - 1), truncateLine(`${lines[max - 1]} …`, width)];
 }
 
 /** Puts `text` on one line and truncates it to `width` with an ellipsis. */
-export function cut(text: string, width: number): string {
+export function truncateLine(text: string, width: number): string {
   const line = text.replaceAll("\n", " ");
   return line.length <= width ? line : `${line.slice(0, width - 1)}…`;
 }
@@ -79,17 +84,17 @@ export function cut(text: string, width: number): string {
  * Aligns a table within `width`, truncating its last column. If that is not enough, each row becomes wrapped text with
  * labeled values: "n+1/3: costs $6,640, down 3 min". The first row is the header.
  */
-export function fitted(rows: readonly (readonly string[])[], width: number): string[] {
-  const most = Math.max(...columns(rows.map((row) => row.slice(0, -1))).map((line) => line.length));
-  if (most < width) return columns(rows).map((line) => cut(line, width));
+export function fitTableToWidth(rows: readonly (readonly string[])[], width: number): string[] {
+  const max = Math.max(...alignColumns(rows.map((row) => row.slice(0, -1))).map((line) => line.length));
+  if (max < width) return alignColumns(rows).map((line) => truncateLine(line, width));
   const [names = [], ...others] = rows;
   return others.flatMap((row) => {
     const [mark = "", name = "", ...cells] = row;
-    const told = cells.slice(0, -1).map((cell, i) => `${names[i + 2]} ${cell}`.trim());
-    return wrapped(`  ${`${mark} ${name}`.trim()}: ${told.join(", ")}`, width, 4);
+    const labeled = cells.slice(0, -1).map((cell, i) => `${names[i + 2]} ${cell}`.trim());
+    return wrapText(`  ${`${mark} ${name}`.trim()}: ${labeled.join(", ")}`, width, 4);
   });
 }
 
 /** Formats the line that points to `--details` and `--json`. */
-export const moreLine = (what: string, paint: Paint, width: number): string =>
-  paint.dim(cut(`--details for ${what}; --json for all of it`, width));
+export const formatDetailsHint = (what: string, paint: TerminalColors, width: number): string =>
+  paint.dim(truncateLine(`--details for ${what}; --json for all of it`, width));

@@ -1,89 +1,106 @@
-import type { DrillResult, ExperimentResult, Happening, ThresholdResult } from "../../results/drill.js";
-import { metricText } from "../../scenario/drill/threshold.js";
-import { faultRows, phaseRows, requestRows } from "../drill/clusterText.js";
-import { allThresholds } from "../drill/evidence.js";
-import { askedText, neverTexts, outcomeRows, timesTable } from "../drill/platformText.js";
-import { grounds, type Part, type Report, table } from "./report.js";
+import type {
+  ChaosExperimentResult,
+  DrillThresholdCheck,
+  DrillTimelineEvent,
+  PlatformDrillResult,
+} from "../../results/drill.js";
+import { formatThresholdValue } from "../../scenario/drill/threshold.js";
+import { buildBeforeDuringAfterRows, buildExperimentImpactRows, buildInjectedFaultRows } from "../drill/clusterText.js";
+import { listDrillThresholds } from "../drill/evidence.js";
+import {
+  buildDrillOutcomeRows,
+  buildDrillRecoveryTimeRows,
+  describeIncompleteTrials,
+  describePlatformDrill,
+} from "../drill/platformText.js";
+import { buildReportCaveatSections, createReportTableBlock, type ReportBlock, type ReportDocument } from "./report.js";
 
 /** The maximum number of events in a report. `--json` has all of them. */
-const MOST_ROWS = 60;
+const MAX_ROWS = 60;
 
 /** Builds the report document for a drill on a cluster or on a platform. */
-export function drillReport(result: ExperimentResult | DrillResult): Report {
-  const thresholds = allThresholds(result);
-  const { sections, ...own } = "lanes" in result ? ofCluster(result) : ofPlatform(result);
+export function buildDrillReport(result: ChaosExperimentResult | PlatformDrillResult): ReportDocument {
+  const thresholds = listDrillThresholds(result);
+  const { sections, ...content } = "lanes" in result ? buildClusterContent(result) : buildPlatformContent(result);
   return {
     title: result.scenario,
-    verdict: verdictOf(thresholds),
-    ...own,
+    verdict: judgeThresholds(thresholds),
+    ...content,
     sections: {
-      objectives: thresholdParts(thresholds),
+      objectives: thresholdTable(thresholds),
       ...sections,
-      ...grounds([result]),
+      ...buildReportCaveatSections([result]),
     },
   };
 }
 
-type Own = Pick<Report, "facts" | "warnings" | "sections">;
+type DrillContent = Pick<ReportDocument, "facts" | "warnings" | "sections">;
 
-function ofCluster(result: ExperimentResult): Own {
+function buildClusterContent(result: ChaosExperimentResult): DrillContent {
   const { experiment, timeline, faults, splitBrainSeconds, dataLossSeconds } = result;
-  const loses = splitBrainSeconds + dataLossSeconds > 0;
+  const losesData = splitBrainSeconds + dataLossSeconds > 0;
   return {
-    facts: requestRows(result),
+    facts: buildExperimentImpactRows(result),
     warnings: [
       ...(splitBrainSeconds > 0 ? ["two nodes wrote at the same time: what they wrote apart cannot both be kept"] : []),
       ...(result.warnings ?? []).map(({ text }) => text),
     ],
     sections: {
       architecture: [`${experiment.architecture}: ${experiment.understood}.`, { chart: "timeline" }],
-      state: [loses ? "Data was lost, or written twice: see the figures above." : "No data was lost."],
-      automation: [...table(faultRows(faults), true), ...table(phaseRows(result), true)],
-      testing: ["What happened, moment by moment:", ...happened(timeline, 1)],
+      state: [losesData ? "Data was lost, or written twice: see the figures above." : "No data was lost."],
+      automation: [
+        ...createReportTableBlock(buildInjectedFaultRows(faults), true),
+        ...createReportTableBlock(buildBeforeDuringAfterRows(result), true),
+      ],
+      testing: ["What happened, moment by moment:", ...eventTable(timeline, 1)],
     },
   };
 }
 
-function ofPlatform(result: DrillResult): Own {
+function buildPlatformContent(result: PlatformDrillResult): DrillContent {
   const { timeline, platform, settings } = result;
-  const set = Object.entries(settings).flatMap(([name, value]) =>
+  const settingRows = Object.entries(settings).flatMap(([name, value]) =>
     typeof value === "object" ? [] : [[name, String(value)]],
   );
   return {
     facts: [
-      ["what was done", askedText(result)],
-      ...outcomeRows(result),
-      ...neverTexts(result).map((text) => ["not always", text]),
+      ["what was done", describePlatformDrill(result)],
+      ...buildDrillOutcomeRows(result),
+      ...describeIncompleteTrials(result).map((text) => ["not always", text]),
     ],
     warnings: (result.warnings ?? []).map(({ text }) => text),
     sections: {
-      architecture: [`${platform}, with these settings (seconds and counts):`, ...table(set)],
-      automation: [{ chart: "recovery" }, ...table(timesTable(result), true)],
-      testing: ["A typical trial:", ...happened(timeline, 3)],
+      architecture: [`${platform}, with these settings (seconds and counts):`, ...createReportTableBlock(settingRows)],
+      automation: [{ chart: "recovery" }, ...createReportTableBlock(buildDrillRecoveryTimeRows(result), true)],
+      testing: ["A typical trial:", ...eventTable(timeline, 3)],
     },
   };
 }
 
-function happened(timeline: readonly Happening[], digits: number): Part[] {
-  const told = timeline.slice(0, MOST_ROWS);
-  return table([["at", "", ""], ...told.map((one) => [`${one.at.toFixed(digits)} s`, one.subject, one.detail])], true);
+function eventTable(timeline: readonly DrillTimelineEvent[], digits: number): ReportBlock[] {
+  const shown = timeline.slice(0, MAX_ROWS);
+  return createReportTableBlock(
+    [["at", "", ""], ...shown.map((event) => [`${event.at.toFixed(digits)} s`, event.subject, event.detail])],
+    true,
+  );
 }
 
-function verdictOf(thresholds: readonly ThresholdResult[]): Report["verdict"] {
+function judgeThresholds(thresholds: readonly DrillThresholdCheck[]): ReportDocument["verdict"] {
   const missed = thresholds.filter(({ passed }) => !passed);
-  if (thresholds.length === 0)
-    return { standing: "open", text: "No threshold was stated, so that there is no verdict." };
+  if (thresholds.length === 0) return { status: "open", text: "No threshold was stated, so that there is no verdict." };
   if (missed.length === 0)
-    return { standing: "good", text: `Passed: ${thresholds.map(({ expression }) => expression).join(", ")}.` };
-  const told = missed.map(({ expression, metric, value }) => `${expression} (got ${metricText(metric, value)})`);
-  return { standing: "bad", text: `Failed: ${told.join(", ")}.` };
+    return { status: "good", text: `Passed: ${thresholds.map(({ expression }) => expression).join(", ")}.` };
+  const failures = missed.map(
+    ({ expression, metric, value }) => `${expression} (got ${formatThresholdValue(metric, value)})`,
+  );
+  return { status: "bad", text: `Failed: ${failures.join(", ")}.` };
 }
 
-function thresholdParts(thresholds: readonly ThresholdResult[]): Part[] {
+function thresholdTable(thresholds: readonly DrillThresholdCheck[]): ReportBlock[] {
   const rows = thresholds.map(({ expression, metric, value, passed }) => [
     expression,
-    metricText(metric, value),
+    formatThresholdValue(metric, value),
     passed ? "met" : "missed",
   ]);
-  return table([["threshold", "found", "verdict"], ...rows], true);
+  return createReportTableBlock([["threshold", "found", "verdict"], ...rows], true);
 }

@@ -1,24 +1,24 @@
-import type { Assumption, Result } from "../../results/result.js";
-import { ofAny } from "../../results/rows.js";
-import type { Grounds } from "../format/groundsText.js";
+import type { ReportedAssumption, RunResult } from "../../results/result.js";
+import { collectDistinctTexts } from "../../results/rows.js";
+import type { ResultCaveats } from "../format/groundsText.js";
 
 /**
  * The content of a report for readers who do not have hasim: a verdict, key facts, then sections. It has no styling.
  */
-export interface Report {
+export interface ReportDocument {
   readonly title: string;
-  readonly verdict: { readonly standing: "good" | "bad" | "open"; readonly text: string };
+  readonly verdict: { readonly status: "good" | "bad" | "open"; readonly text: string };
   /** The key facts, as rows of label and value. */
   readonly facts: readonly (readonly string[])[];
   readonly warnings: readonly string[];
-  readonly sections: Readonly<Partial<Record<Section, readonly Part[]>>>;
+  readonly sections: Readonly<Partial<Record<ReportSectionName, readonly ReportBlock[]>>>;
 }
 
 /**
  * The titles of a report's sections, in order: first the questions to ask of a critical system, then those of an
  * auditor.
  */
-export const SECTIONS = {
+export const REPORT_SECTION_TITLES = {
   objectives: "What the business needs",
   forecast: "What to expect in production",
   architecture: "The architecture",
@@ -28,20 +28,20 @@ export const SECTIONS = {
   trust: "How far to trust these figures",
   assumptions: "What was assumed",
 } as const;
-export type Section = keyof typeof SECTIONS;
+export type ReportSectionName = keyof typeof REPORT_SECTION_TITLES;
 
 /**
  * A block of report content: a paragraph, a list, a table whose first column labels the rows, or a chart referenced by
  * name.
  */
-export type Part =
+export type ReportBlock =
   | string
   | { readonly list: readonly string[] }
-  | { readonly rows: readonly (readonly string[])[]; readonly hasHead?: boolean }
+  | { readonly rows: readonly (readonly string[])[]; readonly hasHeader?: boolean }
   | { readonly chart: string };
 
 /** The version, command and input files needed to reproduce a report. */
-export interface Made {
+export interface ReportProvenance {
   readonly version: string;
   /** The command line as it was entered. */
   readonly command: string;
@@ -49,38 +49,38 @@ export interface Made {
 }
 
 /** Creates a table block, or none if the table has no data rows. */
-export const table = (rows: readonly (readonly string[])[], hasHead = false): Part[] =>
-  rows.length > (hasHead ? 1 : 0) ? [{ rows, hasHead }] : [];
+export const createReportTableBlock = (rows: readonly (readonly string[])[], hasHeader = false): ReportBlock[] =>
+  rows.length > (hasHeader ? 1 : 0) ? [{ rows, hasHeader }] : [];
 
 /** Creates an introductory paragraph and a list, or nothing if the list is empty. */
-export const list = (words: string, texts: readonly string[]): Part[] =>
-  texts.length > 0 ? [words, { list: texts }] : [];
+export const createReportListBlocks = (intro: string, texts: readonly string[]): ReportBlock[] =>
+  texts.length > 0 ? [intro, { list: texts }] : [];
 
 /** Builds the table of defaults in use, without duplicates. Those that nobody has measured or published come first. */
-export function assumptionParts(assumptions: readonly Assumption[]): Part[] {
+export function buildAssumptionsTable(assumptions: readonly ReportedAssumption[]): ReportBlock[] {
   const order = ["assumed", "vendor", "measured"];
-  const each = new Map(assumptions.map((one) => [`${one.what} ${one.value}`, one]));
-  const rows = [...each.values()]
+  const unique = new Map(assumptions.map((assumption) => [`${assumption.what} ${assumption.value}`, assumption]));
+  const rows = [...unique.values()]
     .sort((a, b) => order.indexOf(a.grade) - order.indexOf(b.grade))
     .map(({ what, value, grade, source }) => [what, value, grade, source]);
-  return table([["default", "value", "grade", "source"], ...rows], true);
+  return createReportTableBlock([["default", "value", "grade", "source"], ...rows], true);
 }
 
-export const warningTexts = (warnings: Result["warnings"]): string[] => warnings.map(({ text }) => text);
+export const listWarningTexts = (warnings: RunResult["warnings"]): string[] => warnings.map(({ text }) => text);
 
 /**
  * Builds a report's closing sections: the `trust` blocks, followed by the omissions, notes and assumptions of the
  * results in `rows`.
  */
-export const grounds = (
-  rows: readonly (Grounds & { readonly forecast?: Result["forecast"] })[],
-  ...trust: Part[]
-): Report["sections"] => {
-  const leftOut = ofAny(rows, ({ notModelled = [] }) => notModelled);
-  const notes = ofAny(rows, (row) => row.notes);
+export const buildReportCaveatSections = (
+  rows: readonly (ResultCaveats & { readonly forecast?: RunResult["forecast"] })[],
+  ...trust: ReportBlock[]
+): ReportDocument["sections"] => {
+  const leftOut = collectDistinctTexts(rows, ({ notModelled = [] }) => notModelled);
+  const notes = collectDistinctTexts(rows, (row) => row.notes);
   const assumptions = rows.flatMap((row) => [...row.assumptions, ...(row.forecast?.assumptions ?? [])]);
   return {
-    trust: [...trust, ...list("Left out:", leftOut), ...list("Notes:", notes)],
-    assumptions: assumptionParts(assumptions),
+    trust: [...trust, ...createReportListBlocks("Left out:", leftOut), ...createReportListBlocks("Notes:", notes)],
+    assumptions: buildAssumptionsTable(assumptions),
   };
 };

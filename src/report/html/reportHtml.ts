@@ -1,9 +1,15 @@
-import type { Charts } from "../charts/chartsOf.js";
-import { figures, page } from "../charts/style/page.js";
-import { escaped } from "../format/layout.js";
-import { type Made, type Part, type Report, SECTIONS, type Section } from "./report.js";
+import type { ChartsByName } from "../charts/chartsOf.js";
+import { renderChartFigures, renderHtmlPage } from "../charts/style/page.js";
+import { escapeXml } from "../format/layout.js";
+import {
+  REPORT_SECTION_TITLES,
+  type ReportBlock,
+  type ReportDocument,
+  type ReportProvenance,
+  type ReportSectionName,
+} from "./report.js";
 
-const LOOKS = `
+const REPORT_CSS = `
 body { max-width: 760px; line-height: 1.45; font-size: 14px; }
 h1 { font-size: 24px; } h2 { font-size: 18px; margin-top: 2.2em; }
 .verdict { font-size: 18px; font-weight: bold; border-left: 6px solid; padding: .4em .8em; }
@@ -23,64 +29,73 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; font-size: 12px; }
 }`;
 
 /** Renders a report as a self-contained HTML page, for light and dark screens and for print. */
-export async function reportHtml(report: Report, charts: Charts, made: Made): Promise<string> {
+export async function renderReportHtml(
+  report: ReportDocument,
+  charts: ChartsByName,
+  provenance: ReportProvenance,
+): Promise<string> {
   const { title, verdict, facts, warnings, sections } = report;
-  const parts = [`<p class="verdict ${verdict.standing}">${escaped(verdict.text)}</p>`];
-  if (facts.length > 0) parts.push(tableHtml(facts, false, "facts"));
-  if (warnings.length > 0) parts.push(`<p>Before relying on this:</p>`, listHtml(warnings));
-  for (const [name, heading] of Object.entries(SECTIONS) as [Section, string][]) {
-    const drawn: string[] = [];
-    for (const part of sections[name] ?? []) drawn.push(await partHtml(part, charts));
-    const content = drawn.filter((html) => html !== "");
+  const parts = [`<p class="verdict ${verdict.status}">${escapeXml(verdict.text)}</p>`];
+  if (facts.length > 0) parts.push(renderTable(facts, false, "facts"));
+  if (warnings.length > 0) parts.push(`<p>Before relying on this:</p>`, renderList(warnings));
+  for (const [name, heading] of Object.entries(REPORT_SECTION_TITLES) as [ReportSectionName, string][]) {
+    const rendered: string[] = [];
+    for (const block of sections[name] ?? []) rendered.push(await renderBlock(block, charts));
+    const content = rendered.filter((html) => html !== "");
     if (content.length > 0) parts.push(`<h2 id="${name}">${heading}</h2>`, ...content);
   }
-  parts.push(`<h2 id="replay">How to get the same figures again</h2>`, madeHtml(made));
-  return page(title, parts.join("\n"), LOOKS);
+  parts.push(`<h2 id="replay">How to get the same figures again</h2>`, renderProvenance(provenance));
+  return renderHtmlPage(title, parts.join("\n"), REPORT_CSS);
 }
 
-async function partHtml(part: Part, charts: Charts): Promise<string> {
-  if (typeof part === "string") return `<p>${escaped(part)}</p>`;
-  if ("list" in part) return listHtml(part.list);
-  if ("rows" in part) return tableHtml(part.rows, part.hasHead ?? false);
-  const chart = charts.get(part.chart);
-  return chart ? figures(new Map([[part.chart, chart]])) : "";
+async function renderBlock(block: ReportBlock, charts: ChartsByName): Promise<string> {
+  if (typeof block === "string") return `<p>${escapeXml(block)}</p>`;
+  if ("list" in block) return renderList(block.list);
+  if ("rows" in block) return renderTable(block.rows, block.hasHeader ?? false);
+  const chart = charts.get(block.chart);
+  return chart ? renderChartFigures(new Map([[block.chart, chart]])) : "";
 }
 
-const listHtml = (texts: readonly string[]): string =>
-  `<ul>\n${texts.map((text) => `<li>${escaped(text)}</li>`).join("\n")}\n</ul>`;
+const renderList = (texts: readonly string[]): string =>
+  `<ul>\n${texts.map((text) => `<li>${escapeXml(text)}</li>`).join("\n")}\n</ul>`;
 
-function tableHtml(rows: readonly (readonly string[])[], hasHead: boolean, kind = ""): string {
-  const width = rows.reduce((most, row) => Math.max(most, row.length), 0);
-  const head = hasHead ? rows[0]! : undefined;
+function renderTable(rows: readonly (readonly string[])[], hasHeader: boolean, className = ""): string {
+  const width = rows.reduce((max, row) => Math.max(max, row.length), 0);
+  const head = hasHeader ? rows[0]! : undefined;
   const cells = (row: readonly string[]) => Array.from({ length: width }, (_, i) => row[i] ?? "");
-  const heading = head && `<thead><tr>${cells(head).map(headCell).join("")}</tr></thead>\n`;
-  const body = rows.slice(hasHead ? 1 : 0).map((row) => `<tr>${cells(row).map(cell).join("")}</tr>`);
-  return `<table${kind && ` class="${kind}"`}>\n${heading ?? ""}<tbody>\n${body.join("\n")}\n</tbody>\n</table>`;
+  const heading = head && `<thead><tr>${cells(head).map(renderHeaderCell).join("")}</tr></thead>\n`;
+  const body = rows.slice(hasHeader ? 1 : 0).map((row) => `<tr>${cells(row).map(renderCell).join("")}</tr>`);
+  return `<table${className && ` class="${className}"`}>\n${heading ?? ""}<tbody>\n${body.join("\n")}\n</tbody>\n</table>`;
 }
 
-const headCell = (text: string): string => (text === "" ? "<td></td>" : `<th scope="col">${escaped(text)}</th>`);
+const renderHeaderCell = (text: string): string =>
+  text === "" ? "<td></td>" : `<th scope="col">${escapeXml(text)}</th>`;
 
 /**
  * Escapes text and controls where it wraps: long names may break after a dot or slash, and a number stays with its
  * unit.
  */
-const breakable = (text: string): string =>
-  escaped(text)
+const addBreakHints = (text: string): string =>
+  escapeXml(text)
     .replace(/(?<=[a-z][./])(?=[a-z])/gi, "<wbr>")
     .replace(/(?<=\d) (?=[a-zµ%]+\b|%)/g, "\u00a0");
 
 /**
  * Renders a body cell. The first cell is the row's header, and is indented if the row is a sub-item of the one above.
  */
-function cell(text: string, i: number): string {
-  if (i > 0 || text === "") return `<td>${breakable(text)}</td>`;
-  return `<th scope="row"${text.startsWith(" ") ? ' class="part"' : ""}>${breakable(text.trim())}</th>`;
+function renderCell(text: string, i: number): string {
+  if (i > 0 || text === "") return `<td>${addBreakHints(text)}</td>`;
+  return `<th scope="row"${text.startsWith(" ") ? ' class="part"' : ""}>${addBreakHints(text.trim())}</th>`;
 }
 
-function madeHtml({ version, command, files }: Made): string {
-  const told = files.map(
+function renderProvenance({ version, command, files }: ReportProvenance): string {
+  const listings = files.map(
     ({ name, sha256, text }) =>
-      `<p>${escaped(name)}, SHA-256 <code>${sha256}</code>:</p>\n<pre>${escaped(text).replaceAll("&#10;", "\n")}</pre>`,
+      `<p>${escapeXml(name)}, SHA-256 <code>${sha256}</code>:</p>\n<pre>${escapeXml(text).replaceAll("&#10;", "\n")}</pre>`,
   );
-  return [`<p>hasim ${escaped(version)}, with this command:</p>`, `<pre>${escaped(command)}</pre>`, ...told].join("\n");
+  return [
+    `<p>hasim ${escapeXml(version)}, with this command:</p>`,
+    `<pre>${escapeXml(command)}</pre>`,
+    ...listings,
+  ].join("\n");
 }

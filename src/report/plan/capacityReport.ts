@@ -1,34 +1,47 @@
-import { availability } from "../../input/format/numbers.js";
+import { formatAvailabilityEstimate } from "../../input/format/numbers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { formatShare } from "../../input/units/share.js";
+import { formatPercent } from "../../input/units/share.js";
 import type { CapacityResult } from "../../results/capacity.js";
-import { assumptionParts, list, type Report, table } from "../html/report.js";
-import { headline, SPREAD, stepRows, zoneTexts } from "./capacityText.js";
+import {
+  buildAssumptionsTable,
+  createReportListBlocks,
+  createReportTableBlock,
+  type ReportDocument,
+} from "../html/report.js";
+import {
+  describeZoneLossOptions,
+  formatCapacityHeadline,
+  LOAD_SHARING_EXPLANATIONS,
+  listCapacityGrowthRows,
+} from "./capacityText.js";
 
 /** Builds the report document for `hasim capacity`. */
-export function capacityReport(result: CapacityResult): Report {
+export function buildCapacityReport(result: CapacityResult): ReportDocument {
   const { architecture, steps, unavailability, zoneLoss, spread, growth, horizon, assumptions } = result;
   const [now, last] = [steps[0]!, steps.at(-1)!];
   return {
     title: "How many nodes, and when?",
-    verdict: { standing: "open", text: headline(result) },
+    verdict: { status: "open", text: formatCapacityHeadline(result) },
     facts: [
       ["nodes now", `${now.nodes}`],
       ["at the end", `${last.nodes}, ${last.need} of which must serve`],
-      ["available then", availability(unavailability)],
+      ["available then", formatAvailabilityEstimate(unavailability)],
     ],
     warnings: [],
     sections: {
-      objectives: table([
-        ["availability", formatShare(result.availability)],
-        ["demand at its busiest", `${Number(now.demand.toPrecision(4))}/s now, ${formatShare(growth)} more each year`],
+      objectives: createReportTableBlock([
+        ["availability", formatPercent(result.availability)],
+        [
+          "demand at its busiest",
+          `${Number(now.demand.toPrecision(4))}/s now, ${formatPercent(growth)} more each year`,
+        ],
         ["horizon", formatDuration(horizon)],
       ]),
       architecture: [
-        `Nodes of ${architecture}. ${SPREAD[spread] ?? "Every node serves, and any can take what another served."}`,
+        `Nodes of ${architecture}. ${LOAD_SHARING_EXPLANATIONS[spread] ?? "Every node serves, and any can take what another served."}`,
         { chart: "growth" },
-        ...table(stepRows(steps), true),
-        ...list("When a zone is lost:", zoneLoss ? zoneTexts(zoneLoss, result) : []),
+        ...createReportTableBlock(listCapacityGrowthRows(steps), true),
+        ...createReportListBlocks("When a zone is lost:", zoneLoss ? describeZoneLossOptions(zoneLoss, result) : []),
       ],
 
       trust: [
@@ -40,7 +53,7 @@ export function capacityReport(result: CapacityResult): Report {
           : []),
         ...result.notes.map((note) => `Note: ${note}.`),
       ],
-      assumptions: assumptionParts(assumptions),
+      assumptions: buildAssumptionsTable(assumptions),
     },
   };
 }

@@ -1,70 +1,87 @@
-import { duration, money, sum } from "../../input/format/numbers.js";
-import { nameOf } from "../../planner/candidates/names.js";
-import { fieldsOf } from "../../planner/document.js";
-import type { Judged, PlanResult } from "../../results/plan.js";
-import { columns, listed, paintOf, type Style, titled, wrapped } from "../format/layout.js";
+import { formatDurationEstimate, formatMoneyAmount, formatMoneyEstimate } from "../../input/format/numbers.js";
+import { formatCandidate } from "../../planner/candidates/names.js";
+import { flattenFields } from "../../planner/document.js";
+import type { CandidateResult, PlanResult } from "../../results/plan.js";
+import {
+  alignColumns,
+  createTerminalColors,
+  formatBullets,
+  prependHeading,
+  type TerminalStyle,
+  wrapText,
+} from "../format/layout.js";
 
 /**
  * Formats the differences between a plan and an earlier one: the recommendation, the request, the metrics, and the
  * candidates whose feasibility changed.
  */
-export function changesText(was: PlanResult, is: PlanResult, style: Style): string {
-  const paint = paintOf(style);
+export function formatPlanDiff(before: PlanResult, after: PlanResult, style: TerminalStyle): string {
+  const paint = createTerminalColors(style);
   const { width } = style;
-  const section = (title: string, lines: readonly string[]) => titled(paint.bold(title), lines);
-  const asked = questionChanges(was, is);
+  const section = (title: string, lines: readonly string[]) => prependHeading(paint.bold(title), lines);
+  const changes = listRequestChanges(before, after);
   return [
-    ...wrapped(adviceChange(was, is), width, 2).map((line) => paint.bold(line)),
-    ...section("What is asked", listed(asked.length > 0 ? asked : ["the same as then"], width)),
-    ...section("The advice", columns(figures(was, is))),
-    ...section("Why now", adviceOf(was) === adviceOf(is) ? [] : listed(is.recommendation?.reasons ?? [], width)),
-    ...section("Does what is asked now, and did not then", listed(newlyFeasible(was, is), width)),
-    ...section("Did what was asked then, and does not now", listed(newlyFeasible(is, was), width)),
+    ...wrapText(describeRecommendationChange(before, after), width, 2).map((line) => paint.bold(line)),
+    ...section("What is asked", formatBullets(changes.length > 0 ? changes : ["the same as then"], width)),
+    ...section("The advice", alignColumns(listMetricRows(before, after))),
+    ...section(
+      "Why now",
+      formatRecommended(before) === formatRecommended(after)
+        ? []
+        : formatBullets(after.recommendation?.reasons ?? [], width),
+    ),
+    ...section("Does what is asked now, and did not then", formatBullets(newlyFeasible(before, after), width)),
+    ...section("Did what was asked then, and does not now", formatBullets(newlyFeasible(after, before), width)),
     "",
   ].join("\n");
 }
 
-const adviceOf = ({ recommendation }: PlanResult): string | null => recommendation && nameOf(recommendation.candidate);
+const formatRecommended = ({ recommendation }: PlanResult): string | null =>
+  recommendation && formatCandidate(recommendation.candidate);
 
-function adviceChange(was: PlanResult, is: PlanResult): string {
-  const [then, now] = [adviceOf(was), adviceOf(is)];
+function describeRecommendationChange(before: PlanResult, after: PlanResult): string {
+  const [then, now] = [formatRecommended(before), formatRecommended(after)];
   if (then === now) return now === null ? "Still nothing considered does what is asked." : `The advice stays: ${now}.`;
   if (now === null) return `Nothing considered does what is asked any more; it was ${then}.`;
   return then === null ? `Now something does what is asked: ${now}.` : `The advice is now ${now}; it was ${then}.`;
 }
 
-function questionChanges(was: PlanResult, is: PlanResult): string[] {
-  const [then, now] = [fieldsOf(was.asked), fieldsOf(is.asked)];
+function listRequestChanges(before: PlanResult, after: PlanResult): string[] {
+  const [then, now] = [flattenFields(before.asked), flattenFields(after.asked)];
   return [...new Set([...then.keys(), ...now.keys()])]
     .filter((path) => then.get(path) !== now.get(path) && !path.startsWith("expect"))
     .map((path) => `${path}: ${then.get(path) ?? "not said"} → ${now.get(path) ?? "not said"}`);
 }
 
-function figures(was: PlanResult, is: PlanResult): string[][] {
-  const [then, now] = [chosenOf(was), chosenOf(is)];
-  const row = (what: string, figure: (plan: PlanResult, one: Judged) => string) => [
+function listMetricRows(before: PlanResult, after: PlanResult): string[][] {
+  const [then, now] = [findRecommended(before), findRecommended(after)];
+  const row = (what: string, format: (plan: PlanResult, result: CandidateResult) => string) => [
     what,
-    then ? figure(was, then) : "–",
-    now ? figure(is, now) : "–",
+    then ? format(before, then) : "–",
+    now ? format(after, now) : "–",
   ];
   return [
     ["", "then", "now"],
-    row("infrastructure a year", ({ currency }, one) => sum(one.infrastructure, currency)),
-    row("with outages", ({ currency }, one) => (one.outageCost ? money(one.total, currency) : "not priced")),
-    row("down a year", (_, one) => duration(one.downtimePerYear)),
+    row("infrastructure a year", ({ currency }, result) => formatMoneyAmount(result.infrastructure, currency)),
+    row("with outages", ({ currency }, result) =>
+      result.outageCost ? formatMoneyEstimate(result.total, currency) : "not priced",
+    ),
+    row("down a year", (_, result) => formatDurationEstimate(result.downtimePerYear)),
   ];
 }
 
-const chosenOf = ({ recommendation, candidates }: PlanResult): Judged | undefined =>
+const findRecommended = ({ recommendation, candidates }: PlanResult): CandidateResult | undefined =>
   candidates.find(({ id }) => id === recommendation?.candidate.id);
 
 /** The most candidates listed per section. */
-const MOST = 4;
+const MAX_LISTED = 4;
 
 /** Lists the candidates that are feasible in `after` but not in `before`, with the reasons why they were not. */
-function newlyFeasible(was: PlanResult, is: PlanResult): string[] {
-  const failed = new Map(was.candidates.filter(({ feasible }) => !feasible).map((one) => [one.id, one]));
-  const found = is.candidates.filter(({ id, feasible }) => feasible && failed.has(id));
-  const told = found.slice(0, MOST).map((one) => `${nameOf(one)} (${failed.get(one.id)!.why.join("; ")})`);
-  return found.length > MOST ? [...told, `${found.length - MOST} more`] : told;
+function newlyFeasible(before: PlanResult, after: PlanResult): string[] {
+  const failed = new Map(before.candidates.filter(({ feasible }) => !feasible).map((one) => [one.id, one]));
+  const gained = after.candidates.filter(({ id, feasible }) => feasible && failed.has(id));
+  const shown = gained
+    .slice(0, MAX_LISTED)
+    .map((one) => `${formatCandidate(one)} (${failed.get(one.id)!.why.join("; ")})`);
+  return gained.length > MAX_LISTED ? [...shown, `${gained.length - MAX_LISTED} more`] : shown;
 }

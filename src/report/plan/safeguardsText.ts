@@ -1,18 +1,18 @@
-import { said } from "../../input/format/said.js";
-import type { Obstacle } from "../../results/plan.js";
-import type { Safeguards } from "../../results/safeguards.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import type { InfeasibilityReport } from "../../results/plan.js";
+import type { SafeguardSummary } from "../../results/safeguards.js";
 
 /** Returns a line for the safeguards that a design includes, and one for the risks of those that are waived. */
-export function formatSafeguards(safeguards: Safeguards | undefined): string[] {
+export function formatKeptAndWaivedSafeguards(safeguards: SafeguardSummary | undefined): string[] {
   if (!safeguards) return [];
   const { required, included, waived } = safeguards;
-  return said(
+  return flattenAndDropFalsy(
     required && included.length > 0 && `Includes: ${included.map(({ text }) => text).join(", ")}`,
     waived.length > 0 && `Waived: ${waived.map(({ name, risk }) => `${name} (${risk})`).join(", ")}`,
   );
 }
 
 /** Lists the ways to make an infeasible plan feasible as sentences, a waiver last. */
-export function listWaysOut(obstacle: Obstacle | null): string[] {
+export function describeConstraintRelaxations(obstacle: InfeasibilityReport | null): string[] {
   return [...(obstacle?.relaxations ?? []), ...(obstacle?.waiver ? [obstacle.waiver] : [])].map(({ text }) => text);
 }

@@ -1,7 +1,7 @@
-import { commentedYaml } from "../../input/yaml/commentedYaml.js";
-import { nameOf } from "../../planner/candidates/names.js";
+import { formatCommentedYaml } from "../../input/yaml/commentedYaml.js";
+import { formatCandidate } from "../../planner/candidates/names.js";
 import type { PlanResult } from "../../results/plan.js";
-import { formatSafeguards } from "./safeguardsText.js";
+import { formatKeptAndWaivedSafeguards } from "./safeguardsText.js";
 
 const COMMENTS: Readonly<Record<string, string>> = {
   architecture: "the advice",
@@ -11,7 +11,7 @@ const COMMENTS: Readonly<Record<string, string>> = {
 };
 
 /** The parts of a plan that its scenario is written from. */
-interface Advised extends Pick<PlanResult, "scenario"> {
+interface PlanExcerpt extends Pick<PlanResult, "scenario"> {
   readonly recommendation: Pick<
     NonNullable<PlanResult["recommendation"]>,
     "candidate" | "scenario" | "takesForGranted" | "safeguards"
@@ -19,15 +19,15 @@ interface Advised extends Pick<PlanResult, "scenario"> {
 }
 
 /** Formats the recommendation as a YAML scenario that `run` accepts; null if there is none. */
-export function scenarioText({ scenario, recommendation }: Advised): string | null {
+export function formatRecommendedScenario({ scenario, recommendation }: PlanExcerpt): string | null {
   if (!recommendation) return null;
   const { candidate } = recommendation;
   const { copies } = candidate;
   const heading = [
     `What hasim plan advises for: ${scenario}`,
-    `${nameOf(candidate)}.`,
+    `${formatCandidate(candidate)}.`,
     ...(copies > 1 ? [`This is one of the ${copies}: each is for its own service.`] : []),
-    ...formatSafeguards(recommendation.safeguards).map((line) => `${line}.`),
+    ...formatKeptAndWaivedSafeguards(recommendation.safeguards).map((line) => `${line}.`),
     ...recommendation.takesForGranted.map((what) => `It takes for granted: ${what}.`),
     "Held against the same needs by: hasim run, with this file.",
   ];
@@ -36,5 +36,5 @@ export function scenarioText({ scenario, recommendation }: Advised): string | nu
     value,
     comment: COMMENTS[name],
   }));
-  return commentedYaml(fields, heading);
+  return formatCommentedYaml(fields, heading);
 }

@@ -1,95 +1,114 @@
-import type { Finding } from "../../importers/description/service.js";
-import { duration, rate } from "../../input/format/numbers.js";
-import { counted, said } from "../../input/format/said.js";
-import { placeText } from "../../input/source/source.js";
+import type { ConfigFinding } from "../../importers/description/service.js";
+import { formatDurationEstimate, formatRateEstimate } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/said.js";
+import { formatSourceLocation } from "../../input/source/source.js";
 import type { Estimate } from "../../results/result.js";
-import { type Read, type Review, type Reviewed, SEVERITIES } from "../../results/review.js";
-import { columns, inSections, listed, type Paint, titled, wrapped } from "../format/layout.js";
+import { type ConfigReview, FINDING_SEVERITIES, type ImportSummary, type ReviewFinding } from "../../results/review.js";
+import {
+  alignColumns,
+  createSectionedFormatter,
+  formatBullets,
+  prependHeading,
+  type TerminalColors,
+  wrapText,
+} from "../format/layout.js";
 
 /** Describes the imported config files, as the first line of any output about them. */
-function understoodLine({ files, services }: Read): string {
+function describeImport({ files, services }: ImportSummary): string {
   const formats = [...new Set(files.map(({ format }) => format))].join(", ");
   const what = services.length === 1 ? services[0]!.understood : `${formats}, ${services.length} services`;
   return `${files.map(({ file }) => file).join(", ")}: ${what}`;
 }
 
-const assumedIn = ({ services }: Read): string[] => [...new Set(services.flatMap(({ assumed }) => assumed))];
+const listAssumptions = ({ services }: ImportSummary): string[] => [
+  ...new Set(services.flatMap(({ assumed }) => assumed)),
+];
 
 /**
  * Formats the header that precedes a command's output when its input is imported config files.
  * @param others the services in the files that the output does not cover.
  */
-export function understoodText(
-  read: Read,
-  findings: readonly Finding[],
+export function formatConfigImportHeader(
+  imported: ImportSummary,
+  findings: readonly ConfigFinding[],
   others: readonly string[],
   width: number,
 ): string {
-  const more = said(
-    findings.length > 0 && counted(findings.length, "finding"),
-    read.leftOut.length > 0 && `${counted(read.leftOut.length, "thing")} left out`,
+  const more = flattenAndDropFalsy(
+    findings.length > 0 && pluralize(findings.length, "finding"),
+    imported.leftOut.length > 0 && `${pluralize(imported.leftOut.length, "thing")} left out`,
   );
-  const gravest = findings.find(({ severity }) => severity === "error");
-  const lines = said(
-    gravest && `error at ${placeText(gravest.at)}: ${gravest.text}`,
+  const firstError = findings.find(({ severity }) => severity === "error");
+  const lines = flattenAndDropFalsy(
+    firstError && `error at ${formatSourceLocation(firstError.at)}: ${firstError.text}`,
     others.length > 0 &&
-      `of ${others.length + 1} services this is ${read.services[0]!.name}; --service for ${some(others)}`,
-    assumedIn(read).map((text) => `assumed: ${text}`),
+      `of ${others.length + 1} services this is ${imported.services[0]!.name}; --service for ${abridge(others)}`,
+    listAssumptions(imported).map((text) => `assumed: ${text}`),
     `failure rates, repair and prices are presets${more.length > 0 ? `; hasim check tells ${more.join(" and ")}` : ""}`,
   );
-  return `${[understoodLine(read), ...lines.flatMap((line) => wrapped(`  ${line}`, width, 4))].join("\n")}\n`;
+  return `${[describeImport(imported), ...lines.flatMap((line) => wrapText(`  ${line}`, width, 4))].join("\n")}\n`;
 }
 
-const some = (names: readonly string[]): string => said(names.slice(0, 6), names.length > 6 && "…").join(", ");
+const abridge = (names: readonly string[]): string =>
+  flattenAndDropFalsy(names.slice(0, 6), names.length > 6 && "…").join(", ");
 
-export const failoverText = (seconds: Estimate): string =>
-  Number.isFinite(seconds.mean) ? duration(seconds) : "never by itself";
+export const formatFailoverTime = (seconds: Estimate): string =>
+  Number.isFinite(seconds.mean) ? formatDurationEstimate(seconds) : "never by itself";
 
 const EFFECTS = {
-  downtime: ["down a year", duration],
-  failover: ["a failover", failoverText],
-  splitBrains: ["two writers at once", rate],
+  downtime: ["down a year", formatDurationEstimate],
+  failover: ["a failover", formatFailoverTime],
+  splitBrains: ["two writers at once", formatRateEstimate],
 } as const;
 
-export function effectText({ of, now, mended }: NonNullable<Reviewed["effect"]>): string {
-  const [what, told] = EFFECTS[of];
-  return `${what}: ${told(now)}${mended ? `; after the change: ${told(mended)}` : ""}`;
+export function describeConfigFindingImpact({ of, now, mended }: NonNullable<ReviewFinding["effect"]>): string {
+  const [what, format] = EFFECTS[of];
+  return `${what}: ${format(now)}${mended ? `; after the change: ${format(mended)}` : ""}`;
 }
 
-function findingLines(finding: Reviewed, paint: Paint, width: number): string[] {
+function formatFinding(finding: ReviewFinding, paint: TerminalColors, width: number): string[] {
   const { severity, text, code, effect, change } = finding;
-  const colour = { error: paint.red, warning: paint.yellow, note: paint.dim }[severity];
-  const [first = "", ...others] = wrapped(`${placeText(finding)}: ${severity}: ${text} [${code}]`, width, 4);
-  const below = said(`change: ${change}`, effect && effectText(effect));
+  const color = { error: paint.red, warning: paint.yellow, note: paint.dim }[severity];
+  const [first = "", ...others] = wrapText(
+    `${formatSourceLocation(finding)}: ${severity}: ${text} [${code}]`,
+    width,
+    4,
+  );
+  const below = flattenAndDropFalsy(`change: ${change}`, effect && describeConfigFindingImpact(effect));
   return [
-    first.replace(` ${severity}:`, colour),
+    first.replace(` ${severity}:`, color),
     ...others,
-    ...below.flatMap((line) => wrapped(`  ${line}`, width, 4)),
+    ...below.flatMap((line) => wrapText(`  ${line}`, width, 4)),
   ];
 }
 
-function tally({ findings }: Review): string {
-  const counts = SEVERITIES.map((of) => [findings.filter(({ severity }) => severity === of).length, of] as const);
-  return counts.flatMap(([count, of]) => (count > 0 ? counted(count, of) : [])).join(", ") || "no findings";
+function countFindings({ findings }: ConfigReview): string {
+  const counts = FINDING_SEVERITIES.map(
+    (level) => [findings.filter(({ severity }) => severity === level).length, level] as const,
+  );
+  return counts.flatMap(([count, level]) => (count > 0 ? pluralize(count, level) : [])).join(", ") || "no findings";
 }
 
-const figureRows = ({ services }: Review): string[][] => [
+const metricRows = ({ services }: ConfigReview): string[][] => [
   ["each by itself", "down a year", "failover after a lost host"],
   ...services.map(({ name, downtimePerYear, failover }) => [
     name,
-    downtimePerYear ? duration(downtimePerYear) : "as its provider promises",
-    failover ? failoverText(failover) : "",
+    downtimePerYear ? formatDurationEstimate(downtimePerYear) : "as its provider promises",
+    failover ? formatFailoverTime(failover) : "",
   ]),
 ];
 
 /** Formats the output of `check` for imported config files. */
-export const reviewText = inSections<Review>(
-  (review, paint) => [paint.bold(understoodLine(review)), tally(review)],
-  ({ findings }, paint, width) => findings.flatMap((finding) => findingLines(finding, paint, width)),
-  (review) => columns(figureRows(review)),
+export const formatConfigReview = createSectionedFormatter<ConfigReview>(
+  (review, paint) => [paint.bold(describeImport(review)), countFindings(review)],
+  ({ findings }, paint, width) => findings.flatMap((finding) => formatFinding(finding, paint, width)),
+  (review) => alignColumns(metricRows(review)),
   (review, _, width) => {
-    const assumed = [...assumedIn(review), "failure rates and repair are presets: hasim run --details"];
-    const leftOut = review.leftOut.map((one) => `${placeText(one)}: ${one.text}`);
-    return [...titled("Assumed", listed(assumed, width)), ...titled("Left out", listed(leftOut, width))];
+    const assumed = [...listAssumptions(review), "failure rates and repair are presets: hasim run --details"];
+    const leftOut = review.leftOut.map((item) => `${formatSourceLocation(item)}: ${item.text}`);
+    return [
+      ...prependHeading("Assumed", formatBullets(assumed, width)),
+      ...prependHeading("Left out", formatBullets(leftOut, width)),
+    ];
   },
 );

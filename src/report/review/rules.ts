@@ -1,5 +1,5 @@
 /** What a kind of finding means in general, and how it is usually fixed. A finding's own text has the specifics. */
-export interface Rule {
+export interface ConfigRuleDescription {
   readonly description: string;
   readonly fix: string;
 }
@@ -114,10 +114,13 @@ const RULES: Readonly<Record<string, readonly [description: string, fix: string]
   "volume-stays-behind": ["A local volume does not follow its service to another node.", "Use shared storage."],
 };
 
-const GENERAL = ["The configuration puts availability at risk.", "Apply the change that the finding names."] as const;
+const FALLBACK_RULE = [
+  "The configuration puts availability at risk.",
+  "Apply the change that the finding names.",
+] as const;
 
 /** Describes the rule behind a finding's code. The description does not depend on the files that were checked. */
-export function describeRule(code: string): Rule {
-  const [description, fix] = RULES[code] ?? GENERAL;
+export function describeConfigReviewRule(code: string): ConfigRuleDescription {
+  const [description, fix] = RULES[code] ?? FALLBACK_RULE;
   return { description, fix };
 }

@@ -1,12 +1,12 @@
-import { formatProblem, type Problem } from "../../input/diagnostics/problem.js";
-import { said } from "../../input/format/said.js";
-import { jsonText } from "../../results/json.js";
-import type { Reviewed } from "../../results/review.js";
-import { effectText } from "./reviewText.js";
-import { describeRule } from "./rules.js";
+import { formatInputError, type Problem } from "../../input/diagnostics/problem.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { formatJson } from "../../results/json.js";
+import type { ReviewFinding } from "../../results/review.js";
+import { describeConfigFindingImpact } from "./reviewText.js";
+import { describeConfigReviewRule } from "./rules.js";
 
 /** What a SARIF log needs from the program that writes it. */
-export interface SarifContext {
+export interface SarifToolInputs {
   readonly version: string;
   /** Returns the lines of a checked file, or none if it cannot be read. Only their lengths are reported. */
   readLines(file: string): readonly string[];
@@ -23,23 +23,31 @@ interface Alert extends Pick<Problem, "file" | "line" | "column"> {
 }
 
 /** Formats problems and findings as SARIF 2.1.0, with every property that GitHub code scanning requires. */
-export function sarif(problems: readonly Problem[], findings: readonly Reviewed[], context: SarifContext): string {
+export function formatSarif(
+  problems: readonly Problem[],
+  findings: readonly ReviewFinding[],
+  context: SarifToolInputs,
+): string {
   const alerts: Alert[] = [
     ...problems.map((problem) => ({
       ...problem,
       ruleId: "cannot-be-read",
       level: "error",
-      text: formatProblem(problem),
+      text: formatInputError(problem),
       subject: problem.path,
     })),
     ...findings.map(({ code, severity, service, file, line, text, change, effect }) => {
-      const message = said(text, `change: ${change}`, effect && effectText(effect)).join("\n");
+      const message = flattenAndDropFalsy(
+        text,
+        `change: ${change}`,
+        effect && describeConfigFindingImpact(effect),
+      ).join("\n");
       return { file, line, ruleId: code, level: severity, text: message, subject: service };
     }),
   ];
   const rules = [...new Set(alerts.map(({ ruleId }) => ruleId))].map(formatRule);
   const driver = { name: "hasim", version: context.version, rules };
-  return jsonText({
+  return formatJson({
     $schema: "https://json.schemastore.org/sarif-2.1.0.json",
     version: "2.1.0",
     runs: [{ tool: { driver }, columnKind: "utf16CodeUnits", results: formatResults(alerts, context) }],
@@ -47,7 +55,7 @@ export function sarif(problems: readonly Problem[], findings: readonly Reviewed[
 }
 
 function formatRule(id: string): object {
-  const { description, fix } = describeRule(id);
+  const { description, fix } = describeConfigReviewRule(id);
   return {
     id,
     shortDescription: { text: id.replaceAll("-", " ") },
@@ -56,11 +64,11 @@ function formatRule(id: string): object {
   };
 }
 
-function formatResults(alerts: readonly Alert[], { readLines, hash }: SarifContext): object[] {
+function formatResults(alerts: readonly Alert[], { readLines, hash }: SarifToolInputs): object[] {
   const lines = new Map([...new Set(alerts.map(({ file }) => file))].map((file) => [file, readLines(file)]));
   const occurrences = new Map<string, number>();
   return alerts.map(({ ruleId, level, text, subject, file, line = 1, column }) => {
-    const uri = uriOf(file);
+    const uri = toUri(file);
     // An alert keeps its identity when lines move. The line's text is not hashed, because a password in it could be
     // guessed from the hash.
     const identity = hash(JSON.stringify([ruleId, uri, subject])).slice(0, 16);
@@ -87,7 +95,7 @@ function findRegion(text: string, line: number, column: number | undefined): obj
   return { startLine: line, startColumn, endLine: line, endColumn };
 }
 
-function uriOf(file: string): string {
+function toUri(file: string): string {
   const [, drive = "", path = ""] = /^([A-Za-z]:(?=[\\/]))?(?:\.[\\/])?(.*)$/s.exec(file)!;
   const encoded = path.split(/[\\/]/).map(encodeURIComponent).join("/");
   return encoded.startsWith("/") ? `file://${drive && `/${drive}`}${encoded}` : encoded;

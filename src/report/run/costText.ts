@@ -1,52 +1,64 @@
-import { money, sum } from "../../input/format/numbers.js";
-import { phrase } from "../../input/format/said.js";
+import { formatMoneyAmount, formatMoneyEstimate } from "../../input/format/numbers.js";
+import { camelCaseToWords } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { Cost, Estimate, Result } from "../../results/result.js";
-import { columns, type Paint } from "../format/layout.js";
+import type { CostResult, Estimate, RunResult } from "../../results/result.js";
+import { alignColumns, type TerminalColors } from "../format/layout.js";
 
 /** Formats the annual cost: by item, including outages, and in a bad year. */
-export function costText({ cost }: Result, paint: Paint): string[] {
-  return [paint.bold("Cost a year"), ...columns(costRows(cost))];
+export function formatCostSection({ cost }: RunResult, paint: TerminalColors): string[] {
+  return [paint.bold("Cost a year"), ...alignColumns(buildCostRows(cost))];
 }
 
-type Sums = Pick<Cost, "infrastructure" | "total" | "currency">;
+type CostTotals = Pick<CostResult, "infrastructure" | "total" | "currency">;
 
 /** Formats the total annual cost, which includes outages if they have a price. */
-export const wholeCost = ({ infrastructure, total, currency }: Sums): string =>
-  total ? money(total, currency) : sum(infrastructure, currency);
+export const formatTotalCost = ({ infrastructure, total, currency }: CostTotals): string =>
+  total ? formatMoneyEstimate(total, currency) : formatMoneyAmount(infrastructure, currency);
 
 /** Returns the mean total annual cost, which includes outages if they have a price. */
-export const meanCost = ({ infrastructure, total }: Sums): number => total?.mean ?? infrastructure;
+export const getMeanTotalCost = ({ infrastructure, total }: CostTotals): number => total?.mean ?? infrastructure;
 
 /** Formats the total annual cost, adding "without outages" if they have no price. */
-export const yearlyCost = (cost: Sums): string => `${wholeCost(cost)}${cost.total ? "" : ", without outages"}`;
+export const describeTotalCost = (cost: CostTotals): string =>
+  `${formatTotalCost(cost)}${cost.total ? "" : ", without outages"}`;
 
 /** Formats the total annual cost, split into infrastructure and the amount `lost` to outages. */
-export const costWithOutages = (
+export const formatCostWithOutages = (
   total: Estimate,
   lost: Estimate,
-  { infrastructure, currency }: Omit<Sums, "total">,
-): string => `${money(total, currency)}: ${sum(infrastructure, currency)} and ${money(lost, currency)} for outages`;
+  { infrastructure, currency }: Omit<CostTotals, "total">,
+): string =>
+  `${formatMoneyEstimate(total, currency)}: ${formatMoneyAmount(infrastructure, currency)} and ${formatMoneyEstimate(lost, currency)} for outages`;
 
 /** Builds the rows of the annual cost: each item with its source, then outages and bad years. */
-export const costRows = (cost: Cost): string[][] => [...infrastructureRows(cost), ...outageRows(cost)];
+export const buildCostRows = (cost: CostResult): string[][] => [...infrastructureRows(cost), ...outageRows(cost)];
 
-function infrastructureRows({ lines, infrastructure, currency }: Cost): string[][] {
+function infrastructureRows({ lines, infrastructure, currency }: CostResult): string[][] {
   return [
-    ...lines.map(({ what, perYear, source, grade }) => [phrase(what), sum(perYear, currency), `${grade}: ${source}`]),
-    ["infrastructure", sum(infrastructure, currency)],
+    ...lines.map(({ what, perYear, source, grade }) => [
+      camelCaseToWords(what),
+      formatMoneyAmount(perYear, currency),
+      `${grade}: ${source}`,
+    ]),
+    ["infrastructure", formatMoneyAmount(infrastructure, currency)],
   ];
 }
 
-function outageRows({ outage, credits, total, total95, shortfall95, ...cost }: Cost): string[][] {
+function outageRows({ outage, credits, total, total95, shortfall95, ...cost }: CostResult): string[][] {
   const { perMinuteDown, laterPerMinute, currency } = cost;
-  const later = laterPerMinute.map(({ after, costs }) => `; ${sum(costs, currency)} after ${formatDuration(after)}`);
+  const later = laterPerMinute.map(
+    ({ after, costs }) => `; ${formatMoneyAmount(costs, currency)} after ${formatDuration(after)}`,
+  );
   return [
-    outage ? ["outages", money(outage, currency)] : ["outages", "", "not priced: say what they cost (--downtime-cost)"],
-    ...(perMinuteDown === null ? [] : [["a minute of downtime", `${sum(perMinuteDown, currency)}${later.join("")}`]]),
-    ...(credits ? [["paid back to customers", money(credits, currency)]] : []),
-    ...(total ? [["total", money(total, currency)]] : []),
-    ...(total95 ? [["1 year in 20 costs", `${money(total95, currency)} or more`]] : []),
-    ...(shortfall95 ? [["such years on average", money(shortfall95, currency)]] : []),
+    outage
+      ? ["outages", formatMoneyEstimate(outage, currency)]
+      : ["outages", "", "not priced: say what they cost (--downtime-cost)"],
+    ...(perMinuteDown === null
+      ? []
+      : [["a minute of downtime", `${formatMoneyAmount(perMinuteDown, currency)}${later.join("")}`]]),
+    ...(credits ? [["paid back to customers", formatMoneyEstimate(credits, currency)]] : []),
+    ...(total ? [["total", formatMoneyEstimate(total, currency)]] : []),
+    ...(total95 ? [["1 year in 20 costs", `${formatMoneyEstimate(total95, currency)} or more`]] : []),
+    ...(shortfall95 ? [["such years on average", formatMoneyEstimate(shortfall95, currency)]] : []),
   ];
 }

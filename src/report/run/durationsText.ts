@@ -1,16 +1,16 @@
-import type { LossCause } from "../../cluster/disruption/dataLoss.js";
-import { grouped } from "../../input/format/digits.js";
-import { chance, duration, rate } from "../../input/format/numbers.js";
+import type { DataLossCause } from "../../cluster/disruption/dataLoss.js";
+import { groupThousands } from "../../input/format/digits.js";
+import { formatDurationEstimate, formatProbabilityEstimate, formatRateEstimate } from "../../input/format/numbers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { exactly } from "../../kernel/statistics/estimates.js";
-import { spread } from "../../kernel/statistics/schemas.js";
-import type { Shown } from "../../metrics/figure.js";
-import { FIGURES } from "../../metrics/list.js";
-import type { LossQuantiles, RpoResult } from "../../objectives/results.js";
-import type { Estimate, Quantiles, Result } from "../../results/result.js";
-import { KEYS } from "../format/figureRows.js";
-import { columns, type Paint } from "../format/layout.js";
-import { CAUSES, COPIES, lost, lostBy } from "./lossWords.js";
+import { exactEstimate } from "../../kernel/statistics/estimates.js";
+import { nullableQuantilesSchema } from "../../kernel/statistics/schemas.js";
+import type { MetricDisplaySpec } from "../../metrics/figure.js";
+import { METRIC_DEFINITIONS } from "../../metrics/list.js";
+import type { DataLossQuantiles, RpoResult } from "../../objectives/results.js";
+import type { DurationQuantiles, Estimate, RunResult } from "../../results/result.js";
+import { ALL_METRIC_KEYS } from "../format/figureRows.js";
+import { alignColumns, type TerminalColors } from "../format/layout.js";
+import { DATA_LOSS_CAUSE_LABELS, DATA_RECOVERY_SOURCE_LABELS, formatDataLoss, formatMaxDataLoss } from "./lossWords.js";
 
 const QUANTILES = [
   ["mean", "mean"],
@@ -21,52 +21,55 @@ const QUANTILES = [
 ] as const;
 
 /** Formats the durations of detection, recovery and outages, and the data lost per incident. */
-export function durationsText(result: Result, paint: Paint): string[] {
-  const lines = [...columns(durationRows(result)), ...columns(dataLossRows(result))];
+export function formatOutageDurationsSection(result: RunResult, paint: TerminalColors): string[] {
+  const lines = [...alignColumns(buildOutageTimingQuantileRows(result)), ...alignColumns(buildDataLossRows(result))];
   return lines.length === 0 ? [] : [paint.bold("Durations"), ...lines];
 }
 
 /** Builds the quantile table for those durations (detection, recovery, outages) that were observed. */
-export function durationRows(result: Result): string[][] {
-  const seen = KEYS.flatMap((key): [string, Quantiles][] => {
-    const { form, words = key }: Shown = FIGURES[key];
-    return form === spread && result[key] ? [[words, result[key] as Quantiles]] : [];
+export function buildOutageTimingQuantileRows(result: RunResult): string[][] {
+  const observed = ALL_METRIC_KEYS.flatMap((key): [string, DurationQuantiles][] => {
+    const { schema, label = key }: MetricDisplaySpec = METRIC_DEFINITIONS[key];
+    return schema === nullableQuantilesSchema && result[key] ? [[label, result[key] as DurationQuantiles]] : [];
   });
-  return seen.length === 0 ? [] : quantileRows(seen);
+  return observed.length === 0 ? [] : buildQuantileRows(observed);
 }
 
 /** Builds a table with one row per quantile and one column per distribution. */
-export function quantileRows(parts: readonly [string, Quantiles][]): string[][] {
+export function buildQuantileRows(series: readonly [string, DurationQuantiles][]): string[][] {
   return [
-    ["", ...parts.map(([name]) => name)],
-    ...QUANTILES.map(([words, key]) => [words, ...parts.map(([, quantiles]) => duration(quantiles[key]))]),
-    ["longest", ...parts.map(([, { max }]) => formatDuration(max))],
-    ["seen", ...parts.map(([, { count }]) => grouped(String(count)))],
+    ["", ...series.map(([name]) => name)],
+    ...QUANTILES.map(([label, key]) => [
+      label,
+      ...series.map(([, quantiles]) => formatDurationEstimate(quantiles[key])),
+    ]),
+    ["longest", ...series.map(([, { max }]) => formatDuration(max))],
+    ["seen", ...series.map(([, { count }]) => groupThousands(String(count)))],
   ];
 }
 
 /** Builds the rows on data loss: how much incidents lose, how often, and which copy is restored. */
-export function dataLossRows({ rpo }: Result): string[][] {
+export function buildDataLossRows({ rpo }: RunResult): string[][] {
   if (!rpo) return [];
   const { objective, violationsPerYear, yearWithout, lossPerIncident, causes } = rpo;
   const beyond = objective === null ? "" : ` more than ${formatDuration(objective)} of data`;
   return [
-    ...(lossPerIncident ? [["data lost at an incident", lossText(lossPerIncident)]] : []),
+    ...(lossPerIncident ? [["data lost at an incident", formatLossQuantiles(lossPerIncident)]] : []),
     ...causeRows(causes),
     ...(objective === null
       ? []
       : [
-          [`incidents losing${beyond}`, violationsText(violationsPerYear, causes)],
-          ["years without one", chance(yearWithout)],
+          [`incidents losing${beyond}`, formatViolations(violationsPerYear, causes)],
+          ["years without one", formatProbabilityEstimate(yearWithout)],
         ]),
-    ...Object.entries(rpo.byClass ?? {}).flatMap(([of, one]) =>
-      one.inModel
+    ...Object.entries(rpo.byClass ?? {}).flatMap(([name, entry]) =>
+      entry.inModel
         ? [
             [
-              `${of}: incidents losing more than ${formatDuration(one.objective)}`,
-              violationsText(one.violationsPerYear, one.causes),
+              `${name}: incidents losing more than ${formatDuration(entry.objective)}`,
+              formatViolations(entry.violationsPerYear, entry.causes),
             ],
-            ...causeRows(one.causes),
+            ...causeRows(entry.causes),
           ]
         : [],
     ),
@@ -76,23 +79,23 @@ export function dataLossRows({ rpo }: Result): string[][] {
 /** Builds one row per cause of data loss, with the copy that is restored and the frequency. */
 const causeRows = (causes: RpoResult["causes"]): string[][] =>
   Object.entries(causes).map(([cause, loss]) => [
-    `  ${CAUSES[cause as LossCause]}`,
-    `${COPIES[loss.from]}: at most ${lostBy(loss)}, ${rate(loss.perYear)}`,
+    `  ${DATA_LOSS_CAUSE_LABELS[cause as DataLossCause]}`,
+    `${DATA_RECOVERY_SOURCE_LABELS[loss.from]}: at most ${formatMaxDataLoss(loss)}, ${formatRateEstimate(loss.perYear)}`,
   ]);
 
 /**
  * Formats the rate of RPO violations. It is only an upper bound if the duration of split brains is unknown, or if it is
  * unknown whether a repaired server lost its disk.
  */
-function violationsText(perYear: Estimate, causes: RpoResult["causes"]): string {
+function formatViolations(perYear: Estimate, causes: RpoResult["causes"]): string {
   const isBound = perYear.mean === null && Number.isFinite(perYear.high);
-  if (!isBound) return rate(perYear);
-  const may = causes.storage?.perYear.mean === null ? "each repair of the server may" : "each split-brain may";
-  return `at most ${rate(exactly(perYear.high))}: ${may}`;
+  if (!isBound) return formatRateEstimate(perYear);
+  const reason = causes.storage?.perYear.mean === null ? "each repair of the server may" : "each split-brain may";
+  return `at most ${formatRateEstimate(exactEstimate(perYear.high))}: ${reason}`;
 }
 
-function lossText({ mean, p50, p95, max }: LossQuantiles): string {
-  const known = (estimate: Estimate) => (estimate.mean === null ? "all data" : duration(estimate));
-  const typical = mean.mean === null ? `half within ${known(p50)}` : `mean ${duration(mean)}`;
-  return `${typical}, 95 % within ${known(p95)}, at most ${lost(max)}`;
+function formatLossQuantiles({ mean, p50, p95, max }: DataLossQuantiles): string {
+  const format = (estimate: Estimate) => (estimate.mean === null ? "all data" : formatDurationEstimate(estimate));
+  const typical = mean.mean === null ? `half within ${format(p50)}` : `mean ${formatDurationEstimate(mean)}`;
+  return `${typical}, 95 % within ${format(p95)}, at most ${formatDataLoss(max)}`;
 }

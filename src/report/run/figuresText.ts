@@ -1,26 +1,31 @@
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/time.js";
-import type { Told } from "../../metrics/list.js";
-import { OWN } from "../../metrics/own.js";
-import { standInsText } from "../../metrics/replaced.js";
-import type { Result } from "../../results/result.js";
-import { KEYS, ofEachAndAll, ownText, figureRows as rowsOf } from "../format/figureRows.js";
-import { columns, type Paint } from "../format/layout.js";
+import type { AllMetricValues } from "../../metrics/list.js";
+import { DESIGN_SPECIFIC_METRICS } from "../../metrics/own.js";
+import { summarizeApproximations } from "../../metrics/replaced.js";
+import type { RunResult } from "../../results/result.js";
+import {
+  ALL_METRIC_KEYS,
+  buildMetricRows,
+  formatDesignSpecificMetric,
+  splitPerServiceAndTotalMetrics,
+} from "../format/figureRows.js";
+import { alignColumns, type TerminalColors } from "../format/layout.js";
 
 /**
  * Formats the steady-state metrics and those of the simulated period, with confidence intervals. If there are several
  * services, it shows them per service and combined.
  */
-export function figuresText(result: Result, paint: Paint): string[] {
+export function formatMetricsSection(result: RunResult, paint: TerminalColors): string[] {
   return [
-    paint.bold("Figures") + paint.dim(levelNote(result)),
-    ...columns(figureRows(result)),
+    paint.bold("Figures") + paint.dim(describeConfidence(result)),
+    ...alignColumns(buildAllMetricRows(result)),
     ...uncertaintyLines(result),
   ];
 }
 
 /** The metrics that are shown first, in order. */
-const FIRST = [
+const LEADING_KEYS = [
   "availability",
   "nines",
   "downtimePerYear",
@@ -29,58 +34,61 @@ const FIRST = [
   "downtimePerMonth",
   "outagesPerYear",
 ] as const;
-const OTHERS = KEYS.filter((key) => !FIRST.some((one) => one === key));
+const OTHER_KEYS = ALL_METRIC_KEYS.filter((key) => !LEADING_KEYS.some((leading) => leading === key));
 
 /**
  * Builds one row per metric, with its label, value and confidence interval. If there are several services, each row has
  * a per-service and a combined value.
  */
-export function figureRows(result: Result): string[][] {
-  const several = result.perService.services > 1;
-  const own = Object.entries(result.figures).map(([name, value]) => [
-    OWN[name]?.words ?? name,
-    ...(several ? [""] : []),
-    ownText(name, value),
+export function buildAllMetricRows(result: RunResult): string[][] {
+  const hasSeveral = result.perService.services > 1;
+  const specific = Object.entries(result.figures).map(([name, value]) => [
+    DESIGN_SPECIFIC_METRICS[name]?.label ?? name,
+    ...(hasSeveral ? [""] : []),
+    formatDesignSpecificMetric(name, value),
   ]);
-  return [...rowsOfAll([...FIRST, ...OTHERS], result), ...own];
+  return [...buildPerServiceAndTotalRows([...LEADING_KEYS, ...OTHER_KEYS], result), ...specific];
 }
 
 /**
  * Builds the rows for the metrics `keys`. If there are several services, it adds a header and has a per-service and a
  * combined column.
  */
-export function rowsOfAll(keys: readonly (keyof Told)[], result: Result): string[][] {
+export function buildPerServiceAndTotalRows(keys: readonly (keyof AllMetricValues)[], result: RunResult): string[][] {
   const { perService } = result;
-  if (perService.services === 1) return withText(rowsOf(keys, [result]));
-  return [["", "each service", wholeName(perService)], ...withText(rowsOf(keys, ofEachAndAll(result)))];
+  if (perService.services === 1) return dropEmptyRows(buildMetricRows(keys, [result]));
+  return [
+    ["", "each service", combinedHeading(perService)],
+    ...dropEmptyRows(buildMetricRows(keys, splitPerServiceAndTotalMetrics(result))),
+  ];
 }
 
 /** Drops rows that have neither a label nor a value. */
-const withText = (rows: string[][]): string[][] => rows.filter((row) => row.some((cell) => cell !== ""));
+const dropEmptyRows = (rows: string[][]): string[][] => rows.filter((row) => row.some((cell) => cell !== ""));
 
-function levelNote({ unavailability: { level }, notes }: Result): string {
+function describeConfidence({ unavailability: { level }, notes }: RunResult): string {
   if (level < 1) return `  with ${Number((level * 100).toPrecision(4))} % intervals`;
-  const standIns = standInsText(notes);
-  return standIns === undefined ? "  exact" : `  exact for ${standIns} (Notes)`;
+  const approximations = summarizeApproximations(notes);
+  return approximations === undefined ? "  exact" : `  exact for ${approximations} (Notes)`;
 }
 
 /** Returns the heading of the combined column, which states how many services must be up. */
-const wholeName = ({ services, needed }: Result["perService"]): string =>
+const combinedHeading = ({ services, needed }: RunResult["perService"]): string =>
   needed < services ? `${needed} of ${services} up` : `all ${services} up`;
 
-function uncertaintyLines(result: Result): string[] {
-  const range = presetRange(result);
-  const whose = result.perService.services > 1 ? " of each service" : "";
-  return range ? [`  what the presets do not know makes the downtime${whose} anything from ${range}`] : [];
+function uncertaintyLines(result: RunResult): string[] {
+  const range = formatInputUncertaintyRange(result);
+  const scope = result.perService.services > 1 ? " of each service" : "";
+  return range ? [`  what the presets do not know makes the downtime${scope} anything from ${range}`] : [];
 }
 
 /**
  * Formats the range of annual downtime with the presets at either extreme. Returns undefined if both ends format the
  * same.
  */
-export function presetRange({ inputUncertainty }: Result): string | undefined {
+export function formatInputUncertaintyRange({ inputUncertainty }: RunResult): string | undefined {
   if (!inputUncertainty) return undefined;
   const { low, high } = inputUncertainty;
-  const [least, most] = [formatDuration(low * YEAR), formatDuration(high * YEAR)];
-  return least === most ? undefined : `${low > 0 ? least : "too little to be seen"} to ${most} a year`;
+  const [min, max] = [formatDuration(low * YEAR), formatDuration(high * YEAR)];
+  return min === max ? undefined : `${low > 0 ? min : "too little to be seen"} to ${max} a year`;
 }

@@ -1,22 +1,22 @@
-import type { Insight, Result } from "../../results/result.js";
-import { columns, type Paint, wrapped } from "../format/layout.js";
+import type { MarkovSensitivityAnalysis, RunResult } from "../../results/result.js";
+import { alignColumns, type TerminalColors, wrapText } from "../format/layout.js";
 
 /** The maximum number of elasticities shown. The rest barely matter. */
-const SHOWN = 8;
+const MAX_ROWS = 8;
 /** Elasticities below this are omitted. */
-const SLIGHT = 0.005;
-const BAR = 20;
+const MIN_ELASTICITY = 0.005;
+const BAR_WIDTH = 20;
 
 /**
  * Formats the analysis of a solved Markov chain: the sensitivity of the downtime, the Birnbaum importance of
  * components, and the minimal cut sets.
  */
-export function insightText(
+export function formatMarkovAnalysis(
   {
     insight,
     perService: { services },
-  }: { insight: Insight | null; perService: Pick<Result["perService"], "services"> },
-  paint: Paint,
+  }: { insight: MarkovSensitivityAnalysis | null; perService: Pick<RunResult["perService"], "services"> },
+  paint: TerminalColors,
   width: number,
 ): string[] {
   if (!insight) return [];
@@ -24,60 +24,67 @@ export function insightText(
 }
 
 function sensitivityLines(
-  { sensitivity, importance }: Insight,
+  { sensitivity, importance }: MarkovSensitivityAnalysis,
   services: number,
-  paint: Paint,
+  paint: TerminalColors,
   width: number,
 ): string[] {
-  const moves = sensitivity.filter(({ elasticity }) => Math.abs(elasticity) >= SLIGHT).slice(0, SHOWN);
-  if (moves.length === 0) return [];
-  const rows = moves.map(({ parameter, elasticity }) => [parameter, signed(elasticity), bar(elasticity)]);
-  const whole = importance.filter(({ fault }) => fault === null);
-  const hangs = whole
+  const shown = sensitivity.filter(({ elasticity }) => Math.abs(elasticity) >= MIN_ELASTICITY).slice(0, MAX_ROWS);
+  if (shown.length === 0) return [];
+  const rows = shown.map(({ parameter, elasticity }) => [parameter, formatSigned(elasticity), formatBar(elasticity)]);
+  const components = importance.filter(({ fault }) => fault === null);
+  const ranking = components
     .toSorted((a, b) => b.birnbaum - a.birnbaum)
-    .slice(0, SHOWN)
-    .map(({ component, birnbaum }) => `while one ${component} has failed, ${percent(birnbaum)}`);
+    .slice(0, MAX_ROWS)
+    .map(({ component, birnbaum }) => `while one ${component} has failed, ${formatPercent(birnbaum)}`);
   return [
     paint.bold(`What moves the downtime${services > 1 ? " of a service" : ""}`) +
       paint.dim("  per cent of downtime for one per cent more of each"),
-    ...columns(rows),
-    ...(hangs.length > 0
-      ? wrapped(`  down so much more of the time: ${hangs.join("; ")} (Birnbaum importance)`, width, 4)
+    ...alignColumns(rows),
+    ...(ranking.length > 0
+      ? wrapText(`  down so much more of the time: ${ranking.join("; ")} (Birnbaum importance)`, width, 4)
       : []),
     "",
   ];
 }
 
-function faultLines({ cutSets }: Insight, services: number, paint: Paint, width: number): string[] {
-  const named = (wanted: (faults: readonly string[], outage: string) => boolean) =>
-    cutSets.filter(({ faults, outage }) => wanted(faults, outage)).map(({ faults }) => setText(faults));
+function faultLines(
+  { cutSets }: MarkovSensitivityAnalysis,
+  services: number,
+  paint: TerminalColors,
+  width: number,
+): string[] {
+  const select = (matches: (faults: readonly string[], outage: string) => boolean) =>
+    cutSets.filter(({ faults, outage }) => matches(faults, outage)).map(({ faults }) => formatCutSet(faults));
   const lists: [string, string[]][] = [
-    ["one fault, until repaired or restarted", named((faults, outage) => faults.length === 1 && outage === "lasting")],
-    ["one fault, until taken over", named((_, outage) => outage === "gap")],
-    ["two faults, until repaired", named((faults) => faults.length === 2)],
+    ["one fault, until repaired or restarted", select((faults, outage) => faults.length === 1 && outage === "lasting")],
+    ["one fault, until taken over", select((_, outage) => outage === "gap")],
+    ["two faults, until repaired", select((faults) => faults.length === 2)],
   ];
   const what = services > 1 ? "What takes a service down" : "What takes the service down";
   return [
     paint.bold(what),
-    ...lists.flatMap(([title, sets]) => wrapped(`  ${title}: ${sets.length > 0 ? sets.join(", ") : "none"}`, width, 4)),
+    ...lists.flatMap(([title, sets]) =>
+      wrapText(`  ${title}: ${sets.length > 0 ? sets.join(", ") : "none"}`, width, 4),
+    ),
   ];
 }
 
 /** Formats a cut set, such as "2 × hardware" or "hardware + os". */
-function setText(faults: readonly string[]): string {
+function formatCutSet(faults: readonly string[]): string {
   const [first, second] = faults;
   if (second === undefined) return `${first}`;
   return first === second ? `2 × ${first}` : `${first} + ${second}`;
 }
 
-function signed(elasticity: number): string {
+function formatSigned(elasticity: number): string {
   return `${elasticity < 0 ? "−" : "+"}${Math.abs(elasticity).toFixed(2)}`;
 }
 
-function bar(elasticity: number): string {
-  return "█".repeat(Math.min(2 * BAR, Math.round(Math.abs(elasticity) * BAR)));
+function formatBar(elasticity: number): string {
+  return "█".repeat(Math.min(2 * BAR_WIDTH, Math.round(Math.abs(elasticity) * BAR_WIDTH)));
 }
 
-function percent(share: number): string {
+function formatPercent(share: number): string {
   return `${Number((share * 100).toPrecision(2))} %`;
 }

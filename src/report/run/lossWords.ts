@@ -1,9 +1,9 @@
-import type { LossCause } from "../../cluster/disruption/dataLoss.js";
+import type { DataLossCause } from "../../cluster/disruption/dataLoss.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { LossByCause } from "../../objectives/results.js";
-import type { Result } from "../../results/result.js";
+import type { DataLossByCause } from "../../objectives/results.js";
+import type { RunResult } from "../../results/result.js";
 
-export const CAUSES: Readonly<Record<LossCause, string>> = {
+export const DATA_LOSS_CAUSE_LABELS: Readonly<Record<DataLossCause, string>> = {
   storage: "with what kept it",
   takeover: "by a takeover",
   corruption: "by corruption",
@@ -12,7 +12,7 @@ export const CAUSES: Readonly<Record<LossCause, string>> = {
   alone: "written without a standby",
 };
 
-export const COPIES: Readonly<Record<LossByCause["from"], string>> = {
+export const DATA_RECOVERY_SOURCE_LABELS: Readonly<Record<DataLossByCause["from"], string>> = {
   copy: "the copy that takes over lags behind",
   backup: "back to the last backup",
   logs: "back to the last log shipped",
@@ -22,35 +22,37 @@ export const COPIES: Readonly<Record<LossByCause["from"], string>> = {
 };
 
 /** Formats an amount of lost data as a duration. Null means all data. */
-export const lost = (seconds: number | null): string => (seconds === null ? "all data" : formatDuration(seconds));
+export const formatDataLoss = (seconds: number | null): string =>
+  seconds === null ? "all data" : formatDuration(seconds);
 
 /**
  * Formats the most data that a cause can lose, separating automatic recovery from an operator's promotion of an older
  * copy.
  */
-export const lostBy = ({ longest, longestByItself }: LossByCause): string =>
+export const formatMaxDataLoss = ({ longest, longestByItself }: DataLossByCause): string =>
   longestByItself === undefined
-    ? lost(longest)
-    : `${lost(longestByItself)}, or ${lost(longest)} if a person promotes an older copy`;
+    ? formatDataLoss(longest)
+    : `${formatDataLoss(longestByItself)}, or ${formatDataLoss(longest)} if a person promotes an older copy`;
 
 /** Describes the most data that an incident can lose, and its cause. Returns undefined if nothing loses data. */
-export function worstLoss({ rpo }: Result): string | undefined {
-  const judged = rpo ? [rpo, ...Object.values(rpo.byClass ?? {})] : [];
-  const causes = judged.flatMap((one) => Object.entries(one.causes) as [LossCause, LossByCause][]);
+export function describeWorstDataLoss({ rpo }: RunResult): string | undefined {
+  const rpos = rpo ? [rpo, ...Object.values(rpo.byClass ?? {})] : [];
+  const causes = rpos.flatMap((entry) => Object.entries(entry.causes) as [DataLossCause, DataLossByCause][]);
   if (causes.length === 0) return undefined;
-  const most = ({ longest }: LossByCause) => longest ?? Number.POSITIVE_INFINITY;
-  const [cause, worst] = causes.reduce((dearest, one) => (most(one[1]) > most(dearest[1]) ? one : dearest));
+  const maxLoss = ({ longest }: DataLossByCause) => longest ?? Number.POSITIVE_INFINITY;
+  const [cause, worst] = causes.reduce((largest, entry) => (maxLoss(entry[1]) > maxLoss(largest[1]) ? entry : largest));
   const { from, longest, longestByItself } = worst;
   if (longestByItself !== undefined)
-    return `${lost(longestByItself)} at worst ${CAUSES[cause]}, ${lost(longest)} if a person promotes an older copy`;
-  return `${lost(longest)} at worst, ${CAUSES[cause]}: ${COPIES[from]}`;
+    return `${formatDataLoss(longestByItself)} at worst ${DATA_LOSS_CAUSE_LABELS[cause]}, ${formatDataLoss(longest)} if a person promotes an older copy`;
+  return `${formatDataLoss(longest)} at worst, ${DATA_LOSS_CAUSE_LABELS[cause]}: ${DATA_RECOVERY_SOURCE_LABELS[from]}`;
 }
 
 /** Describes the worst data loss of a design for a table cell, which needs a text even if the result lists no cause of loss. */
-export function describeDataLoss(result: Result): string {
+export function formatWorstDataLossCell(result: RunResult): string {
   if (result.warnings.some(({ code }) => code === "no-copy")) return "all data, if a disk is lost: there is no copy";
   const mayDiverge = (result.splitBrain.incidentsPerYear.mean ?? 0) > 0;
   return (
-    worstLoss(result) ?? (mayDiverge ? "the writes of one side, after a split brain" : "none in the modeled failures")
+    describeWorstDataLoss(result) ??
+    (mayDiverge ? "the writes of one side, after a split brain" : "none in the modeled failures")
   );
 }

@@ -1,38 +1,44 @@
-import type { Heartbeats, PartitionShape, Selector, StrikeKind, Target } from "../../cluster/faultInjection/strike.js";
-import { detectionLaw } from "../../cluster/network/section/lossOf.js";
-import type { WrittenNetwork } from "../../cluster/network/section/networkSchema.js";
-import { nodesByDomain, type WrittenDomain } from "../../cluster/site/sitesSection.js";
-import { describeLaw, lawOf } from "../../input/distributions/law.js";
-import type { LawNotation } from "../../input/distributions/lawNotation.js";
+import type {
+  DrillHeartbeatConfig,
+  FaultTarget,
+  FaultTargetSelector,
+  InjectablePartitionShape,
+  InjectedFaultKind,
+} from "../../cluster/faultInjection/strike.js";
+import { buildDetectionDistribution } from "../../cluster/network/section/lossOf.js";
+import type { RawNetwork } from "../../cluster/network/section/networkSchema.js";
+import { listNodesByDomain, type RawFailureDomain } from "../../cluster/site/sitesSection.js";
+import { buildDistribution, describeDistribution } from "../../input/distributions/law.js";
+import type { DistributionNotation } from "../../input/distributions/lawNotation.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import type { WrittenExperiment, WrittenFault } from "./experimentSchema.js";
-import type { Threshold } from "./threshold.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { RawChaosExperiment, RawExperimentFault } from "./experimentSchema.js";
+import type { DrillThreshold } from "./threshold.js";
 
 /** A chaos experiment ready to run. Times are in seconds. */
-export interface ExperimentAsked {
-  readonly faults: readonly FaultAsked[];
+export interface ChaosExperimentSpec {
+  readonly faults: readonly ExperimentFault[];
   /**
    * The default time from a failure to its detection. `heartbeats` holds the heartbeats that it derives from, if any.
    */
-  readonly detection: Law;
-  readonly heartbeats?: Heartbeats | undefined;
+  readonly detection: Distribution;
+  readonly heartbeats?: DrillHeartbeatConfig | undefined;
   readonly lasts: number;
-  readonly steadyState: readonly Threshold[];
-  readonly thresholds: readonly Threshold[];
+  readonly steadyState: readonly DrillThreshold[];
+  readonly thresholds: readonly DrillThreshold[];
   readonly trials: number;
   readonly background: boolean;
   readonly requests: { readonly concurrency: number; readonly patience: number };
 }
 
-export interface FaultAsked {
+export interface ExperimentFault {
   readonly at: number;
-  readonly kind: StrikeKind;
-  readonly whom: Target;
+  readonly kind: InjectedFaultKind;
+  readonly whom: FaultTarget;
   /** For a partition: how it separates its targets from the other nodes. */
-  readonly shape?: PartitionShape | undefined;
+  readonly shape?: InjectablePartitionShape | undefined;
   /** The time from this fault to its detection, if the scenario specifies one. */
-  readonly detection?: Law | undefined;
+  readonly detection?: Distribution | undefined;
   /**
    * For a degraded node: `speed` is the capacity left, `loss` the share of requests and heartbeats lost, and `delay`
    * their extra latency in seconds.
@@ -42,95 +48,99 @@ export interface FaultAsked {
   readonly delay: number;
   /** The duration of the fault in seconds. */
   readonly lasts?: number | undefined;
-  readonly every?: Law | undefined;
+  readonly every?: Distribution | undefined;
   /** Labels for reports: `target` names the nodes, and `told` gives the duration and repetition. */
   readonly target: string;
   readonly told: string;
 }
 
-const AFTERMATH = 600;
-const REPEATS = 10;
+const RECOVERY_MARGIN = 600;
+const DEFAULT_REPEATS = 10;
 
-interface Written {
-  readonly experiment?: WrittenExperiment | undefined;
-  readonly network?: WrittenNetwork | undefined;
-  readonly sites?: readonly WrittenDomain[] | undefined;
+interface ExperimentInput {
+  readonly experiment?: RawChaosExperiment | undefined;
+  readonly network?: RawNetwork | undefined;
+  readonly sites?: readonly RawFailureDomain[] | undefined;
 }
 
 /**
  * Resolves the experiment of a validated scenario. `getDetection` returns the scenario's default detection time, to
  * which the network's effects are then applied.
  */
-export function experimentAsked(
-  { experiment: written, network, sites }: Written,
-  general: () => LawNotation,
-): ExperimentAsked | undefined {
-  if (written === undefined) return undefined;
-  const detection = general();
+export function resolveChaosExperimentSpec(
+  { experiment: raw, network, sites }: ExperimentInput,
+  getDetection: () => DistributionNotation,
+): ChaosExperimentSpec | undefined {
+  if (raw === undefined) return undefined;
+  const detection = getDetection();
   const heartbeats = typeof detection === "object" ? detection.heartbeat : undefined;
-  const zones = zonesKnown(written, sites);
-  const faults = written.faults.map((fault) => faultAsked(fault, zones));
+  const zones = collectExperimentZones(raw, sites);
+  const faults = raw.faults.map((fault) => resolveFault(fault, zones));
   return {
     faults,
-    detection: detectionLaw(detection, network),
+    detection: buildDetectionDistribution(detection, network),
     heartbeats,
-    lasts: written.lasts ?? Math.max(...faults.map(endOf)) + AFTERMATH,
-    steadyState: written.steadyState ?? [],
-    thresholds: written.thresholds ?? [],
-    trials: written.trials ?? 1,
-    background: written.background ?? false,
+    lasts: raw.lasts ?? Math.max(...faults.map(getFaultEnd)) + RECOVERY_MARGIN,
+    steadyState: raw.steadyState ?? [],
+    thresholds: raw.thresholds ?? [],
+    trials: raw.trials ?? 1,
+    background: raw.background ?? false,
     requests: {
-      concurrency: written.requests?.concurrency ?? 1,
-      patience: written.requests?.timeout ?? Number.POSITIVE_INFINITY,
+      concurrency: raw.requests?.concurrency ?? 1,
+      patience: raw.requests?.timeout ?? Number.POSITIVE_INFINITY,
     },
   };
 }
 
-const endOf = ({ at, lasts = 0, every }: FaultAsked): number => at + lasts + (every ? REPEATS * every.mean : 0);
+const getFaultEnd = ({ at, lasts = 0, every }: ExperimentFault): number =>
+  at + lasts + (every ? DEFAULT_REPEATS * every.mean : 0);
 
-function faultAsked(fault: WrittenFault, zones: Zones): FaultAsked {
+function resolveFault(fault: RawExperimentFault, zones: NodeNamesByZone): ExperimentFault {
   const { at, kind, every, detection, for: lasts, speed = 1, share = 0, by = 0 } = fault;
   const target = [fault.target ?? "one"].flat();
   return {
     at,
     kind,
-    whom: targetOf(target, zones),
+    whom: resolveTarget(target, zones),
     shape: fault.shape,
-    detection: detection === undefined ? undefined : lawOf(detection),
+    detection: detection === undefined ? undefined : buildDistribution(detection),
     speed,
     loss: share,
     delay: by,
     lasts,
-    every: every === undefined ? undefined : lawOf(every),
+    every: every === undefined ? undefined : buildDistribution(every),
     target: target.join(", "),
     told: [
       ...(lasts === undefined ? [] : [`for ${formatDuration(lasts)}`]),
-      ...(every === undefined ? [] : [`again after ${describeLaw(every)}`]),
+      ...(every === undefined ? [] : [`again after ${describeDistribution(every)}`]),
     ].join(", "),
   };
 }
 
 /** Maps each zone's name to the names of its nodes. */
-export type Zones = NonNullable<WrittenExperiment["zones"]>;
+export type NodeNamesByZone = NonNullable<RawChaosExperiment["zones"]>;
 
 /** Returns the zones that an experiment defines, together with the failure domains of `sites:`. */
-export const zonesKnown = ({ zones }: WrittenExperiment, sites: Written["sites"]): Zones => ({
-  ...nodesByDomain(sites),
+export const collectExperimentZones = (
+  { zones }: RawChaosExperiment,
+  sites: ExperimentInput["sites"],
+): NodeNamesByZone => ({
+  ...listNodesByDomain(sites),
   ...zones,
 });
 
-function targetOf(words: readonly string[], zones: Zones): Target {
-  const [first = "one"] = words;
-  if (words.length === 1 && !/^(node-|zone:)/.test(first)) return first as Selector;
-  const nodes = words.flatMap((word) => nodesNamed(word, zones));
+function resolveTarget(names: readonly string[], zones: NodeNamesByZone): FaultTarget {
+  const [first = "one"] = names;
+  if (names.length === 1 && !/^(node-|zone:)/.test(first)) return first as FaultTargetSelector;
+  const nodes = names.flatMap((name) => resolveFaultTargetNodes(name, zones));
   return [...new Set(nodes)].sort((a, b) => a - b);
 }
 
 /** Returns the zero-based node indexes of a target: node-2 is 1, and a zone yields all its nodes. */
-export function nodesNamed(word: string, zones: Zones): number[] {
-  if (word.startsWith("zone:")) {
-    const name = word.slice("zone:".length);
-    return Object.hasOwn(zones, name) ? zones[name]!.flatMap((node) => nodesNamed(node, {})) : [];
+export function resolveFaultTargetNodes(target: string, zones: NodeNamesByZone): number[] {
+  if (target.startsWith("zone:")) {
+    const name = target.slice("zone:".length);
+    return Object.hasOwn(zones, name) ? zones[name]!.flatMap((node) => resolveFaultTargetNodes(node, {})) : [];
   }
-  return word.startsWith("node-") ? [Number(word.slice("node-".length)) - 1] : [];
+  return target.startsWith("node-") ? [Number(target.slice("node-".length)) - 1] : [];
 }

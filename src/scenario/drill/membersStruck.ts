@@ -1,12 +1,12 @@
 import { reportUnknownName } from "../../input/diagnostics/knownName.js";
-import { nearest } from "../../input/diagnostics/nearest.js";
-import { type Finding, type PathPart, quote } from "../../input/diagnostics/problem.js";
-import type { FaultKind, Members } from "../../platforms/protocol.js";
-import type { Absence } from "../../platforms/shared/incident/absences.js";
-import type { Drill } from "../scenario.js";
+import { findClosestMatch } from "../../input/diagnostics/nearest.js";
+import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../input/diagnostics/problem.js";
+import type { FaultableClusterMembers, FaultKind } from "../../platforms/protocol.js";
+import type { OtherMemberOutage } from "../../platforms/shared/incident/absences.js";
+import type { DrillSpec } from "../scenario.js";
 
 /** One entry of a drill's `faults:` list, as written. */
-export interface WrittenFault {
+export interface RawDrillFault {
   readonly kind: string;
   /** The name of a member. Defaults to the leader or active node. */
   readonly target?: string | undefined;
@@ -18,12 +18,15 @@ export interface WrittenFault {
 const PRIMARY = "primary";
 
 /** The fault that starts the incident, and the members that are unavailable during it. */
-type Struck = Pick<Drill, "fault" | "lasts" | "absences">;
+type DrillFaults = Pick<DrillSpec, "fault" | "lasts" | "absences">;
 
-const isPrimary = ({ target = PRIMARY }: WrittenFault): boolean => target === PRIMARY;
+const isPrimary = ({ target = PRIMARY }: RawDrillFault): boolean => target === PRIMARY;
 
 /** Splits a validated list of faults into the primary's fault and the absences of other members. */
-export function struckBy(faults: readonly WrittenFault[], members: Members | undefined): Struck {
+export function resolveDrillFaults(
+  faults: readonly RawDrillFault[],
+  members: FaultableClusterMembers | undefined,
+): DrillFaults {
   const first = faults.find(isPrimary)!;
   const others = faults.filter((fault) => !isPrimary(fault));
   return {
@@ -31,7 +34,9 @@ export function struckBy(faults: readonly WrittenFault[], members: Members | und
     lasts: first.for,
     absences: others.map(({ kind, target, at = 0, for: lasts }) => ({
       member: members!.names.indexOf(target!),
-      ...(kind === "hostLoss" ? { kind: "kill" as const, hostLost: true as const } : { kind: kind as Absence["kind"] }),
+      ...(kind === "hostLoss"
+        ? { kind: "kill" as const, hostLost: true as const }
+        : { kind: kind as OtherMemberOutage["kind"] }),
       at,
       lasts,
       target: target!,
@@ -40,31 +45,37 @@ export function struckBy(faults: readonly WrittenFault[], members: Members | und
 }
 
 /** Finds faults or members that the platform does not have, and drills that do not start with a fault of the leader. */
-export function struckFindings(
-  faults: readonly WrittenFault[],
+export function checkDrillFaults(
+  faults: readonly RawDrillFault[],
   platform: string,
   known: readonly string[],
-  members: Members | undefined,
-  path: readonly PathPart[],
-): Finding[] {
-  const found = faults.flatMap((fault, i) =>
-    isPrimary(fault) ? ofPrimary(fault, known, [...path, i]) : ofMember(fault, platform, members, [...path, i]),
+  members: FaultableClusterMembers | undefined,
+  path: readonly FieldPathSegment[],
+): ValidationFinding[] {
+  const findings = faults.flatMap((fault, i) =>
+    isPrimary(fault)
+      ? checkPrimaryFault(fault, known, [...path, i])
+      : checkMemberFault(fault, platform, members, [...path, i]),
   );
   const primaries = faults.flatMap((fault, i) => (isPrimary(fault) ? [i] : []));
   if (primaries.length === 0)
-    found.push({
+    findings.push({
       path,
       message: "strike nobody who leads or serves; one of them begins the drill",
       example: "{kind: kill}",
     });
   for (const i of primaries.slice(1)) {
     const message = "strikes whoever leads a second time: play that as an experiment on a cluster with this platform";
-    found.push({ path: [...path, i], message });
+    findings.push({ path: [...path, i], message });
   }
-  return [...found, ...twiceAway(faults, path)];
+  return [...findings, ...checkOverlappingFaults(faults, path)];
 }
 
-function ofPrimary({ kind, at = 0 }: WrittenFault, known: readonly string[], path: PathPart[]): Finding[] {
+function checkPrimaryFault(
+  { kind, at = 0 }: RawDrillFault,
+  known: readonly string[],
+  path: FieldPathSegment[],
+): ValidationFinding[] {
   if (!known.includes(kind)) return [reportUnknownName([...path, "kind"], kind, known)];
   if (at === 0) return [];
   return [
@@ -72,29 +83,32 @@ function ofPrimary({ kind, at = 0 }: WrittenFault, known: readonly string[], pat
   ];
 }
 
-function ofMember(
-  { kind, target = "" }: WrittenFault,
+function checkMemberFault(
+  { kind, target = "" }: RawDrillFault,
   platform: string,
-  members: Members | undefined,
-  path: PathPart[],
-): Finding[] {
+  members: FaultableClusterMembers | undefined,
+  path: FieldPathSegment[],
+): ValidationFinding[] {
   if (!members || members.names.length === 0) {
     const message = `the loss of a second member is not modeled for ${platform} with these settings, though it may delay or prevent the failover`;
     return [{ path: [...path, "target"], message, suggestion: PRIMARY }];
   }
   if (!members.names.includes(target)) {
-    const message = `no member is called ${quote(target)}; there are ${PRIMARY}, ${members.names.join(", ")}`;
-    return [{ path: [...path, "target"], message, suggestion: nearest(target, members.names) }];
+    const message = `no member is called ${quoteValue(target)}; there are ${PRIMARY}, ${members.names.join(", ")}`;
+    return [{ path: [...path, "target"], message, suggestion: findClosestMatch(target, members.names) }];
   }
   const known = [...members.faults, "hostLoss"];
   return known.includes(kind) ? [] : [reportUnknownName([...path, "kind"], kind, known)];
 }
 
 /** Rejects a fault on a member that is already unavailable. */
-function twiceAway(faults: readonly WrittenFault[], path: readonly PathPart[]): Finding[] {
+function checkOverlappingFaults(
+  faults: readonly RawDrillFault[],
+  path: readonly FieldPathSegment[],
+): ValidationFinding[] {
   const until = new Map<string, number>();
-  const inTime = [...faults.entries()].sort(([, a], [, b]) => (a.at ?? 0) - (b.at ?? 0));
-  return inTime.flatMap(([i, fault]): Finding[] => {
+  const sorted = [...faults.entries()].sort(([, a], [, b]) => (a.at ?? 0) - (b.at ?? 0));
+  return sorted.flatMap(([i, fault]): ValidationFinding[] => {
     const { target, at = 0, for: lasts = Number.POSITIVE_INFINITY } = fault;
     if (isPrimary(fault)) return [];
     const isAway = (until.get(target!) ?? -1) >= at;

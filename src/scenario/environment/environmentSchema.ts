@@ -1,49 +1,49 @@
 import { z } from "zod";
-import { type Finding, quote } from "../../input/diagnostics/problem.js";
-import { law } from "../../input/distributions/lawNotation.js";
-import { block, quantity, share } from "../../input/document/fields.js";
-import { alsoCalled } from "../../input/document/synonyms.js";
-import type { Parsed } from "../../input/units/quantity.js";
-import { parseRate } from "../../input/units/rate.js";
-import { calibration } from "./calibration.js";
+import { quoteValue, type ValidationFinding } from "../../input/diagnostics/problem.js";
+import { distributionSchema } from "../../input/distributions/lawNotation.js";
+import { createQuantitySchema, fractionSchema, strictObjectSchema } from "../../input/document/fields.js";
+import { attachSchemaSynonyms } from "../../input/document/synonyms.js";
+import type { QuantityParseResult } from "../../input/units/quantity.js";
+import { parseEventRate } from "../../input/units/rate.js";
+import { outageCalibrationSchema } from "./calibration.js";
 
 /** Where a cluster can run. With `none`, nothing fails but what the scenario describes. */
-export const ENVIRONMENTS = ["cloud", "datacenter", "server-room", "none"] as const;
-export type EnvironmentName = (typeof ENVIRONMENTS)[number];
+export const HOSTING_ENVIRONMENT_NAMES = ["cloud", "datacenter", "server-room", "none"] as const;
+export type HostingEnvironmentName = (typeof HOSTING_ENVIRONMENT_NAMES)[number];
 
 /** Practices against outages that redundancy does not prevent, other than the release process. */
 const PRACTICES = ["on-call", "overload-protection", "dependency-fallbacks"] as const;
-export type Practice = (typeof PRACTICES)[number];
+export type OperationalPractice = (typeof PRACTICES)[number];
 
-const environment = alsoCalled(z.enum(ENVIRONMENTS), {
+const environment = attachSchemaSynonyms(z.enum(HOSTING_ENVIRONMENT_NAMES), {
   datacenter: ["data centre", "colocation", "colo", "on-premises", "on-prem"],
   cloud: ["public cloud", "aws", "azure", "gcp"],
 });
 
 /** Parses a deployment frequency into a rate per second: `20/month`, `5 deploys a day`, `weekly`. */
-function parseDeploys(text: string): Parsed<number> {
+function parseDeploys(text: string): QuantityParseResult<number> {
   if (/\/\s*m\s*$/i.test(text))
-    return { message: `${quote(text)} could mean per minute or per month`, suggestion: `${text.trim()}onth` };
+    return { message: `${quoteValue(text)} could mean per minute or per month`, suggestion: `${text.trim()}onth` };
   const plain = text.trim().replace(/(?<=\d)\s*(?:deploy(?:ment)?|release)s?\b/i, "");
-  const read = parseRate(/^\p{L}+ly$/u.test(plain) ? `once ${plain}` : plain);
-  return "value" in read ? read : parseRate(text);
+  const parsed = parseEventRate(/^\p{L}+ly$/u.test(plain) ? `once ${plain}` : plain);
+  return "value" in parsed ? parsed : parseEventRate(text);
 }
 
-const changes = block({
-  deploys: quantity(parseDeploys, "rate", "string", "20/month")
+const changes = strictObjectSchema({
+  deploys: createQuantitySchema(parseDeploys, "rate", "string", "20/month")
     .optional()
     .describe("How often a release is deployed: 20/month."),
-  failureRate: share
+  failureRate: fractionSchema
     .optional()
     .describe("Share of the deploys that take the service down if they reach every node: 5%."),
-  rollout: alsoCalled(z.enum(["all-at-once", "canary", "blueGreen"]), { "all-at-once": ["none", "big bang"] })
+  rollout: attachSchemaSynonyms(z.enum(["all-at-once", "canary", "blueGreen"]), { "all-at-once": ["none", "big bang"] })
     .optional()
     .describe("canary and blueGreen stop most bad changes before they reach all users. Default: all-at-once."),
-  rollback: law.optional().describe("Time from noticing a bad change until it is undone: 10min."),
+  rollback: distributionSchema.optional().describe("Time from noticing a bad change until it is undone: 10min."),
 });
 
 /** The scenario keys that describe what surrounds a cluster or a stack, and how its team works. */
-export const environmentFields = {
+export const hostingEnvironmentSchemaFields = {
   environment: environment
     .optional()
     .describe(
@@ -58,20 +58,20 @@ export const environmentFields = {
     .array(z.enum(PRACTICES))
     .optional()
     .describe(`What the team does against the outages of the environment: ${PRACTICES.join(", ")}.`),
-  calibration: calibration.optional(),
+  calibration: outageCalibrationSchema.optional(),
 };
 
-export type Changes = z.output<typeof changes>;
+export type SoftwareReleaseProcess = z.output<typeof changes>;
 
-interface Document {
-  readonly changes?: Changes | undefined;
+interface ChangesInput {
+  readonly changes?: SoftwareReleaseProcess | undefined;
   readonly disruptions?: readonly { readonly kind: string }[] | undefined;
 }
 
 /** Finds bad releases that are described twice, under `changes:` and under `disruptions:`. */
-export function checkChanges({ changes: written, disruptions = [] }: Document): Finding[] {
+export function checkBadReleasesDefinedTwice({ changes: raw, disruptions = [] }: ChangesInput): ValidationFinding[] {
   const index = disruptions.findIndex(({ kind }) => kind === "release");
-  if (written === undefined || index < 0) return [];
+  if (raw === undefined || index < 0) return [];
   const message = "bad releases are also described under changes:, and would count twice; remove one of the two";
   return [{ path: ["disruptions", index, "kind"], message }];
 }

@@ -1,58 +1,67 @@
-import { designsFor } from "../../architectures/registry.js";
+import { createArchitectureLookup } from "../../architectures/registry.js";
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
-import { doesOneJob, spansSites } from "../../cluster/traits.js";
-import type { Assumption } from "../../input/presets/assumption.js";
-import { defaultsFrom } from "../../input/presets/defaults.js";
-import type { Catalogue } from "../../input/presets/presets.js";
-import type { Written } from "../schema.js";
-import { isCluster } from "../stack/stackAsked.js";
-import { calibrateOutage } from "./calibration.js";
-import { type Environment, NO_ENVIRONMENT } from "./environment.js";
-import { buildEnclosureOutage, buildTypicalOutage, TYPICAL_KINDS, type TypicalKind } from "./outages.js";
-import { listSites, placeInEnvironment, type Surroundings } from "./placement.js";
+import type { RawFailureDomain } from "../../cluster/site/sitesSection.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/traits.js";
+import type { AssumedDefault } from "../../input/presets/assumption.js";
+import { createPresetDefaultsTracker } from "../../input/presets/defaults.js";
+import type { PresetCatalog } from "../../input/presets/presets.js";
+import type { RawScenario } from "../schema.js";
+import { serviceHasOwnCluster } from "../stack/stackAsked.js";
+import { scaleOutageRateAndDuration } from "./calibration.js";
+import { type HostingEnvironment, NO_HOSTING_ENVIRONMENT } from "./environment.js";
+import {
+  buildEnclosingDomainOutage,
+  buildPresetEnvironmentOutage,
+  TYPICAL_OUTAGE_KINDS,
+  type TypicalOutageKind,
+} from "./outages.js";
+import { type EnvironmentNameExceptNone, listClusterSites, placeNodesInEnvironment } from "./placement.js";
 
 /** An environment, expressed in terms of the other scenario sections. */
-export interface Expansion {
-  readonly environment: Environment;
+export interface EnvironmentAsScenarioSections {
+  readonly environment: HostingEnvironment;
   /** The scenario's `sites:` and `network:` with the environment's additions. A key is absent if nothing is added. */
-  readonly sections: Pick<Written, "sites" | "network">;
+  readonly sections: Pick<RawScenario, "sites" | "network">;
   /** The presets behind `modeledOutages`. */
-  readonly assumptions: readonly Assumption[];
+  readonly assumptions: readonly AssumedDefault[];
 }
 
 /** Facts about a scenario that are derived and not in its text. */
-interface Subject {
+interface ClusterFacts {
   readonly nodes: number;
   readonly isStateful: boolean;
   readonly isRented: boolean;
 }
 
 /** Expands `environment:`, `changes:` and `practices:`. Whatever the scenario describes itself replaces the preset of the same kind. */
-export function expandEnvironment(written: Written, subject: Subject, catalogue: Catalogue): Expansion {
-  const name = written.environment ?? (subject.isRented ? "cloud" : "datacenter");
-  const isModeled = written.environment !== undefined;
-  const [modeled, other] = [defaultsFrom(catalogue), defaultsFrom(catalogue)];
+export function expandEnvironmentToSections(
+  raw: RawScenario,
+  facts: ClusterFacts,
+  catalog: PresetCatalog,
+): EnvironmentAsScenarioSections {
+  const name = raw.environment ?? (facts.isRented ? "cloud" : "datacenter");
+  const isModeled = raw.environment !== undefined;
+  const [modeled, other] = [createPresetDefaultsTracker(catalog), createPresetDefaultsTracker(catalog)];
   const defaults = isModeled ? modeled : other;
-  const calibrate = (outage: DisruptionSpec) => calibrateOutage(outage, written.calibration);
-  const releases = written.changes ? [calibrate(buildTypicalOutage("release", written, modeled))] : [];
+  const calibrate = (outage: DisruptionSpec) => scaleOutageRateAndDuration(outage, raw.calibration);
+  const releases = raw.changes ? [calibrate(buildPresetEnvironmentOutage("release", raw, modeled))] : [];
   if (name === "none") {
-    const environment = { ...NO_ENVIRONMENT, modeledOutages: releases };
+    const environment = { ...NO_HOSTING_ENVIRONMENT, modeledOutages: releases };
     return { environment, sections: {}, assumptions: modeled.assumptions };
   }
-  const { kinds, enclosures, sections, simulatedCauses } = listAdditions(written, subject, name);
+  const { kinds, enclosures, sections, simulatedCauses } = listAdditions(raw, facts, name);
   const outages = [
-    ...kinds.map((kind) => buildTypicalOutage(kind, written, defaults)),
-    ...enclosures.map((enclosure) => buildEnclosureOutage(enclosure, defaults)),
+    ...kinds.map((kind) => buildPresetEnvironmentOutage(kind, raw, defaults)),
+    ...enclosures.map((enclosure) => buildEnclosingDomainOutage(enclosure, defaults)),
   ].map(calibrate);
-  const environment: Environment = {
+  const environment: HostingEnvironment = {
     name,
     isModeled,
     modeledOutages: isModeled ? [...releases, ...outages] : releases,
     otherOutages: isModeled ? [] : outages,
     simulatedCauses,
-    calibration: written.calibration,
-    rangeFactor: Number(other.nature("environment.rangeFactor")),
+    calibration: raw.calibration,
+    rangeFactor: Number(other.rawValue("environment.rangeFactor")),
     assumptions: other.assumptions,
   };
   return { environment, sections, assumptions: modeled.assumptions };
@@ -60,23 +69,21 @@ export function expandEnvironment(written: Written, subject: Subject, catalogue:
 
 /** The keys of one cluster: of a scenario, or of a service in a stack. */
 type Cluster = Pick<
-  Written,
+  RawScenario,
   "architecture" | "state" | "sites" | "network" | "storage" | "replication" | "disruptions" | "platform"
 >;
 
-function listAdditions(written: Written, subject: Subject, name: Surroundings) {
-  const { stack } = written;
-  const { design } = designsFor(written.architecture);
+function listAdditions(raw: RawScenario, facts: ClusterFacts, name: EnvironmentNameExceptNone) {
+  const { stack } = raw;
+  const { design } = createArchitectureLookup(raw.architecture);
   const services = Object.values(stack?.services ?? {});
-  const clusters: readonly Cluster[] = stack ? services.filter(isCluster) : [written];
-  const described = [written, ...clusters].flatMap(({ disruptions = [] }) =>
-    disruptions.map(({ kind }): string => kind),
-  );
-  const sites = stack ? listStackSites(written, clusters) : listSites(written, design, subject.nodes, name);
-  const placement = placeInEnvironment(name, sites, described);
-  const takesRequests = !doesOneJob(design);
-  const applies: Readonly<Record<TypicalKind, boolean>> = {
-    release: takesRequests && !written.changes,
+  const clusters: readonly Cluster[] = stack ? services.filter(serviceHasOwnCluster) : [raw];
+  const described = [raw, ...clusters].flatMap(({ disruptions = [] }) => disruptions.map(({ kind }): string => kind));
+  const sites = stack ? listStackSites(raw, clusters) : listClusterSites(raw, design, facts.nodes, name);
+  const placement = placeNodesInEnvironment(name, sites, described);
+  const takesRequests = !runsSingleJob(design);
+  const applies: Readonly<Record<TypicalOutageKind, boolean>> = {
+    release: takesRequests && !raw.changes,
     configuration: takesRequests,
     overload: takesRequests,
     dependency: takesRequests && !services.some(({ availability }) => availability !== undefined),
@@ -84,36 +91,36 @@ function listAdditions(written: Written, subject: Subject, name: Surroundings) {
       !placement.isSpread &&
       !clusters.some(({ network }) => network?.switch) &&
       !described.some((kind) => kind === "first-year" || kind === "router-failure"),
-    storage: clusters.some((cluster) => hasUndescribedStorage(cluster, subject.isStateful)),
+    storage: clusters.some((cluster) => hasUndescribedStorage(cluster, facts.isStateful)),
   };
-  const addsPartitions = !stack && subject.isStateful && isExposedToPartitions(written, subject.nodes);
+  const addsPartitions = !stack && facts.isStateful && isExposedToPartitions(raw, facts.nodes);
   const nested = stack ? undefined : placement.sites;
   return {
-    kinds: TYPICAL_KINDS.filter((kind) => applies[kind] && !described.includes(kind)),
+    kinds: TYPICAL_OUTAGE_KINDS.filter((kind) => applies[kind] && !described.includes(kind)),
     enclosures: placement.enclosures,
     sections: {
       ...(nested && { sites: [...nested] }),
-      ...(addsPartitions && { network: { ...written.network, partitions: [{ kind: "one" as const }] } }),
+      ...(addsPartitions && { network: { ...raw.network, partitions: [{ kind: "one" as const }] } }),
     },
     simulatedCauses: [
       ...(nested ? [name === "server-room" ? "room" : "zone"] : []),
-      ...(nested && !written.sites && name === "cloud" ? ["region"] : []),
+      ...(nested && !raw.sites && name === "cloud" ? ["region"] : []),
       ...(addsPartitions ? ["partition"] : []),
     ],
   };
 }
 
 /** Lists a stack's failure domains: the shared ones, or else those of the service that has the most. */
-function listStackSites({ stack }: Written, clusters: readonly Cluster[]): readonly WrittenDomain[] {
+function listStackSites({ stack }: RawScenario, clusters: readonly Cluster[]): readonly RawFailureDomain[] {
   const own = clusters.map(({ sites = [] }) => sites);
-  return stack?.sites ?? own.reduce((most, sites) => (sites.length > most.length ? sites : most), []);
+  return stack?.sites ?? own.reduce((max, sites) => (sites.length > max.length ? sites : max), []);
 }
 
 /** Checks whether a cluster keeps its data on one volume or array that the scenario does not describe. */
 function hasUndescribedStorage(cluster: Cluster, isStatefulByDefault: boolean): boolean {
-  const { design } = designsFor(cluster.architecture);
+  const { design } = createArchitectureLookup(cluster.architecture);
   const isStateful = cluster.state === undefined ? isStatefulByDefault : cluster.state === "stateful";
-  const hasReplicas = cluster.replication !== undefined || design.majorityDecides || spansSites(design);
+  const hasReplicas = cluster.replication !== undefined || design.majorityDecides || isMultiSiteArchitecture(design);
   return isStateful && !hasReplicas && cluster.storage === undefined;
 }
 
@@ -122,9 +129,9 @@ function hasUndescribedStorage(cluster: Cluster, isStatefulByDefault: boolean): 
  * agree. Any other cluster is assumed to have a majority quorum, where partitions cost one extra failover in several
  * years.
  */
-function isExposedToPartitions({ architecture, network, quorum, fencing }: Written, nodes: number): boolean {
-  const { design } = designsFor(architecture);
-  if (nodes < 2 || spansSites(design) || design.placesPods || doesOneJob(design)) return false;
+function isExposedToPartitions({ architecture, network, quorum, fencing }: RawScenario, nodes: number): boolean {
+  const { design } = createArchitectureLookup(architecture);
+  if (nodes < 2 || isMultiSiteArchitecture(design) || design.placesPods || runsSingleJob(design)) return false;
   if (network?.partitions || network?.nic || (network?.racks?.length ?? 1) > 1) return false;
   return (nodes === 2 && design.failsOver === true) || (network ?? quorum ?? fencing) !== undefined;
 }

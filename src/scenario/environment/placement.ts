@@ -1,15 +1,20 @@
-import { everyDomain, nodesIn, twoSites, type WrittenDomain } from "../../cluster/site/sitesSection.js";
-import type { DomainKind } from "../../cluster/site/sitesSpec.js";
-import type { Traits } from "../../cluster/traits.js";
-import { spansSites } from "../../cluster/traits.js";
-import type { Written } from "../schema.js";
-import type { EnvironmentName } from "./environmentSchema.js";
+import {
+  countNodesInDomain,
+  createDefaultSites,
+  flattenFailureDomains,
+  type RawFailureDomain,
+} from "../../cluster/site/sitesSection.js";
+import type { FailureDomainKind } from "../../cluster/site/sitesSpec.js";
+import type { ArchitectureTraits } from "../../cluster/traits.js";
+import { isMultiSiteArchitecture } from "../../cluster/traits.js";
+import type { RawScenario } from "../schema.js";
+import type { HostingEnvironmentName } from "./environmentSchema.js";
 
 /** The name of any environment other than `none`. */
-export type Surroundings = Exclude<EnvironmentName, "none">;
+export type EnvironmentNameExceptNone = Exclude<HostingEnvironmentName, "none">;
 
 /** Ranks the kinds of failure domain by size. */
-const WIDTH: Readonly<Record<DomainKind, number>> = {
+const DOMAIN_WIDTH: Readonly<Record<FailureDomainKind, number>> = {
   host: 0,
   rack: 1,
   power: 1,
@@ -20,84 +25,93 @@ const WIDTH: Readonly<Record<DomainKind, number>> = {
 };
 
 /** A failure domain that contains every cluster in an environment. */
-export interface Enclosure {
+export interface EnclosingFailureDomain {
   /** The cause under which its downtime is reported. */
   readonly cause: string;
   /** The kind of domain whose presets apply. */
-  readonly kind: DomainKind;
+  readonly kind: FailureDomainKind;
   /** Kinds of domains and disruptions that describe the same failures, and so replace it. */
   readonly replacedBy: readonly string[];
 }
 
-const BUILDING = ["zone", "room", "overheating", "first-year"];
+const BUILDING_KINDS = ["zone", "room", "overheating", "first-year"];
 
 /** The failure domains of each environment, the wider one first. */
-const ENCLOSURES: Readonly<Record<Surroundings, readonly [Enclosure, Enclosure]>> = {
+const ENCLOSING_DOMAINS: Readonly<
+  Record<EnvironmentNameExceptNone, readonly [EnclosingFailureDomain, EnclosingFailureDomain]>
+> = {
   cloud: [
     { cause: "region", kind: "region", replacedBy: ["region", "site"] },
-    { cause: "zone", kind: "zone", replacedBy: BUILDING },
+    { cause: "zone", kind: "zone", replacedBy: BUILDING_KINDS },
   ],
   datacenter: [
-    { cause: "facility", kind: "zone", replacedBy: BUILDING },
+    { cause: "facility", kind: "zone", replacedBy: BUILDING_KINDS },
     { cause: "rack", kind: "rack", replacedBy: ["rack", "power", "first-year"] },
   ],
   "server-room": [
-    { cause: "room", kind: "room", replacedBy: BUILDING },
+    { cause: "room", kind: "room", replacedBy: BUILDING_KINDS },
     { cause: "power", kind: "power", replacedBy: ["power", "first-year"] },
   ],
 };
 
 /** Where the nodes are in an environment. */
-export interface Placement {
+export interface NodePlacementInEnvironment {
   /** Domains that the scenario does not describe and that hold all nodes. */
-  readonly enclosures: readonly Enclosure[];
+  readonly enclosures: readonly EnclosingFailureDomain[];
   /** True if the nodes are in several zones (racks outside a cloud), which have separate networks. */
   readonly isSpread: boolean;
   /** `sites:` with the domains that the environment adds inside them; undefined if it adds none. */
-  readonly sites?: readonly WrittenDomain[] | undefined;
+  readonly sites?: readonly RawFailureDomain[] | undefined;
 }
 
 /**
  * Places a cluster or a stack in an environment. Nodes are in one zone and one rack unless `sites` spreads them.
  * @param described the kinds of the scenario's own disruptions.
  */
-export function placeInEnvironment(
-  environment: Surroundings,
-  sites: readonly WrittenDomain[],
+export function placeNodesInEnvironment(
+  environment: EnvironmentNameExceptNone,
+  sites: readonly RawFailureDomain[],
   described: readonly string[],
-): Placement {
-  const domains = everyDomain(sites).map(({ domain }) => domain);
+): NodePlacementInEnvironment {
+  const domains = flattenFailureDomains(sites).map(({ domain }) => domain);
   const kinds = [...described, ...domains.map(({ kind = "site" }) => kind)];
-  const missing = ENCLOSURES[environment].filter(({ replacedBy }) => !replacedBy.some((kind) => kinds.includes(kind)));
-  const isSplit = (kind: DomainKind) => countOccupied(sites, WIDTH[kind]) > 1;
-  const perSite = missing.find(({ kind }) => WIDTH[kind] === WIDTH.zone && isSplit("site"));
+  const missing = ENCLOSING_DOMAINS[environment].filter(
+    ({ replacedBy }) => !replacedBy.some((kind) => kinds.includes(kind)),
+  );
+  const isSplit = (kind: FailureDomainKind) => countOccupied(sites, DOMAIN_WIDTH[kind]) > 1;
+  const perSite = missing.find(({ kind }) => DOMAIN_WIDTH[kind] === DOMAIN_WIDTH.zone && isSplit("site"));
   return {
     enclosures: missing.filter(({ kind }) => !isSplit(kind)),
-    isSpread: isSplit(ENCLOSURES[environment][1].kind),
+    isSpread: isSplit(ENCLOSING_DOMAINS[environment][1].kind),
     sites: perSite && sites.map((domain) => encloseNodes(domain, perSite)),
   };
 }
 
 /** Lists a cluster's sites: its own, or the default two of a multi-site design, which are regions in a cloud. */
-export function listSites(written: Written, design: Traits, nodes: number, environment: Surroundings): WrittenDomain[] {
-  if (written.sites || !spansSites(design)) return written.sites ?? [];
-  return twoSites(nodes).map((site) => (environment === "cloud" ? { ...site, kind: "region" } : site));
+export function listClusterSites(
+  raw: RawScenario,
+  design: ArchitectureTraits,
+  nodes: number,
+  environment: EnvironmentNameExceptNone,
+): RawFailureDomain[] {
+  if (raw.sites || !isMultiSiteArchitecture(design)) return raw.sites ?? [];
+  return createDefaultSites(nodes).map((site) => (environment === "cloud" ? { ...site, kind: "region" } : site));
 }
 
 /** Counts the separate domains of at least this width that hold nodes. The domains of a stack name no nodes, and all count. */
-function countOccupied(sites: readonly WrittenDomain[], width: number): number {
+function countOccupied(sites: readonly RawFailureDomain[], width: number): number {
   return sites.reduce((count, { kind = "site", nodes, inside }) => {
     const inner = inside ? countOccupied(inside, width) : 0;
     const isEmpty = inside ? countOccupied(inside, 0) === 0 : nodes === 0;
-    return count + (inner || (WIDTH[kind] >= width && !isEmpty ? 1 : 0));
+    return count + (inner || (DOMAIN_WIDTH[kind] >= width && !isEmpty ? 1 : 0));
   }, 0);
 }
 
 /** Puts the contents of each innermost site or region into one domain of the enclosure's kind. */
-function encloseNodes(domain: WrittenDomain, enclosure: Enclosure): WrittenDomain {
+function encloseNodes(domain: RawFailureDomain, enclosure: EnclosingFailureDomain): RawFailureDomain {
   const { nodes, inside, crews, ...outer } = domain;
-  if (nodesIn(domain) === 0 || WIDTH[domain.kind ?? "site"] < WIDTH.site) return domain;
-  if (inside && countOccupied(inside, WIDTH.site) > 0)
+  if (countNodesInDomain(domain) === 0 || DOMAIN_WIDTH[domain.kind ?? "site"] < DOMAIN_WIDTH.site) return domain;
+  if (inside && countOccupied(inside, DOMAIN_WIDTH.site) > 0)
     return { ...domain, inside: inside.map((inner) => encloseNodes(inner, enclosure)) };
   return {
     ...outer,

@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { quote } from "../../input/diagnostics/problem.js";
-import { block, quantity } from "../../input/document/fields.js";
+import { quoteValue } from "../../input/diagnostics/problem.js";
+import { createQuantitySchema, strictObjectSchema } from "../../input/document/fields.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
-import { firstOf, hasBound, type Parsed } from "../../input/units/quantity.js";
-import { parseRate } from "../../input/units/rate.js";
-import { parseShare } from "../../input/units/share.js";
+import { parseWithFirstMatch, type QuantityParseResult, startsWithComparator } from "../../input/units/quantity.js";
+import { parseEventRate } from "../../input/units/rate.js";
+import { parseFraction } from "../../input/units/share.js";
 import { YEAR } from "../../input/units/time.js";
 
 /**
@@ -13,44 +13,46 @@ import { YEAR } from "../../input/units/time.js";
  * events per year, money an amount, a money rate an amount per year, and a share a fraction. A bare number is
  * unchanged.
  */
-export function parseFigure(text: string): Parsed<number> {
+export function parseExpectedMetricValue(text: string): QuantityParseResult<number> {
   if (/^[+-]?[\d.]+([eE][+-]?\d+)?$/.test(text) && Number.isFinite(Number(text))) return { value: Number(text) };
-  if (hasBound(text)) return { message: `${quote(text)} is a bound, not a figure; write between: [1.1s, 1.4s]` };
-  return firstOf(text, [
-    parseShare,
-    as(parseRate, (perSecond) => perSecond * YEAR),
-    as(parseMoney, ({ amount }) => amount),
-    as(parseMoneyRate, ({ perSecond }) => perSecond * YEAR),
+  if (startsWithComparator(text))
+    return { message: `${quoteValue(text)} is a bound, not a figure; write between: [1.1s, 1.4s]` };
+  return parseWithFirstMatch(text, [
+    parseFraction,
+    mapParser(parseEventRate, (perSecond) => perSecond * YEAR),
+    mapParser(parseMoney, ({ amount }) => amount),
+    mapParser(parseMoneyRate, ({ perSecond }) => perSecond * YEAR),
     parseDuration,
   ]);
 }
 
-const as =
-  <T>(read: (text: string) => Parsed<T>, figure: (value: T) => number) =>
-  (text: string): Parsed<number> => {
-    const found = read(text);
-    return "value" in found ? { value: figure(found.value) } : found;
+const mapParser =
+  <T>(parse: (text: string) => QuantityParseResult<T>, convert: (value: T) => number) =>
+  (text: string): QuantityParseResult<number> => {
+    const parsed = parse(text);
+    return "value" in parsed ? { value: convert(parsed.value) } : parsed;
   };
 
 /** One bound of a range; `unlimited` is +Infinity. */
-const end = quantity(
-  (text): Parsed<number> => (text === "unlimited" ? { value: Number.POSITIVE_INFINITY } : parseFigure(text)),
+const rangeBound = createQuantitySchema(
+  (text): QuantityParseResult<number> =>
+    text === "unlimited" ? { value: Number.POSITIVE_INFINITY } : parseExpectedMetricValue(text),
   "figure",
   ["string", "number"],
   "1.4s",
 );
 
-const figureValue = quantity(parseFigure, "figure", ["string", "number"], "276.26s");
+const expectedValue = createQuantitySchema(parseExpectedMetricValue, "figure", ["string", "number"], "276.26s");
 
 /** Schema of one entry of `expect:`. */
-export const expectation = block({
+export const metricExpectationSchema = strictObjectSchema({
   figure: z.string().min(1).describe("The figure's path in --json: mission.downtime."),
-  value: figureValue
+  value: expectedValue
     .optional()
     .describe("A duration (seconds), a rate per time (a year), a share, money, or a bare number."),
   equals: z.string().optional().describe("For a figure that is a word."),
   between: z
-    .array(end)
+    .array(rangeBound)
     .length(2, "needs two figures, the least and the greatest")
     .refine(([low, high]) => low <= high && low < Number.POSITIVE_INFINITY, "goes from the least to the greatest")
     .optional()
@@ -58,20 +60,20 @@ export const expectation = block({
   within: z
     .union([
       z.number().positive(),
-      block({ relative: z.number().positive().optional(), absolute: figureValue.optional() }),
+      strictObjectSchema({ relative: z.number().positive().optional(), absolute: expectedValue.optional() }),
     ])
     .optional()
     .describe("A relative difference (1e-9), or {relative, absolute}; either suffices."),
   source: z.string().optional().describe("Where the value comes from."),
 }).refine(
-  ({ value, equals, between }) => [value, equals, between].filter((is) => is !== undefined).length === 1,
+  ({ value, equals, between }) => [value, equals, between].filter((field) => field !== undefined).length === 1,
   "needs a value, equals or between, one of them",
 );
 
-export type WrittenExpectation = z.output<typeof expectation>;
+export type RawMetricExpectation = z.output<typeof metricExpectationSchema>;
 
 /** A metric value that the program must reproduce, in the unit that metrics are printed in. */
-export interface Expectation {
+export interface MetricExpectation {
   readonly figure: string;
   readonly value?: number | undefined;
   readonly equals?: string | undefined;
@@ -81,7 +83,7 @@ export interface Expectation {
   readonly source?: string | undefined;
 }
 
-export function expectationOf({ within, between, ...rest }: WrittenExpectation): Expectation {
+export function resolveMetricExpectation({ within, between, ...rest }: RawMetricExpectation): MetricExpectation {
   return {
     ...rest,
     ...(between && { between: [between[0], between[1]] }),

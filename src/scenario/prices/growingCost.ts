@@ -1,37 +1,38 @@
-import type { PriceProfile } from "../../cluster/demands/priceProfile.js";
+import type { DowntimeCostProfile } from "../../cluster/demands/priceProfile.js";
 import { parseDuration } from "../../input/units/duration.js";
 import type { MoneyRate } from "../../input/units/money.js";
 
 /** The cost of an outage per second: an initial rate, and higher rates once the outage has lasted long. */
-export interface DowntimeCost extends MoneyRate {
+export interface DowntimeCostRates extends MoneyRate {
   /** Higher rates in time order, each replacing the previous one. Absent if the rate is constant. */
-  readonly later?: readonly Later[] | undefined;
+  readonly later?: readonly CostStep[] | undefined;
   /** How the price varies around its average, `perSecond`; absent if it is the same at any hour. */
-  readonly profile?: PriceProfile | undefined;
+  readonly profile?: DowntimeCostProfile | undefined;
 }
 
-interface Later {
+interface CostStep {
   /** Seconds since the outage began. */
   readonly after: number;
   readonly perSecond: number;
 }
 
 /** Returns how much more an outage of this length costs than it would at the initial rate. */
-export function dearerBy({ perSecond, later = [] }: DowntimeCost, seconds: number): number {
+export function computeOutageEscalationCost({ perSecond, later = [] }: DowntimeCostRates, seconds: number): number {
   let before = perSecond;
-  let more = 0;
-  for (const { after, perSecond: costs } of later) {
-    more += (costs - before) * Math.max(0, seconds - after);
-    before = costs;
+  let extra = 0;
+  for (const { after, perSecond: rate } of later) {
+    extra += (rate - before) * Math.max(0, seconds - after);
+    before = rate;
   }
-  return more;
+  return extra;
 }
 
 /** Returns the cost per second of the first stretch of an outage that costs anything. */
-export const firstPrice = ({ perSecond, later = [] }: DowntimeCost): number => perSecond || (later[0]?.perSecond ?? 0);
+export const findFirstNonzeroCostRate = ({ perSecond, later = [] }: DowntimeCostRates): number =>
+  perSecond || (later[0]?.perSecond ?? 0);
 
 /** An invalid or inconsistent step of an escalating cost. `at` is the step's key. */
-export interface StepProblem {
+export interface DowntimeCostStepError {
   readonly at: string;
   readonly message: string;
   readonly suggestion?: string | undefined;
@@ -41,11 +42,11 @@ export interface StepProblem {
  * Builds an escalating cost from steps, each a duration and the rate from then on. The initial rate is `start`; if that
  * is undefined, it is the step at 0s, or else zero.
  */
-export function growing(
+export function buildEscalatingDowntimeCost(
   start: number | undefined,
   steps: readonly (readonly [text: string, rate: MoneyRate])[],
-): Omit<DowntimeCost, "currency"> | StepProblem {
-  const later: (Later & { readonly at: string })[] = [];
+): Omit<DowntimeCostRates, "currency"> | DowntimeCostStepError {
+  const later: (CostStep & { readonly at: string })[] = [];
   for (const [at, { perSecond }] of steps) {
     const after = parseDuration(at);
     if (!("value" in after)) return { at, ...after };

@@ -1,53 +1,55 @@
 import { z } from "zod";
 import {
-  block,
-  count,
-  data,
-  dataRate,
-  duration,
-  growth,
-  moneyRate,
-  share,
-  workRate,
+  dataRateSchema,
+  dataSizeSchema,
+  durationSchema,
+  fractionSchema,
+  moneyRateSchema,
+  positiveIntegerSchema,
+  strictObjectSchema,
+  throughputSchema,
+  yearlyGrowthSchema,
 } from "../../input/document/fields.js";
-import { alsoCalled } from "../../input/document/synonyms.js";
-import { objectives } from "../../objectives/asked.js";
-import { budget } from "../../objectives/budget.js";
-import { latencyP99 } from "../../objectives/latencyP99.js";
-import { OTHER_NAMES, PLATFORMS, type Platform } from "../../platforms/registry.js";
-import { downtimeCost } from "./downtimeCost.js";
-import { prices } from "./pricesSchema.js";
-import { safeguards } from "./safeguardsSchema.js";
-import { sitesNeeded } from "./sitesNeeded.js";
-import { slaCredit } from "./slaCredit.js";
+import { attachSchemaSynonyms } from "../../input/document/synonyms.js";
+import { objectivesSchema } from "../../objectives/asked.js";
+import { budgetObjective } from "../../objectives/budget.js";
+import { p99LatencyObjective } from "../../objectives/latencyP99.js";
+import { PLATFORM_ALIASES, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
+import { downtimeCostSchema } from "./downtimeCost.js";
+import { pricesSchema } from "./pricesSchema.js";
+import { dataSafeguardNeedsSchema } from "./safeguardsSchema.js";
+import { siteRequirementsSchema } from "./sitesNeeded.js";
+import { slaCreditSchema } from "./slaCredit.js";
 
-export const PLATFORM_NAMES = Object.keys(PLATFORMS) as [Platform, ...Platform[]];
+export const PLATFORM_NAMES = Object.keys(PLATFORM_REGISTRY) as [PlatformName, ...PlatformName[]];
 
 const factor = z.number().min(1).max(1000);
 
-const service = block({
+const service = strictObjectSchema({
   name: z.string().min(1).optional().describe("What people call it."),
   kind: z
     .enum(["stateless", "stateful", "batch", "training"])
     .optional()
     .describe("Whether it keeps data; stateful unless told."),
-  demand: workRate.optional().describe("Requests or work asked of it: 4000/s."),
-  capacityPerNode: workRate.optional().describe("Requests or work one node can carry: 1500/s."),
-  minimum: share
+  demand: throughputSchema.optional().describe("Requests or work asked of it: 4000/s."),
+  capacityPerNode: throughputSchema.optional().describe("Requests or work one node can carry: 1500/s."),
+  minimum: fractionSchema
     .optional()
     .describe(
       "Share of the demand below which it is down, and up to which it is degraded; all of it unless told: 80%.",
     ),
-  growth: growth.optional().describe("How much more is asked each year: 25%. A plan is for the end of its horizon."),
+  growth: yearlyGrowthSchema
+    .optional()
+    .describe("How much more is asked each year: 25%. A plan is for the end of its horizon."),
   season: factor.optional().describe("The busiest month or week, as times the demand; 1 unless told: 1.4."),
   peak: factor.optional().describe("The busiest hour of a day, as times the demand; 1 unless told: 2."),
-  latencyP99: latencyP99.field,
-  count: count.optional().describe("So many alike; 1 unless told."),
+  latencyP99: p99LatencyObjective.field,
+  count: positiveIntegerSchema.optional().describe("So many alike; 1 unless told."),
 });
 
-const today = block({
+const today = strictObjectSchema({
   architecture: z.string().describe("Its design: active-passive."),
-  nodes: count
+  nodes: positiveIntegerSchema
     .max(10_000)
     .optional()
     .describe("All its nodes, spares included; as many as the design usually has unless told."),
@@ -59,7 +61,7 @@ const today = block({
 }).describe("What there is now: a plan says whether that does, and what is the least to change.");
 
 /** Schema of `needs:`, the requirements for a plan. */
-export const needs = block({
+export const planRequirementsSchema = strictObjectSchema({
   services: z.array(service).min(1).optional().describe("What has to run; one service unless told."),
   thorough: z
     .boolean()
@@ -67,33 +69,37 @@ export const needs = block({
     .describe(
       "true: what is too close to tell is simulated sixteen times as long, and no candidate is left out for its price.",
     ),
-  objectives: objectives.optional(),
-  downtimeCost: downtimeCost.optional(),
-  slaCredit: slaCredit.optional(),
-  dataLossCost: moneyRate.optional().describe("What losing data costs, per time of data lost: $100/min."),
-  budget: budget.field,
+  objectives: objectivesSchema.optional(),
+  downtimeCost: downtimeCostSchema.optional(),
+  slaCredit: slaCreditSchema.optional(),
+  dataLossCost: moneyRateSchema.optional().describe("What losing data costs, per time of data lost: $100/min."),
+  budget: budgetObjective.field,
   prices: z
-    .array(prices)
+    .array(pricesSchema)
     .min(1)
     .optional()
     .describe(
       "Price lists to choose from, such as servers of one's own or rented ones: [own-hardware, {like: cloud, instance: $8000/y}]; that of the scenario unless told.",
     ),
-  horizon: duration.optional().describe("Time over which the plan is judged."),
-  data: block({ size: data.optional(), writeRate: dataRate.optional(), restoreRate: dataRate.optional() })
+  horizon: durationSchema.optional().describe("Time over which the plan is judged."),
+  data: strictObjectSchema({
+    size: dataSizeSchema.optional(),
+    writeRate: dataRateSchema.optional(),
+    restoreRate: dataRateSchema.optional(),
+  })
     .optional()
     .describe("How much data there is and how fast it moves: 2TB, 100MB/s."),
-  backup: block({ every: duration.optional(), takes: duration.optional() })
+  backup: strictObjectSchema({ every: durationSchema.optional(), takes: durationSchema.optional() })
     .optional()
     .describe("From the start of one backup to the next, and how long one takes."),
-  sites: sitesNeeded.optional(),
-  safeguards: safeguards.optional(),
-  constraints: block({
-    maxNodes: count.max(10_000).optional().describe("Most nodes to consider."),
+  sites: siteRequirementsSchema.optional(),
+  safeguards: dataSafeguardNeedsSchema.optional(),
+  constraints: strictObjectSchema({
+    maxNodes: positiveIntegerSchema.max(10_000).optional().describe("Most nodes to consider."),
     repairContracts: z.array(z.string()).min(1).optional().describe("Repair contracts to consider."),
     architectures: z.array(z.string()).min(1).optional().describe("Architectures to consider."),
     platforms: z
-      .array(alsoCalled(z.enum(PLATFORM_NAMES), OTHER_NAMES))
+      .array(attachSchemaSynonyms(z.enum(PLATFORM_NAMES), PLATFORM_ALIASES))
       .min(1)
       .optional()
       .describe("Cluster software to consider: designs that fail over then run on one of these, with its timeouts."),
@@ -118,4 +124,4 @@ export const needs = block({
   today: today.optional(),
 }).describe("What a plan is asked for: hasim plan.");
 
-export type Needs = z.output<typeof needs>;
+export type PlanRequirementsSection = z.output<typeof planRequirementsSchema>;

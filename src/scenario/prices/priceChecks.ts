@@ -1,90 +1,111 @@
 import { reportUnknownName } from "../../input/diagnostics/knownName.js";
-import { nearest } from "../../input/diagnostics/nearest.js";
-import { type Finding, type PathPart, quote } from "../../input/diagnostics/problem.js";
-import { presetOf } from "../../input/presets/defaults.js";
-import { type Catalogue, namesUnder } from "../../input/presets/presets.js";
-import type { Price } from "../scenario.js";
-import type { Written } from "../schema.js";
+import { findClosestMatch } from "../../input/diagnostics/nearest.js";
+import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../input/diagnostics/problem.js";
+import { getPreset } from "../../input/presets/defaults.js";
+import { listPresetNames, type PresetCatalog } from "../../input/presets/presets.js";
+import type { PriceListItem } from "../scenario.js";
+import type { RawScenario } from "../schema.js";
 import {
-  amountOf,
-  contractsOf,
-  currencyOf,
-  currencyOfList,
-  EXCHANGE,
-  type GivenPrices,
-  LIKE,
-  listOf,
-  priceListName,
-  priceOf,
-  pricePreset,
+  BASE_PRICE_LIST_KEY,
+  findPriceListOfRepairContract,
+  getCurrency,
+  getPriceListCurrency,
+  getPriceListName,
+  getPricePreset,
+  listRepairContractsForPriceList,
+  PRICES_EXCHANGE_RATE_KEY,
+  type PriceListNameOrOverrides,
+  presetToPrice,
+  priceToAmountAndUnit,
 } from "./prices.js";
-import { type PriceValue, rateText } from "./pricesSchema.js";
+import { formatExampleExchangeRate, type RawPriceListValue } from "./pricesSchema.js";
 
-const EXAMPLE: Readonly<Record<Price["unit"], string>> = { money: "$9000", "money/year": "$500/y", seconds: "5y" };
+const EXAMPLE_BY_UNIT: Readonly<Record<PriceListItem["unit"], string>> = {
+  money: "$9000",
+  "money/year": "$500/y",
+  seconds: "5y",
+};
 
 /**
  * Finds unknown price lists, prices in the wrong unit, amounts in a currency other than the list's, and repair
  * contracts that do not match the list.
  */
-export function priceFindings(written: Written, catalogue: Catalogue): Finding[] {
-  const usual = String(presetOf(catalogue, "operations.prices").value);
-  const { prices, repairContract = "", needs: { prices: several = [] } = {} } = written;
-  const given = prices ?? listOf(catalogue, repairContract) ?? usual;
-  const currency = currencyOfList(catalogue, given);
-  const wrong = [
-    ...listFindings(given, ["prices"], usual, catalogue),
-    ...several.flatMap((one, i) => listFindings(one, ["needs", "prices", i], usual, catalogue)),
+export function validatePricesSection(raw: RawScenario, catalog: PresetCatalog): ValidationFinding[] {
+  const defaultList = String(getPreset(catalog, "operations.prices").value);
+  const { prices, repairContract = "", needs: { prices: alternatives = [] } = {} } = raw;
+  const given = prices ?? findPriceListOfRepairContract(catalog, repairContract) ?? defaultList;
+  const currency = getPriceListCurrency(catalog, given);
+  const errors = [
+    ...checkPriceList(given, ["prices"], defaultList, catalog),
+    ...alternatives.flatMap((entry, i) => checkPriceList(entry, ["needs", "prices", i], defaultList, catalog)),
   ];
-  if (wrong.length > 0) return wrong;
+  if (errors.length > 0) return errors;
   return [
-    ...currencyFindings(written, currency),
-    ...changesOf(given).flatMap(([item, value]) => moneyFindings(["prices", item], value, currency)),
-    ...severalFindings(written, several, currency, catalogue),
-    ...repairFindings(["repairContract"], repairContract, given, catalogue),
-    ...constraintFindings(written, several.length > 0 ? several : prices === undefined ? [] : [prices], catalogue),
+    ...checkCurrencies(raw, currency),
+    ...listPriceOverrides(given).flatMap(([item, value]) => checkCurrency(["prices", item], value, currency)),
+    ...checkAlternativeLists(raw, alternatives, currency, catalog),
+    ...checkContractMatchesList(["repairContract"], repairContract, given, catalog),
+    ...checkContractConstraints(
+      raw,
+      alternatives.length > 0 ? alternatives : prices === undefined ? [] : [prices],
+      catalog,
+    ),
   ];
 }
 
 /** Rejects a named price list that matches none of the allowed repair contracts. */
-function constraintFindings({ needs }: Written, named: readonly GivenPrices[], catalogue: Catalogue): Finding[] {
+function checkContractConstraints(
+  { needs }: RawScenario,
+  named: readonly PriceListNameOrOverrides[],
+  catalog: PresetCatalog,
+): ValidationFinding[] {
   const path = ["needs", "constraints", "repairContracts", 0];
   return named.flatMap((list) => {
-    const found = (needs?.constraints?.repairContracts ?? []).map((one) => repairFindings(path, one, list, catalogue));
-    return found.some((wrong) => wrong.length === 0) ? [] : (found[0] ?? []);
+    const results = (needs?.constraints?.repairContracts ?? []).map((entry) =>
+      checkContractMatchesList(path, entry, list, catalog),
+    );
+    return results.some((errors) => errors.length === 0) ? [] : (results[0] ?? []);
   });
 }
 
-function listFindings(given: GivenPrices, path: readonly PathPart[], usual: string, catalogue: Catalogue): Finding[] {
-  const lists = namesUnder(catalogue, "prices");
-  const name = priceListName(given);
+function checkPriceList(
+  given: PriceListNameOrOverrides,
+  path: readonly FieldPathSegment[],
+  defaultList: string,
+  catalog: PresetCatalog,
+): ValidationFinding[] {
+  const lists = listPresetNames(catalog, "prices");
+  const name = getPriceListName(given);
   if (name === undefined) {
-    return [{ path, message: `needs the list it starts from (${lists.join(", ")})`, example: `like: ${usual}` }];
+    return [{ path, message: `needs the list it starts from (${lists.join(", ")})`, example: `like: ${defaultList}` }];
   }
   if (!lists.includes(name))
-    return [reportUnknownName(typeof given === "string" ? path : [...path, LIKE], name, lists)];
-  return changesOf(given).flatMap(([item, value]) => kindFindings([...path, item], item, value, name, catalogue));
+    return [reportUnknownName(typeof given === "string" ? path : [...path, BASE_PRICE_LIST_KEY], name, lists)];
+  return listPriceOverrides(given).flatMap(([item, value]) =>
+    checkPriceUnit([...path, item], item, value, name, catalog),
+  );
 }
 
 /** Lists the prices that override those of the list. */
-const changesOf = (given: GivenPrices): [string, PriceValue][] =>
-  typeof given === "string" ? [] : Object.entries(given).filter(([item]) => item !== LIKE);
+const listPriceOverrides = (given: PriceListNameOrOverrides): [string, RawPriceListValue][] =>
+  typeof given === "string" ? [] : Object.entries(given).filter(([item]) => item !== BASE_PRICE_LIST_KEY);
 
 /** Checks that alternative price lists are distinct, share one currency, and each supply their own repair times. */
-function severalFindings(
-  { repair }: Written,
-  several: readonly GivenPrices[],
+function checkAlternativeLists(
+  { repair }: RawScenario,
+  alternatives: readonly PriceListNameOrOverrides[],
   currency: string,
-  catalogue: Catalogue,
-): Finding[] {
-  const names = several.map(priceListName);
-  return several.flatMap((one, i): Finding[] => {
+  catalog: PresetCatalog,
+): ValidationFinding[] {
+  const names = alternatives.map(getPriceListName);
+  return alternatives.flatMap((entry, i): ValidationFinding[] => {
     const path = ["needs", "prices", i];
     if (names.indexOf(names[i]) < i)
       return [{ path, message: `is ${names[i]} once more; a plan tells them apart by the list` }];
     if (repair !== undefined && i > 0)
       return [{ path, message: "brings repairs of its own, and repair: says how long they take whatever is bought" }];
-    const own = currencyOfList(catalogue, one);
-    return own === currency ? [] : [inAnother(path, own, currency)];
+    const own = getPriceListCurrency(catalog, entry);
+    return own === currency ? [] : [reportCurrencyMismatch(path, own, currency)];
   });
 }
 
@@ -92,55 +113,70 @@ function severalFindings(
  * Checks that a contract matches the price list: no technician repairs a rented machine, and an owned one is not
  * replaced instantly.
  */
-function repairFindings(path: PathPart[], contract: string, given: GivenPrices, catalogue: Catalogue): Finding[] {
-  const list = priceListName(given)!;
-  const own = listOf(catalogue, contract);
+function checkContractMatchesList(
+  path: FieldPathSegment[],
+  contract: string,
+  given: PriceListNameOrOverrides,
+  catalog: PresetCatalog,
+): ValidationFinding[] {
+  const list = getPriceListName(given)!;
+  const own = findPriceListOfRepairContract(catalog, contract);
   if (own === undefined || own === list) return [];
-  const example = contractsOf(catalogue, list).join(" or ");
-  return [{ path, message: `${quote(contract)} goes with the prices of ${own}, not ${list}`, example }];
+  const example = listRepairContractsForPriceList(catalog, list).join(" or ");
+  return [{ path, message: `${quoteValue(contract)} goes with the prices of ${own}, not ${list}`, example }];
 }
 
-function kindFindings(
-  path: PathPart[],
+function checkPriceUnit(
+  path: FieldPathSegment[],
   item: string,
-  value: PriceValue,
+  value: RawPriceListValue,
   list: string,
-  catalogue: Catalogue,
-): Finding[] {
-  const known = [...namesUnder(catalogue, `prices.${list}`), ...contractsOf(catalogue, list)];
-  if (item !== EXCHANGE && !known.includes(item)) {
+  catalog: PresetCatalog,
+): ValidationFinding[] {
+  const known = [...listPresetNames(catalog, `prices.${list}`), ...listRepairContractsForPriceList(catalog, list)];
+  if (item !== PRICES_EXCHANGE_RATE_KEY && !known.includes(item)) {
     return [
-      { path, message: `unknown price; ${list} has ${known.join(", ")}`, suggestion: nearest(item, known), at: "key" },
+      {
+        path,
+        message: `unknown price; ${list} has ${known.join(", ")}`,
+        suggestion: findClosestMatch(item, known),
+        at: "key",
+      },
     ];
   }
   const { unit, per } =
-    item === EXCHANGE ? { unit: "money" as const, per: null } : priceOf(pricePreset(catalogue, list, item));
-  const ofData = typeof value === "object" && "per" in value;
-  if (ofData && per !== "terabyte")
-    return [{ path, message: `is not paid by the amount of data (such as ${EXAMPLE[unit]})` }];
-  if (typeof value !== "string" && amountOf(value).unit === unit) return [];
-  return [{ path, message: `is not of the kind this price has (such as ${EXAMPLE[unit]})` }];
+    item === PRICES_EXCHANGE_RATE_KEY
+      ? { unit: "money" as const, per: null }
+      : presetToPrice(getPricePreset(catalog, list, item));
+  const isPerData = typeof value === "object" && "per" in value;
+  if (isPerData && per !== "terabyte")
+    return [{ path, message: `is not paid by the amount of data (such as ${EXAMPLE_BY_UNIT[unit]})` }];
+  if (typeof value !== "string" && priceToAmountAndUnit(value).unit === unit) return [];
+  return [{ path, message: `is not of the kind this price has (such as ${EXAMPLE_BY_UNIT[unit]})` }];
 }
 
 /** Checks that all amounts are in the price list's currency, since they are added together. */
-function currencyFindings(written: Written, currency: string): Finding[] {
-  const sums: [PathPart[], unknown][] = [
-    [["downtimeCost"], written.downtimeCost],
-    [["needs", "downtimeCost"], written.needs?.downtimeCost],
-    [["slaCredit", "fee"], written.slaCredit?.fee],
-    [["needs", "slaCredit", "fee"], written.needs?.slaCredit?.fee],
-    [["needs", "dataLossCost"], written.needs?.dataLossCost],
-    [["needs", "budget"], written.needs?.budget],
+function checkCurrencies(raw: RawScenario, currency: string): ValidationFinding[] {
+  const amounts: [FieldPathSegment[], unknown][] = [
+    [["downtimeCost"], raw.downtimeCost],
+    [["needs", "downtimeCost"], raw.needs?.downtimeCost],
+    [["slaCredit", "fee"], raw.slaCredit?.fee],
+    [["needs", "slaCredit", "fee"], raw.needs?.slaCredit?.fee],
+    [["needs", "dataLossCost"], raw.needs?.dataLossCost],
+    [["needs", "budget"], raw.needs?.budget],
   ];
-  return sums.flatMap(([path, sum]) => moneyFindings(path, sum, currency));
+  return amounts.flatMap(([path, amount]) => checkCurrency(path, amount, currency));
 }
 
-function moneyFindings(path: PathPart[], sum: unknown, currency: string): Finding[] {
-  const own = currencyOf(sum);
-  return own === undefined || own === currency ? [] : [inAnother(path, own, currency)];
+function checkCurrency(path: FieldPathSegment[], amount: unknown, currency: string): ValidationFinding[] {
+  const own = getCurrency(amount);
+  return own === undefined || own === currency ? [] : [reportCurrencyMismatch(path, own, currency)];
 }
 
-function inAnother(path: PathPart[], own: string, currency: string): Finding {
+function reportCurrencyMismatch(path: FieldPathSegment[], own: string, currency: string): ValidationFinding {
   const message = `is in ${own}, but the prices are in ${currency}: use one currency, or exchange the prices`;
-  return { path, message: `${message}, such as prices: {like: own-hardware, exchange: ${rateText(own)}}` };
+  return {
+    path,
+    message: `${message}, such as prices: {like: own-hardware, exchange: ${formatExampleExchangeRate(own)}}`,
+  };
 }

@@ -1,15 +1,18 @@
 import { z } from "zod";
-import { block } from "../../input/document/fields.js";
-import { alsoCalled } from "../../input/document/synonyms.js";
+import { strictObjectSchema } from "../../input/document/fields.js";
+import { attachSchemaSynonyms } from "../../input/document/synonyms.js";
 
 /** What a stateful design needs to be safe: one writer at a time, data that outlives a server, and a copy to restore. */
-export const SAFEGUARDS = ["fencing", "storage", "backup"] as const;
-export type Safeguard = (typeof SAFEGUARDS)[number];
+export const DATA_SAFEGUARD_KINDS = ["fencing", "storage", "backup"] as const;
+export type DataSafeguardKind = (typeof DATA_SAFEGUARD_KINDS)[number];
 
-const name = alsoCalled(z.enum(SAFEGUARDS), { fencing: ["witness", "stonith"], storage: ["replica"] });
+const name = attachSchemaSynonyms(z.enum(DATA_SAFEGUARD_KINDS), {
+  fencing: ["witness", "stonith"],
+  storage: ["replica"],
+});
 
 /** The schema of `needs.safeguards`. */
-export const safeguards = block({
+export const dataSafeguardNeedsSchema = strictObjectSchema({
   required: z
     .boolean()
     .optional()
@@ -22,11 +25,14 @@ export const safeguards = block({
     .describe("Safeguards to go without; the plan names each risk. fencing includes the witness, storage the replica."),
 }).describe("Fencing or a witness, storage or a replica, and a backup for stateful designs.");
 
-export type SafeguardNeeds = z.output<typeof safeguards>;
+export type DataSafeguardRequirements = z.output<typeof dataSafeguardNeedsSchema>;
 
 /**
  * Checks whether `needs.safeguards` explicitly requires a safeguard. A scenario written by a plan is always explicit.
  */
-export function requiresSafeguard(needs: SafeguardNeeds | undefined, safeguard: Safeguard): boolean {
+export function requiresDataSafeguard(
+  needs: DataSafeguardRequirements | undefined,
+  safeguard: DataSafeguardKind,
+): boolean {
   return needs?.required === true && !needs.waive?.includes(safeguard);
 }

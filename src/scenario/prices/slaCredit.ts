@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { block, moneyRate, share } from "../../input/document/fields.js";
+import { fractionSchema, moneyRateSchema, strictObjectSchema } from "../../input/document/fields.js";
 import type { MoneyRate } from "../../input/units/money.js";
 import { parseRatio } from "../../input/units/share.js";
 import { YEAR } from "../../input/units/time.js";
@@ -9,7 +9,7 @@ import { YEAR } from "../../input/units/time.js";
  * tiered, as at cloud providers: https://aws.amazon.com/compute/sla/ credits 10% below 99.99%, 30% below 99%, and 100%
  * below 95%.
  */
-export interface SlaCredit {
+export interface SlaCreditTerms {
   /** What customers pay for all services. */
   readonly fee: MoneyRate;
   /** The length of a billing period in seconds. */
@@ -18,10 +18,10 @@ export interface SlaCredit {
    * The tiers in order of increasing downtime: more than `down` seconds in a period costs the share `credit` of the
    * fee.
    */
-  readonly steps: readonly Step[];
+  readonly steps: readonly CreditTier[];
 }
 
-interface Step {
+interface CreditTier {
   readonly down: number;
   readonly credit: number;
 }
@@ -30,26 +30,26 @@ interface Step {
 const PERIODS = { month: YEAR / 12, year: YEAR } as const;
 
 /** Returns the credit owed for one period with the given seconds of downtime. */
-export const creditFor = ({ fee, period, steps }: SlaCredit, seconds: number): number =>
+export const computeSlaCredit = ({ fee, period, steps }: SlaCreditTerms, seconds: number): number =>
   fee.perSecond * period * (steps.findLast(({ down }) => seconds > down)?.credit ?? 0);
 
-const asWritten = block({
-  fee: moneyRate.describe("What customers pay for all services: $40k/month."),
+const rawSlaCreditSchema = strictObjectSchema({
+  fee: moneyRateSchema.describe("What customers pay for all services: $40k/month."),
   below: z
-    .record(z.string(), share)
+    .record(z.string(), fractionSchema)
     .describe("Share of the fee that is paid back where the availability was below: {99.99%: 10%, 99%: 30%}."),
   each: z.enum(["month", "year"]).optional().describe("What the availability is taken of; month unless told."),
 });
 
 /** Schema of `slaCredit:`, in a scenario and under `needs`. */
-export const slaCredit = asWritten
-  .transform(({ fee, below, each = "month" }, context): SlaCredit => {
+export const slaCreditSchema = rawSlaCreditSchema
+  .transform(({ fee, below, each = "month" }, context): SlaCreditTerms => {
     const period = PERIODS[each];
     const issue = (message: string, at: string[], suggestion?: string) => {
       context.issues.push({ code: "custom", input: below, message, path: ["below", ...at], params: { suggestion } });
       return z.NEVER;
     };
-    const steps: (Step & { readonly at: string })[] = [];
+    const steps: (CreditTier & { readonly at: string })[] = [];
     for (const [at, credit] of Object.entries(below)) {
       const promised = parseRatio(at);
       if (!("value" in promised)) return issue(promised.message, [at], promised.suggestion);

@@ -1,14 +1,14 @@
-import type { WrittenDomain } from "../../cluster/site/sitesSection.js";
-import type { Dependency } from "../../cluster/stack/dependencies.js";
-import { lifeOf } from "../../input/distributions/law.js";
-import { defaultsFrom } from "../../input/presets/defaults.js";
-import type { Catalogue } from "../../input/presets/presets.js";
-import type { Member, Scenario, StackSpec } from "../scenario.js";
-import type { Written } from "../schema.js";
-import type { WrittenDependency, WrittenService, WrittenStack } from "./stackSchema.js";
+import type { RawFailureDomain } from "../../cluster/site/sitesSection.js";
+import type { ServiceDependency } from "../../cluster/stack/dependencies.js";
+import { buildLifetimeDistribution } from "../../input/distributions/law.js";
+import { createPresetDefaultsTracker } from "../../input/presets/defaults.js";
+import type { PresetCatalog } from "../../input/presets/presets.js";
+import type { Scenario, ServiceStackSpec, StackServiceSpec } from "../scenario.js";
+import type { RawScenario } from "../schema.js";
+import type { RawServiceDependency, RawServiceStack, RawStackService } from "./stackSchema.js";
 
 /** Cluster keys that can be given next to `stack:`, as defaults for every cluster in it. */
-export const COMMON = [
+export const STACK_WIDE_CLUSTER_DEFAULT_KEYS = [
   "node",
   "detection",
   "takeover",
@@ -24,19 +24,24 @@ export const COMMON = [
   "backup",
   "operator",
   "disruptions",
-] as const satisfies readonly (keyof Written)[];
+] as const satisfies readonly (keyof RawScenario)[];
 
 /** Keys that describe the run and apply to every service. */
-const ASKED = ["horizon", "warmup", "seed", "prices"] as const satisfies readonly (keyof Written)[];
+const SHARED_RUN_KEYS = ["horizon", "warmup", "seed", "prices"] as const satisfies readonly (keyof RawScenario)[];
 
 /** Returns the standalone raw scenario for one cluster of a stack. */
-export function scenarioOfService(written: Written, name: string, service: WrittenService): Written {
-  const { availability, outage, dependsOn, in: places, ...cluster } = service;
-  const sites = places && { ...counted(places), sites: placed(written.stack?.sites ?? [], places, cluster.nodes ?? 0) };
-  const shared = [...COMMON, ...ASKED].filter((key) => !(key === "node" && cluster.nodeClasses));
-  const common = Object.fromEntries(shared.flatMap((key) => (key in written ? [[key, written[key]]] : [])));
+export function extractServiceScenario(raw: RawScenario, name: string, service: RawStackService): RawScenario {
+  const { availability, outage, dependsOn, in: placement, ...cluster } = service;
+  const sites = placement && {
+    ...countPlacedNodes(placement),
+    sites: placeNodesInSites(raw.stack?.sites ?? [], placement, cluster.nodes ?? 0),
+  };
+  const shared = [...STACK_WIDE_CLUSTER_DEFAULT_KEYS, ...SHARED_RUN_KEYS].filter(
+    (key) => !(key === "node" && cluster.nodeClasses),
+  );
+  const common = Object.fromEntries(shared.flatMap((key) => (key in raw ? [[key, raw[key]]] : [])));
   // The environment applies once to the stack, not to each service.
-  const isRented = written.environment === "cloud" && (cluster.repairContract ?? written.repairContract) === undefined;
+  const isRented = raw.environment === "cloud" && (cluster.repairContract ?? raw.repairContract) === undefined;
   return { title: name, environment: "none", ...(isRented && { prices: "cloud" }), ...common, ...sites, ...cluster };
 }
 
@@ -44,90 +49,100 @@ export function scenarioOfService(written: Written, name: string, service: Writt
  * Returns a service's total node count if `in` gives counts per site. If `in` is a list of names, the service specifies
  * `nodes` itself.
  */
-const counted = (places: NonNullable<WrittenService["in"]>): { nodes?: number } =>
-  Array.isArray(places) ? {} : { nodes: Object.values(places).reduce((sum, inOne) => sum + inOne, 0) };
+const countPlacedNodes = (placement: NonNullable<RawStackService["in"]>): { nodes?: number } =>
+  Array.isArray(placement) ? {} : { nodes: Object.values(placement).reduce((sum, count) => sum + count, 0) };
 
 /**
  * Returns the stack's failure domains that hold a service, with its node count in each: as given, or spread evenly with
  * the remainder in the first ones. Enclosing domains are kept, in the order in which the service names their contents.
  */
-function placed(
-  sites: readonly WrittenDomain[],
-  places: NonNullable<WrittenService["in"]>,
+function placeNodesInSites(
+  sites: readonly RawFailureDomain[],
+  placement: NonNullable<RawStackService["in"]>,
   nodes: number,
-): WrittenDomain[] {
-  const names = Array.isArray(places) ? places : Object.keys(places);
-  const inEach = names.map((name, i) => {
-    if (!Array.isArray(places)) return places[name]!;
+): RawFailureDomain[] {
+  const names = Array.isArray(placement) ? placement : Object.keys(placement);
+  const counts = names.map((name, i) => {
+    if (!Array.isArray(placement)) return placement[name]!;
     return Math.floor(nodes / names.length) + (i < nodes % names.length ? 1 : 0);
   });
-  const kept = (domains: readonly WrittenDomain[]): Kept[] =>
+  const prune = (domains: readonly RawFailureDomain[]): OrderedDomain[] =>
     domains
-      .flatMap((domain): Kept[] => {
-        const inner = kept(domain.inside ?? []);
-        if (inner.length > 0) return [{ order: inner[0]!.order, domain: { ...domain, inside: inner.map(only) } }];
+      .flatMap((domain): OrderedDomain[] => {
+        const inner = prune(domain.inside ?? []);
+        if (inner.length > 0) return [{ order: inner[0]!.order, domain: { ...domain, inside: inner.map(getDomain) } }];
         const order = names.indexOf(domain.name);
-        return order >= 0 && inEach[order]! > 0 ? [{ order, domain: { ...domain, nodes: inEach[order]! } }] : [];
+        return order >= 0 && counts[order]! > 0 ? [{ order, domain: { ...domain, nodes: counts[order]! } }] : [];
       })
       .sort((a, b) => a.order - b.order);
-  return kept(sites).map(only);
+  return prune(sites).map(getDomain);
 }
 
-interface Kept {
+interface OrderedDomain {
   readonly order: number;
-  readonly domain: WrittenDomain;
+  readonly domain: RawFailureDomain;
 }
 
-const only = ({ domain }: Kept): WrittenDomain => domain;
+const getDomain = ({ domain }: OrderedDomain): RawFailureDomain => domain;
 
 /** Checks whether a service of a stack describes a cluster of its own. */
-export const isCluster = ({ availability, outage, dependsOn, in: _, ...cluster }: WrittenService): boolean =>
-  Object.keys(cluster).length > 0;
+export const serviceHasOwnCluster = ({
+  availability,
+  outage,
+  dependsOn,
+  in: _,
+  ...cluster
+}: RawStackService): boolean => Object.keys(cluster).length > 0;
 
 /** Returns the service names in a dependency, and how many of them must be up. */
-export function namedBy(dependency: WrittenDependency): { names: readonly string[]; need: number } {
+export function getDependencyNamesAndQuorum(dependency: RawServiceDependency): {
+  names: readonly string[];
+  need: number;
+} {
   if (typeof dependency === "string") return { names: [dependency], need: 1 };
   const { name, anyOf, need = 1 } = dependency;
   return { names: anyOf ?? [name ?? ""], need };
 }
 
 /** Lists the services that users see: those in `usersSee`, or else those that no other service depends on. */
-export function seenBy({ services, usersSee }: WrittenStack): readonly string[] {
+export function listUserFacingServices({ services, usersSee }: RawServiceStack): readonly string[] {
   if (usersSee !== undefined) return [usersSee].flat();
   const needed = new Set(
-    Object.values(services).flatMap(({ dependsOn = [] }) => dependsOn.flatMap((one) => namedBy(one).names)),
+    Object.values(services).flatMap(({ dependsOn = [] }) =>
+      dependsOn.flatMap((dependency) => getDependencyNamesAndQuorum(dependency).names),
+    ),
   );
   return Object.keys(services).filter((name) => !needed.has(name));
 }
 
 /** Resolves the stack of a validated scenario, filling in defaults. */
-export function stackOf(
-  written: Written,
-  stack: WrittenStack,
-  catalogue: Catalogue,
-  scenarioOf: (service: Written) => Scenario,
-): StackSpec {
-  const defaults = defaultsFrom(catalogue);
-  const numbers = new Map(Object.keys(stack.services).map((name, number) => [name, number]));
-  const numbered = (dependency: WrittenDependency): Dependency => {
-    const { names: of, need } = namedBy(dependency);
+export function resolveServiceStackSpec(
+  raw: RawScenario,
+  stack: RawServiceStack,
+  catalog: PresetCatalog,
+  buildScenario: (service: RawScenario) => Scenario,
+): ServiceStackSpec {
+  const defaults = createPresetDefaultsTracker(catalog);
+  const indexes = new Map(Object.keys(stack.services).map((name, number) => [name, number]));
+  const toIndexed = (dependency: RawServiceDependency): ServiceDependency => {
+    const { names: of, need } = getDependencyNamesAndQuorum(dependency);
     const { hard = true, takesDown = 0 } = typeof dependency === "string" ? {} : dependency;
-    return { of: of.map((name) => numbers.get(name)!), need, hard, takesDown };
+    return { of: of.map((name) => indexes.get(name)!), need, hard, takesDown };
   };
-  const ownOf = (name: string, service: WrittenService): Member["own"] => {
-    if (isCluster(service)) {
-      const scenario = scenarioOf(scenarioOfService(written, name, service));
+  const resolveOwn = (name: string, service: RawStackService): StackServiceSpec["own"] => {
+    if (serviceHasOwnCluster(service)) {
+      const scenario = buildScenario(extractServiceScenario(raw, name, service));
       return { kind: "cluster", scenario, sharesSites: service.in !== undefined };
     }
     if (service.availability === undefined) return null;
-    const outage = lifeOf(service.outage ?? defaults.life(`${name}.outage`, "external.outage"));
+    const outage = buildLifetimeDistribution(service.outage ?? defaults.life(`${name}.outage`, "external.outage"));
     return { kind: "external", unavailability: 1 - service.availability, outage };
   };
-  const members = Object.entries(stack.services).map(([name, service]) => ({ name, own: ownOf(name, service) }));
+  const members = Object.entries(stack.services).map(([name, service]) => ({ name, own: resolveOwn(name, service) }));
   return {
     members,
-    services: Object.values(stack.services).map(({ dependsOn = [] }) => dependsOn.map(numbered)),
-    seen: seenBy(stack).map((name) => numbers.get(name)!),
+    services: Object.values(stack.services).map(({ dependsOn = [] }) => dependsOn.map(toIndexed)),
+    seen: listUserFacingServices(stack).map((name) => indexes.get(name)!),
     assumptions: defaults.assumptions,
   };
 }

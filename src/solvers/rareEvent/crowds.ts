@@ -1,54 +1,54 @@
-import type { Law } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 import { withRoom } from "../../kernel/portable.js";
 
 /** Initial capacity of a group's member list. */
-const FEW = 8;
+const INITIAL_CAPACITY = 8;
 /** Up to this many elements, copying in a loop is faster than creating a view. */
-const BY_HAND = 64;
+const MAX_LOOP_COPY = 64;
 
 /**
  * Groups of exponential clocks with the same distribution and speed. By superposition of Poisson processes, a group
  * acts as one clock with the sum of the rates, and the member is chosen only when it fires. So thousands of nodes cost
  * no more than a few.
  */
-export class Crowds {
+export class MergedExponentialClocks {
   /** For each group: the distribution, a member's speed, and the member count. An empty group's slot is reused. */
-  readonly laws: Law[] = [];
+  readonly distributions: Distribution[] = [];
   readonly speeds: number[] = [];
   readonly counts: number[] = [];
   /** The group of each clock; −1 for none. */
-  readonly of: Int32Array;
+  readonly groupOfClock: Int32Array;
   private readonly members: Int32Array[] = [];
   /** The index of each clock in its group's member list. */
-  private readonly place: Int32Array;
+  private readonly position: Int32Array;
 
   /** Clock ids must be below `clocks`. */
   constructor(clocks: number) {
-    this.of = new Int32Array(clocks).fill(-1);
-    this.place = new Int32Array(clocks);
+    this.groupOfClock = new Int32Array(clocks).fill(-1);
+    this.position = new Int32Array(clocks);
   }
 
   /** Empties all groups. */
   clear(): void {
-    this.of.fill(-1);
+    this.groupOfClock.fill(-1);
     this.counts.fill(0);
   }
 
   /** Copies the groups of another instance. */
-  copy(other: Crowds): void {
-    this.of.set(other.of);
-    this.place.set(other.place);
-    for (let crowd = other.counts.length; crowd < this.counts.length; crowd++) this.counts[crowd] = 0;
-    for (let crowd = 0; crowd < other.counts.length; crowd++) {
-      const count = other.counts[crowd]!;
-      if (this.members.length === crowd) this.members.push(new Int32Array(FEW));
-      this.laws[crowd] = other.laws[crowd]!;
-      this.speeds[crowd] = other.speeds[crowd]!;
-      this.counts[crowd] = count;
-      if (this.members[crowd]!.length < count) this.members[crowd] = new Int32Array(2 * count);
-      const from = other.members[crowd]!;
-      const to = this.members[crowd]!;
-      if (count > BY_HAND) to.set(from.subarray(0, count));
+  copy(other: MergedExponentialClocks): void {
+    this.groupOfClock.set(other.groupOfClock);
+    this.position.set(other.position);
+    for (let group = other.counts.length; group < this.counts.length; group++) this.counts[group] = 0;
+    for (let group = 0; group < other.counts.length; group++) {
+      const count = other.counts[group]!;
+      if (this.members.length === group) this.members.push(new Int32Array(INITIAL_CAPACITY));
+      this.distributions[group] = other.distributions[group]!;
+      this.speeds[group] = other.speeds[group]!;
+      this.counts[group] = count;
+      if (this.members[group]!.length < count) this.members[group] = new Int32Array(2 * count);
+      const from = other.members[group]!;
+      const to = this.members[group]!;
+      if (count > MAX_LOOP_COPY) to.set(from.subarray(0, count));
       else for (let i = 0; i < count; i++) to[i] = from[i]!;
     }
   }
@@ -57,14 +57,14 @@ export class Crowds {
    * Adds an ungrouped clock to the group for its distribution and speed.
    * @returns the group.
    */
-  join(clock: number, law: Law, speed: number): number {
-    const crowd = this.crowdOf(law, speed);
-    const place = this.counts[crowd]!++;
-    if (place === this.members[crowd]!.length) this.members[crowd] = withRoom(this.members[crowd]!, place + 1);
-    this.members[crowd]![place] = clock;
-    this.place[clock] = place;
-    this.of[clock] = crowd;
-    return crowd;
+  join(clock: number, distribution: Distribution, speed: number): number {
+    const group = this.findGroup(distribution, speed);
+    const position = this.counts[group]!++;
+    if (position === this.members[group]!.length) this.members[group] = withRoom(this.members[group]!, position + 1);
+    this.members[group]![position] = clock;
+    this.position[clock] = position;
+    this.groupOfClock[clock] = group;
+    return group;
   }
 
   /**
@@ -72,33 +72,33 @@ export class Crowds {
    * @returns the group.
    */
   leave(clock: number): number {
-    const crowd = this.of[clock]!;
-    const members = this.members[crowd]!;
-    const last = members[--this.counts[crowd]!]!;
-    const place = this.place[clock]!;
-    members[place] = last;
-    this.place[last] = place;
-    this.of[clock] = -1;
-    return crowd;
+    const group = this.groupOfClock[clock]!;
+    const members = this.members[group]!;
+    const last = members[--this.counts[group]!]!;
+    const position = this.position[clock]!;
+    members[position] = last;
+    this.position[last] = position;
+    this.groupOfClock[clock] = -1;
+    return group;
   }
 
   /** Picks a member of a group with equal probability, using a number that is uniform on (0, 1). */
-  pick(crowd: number, uniform: number): number {
-    return this.members[crowd]![Math.floor(uniform * this.counts[crowd]!)]!;
+  pick(group: number, uniform: number): number {
+    return this.members[group]![Math.floor(uniform * this.counts[group]!)]!;
   }
 
-  private crowdOf(law: Law, speed: number): number {
-    const { laws, speeds, counts } = this;
+  private findGroup(distribution: Distribution, speed: number): number {
+    const { distributions, speeds, counts } = this;
     let free = -1;
-    for (let crowd = 0; crowd < counts.length; crowd++) {
-      if (laws[crowd] === law && speeds[crowd] === speed) return crowd;
-      if (free < 0 && counts[crowd] === 0) free = crowd;
+    for (let group = 0; group < counts.length; group++) {
+      if (distributions[group] === distribution && speeds[group] === speed) return group;
+      if (free < 0 && counts[group] === 0) free = group;
     }
     if (free < 0) {
       free = counts.push(0) - 1;
-      this.members.push(new Int32Array(FEW));
+      this.members.push(new Int32Array(INITIAL_CAPACITY));
     }
-    laws[free] = law;
+    distributions[free] = distribution;
     speeds[free] = speed;
     return free;
   }

@@ -1,20 +1,20 @@
-import type { Mixture } from "../../kernel/distributions/composite/mixture.js";
-import type { Shifted } from "../../kernel/distributions/composite/shifted.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import type { Lognormal } from "../../kernel/distributions/lognormal.js";
+import type { MixtureDistribution } from "../../kernel/distributions/composite/mixture.js";
+import type { ShiftedDistribution } from "../../kernel/distributions/composite/shifted.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { LognormalDistribution } from "../../kernel/distributions/lognormal.js";
 import { exp, log, log1p } from "../../kernel/math/maths.js";
-import type { Stream } from "../../kernel/random/stream.js";
-import { remembered } from "../../kernel/remembered.js";
-import { branchAt } from "../simulation/branchAt.js";
-import { type Chance, isRareWay } from "./chance.js";
-import type { Course } from "./course.js";
-import { lengthBiased, type Sampler } from "./lengthBiased.js";
+import type { RandomStream } from "../../kernel/random/stream.js";
+import { memoize } from "../../kernel/remembered.js";
+import { pickWeightedBranch } from "../simulation/branchAt.js";
+import { isRareOutcome, type SamplingStrategy } from "./chance.js";
+import type { SplittableSamplePath } from "./course.js";
+import { createLengthBiasedSampler, type DurationSampler } from "./lengthBiased.js";
 
 /**
  * How strongly a branch is biased toward further faults. All values give unbiased results; they affect only the
  * variance.
  */
-export interface Push {
+export interface FailureBiasingOptions {
   /** The probability, in (0, 1), of forcing another fault before the next repair ends, if that takes long. */
   readonly force: number;
   /**
@@ -29,27 +29,27 @@ export interface Push {
   readonly misweight?: number;
 }
 
-export const PUSH: Push = { force: 0.9, balance: 0.5 };
+export const DEFAULT_FAILURE_BIASING: FailureBiasingOptions = { force: 0.9, balance: 0.5 };
 
 /**
  * An activity counts as long, and so can end a forcing window, if its mean is at least the longest mean divided by
  * this.
  */
-const LONG = 16;
+const LONG_ACTIVITY_RATIO = 16;
 
 /**
  * The time outside the current window in which an outage may also arise, as a fraction of the mean excursion. Tuned
  * empirically.
  */
-const ELSEWHERE = 0.3;
+const OUTSIDE_WINDOW_FRACTION = 0.3;
 
 /**
  * The relative strength of the bias once a branch has reached its outage. What may follow is a different, minor cause.
  */
-const AFTERWARDS = 0.05;
+const INTENSITY_AFTER_OUTAGE = 0.05;
 
 /** A clock expected to fire at least this often before the next repair ends is not biased. */
-const FREQUENT = 0.5;
+const FREQUENT_HAZARD = 0.5;
 
 /**
  * Importance sampling for branches, by forcing and balanced failure biasing. With a set probability another fault
@@ -70,17 +70,17 @@ const FREQUENT = 0.5;
  * Sources: forcing, E. E. Lewis, F. Böhm, Nuclear Engineering and Design 77, 1984; branches for the numerator, Nicola,
  * Shahabuddin, Heidelberger, Glynn, FTCS-23, 1993; balancing, P. Shahabuddin, Management Science 40, 1994.
  */
-export class Forcing implements Chance {
-  on = false;
+export class FailureBiasing implements SamplingStrategy {
+  isActive = false;
   /** The time at which the plan ends; +Infinity if nothing is biased. */
   until = 0;
 
-  private readonly course: Course;
-  private readonly stream: Stream;
+  private readonly path: SplittableSamplePath;
+  private readonly stream: RandomStream;
   private readonly reach: number;
-  private readonly push: Push;
+  private readonly biasing: FailureBiasingOptions;
   /** If at least this many faults are expected before the next repair ends, nothing is biased. */
-  private readonly target: number;
+  private readonly maxHazard: number;
   /** The probability that the plan fires a clock. */
   private force = 0;
   /** The log likelihood ratio when the plan was made, and now. */
@@ -96,42 +96,42 @@ export class Forcing implements Chance {
   private planned = 0;
   private readonly ids: Int32Array;
   private readonly hazard: Float64Array;
-  private readonly ahead: Float64Array;
-  private readonly chance: Float64Array;
+  private readonly windowHazard: Float64Array;
+  private readonly pickProbability: Float64Array;
   /** The index in the plan of the clock that will fire; −1 if none. */
-  private striker = -1;
+  private forcedIndex = -1;
   private end = 0;
   private changes = -1;
   /**
    * Whether the current event has drawn a length-biased delay. One is enough; many at once, as after a common cause,
    * would only add variance.
    */
-  private stretched = false;
+  private hasBiasedDelay = false;
   /** The current strength of the bias, from 0 to 1. */
-  private zeal = 1;
+  private intensity = 1;
   /** Number of choices with a rare outcome that the branch has encountered. */
   private choices = 0;
   /** The current choice's weights, conditional on whether its outcome is rare. */
-  private readonly ways: number[] = [];
-  private readonly longer: (law: Law) => Sampler | null = remembered((law) =>
-    law.variance > 0 ? lengthBiased(law) : null,
+  private readonly outcomeWeights: number[] = [];
+  private readonly biasedSampler: (distribution: Distribution) => DurationSampler | null = memoize((distribution) =>
+    distribution.variance > 0 ? createLengthBiasedSampler(distribution) : null,
   );
-  private readonly hasHazard: (law: Law) => boolean = remembered(hasHazard);
+  private readonly hasHazard: (distribution: Distribution) => boolean = memoize(hasScalableHazard);
 
   /**
    * `reach` is the mean length of an excursion in seconds. It is the forcing window while no long activity is pending.
    */
-  constructor(course: Course, stream: Stream, reach: number, push: Push) {
-    this.course = course;
+  constructor(path: SplittableSamplePath, stream: RandomStream, reach: number, biasing: FailureBiasingOptions) {
+    this.path = path;
     this.stream = stream;
     this.reach = reach;
-    this.push = push;
-    this.target = -log1p(-push.force);
-    const size = course.law.length;
+    this.biasing = biasing;
+    this.maxHazard = -log1p(-biasing.force);
+    const size = path.distribution.length;
     this.ids = new Int32Array(size);
     this.hazard = new Float64Array(size);
-    this.ahead = new Float64Array(size);
-    this.chance = new Float64Array(size);
+    this.windowHazard = new Float64Array(size);
+    this.pickProbability = new Float64Array(size);
   }
 
   /** The likelihood ratio of the branch so far. */
@@ -145,29 +145,35 @@ export class Forcing implements Chance {
 
   /** Starts a new branch. The path must be just before its first fault. */
   begin(): void {
-    this.on = true;
+    this.isActive = true;
     this.logBefore = 0;
     this.logRatio = 0;
     this.planned = 0;
     this.changes = -1;
-    this.stretched = false;
-    this.zeal = 1;
+    this.hasBiasedDelay = false;
+    this.intensity = 1;
     this.choices = 0;
-    const { course } = this;
-    for (let i = 0; i < course.runs; i++) {
-      const id = course.running[i]!;
-      if (!this.isSmooth(id)) course.redraw(id);
+    const { path } = this;
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (!this.isSmooth(id)) path.redraw(id);
     }
   }
 
-  delay(law: Law): number {
-    if (!this.on || this.stretched || this.zeal < 1 || law.mean * LONG < this.reach) return law.sample(this.stream);
-    const longer = this.longer(law);
-    if (longer === null) return law.sample(this.stream);
-    this.stretched = true;
-    if (favorsTail(law)) return this.sampleHeavyTail(law);
-    const seconds = this.stream.uniform() < 0.5 ? law.sample(this.stream) : longer(this.stream);
-    this.weigh(1 / (0.5 + (0.5 * seconds) / law.mean));
+  delay(distribution: Distribution): number {
+    if (
+      !this.isActive ||
+      this.hasBiasedDelay ||
+      this.intensity < 1 ||
+      distribution.mean * LONG_ACTIVITY_RATIO < this.reach
+    )
+      return distribution.sample(this.stream);
+    const biased = this.biasedSampler(distribution);
+    if (biased === null) return distribution.sample(this.stream);
+    this.hasBiasedDelay = true;
+    if (favorsTail(distribution)) return this.sampleHeavyTail(distribution);
+    const seconds = this.stream.uniform() < 0.5 ? distribution.sample(this.stream) : biased(this.stream);
+    this.multiplyRatio(1 / (0.5 + (0.5 * seconds) / distribution.mean));
     return seconds;
   }
 
@@ -176,27 +182,27 @@ export class Forcing implements Chance {
    * the fault is both more likely and waits longer. So 75% of the samples have the density x²·g(x)/E[X²], 10% are
    * length-biased and 15% follow g.
    */
-  private sampleHeavyTail(law: Lognormal): number {
-    const shift = exp(law.sigma * law.sigma);
-    const part = this.stream.uniform();
-    const seconds = law.sample(this.stream) * (part < 0.15 ? 1 : part < 0.25 ? shift : shift * shift);
-    const relative = seconds / law.mean;
-    this.weigh(1 / (0.15 + 0.1 * relative + (0.75 * relative * relative) / shift));
+  private sampleHeavyTail(distribution: LognormalDistribution): number {
+    const shift = exp(distribution.sigma * distribution.sigma);
+    const u = this.stream.uniform();
+    const seconds = distribution.sample(this.stream) * (u < 0.15 ? 1 : u < 0.25 ? shift : shift * shift);
+    const relative = seconds / distribution.mean;
+    this.multiplyRatio(1 / (0.15 + 0.1 * relative + (0.75 * relative * relative) / shift));
     return seconds;
   }
 
   private isSmooth(id: number): boolean {
-    return this.course.isLiveCrowd(id) || this.hasHazard(this.course.law[id]!);
+    return this.path.isLiveGroup(id) || this.hasHazard(this.path.distribution[id]!);
   }
 
-  private weigh(ratio: number): void {
+  private multiplyRatio(ratio: number): void {
     const gain = log(ratio);
     this.logRatio += gain;
     this.logBefore += gain;
   }
 
-  life(id: number, law: Law, age: number): number {
-    if (!this.on || !this.isSmooth(id)) return law.residual(age, this.stream);
+  residualLife(id: number, distribution: Distribution, age: number): number {
+    if (!this.isActive || !this.isSmooth(id)) return distribution.residual(age, this.stream);
     return Number.POSITIVE_INFINITY;
   }
 
@@ -206,15 +212,16 @@ export class Forcing implements Chance {
    */
   branch(weights: readonly number[], rare: number): number {
     const { stream } = this;
-    if (!this.on) return branchAt(stream.uniform(), weights);
-    const chance = Math.max(rare, this.zeal / (2 * ++this.choices));
-    const isRare = stream.uniform() < chance;
-    this.weigh(isRare ? rare / chance : (1 - rare) / (1 - chance));
+    if (!this.isActive) return pickWeightedBranch(stream.uniform(), weights);
+    const probability = Math.max(rare, this.intensity / (2 * ++this.choices));
+    const isRare = stream.uniform() < probability;
+    this.multiplyRatio(isRare ? rare / probability : (1 - rare) / (1 - probability));
     const share = isRare ? rare : 1 - rare;
-    const { ways } = this;
-    ways.length = weights.length;
-    for (let i = 0; i < ways.length; i++) ways[i] = isRareWay(weights[i]!) === isRare ? weights[i]! / share : 0;
-    return branchAt(stream.uniform(), ways);
+    const { outcomeWeights } = this;
+    outcomeWeights.length = weights.length;
+    for (let i = 0; i < outcomeWeights.length; i++)
+      outcomeWeights[i] = isRareOutcome(weights[i]!) === isRare ? weights[i]! / share : 0;
+    return pickWeightedBranch(stream.uniform(), outcomeWeights);
   }
 
   uniform(): number {
@@ -222,25 +229,25 @@ export class Forcing implements Chance {
   }
 
   /** Updates the likelihood ratio to the current time, just before activity `next` fires (−1 for none). */
-  settle(next: number): void {
-    this.stretched = false;
+  updateRatio(next: number): void {
+    this.hasBiasedDelay = false;
     if (this.planned === 0) return;
-    const { course, ids, hazard, ahead, chance, striker } = this;
+    const { path, ids, hazard, windowHazard, pickProbability, forcedIndex } = this;
     let total = 0;
     let passed = 0;
     for (let k = 0; k < this.planned; k++) {
       const id = ids[k]!;
-      const since = Math.max(0, course.hazardAt(id, course.now) - hazard[k]!);
+      const since = Math.max(0, path.hazardAt(id, path.now) - hazard[k]!);
       total += since;
-      passed += (chance[k]! * since) / ahead[k]!;
+      passed += (pickProbability[k]! * since) / windowHazard[k]!;
     }
     const { force } = this;
-    const { misweight = 1 } = this.push;
+    const { misweight = 1 } = this.biasing;
     this.logRatio =
       this.logBefore -
       total +
-      (striker >= 0 && next === ids[striker]
-        ? log((misweight * ahead[striker]!) / (force * chance[striker]!))
+      (forcedIndex >= 0 && next === ids[forcedIndex]
+        ? log((misweight * windowHazard[forcedIndex]!) / (force * pickProbability[forcedIndex]!))
         : -log1p(-force * Math.min(1, passed)));
   }
 
@@ -248,153 +255,157 @@ export class Forcing implements Chance {
    * Called after each event, `faults` faults into the excursion. Makes a new plan if the window's end has moved or a
    * clock has changed.
    */
-  renew(strikes: number): void {
+  replan(faults: number): void {
     const end = this.endOfWindow();
-    const { course } = this;
-    if (course.clockChanges === this.changes && end === this.end && course.now < this.until) return;
-    this.changes = course.clockChanges;
+    const { path } = this;
+    if (path.clockChanges === this.changes && end === this.end && path.now < this.until) return;
+    this.changes = path.clockChanges;
     this.end = end;
     this.logBefore = this.logRatio;
-    this.plan(end < Number.POSITIVE_INFINITY ? end : course.now + this.reach, strikes);
+    this.plan(end < Number.POSITIVE_INFINITY ? end : path.now + this.reach, faults);
   }
 
   /** Notes that the branch has reached its outage. Once the outage will last, the bias is mostly switched off. */
-  reached(): void {
-    if (this.zeal < 1 || !this.lasting()) return;
-    this.zeal = AFTERWARDS;
+  noteOutage(): void {
+    if (this.intensity < 1 || !this.isOutageLasting()) return;
+    this.intensity = INTENSITY_AFTER_OUTAGE;
     this.changes = -1;
   }
 
   /** Returns whether every pending timer is long and none is a reaction, in which case whatever is down stays down. */
-  private lasting(): boolean {
-    const { course } = this;
-    const least = this.longest() / LONG;
-    for (let i = 0; i < course.runs; i++) {
-      const id = course.running[i]!;
-      if (course.isClock[id] === 0 && (course.isReaction(id) || course.mean[id]! < least)) return false;
+  private isOutageLasting(): boolean {
+    const { path } = this;
+    const min = this.longestMean() / LONG_ACTIVITY_RATIO;
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 0 && (path.isReaction(id) || path.mean[id]! < min)) return false;
     }
     return true;
   }
 
   /** Stops biasing: from now on everything follows its true distribution, and the ratio stays fixed. */
   stop(): void {
-    const { course } = this;
-    this.on = false;
+    const { path } = this;
+    this.isActive = false;
     this.planned = 0;
     this.until = Number.POSITIVE_INFINITY;
-    for (let i = 0; i < course.runs; i++) {
-      const id = course.running[i]!;
-      if (course.isClock[id] === 1) course.redraw(id);
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 1) path.redraw(id);
     }
   }
 
-  private longest(): number {
-    const { course } = this;
+  private longestMean(): number {
+    const { path } = this;
     let longest = this.reach;
-    for (let i = 0; i < course.runs; i++) {
-      const id = course.running[i]!;
-      if (course.isClock[id] === 0) longest = Math.max(longest, course.mean[id]!);
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 0) longest = Math.max(longest, path.mean[id]!);
     }
     return longest;
   }
 
   /** Returns the time at which the next long activity ends; +Infinity if none is pending. */
   private endOfWindow(): number {
-    const { course } = this;
-    const least = this.longest() / LONG;
+    const { path } = this;
+    const min = this.longestMean() / LONG_ACTIVITY_RATIO;
     let end = Number.POSITIVE_INFINITY;
-    for (let i = 0; i < course.runs; i++) {
-      const id = course.running[i]!;
-      if (course.isClock[id] === 0 && course.mean[id]! >= least) end = Math.min(end, course.dueAt[id]!);
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 0 && path.mean[id]! >= min) end = Math.min(end, path.dueAt[id]!);
     }
     return end;
   }
 
-  private plan(until: number, strikes: number): void {
-    const { course, ids, hazard, ahead, chance } = this;
+  private plan(until: number, faults: number): void {
+    const { path, ids, hazard, windowHazard, pickProbability } = this;
     this.until = until;
-    this.striker = -1;
+    this.forcedIndex = -1;
     let total = 0;
     let count = 0;
-    for (let i = 0; i < course.runs; i++) {
-      const id = course.running[i]!;
-      if (course.isClock[id] === 0 || course.speed[id] === 0 || !this.isSmooth(id)) continue;
-      course.dueAt[id] = Number.POSITIVE_INFINITY;
-      const reached = course.hazardAt(id, course.now);
-      const more = course.hazardAt(id, until) - reached;
-      if (!(more > 0)) continue;
-      if (more >= FREQUENT) {
-        this.leaveAlone(id);
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 0 || path.speed[id] === 0 || !this.isSmooth(id)) continue;
+      path.dueAt[id] = Number.POSITIVE_INFINITY;
+      const reached = path.hazardAt(id, path.now);
+      const increment = path.hazardAt(id, until) - reached;
+      if (!(increment > 0)) continue;
+      if (increment >= FREQUENT_HAZARD) {
+        this.drawUnbiased(id);
         continue;
       }
       ids[count] = id;
       hazard[count] = reached;
-      ahead[count] = more;
-      total += more;
+      windowHazard[count] = increment;
+      total += increment;
       count++;
     }
-    if (total >= this.target) {
+    if (total >= this.maxHazard) {
       this.until = Number.POSITIVE_INFINITY;
-      for (let k = 0; k < count; k++) this.leaveAlone(ids[k]!);
+      for (let k = 0; k < count; k++) this.drawUnbiased(ids[k]!);
       count = 0;
     }
     this.planned = count;
-    const { balance } = this.push;
-    const force = this.zeal * this.push.force;
-    const window = until - course.now;
+    const { balance } = this.biasing;
+    const force = this.intensity * this.biasing.force;
+    const window = until - path.now;
     // Never force with much less than the natural probability, since suppressed faults would get large weights.
-    this.force = Math.max(total / (1 + total), (force * window) / (window + (ELSEWHERE * this.reach) / strikes));
-    for (let k = 0; k < count; k++) chance[k] = balance / count + ((1 - balance) * ahead[k]!) / total;
-    if (count > 0 && this.stream.uniform() < this.force) this.letStrike();
+    this.force = Math.max(
+      total / (1 + total),
+      (force * window) / (window + (OUTSIDE_WINDOW_FRACTION * this.reach) / faults),
+    );
+    for (let k = 0; k < count; k++) pickProbability[k] = balance / count + ((1 - balance) * windowHazard[k]!) / total;
+    if (count > 0 && this.stream.uniform() < this.force) this.forceFault();
   }
 
   /** Lets a clock that already fires often enough follow its true distribution until the next plan. */
-  private leaveAlone(id: number): void {
-    const { course } = this;
-    const age = course.ageAt(id, course.now);
-    course.dueAt[id] = course.now + course.law[id]!.residual(age, this.stream) / course.speed[id]!;
+  private drawUnbiased(id: number): void {
+    const { path } = this;
+    const age = path.ageAt(id, path.now);
+    path.dueAt[id] = path.now + path.distribution[id]!.residual(age, this.stream) / path.speed[id]!;
   }
 
-  private letStrike(): void {
-    const { course, ids, hazard, ahead, chance, stream } = this;
+  private forceFault(): void {
+    const { path, ids, hazard, windowHazard, pickProbability, stream } = this;
     let left = stream.uniform();
     let k = 0;
-    while (k < this.planned - 1 && left >= chance[k]!) left -= chance[k++]!;
+    while (k < this.planned - 1 && left >= pickProbability[k]!) left -= pickProbability[k++]!;
     const id = ids[k]!;
-    const age = course.ageAt(id, course.now);
-    const reached = course.law[id]!.inverseHazard(hazard[k]! + stream.uniform() * ahead[k]!);
-    this.striker = k;
-    course.dueAt[id] = Math.min(this.until, course.now + Math.max(0, reached - age) / course.speed[id]!);
+    const age = path.ageAt(id, path.now);
+    const reached = path.distribution[id]!.inverseHazard(hazard[k]! + stream.uniform() * windowHazard[k]!);
+    this.forcedIndex = k;
+    path.dueAt[id] = Math.min(this.until, path.now + Math.max(0, reached - age) / path.speed[id]!);
   }
 }
 
-const favorsTail = (law: Law): law is Lognormal => (law as Lognormal).favorsTail === true;
+const favorsTail = (distribution: Distribution): distribution is LognormalDistribution =>
+  (distribution as LognormalDistribution).favorsTail === true;
 
 /**
  * On a lattice this fine relative to the mean, as with heartbeats, each point has so little probability that the
  * stepwise hazard equals a smooth one to that many digits.
  */
-const SELDOM = 1e-4;
+const MAX_LATTICE_FRACTION = 1e-4;
 
 /**
  * Returns whether a distribution has a hazard rate that can be scaled. It has none if a single value has positive
  * probability, or if its support is bounded (uniform): the hazard is then unbounded, and so would be the variance of
  * the weights.
  */
-export function hasHazard(law: Law): boolean {
-  switch (law.kind) {
+export function hasScalableHazard(distribution: Distribution): boolean {
+  switch (distribution.kind) {
     case "exponential":
-      return Number.isFinite(law.mean);
+      return Number.isFinite(distribution.mean);
     case "weibull":
     case "lognormal":
     case "gamma":
     case "hyperexponential":
       return true;
     case "mixture":
-      return (law as Mixture).parts.every((part) => hasHazard(part.law));
+      return (distribution as MixtureDistribution).parts.every((u) => hasScalableHazard(u.distribution));
     case "shifted":
-      return hasHazard((law as Shifted).law);
+      return hasScalableHazard((distribution as ShiftedDistribution).distribution);
     default:
-      return law.lattice !== undefined && law.lattice < SELDOM * law.mean;
+      return distribution.lattice !== undefined && distribution.lattice < MAX_LATTICE_FRACTION * distribution.mean;
   }
 }

@@ -1,77 +1,79 @@
-import type { Mixture } from "../../kernel/distributions/composite/mixture.js";
-import type { Shifted } from "../../kernel/distributions/composite/shifted.js";
-import type { Deterministic } from "../../kernel/distributions/deterministic.js";
-import type { Empirical } from "../../kernel/distributions/empirical.js";
-import { type Gamma, gamma } from "../../kernel/distributions/gamma.js";
-import type { Hyperexponential } from "../../kernel/distributions/hyperexponential.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import type { Lognormal } from "../../kernel/distributions/lognormal.js";
-import type { Uniform } from "../../kernel/distributions/uniform.js";
-import type { Weibull } from "../../kernel/distributions/weibull.js";
+import type { MixtureDistribution } from "../../kernel/distributions/composite/mixture.js";
+import type { ShiftedDistribution } from "../../kernel/distributions/composite/shifted.js";
+import type { DeterministicDistribution } from "../../kernel/distributions/deterministic.js";
+import type { EmpiricalDistribution } from "../../kernel/distributions/empirical.js";
+import { type GammaDistribution, gamma } from "../../kernel/distributions/gamma.js";
+import type { HyperexponentialDistribution } from "../../kernel/distributions/hyperexponential.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { LognormalDistribution } from "../../kernel/distributions/lognormal.js";
+import type { UniformDistribution } from "../../kernel/distributions/uniform.js";
+import type { WeibullDistribution } from "../../kernel/distributions/weibull.js";
 import { exp, pow } from "../../kernel/math/maths.js";
-import type { Stream } from "../../kernel/random/stream.js";
+import type { RandomStream } from "../../kernel/random/stream.js";
 
-export type Sampler = (stream: Stream) => number;
+export type DurationSampler = (stream: RandomStream) => number;
 
 /**
  * Returns a sampler of the length-biased distribution, with density x·g(x)/mean. This is the distribution seen by an
  * observer who arrives at a random time, and so meets long durations more often. Returns null if there is no simple
  * method.
  */
-export function lengthBiased(law: Law): Sampler | null {
-  switch (law.kind) {
+export function createLengthBiasedSampler(distribution: Distribution): DurationSampler | null {
+  switch (distribution.kind) {
     case "exponential":
-      return Number.isFinite(law.mean) ? (stream) => law.mean * (stream.exponential() + stream.exponential()) : null;
+      return Number.isFinite(distribution.mean)
+        ? (stream) => distribution.mean * (stream.exponential() + stream.exponential())
+        : null;
     case "deterministic": {
-      const { value } = law as Deterministic;
+      const { value } = distribution as DeterministicDistribution;
       return () => value;
     }
     case "empirical": {
-      const { values } = law as Empirical;
-      return oneOf(values.map((value) => ({ weight: value, sample: () => value })));
+      const { values } = distribution as EmpiricalDistribution;
+      return mixSamplers(values.map((value) => ({ weight: value, sample: () => value })));
     }
     case "lognormal": {
-      const { sigma } = law as Lognormal;
+      const { sigma } = distribution as LognormalDistribution;
       const factor = exp(sigma * sigma);
-      return (stream) => factor * law.sample(stream);
+      return (stream) => factor * distribution.sample(stream);
     }
     case "gamma": {
-      const { shape } = law as Gamma;
-      return gamma({ mean: (law.mean * (shape + 1)) / shape, shape: shape + 1 }).sample;
+      const { shape } = distribution as GammaDistribution;
+      return gamma({ mean: (distribution.mean * (shape + 1)) / shape, shape: shape + 1 }).sample;
     }
     case "weibull": {
-      const { shape, scale } = law as Weibull;
+      const { shape, scale } = distribution as WeibullDistribution;
       const hazard = gamma({ mean: 1 + 1 / shape, shape: 1 + 1 / shape });
       return (stream) => scale * pow(hazard.sample(stream), 1 / shape);
     }
     case "uniform": {
-      const { from, to } = law as Uniform;
+      const { from, to } = distribution as UniformDistribution;
       return (stream) => Math.sqrt(from * from + stream.uniform() * (to * to - from * from));
     }
     case "hyperexponential": {
-      const { branches } = law as Hyperexponential;
+      const { branches } = distribution as HyperexponentialDistribution;
       const parts = branches.map(({ weight, mean }) => ({
         weight: weight * mean,
-        sample: (stream: Stream) => mean * (stream.exponential() + stream.exponential()),
+        sample: (stream: RandomStream) => mean * (stream.exponential() + stream.exponential()),
       }));
-      return oneOf(parts);
+      return mixSamplers(parts);
     }
     case "mixture": {
-      const parts = (law as Mixture).parts.map(({ weight, law: part }) => ({
+      const parts = (distribution as MixtureDistribution).parts.map(({ weight, distribution: part }) => ({
         weight: weight * part.mean,
-        sample: lengthBiased(part),
+        sample: createLengthBiasedSampler(part),
       }));
-      return parts.every((part) => part.sample !== null) ? oneOf(parts as Weighted[]) : null;
+      return parts.every((part) => part.sample !== null) ? mixSamplers(parts as WeightedSampler[]) : null;
     }
     case "shifted": {
-      const { by, law: rest } = law as Shifted;
-      const longer = lengthBiased(rest);
-      if (longer === null) return null;
+      const { by, distribution: rest } = distribution as ShiftedDistribution;
+      const biased = createLengthBiasedSampler(rest);
+      if (biased === null) return null;
       const parts = [
         { weight: by, sample: rest.sample },
-        { weight: rest.mean, sample: longer },
+        { weight: rest.mean, sample: biased },
       ];
-      const draw = oneOf(parts);
+      const draw = mixSamplers(parts);
       return (stream) => by + draw(stream);
     }
     default:
@@ -79,12 +81,12 @@ export function lengthBiased(law: Law): Sampler | null {
   }
 }
 
-interface Weighted {
+interface WeightedSampler {
   readonly weight: number;
-  readonly sample: Sampler;
+  readonly sample: DurationSampler;
 }
 
-function oneOf(parts: readonly Weighted[]): Sampler {
+function mixSamplers(parts: readonly WeightedSampler[]): DurationSampler {
   const total = parts.reduce((sum, { weight }) => sum + weight, 0);
   return (stream) => {
     let left = stream.uniform() * total;

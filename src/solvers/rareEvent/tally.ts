@@ -1,39 +1,39 @@
 import { YEAR } from "../../input/units/time.js";
-import { DOWN, type Model } from "../../kernel/model.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/model.js";
 import { withRoom } from "../../kernel/portable.js";
-import { WeightedDurations } from "../../kernel/statistics/durations/weightedDurations.js";
-import { Column, type Observation } from "../simulation/observers/observation.js";
-import { type Collector, Paths } from "../simulation/observers/paths.js";
-import { rtoOf, sightOf } from "../simulation/observers/sight.js";
-import type { Listener } from "../simulation/simulation.js";
-import type { Course } from "./course.js";
+import { WeightedHistogram } from "../../kernel/statistics/durations/weightedDurations.js";
+import { ReplicationResultColumn, type SimulationMeasurementSpec } from "../simulation/observers/observation.js";
+import { type DurationCollector, OutageTracker } from "../simulation/observers/paths.js";
+import { getOutageTrackerArgs, getRtoByDisruptionClass } from "../simulation/observers/sight.js";
+import type { SimulationEventListener } from "../simulation/simulation.js";
+import type { SplittableSamplePath } from "./course.js";
 
 // Module constants rather than fields of an imported object, so that the JIT compiler can inline their values in hot
 // paths.
-const { LEVELS, OUTAGES, OUTAGE_SECONDS, OUTAGE_SQUARES, FIRST_HALF_DOWN } = Column;
-const FIRST_PATH = Column.SERVICE_OUTAGES;
-const LAST_PATH = Column.SPLITS;
-const FOR_EVER = 1000 * YEAR;
+const { REWARDS, OUTAGES, OUTAGE_SECONDS, OUTAGE_SQUARES, FIRST_HALF_DOWN } = ReplicationResultColumn;
+const FIRST_PATH = ReplicationResultColumn.SERVICE_OUTAGES;
+const LAST_PATH = ReplicationResultColumn.SPLIT_BRAINS;
+const UNBOUNDED_HORIZON = 1000 * YEAR;
 
 /** Holds durations until their weight is known. */
-class Waiting implements Collector {
-  readonly weighted = new WeightedDurations();
-  private waiting = new Float64Array(16);
-  private many = 0;
+class PendingDurations implements DurationCollector {
+  readonly weighted = new WeightedHistogram();
+  private pending = new Float64Array(16);
+  private size = 0;
   /** If set, durations and weights are appended here instead, so that another thread can add them up. */
   tape: number[] | null = null;
 
   add(seconds: number): void {
-    if (this.many === this.waiting.length) this.waiting = withRoom(this.waiting, this.many + 1);
-    this.waiting[this.many++] = seconds;
+    if (this.size === this.pending.length) this.pending = withRoom(this.pending, this.size + 1);
+    this.pending[this.size++] = seconds;
   }
 
-  count(weight: number, replication: number): void {
-    for (let i = 0; i < this.many && weight > 0; i++) {
-      if (this.tape) this.tape.push(this.waiting[i]!, weight);
-      else this.weighted.add(this.waiting[i]!, weight, replication);
+  flush(weight: number, replication: number): void {
+    for (let i = 0; i < this.size && weight > 0; i++) {
+      if (this.tape) this.tape.push(this.pending[i]!, weight);
+      else this.weighted.add(this.pending[i]!, weight, replication);
     }
-    this.many = 0;
+    this.size = 0;
   }
 }
 
@@ -41,10 +41,10 @@ class Waiting implements Collector {
  * Accumulates excursions in the columns of `MonteCarloRunner`, each contribution with the likelihood ratio at the time
  * it becomes known. Rewards are counted relative to their values in a new world.
  */
-export class Tally implements Listener {
+export class LikelihoodWeightedTally implements SimulationEventListener {
   readonly row: Float64Array;
   /** The durations of detections, recoveries and outages. */
-  readonly durations = [new Waiting(), new Waiting(), new Waiting()] as const;
+  readonly durations = [new PendingDurations(), new PendingDurations(), new PendingDurations()] as const;
   replication = 0;
   /** Whether the current excursion has had an outage. */
   hasFailed = false;
@@ -58,100 +58,103 @@ export class Tally implements Listener {
   firstHalf = false;
 
   private readonly model: Model;
-  private readonly paths: Paths<Waiting>;
-  private readonly best: Float64Array;
+  private readonly tracker: OutageTracker<PendingDurations>;
+  private readonly baseline: Float64Array;
   private readonly firstCause: number;
   /** What the path observer has added since the last event, before weighting. */
-  private readonly fresh: Float64Array;
-  private readonly written: number[] = [];
-  private course: Course;
+  private readonly unweighted: Float64Array;
+  private readonly dirtyColumns: number[] = [];
+  private path: SplittableSamplePath;
   private origin = 0;
   private down = false;
   /** Whether the path observer has been notified of anything since the last event. */
-  private hasHeard = false;
+  private hasNewMarks = false;
   private downSince = 0;
 
-  constructor(course: Course, what: Observation) {
-    const { model } = course;
+  constructor(path: SplittableSamplePath, observation: SimulationMeasurementSpec) {
+    const { model } = path;
     this.model = model;
-    this.course = course;
-    this.best = new Float64Array(model.levels.length);
-    model.measure(model.newWorld(), this.best);
-    this.firstCause = LEVELS + model.levels.length;
+    this.path = path;
+    this.baseline = new Float64Array(model.levels.length);
+    model.measure(model.newWorld(), this.baseline);
+    this.firstCause = REWARDS + model.levels.length;
     this.row = new Float64Array(this.firstCause + model.causes.length);
-    this.fresh = new Float64Array(this.row.length);
+    this.unweighted = new Float64Array(this.row.length);
     // An excursion is not divided into months or years.
-    this.paths = new Paths(this.fresh, ...sightOf(model, { ...what, horizon: FOR_EVER }, 0));
-    if (what.charges) this.paths.bill = { wasDown() {}, dearerBy: what.charges.dearerBy };
-    this.paths.rto.set(rtoOf(what));
-    this.paths.durations.push(...this.durations);
-    this.paths.written = this.written;
+    this.tracker = new OutageTracker(
+      this.unweighted,
+      ...getOutageTrackerArgs(model, { ...observation, horizon: UNBOUNDED_HORIZON }, 0),
+    );
+    if (observation.charges) this.tracker.billing = { wasDown() {}, surcharge: observation.charges.surcharge };
+    this.tracker.rto.set(getRtoByDisruptionClass(observation));
+    this.tracker.durations.push(...this.durations);
+    this.tracker.dirtyColumns = this.dirtyColumns;
   }
 
   /** Starts an excursion on a healthy sample path. Durations are timed from here. */
-  begin(course: Course): void {
-    this.course = course;
-    course.listener = this;
-    this.origin = course.now;
+  begin(path: SplittableSamplePath): void {
+    this.path = path;
+    path.listener = this;
+    this.origin = path.now;
     this.down = false;
     this.hasFailed = false;
-    this.paths.begin(0);
+    this.tracker.begin(0);
   }
 
   /** Starts a replication. */
-  open(replication: number): void {
+  startReplication(replication: number): void {
     this.replication = replication;
     this.row.fill(0);
     this.failed = 0;
     this.failedSeconds = 0;
   }
 
-  heard(mark: number, subject: number): void {
-    this.paths.now = this.course.now - this.origin;
-    this.paths.heard(mark, subject);
-    this.hasHeard = true;
+  onMark(mark: number, subject: number): void {
+    this.tracker.now = this.path.now - this.origin;
+    this.tracker.onMark(mark, subject);
+    this.hasNewMarks = true;
   }
 
   /** Accumulates the rewards for `seconds` in which the world did not change. */
-  pass(seconds: number, weight: number): void {
-    const { row, best } = this;
-    const { levels, world } = this.course;
-    for (let i = 0; i < levels.length; i++) row[LEVELS + i]! += (levels[i]! - best[i]!) * seconds * weight;
+  accumulate(seconds: number, weight: number): void {
+    const { row, baseline } = this;
+    const { rewards, world } = this.path;
+    for (let i = 0; i < rewards.length; i++) row[REWARDS + i]! += (rewards[i]! - baseline[i]!) * seconds * weight;
     if (this.hasFailed) this.failedSeconds += seconds * weight;
-    if (levels[DOWN] === 0) return;
+    if (rewards[SYSTEM_DOWN_REWARD_INDEX] === 0) return;
     this.model.attribute(world, seconds * weight, this.row, this.firstCause);
     if (this.firstHalf) row[FIRST_HALF_DOWN]! += seconds * weight;
   }
 
   /** Accumulates a healthy stretch, in which rewards may still differ from their values in a new world. */
-  rest({ levels }: Course, seconds: number): void {
-    for (let i = 0; i < levels.length; i++) this.row[LEVELS + i]! += (levels[i]! - this.best[i]!) * seconds;
+  accumulateHealthy({ rewards }: SplittableSamplePath, seconds: number): void {
+    for (let i = 0; i < rewards.length; i++) this.row[REWARDS + i]! += (rewards[i]! - this.baseline[i]!) * seconds;
   }
 
   /** Called after each event, to start outages or to end and count them. */
-  look(weight: number): void {
-    const now = this.course.now - this.origin;
-    this.paths.now = now;
-    const down = this.course.levels[DOWN]! > 0;
+  afterEvent(weight: number): void {
+    const now = this.path.now - this.origin;
+    this.tracker.now = now;
+    const down = this.path.rewards[SYSTEM_DOWN_REWARD_INDEX]! > 0;
     if (down !== this.down) {
       this.down = down;
       if (down) this.outageBegan(now, weight);
       else if (weight > 0) this.outageEnded(now - this.downSince, weight);
-      this.paths.wholeTurned(down);
-      this.hasHeard = true;
+      this.tracker.onSystemDownChanged(down);
+      this.hasNewMarks = true;
     }
-    if (!this.hasHeard) return;
-    for (let i = 0; i < this.durations.length; i++) this.durations[i]!.count(weight, this.replication);
-    this.hasHeard = false;
-    for (let column = FIRST_PATH; column <= LAST_PATH; column++) this.weigh(column, weight);
-    while (this.written.length > 0) this.weigh(this.written.pop()!, weight);
+    if (!this.hasNewMarks) return;
+    for (let i = 0; i < this.durations.length; i++) this.durations[i]!.flush(weight, this.replication);
+    this.hasNewMarks = false;
+    for (let column = FIRST_PATH; column <= LAST_PATH; column++) this.flushColumn(column, weight);
+    while (this.dirtyColumns.length > 0) this.flushColumn(this.dirtyColumns.pop()!, weight);
   }
 
-  private weigh(column: number, weight: number): void {
-    const { row, fresh } = this;
-    if (fresh[column] === 0) return;
-    row[column]! += weight * fresh[column]!;
-    fresh[column] = 0;
+  private flushColumn(column: number, weight: number): void {
+    const { row, unweighted } = this;
+    if (unweighted[column] === 0) return;
+    row[column]! += weight * unweighted[column]!;
+    unweighted[column] = 0;
   }
 
   /**
@@ -159,9 +162,9 @@ export class Tally implements Listener {
    * about a mission that starts new.
    */
   finish(horizon: number, events: number): void {
-    for (let i = 0; i < this.best.length; i++) this.row[LEVELS + i]! += this.best[i]! * horizon;
-    this.row[Column.EVENTS] = events;
-    this.row[Column.FIRST_OUTAGE] = Number.POSITIVE_INFINITY;
+    for (let i = 0; i < this.baseline.length; i++) this.row[REWARDS + i]! += this.baseline[i]! * horizon;
+    this.row[ReplicationResultColumn.EVENTS] = events;
+    this.row[ReplicationResultColumn.FIRST_OUTAGE] = Number.POSITIVE_INFINITY;
   }
 
   private outageBegan(now: number, weight: number): void {

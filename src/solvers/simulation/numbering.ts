@@ -1,11 +1,11 @@
-import type { Kind, Model } from "../../kernel/model.js";
-import { StreamNames } from "../../kernel/random/streams.js";
+import type { ActivityOrChoiceKind, Model } from "../../kernel/model.js";
+import { RandomStreamNameHashes } from "../../kernel/random/streams.js";
 
 /**
  * Assigns an id to each activity of each member, and then to each choice. The id is also the index of its random
  * stream.
  */
-export class Numbering {
+export class ActivityNumbering {
   readonly activities: number;
   /** The first id of each kind of activity, and of each kind of choice. */
   readonly firstOf: Int32Array;
@@ -13,13 +13,13 @@ export class Numbering {
   /** The kind and the subject of each activity. */
   readonly kindOf: Int32Array;
   readonly subjectOf: Int32Array;
-  readonly streams: StreamNames;
-  private readonly kinds: readonly Kind[];
+  readonly streams: RandomStreamNameHashes;
+  private readonly kinds: readonly ActivityOrChoiceKind[];
   private readonly positions: readonly (readonly string[])[];
 
   constructor(model: Model) {
-    const kinds = kindsOf(model);
-    const positions = positionsOf(model);
+    const kinds = listKinds(model);
+    const positions = listPositions(model);
     const first = new Int32Array(kinds.length + 1);
     for (const [k, { group }] of kinds.entries()) first[k + 1] = first[k]! + positions[group]!.length;
     const { length } = model.activities;
@@ -33,7 +33,7 @@ export class Numbering {
       for (let id = first[k]!; id < first[k + 1]!; id++) this.subjectOf[id] = id - first[k]!;
     }
     const purpose = (k: number) => (k < length ? kinds[k]!.name : `choice/${kinds[k]!.name}`);
-    this.streams = new StreamNames(
+    this.streams = new RandomStreamNameHashes(
       kinds.flatMap(({ group }, k) => positions[group]!.map((position) => `${position}/${purpose(k)}`)),
     );
     this.kinds = kinds;
@@ -41,31 +41,33 @@ export class Numbering {
   }
 
   /** Returns whether a model has the same activities and choices, regardless of their distributions. */
-  fits(model: Model): boolean {
-    const kinds = kindsOf(model);
-    const positions = positionsOf(model);
+  matches(model: Model): boolean {
+    const kinds = listKinds(model);
+    const positions = listPositions(model);
     return (
       this.firstOf.length === model.activities.length &&
-      isSame(kinds, this.kinds, (one, other) => one.name === other.name && one.group === other.group) &&
-      isSame(positions, this.positions, (some, others) => isSame(some, others, (one, other) => one === other))
+      arraysEqual(kinds, this.kinds, (item, other) => item.name === other.name && item.group === other.group) &&
+      arraysEqual(positions, this.positions, (items, others) =>
+        arraysEqual(items, others, (item, other) => item === other),
+      )
     );
   }
 }
 
-const kindsOf = ({ activities, choices }: Model): readonly Kind[] => [...activities, ...choices];
-const positionsOf = ({ layout }: Model) => layout.groups.map(({ positions }) => positions);
+const listKinds = ({ activities, choices }: Model): readonly ActivityOrChoiceKind[] => [...activities, ...choices];
+const listPositions = ({ layout }: Model) => layout.groups.map(({ positions }) => positions);
 
-function isSame<T>(some: readonly T[], others: readonly T[], equal: (one: T, other: T) => boolean): boolean {
-  return some === others || (some.length === others.length && some.every((one, i) => equal(one, others[i]!)));
+function arraysEqual<T>(items: readonly T[], others: readonly T[], equal: (item: T, other: T) => boolean): boolean {
+  return items === others || (items.length === others.length && items.every((item, i) => equal(item, others[i]!)));
 }
 
-let last: Numbering | null = null;
+let cached: ActivityNumbering | null = null;
 
 /**
  * Returns the numbering of a model. The previous model's is reused if it matches: variants of a scenario share it, and
  * naming thousands of streams is slow.
  */
-export function numberingOf(model: Model): Numbering {
-  if (!last?.fits(model)) last = new Numbering(model);
-  return last;
+export function getActivityNumbering(model: Model): ActivityNumbering {
+  if (!cached?.matches(model)) cached = new ActivityNumbering(model);
+  return cached;
 }

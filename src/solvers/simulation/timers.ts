@@ -1,10 +1,10 @@
-import { Agenda } from "../../kernel/agenda.js";
+import { PendingEventHeap } from "../../kernel/agenda.js";
 import type { int } from "../../kernel/portable.js";
 
 const IMMEDIATE_LIMIT = 100_000;
 
 /** The timer of one activity of one subject. */
-export class Timer {
+export class ActivityTimer {
   /** 1 or 0, because JavaScript engines need several steps to test a field for truth. */
   isPending: int = 0;
   /** The sequence number at which it was scheduled; 0 if it is not scheduled. */
@@ -30,14 +30,14 @@ export class Timer {
 }
 
 /** Placeholder for activities that have never been used. */
-const UNUSED = new Timer(-1);
+const UNUSED = new ActivityTimer(-1);
 
 /**
  * The pending activities of a simulation. Timed ones fire in order of due time; immediate ones fire first-in-first-out
  * before time advances. A failure clock keeps the lifetime it drew, and scaling changes how fast that lifetime is used
  * up.
  */
-export class Timers {
+export class ActivityTimerSet {
   now: number = 0;
   /** When the next timed activity is due, in seconds; +Infinity when none is. */
   due: number = 0;
@@ -45,29 +45,29 @@ export class Timers {
   events: int = 0;
 
   /** The timers created so far. Of thousands of activities, most are never used. */
-  protected readonly used: Timer[] = [];
-  protected readonly immediates: Timer[] = [];
+  protected readonly used: ActivityTimer[] = [];
+  protected readonly immediates: ActivityTimer[] = [];
   /** The timer that is due next. It has already been taken from the agenda. */
-  protected next: Timer = UNUSED;
+  protected next: ActivityTimer = UNUSED;
   /** The most recently issued stamp. Timers started earlier have lower stamps. */
   protected sequence: int = 0;
   /** The last timer that was scheduled ahead of all others. It is usually the next to fire, which saves a lookup. */
-  private soonest: Timer = UNUSED;
-  private readonly timers: Timer[] = [];
-  private readonly agenda: Agenda = new Agenda(64);
+  private soonest: ActivityTimer = UNUSED;
+  private readonly timers: ActivityTimer[] = [];
+  private readonly agenda: PendingEventHeap = new PendingEventHeap(64);
 
   constructor(activities: int) {
     this.timers.length = activities;
     this.timers.fill(UNUSED);
   }
 
-  protected timerOf(id: int): Timer {
-    if (this.timers[id] === UNUSED) this.name(id);
+  protected getTimer(id: int): ActivityTimer {
+    if (this.timers[id] === UNUSED) this.createTimer(id);
     return this.timers[id];
   }
 
-  private name(id: int): void {
-    this.timers[id] = new Timer(id);
+  private createTimer(id: int): void {
+    this.timers[id] = new ActivityTimer(id);
     this.used.push(this.timers[id]);
   }
 
@@ -87,41 +87,41 @@ export class Timers {
     }
   }
 
-  protected startImmediate(timer: Timer, speed: number): void {
-    this.wind(timer, 0, speed);
+  protected startImmediate(timer: ActivityTimer, speed: number): void {
+    this.arm(timer, 0, speed);
     timer.stamp = 0;
     this.immediates.push(timer);
   }
 
-  protected startTimed(timer: Timer, life: number, speed: number): void {
-    this.wind(timer, life, speed);
+  protected startTimed(timer: ActivityTimer, life: number, speed: number): void {
+    this.arm(timer, life, speed);
     // Avoid reading back what was just written, which would stall the CPU.
-    this.book(timer, ++this.sequence, speed === 1 ? this.now + life : timer.due);
+    this.enqueue(timer, ++this.sequence, speed === 1 ? this.now + life : timer.due);
   }
 
-  protected wind(timer: Timer, life: number, speed: number): void {
+  protected arm(timer: ActivityTimer, life: number, speed: number): void {
     timer.isPending = 1;
     timer.left = life;
     timer.since = this.now;
     timer.speed = speed;
   }
 
-  protected cancelTimer(timer: Timer): void {
+  protected cancelTimer(timer: ActivityTimer): void {
     if (timer.isPending === 0) return;
     timer.isPending = 0;
     timer.stamp = 0;
-    if (this.immediates.length > 0) this.leave(timer);
+    if (this.immediates.length > 0) this.removeImmediate(timer);
   }
 
-  private leave(timer: Timer): void {
+  private removeImmediate(timer: ActivityTimer): void {
     const { immediates } = this;
-    const place = immediates.indexOf(timer);
-    if (place < 0) return;
-    for (let i = place + 1; i < immediates.length; i++) immediates[i - 1] = immediates[i];
+    const index = immediates.indexOf(timer);
+    if (index < 0) return;
+    for (let i = index + 1; i < immediates.length; i++) immediates[i - 1] = immediates[i];
     immediates.pop();
   }
 
-  protected scaleTimer(timer: Timer, speed: number): void {
+  protected scaleTimer(timer: ActivityTimer, speed: number): void {
     if (timer.isPending === 0) return;
     if (timer.speed === speed) return;
     const left = timer.left - (this.now - timer.since) * timer.speed;
@@ -148,7 +148,7 @@ export class Timers {
     return this.end(timer);
   }
 
-  private end(timer: Timer): int {
+  private end(timer: ActivityTimer): int {
     timer.isPending = 0;
     this.events++;
     return timer.id;
@@ -159,7 +159,7 @@ export class Timers {
    * earlier entry suffices, because `findNext` then reschedules it. So a lifetime that is repeatedly suspended for the
    * seconds of a restart costs no heap operations.
    */
-  protected book(timer: Timer, stamp: int, due: number): void {
+  protected enqueue(timer: ActivityTimer, stamp: int, due: number): void {
     timer.stamp = stamp;
     if (timer.entryTime <= due) return;
     timer.entry = stamp;
@@ -168,7 +168,7 @@ export class Timers {
   }
 
   /** Takes the next activity that is still pending from the agenda. */
-  protected lookAhead(): void {
+  protected findNext(): void {
     const { agenda } = this;
     for (;;) {
       const id = agenda.take();
@@ -183,7 +183,7 @@ export class Timers {
         return;
       }
       // It has been postponed or canceled since the entry was made.
-      if (timer.stamp !== 0) this.book(timer, timer.stamp, timer.due);
+      if (timer.stamp !== 0) this.enqueue(timer, timer.stamp, timer.due);
     }
     this.due = Number.POSITIVE_INFINITY;
   }

@@ -1,20 +1,20 @@
-import { TooMuch } from "../../kernel/tooMuch.js";
+import { ComputationTooLargeError } from "../../kernel/tooMuch.js";
 
 /** Limit on the events of one replication: about half a minute. */
-const MOST_EVENTS = 3e7;
+const MAX_EVENTS = 3e7;
 /** Number of events after which the total is forecast. */
-const FORESEEN_AFTER = 1e5;
+const FORECAST_AFTER = 1e5;
 /** The forecast must exceed the limit by this factor, because nodes may fail most often while they are new. */
-const SURELY = 3;
+const FORECAST_MARGIN = 3;
 
 /**
  * Thrown when events are so frequent, or the horizon so long, that a single replication would not finish in reasonable
  * time.
  */
-export class TooManyEvents extends TooMuch {
+export class TooManyEventsError extends ComputationTooLargeError {
   constructor() {
     super(
-      `one replication has more than ${MOST_EVENTS / 1e6} million activities: something strikes too often for its horizon; say a shorter one (--years) or a longer life`,
+      `one replication has more than ${MAX_EVENTS / 1e6} million activities: something strikes too often for its horizon; say a shorter one (--years) or a longer life`,
     );
   }
 }
@@ -23,14 +23,14 @@ export class TooManyEvents extends TooMuch {
  * Called before a replication's first event and periodically after, when `events` events have brought it to time `now`
  * of `end`. Returns the event count at which to call again. It may throw to abandon the replication.
  */
-export type Pace = (events: number, now: number, end: number) => number;
+export type SimulationProgressCallback = (events: number, now: number, end: number) => number;
 
 /**
  * The default progress check, which enforces the limit on events per replication.
  * @throws TooManyEventsError if the limit is exceeded or clearly will be.
  */
-export function mostEvents(events: number, now: number, end: number): number {
-  if (events === 0) return FORESEEN_AFTER;
-  if (events > MOST_EVENTS || events * end > SURELY * MOST_EVENTS * now) throw new TooManyEvents();
-  return MOST_EVENTS;
+export function enforceEventLimit(events: number, now: number, end: number): number {
+  if (events === 0) return FORECAST_AFTER;
+  if (events > MAX_EVENTS || events * end > FORECAST_MARGIN * MAX_EVENTS * now) throw new TooManyEventsError();
+  return MAX_EVENTS;
 }

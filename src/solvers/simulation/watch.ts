@@ -1,42 +1,52 @@
-import { PRICED_DOWN } from "../../cluster/demands/priceProfile.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/demands/priceProfile.js";
 import { YEAR } from "../../input/units/time.js";
 import type { Model } from "../../kernel/model.js";
-import { Durations } from "../../kernel/statistics/durations/durations.js";
-import { engineFor, type Shared } from "./engine/engine.js";
-import { Handlers } from "./engine/handlers.js";
-import type { Accounts, Sums } from "./engine/sums.js";
-import type { Account } from "./observers/account.js";
-import { CLASSES, Collected, Column, longRunFrom, type Observation } from "./observers/observation.js";
-import type { Bill } from "./observers/paths.js";
-import { Periods } from "./observers/periods.js";
-import { type HourlyCharges, PricedDowntime } from "./observers/pricedDowntime.js";
-import { rtoOf, sightOf } from "./observers/sight.js";
-import { mostEvents, type Pace } from "./tooManyEvents.js";
+import { DurationHistogram } from "../../kernel/statistics/durations/durations.js";
+import { type EngineMemoryViewGetter, selectWasmOrJsEngine } from "./engine/engine.js";
+import { EngineToModelBridge } from "./engine/handlers.js";
+import type { RewardIntegrator, WorkloadTrackerHooks } from "./engine/sums.js";
+import type { WorkloadTracker } from "./observers/account.js";
+import {
+  DISRUPTION_CLASS_COUNT,
+  DurationHistogramIndex,
+  getMeasurementStartTime,
+  ReplicationResultColumn,
+  type SimulationMeasurementSpec,
+} from "./observers/observation.js";
+import type { OutageBilling } from "./observers/paths.js";
+import { SlaCreditLedger } from "./observers/periods.js";
+import { CostWeightedDowntimeTracker, type TimeOfDayOutageCostModel } from "./observers/pricedDowntime.js";
+import { getOutageTrackerArgs, getRtoByDisruptionClass } from "./observers/sight.js";
+import { enforceEventLimit, type SimulationProgressCallback } from "./tooManyEvents.js";
 
-const { LEVELS, EVENTS, CREDITS } = Column;
-const { YEARLY, YEARLY_COST } = Collected;
+const { REWARDS, EVENTS, CREDITS } = ReplicationResultColumn;
+const { YEARLY, YEARLY_COST } = DurationHistogramIndex;
 
 /** The columns that describe the mission, which starts with everything new. */
-const OF_MISSION = [
-  Column.MISSION_DOWN,
-  Column.MISSION_OUTAGES,
-  Column.MISSION_FAILED,
-  Column.FIRST_OUTAGE,
-  Column.MISSION_SITE_FAILOVERS,
-  Column.MISSION_SITE_FAILED_OVER,
-  Column.MISSION_DATA_LOST,
+const MISSION_COLUMNS = [
+  ReplicationResultColumn.MISSION_DOWN,
+  ReplicationResultColumn.MISSION_OUTAGES,
+  ReplicationResultColumn.MISSION_FAILED,
+  ReplicationResultColumn.FIRST_OUTAGE,
+  ReplicationResultColumn.MISSION_SITE_FAILOVERS,
+  ReplicationResultColumn.MISSION_SITE_FAILED_OVER,
+  ReplicationResultColumn.MISSION_DATA_LOST,
 ];
 
 /** Events per call into the engine. Code that has been optimized in the meantime takes effect at the next call. */
-const STINT = 5000;
+const EVENTS_PER_CALL = 5000;
 
 /**
  * Creates the handler bridge that runners of one model share, along with its memoized scripts.
  * @param horizon the longest horizon that they will observe.
  */
-export function handlersOf(model: Model, master: Int32Array, { horizon }: Observation): Handlers {
-  const bytes = 8 * model.services.count * (horizon / YEAR) * CLASSES;
-  return new Handlers(model, master, engineFor(bytes));
+export function createEngineToModelBridge(
+  model: Model,
+  master: Int32Array,
+  { horizon }: SimulationMeasurementSpec,
+): EngineToModelBridge {
+  const bytes = 8 * model.services.count * (horizon / YEAR) * DISRUPTION_CLASS_COUNT;
+  return new EngineToModelBridge(model, master, selectWasmOrJsEngine(bytes));
 }
 
 /**
@@ -44,87 +54,96 @@ export function handlersOf(model: Model, master: Int32Array, { horizon }: Observ
  * steady-state observation period starts after the warm-up; the mission starts at time 0 with everything new. Both last
  * one horizon.
  */
-export class Watch implements Bill, Accounts {
+export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
   /**
    * Results of the latest replication: its sums, the worst recoveries by year (see `OutageTracker`), and the downtime
    * in seconds and its cost by year, averaged over the services.
    */
   readonly row: Float64Array;
   readonly worstOfYears: Float64Array;
-  readonly downOfYears: Float64Array;
-  readonly costOfYears: Float64Array;
+  readonly yearlyDowntime: Float64Array;
+  readonly yearlyCost: Float64Array;
 
-  private readonly sums: Sums;
-  private readonly found: Readonly<Record<"row" | "worstOfYears" | "yearDown" | "dearerOfYears", Shared<Float64Array>>>;
+  private readonly integrator: RewardIntegrator;
+  private readonly views: Readonly<
+    Record<"row" | "worstOfYears" | "yearDown" | "dearerOfYears", EngineMemoryViewGetter<Float64Array>>
+  >;
   /** Simulates the mission separately, if the steady-state run does not start with everything new. */
-  private readonly mission: Watch | null;
+  private readonly mission: MonteCarloRunner | null;
   private readonly firstAccount: number;
-  private readonly accounts: readonly Account[];
+  private readonly accounts: readonly WorkloadTracker[];
   /** Downtime by month or year, if service credits are paid for it. */
-  private readonly periods: Periods | null;
+  private readonly ledger: SlaCreditLedger | null;
   /** Downtime by year weighted by its price, if that depends on the time of day. */
-  private readonly priced: PricedDowntime | null;
+  private readonly priced: CostWeightedDowntimeTracker | null;
   private readonly pricedTotal = new Float64Array(1);
   /** Histograms indexed by `DurationHistogramIndex`, excluding durations that are still in the engine. */
-  private collected: Durations[];
+  private collected: DurationHistogram[];
 
   /** @param collects false if durations are not needed; the histograms then stay empty. */
   constructor(
-    private readonly handlers: Handlers,
-    private readonly what: Observation,
+    private readonly bridge: EngineToModelBridge,
+    private readonly observation: SimulationMeasurementSpec,
     private readonly collects = true,
   ) {
-    const { model, engine, runner } = handlers;
+    const { model, engine, loop } = bridge;
     const { calls } = engine;
-    const { horizon, rto, rtoFrom, ofAllAges, accounts = [] } = what;
-    const charges: HourlyCharges | undefined = what.charges;
+    const { horizon, rto, rtoFrom, randomAges, accounts = [] } = observation;
+    const charges: TimeOfDayOutageCostModel | undefined = observation.charges;
     const years = Math.floor(horizon / YEAR);
-    this.mission = ofAllAges ? new Watch(handlers, { warmup: 0, horizon, rto, rtoFrom }, false) : null;
-    this.firstAccount = LEVELS + model.levels.length + model.causes.length;
+    this.mission = randomAges ? new MonteCarloRunner(bridge, { warmup: 0, horizon, rto, rtoFrom }, false) : null;
+    this.firstAccount = REWARDS + model.levels.length + model.causes.length;
     this.accounts = accounts;
-    this.periods = charges?.credits ? new Periods(model.services.count, charges.credits, horizon) : null;
-    const hourly = model.levels.includes(PRICED_DOWN) ? charges?.hourly : undefined;
-    this.priced = hourly ? new PricedDowntime(model, hourly, years) : null;
-    this.collected = noDurations();
+    this.ledger = charges?.credits ? new SlaCreditLedger(model.services.count, charges.credits, horizon) : null;
+    const hourly = model.levels.includes(COST_WEIGHTED_DOWNTIME_REWARD) ? charges?.hourly : undefined;
+    this.priced = hourly ? new CostWeightedDowntimeTracker(model, hourly, years) : null;
+    this.collected = emptyHistograms();
 
-    const sums = calls.newSums(runner, this.firstAccount, ...sightOf(model, what, years));
-    engine.floats(calls.rto(sums))().set(rtoOf(what));
-    if (collects) calls.collect(sums);
-    if (charges) calls.bill(sums, engine.handle(this));
-    if (accounts.length > 0 || hourly) calls.account(sums, engine.handle(this));
-    this.sums = sums;
-    this.found = {
-      row: engine.floats(calls.row(sums)),
-      worstOfYears: engine.floats(calls.worstOfYears(sums)),
-      yearDown: engine.floats(calls.yearDown(sums)),
-      dearerOfYears: engine.floats(calls.dearerOfYears(sums)),
+    const integrator = calls.createRewardIntegrator(
+      loop,
+      this.firstAccount,
+      ...getOutageTrackerArgs(model, observation, years),
+    );
+    engine.floats(calls.getRtoBuffer(integrator))().set(getRtoByDisruptionClass(observation));
+    if (collects) calls.enableDurationHistograms(integrator);
+    if (charges) calls.setOutagePricingHooks(integrator, engine.handle(this));
+    if (accounts.length > 0 || hourly) calls.setWorkloadTrackerHooks(integrator, engine.handle(this));
+    this.integrator = integrator;
+    this.views = {
+      row: engine.floats(calls.getReplicationResultRow(integrator)),
+      worstOfYears: engine.floats(calls.getYearlyWorstRecovery(integrator)),
+      yearDown: engine.floats(calls.getYearlyDowntime(integrator)),
+      dearerOfYears: engine.floats(calls.getYearlyOutageSurcharges(integrator)),
     };
     this.row = new Float64Array(accounts.reduce((sum, { width }) => sum + width, this.firstAccount));
-    this.worstOfYears = new Float64Array(this.found.worstOfYears().length);
-    this.downOfYears = new Float64Array(years);
-    this.costOfYears = new Float64Array(years);
+    this.worstOfYears = new Float64Array(this.views.worstOfYears().length);
+    this.yearlyDowntime = new Float64Array(years);
+    this.yearlyCost = new Float64Array(years);
   }
 
   /** Runs one replication through warm-up and horizon, and on until the outages that began within it have ended. */
-  replicate(replication: number, pace: Pace = mostEvents): Float64Array {
-    const { row, what, sums, handlers } = this;
-    const { engine, runner } = handlers;
+  replicate(replication: number, check: SimulationProgressCallback = enforceEventLimit): Float64Array {
+    const { row, observation, integrator, bridge } = this;
+    const { engine, loop } = bridge;
     const { calls } = engine;
-    const mission = this.mission?.replicate(replication, pace);
-    const from = longRunFrom(what, replication);
-    const end = from + what.horizon;
-    this.open(from, end);
-    engine.serve(handlers, this);
-    calls.begin(sums, replication, from, mission !== undefined);
-    for (let most = pace(0, 0, end), events = 0; !calls.follow(sums, Math.floor(Math.min(most, events + STINT))); ) {
-      events = calls.events(runner);
-      if (events > most) most = pace(events, calls.now(runner), end);
+    const mission = this.mission?.replicate(replication, check);
+    const from = getMeasurementStartTime(observation, replication);
+    const end = from + observation.horizon;
+    this.beginObservers(from, end);
+    engine.setCallbacks(bridge, this);
+    calls.beginMonteCarloReplication(integrator, replication, from, mission !== undefined);
+    for (
+      let max = check(0, 0, end), events = 0;
+      !calls.advanceMonteCarloReplication(integrator, Math.floor(Math.min(max, events + EVENTS_PER_CALL)));
+    ) {
+      events = calls.getSimulatedEventCount(loop);
+      if (events > max) max = check(events, calls.getSimulatedTime(loop), end);
       // The progress check may have used the engine for another simulation.
-      engine.serve(handlers, this);
+      engine.setCallbacks(bridge, this);
     }
-    this.read();
+    this.readResults();
     if (mission) {
-      for (const column of OF_MISSION) row[column] = mission[column]!;
+      for (const column of MISSION_COLUMNS) row[column] = mission[column]!;
       row[EVENTS]! += mission[EVENTS]!;
     }
     return row;
@@ -134,51 +153,51 @@ export class Watch implements Bill, Accounts {
    * Returns the duration histograms of all replications so far, indexed by `DurationHistogramIndex`. Callers may add to
    * them.
    */
-  durations(): readonly Durations[] {
-    for (const [which, durations] of this.collected.entries())
-      for (const some of this.drained(which)) durations.addPacked(some);
+  durations(): readonly DurationHistogram[] {
+    for (const [kind, histogram] of this.collected.entries())
+      for (const packed of this.drainDurations(kind)) histogram.addSerialized(packed);
     return this.collected;
   }
 
   /** Removes and returns the durations collected since the last call, each histogram serialized in several pieces. */
   takeDurations(): readonly (readonly Float64Array[])[] {
-    const taken = this.collected.map((durations, which) => [durations.packed(), ...this.drained(which)]);
-    this.collected = noDurations();
+    const taken = this.collected.map((histogram, kind) => [histogram.serialize(), ...this.drainDurations(kind)]);
+    this.collected = emptyHistograms();
     return taken;
   }
 
   wasDown(service: number, from: number, until: number): void {
-    this.periods?.add(service, from, until);
+    this.ledger?.add(service, from, until);
   }
 
-  dearerBy(seconds: number): number {
-    return this.what.charges!.dearerBy(seconds);
+  surcharge(seconds: number): number {
+    return this.observation.charges!.surcharge(seconds);
   }
 
   pass(from: number, to: number): void {
-    const levels = this.handlers.levels();
-    for (let i = 0; i < this.accounts.length; i++) this.accounts[i]!.pass(levels, from, to);
-    this.priced?.pass(levels, from, to);
+    const rewards = this.bridge.rewards();
+    for (let i = 0; i < this.accounts.length; i++) this.accounts[i]!.advance(rewards, from, to);
+    this.priced?.advance(rewards, from, to);
   }
 
   areOpen(): boolean {
-    return this.accounts.some(({ open }) => open);
+    return this.accounts.some(({ isOpen }) => isOpen);
   }
 
   /** Moves the durations of one kind out of the engine. */
-  private drained(which: number): Float64Array[] {
-    const { engine } = this.handlers;
-    const octave = engine.floats(engine.calls.octave());
+  private drainDurations(kind: number): Float64Array[] {
+    const { engine } = this.bridge;
+    const octave = engine.floats(engine.calls.getHistogramOctaveBuffer());
     const parts: Float64Array[] = [];
-    for (let n = 0, end = 0; end >= 0 && this.collects && which <= YEARLY; n++) {
-      end = engine.calls.drain(this.sums, which, n);
+    for (let n = 0, end = 0; end >= 0 && this.collects && kind <= YEARLY; n++) {
+      end = engine.calls.drainHistogramOctave(this.integrator, kind, n);
       if (end > 0) parts.push(octave().slice(0, end));
     }
     return parts;
   }
 
-  private open(from: number, end: number): void {
-    this.periods?.begin(from);
+  private beginObservers(from: number, end: number): void {
+    this.ledger?.begin(from);
     this.priced?.begin(this.pricedTotal.fill(0), 0, from, end);
     let at = this.firstAccount;
     for (const account of this.accounts) {
@@ -187,25 +206,26 @@ export class Watch implements Bill, Accounts {
     }
   }
 
-  private read(): void {
-    const { found, downOfYears, what } = this;
-    const yearDown = found.yearDown();
-    this.row.set(found.row());
-    this.worstOfYears.set(found.worstOfYears());
-    for (let year = 0; year < downOfYears.length; year++) downOfYears[year] = yearDown[year]!;
-    if (what.charges) this.charge(what.charges);
+  private readResults(): void {
+    const { views, yearlyDowntime, observation } = this;
+    const yearDown = views.yearDown();
+    this.row.set(views.row());
+    this.worstOfYears.set(views.worstOfYears());
+    for (let year = 0; year < yearlyDowntime.length; year++) yearlyDowntime[year] = yearDown[year]!;
+    if (observation.charges) this.charge(observation.charges);
   }
 
-  private charge({ perSecond, hourly }: HourlyCharges): void {
-    const { costOfYears, downOfYears, periods, priced } = this;
-    const dearer = this.found.dearerOfYears();
-    for (let year = 0; year < costOfYears.length; year++) {
-      const seconds = priced ? priced.years[year]! * hourly!.peakFactor : downOfYears[year]!;
-      costOfYears[year] = seconds * perSecond + dearer[year]! / this.handlers.model.services.count;
+  private charge({ perSecond, hourly }: TimeOfDayOutageCostModel): void {
+    const { yearlyCost, yearlyDowntime, ledger, priced } = this;
+    const surcharges = this.views.dearerOfYears();
+    for (let year = 0; year < yearlyCost.length; year++) {
+      const seconds = priced ? priced.years[year]! * hourly!.peakFactor : yearlyDowntime[year]!;
+      yearlyCost[year] = seconds * perSecond + surcharges[year]! / this.bridge.model.services.count;
     }
-    if (periods) this.row[CREDITS] = periods.charge(costOfYears);
-    if (this.collects) for (const cost of costOfYears) this.collected[YEARLY_COST]!.add(cost);
+    if (ledger) this.row[CREDITS] = ledger.charge(yearlyCost);
+    if (this.collects) for (const cost of yearlyCost) this.collected[YEARLY_COST]!.add(cost);
   }
 }
 
-const noDurations = (): Durations[] => Array.from({ length: YEARLY_COST + 1 }, () => new Durations());
+const emptyHistograms = (): DurationHistogram[] =>
+  Array.from({ length: YEARLY_COST + 1 }, () => new DurationHistogram());

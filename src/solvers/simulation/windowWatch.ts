@@ -1,11 +1,15 @@
-import { WeightedDurations } from "../../kernel/statistics/durations/weightedDurations.js";
-import type { Handlers } from "./engine/handlers.js";
-import { type Charges, longRunFrom, type Observation } from "./observers/observation.js";
-import type { Pace } from "./tooManyEvents.js";
-import { Watch } from "./watch.js";
+import { WeightedHistogram } from "../../kernel/statistics/durations/weightedDurations.js";
+import type { EngineToModelBridge } from "./engine/handlers.js";
+import {
+  getMeasurementStartTime,
+  type OutageCostModel,
+  type SimulationMeasurementSpec,
+} from "./observers/observation.js";
+import type { SimulationProgressCallback } from "./tooManyEvents.js";
+import { MonteCarloRunner } from "./watch.js";
 
 /** What is counted in each window. All in seconds; a limit of +Infinity is never exceeded. */
-export interface WindowLimits {
+export interface SloWindowLimits {
   readonly window: number;
   /** The downtime allowed in a window. */
   readonly budget: number;
@@ -14,7 +18,7 @@ export interface WindowLimits {
 }
 
 /** The engine reports individual outages only to a runner that has charges. */
-const FREE: Charges = { perSecond: 0, dearerBy: () => 0 };
+const FREE: OutageCostModel = { perSecond: 0, surcharge: () => 0 };
 
 /** Rounding error of a sum of differences of clock times, relative to the clock. */
 const ROUNDING = 64 * Number.EPSILON;
@@ -23,11 +27,11 @@ const ROUNDING = 64 * Number.EPSILON;
  * Cuts each replication into consecutive windows and records the downtime of every service in every window. An outage that crosses a
  * boundary is split between the windows. The horizon must be a whole number of windows. Windows without downtime cost no time or memory.
  */
-export class WindowWatch extends Watch {
+export class SloWindowSimulator extends MonteCarloRunner {
   /** Downtime per window and service, over all replications. */
-  readonly downtimes = new WeightedDurations();
+  readonly downtimes = new WeightedHistogram();
   /** Lengths of the outages that began in a window, over all replications. */
-  readonly outages = new WeightedDurations();
+  readonly outages = new WeightedHistogram();
   /** Windows in one replication. */
   readonly windows: number;
   /** In the latest replication, summed over the services: windows over budget, and windows in which a long outage began. */
@@ -45,25 +49,25 @@ export class WindowWatch extends Watch {
   private readonly lastLong: Float64Array;
 
   constructor(
-    handlers: Handlers,
-    private readonly observation: Observation,
-    private readonly limits: WindowLimits,
+    bridge: EngineToModelBridge,
+    private readonly windowSpec: SimulationMeasurementSpec,
+    private readonly limits: SloWindowLimits,
   ) {
-    super(handlers, { ...observation, charges: FREE }, false);
-    const services = handlers.model.services.count;
-    this.windows = Math.round(observation.horizon / limits.window);
+    super(bridge, { ...windowSpec, charges: FREE }, false);
+    const services = bridge.model.services.count;
+    this.windows = Math.round(windowSpec.horizon / limits.window);
     this.current = new Float64Array(services);
     this.seconds = new Float64Array(services);
     this.lastLong = new Float64Array(services);
   }
 
-  override replicate(replication: number, pace?: Pace): Float64Array {
+  override replicate(replication: number, check?: SimulationProgressCallback): Float64Array {
     this.replication = replication;
-    this.start = longRunFrom(this.observation, replication);
-    this.tolerance = ROUNDING * (this.start + this.observation.horizon);
+    this.start = getMeasurementStartTime(this.windowSpec, replication);
+    this.tolerance = ROUNDING * (this.start + this.windowSpec.horizon);
     this.missed = this.withLongOutage = this.recorded = 0;
     this.lastLong.fill(-1);
-    const row = super.replicate(replication, pace);
+    const row = super.replicate(replication, check);
     for (let service = 0; service < this.seconds.length; service++) this.moveTo(service, 0);
     this.downtimes.add(0, this.windows * this.seconds.length - this.recorded, replication);
     return row;

@@ -1,20 +1,30 @@
 import { YEAR } from "../../input/units/time.js";
-import { SERVICE_DOWN } from "../../kernel/model.js";
-import { minus } from "../../kernel/statistics/estimates.js";
-import { pairedDifference } from "../../kernel/statistics/means/mean.js";
-import { task } from "../../kernel/tasks/task.js";
-import type { Sample } from "../../metrics/sample.js";
-import type { Comparison, Difference } from "../../results/comparison.js";
-import type { Result } from "../../results/result.js";
-import { Column } from "../../solvers/simulation/observers/observation.js";
-import { accountedFor, answerBy, answerFrom, choiceOf, type Question } from "../answer.js";
-import { listModeledOutages } from "../forecast/environmentOutages.js";
-import { type Ask, isOver, type Progress, withPart } from "../method/ask.js";
-import { type Choice, UNCHOSEN } from "../method/choice.js";
-import { beginTogether } from "../method/replications.js";
-import { answersTo } from "../method/several.js";
-import { addSlo } from "../slo/assessSlo.js";
-import { asOftenAsItTakes, purchaseOf, type SameWork } from "./purchases.js";
+import { SERVICE_DOWN_REWARD_INDEX } from "../../kernel/model.js";
+import { subtractIndependentEstimates } from "../../kernel/statistics/estimates.js";
+import { pairedDifferenceInterval } from "../../kernel/statistics/means/mean.js";
+import { registerTaskFunction } from "../../kernel/tasks/task.js";
+import type { MonteCarloSample } from "../../metrics/sample.js";
+import type { ComparisonResult, PairwiseDowntimeDifference } from "../../results/comparison.js";
+import type { RunResult } from "../../results/result.js";
+import { ReplicationResultColumn } from "../../solvers/simulation/observers/observation.js";
+import {
+  buildResultFromMonteCarlo,
+  buildWorkloadObservationSpec,
+  evaluateDesignWithSolver,
+  resolveSolverMethod,
+  type ScenarioWithDesign,
+} from "../answer.js";
+import { listModeledEnvironmentOutages } from "../forecast/environmentOutages.js";
+import { isOutOfTime, type ProgressCallback, type SolverRunOptions, withShareOfRemainingTime } from "../method/ask.js";
+import { FALLBACK_SOLVER_ON_TIMEOUT, type SolverMethodChoice } from "../method/choice.js";
+import { startEqualLengthMonteCarloRuns } from "../method/replications.js";
+import { runEvaluationsInParallel } from "../method/several.js";
+import { addSloAssessment } from "../slo/assessSlo.js";
+import {
+  evaluateIdenticalClusters,
+  type SharedComparisonWorkload,
+  scaleDesignsToLargestWorkload,
+} from "./purchases.js";
 
 /**
  * Compares each design with the first, per service. Designs simulated by plain Monte Carlo use common random numbers:
@@ -23,117 +33,156 @@ import { asOftenAsItTakes, purchaseOf, type SameWork } from "./purchases.js";
  * @param work the workload that all are sized for. By default, enough copies of each to carry the services of the
  * largest.
  */
-export function compare(
-  contenders: readonly Question[],
-  ask: Ask,
-  work: SameWork = asOftenAsItTakes(contenders),
-): Comparison {
-  const begun: Begun[] = [];
-  const found: (number | null)[] = [];
-  const progress: Progress = (_done, _of, soFar) =>
-    ask.progress?.(
-      begun.length,
+export function compareDesigns(
+  contenders: readonly ScenarioWithDesign[],
+  options: SolverRunOptions,
+  work: SharedComparisonWorkload = scaleDesignsToLargestWorkload(contenders),
+): ComparisonResult {
+  const partials: PartialEvaluation[] = [];
+  const means: (number | null)[] = [];
+  const progress: ProgressCallback = (_done, _of, soFar) =>
+    options.progress?.(
+      partials.length,
       contenders.length,
-      () => [...found, ...[soFar?.() ?? []].flat().filter(isNumber)],
+      () => [...means, ...[soFar?.() ?? []].flat().filter(isNumber)],
       "designs",
     );
-  const askings = contenders.map((one) => (ask: Ask) => byItself({ scenario: one.scenario, design: one.design, ask }));
-  for (const one of answersTo(askings, { ...ask, progress }, { among: () => contenders.length - found.length })) {
-    begun.push(one);
-    if (one.result) found.push(one.result.unavailability.mean);
+  const jobs = contenders.map(
+    (orders) => (options: SolverRunOptions) =>
+      evaluateContenderTask({ scenario: orders.scenario, design: orders.design, options }),
+  );
+  for (const orders of runEvaluationsInParallel(
+    jobs,
+    { ...options, progress },
+    { among: () => contenders.length - means.length },
+  )) {
+    partials.push(orders);
+    if (orders.result) means.push(orders.result.unavailability.mean);
     progress(0, null);
   }
-  const samples = pairedSamples(
+  const samples = simulatePaired(
     contenders,
-    begun.map(({ choice }) => choice),
-    ask,
+    partials.map(({ choice }) => choice),
+    options,
   );
   const results = contenders.map(({ scenario, design }, i) => {
-    const { choice, result } = begun[i]!;
-    return result ?? answerFrom(choice, samples[i]!, scenario, design, withPart(ask, 1 / (contenders.length - i)));
+    const { choice, result } = partials[i]!;
+    return (
+      result ??
+      buildResultFromMonteCarlo(
+        choice,
+        samples[i]!,
+        scenario,
+        design,
+        withShareOfRemainingTime(options, 1 / (contenders.length - i)),
+      )
+    );
   });
   const others = results.slice(1).map((result, i) => {
-    const [one, first] = [samples[i + 1], samples[0]];
+    const [orders, first] = [samples[i + 1], samples[0]];
     const isExact = result.method === "exact" && results[0]!.method === "exact";
-    return one && first && !isExact
-      ? { ...names(result, results[0]!), ...paired(one, first, result, results[0]!, ask.level) }
-      : { ...names(result, results[0]!), ...apart(result, results[0]!) };
+    return orders && first && !isExact
+      ? { ...names(result, results[0]!), ...pairedDifferences(orders, first, result, results[0]!, options.level) }
+      : { ...names(result, results[0]!), ...independentDifferences(result, results[0]!) };
   });
-  const { services, because, bought } = work;
+  const { services, because, bought: orders } = work;
   return {
-    results: withSpared(contenders, results).map((result, i) =>
-      addSlo(result, contenders[i]!, withPart(ask, 1 / (contenders.length - i))),
+    results: warnOfUnmodeledSiteLoss(contenders, results).map((result, i) =>
+      addSloAssessment(result, contenders[i]!, withShareOfRemainingTime(options, 1 / (contenders.length - i))),
     ),
     differences: others,
     unit: { services, because },
-    purchases: bought.map((one) => purchaseOf(one, results, listModeledOutages(contenders[one.design]!.scenario))),
+    purchases: orders.map((orders) =>
+      evaluateIdenticalClusters(orders, results, listModeledEnvironmentOutages(contenders[orders.design]!.scenario)),
+    ),
   };
 }
 
 const isNumber = (known: unknown): known is number => typeof known === "number";
 
 /** The method chosen for a design, and its result unless it awaits a paired simulation. */
-interface Begun {
-  readonly choice: Choice;
-  readonly result: Result | null;
+interface PartialEvaluation {
+  readonly choice: SolverMethodChoice;
+  readonly result: RunResult | null;
 }
 
-const byItself = task("contender", ({ scenario, design, ask }: Question & { readonly ask: Ask }): Begun => {
-  const choice = chosenInTime({ scenario, design }, ask);
-  const { method, sampling, why } = choice;
-  return {
-    choice: { method, sampling, why },
-    result: sampling === "crude" ? null : answerBy(choice, scenario, design, ask),
-  };
-});
+const evaluateContenderTask = registerTaskFunction(
+  "contender",
+  ({ scenario, design, options }: ScenarioWithDesign & { readonly options: SolverRunOptions }): PartialEvaluation => {
+    const choice = chooseSolverUnlessTimedOut({ scenario, design }, options);
+    const { method, sampling, why } = choice;
+    return {
+      choice: { method, sampling, why },
+      result: sampling === "crude" ? null : evaluateDesignWithSolver(choice, scenario, design, options),
+    };
+  },
+);
 
 /** Chooses the method for one of many designs, or skips the choice if the time limit is reached. */
-export const chosenInTime = ({ scenario, design }: Question, ask: Ask): Choice =>
-  isOver(ask) ? UNCHOSEN : choiceOf(scenario, design, ask);
+export const chooseSolverUnlessTimedOut = (
+  { scenario, design }: ScenarioWithDesign,
+  options: SolverRunOptions,
+): SolverMethodChoice =>
+  isOutOfTime(options) ? FALLBACK_SOLVER_ON_TIMEOUT : resolveSolverMethod(scenario, design, options);
 
 /** Adds a warning to the results of designs without sites if other designs model the loss of a site. */
-export function withSpared(contenders: readonly Question[], results: readonly Result[]): Result[] {
+export function warnOfUnmodeledSiteLoss(
+  contenders: readonly ScenarioWithDesign[],
+  results: readonly RunResult[],
+): RunResult[] {
   const hasSites = contenders.map(({ scenario }) => scenario.spec.sites !== undefined);
   const text =
     "the loss of a site is not in its figures, as it is in those of others; say where its nodes are (sites:)";
-  const spared = hasSites.includes(true) ? [{ code: "spared-the-site", text }] : [];
-  return results.map((result, i) => (hasSites[i] ? result : { ...result, warnings: [...result.warnings, ...spared] }));
+  const warnings = hasSites.includes(true) ? [{ code: "spared-the-site", text }] : [];
+  return results.map((result, i) =>
+    hasSites[i] ? result : { ...result, warnings: [...result.warnings, ...warnings] },
+  );
 }
 
 /**
  * Simulates the plain Monte Carlo designs with equal replication counts over the same period; null for the other
  * designs.
  */
-function pairedSamples(contenders: readonly Question[], choices: readonly Choice[], ask: Ask): (Sample | null)[] {
-  const observed = contenders.map(({ scenario, design }) => accountedFor(scenario, design));
-  const warmup = Math.max(...observed.map((one) => one.warmup));
-  const cycle = Math.max(...observed.map((one) => one.cycle ?? 0));
+function simulatePaired(
+  contenders: readonly ScenarioWithDesign[],
+  choices: readonly SolverMethodChoice[],
+  options: SolverRunOptions,
+): (MonteCarloSample | null)[] {
+  const observed = contenders.map(({ scenario, design }) => buildWorkloadObservationSpec(scenario, design));
+  const warmup = Math.max(...observed.map((observation) => observation.warmup));
+  const cycle = Math.max(...observed.map((observation) => observation.cycle ?? 0));
   const simulated = contenders.flatMap(({ scenario, design }, i) =>
     choices[i]!.sampling === "crude"
       ? [{ model: design.model, observation: { ...observed[i]!, warmup, cycle }, seed: scenario.seed }]
       : [],
   );
-  const begun = beginTogether(simulated, ask);
-  const runs = choices.map(({ sampling }) => (sampling === "crude" ? begun.shift()! : null));
-  for (const run of runs) run?.foresee(ask.replications);
-  while (runs.some((run) => run?.enough === false)) {
+  const started = startEqualLengthMonteCarloRuns(simulated, options);
+  const runs = choices.map(({ sampling }) => (sampling === "crude" ? started.shift()! : null));
+  for (const run of runs) run?.prefetch(options.replications);
+  while (runs.some((run) => run?.isComplete === false)) {
     for (const run of runs) run?.advance();
-    ask.progress?.(Math.max(...runs.map((run) => run?.done ?? 0)), null, () =>
+    options.progress?.(Math.max(...runs.map((run) => run?.done ?? 0)), null, () =>
       runs.flatMap((run) => (run ? [run.unavailability] : [])),
     );
   }
   return runs.map((run) => run?.sample() ?? null);
 }
 
-const names = (one: Result, other: Result) => ({ architecture: one.architecture, against: other.architecture });
+const names = (one: RunResult, other: RunResult) => ({ architecture: one.architecture, against: other.architecture });
 
-type Differences = Pick<Difference, "downtimePerYear" | "outagesPerYear">;
+type Differences = Pick<PairwiseDowntimeDifference, "downtimePerYear" | "outagesPerYear">;
 
 /** Computes paired differences of two samples that use common random numbers. */
-function paired(one: Sample, other: Sample, a: Result, b: Result, level: number): Differences {
+function pairedDifferences(
+  one: MonteCarloSample,
+  other: MonteCarloSample,
+  a: RunResult,
+  b: RunResult,
+  level: number,
+): Differences {
   return {
-    downtimePerYear: pairedDifference(downtimePerYear(one), downtimePerYear(other), level),
-    outagesPerYear: pairedDifference(
+    downtimePerYear: pairedDifferenceInterval(downtimePerYear(one), downtimePerYear(other), level),
+    outagesPerYear: pairedDifferenceInterval(
       outagesPerYear(one, a.perService.services),
       outagesPerYear(other, b.perService.services),
       level,
@@ -142,19 +191,19 @@ function paired(one: Sample, other: Sample, a: Result, b: Result, level: number)
 }
 
 /** Computes the differences of exact or independent results. */
-function apart({ perService: a }: Result, { perService: b }: Result): Differences {
+function independentDifferences({ perService: a }: RunResult, { perService: b }: RunResult): Differences {
   return {
-    downtimePerYear: minus(a.downtimePerYear, b.downtimePerYear),
-    outagesPerYear: minus(a.outagesPerYear, b.outagesPerYear),
+    downtimePerYear: subtractIndependentEstimates(a.downtimePerYear, b.downtimePerYear),
+    outagesPerYear: subtractIndependentEstimates(a.outagesPerYear, b.outagesPerYear),
   };
 }
 
-function downtimePerYear(sample: Sample): Float64Array {
+function downtimePerYear(sample: MonteCarloSample): Float64Array {
   const perYear = YEAR / sample.observation.horizon;
-  return sample.column(Column.LEVELS + SERVICE_DOWN).map((seconds) => seconds * perYear);
+  return sample.column(ReplicationResultColumn.REWARDS + SERVICE_DOWN_REWARD_INDEX).map((seconds) => seconds * perYear);
 }
 
-function outagesPerYear(sample: Sample, services: number): Float64Array {
+function outagesPerYear(sample: MonteCarloSample, services: number): Float64Array {
   const perYear = YEAR / sample.observation.horizon / services;
-  return sample.column(Column.SERVICE_OUTAGES).map((count) => count * perYear);
+  return sample.column(ReplicationResultColumn.SERVICE_OUTAGES).map((count) => count * perYear);
 }

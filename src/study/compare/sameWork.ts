@@ -1,16 +1,16 @@
 import type { Problem } from "../../input/diagnostics/problem.js";
-import type { Overrides } from "../../scenario/overrides.js";
-import type { Question } from "../answer.js";
-import { type Bought, copiesFor, type SameWork } from "./purchases.js";
-import type { Asked } from "./sweep.js";
+import type { ScenarioOverrides } from "../../scenario/overrides.js";
+import type { ScenarioWithDesign } from "../answer.js";
+import { type ClusterCountForWorkload, countClustersForWorkload, type SharedComparisonWorkload } from "./purchases.js";
+import type { SweepPointDesignOrProblems } from "./sweep.js";
 
 /** Resolves a design from the given scenario and flags, with these overrides on top. */
-export type Asking = (overrides: Overrides) => Asked;
+export type DesignFromOverridesFn = (overrides: ScenarioOverrides) => SweepPointDesignOrProblems;
 
 /** The designs to compare, and the number of copies of each. */
-interface Field {
-  readonly contenders: readonly Question[];
-  readonly work: SameWork;
+interface SizedDesigns {
+  readonly contenders: readonly ScenarioWithDesign[];
+  readonly work: SharedComparisonWorkload;
 }
 
 /**
@@ -21,95 +21,128 @@ interface Field {
  * @param names the architectures; at least one.
  * @param nodes the node count in the file's notation; if undefined, each architecture has its default.
  */
-export function forSameWork(
+export function sizeForEqualWorkload(
   names: readonly string[],
   nodes: string | undefined,
-  ask: Asking,
-): Field | { problems: readonly Problem[] } {
-  const asked = names.map((architecture) => withNodes(architecture, nodes, ask));
-  const problems = asked.flatMap((one) => ("problems" in one ? one.problems : []));
+  resolve: DesignFromOverridesFn,
+): SizedDesigns | { problems: readonly Problem[] } {
+  const attempts = names.map((architecture) => withNodes(architecture, nodes, resolve));
+  const problems = attempts.flatMap((query) => ("problems" in query ? query.problems : []));
   if (problems.length > 0) return { problems };
-  const contenders = asked as Question[];
-  const services = Math.max(...contenders.map(servicesOf));
-  const largest = contenders.find((one) => servicesOf(one) === services)!;
-  const field = contenders.map((one) => (servicesOf(one) === services ? one : sized(one, services, largest, ask)));
+  const contenders = attempts as ScenarioWithDesign[];
+  const services = Math.max(...contenders.map(countServices));
+  const largest = contenders.find((query) => countServices(query) === services)!;
+  const designs = contenders.map((query) =>
+    countServices(query) === services ? query : resize(query, services, largest, resolve),
+  );
   const budget = largest.scenario.spec.nodes;
-  const main = field.map((one, design): Bought => ({ design, ...copiesFor(services, one), alternative: false }));
-  const smaller = contenders.filter((one, i) => servicesOf(one) > 1 && one !== field[i]);
-  const beside =
+  const main = designs.map(
+    (query, design): ClusterCountForWorkload => ({
+      design,
+      ...countClustersForWorkload(services, query),
+      alternative: false,
+    }),
+  );
+  const smaller = contenders.filter((query, i) => countServices(query) > 1 && query !== designs[i]);
+  const alternatives =
     services === 1
       ? []
-      : [...fewerCopies(field, main, budget), ...smaller.map((one, i) => besides(field.length + i, one))];
+      : [
+          ...listAffordableCopies(designs, main, budget),
+          ...smaller.map((query, i) => asAlternative(designs.length + i, query)),
+        ];
   return {
-    contenders: [...field, ...(services === 1 ? [] : smaller)],
-    work: { services, because: becauseOf(largest, services), bought: [...main, ...beside] },
+    contenders: [...designs, ...(services === 1 ? [] : smaller)],
+    work: { services, because: describeWorkload(largest, services), bought: [...main, ...alternatives] },
   };
 }
 
-const servicesOf = ({ design }: Question): number => design.model.services.count;
+const countServices = ({ design }: ScenarioWithDesign): number => design.model.services.count;
 
-const besides = (design: number, one: Question): Bought => ({
+const asAlternative = (design: number, query: ScenarioWithDesign): ClusterCountForWorkload => ({
   design,
   copies: 1,
-  each: servicesOf(one),
+  servicesPerCopy: countServices(query),
   alternative: true,
 });
 
 /** Resolves an architecture with the requested nodes, or with its default number if it cannot have that many. */
-function withNodes(architecture: string, nodes: string | undefined, ask: Asking): Asked {
-  const asked = ask({ architecture, ...(nodes !== undefined && { nodes }) });
+function withNodes(
+  architecture: string,
+  nodes: string | undefined,
+  resolve: DesignFromOverridesFn,
+): SweepPointDesignOrProblems {
+  const attempt = resolve({ architecture, ...(nodes !== undefined && { nodes }) });
   // A value that is not a node count is an error for every architecture.
-  if (!("problems" in asked) || nodes === undefined || !/^[1-9]\d*$/.test(nodes)) return asked;
-  const own = ask({ architecture });
-  return asked.problems.every(isAboutNodes) && !("problems" in own) ? own : asked;
+  if (!("problems" in attempt) || nodes === undefined || !/^[1-9]\d*$/.test(nodes)) return attempt;
+  const own = resolve({ architecture });
+  return attempt.problems.every(isAboutNodes) && !("problems" in own) ? own : attempt;
 }
 
 const isAboutNodes = ({ file, path }: Problem): boolean => file === "--nodes" || path === "nodes";
 
 /** Resizes a design that carries fewer services than the largest to suit the same workload. */
-function sized(one: Question, services: number, largest: Question, ask: Asking): Question {
-  const { architecture, spec } = one.scenario;
-  const fitting = hosts(one)
-    ? hosting(one, services, ask)
-    : shares(one)
-      ? sharing(one, services, largest, ask)
-      : ask({ architecture });
-  const isSound = !("problems" in fitting) && (spec.load === undefined || fitting.scenario.spec.load !== undefined);
-  return isSound ? fitting : one;
+function resize(
+  query: ScenarioWithDesign,
+  services: number,
+  largest: ScenarioWithDesign,
+  resolve: DesignFromOverridesFn,
+): ScenarioWithDesign {
+  const { architecture, spec } = query.scenario;
+  const fitting = hostsSeveral(query)
+    ? resizeHosting(query, services, resolve)
+    : sharesOneService(query)
+      ? resizeSharing(query, services, largest, resolve)
+      : resolve({ architecture });
+  const isValid = !("problems" in fitting) && (spec.load === undefined || fitting.scenario.spec.load !== undefined);
+  return isValid ? fitting : query;
 }
 
-const hosts = (one: Question): boolean => servicesOf(one) > 1;
+const hostsSeveral = (query: ScenarioWithDesign): boolean => countServices(query) > 1;
 /** Checks whether all nodes of a design carry one service together. */
-const shares = ({ design }: Question): boolean => !design.model.services.marked;
+const sharesOneService = ({ design }: ScenarioWithDesign): boolean => !design.model.services.marked;
 
 /** Adds active nodes to host more services, keeping the number of spares. */
-function hosting({ scenario, design }: Question, services: number, ask: Asking): Asked {
+function resizeHosting(
+  { scenario, design }: ScenarioWithDesign,
+  services: number,
+  resolve: DesignFromOverridesFn,
+): SweepPointDesignOrProblems {
   const { architecture, spec } = scenario;
-  return ask({ architecture, nodes: String(spec.nodes - design.model.services.count + services) });
+  return resolve({ architecture, nodes: String(spec.nodes - design.model.services.count + services) });
 }
 
 /**
  * Resizes a load-sharing design to the node count of the largest, with one needed node per service. If the demand of
  * one service is given, it is multiplied by the number of services instead.
  */
-function sharing({ scenario }: Question, services: number, largest: Question, ask: Asking): Asked {
+function resizeSharing(
+  { scenario }: ScenarioWithDesign,
+  services: number,
+  largest: ScenarioWithDesign,
+  resolve: DesignFromOverridesFn,
+): SweepPointDesignOrProblems {
   const { architecture, spec } = scenario;
   const { load } = spec;
   const nodes = String(Math.max(largest.scenario.spec.nodes, services + 1));
-  if (!load) return ask({ architecture, nodes, "service.need": String(services) });
-  return ask({ architecture, nodes, "service.demand": `${load.demand * services}/s` });
+  if (!load) return resolve({ architecture, nodes, "service.need": String(services) });
+  return resolve({ architecture, nodes, "service.demand": `${load.demand * services}/s` });
 }
 
 /** For designs that need more nodes than the largest has, lists as many copies as those nodes allow. */
-function fewerCopies(field: readonly Question[], main: readonly Bought[], budget: number): Bought[] {
-  return main.flatMap(({ design, copies, each }): Bought[] => {
-    const { nodes } = field[design]!.scenario.spec;
+function listAffordableCopies(
+  designs: readonly ScenarioWithDesign[],
+  main: readonly ClusterCountForWorkload[],
+  budget: number,
+): ClusterCountForWorkload[] {
+  return main.flatMap(({ design, copies, servicesPerCopy }): ClusterCountForWorkload[] => {
+    const { nodes } = designs[design]!.scenario.spec;
     const affordable = Math.floor(budget / nodes);
     if (copies * nodes <= budget || affordable === 0) return [];
-    return [{ design, copies: affordable, each, alternative: true }];
+    return [{ design, copies: affordable, servicesPerCopy, alternative: true }];
   });
 }
 
-function becauseOf({ scenario: { architecture, spec } }: Question, services: number): string {
+function describeWorkload({ scenario: { architecture, spec } }: ScenarioWithDesign, services: number): string {
   return services === 1 ? "each serves one" : `what ${architecture} of ${spec.nodes} nodes carries`;
 }

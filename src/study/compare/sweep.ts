@@ -1,28 +1,36 @@
 import type { Problem } from "../../input/diagnostics/problem.js";
-import { task } from "../../kernel/tasks/task.js";
-import type { Result } from "../../results/result.js";
-import type { Place, Sweep, SweepPoint, Varied } from "../../results/sweep.js";
-import { answerBy, type Question } from "../answer.js";
-import type { Ask } from "../method/ask.js";
-import { answersTo } from "../method/several.js";
-import { addSlo } from "../slo/assessSlo.js";
-import { chosenInTime, withSpared } from "./compare.js";
+import { registerTaskFunction } from "../../kernel/tasks/task.js";
+import type { RunResult } from "../../results/result.js";
+import type { SweepAxis, SweepCoordinates, SweepPoint, SweepResult } from "../../results/sweep.js";
+import { evaluateDesignWithSolver, type ScenarioWithDesign } from "../answer.js";
+import type { SolverRunOptions } from "../method/ask.js";
+import { runEvaluationsInParallel } from "../method/several.js";
+import { addSloAssessment } from "../slo/assessSlo.js";
+import { chooseSolverUnlessTimedOut, warnOfUnmodeledSiteLoss } from "./compare.js";
 
 /** Lists every combination of the varied values, with the last name changing fastest. */
-export const placesOf = (vary: readonly Varied[]): Place[] =>
-  vary.reduce<Place[]>(
-    (places, { name, values }) => places.flatMap((place) => values.map((value) => ({ ...place, [name]: value }))),
+export const listSweepPoints = (vary: readonly SweepAxis[]): SweepCoordinates[] =>
+  vary.reduce<SweepCoordinates[]>(
+    (points, { name, values }) => points.flatMap((point) => values.map((value) => ({ ...point, [name]: value }))),
     [{}],
   );
 
 /** The query at one point of a sweep, or the problems that prevent it. */
-export type Asked = Question | { readonly problems: readonly Problem[] };
+export type SweepPointDesignOrProblems = ScenarioWithDesign | { readonly problems: readonly Problem[] };
 
-const cellOf = task("cell", ({ scenario, design, ask }: Question & { readonly ask: Ask }): Result => {
-  const alike = { ...ask, inPowersOfTwo: true };
-  const result = answerBy(chosenInTime({ scenario, design }, ask), scenario, design, alike);
-  return addSlo(result, { scenario, design }, ask);
-});
+const evaluateCellTask = registerTaskFunction(
+  "cell",
+  ({ scenario, design, options }: ScenarioWithDesign & { readonly options: SolverRunOptions }): RunResult => {
+    const rounded = { ...options, inPowersOfTwo: true };
+    const result = evaluateDesignWithSolver(
+      chooseSolverUnlessTimedOut({ scenario, design }, options),
+      scenario,
+      design,
+      rounded,
+    );
+    return addSloAssessment(result, { scenario, design }, options);
+  },
+);
 
 /**
  * Evaluates each point of a parameter grid. No result depends on the other points, so a grid can be sharded or extended
@@ -30,19 +38,23 @@ const cellOf = task("cell", ({ scenario, design, ask }: Question & { readonly as
  * differ only by what is varied.
  * @param queries in the order of `listSweepPoints(vary)`.
  */
-export function sweep(vary: readonly Varied[], questions: readonly Asked[], ask: Ask): Sweep {
-  const cells = questions.flatMap((question) => ("problems" in question ? [] : [question]));
-  const found: Result[] = [];
-  const progress = () => ask.progress?.(found.length, cells.length, undefined, "combinations");
-  const askings = cells.map((cell) => (ask: Ask) => cellOf({ ...cell, ask }));
-  for (const result of answersTo(askings, { ...ask, progress }, { isBulk: true })) {
-    found.push(result);
+export function runParameterSweep(
+  vary: readonly SweepAxis[],
+  queries: readonly SweepPointDesignOrProblems[],
+  options: SolverRunOptions,
+): SweepResult {
+  const cells = queries.flatMap((query) => ("problems" in query ? [] : [query]));
+  const evaluated: RunResult[] = [];
+  const progress = () => options.progress?.(evaluated.length, cells.length, undefined, "combinations");
+  const jobs = cells.map((cell) => (options: SolverRunOptions) => evaluateCellTask({ ...cell, options }));
+  for (const result of runEvaluationsInParallel(jobs, { ...options, progress }, { isBulk: true })) {
+    evaluated.push(result);
     progress();
   }
-  const results = withSpared(cells, found).reverse();
-  const points = placesOf(vary).map((at, i): SweepPoint => {
-    const question = questions[i]!;
-    if ("problems" in question) return { at, result: null, why: question.problems[0]!.message };
+  const results = warnOfUnmodeledSiteLoss(cells, evaluated).reverse();
+  const points = listSweepPoints(vary).map((at, i): SweepPoint => {
+    const query = queries[i]!;
+    if ("problems" in query) return { at, result: null, why: query.problems[0]!.message };
     return { at, result: results.pop()!, why: null };
   });
   return { vary, points };

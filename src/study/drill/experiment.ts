@@ -1,155 +1,178 @@
-import type { Design } from "../../architectures/architecture.js";
-import { nodeName, type Told } from "../../cluster/trace/storyWords.js";
-import { said } from "../../input/format/said.js";
-import { remembered } from "../../kernel/remembered.js";
-import { exactly } from "../../kernel/statistics/estimates.js";
-import { meanInterval } from "../../kernel/statistics/means/mean.js";
-import { task } from "../../kernel/tasks/task.js";
-import { nevers, quantiles } from "../../metrics/quantiles.js";
-import { askedOf } from "../../objectives/byClass.js";
-import { settingChangeText } from "../../platforms/shared/settings/findings.js";
-import type { ExperimentResult, FaultResult, Standing } from "../../results/drill.js";
-import type { Estimate, Quantiles } from "../../results/result.js";
-import type { ExperimentAsked } from "../../scenario/drill/experiment.js";
-import { rtoThreshold, type Threshold } from "../../scenario/drill/threshold.js";
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { type ClusterTraceEvent, formatNodeName } from "../../cluster/trace/storyWords.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { memoize } from "../../kernel/remembered.js";
+import { exactEstimate } from "../../kernel/statistics/estimates.js";
+import { meanConfidenceInterval } from "../../kernel/statistics/means/mean.js";
+import { registerTaskFunction } from "../../kernel/tasks/task.js";
+import { countInfiniteDurations, summarizeDurations } from "../../metrics/quantiles.js";
+import { getRtoRpoForDisruption } from "../../objectives/byClass.js";
+import { formatAdjustedSetting } from "../../platforms/shared/settings/findings.js";
+import type { ChaosExperimentResult, InjectedFaultOutcome, NodeStatusEntry } from "../../results/drill.js";
+import type { DurationQuantiles, Estimate } from "../../results/result.js";
+import type { ChaosExperimentSpec } from "../../scenario/drill/experiment.js";
+import { createRtoThreshold, type DrillThreshold } from "../../scenario/drill/threshold.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import type { FaultPlayed, Playing } from "../../solvers/simulation/drill/drill.js";
-import { assumptionsOf } from "../answer.js";
-import type { Progress } from "../method/ask.js";
-import { DEFAULT_ASK } from "../method/ask.js";
-import type { Latency } from "../requests/latency.js";
-import { requestsOver } from "../requests/spans.js";
-import { playTold, stage } from "./playing.js";
+import type { FaultInjectionTrialResult, InjectedFaultResult } from "../../solvers/simulation/drill/drill.js";
+import { listDefaultsUsedByDesign } from "../answer.js";
+import type { ProgressCallback } from "../method/ask.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/ask.js";
+import type { LatencyStats } from "../requests/latency.js";
+import { buildRequestTimeline } from "../requests/spans.js";
+import { prepareChaosExperiment, runAndRecordExperimentTrial } from "./playing.js";
 import {
-  figuresOf,
-  judged,
-  type PlayingFigures,
-  phasesOf,
-  requestsOf,
-  servedOf,
-  steadyFigures,
+  buildExperimentRequestLoad,
+  checkThresholdAcrossTrials,
+  computeExperimentTrialMetrics,
+  computePreFaultMetrics,
+  computeServedRequests,
+  type ExperimentTrialMetrics,
+  splitIntoFaultPhases,
 } from "./playingFigures.js";
 import { warnOfUnmodeledFaults } from "./strikes.js";
-import { inBlocks } from "./trials.js";
+import { runTrialsInParallelBatches } from "./trials.js";
 
 /**
  * Runs a scenario's chaos experiment on its own cluster, once or many times. The timeline is that of the first trial.
  * @throws RangeError if the design has no cluster of nodes to inject faults into.
  */
-export function playExperiment(
+export function simulateChaosExperiment(
   scenario: Scenario,
-  design: Design,
-  asked: ExperimentAsked,
-  level = DEFAULT_ASK.level,
-  progress: Progress = () => {},
-): ExperimentResult {
-  const about = { scenario, design, asked };
-  const staged = stageOf(about);
-  const requests = requestsOf(scenario, asked);
-  const { playing: first, before, story, after, lanes } = playTold(staged, 0);
-  const served = servedOf(first, staged.model, requests);
-  const figures = [
-    figuresOf(scenario, design, first, served, requests, staged.model),
-    ...inBlocks(1, asked.trials, (from, count) => playingsOf(about, from, count), progress).flat(),
+  design: ClusterDesign,
+  experiment: ChaosExperimentSpec,
+  level = DEFAULT_RUN_OPTIONS.level,
+  progress: ProgressCallback = () => {},
+): ChaosExperimentResult {
+  const input = { scenario, design, experiment };
+  const setup = getSetup(input);
+  const requests = buildExperimentRequestLoad(scenario, experiment);
+  const { trial: first, before, log, after, lanes } = runAndRecordExperimentTrial(setup, 0);
+  const served = computeServedRequests(first, setup.model, requests);
+  const metrics = [
+    computeExperimentTrialMetrics(scenario, design, first, served, requests, setup.model),
+    ...runTrialsInParallelBatches(
+      1,
+      experiment.trials,
+      (from, count) => runTrialsTask(input, from, count),
+      progress,
+    ).flat(),
   ];
-  const steady = steadyFigures(first, served, requests, Math.min(...asked.faults.map(({ at }) => at)));
-  const steadyState = asked.steadyState.map((threshold) => judged(threshold, [steady]));
-  const thresholds = thresholdsOf(scenario, asked).map((threshold) => judged(threshold, figures));
-  const { handling } = staged.model.cluster.plant.membership ?? {};
-  const warnings = [...(handling?.warnings ?? []), ...warnOfUnmodeledFaults(scenario, asked)];
+  const steady = computePreFaultMetrics(first, served, requests, Math.min(...experiment.faults.map(({ at }) => at)));
+  const steadyState = experiment.steadyState.map((threshold) => checkThresholdAcrossTrials(threshold, [steady]));
+  const thresholds = listThresholds(scenario, experiment).map((threshold) =>
+    checkThresholdAcrossTrials(threshold, metrics),
+  );
+  const { handling } = setup.model.cluster.config.membership ?? {};
+  const warnings = [...(handling?.warnings ?? []), ...warnOfUnmodeledFaults(scenario, experiment)];
   return {
     formatVersion: "1.0",
     scenario: scenario.title,
-    experiment: understood(scenario, design, asked),
+    experiment: describeExperiment(scenario, design, experiment),
     seed: scenario.seed,
     passed: [...steadyState, ...thresholds].every(({ passed }) => passed),
     steadyState,
     thresholds,
-    faults: first.faults.map((fault) => faultResult(fault, asked)),
-    status: { before: before.map(standing), after: after.map(standing) },
-    timeline: story.map(({ at, told }) => ({ at, ...told })),
+    faults: first.faults.map((fault) => buildFaultResult(fault, experiment)),
+    status: { before: before.map(toStatus), after: after.map(toStatus) },
+    timeline: log.map(({ at, event }) => ({ at, ...event })),
     lanes,
-    phases: phasesOf(first, served, requests),
-    requests: requestsOver(served.stretches, requests),
-    ...overAll(figures, level),
-    assumptions: assumptionsIn(scenario, design, asked),
-    notes: said(
+    phases: splitIntoFaultPhases(first, served, requests),
+    requests: buildRequestTimeline(served.segments, requests),
+    ...aggregateTrials(metrics, level),
+    assumptions: listRelevantAssumptions(scenario, design, experiment),
+    notes: flattenAndDropFalsy(
       handling && `platform ${handling.platform}: ${handling.note}`,
-      notesOf(scenario, asked, first, figures),
+      listNotes(scenario, experiment, first, metrics),
     ),
     ...(warnings.length > 0 && { warnings }),
   };
 }
 
-interface Experiment {
+interface ExperimentInput {
   readonly scenario: Scenario;
-  readonly design: Design;
-  readonly asked: ExperimentAsked;
+  readonly design: ClusterDesign;
+  readonly experiment: ChaosExperimentSpec;
 }
 
-const stageOf = remembered(({ scenario, design, asked }: Experiment) => stage(scenario, design, asked), new WeakMap());
+const getSetup = memoize(
+  ({ scenario, design, experiment }: ExperimentInput) => prepareChaosExperiment(scenario, design, experiment),
+  new WeakMap(),
+);
 
-const playingsOf = task("playings", (about: Experiment, from: number, count: number): PlayingFigures[] => {
-  const { scenario, design, asked } = about;
-  const { reading, model } = stageOf(about);
-  const requests = requestsOf(scenario, asked);
-  return Array.from({ length: count }, (_, i) => {
-    const playing = reading.play(from + i);
-    return figuresOf(scenario, design, playing, servedOf(playing, model, requests), requests, model);
-  });
-});
+const runTrialsTask = registerTaskFunction(
+  "playings",
+  (input: ExperimentInput, from: number, count: number): ExperimentTrialMetrics[] => {
+    const { scenario, design, experiment } = input;
+    const { solver, model } = getSetup(input);
+    const requests = buildExperimentRequestLoad(scenario, experiment);
+    return Array.from({ length: count }, (_, i) => {
+      const trial = solver.runTrial(from + i);
+      return computeExperimentTrialMetrics(
+        scenario,
+        design,
+        trial,
+        computeServedRequests(trial, model, requests),
+        requests,
+        model,
+      );
+    });
+  },
+);
 
-const standing = ({ subject, detail }: Told): Standing => ({ subject, detail });
+const toStatus = ({ subject, detail }: ClusterTraceEvent): NodeStatusEntry => ({ subject, detail });
 
-function understood({ architecture, spec }: Scenario, design: Design, asked: ExperimentAsked) {
-  const { lasts, background, faults } = asked;
-  const said = faults.map(({ at, kind, target, told }) => ({ at, kind, target, told }));
-  return { architecture, nodes: spec.nodes, understood: design.understood, lasts, background, faults: said };
+function describeExperiment({ architecture, spec }: Scenario, design: ClusterDesign, experiment: ChaosExperimentSpec) {
+  const { lasts, background, faults } = experiment;
+  const described = faults.map(({ at, kind, target, told }) => ({ at, kind, target, told }));
+  return { architecture, nodes: spec.nodes, understood: design.understood, lasts, background, faults: described };
 }
 
-function thresholdsOf({ objectives }: Scenario, { thresholds }: ExperimentAsked): Threshold[] {
-  const rto = askedOf(objectives.rto, "node");
-  return [...(rto === undefined ? [] : [rtoThreshold(rto)]), ...thresholds];
+function listThresholds({ objectives }: Scenario, { thresholds }: ChaosExperimentSpec): DrillThreshold[] {
+  const rto = getRtoRpoForDisruption(objectives.rto, "node");
+  return [...(rto === undefined ? [] : [createRtoThreshold(rto)]), ...thresholds];
 }
 
-function faultResult({ strike, at, hit, detected, recovered }: FaultPlayed, { faults }: ExperimentAsked): FaultResult {
+function buildFaultResult(
+  { injection, at, hit, detected, recovered }: InjectedFaultResult,
+  { faults }: ChaosExperimentSpec,
+): InjectedFaultOutcome {
   const after = (time: number) => (time < Number.POSITIVE_INFINITY ? time - at : null);
   return {
     at,
-    kind: faults[strike]!.kind,
-    target: hit.map(nodeName).join(", "),
+    kind: faults[injection]!.kind,
+    target: hit.map(formatNodeName).join(", "),
     detectedAfter: after(detected),
     recoveredAfter: after(recovered),
   };
 }
 
 /** Aggregates the metrics of all trials. */
-function overAll(figures: readonly PlayingFigures[], level: number) {
-  const ttd = Float64Array.from(figures.flatMap((one) => one.ttd));
-  const ttr = Float64Array.from(figures.flatMap((one) => one.ttr));
-  const latencies = figures.flatMap(({ latency }) => (latency ? [latency] : []));
-  const errorRates = figures.map(({ errorRate }) => errorRate);
+function aggregateTrials(metrics: readonly ExperimentTrialMetrics[], level: number) {
+  const ttd = Float64Array.from(metrics.flatMap((metrics) => metrics.ttd));
+  const ttr = Float64Array.from(metrics.flatMap((metrics) => metrics.ttr));
+  const latencies = metrics.flatMap(({ latency }) => (latency ? [latency] : []));
+  const errorRates = metrics.map(({ errorRate }) => errorRate);
   const spread = (values: ArrayLike<number>) =>
-    values.length === 0 ? null : quantiles(Float64Array.from(values), level);
+    values.length === 0 ? null : summarizeDurations(Float64Array.from(values), level);
   return {
-    errorRate: averaged(errorRates, level),
-    availability: averaged(
-      figures.map(({ availability }) => availability),
+    errorRate: averageOverTrials(errorRates, level),
+    availability: averageOverTrials(
+      metrics.map(({ availability }) => availability),
       level,
     ),
-    latency: latencies.length === 0 ? null : averagedLatency(latencies, level),
-    splitBrainSeconds: figures.reduce((most, { splitBrain }) => Math.max(most, splitBrain), 0),
-    dataLossSeconds: figures.reduce((most, { dataLoss }) => Math.max(most, dataLoss), 0),
+    latency: latencies.length === 0 ? null : averageLatency(latencies, level),
+    splitBrainSeconds: metrics.reduce((max, { splitBrain }) => Math.max(max, splitBrain), 0),
+    dataLossSeconds: metrics.reduce((max, { dataLoss }) => Math.max(max, dataLoss), 0),
     timeToDetect: spread(ttd),
     timeToRecover: spread(ttr),
-    notDetected: nevers(ttd),
-    notRecovered: nevers(ttr),
-    ...(figures.length > 1 && {
+    notDetected: countInfiniteDurations(ttd),
+    notRecovered: countInfiniteDurations(ttr),
+    ...(metrics.length > 1 && {
       trials: {
-        count: figures.length,
+        count: metrics.length,
         ttd: spread(ttd),
         ttr: spread(ttr),
-        errorRate: quantiles(Float64Array.from(errorRates), level),
+        errorRate: summarizeDurations(Float64Array.from(errorRates), level),
         latencyMean: spread(latencies.map(({ mean }) => mean)),
         latencyP99: spread(latencies.map(({ p99 }) => p99)),
       },
@@ -160,71 +183,76 @@ function overAll(figures: readonly PlayingFigures[], level: number) {
 /**
  * Returns the mean over trials with its confidence interval clamped to [0, `max`]. A single trial is returned as exact.
  */
-function averaged(values: readonly number[], level: number, most = 1): Estimate {
-  if (values.length === 1) return exactly(values[0]!);
-  const { mean, low, high } = meanInterval(values, level);
-  return { mean, low: Math.max(0, low), high: Math.min(most, high), level };
+function averageOverTrials(values: readonly number[], level: number, max = 1): Estimate {
+  if (values.length === 1) return exactEstimate(values[0]!);
+  const { mean, low, high } = meanConfidenceInterval(values, level);
+  return { mean, low: Math.max(0, low), high: Math.min(max, high), level };
 }
 
 /** Averages latency quantiles over trials. Latency is unbounded, so the maximum is infinite. */
-function averagedLatency(latencies: readonly Latency[], level: number): Quantiles {
-  const of = (name: keyof Latency) =>
-    averaged(
+function averageLatency(latencies: readonly LatencyStats[], level: number): DurationQuantiles {
+  const average = (name: keyof LatencyStats) =>
+    averageOverTrials(
       latencies.map((latency) => latency[name]),
       level,
       Number.POSITIVE_INFINITY,
     );
   const max = Number.POSITIVE_INFINITY;
   return {
-    mean: of("mean"),
-    p5: of("p5"),
-    p50: of("p50"),
-    p95: of("p95"),
-    p99: of("p99"),
+    mean: average("mean"),
+    p5: average("p5"),
+    p50: average("p50"),
+    p95: average("p95"),
+    p99: average("p99"),
     max,
     count: latencies.length,
   };
 }
 
 /** Lists the defaults that an experiment uses. Without background failures, lifetimes and prices do not matter. */
-function assumptionsIn(scenario: Scenario, design: Design, { faults, background }: ExperimentAsked) {
-  const own = faults.filter(({ lasts }) => lasts === undefined).map(({ kind }) => kind);
-  const matters = ["detection", "takeover", "coverage", "manualRecovery", "standby", "service."];
-  if (design.recoveryPoint === "backup") matters.push("backup");
-  const repairs = own.length > 0 ? ["repair", "crews"] : [];
-  const modes = own.length > 0 || background ? ["failures."] : ["failures.application.detection"];
-  return assumptionsOf(scenario, design).filter(
+function listRelevantAssumptions(
+  scenario: Scenario,
+  design: ClusterDesign,
+  { faults, background }: ChaosExperimentSpec,
+) {
+  const unlifted = faults.filter(({ lasts }) => lasts === undefined).map(({ kind }) => kind);
+  const relevant = ["detection", "takeover", "coverage", "manualRecovery", "standby", "service."];
+  if (design.recoveryPoint === "backup") relevant.push("backup");
+  const repairs = unlifted.length > 0 ? ["repair", "crews"] : [];
+  const modes = unlifted.length > 0 || background ? ["failures."] : ["failures.application.detection"];
+  return listDefaultsUsedByDesign(scenario, design).filter(
     ({ what }) =>
-      background || (!/\.life$/.test(what) && [...matters, ...repairs, ...modes].some((name) => what.startsWith(name))),
+      background ||
+      (!/\.life$/.test(what) && [...relevant, ...repairs, ...modes].some((name) => what.startsWith(name))),
   );
 }
 
-function notesOf(
+function listNotes(
   { objectives, spec, platform }: Scenario,
-  { faults, requests, background }: ExperimentAsked,
-  { over, faults: played }: Playing,
-  figures: readonly PlayingFigures[],
+  { faults, requests, background }: ChaosExperimentSpec,
+  { isComplete, faults: played }: FaultInjectionTrialResult,
+  metrics: readonly ExperimentTrialMetrics[],
 ): string[] {
-  const idle = faults.filter((_, i) => played.some(({ strike, hit }) => strike === i && hit.length === 0));
+  const idle = faults.filter((_, i) => played.some(({ injection, hit }) => injection === i && hit.length === 0));
   const unjudged = (["availability", "rpo"] as const).filter((name) => objectives[name] !== undefined);
-  const asked = spec.load !== undefined;
-  return said(
-    (platform?.changes ?? []).map((change) => `platform ${platform?.name}: ${settingChangeText(change)}`),
+  const hasDemand = spec.load !== undefined;
+  return flattenAndDropFalsy(
+    (platform?.changes ?? []).map((change) => `platform ${platform?.name}: ${formatAdjustedSetting(change)}`),
     "times run from the fault; what was never detected or restored counts as infinitely late",
-    asked ? [LATENCY] : ["without service.demand nothing can be said of latency; requests come evenly"],
-    asked &&
+    hasDemand ? [LATENCY_NOTE] : ["without service.demand nothing can be said of latency; requests come evenly"],
+    hasDemand &&
       requests.patience === Number.POSITIVE_INFINITY &&
       "no request gives up waiting; experiment.requests.timeout changes that",
     spec.pattern && "pattern: the experiment is made at the busiest hour",
     !background && "nodes do not fail by themselves meanwhile; background: true changes that",
     idle.map(({ kind, target }) => `${kind} found no ${target} to strike, in the first playing at least`),
-    !over && "not everything was mended when the first playing was given up",
-    figures.some(({ dataLoss }) => dataLoss > 0) &&
+    !isComplete && "not everything was mended when the first playing was given up",
+    metrics.some(({ dataLoss }) => dataLoss > 0) &&
       "data loss is the worst case: the age a backup can have, and what two writers wrote apart",
     unjudged.map((name) => `objectives.${name} is not judged by a drill`),
   );
 }
 
-const LATENCY =
+const LATENCY_NOTE =
   "latency: a steady M/M/c queue (Erlang C) of the servers left, at once after every change; overload is a fluid that " +
   "piles up and is worked off; requests to a node whose failure is unseen fail";

@@ -1,12 +1,12 @@
-import type { Warning } from "../../cluster/section.js";
-import { masterKey } from "../../kernel/random/streams.js";
-import { platformNamed } from "../../platforms/registry.js";
-import { clientsIncident } from "../../platforms/shared/clients/withClients.js";
-import { withValue } from "../../platforms/shared/settings/settingsInForce.js";
-import { WITHOUT_EFFECT } from "../../platforms/shared/settings/warnings.js";
-import type { Drill } from "../../scenario/scenario.js";
-import { playIncident } from "../../solvers/simulation/drill/incident.js";
-import { Simulation } from "../../solvers/simulation/simulation.js";
+import type { ScenarioWarning } from "../../cluster/section.js";
+import { deriveRngKeyFromSeed } from "../../kernel/random/streams.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { createFailoverModelWithClients } from "../../platforms/shared/clients/withClients.js";
+import { withSettingAt } from "../../platforms/shared/settings/settingsInForce.js";
+import { NO_EFFECT_WARNING_CODE } from "../../platforms/shared/settings/warnings.js";
+import type { DrillSpec } from "../../scenario/scenario.js";
+import { simulateFailoverIncident } from "../../solvers/simulation/drill/incident.js";
+import { StepwiseSimulation } from "../../solvers/simulation/simulation.js";
 
 const COMPARED_TRIALS = 200;
 
@@ -14,20 +14,23 @@ const COMPARED_TRIALS = 200;
  * Warns of each client setting that applies to the fault and still changed nothing, for example a timeout that never expires because
  * a retransmission always gets through first. It replays the first trials with that setting at its default and compares them.
  */
-export function warnOfIdleClientSettings(seed: string, drill: Drill): Warning[] {
+export function warnOfNoOpClientSettings(seed: string, drill: DrillSpec): ScenarioWarning[] {
   const { platform, fault, lasts, absences, settings, clientDefaults } = drill;
   if (clientDefaults.length === 0) return [];
   const trials = Math.min(drill.trials, COMPARED_TRIALS);
-  const simulate = (variant: object): Simulation =>
-    new Simulation(clientsIncident(platformNamed(platform), variant, fault, lasts, absences), masterKey(seed));
+  const simulate = (variant: object): StepwiseSimulation =>
+    new StepwiseSimulation(
+      createFailoverModelWithClients(getPlatform(platform), variant, fault, lasts, absences),
+      deriveRngKeyFromSeed(seed),
+    );
   const asGiven = simulate(settings);
-  const incidents = Array.from({ length: trials }, (_, trial) => playIncident(asGiven, trial, "reached"));
+  const incidents = Array.from({ length: trials }, (_, trial) => simulateFailoverIncident(asGiven, trial, "reached"));
 
-  function isIdle(name: string, byDefault: number | undefined): boolean {
+  function hasNoEffect(name: string, byDefault: number | undefined): boolean {
     try {
-      const simulation = simulate(withValue(settings, ["clients", name], byDefault));
+      const simulation = simulate(withSettingAt(settings, ["clients", name], byDefault));
       return incidents.every(({ reached }, trial) =>
-        Object.is(reached, playIncident(simulation, trial, "reached").reached),
+        Object.is(reached, simulateFailoverIncident(simulation, trial, "reached").reached),
       );
     } catch (error) {
       // The default contradicts another given setting, so this one matters.
@@ -44,9 +47,9 @@ export function warnOfIdleClientSettings(seed: string, drill: Drill): Warning[] 
         ? "the service stayed where it was"
         : "another wait decided when clients were back";
   return clientDefaults
-    .filter(({ name, value }) => isIdle(name, value))
+    .filter(({ name, value }) => hasNoEffect(name, value))
     .map(({ name }) => ({
-      code: WITHOUT_EFFECT,
+      code: NO_EFFECT_WARNING_CODE,
       text: `clients.${name} gave the same times as its default in ${trials} trials: ${reason}`,
     }));
 }

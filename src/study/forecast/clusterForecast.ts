@@ -1,39 +1,42 @@
-import { designNamed } from "../../architectures/registry.js";
+import { buildClusterDesign } from "../../architectures/registry.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
 import { YEAR } from "../../input/units/time.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
-import type { Figures } from "../../metrics/figures.js";
-import { simulatedFigures } from "../../metrics/simulated.js";
-import type { Forecast } from "../../results/forecast.js";
+import type { ModelMetrics } from "../../metrics/figures.js";
+import { computeMonteCarloMetrics } from "../../metrics/simulated.js";
+import type { ProductionForecast } from "../../results/forecast.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import type { Observation } from "../../solvers/simulation/observers/observation.js";
-import { DEFAULT_ASK } from "../method/ask.js";
-import { replicate } from "../method/replications.js";
-import type { Judged } from "./atRisk.js";
-import { sumUnavailability } from "./environmentOutages.js";
-import { type Cause, forecastProduction } from "./forecast.js";
-import { replaceSpec } from "./withoutEnvironment.js";
+import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/observation.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/ask.js";
+import { runMonteCarloReplications } from "../method/replications.js";
+import type { ObjectiveVerdicts } from "./atRisk.js";
+import { combineOutageUnavailability } from "./environmentOutages.js";
+import { forecastProductionDowntime, type UnavailabilityByCause } from "./forecast.js";
+import { replaceClusterSpec } from "./withoutEnvironment.js";
 
 /** Forecasts a cluster's downtime in production from its model's metrics. Returns null without an environment. */
-export function forecastCluster(
+export function forecastClusterDowntime(
   scenario: Scenario,
-  figures: Figures,
-  judged: Omit<Judged, "incidents">,
-  observe: (scenario: Scenario) => Observation,
-): Forecast | null {
+  metrics: ModelMetrics,
+  verdicts: Omit<ObjectiveVerdicts, "incidents">,
+  observe: (scenario: Scenario) => SimulationMeasurementSpec,
+): ProductionForecast | null {
   const { name, isModeled, modeledOutages, simulatedCauses } = scenario.environment;
   if (name === "none") return null;
   const shared = modeledOutages.map(({ origin }) => origin);
-  const causes = listCauses(figures, shared);
+  const causes = listCauses(metrics, shared);
   const own = causes.filter(({ cause }) => !(isModeled && simulatedCauses.includes(cause)));
   const fromPresets = own.filter(({ cause }) => hasPresetRate(scenario, cause));
-  return forecastProduction(scenario, {
-    ...judged,
-    incidents: figures.incidents,
-    unavailability: figures.unavailability,
-    serviceUnavailability: figures.perService.unavailability,
-    clusterUnavailability: isModeled || shared.length > 0 ? sumUnavailability(own) : undefined,
-    presetShare: sumUnavailability(own) > 0 ? sumUnavailability(fromPresets) / sumUnavailability(own) : 1,
+  return forecastProductionDowntime(scenario, {
+    ...verdicts,
+    incidents: metrics.incidents,
+    unavailability: metrics.unavailability,
+    serviceUnavailability: metrics.perService.unavailability,
+    clusterUnavailability: isModeled || shared.length > 0 ? combineOutageUnavailability(own) : undefined,
+    presetShare:
+      combineOutageUnavailability(own) > 0
+        ? combineOutageUnavailability(fromPresets) / combineOutageUnavailability(own)
+        : 1,
     simulatedCauses: (isModeled ? causes : simulateAdditions(scenario, observe)).filter(({ cause }) =>
       simulatedCauses.includes(cause),
     ),
@@ -44,15 +47,21 @@ export function forecastCluster(
  * Lists the causes of one service's downtime, except those in `shared`, which take down all services at once. The
  * metrics break down the whole cluster's downtime, so the other causes are scaled to the remainder of one service's.
  */
-function listCauses({ downtimeByOrigin, perService }: Figures, shared: readonly string[] = []): Cause[] {
+function listCauses(
+  { downtimeByOrigin, perService }: ModelMetrics,
+  shared: readonly string[] = [],
+): UnavailabilityByCause[] {
   const all = Object.entries(downtimeByOrigin).map(([cause, { mean }]) => ({
     cause,
     unavailability: (mean ?? 0) / YEAR,
   }));
   const causes = all.filter(({ cause, unavailability }) => unavailability > 0 && !shared.includes(cause));
-  const ofWhole = sumUnavailability(causes);
-  const ofService = Math.max(0, (perService.unavailability.mean ?? 0) - (sumUnavailability(all) - ofWhole));
-  const scale = perService.services > 1 ? ofService / ofWhole : 1;
+  const clusterTotal = combineOutageUnavailability(causes);
+  const serviceTotal = Math.max(
+    0,
+    (perService.unavailability.mean ?? 0) - (combineOutageUnavailability(all) - clusterTotal),
+  );
+  const scale = perService.services > 1 ? serviceTotal / clusterTotal : 1;
   return causes.map(({ cause, unavailability }) => ({ cause, unavailability: unavailability * scale }));
 }
 
@@ -66,15 +75,23 @@ const SHORT_RUN = { years: 100, replications: 20, maxEvents: 10_000 } as const;
  * Simulates the cluster with the environment's sites and partitions. Node failures are disabled, so that all events go
  * to those causes.
  */
-function simulateAdditions(scenario: Scenario, observe: (scenario: Scenario) => Observation): Cause[] {
+function simulateAdditions(
+  scenario: Scenario,
+  observe: (scenario: Scenario) => SimulationMeasurementSpec,
+): UnavailabilityByCause[] {
   const { otherSpec } = scenario.environment;
   if (otherSpec === undefined) return [];
-  const { spec } = replaceSpec(scenario, otherSpec);
+  const { spec } = replaceClusterSpec(scenario, otherSpec);
   const quiet = { ...scenario, spec: stopNodeFailures(spec), horizon: SHORT_RUN.years * YEAR, warmup: 0 };
-  const { model } = designNamed(scenario.architecture, quiet.spec);
+  const { model } = buildClusterDesign(scenario.architecture, quiet.spec);
   const { replications, maxEvents } = SHORT_RUN;
-  const sample = replicate(model, observe(quiet), { ...DEFAULT_ASK, seed: scenario.seed, replications, maxEvents });
-  return listCauses(simulatedFigures(model, sample, null, DEFAULT_ASK.level, quiet.horizon));
+  const sample = runMonteCarloReplications(model, observe(quiet), {
+    ...DEFAULT_RUN_OPTIONS,
+    seed: scenario.seed,
+    replications,
+    maxEvents,
+  });
+  return listCauses(computeMonteCarloMetrics(model, sample, null, DEFAULT_RUN_OPTIONS.level, quiet.horizon));
 }
 
 function stopNodeFailures(spec: ClusterSpec): ClusterSpec {

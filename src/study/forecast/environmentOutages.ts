@@ -1,13 +1,13 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { inTurn } from "../../kernel/distributions/composite/sum.js";
-import type { Law } from "../../kernel/distributions/law.js";
-import type { IndependentOutage } from "../../metrics/inSeries.js";
+import { sumDistributions } from "../../kernel/distributions/composite/sum.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
+import type { IndependentOutageCause } from "../../metrics/inSeries.js";
 import type { Scenario } from "../../scenario/scenario.js";
 
 /** One cause of outages in an environment. Each outage takes down every service of the cluster. */
-export interface EnvironmentOutage extends IndependentOutage {
+export interface HostingEnvironmentOutage extends IndependentOutageCause {
   /** The time from the start of an outage to its end. */
-  readonly duration: Law;
+  readonly duration: Distribution;
   /** True if the outage is part of the model, so that results already include it. */
   readonly isModeled: boolean;
 }
@@ -18,7 +18,7 @@ export interface EnvironmentOutage extends IndependentOutage {
  * time, where ρ is its mean duration over its mean interval. Downtime in which causes overlap is divided among them, so
  * that the shares add up.
  */
-export function listEnvironmentOutages({ environment }: Pick<Scenario, "environment">): EnvironmentOutage[] {
+export function listEnvironmentOutages({ environment }: Pick<Scenario, "environment">): HostingEnvironmentOutage[] {
   const specs = [...environment.modeledOutages, ...environment.otherOutages];
   const arrivals = ({ every, stops = 0 }: DisruptionSpec) => (1 - stops) / every.mean;
   const load = (spec: DisruptionSpec) => arrivals(spec) * (spec.found.mean + spec.mended.mean);
@@ -26,14 +26,14 @@ export function listEnvironmentOutages({ environment }: Pick<Scenario, "environm
   const totalLoad = specs.reduce((sum, spec) => sum + load(spec), 0);
   return specs.flatMap((spec, i) => {
     if (!(load(spec) > 0)) return [];
-    let duration: Law | undefined;
+    let duration: Distribution | undefined;
     return {
       cause: spec.origin,
       disruptionClass: spec.disruption,
       rate: arrivals(spec) * up,
       // A sum of distributions is tabulated when it is built, and most callers need only the mean.
-      get duration(): Law {
-        duration ??= inTurn([spec.found, spec.mended]);
+      get duration(): Distribution {
+        duration ??= sumDistributions([spec.found, spec.mended]);
         return duration;
       },
       unavailability: ((1 - up) * load(spec)) / totalLoad,
@@ -48,9 +48,11 @@ export function listEnvironmentOutages({ environment }: Pick<Scenario, "environm
  * Lists the environment's outages that are part of a scenario's model, without those that only the production forecast
  * adds.
  */
-export const listModeledOutages = ({ environment }: Pick<Scenario, "environment">): EnvironmentOutage[] =>
+export const listModeledEnvironmentOutages = ({
+  environment,
+}: Pick<Scenario, "environment">): HostingEnvironmentOutage[] =>
   listEnvironmentOutages({ environment: { ...environment, otherOutages: [] } });
 
 /** Returns the share of time in which any of these outages keeps the service down. */
-export const sumUnavailability = (outages: readonly { readonly unavailability: number }[]): number =>
+export const combineOutageUnavailability = (outages: readonly { readonly unavailability: number }[]): number =>
   outages.reduce((sum, { unavailability }) => sum + unavailability, 0);

@@ -1,12 +1,16 @@
 import { YEAR } from "../../input/units/time.js";
 import type { Estimate } from "../../kernel/statistics/estimates.js";
-import type { Forecast } from "../../results/forecast.js";
+import type { ProductionForecast } from "../../results/forecast.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import { type Judged, listTargetsAtRisk } from "./atRisk.js";
-import { listEnvironmentOutages, listModeledOutages, sumUnavailability } from "./environmentOutages.js";
+import { listTargetsMissedInProduction, type ObjectiveVerdicts } from "./atRisk.js";
+import {
+  combineOutageUnavailability,
+  listEnvironmentOutages,
+  listModeledEnvironmentOutages,
+} from "./environmentOutages.js";
 
 /** The results of a cluster or stack model that a production forecast is based on. */
-export interface Modeled extends Judged {
+export interface ProductionForecastInput extends ObjectiveVerdicts {
   /** The unavailability of the whole system, and below that of one of its services. */
   readonly unavailability: Estimate;
   readonly serviceUnavailability: Estimate;
@@ -18,10 +22,10 @@ export interface Modeled extends Judged {
   /** The share of the model's downtime, excluding the environment, from causes whose failure rates are presets. */
   readonly presetShare: number;
   /** The environment's causes that had to be simulated, each with its unavailability of one service. */
-  readonly simulatedCauses: readonly Cause[];
+  readonly simulatedCauses: readonly UnavailabilityByCause[];
 }
 
-export interface Cause {
+export interface UnavailabilityByCause {
   readonly cause: string;
   readonly unavailability: number;
 }
@@ -31,12 +35,15 @@ export interface Cause {
  * the range, whatever is based on presets is scaled by the spread between real services, and the rest uses its
  * confidence interval. Returns null without an environment.
  */
-export function forecastProduction(scenario: Scenario, modeled: Modeled): Forecast | null {
+export function forecastProductionDowntime(
+  scenario: Scenario,
+  modeled: ProductionForecastInput,
+): ProductionForecast | null {
   const { name, isModeled, rangeFactor, assumptions } = scenario.environment;
   if (name === "none") return null;
   const outages = listEnvironmentOutages(scenario);
-  const independent = sumUnavailability(outages);
-  const included = sumUnavailability(listModeledOutages(scenario));
+  const independent = combineOutageUnavailability(outages);
+  const included = combineOutageUnavailability(listModeledEnvironmentOutages(scenario));
   const simulated = modeled.simulatedCauses.reduce((sum, { unavailability }) => sum + unavailability, 0);
   /** Removes the environment's modeled part from an unavailability. */
   const isolate = (down: number) => Math.max(0, (down - included) / (1 - included) - (isModeled ? simulated : 0));
@@ -48,11 +55,11 @@ export function forecastProduction(scenario: Scenario, modeled: Modeled): Foreca
     const error = (bound: number) => (mean === null ? 0 : (1 - modeled.presetShare) * (bound - mean));
     const end = (bound: number, factor: number) =>
       inSeries(Math.max(0, specified + (isModeled ? 0 : error(bound))), scaleOdds(fromPresets, factor));
-    const least = Math.min(expected, end(low, 1 / rangeFactor));
-    const most = Math.max(expected, end(Math.min(1, high), rangeFactor));
+    const min = Math.min(expected, end(low, 1 / rangeFactor));
+    const max = Math.max(expected, end(Math.min(1, high), rangeFactor));
     return {
-      downtimePerYear: { mean: expected * YEAR, low: least * YEAR, high: most * YEAR },
-      availability: { mean: 1 - expected, low: 1 - most, high: 1 - least },
+      downtimePerYear: { mean: expected * YEAR, low: min * YEAR, high: max * YEAR },
+      availability: { mean: 1 - expected, low: 1 - max, high: 1 - min },
     };
   };
   const perService = forecast(modeled.serviceUnavailability);
@@ -66,7 +73,7 @@ export function forecastProduction(scenario: Scenario, modeled: Modeled): Foreca
     perService,
     clusterDowntimePerYear: cluster * YEAR,
     causes: apportion(perService.downtimePerYear.mean, causes),
-    atRisk: isModeled ? [] : listTargetsAtRisk(scenario, modeled, perService.availability.mean, outages),
+    atRisk: isModeled ? [] : listTargetsMissedInProduction(scenario, modeled, perService.availability.mean, outages),
     assumptions: assumptions.map(({ what, value, grade, source }) => ({ what, value, grade, source })),
   };
 }
@@ -78,7 +85,7 @@ const inSeries = (a: number, b: number): number => Math.min(1, a + b - a * b);
 const scaleOdds = (down: number, factor: number): number => (down * factor) / (1 - down + down * factor);
 
 /** Divides the downtime among its causes, in proportion to what each would cause alone. */
-function apportion(downtimePerYear: number, causes: readonly Cause[]): Forecast["causes"] {
+function apportion(downtimePerYear: number, causes: readonly UnavailabilityByCause[]): ProductionForecast["causes"] {
   const total = causes.reduce((sum, { unavailability }) => sum + unavailability, 0);
   return causes
     .filter(({ unavailability }) => unavailability > 0)

@@ -1,21 +1,26 @@
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
-import type { Figures } from "../../metrics/figures.js";
-import type { Forecast } from "../../results/forecast.js";
-import type { Scenario, StackSpec } from "../../scenario/scenario.js";
-import type { Judged } from "./atRisk.js";
-import { listModeledOutages, sumUnavailability } from "./environmentOutages.js";
-import { forecastProduction } from "./forecast.js";
+import type { ModelMetrics } from "../../metrics/figures.js";
+import type { ProductionForecast } from "../../results/forecast.js";
+import type { Scenario, ServiceStackSpec } from "../../scenario/scenario.js";
+import type { ObjectiveVerdicts } from "./atRisk.js";
+import { combineOutageUnavailability, listModeledEnvironmentOutages } from "./environmentOutages.js";
+import { forecastProductionDowntime } from "./forecast.js";
 
 /**
  * Adds the environment's modeled outages to a stack once, as a last service on which every user-facing service depends.
  */
-export function addEnvironment(scenario: Scenario, stack: StackSpec): StackSpec {
-  const outages = listModeledOutages(scenario);
+export function addEnvironmentOutagesToStack(scenario: Scenario, stack: ServiceStackSpec): ServiceStackSpec {
+  const outages = listModeledEnvironmentOutages(scenario);
   if (outages.length === 0) return stack;
   let name = outages.length === 1 ? outages[0]!.cause : "environment";
   while (stack.members.some((member) => member.name === name)) name = `(${name})`;
-  const outage = mixture({ parts: outages.map(({ rate, duration }) => ({ weight: rate, law: duration })) });
-  const own = { kind: "external", unavailability: sumUnavailability(outages), outage, isEnvironment: true } as const;
+  const outage = mixture({ parts: outages.map(({ rate, duration }) => ({ weight: rate, distribution: duration })) });
+  const own = {
+    kind: "external",
+    unavailability: combineOutageUnavailability(outages),
+    outage,
+    isEnvironment: true,
+  } as const;
   const dependency = { of: [stack.members.length], need: 1, hard: true, takesDown: 0 };
   return {
     ...stack,
@@ -25,14 +30,14 @@ export function addEnvironment(scenario: Scenario, stack: StackSpec): StackSpec 
 }
 
 /** Forecasts a stack's downtime in production. Returns null without an environment. */
-export function forecastStack(
+export function forecastStackDowntime(
   scenario: Scenario,
-  { unavailability, incidents }: Figures,
-  judged: Omit<Judged, "incidents">,
+  { unavailability, incidents }: ModelMetrics,
+  verdicts: Omit<ObjectiveVerdicts, "incidents">,
   assumptions: readonly { readonly what: string }[],
-): Forecast | null {
-  return forecastProduction(scenario, {
-    ...judged,
+): ProductionForecast | null {
+  return forecastProductionDowntime(scenario, {
+    ...verdicts,
     incidents,
     unavailability,
     serviceUnavailability: unavailability,

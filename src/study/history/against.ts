@@ -1,48 +1,48 @@
-import type { HistoryOptions } from "../../importers/outages/options.js";
-import { said } from "../../input/format/said.js";
+import type { OutageHistoryOptions } from "../../importers/outages/options.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/time.js";
 import type { Estimate } from "../../kernel/statistics/estimates.js";
-import { type ServiceHours, serviceHoursOf } from "../../objectives/availability.js";
-import type { AgainstHistory } from "../../results/fit.js";
-import type { Result } from "../../results/result.js";
+import { resolveServiceHours, type ServiceHours } from "../../objectives/availability.js";
+import type { ModelVsHistoryComparison } from "../../results/fit.js";
+import type { RunResult } from "../../results/result.js";
 import type { StackResult } from "../../results/stack.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import type { Cause } from "./causes.js";
-import { drawModelError } from "./drift.js";
-import { updateEnvironment } from "./environmentUpdate.js";
-import type { Observed } from "./observed.js";
-import { byCause, lengthOf, tallyOf, totalOf } from "./outages.js";
-import { downtimesOfPeriods, drawServiceDowntimes } from "./periods.js";
-import { forecastDowntime } from "./prediction.js";
-import { shareOfWeek } from "./serviceClock.js";
+import type { IncidentCausePattern } from "./causes.js";
+import { sampleModelErrorMultipliers } from "./drift.js";
+import { calibrateEnvironmentToHistory } from "./environmentUpdate.js";
+import type { FilteredOutageHistory } from "./observed.js";
+import { sumTimeSpanDurations, tallyOutages, tallyOutagesByCause, timeSpanDuration } from "./outages.js";
+import { samplePeriodDowntimes, sampleServiceHourDowntimes } from "./periods.js";
+import { forecastDowntimeFromHistory } from "./prediction.js";
+import { serviceHoursShare } from "./serviceClock.js";
 
 /**
  * The probability in each tail of the model's predictive distribution beyond which chance does not explain a history.
  */
-const RARE = 0.025;
+const TAIL_PROBABILITY = 0.025;
 
-const orBound = ({ mean, high }: Estimate): number => mean ?? (Number.isFinite(high) ? high : 0);
+const meanOrBound = ({ mean, high }: Estimate): number => mean ?? (Number.isFinite(high) ? high : 0);
 
 /**
  * Adds a comparison with an outage history to a result.
  * @param observe reads the history with these options, within these service hours.
  */
-export function addHistory<Answer extends Result | StackResult>(
+export function addOutageHistoryComparison<Answer extends RunResult | StackResult>(
   result: Answer,
   scenario: Scenario,
-  options: HistoryOptions,
-  observe: (options: HistoryOptions, hours: ServiceHours | undefined) => Observed,
-): Answer & { readonly history: AgainstHistory } {
+  options: OutageHistoryOptions,
+  observe: (options: OutageHistoryOptions, hours: ServiceHours | undefined) => FilteredOutageHistory,
+): Answer & { readonly history: ModelVsHistoryComparison } {
   // Compare like with like: planned work counts if the model's downtime includes some.
   const planned = options.planned === undefined && "planned" in result && (result.planned.mean ?? 0) > 0;
-  const hours = scenario.stack ? undefined : serviceHoursOf(scenario.objectives);
+  const hours = scenario.stack ? undefined : resolveServiceHours(scenario.objectives);
   const environment = scenario.environment.modeledOutages.map(({ origin }) => origin);
   const observed = observe(planned ? { ...options, planned } : options, hours);
   return {
     ...result,
     history: {
-      ...against(result, observed, environment),
+      ...compareWithHistory(result, observed, environment),
       ...describeOutlook(result, scenario, observed),
     },
   };
@@ -50,16 +50,16 @@ export function addHistory<Answer extends Result | StackResult>(
 
 /** Describes the expected future downtime: from the history alone, from the environment's presets, and from both. */
 function describeOutlook(
-  { forecast }: Result | StackResult,
+  { forecast }: RunResult | StackResult,
   scenario: Scenario,
-  observed: Observed,
-): Pick<AgainstHistory, "forecast" | "production" | "updatedEnvironment"> {
-  const byRecord = { forecast: forecastDowntime(observed, YEAR) };
+  observed: FilteredOutageHistory,
+): Pick<ModelVsHistoryComparison, "forecast" | "production" | "updatedEnvironment"> {
+  const byRecord = { forecast: forecastDowntimeFromHistory(observed, YEAR) };
   if (!forecast) return byRecord;
-  const share = shareOfWeek(observed.serviceHours);
+  const share = serviceHoursShare(observed.serviceHours);
   const { mean, low, high } = forecast.perService.downtimePerYear;
   const downtimePerYear = { mean: share * mean, low: share * low, high: share * high };
-  const updatedEnvironment = updateEnvironment(scenario, forecast, observed);
+  const updatedEnvironment = calibrateEnvironmentToHistory(scenario, forecast, observed);
   return {
     ...byRecord,
     ...(!forecast.isModeled && { production: { environment: forecast.environment, downtimePerYear } }),
@@ -71,47 +71,48 @@ function describeOutlook(
  * Checks whether the model could have produced this history, allowing for drift and parameter uncertainty, and lists
  * the history's causes that the model lacks.
  */
-function against(
-  result: Result | StackResult,
-  { grounds, tracks, serviceHours }: Observed,
+function compareWithHistory(
+  result: RunResult | StackResult,
+  { basis, tracks, serviceHours }: FilteredOutageHistory,
   environment: readonly string[],
-): AgainstHistory {
-  const figures = "perService" in result ? result.perService : result;
-  const secondsPerYear = YEAR * shareOfWeek(serviceHours);
-  const years = totalOf(tracks) / secondsPerYear;
+): ModelVsHistoryComparison {
+  const metrics = "perService" in result ? result.perService : result;
+  const secondsPerYear = YEAR * serviceHoursShare(serviceHours);
+  const years = sumTimeSpanDurations(tracks) / secondsPerYear;
   const { downtimePerYear, outagesPerYear, periods } = predictPeriods(result, years, serviceHours);
   const quantile = (share: number) => Math.min(secondsPerYear, periods[Math.floor(share * periods.length)]! / years);
-  const judged = (downtime: number) => ({ downtimePerYear: downtime / years, ...placeAmong(periods, downtime) });
+  const assess = (downtime: number) => ({ downtimePerYear: downtime / years, ...rankDowntime(periods, downtime) });
   const outages = tracks.flatMap((track) => track.outages);
-  const leftOut = byCause(outages).filter(
+  const leftOut = tallyOutagesByCause(outages).filter(
     ({ cause }) =>
-      lacks(result, cause) && !environment.some((origin) => (cause.inEnvironment ?? cause.words).test(origin)),
+      isCauseUnmodeled(result, cause) &&
+      !environment.some((origin) => (cause.inEnvironment ?? cause.pattern).test(origin)),
   );
-  const rest = outages.filter((one) => !leftOut.some(({ cause }) => cause === one.cause));
+  const rest = outages.filter((other) => !leftOut.some(({ cause }) => cause === other.cause));
   const median = result.outageDuration?.p50.mean ?? Number.POSITIVE_INFINITY;
   return {
-    ...grounds,
+    ...basis,
     model: {
-      isBound: figures.downtimePerYear.mean === null,
+      isBound: metrics.downtimePerYear.mean === null,
       downtimePerYear,
       outagesPerYear,
-      low: quantile(RARE),
-      high: quantile(1 - RARE),
+      low: quantile(TAIL_PROBABILITY),
+      high: quantile(1 - TAIL_PROBABILITY),
     },
-    had: { ...tallyOf(outages), outagesPerYear: outages.length / years, ...judged(totalOf(outages)) },
+    had: { ...tallyOutages(outages), outagesPerYear: outages.length / years, ...assess(sumTimeSpanDurations(outages)) },
     leftOut: leftOut.map(({ cause: { name, section }, ...tally }) => ({
       cause: name,
       ...tally,
       downtimePerYear: tally.downtime / years,
       section,
     })),
-    rest: leftOut.length > 0 ? judged(totalOf(rest)) : null,
-    notes: said(
-      grounds.notes,
+    rest: leftOut.length > 0 ? assess(sumTimeSpanDurations(rest)) : null,
+    notes: flattenAndDropFalsy(
+      basis.notes,
       result.outageDuration === null &&
         "this answer has no lengths of single outages, so they are taken for exponential: where a few are far longer than most, chance explains more (hasim run --method crude)",
       median < 300 &&
-        outages.every((one) => lengthOf(one) > median) &&
+        outages.every((other) => timeSpanDuration(other) > median) &&
         `half of the model's outages end within ${formatDuration(median)}, and the history has none so short: it may not notice them`,
     ),
   };
@@ -122,25 +123,31 @@ function against(
  * hours, if any.
  */
 function predictPeriods(
-  result: Result | StackResult,
+  result: RunResult | StackResult,
   years: number,
   hours: ServiceHours | undefined,
 ): { downtimePerYear: number; outagesPerYear: number; periods: Float64Array } {
-  const figures = "perService" in result ? result.perService : result;
-  const [downtimePerYear, outagesPerYear] = [orBound(figures.downtimePerYear), orBound(figures.outagesPerYear)];
+  const metrics = "perService" in result ? result.perService : result;
+  const [downtimePerYear, outagesPerYear] = [meanOrBound(metrics.downtimePerYear), meanOrBound(metrics.outagesPerYear)];
   const [count, mean] = [outagesPerYear * years, downtimePerYear / outagesPerYear];
   if (!hours)
     return {
       downtimePerYear,
       outagesPerYear,
-      periods: downtimesOfPeriods(count, mean, result.outageDuration, drawModelError),
+      periods: samplePeriodDowntimes(count, mean, result.outageDuration, sampleModelErrorMultipliers),
     };
-  const { periods, shareInHours } = drawServiceDowntimes(count, mean, result.outageDuration, hours, drawModelError);
+  const { periods, shareInHours } = sampleServiceHourDowntimes(
+    count,
+    mean,
+    result.outageDuration,
+    hours,
+    sampleModelErrorMultipliers,
+  );
   // If repairs wait for working hours, downtime is not spread evenly over the week, so the model's own metric sets the
   // scale.
-  const even = downtimePerYear * shareOfWeek(hours);
+  const even = downtimePerYear * serviceHoursShare(hours);
   const own = "perService" in result ? result.figures.downtimeInHours : undefined;
-  const inHours = own ? orBound(own) : even;
+  const inHours = own ? meanOrBound(own) : even;
   return {
     downtimePerYear: inHours,
     outagesPerYear: outagesPerYear * shareInHours,
@@ -148,11 +155,14 @@ function predictPeriods(
   };
 }
 
-function placeAmong(periods: Float64Array, downtime: number): Pick<AgainstHistory["had"], "chance" | "verdict"> {
-  const asBad = periods.filter((one) => one >= downtime).length / periods.length;
-  const asGood = periods.filter((one) => one <= downtime).length / periods.length;
+function rankDowntime(
+  periods: Float64Array,
+  downtime: number,
+): Pick<ModelVsHistoryComparison["had"], "chance" | "verdict"> {
+  const asBad = periods.filter((other) => other >= downtime).length / periods.length;
+  const asGood = periods.filter((other) => other <= downtime).length / periods.length;
   const chance = Math.min(asBad, asGood);
-  if (chance >= RARE) return { chance, verdict: "within chance" };
+  if (chance >= TAIL_PROBABILITY) return { chance, verdict: "within chance" };
   return { chance, verdict: asBad < asGood ? "worse" : "better" };
 }
 
@@ -160,14 +170,17 @@ function placeAmong(periods: Float64Array, downtime: number): Pick<AgainstHistor
  * Checks whether a model lacks a cause. A failure mode named after the cause counts as modeling it. A stack lacks a
  * cause if all its clusters do.
  */
-function lacks(result: Result | StackResult, { words, missing, isKind = false }: Cause): boolean {
+function isCauseUnmodeled(
+  result: RunResult | StackResult,
+  { pattern, notModeledPrefix, isKind = false }: IncidentCausePattern,
+): boolean {
   if (!("perService" in result)) {
     const clusters = Object.keys(result.services).filter((name) => result.services[name]!.kind === "cluster");
-    const without = result.notModelled
-      .filter((text) => text.includes(`: ${missing}`))
+    const lacking = result.notModelled
+      .filter((text) => text.includes(`: ${notModeledPrefix}`))
       .flatMap((text) => text.split(": ")[0]!.split(", "));
-    return clusters.length > 0 && clusters.every((name) => without.includes(name));
+    return clusters.length > 0 && clusters.every((name) => lacking.includes(name));
   }
-  const isMissing = result.notModelled.some((text) => text.startsWith(missing));
-  return (isMissing || isKind) && !Object.keys(result.downtimeByOrigin).some((origin) => words.test(origin));
+  const isMissing = result.notModelled.some((text) => text.startsWith(notModeledPrefix));
+  return (isMissing || isKind) && !Object.keys(result.downtimeByOrigin).some((origin) => pattern.test(origin));
 }

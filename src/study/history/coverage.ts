@@ -1,25 +1,30 @@
-import { around, type History, type Span, type Truncation } from "../../importers/outages/history.js";
-import type { Choices } from "../../importers/outages/options.js";
-import { dayText } from "../../input/dates/calendar.js";
-import { Unreadable } from "../../input/source/source.js";
+import {
+  enclosingTimeSpan,
+  type OutageHistory,
+  type OutageHistoryTruncation,
+  type TimeSpan,
+} from "../../importers/outages/history.js";
+import type { ParsedOutageHistoryOptions } from "../../importers/outages/options.js";
+import { formatIsoDate } from "../../input/dates/calendar.js";
+import { UnparsableFileError } from "../../input/source/source.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { DAY } from "../../input/units/time.js";
 import { pow } from "../../kernel/math/maths.js";
-import { lengthOf, within } from "./outages.js";
+import { clipSpansToPeriod, timeSpanDuration } from "./outages.js";
 
 /**
  * Shortens a period to the time that truncated files cover: time before the oldest entry of such a file is unknown, not
  * free of outages.
  * @throws Unreadable if none of the period is covered.
  */
-export function limitToCoverage(
-  asked: Span,
-  histories: readonly History[],
-  { planned }: Choices,
-): { period: Span; notes: string[] } {
-  let period = asked;
+export function clipPeriodToHistoryCoverage(
+  requested: TimeSpan,
+  histories: readonly OutageHistory[],
+  { planned }: ParsedOutageHistoryOptions,
+): { period: TimeSpan; notes: string[] } {
+  let period = requested;
   const notes: string[] = [];
-  const counts = (history: History): boolean =>
+  const counts = (history: OutageHistory): boolean =>
     planned || !isMaintenanceList(history) || histories.every(isMaintenanceList);
   const truncated = histories
     .filter(counts)
@@ -32,9 +37,9 @@ export function limitToCoverage(
     const subject = `${histories.length > 1 ? history.file : "the file"} ${reason}`;
     const gap = findGapToNextFile(truncation, related);
     if (gap) {
-      if (lengthOf(gap) > DAY && within(asked, [gap]).length > 0)
+      if (timeSpanDuration(gap) > DAY && clipSpansToPeriod(requested, [gap]).length > 0)
         notes.push(
-          `${subject}, and no file has entries from ${dayText(gap.from)} to ${dayText(gap.to)}: that time counts as up`,
+          `${subject}, and no file has entries from ${formatIsoDate(gap.from)} to ${formatIsoDate(gap.to)}: that time counts as up`,
         );
       continue;
     }
@@ -43,13 +48,13 @@ export function limitToCoverage(
       : { ...period, to: Math.min(period.to, at) };
     const advice = `add the ${missing} entries as another file`;
     if (covered.from >= covered.to) {
-      const message = `${reason}, and covers nothing ${isEarlier ? "before" : "after"} ${dayText(at)}`;
-      throw new Unreadable(history, `${message}: ${advice}, or change --since and --until`);
+      const message = `${reason}, and covers nothing ${isEarlier ? "before" : "after"} ${formatIsoDate(at)}`;
+      throw new UnparsableFileError(history, `${message}: ${advice}, or change --since and --until`);
     }
-    const [actual, wanted] = isEarlier ? [at, asked.from] : [at, asked.to - 1];
-    if (lengthOf(covered) < lengthOf(period) && dayText(actual) !== dayText(wanted))
+    const [actual, wanted] = isEarlier ? [at, requested.from] : [at, requested.to - 1];
+    if (timeSpanDuration(covered) < timeSpanDuration(period) && formatIsoDate(actual) !== formatIsoDate(wanted))
       notes.push(
-        `${subject}, so the period ${isEarlier ? "starts" : "ends"} on ${dayText(actual)}, not on ${dayText(wanted)}: ${advice} to cover the rest`,
+        `${subject}, so the period ${isEarlier ? "starts" : "ends"} on ${formatIsoDate(actual)}, not on ${formatIsoDate(wanted)}: ${advice} to cover the rest`,
       );
     else if (!isEdge) notes.push(`${subject}: ${missing} incidents are missing`);
     period = covered;
@@ -57,29 +62,34 @@ export function limitToCoverage(
   return { period, notes };
 }
 
-const isMaintenanceList = ({ incidents }: History): boolean =>
+const isMaintenanceList = ({ incidents }: OutageHistory): boolean =>
   incidents.length > 0 && incidents.every(({ isPlanned }) => isPlanned);
 
 /**
  * Checks whether two files may be parts of one record. Another status page, or a list of maintenance, does not continue
  * a list of incidents.
  */
-const isSameRecord = (a: History, b: History): boolean =>
+const isSameRecord = (a: OutageHistory, b: OutageHistory): boolean =>
   isMaintenanceList(a) === isMaintenanceList(b) && (!a.origin || !b.origin || a.origin === b.origin);
 
 /** Checks whether several pages together have as many distinct entries as their stated total. */
-function isComplete({ total }: Truncation, pages: readonly History[]): boolean {
+function isComplete({ total }: OutageHistoryTruncation, pages: readonly OutageHistory[]): boolean {
   const parts = pages.flatMap(({ truncations = [] }) => truncations).filter((part) => part.total === total);
   const counts = new Map(parts.map(({ at, count = 0 }) => [at, count]));
   return total !== undefined && [...counts.values()].reduce((sum, count) => sum + count, 0) >= total;
 }
 
 /** Finds the time between a truncation and the nearest file that continues beyond it; undefined if none does. */
-function findGapToNextFile({ missing, at }: Truncation, files: readonly History[]): Span | undefined {
-  const spans = files.map(({ incidents, watched }) => around([...incidents, ...watched]));
+function findGapToNextFile(
+  { missing, at }: OutageHistoryTruncation,
+  files: readonly OutageHistory[],
+): TimeSpan | undefined {
+  const spans = files.map(({ incidents, observed }) => enclosingTimeSpan([...incidents, ...observed]));
   const beyond = spans.filter(({ from, to }) => (missing === "earlier" ? from < at : to > at));
   if (beyond.length === 0) return undefined;
-  return missing === "earlier" ? { from: around(beyond).to, to: at } : { from: at, to: around(beyond).from };
+  return missing === "earlier"
+    ? { from: enclosingTimeSpan(beyond).to, to: at }
+    : { from: at, to: enclosingTimeSpan(beyond).from };
 }
 
 /**
@@ -92,9 +102,9 @@ const MIN_GAP_SHARE = { incidents: 0.15, checks: 0.01 };
 const MAX_GAPS = 3;
 
 /** Warns of stretches without entries that are too long to be chance: more likely, nothing was recorded then. */
-export function describeGaps(period: Span, entries: readonly Span[], isPolled: boolean): string[] {
-  const sorted = within(period, entries).sort((a, b) => a.from - b.from);
-  const gaps: Span[] = [];
+export function warnOfHistoryGaps(period: TimeSpan, entries: readonly TimeSpan[], isPolled: boolean): string[] {
+  const sorted = clipSpansToPeriod(period, entries).sort((a, b) => a.from - b.from);
+  const gaps: TimeSpan[] = [];
   let end = period.from;
   for (const { from, to } of [...sorted, { from: period.to, to: period.to }]) {
     if (from > end) gaps.push({ from: end, to: from });
@@ -102,10 +112,10 @@ export function describeGaps(period: Span, entries: readonly Span[], isPolled: b
   }
   const count = gaps.length;
   const minShare = isPolled ? MIN_GAP_SHARE.checks : MIN_GAP_SHARE.incidents;
-  const longest = gaps.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MAX_GAPS);
+  const longest = gaps.toSorted((a, b) => timeSpanDuration(b) - timeSpanDuration(a)).slice(0, MAX_GAPS);
   return longest.flatMap((gap) => {
-    const share = lengthOf(gap) / lengthOf(period);
+    const share = timeSpanDuration(gap) / timeSpanDuration(period);
     if (count < 2 || share < minShare || count * pow(1 - share, count - 1) >= GAP_PROBABILITY) return [];
-    return `no entries from ${dayText(gap.from)} to ${dayText(gap.to)} (${formatDuration(lengthOf(gap))}), far longer than the rest makes likely. That time counts as up; if it was not recorded, exclude it with --since or --until`;
+    return `no entries from ${formatIsoDate(gap.from)} to ${formatIsoDate(gap.to)} (${formatDuration(timeSpanDuration(gap))}), far longer than the rest makes likely. That time counts as up; if it was not recorded, exclude it with --since or --until`;
   });
 }

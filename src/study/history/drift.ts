@@ -1,13 +1,13 @@
 import { gamma } from "../../kernel/distributions/gamma.js";
 import { exp } from "../../kernel/math/maths.js";
-import type { Stream } from "../../kernel/random/stream.js";
-import { masterKey, Streams } from "../../kernel/random/streams.js";
+import type { RandomStream } from "../../kernel/random/stream.js";
+import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../kernel/random/streams.js";
 
 /** The share of periods that a prediction interval contains. */
-export const PREDICTION_LEVEL = 0.95;
+export const PREDICTION_INTERVAL_LEVEL = 0.95;
 
 /** The standard deviation of the logarithm of outage durations within one service. Public records have 0.5 to 1.5. */
-export const TYPICAL_SIGMA = 1.2;
+export const OUTAGE_DURATION_LOG_SIGMA = 1.2;
 
 const RATE_DRIFT_SHAPE = 3;
 const DURATION_DRIFT_SIGMA = 0.55;
@@ -15,7 +15,7 @@ const DURATION_DRIFT_SIGMA = 0.55;
 const RATE_DRIFT = gamma({ mean: RATE_DRIFT_SHAPE / (RATE_DRIFT_SHAPE - 1 / 3), shape: RATE_DRIFT_SHAPE });
 
 /** Multipliers of an outage rate and of outage durations. */
-export interface Factors {
+export interface OutageDriftMultipliers {
   readonly rate: number;
   readonly duration: number;
 }
@@ -25,7 +25,7 @@ export interface Factors {
  * The rate's factor is gamma distributed, so a quiet period stays likely even after a busy one. The spreads were chosen on public
  * outage records: see docs/history.md.
  */
-export const drawDrift = (stream: Stream): Factors => ({
+export const sampleOutageDriftMultipliers = (stream: RandomStream): OutageDriftMultipliers => ({
   rate: RATE_DRIFT.sample(stream),
   duration: exp(DURATION_DRIFT_SIGMA * stream.normal()),
 });
@@ -37,23 +37,23 @@ const MODEL_EVIDENCE = 10;
 const RATE_ERROR = gamma({ mean: 1, shape: MODEL_EVIDENCE });
 
 /** Draws the factors by which a real period differs from a model: drift, and the error of the model's own parameters. */
-export function drawModelError(stream: Stream): Factors {
-  const { rate, duration } = drawDrift(stream);
+export function sampleModelErrorMultipliers(stream: RandomStream): OutageDriftMultipliers {
+  const { rate, duration } = sampleOutageDriftMultipliers(stream);
   return {
     rate: rate * RATE_ERROR.sample(stream),
-    duration: duration * exp((TYPICAL_SIGMA / Math.sqrt(MODEL_EVIDENCE)) * stream.normal()),
+    duration: duration * exp((OUTAGE_DURATION_LOG_SIGMA / Math.sqrt(MODEL_EVIDENCE)) * stream.normal()),
   };
 }
 
 /** Creates a random stream with a fixed seed: what is derived from a history does not depend on `--seed`. */
-export function createStream(): Stream {
-  const streams = new Streams(masterKey("history"), ["outages"]);
-  streams.replication(0);
-  return streams.of(0);
+export function createFixedSeedRandomStream(): RandomStream {
+  const streams = new NamedRandomStreams(deriveRngKeyFromSeed("history"), ["outages"]);
+  streams.startReplication(0);
+  return streams.stream(0);
 }
 
 /** Returns the median and the equal-tailed prediction interval of sorted draws. */
-export function summarizeDraws(sorted: Float64Array): { median: number; low: number; high: number } {
-  const tail = Math.round((sorted.length * (1 - PREDICTION_LEVEL)) / 2);
+export function medianAndPredictionInterval(sorted: Float64Array): { median: number; low: number; high: number } {
+  const tail = Math.round((sorted.length * (1 - PREDICTION_INTERVAL_LEVEL)) / 2);
   return { median: sorted[sorted.length >> 1]!, low: sorted[tail]!, high: sorted[sorted.length - tail]! };
 }

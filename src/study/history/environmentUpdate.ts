@@ -1,12 +1,16 @@
 import { YEAR } from "../../input/units/time.js";
-import type { AgainstHistory } from "../../results/fit.js";
-import type { Forecast } from "../../results/forecast.js";
-import { calibrateOutage, MAX_CALIBRATION } from "../../scenario/environment/calibration.js";
+import type { ModelVsHistoryComparison } from "../../results/fit.js";
+import type { ProductionForecast } from "../../results/forecast.js";
+import { MAX_CALIBRATION_FACTOR, scaleOutageRateAndDuration } from "../../scenario/environment/calibration.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import { type EnvironmentOutage, listEnvironmentOutages, sumUnavailability } from "../forecast/environmentOutages.js";
-import type { Observed } from "./observed.js";
-import { totalOf } from "./outages.js";
-import { shareOfWeek } from "./serviceClock.js";
+import {
+  combineOutageUnavailability,
+  type HostingEnvironmentOutage,
+  listEnvironmentOutages,
+} from "../forecast/environmentOutages.js";
+import type { FilteredOutageHistory } from "./observed.js";
+import { sumTimeSpanDurations } from "./outages.js";
+import { serviceHoursShare } from "./serviceClock.js";
 
 /** The presets count as much as a record of this many outages, both for the rate and for the mean duration. */
 const PRIOR_OUTAGES = 2;
@@ -19,7 +23,7 @@ const ITERATIONS = 200;
 
 /** Rounds a factor to three digits, within the range that a scenario accepts. */
 const round = (factor: number): number =>
-  Number(Math.min(MAX_CALIBRATION, Math.max(1 / MAX_CALIBRATION, factor)).toPrecision(3));
+  Number(Math.min(MAX_CALIBRATION_FACTOR, Math.max(1 / MAX_CALIBRATION_FACTOR, factor)).toPrecision(3));
 
 /**
  * Calibrates an environment's outages to a record by Bayesian updating. The factors on their rate and mean duration
@@ -27,23 +31,23 @@ const round = (factor: number): number =>
  * The record is split between the environment and the rest of the model in proportion to their downtime. Returns
  * undefined if the environment adds no outages.
  */
-export function updateEnvironment(
+export function calibrateEnvironmentToHistory(
   scenario: Pick<Scenario, "environment">,
-  forecast: Pick<Forecast, "environment" | "isModeled" | "perService">,
-  { tracks, serviceHours }: Pick<Observed, "tracks" | "serviceHours">,
-): AgainstHistory["updatedEnvironment"] {
-  const current = sumUnavailability(listEnvironmentOutages(scenario));
+  forecast: Pick<ProductionForecast, "environment" | "isModeled" | "perService">,
+  { tracks, serviceHours }: Pick<FilteredOutageHistory, "tracks" | "serviceHours">,
+): ModelVsHistoryComparison["updatedEnvironment"] {
+  const current = combineOutageUnavailability(listEnvironmentOutages(scenario));
   if (current === 0) return undefined;
   /** The unavailability of the rest of the model. */
   const rest = Math.max(0, (1 - forecast.perService.availability.mean - current) / (1 - current));
   const presets = recalibrate(scenario, { outageRate: 1, outageDuration: 1 });
-  const outageFrequency = presets.reduce((sum, one) => sum + one.rate, 0);
-  const rate = outageFrequency / (1 - sumUnavailability(presets));
-  const duration = sumUnavailability(presets) / outageFrequency;
+  const outageFrequency = presets.reduce((sum, outage) => sum + outage.rate, 0);
+  const rate = outageFrequency / (1 - combineOutageUnavailability(presets));
+  const duration = combineOutageUnavailability(presets) / outageFrequency;
 
   const outages = tracks.flatMap((track) => track.outages);
-  const downtime = totalOf(outages);
-  const expected = rate * (totalOf(tracks) - downtime);
+  const downtime = sumTimeSpanDurations(outages);
+  const expected = rate * (sumTimeSpanDurations(tracks) - downtime);
   let factors = { outageRate: 1, outageDuration: 1 };
   const findLoad = (): number => rate * duration * factors.outageRate * factors.outageDuration;
   for (let i = 0; i < ITERATIONS; i++) {
@@ -59,13 +63,13 @@ export function updateEnvironment(
     outageRate: rateFactor,
     outageDuration: round((factors.outageRate * factors.outageDuration) / rateFactor),
   };
-  const secondsPerYear = YEAR * shareOfWeek(serviceHours);
+  const secondsPerYear = YEAR * serviceHoursShare(serviceHours);
   const calibration = `calibration: {outageRate: ${factors.outageRate}, outageDuration: ${factors.outageDuration}}\n`;
   return {
     environment: forecast.environment,
     ...factors,
     recordWeight: expected / (PRIOR_OUTAGES + expected),
-    downtimePerYear: secondsPerYear * (rest + (1 - rest) * sumUnavailability(recalibrate(scenario, factors))),
+    downtimePerYear: secondsPerYear * (rest + (1 - rest) * combineOutageUnavailability(recalibrate(scenario, factors))),
     scenario: (forecast.isModeled ? "" : `environment: ${forecast.environment}\n`) + calibration,
   };
 }
@@ -74,14 +78,14 @@ export function updateEnvironment(
 function recalibrate(
   { environment }: Pick<Scenario, "environment">,
   factors: { outageRate: number; outageDuration: number },
-): EnvironmentOutage[] {
+): HostingEnvironmentOutage[] {
   const { outageRate = 1, outageDuration = 1 } = environment.calibration ?? {};
   const change = {
     outageRate: factors.outageRate / outageRate,
     outageDuration: factors.outageDuration / outageDuration,
   };
-  const outages = [...environment.modeledOutages, ...environment.otherOutages].map((one) =>
-    calibrateOutage(one, change),
+  const outages = [...environment.modeledOutages, ...environment.otherOutages].map((spec) =>
+    scaleOutageRateAndDuration(spec, change),
   );
   return listEnvironmentOutages({ environment: { ...environment, modeledOutages: outages, otherOutages: [] } });
 }

@@ -1,15 +1,21 @@
-import { counted, said } from "../../input/format/said.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { DAY, HOUR } from "../../input/units/time.js";
 import { gamma } from "../../kernel/distributions/gamma.js";
 import { exp, expm1, log, log1p } from "../../kernel/math/maths.js";
-import { inverseLogNormalSurvivalTail, logNormalSurvivalTail } from "../../kernel/math/special/distributions.js";
-import type { Stream } from "../../kernel/random/stream.js";
-import type { HistoryForecast } from "../../results/fit.js";
-import { createStream, drawDrift, PREDICTION_LEVEL, summarizeDraws, TYPICAL_SIGMA } from "./drift.js";
-import type { Observed } from "./observed.js";
-import { lengthOf, type Outage, type Track, totalOf } from "./outages.js";
-import { shareOfWeek } from "./serviceClock.js";
+import { inverseLnNormalSurvival, lnNormalSurvival } from "../../kernel/math/special/distributions.js";
+import type { RandomStream } from "../../kernel/random/stream.js";
+import type { DowntimeForecastFromHistory } from "../../results/fit.js";
+import {
+  createFixedSeedRandomStream,
+  medianAndPredictionInterval,
+  OUTAGE_DURATION_LOG_SIGMA,
+  PREDICTION_INTERVAL_LEVEL,
+  sampleOutageDriftMultipliers,
+} from "./drift.js";
+import type { FilteredOutageHistory } from "./observed.js";
+import { type ObservedOutage, type OutageTimeline, sumTimeSpanDurations, timeSpanDuration } from "./outages.js";
+import { serviceHoursShare } from "./serviceClock.js";
 
 const DRAWS = 10_000;
 /** Beyond this many expected outages in a period, outages are drawn in batches. */
@@ -42,32 +48,32 @@ const PRIOR = {
  * downtime of the average member.
  * @param horizon the length of that period in calendar seconds.
  */
-export function forecastDowntime(
-  { tracks, serviceHours }: Pick<Observed, "tracks" | "serviceHours">,
+export function forecastDowntimeFromHistory(
+  { tracks, serviceHours }: Pick<FilteredOutageHistory, "tracks" | "serviceHours">,
   horizon: number,
   draws = DRAWS,
-): HistoryForecast {
-  const seconds = horizon * shareOfWeek(serviceHours);
-  const outages = tracks.flatMap((track) => track.outages).filter((one) => lengthOf(one) > 0);
-  const downtime = summarizeDraws(drawPeriods(tracks, outages, seconds, draws));
-  const recorded = totalOf(tracks) / tracks.length;
+): DowntimeForecastFromHistory {
+  const seconds = horizon * serviceHoursShare(serviceHours);
+  const outages = tracks.flatMap((track) => track.outages).filter((outage) => timeSpanDuration(outage) > 0);
+  const downtime = medianAndPredictionInterval(drawPeriods(tracks, outages, seconds, draws));
+  const recorded = sumTimeSpanDurations(tracks) / tracks.length;
   const open = outages.filter(({ isOpen }) => isOpen).length;
   return {
     seconds: horizon,
-    level: PREDICTION_LEVEL,
+    level: PREDICTION_INTERVAL_LEVEL,
     downtime,
     availability: {
       median: 1 - downtime.median / seconds,
       low: 1 - downtime.high / seconds,
       high: 1 - downtime.low / seconds,
     },
-    fittedDowntime: (seconds * totalOf(outages)) / totalOf(tracks),
-    notes: said(
+    fittedDowntime: (seconds * sumTimeSpanDurations(outages)) / sumTimeSpanDurations(tracks),
+    notes: flattenAndDropFalsy(
       outages.length === 0 && "the record has no outage, so the forecast assumes outages of about an hour",
       outages.length > 0 &&
         outages.length < FEW_OUTAGES &&
-        `with only ${counted(outages.length, "outage")}, the forecast leans on the outage durations of other services`,
-      open > 0 && `the forecast includes the rest of ${counted(open, "outage")} still open at the end of the record`,
+        `with only ${pluralize(outages.length, "outage")}, the forecast leans on the outage durations of other services`,
+      open > 0 && `the forecast includes the rest of ${pluralize(open, "outage")} still open at the end of the record`,
       seconds > 4 * recorded &&
         `the forecast extrapolates from only ${formatDuration(recorded)} of record, and may be too narrow`,
     ),
@@ -91,7 +97,8 @@ function estimateDurations(lengths: readonly number[]): DurationPosterior {
   const degreesOfFreedom = PRIOR.sigmaWeight + Math.max(0, count - 1);
   // Twice the gap between the two is the variance that reproduces the record's mean, whatever the true shape.
   const variance =
-    (2 * count * (logMean - meanLog) + PRIOR.sigmaWeight * TYPICAL_SIGMA * TYPICAL_SIGMA) / degreesOfFreedom;
+    (2 * count * (logMean - meanLog) + PRIOR.sigmaWeight * OUTAGE_DURATION_LOG_SIGMA * OUTAGE_DURATION_LOG_SIGMA) /
+    degreesOfFreedom;
   const weight = PRIOR.medianWeight + count;
   const center = Math.min(priorMu, meanLog + log(PRIOR.maxMedianRatio));
   const shrunk = (PRIOR.medianWeight * center + count * meanLog) / weight;
@@ -104,37 +111,39 @@ function estimateDurations(lengths: readonly number[]): DurationPosterior {
  * cumulative hazard.
  */
 function extendDuration(age: number, hazard: number, mu: number, sigma: number): number {
-  const score = inverseLogNormalSurvivalTail(logNormalSurvivalTail((log(age) - mu) / sigma) - hazard);
+  const score = inverseLnNormalSurvival(lnNormalSurvival((log(age) - mu) / sigma) - hazard);
   return Math.max(age, exp(mu + sigma * score));
 }
 
 /** Estimates durations with each open outage, which is right-censored, taken at its conditional median. */
-function estimateCensoredDurations(outages: readonly Outage[]): DurationPosterior {
-  const { mu, variance } = estimateDurations(outages.map(lengthOf));
+function estimateCensoredDurations(outages: readonly ObservedOutage[]): DurationPosterior {
+  const { mu, variance } = estimateDurations(outages.map(timeSpanDuration));
   return estimateDurations(
-    outages.map((one) =>
-      one.isOpen ? extendDuration(lengthOf(one), Math.LN2, mu, Math.sqrt(variance)) : lengthOf(one),
+    outages.map((outage) =>
+      outage.isOpen
+        ? extendDuration(timeSpanDuration(outage), Math.LN2, mu, Math.sqrt(variance))
+        : timeSpanDuration(outage),
     ),
   );
 }
 
 /** Draws the sorted downtimes of many periods of this many seconds, each with its own parameters. */
 function drawPeriods(
-  tracks: readonly Track[],
-  outages: readonly Outage[],
+  tracks: readonly OutageTimeline[],
+  outages: readonly ObservedOutage[],
   seconds: number,
   draws: number,
 ): Float64Array {
-  const uptime = Math.max(1e-3, totalOf(tracks) - totalOf(outages));
+  const uptime = Math.max(1e-3, sumTimeSpanDurations(tracks) - sumTimeSpanDurations(outages));
   const durations = estimateCensoredDurations(outages);
   const recordedRate = outages.length > 0 ? gamma({ mean: outages.length / uptime, shape: outages.length }) : undefined;
   const priorRate = gamma({ mean: PRIOR.outages / (uptime + PRIOR.uptime), shape: PRIOR.outages });
   const precision = gamma({ mean: 1 / durations.variance, shape: durations.degreesOfFreedom / 2 });
-  const open = outages.filter(({ isOpen }) => isOpen).map(lengthOf);
+  const open = outages.filter(({ isOpen }) => isOpen).map(timeSpanDuration);
   const ages = open.filter((_, i) => i % Math.ceil(open.length / MAX_OPEN) === 0);
-  const stream = createStream();
+  const stream = createFixedSeedRandomStream();
   return Float64Array.from({ length: draws }, () => {
-    const drift = drawDrift(stream);
+    const drift = sampleOutageDriftMultipliers(stream);
     const rate = drift.rate * ((recordedRate?.sample(stream) ?? 0) + priorRate.sample(stream));
     const sigma = Math.sqrt(1 / precision.sample(stream));
     const mu = durations.mu + (sigma / Math.sqrt(durations.weight)) * stream.normal() + log(drift.duration);
@@ -153,7 +162,7 @@ function drawPeriods(
  * `longest`. A batch of outages is one lognormal with the mean and variance of their sum (Fenton-Wilkinson).
  */
 function drawDowntime(
-  stream: Stream,
+  stream: RandomStream,
   { rate, mu, sigma }: { rate: number; mu: number; sigma: number },
   exposure: number,
   longest: number,

@@ -1,17 +1,17 @@
-import type { History, Incident } from "../../importers/outages/history.js";
-import { listLabels, normalizeLabel } from "../../importers/outages/labels.js";
-import { wordsOfName } from "../../importers/outages/names.js";
-import { editDistance, nearest } from "../../input/diagnostics/nearest.js";
-import { quote } from "../../input/diagnostics/problem.js";
-import { counted, said } from "../../input/format/said.js";
-import { Unreadable } from "../../input/source/source.js";
+import type { OutageHistory, OutageIncident } from "../../importers/outages/history.js";
+import { formatLabelList, normalizeLabel } from "../../importers/outages/labels.js";
+import { normalizeColumnHeader } from "../../importers/outages/names.js";
+import { editDistance, findClosestMatch } from "../../input/diagnostics/nearest.js";
+import { quoteValue } from "../../input/diagnostics/problem.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/said.js";
+import { UnparsableFileError } from "../../input/source/source.js";
 
 const UNNAMED = "(not named)";
 const EVERY_SERVICE = /^(all( ?(services|systems|components|sites|nodes|hosts))?|everything|\*)$/i;
 
 /** Each service's incidents under its most common spelling, with notes on how they were grouped. */
-export interface Services {
-  readonly incidents: ReadonlyMap<string, readonly Incident[]>;
+export interface IncidentsByService {
+  readonly incidents: ReadonlyMap<string, readonly OutageIncident[]>;
   readonly notes: readonly string[];
 }
 
@@ -22,16 +22,16 @@ export interface Services {
  * @param selected keeps only this service.
  * @throws Unreadable if the history does not have it.
  */
-export function groupByService(
-  incidents: readonly Incident[],
+export function groupIncidentsByService(
+  incidents: readonly OutageIncident[],
   known: readonly string[],
   selected: string | undefined,
-  history: History,
-): Services {
-  const groups = new Map<string, { spellings: Map<string, number>; incidents: Set<Incident> }>();
-  const add = (name: string, incident?: Incident): void => {
+  history: OutageHistory,
+): IncidentsByService {
+  const groups = new Map<string, { spellings: Map<string, number>; incidents: Set<OutageIncident> }>();
+  const add = (name: string, incident?: OutageIncident): void => {
     const key = normalizeLabel(name);
-    const group = groups.get(key) ?? { spellings: new Map<string, number>(), incidents: new Set<Incident>() };
+    const group = groups.get(key) ?? { spellings: new Map<string, number>(), incidents: new Set<OutageIncident>() };
     group.spellings.set(name, (group.spellings.get(name) ?? 0) + 1);
     if (incident) group.incidents.add(incident);
     groups.set(key, group);
@@ -45,9 +45,9 @@ export function groupByService(
     return isList && normalizeLabel(name) !== wanted ? parts : [name];
   };
   for (const name of known) add(name);
-  const isGlobal = ({ services }: Incident): boolean =>
+  const isGlobal = ({ services }: OutageIncident): boolean =>
     known.length === 0 && services.some((name) => EVERY_SERVICE.test(name) && normalizeLabel(name) !== wanted);
-  const hasNames = incidents.some((one) => one.services.length > 0 && !isGlobal(one));
+  const hasNames = incidents.some((incident) => incident.services.length > 0 && !isGlobal(incident));
   const [global, unnamed] = [incidents.filter(isGlobal), incidents.filter(({ services }) => services.length === 0)];
   for (const incident of incidents) {
     if (hasNames && isGlobal(incident)) continue;
@@ -55,33 +55,37 @@ export function groupByService(
     for (const name of names) add(name, incident);
   }
 
-  const all = [...groups].map(([key, group]) => ({
+  const entries = [...groups].map(([key, group]) => ({
     key,
     spellings: [...group.spellings].sort((a, b) => b[1] - a[1]).map(([name]) => name),
     incidents: [...group.incidents, ...(hasNames ? global : [])],
   }));
-  const names = all.map(({ spellings }) => spellings[0]!);
-  const kept = wanted === undefined ? all : all.filter(({ key }) => key === wanted);
+  const names = entries.map(({ spellings }) => spellings[0]!);
+  const kept = wanted === undefined ? entries : entries.filter(({ key }) => key === wanted);
   if (selected !== undefined && kept.length === 0) {
     const list = `${names.slice(0, 20).join(", ")}${names.length > 20 ? "…" : ""}` || "none (--columns service=NAME)";
-    throw new Unreadable(history, `has no service ${quote(selected)}; it names ${list}`, nearest(selected, names));
+    throw new UnparsableFileError(
+      history,
+      `has no service ${quoteValue(selected)}; it names ${list}`,
+      findClosestMatch(selected, names),
+    );
   }
   const merged = kept
     .filter(({ spellings }) => spellings.length > 1)
-    .map(({ spellings }) => spellings.map(quote).join(" = "));
+    .map(({ spellings }) => spellings.map(quoteValue).join(" = "));
   const similar = selected === undefined ? [] : names.filter((name) => isSimilar(name, selected));
   return {
     incidents: new Map(kept.map(({ spellings, incidents: own }) => [spellings[0]!, own])),
-    notes: said(
-      merged.length > 0 && `names that differ only in case or spacing count as one service: ${listLabels(merged)}`,
-      hasNames && global.length > 0 && `${counted(global.length, "incident")} of all services: counted for each one`,
+    notes: flattenAndDropFalsy(
+      merged.length > 0 && `names that differ only in case or spacing count as one service: ${formatLabelList(merged)}`,
+      hasNames && global.length > 0 && `${pluralize(global.length, "incident")} of all services: counted for each one`,
       names.some((name) => name.includes("\ufffd")) &&
         "some service names have letters that are not UTF-8, so different names may count as one: save the file as UTF-8",
-      similar.length > 0 && `services with similar names are not counted: ${listLabels(similar.map(quote))}`,
+      similar.length > 0 && `services with similar names are not counted: ${formatLabelList(similar.map(quoteValue))}`,
       selected !== undefined &&
         wanted !== normalizeLabel(UNNAMED) &&
         unnamed.length > 0 &&
-        `${counted(unnamed.length, "incident")} without a service name: not counted for ${quote(selected)}`,
+        `${pluralize(unnamed.length, "incident")} without a service name: not counted for ${quoteValue(selected)}`,
     ),
   };
 }
@@ -91,5 +95,5 @@ function isSimilar(name: string, selected: string): boolean {
   const [key, wanted] = [normalizeLabel(name), normalizeLabel(selected)];
   if (key === wanted) return false;
   const isTypo = wanted.length > 3 && editDistance(key, wanted) === 1 && !/\d/.test(key + wanted);
-  return isTypo || ` ${wordsOfName(name)} `.includes(` ${wordsOfName(selected)} `);
+  return isTypo || ` ${normalizeColumnHeader(name)} `.includes(` ${normalizeColumnHeader(selected)} `);
 }

@@ -1,9 +1,9 @@
-import type { ExactOptions } from "../../metrics/exact.js";
-import type { Method } from "../../results/result.js";
-import type { Effort } from "../../solvers/rareEvent/accelerate.js";
+import type { ExactSolverOptions } from "../../metrics/exact.js";
+import type { SolverMethod } from "../../results/result.js";
+import type { RareEventTuning } from "../../solvers/rareEvent/accelerate.js";
 
 /** The time limit of a run. Code below the command line never reads a clock, so the caller supplies these functions. */
-export interface TimeLimit {
+export interface WallClockLimit {
   /** Polled during "auto" replications. Returning false ends the run with what it has. */
   readonly goOn?: (() => boolean) | undefined;
   /**
@@ -14,30 +14,35 @@ export interface TimeLimit {
 }
 
 /** Limits options to a share of the time that is left now. Options with only `goOn` are returned unchanged. */
-export function withPart<A extends TimeLimit>(ask: A, part: number): A {
-  const { left } = ask;
-  if (!left) return ask;
-  const kept = Math.max(0, left()) * (1 - part);
-  const own = () => left() - kept;
-  return { ...ask, left: own, goOn: () => own() > 0 };
+export function withShareOfRemainingTime<A extends WallClockLimit>(options: A, share: number): A {
+  const { left } = options;
+  if (!left) return options;
+  const reserved = Math.max(0, left()) * (1 - share);
+  const remaining = () => left() - reserved;
+  return { ...options, left: remaining, goOn: () => remaining() > 0 };
 }
 
 /** Checks whether the time limit has been reached. */
-export const isOver = ({ goOn }: TimeLimit): boolean => goOn?.() === false;
+export const isOutOfTime = ({ goOn }: WallClockLimit): boolean => goOn?.() === false;
 
 /** An interim result: an unavailability, or one per design (null if nothing was down), or a text. */
-export type SoFar = number | readonly (number | null)[] | string | null;
+export type InterimProgressResult = number | readonly (number | null)[] | string | null;
 
 /**
  * Reports the progress of a long run: the replications (or other units) done and their maximum, if known. `soFar`
  * computes the interim result on demand.
  */
-export type Progress = (done: number, of: number | null, soFar?: () => SoFar, what?: string) => void;
+export type ProgressCallback = (
+  done: number,
+  total: number | null,
+  soFar?: () => InterimProgressResult,
+  unit?: string,
+) => void;
 
 /** Options that control how a result is computed. */
-export interface Ask extends TimeLimit {
+export interface SolverRunOptions extends WallClockLimit {
   /** The solution method. For "auto", see `chooseSolverMethod`. */
-  readonly method: Method | "auto";
+  readonly method: SolverMethod | "auto";
   readonly replications: number | "auto";
   /** The observed seconds per replication, if shorter than the mission. Used to replay a run that was shortened. */
   readonly length?: number | undefined;
@@ -52,21 +57,21 @@ export interface Ask extends TimeLimit {
   readonly mttfEvents: number;
   /** The confidence level of the intervals. */
   readonly level: number;
-  readonly exact?: ExactOptions;
+  readonly exact?: ExactSolverOptions;
   /**
    * How strongly a rare-event simulation biases toward rare events. The default suits outages that need several faults.
    */
-  readonly effort?: Effort;
-  readonly progress?: Progress | undefined;
+  readonly effort?: RareEventTuning;
+  readonly progress?: ProgressCallback | undefined;
 }
 
 /**
  * The maximum number of replications: each keeps a row of metrics in memory and is numbered in 31 bits. A run with a
  * time limit may name more.
  */
-export const MAX_REPLICATIONS = 1_000_000_000;
+export const MAX_MONTE_CARLO_REPLICATIONS = 1_000_000_000;
 
-export const DEFAULT_ASK: Ask = {
+export const DEFAULT_RUN_OPTIONS: SolverRunOptions = {
   method: "auto",
   replications: "auto",
   precision: 0.05,

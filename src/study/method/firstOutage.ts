@@ -1,45 +1,45 @@
-import { DOWN, type Model } from "../../kernel/model.js";
-import { masterKey } from "../../kernel/random/streams.js";
-import { remembered } from "../../kernel/remembered.js";
-import { meanInterval } from "../../kernel/statistics/means/mean.js";
-import { task } from "../../kernel/tasks/task.js";
-import type { Sample } from "../../metrics/sample.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/model.js";
+import { deriveRngKeyFromSeed } from "../../kernel/random/streams.js";
+import { memoize } from "../../kernel/remembered.js";
+import { meanConfidenceInterval } from "../../kernel/statistics/means/mean.js";
+import { registerTaskFunction } from "../../kernel/tasks/task.js";
+import type { MonteCarloSample } from "../../metrics/sample.js";
 import type { Estimate } from "../../results/result.js";
-import { Column } from "../../solvers/simulation/observers/observation.js";
-import { Simulation } from "../../solvers/simulation/simulation.js";
-import { type Ask, isOver, type TimeLimit } from "./ask.js";
-import { Blocks } from "./blocks.js";
-import { isWide } from "./wide.js";
+import { ReplicationResultColumn } from "../../solvers/simulation/observers/observation.js";
+import { StepwiseSimulation } from "../../solvers/simulation/simulation.js";
+import { isOutOfTime, type SolverRunOptions, type WallClockLimit } from "./ask.js";
+import { MonteCarloBatchScheduler } from "./blocks.js";
+import { hasLargeStateVector } from "./wide.js";
 
-const LEAST = 30;
-const MOST = 4_000;
+const MIN_SAMPLES = 30;
+const MAX_SAMPLES = 4_000;
 /** The sample limit for wide models, where resetting all clocks takes longer than waiting for an outage. */
-const MOST_WIDE = 100;
+const MAX_SAMPLES_WIDE = 100;
 
 /** The number of activities between two checks of the time limit. */
-const GLANCE = 256;
+const TIME_CHECK_EVENTS = 256;
 
-type Asked = Pick<Ask, "mttfEvents" | "level" | "goOn">;
+type MttfOptions = Pick<SolverRunOptions, "mttfEvents" | "level" | "goOn">;
 
 /**
  * Estimates the mean time in seconds from an all-new cluster to its first outage (MTTF), running each replication until
  * it has one. Returns null if fewer than 30 had one within `mttfEvents` activities. The last replication always
  * finishes, to avoid a bias against long ones.
  */
-export function meanTimeToFirstOutage(model: Model, seed: string, ask: Asked): Estimate | null {
-  const { mttfEvents: maxEvents, level } = ask;
-  const fromNew = { model, seed, maxEvents };
-  const blocks = new Blocks((from, count) => blockOf(fromNew, from, count));
-  const most = isWide(model) ? MOST_WIDE : MOST;
+export function simulateMttf(model: Model, seed: string, options: MttfOptions): Estimate | null {
+  const { mttfEvents: maxEvents, level } = options;
+  const setup = { model, seed, maxEvents };
+  const blocks = new MonteCarloBatchScheduler((from, count) => firstOutagesTask(setup, from, count));
+  const max = hasLargeStateVector(model) ? MAX_SAMPLES_WIDE : MAX_SAMPLES;
   // Under a time limit, stay in this thread: one replication may use the whole budget, and only this thread checks the
   // time.
-  blocks.until = ask.goOn ? 0 : Number.POSITIVE_INFINITY;
+  blocks.until = options.goOn ? 0 : Number.POSITIVE_INFINITY;
   const times: number[] = [];
-  let ready: First[] = [];
+  let ready: FirstOutage[] = [];
   try {
-    for (let events = 0; times.length < most && (events < maxEvents || times.length === 0); ) {
-      ready = blocks.after(times.length, events)?.toReversed() ?? ready;
-      const first = ready.length > 0 ? ready.pop() : firstOutage(fromNew, times.length, ask);
+    for (let events = 0; times.length < max && (events < maxEvents || times.length === 0); ) {
+      ready = blocks.takeBlock(times.length, events)?.toReversed() ?? ready;
+      const first = ready.length > 0 ? ready.pop() : runToFirstOutage(setup, times.length, options);
       if (!first) return null;
       events += first.events;
       times.push(first.at);
@@ -47,51 +47,55 @@ export function meanTimeToFirstOutage(model: Model, seed: string, ask: Asked): E
   } finally {
     blocks.drop();
   }
-  return times.length < LEAST ? null : positive(meanInterval(times, level));
+  return times.length < MIN_SAMPLES ? null : clampToZero(meanConfidenceInterval(times, level));
 }
 
-interface FromNew {
+interface MttfSetup {
   readonly model: Model;
   readonly seed: string;
   readonly maxEvents: number;
 }
 
 /** A replication's first outage; null if there was none within the work or time allowed. */
-type First = { readonly at: number; readonly events: number } | null;
+type FirstOutage = { readonly at: number; readonly events: number } | null;
 
-const simulationOf = remembered(
-  ({ model, seed }: FromNew) => new Simulation(model, masterKey(`${seed}/first outage`)),
+const getSimulation = memoize(
+  ({ model, seed }: MttfSetup) => new StepwiseSimulation(model, deriveRngKeyFromSeed(`${seed}/first outage`)),
   new WeakMap(),
 );
 
-function firstOutage(fromNew: FromNew, replication: number, limit: TimeLimit): First {
-  const { model, maxEvents } = fromNew;
-  const simulation = simulationOf(fromNew);
+function runToFirstOutage(setup: MttfSetup, replication: number, limit: WallClockLimit): FirstOutage {
+  const { model, maxEvents } = setup;
+  const simulation = getSimulation(setup);
   const levels = new Float64Array(model.levels.length);
   simulation.reset(replication);
   do {
     if (simulation.due === Number.POSITIVE_INFINITY || simulation.events > maxEvents) return null;
-    if (simulation.events % GLANCE === 0 && isOver(limit)) return null;
+    if (simulation.events % TIME_CHECK_EVENTS === 0 && isOutOfTime(limit)) return null;
     simulation.step();
     model.measure(simulation.world, levels);
-  } while (levels[DOWN] === 0);
+  } while (levels[SYSTEM_DOWN_REWARD_INDEX] === 0);
   return { at: simulation.now, events: simulation.events };
 }
 
-const blockOf = task("first outages", (fromNew: FromNew, from: number, count: number): First[] => {
-  const found: First[] = [];
-  while (found.length < count && found.at(-1) !== null) found.push(firstOutage(fromNew, from + found.length, {}));
-  return found;
-});
+const firstOutagesTask = registerTaskFunction(
+  "first outages",
+  (setup: MttfSetup, from: number, count: number): FirstOutage[] => {
+    const outages: FirstOutage[] = [];
+    while (outages.length < count && outages.at(-1) !== null)
+      outages.push(runToFirstOutage(setup, from + outages.length, {}));
+    return outages;
+  },
+);
 
 /**
  * Estimates the mean time to the first outage from a study's replications. Returns null unless all had an outage, since
  * the late ones would be missing.
  */
-export function meanFirstOutage(sample: Sample, level: number): Estimate | null {
-  const times = sample.column(Column.FIRST_OUTAGE);
-  const isComplete = times.length >= LEAST && times.every((time) => time < Number.POSITIVE_INFINITY);
-  return isComplete ? positive(meanInterval(times, level)) : null;
+export function estimateMttfFromSample(sample: MonteCarloSample, level: number): Estimate | null {
+  const times = sample.column(ReplicationResultColumn.FIRST_OUTAGE);
+  const isComplete = times.length >= MIN_SAMPLES && times.every((time) => time < Number.POSITIVE_INFINITY);
+  return isComplete ? clampToZero(meanConfidenceInterval(times, level)) : null;
 }
 
-const positive = ({ mean, low, high, level }: Estimate): Estimate => ({ mean, low: Math.max(0, low), high, level });
+const clampToZero = ({ mean, low, high, level }: Estimate): Estimate => ({ mean, low: Math.max(0, low), high, level });

@@ -1,20 +1,20 @@
-import { goesByHistory } from "../../cluster/quorum/quorumSpec.js";
-import { promotes } from "../../cluster/replication/replicationSection.js";
-import { SECTIONS } from "../../cluster/sections.js";
-import { domainsAround, innermost } from "../../cluster/site/sitesSpec.js";
+import { isHistoryDependentQuorum } from "../../cluster/quorum/quorumSpec.js";
+import { automaticFailoverProbability } from "../../cluster/replication/replicationSection.js";
+import { SCENARIO_SECTIONS } from "../../cluster/sections.js";
+import { listEnclosingDomains, mapNodesToInnermostDomain } from "../../cluster/site/sitesSpec.js";
 import type { ClusterSpec, FailureModeSpec } from "../../cluster/spec.js";
 import { YEAR } from "../../input/units/time.js";
 import { sumBy, unique } from "../../kernel/collections.js";
-import type { Law } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/law.js";
 
-const sections = Object.values(SECTIONS);
+const sections = Object.values(SCENARIO_SECTIONS);
 
 /** The number of mean repair times (or other delays) after which the all-new initial state no longer matters. */
-const DELAYS = 20;
+const WARMUP_DELAYS = 20;
 /** The number of mean lifetimes to wait if lifetimes are not memoryless. */
-const LIVES = 3;
+const WARMUP_LIFETIMES = 3;
 /** The longest warm-up, in seconds. Anything that lives or lasts this long hardly occurs in a replication. */
-export const MOST = 1000 * YEAR;
+export const MAX_WARMUP_SECONDS = 1000 * YEAR;
 
 /**
  * Computes the warm-up to discard before the steady state, in seconds. With memoryless lifetimes a cluster forgets its
@@ -23,14 +23,14 @@ export const MOST = 1000 * YEAR;
  * must also reach their steady-state placement: after the longest lifetime for classes, otherwise after some node
  * failures.
  */
-export function defaultWarmup(spec: ClusterSpec): number {
-  const ageing = livesOfNodes(spec).filter((life) => spec.classes.length > 1 || life.kind !== "exponential");
-  const remembering = livesBeside(spec).filter((life) => life.kind !== "exponential");
-  const untilMoved = areNodesAlike(spec) ? 0 : betweenFailures(spec);
-  const untilRenewed = Math.max(0, ...[...ageing, ...remembering].map(renewedWithin));
-  const remembered = Math.max(...sections.map((section) => section.remembers?.(spec) ?? 0));
-  const untilForgotten = LIVES * Math.max(untilRenewed, untilMoved, remembered);
-  return Math.min(MOST, Math.max(DELAYS * longest(delays(spec)), untilForgotten));
+export function computeDefaultWarmup(spec: ClusterSpec): number {
+  const aging = listNodeLifetimes(spec).filter((life) => spec.classes.length > 1 || life.kind !== "exponential");
+  const otherAging = listOtherLifetimes(spec).filter((life) => life.kind !== "exponential");
+  const untilMoved = areNodesAlike(spec) ? 0 : meanTimeBetweenMoves(spec);
+  const untilRenewed = Math.max(0, ...[...aging, ...otherAging].map(estimateRenewalTime));
+  const remembered = Math.max(...sections.map((section) => section.memorySpan?.(spec) ?? 0));
+  const mixingTime = WARMUP_LIFETIMES * Math.max(untilRenewed, untilMoved, remembered);
+  return Math.min(MAX_WARMUP_SECONDS, Math.max(WARMUP_DELAYS * maxFiniteMean(listDelays(spec)), mixingTime));
 }
 
 /**
@@ -38,51 +38,56 @@ export function defaultWarmup(spec: ClusterSpec): number {
  * The residual life at a random time is (1 + σ²/μ²)/2 means (the inspection paradox), and the excess of early failures
  * takes that factor once more to fade.
  */
-function renewedWithin({ mean, variance }: Law): number {
+function estimateRenewalTime({ mean, variance }: Distribution): number {
   if (!Number.isFinite(mean)) return 0;
   const left = Math.max(1, (1 + variance / (mean * mean)) / 2);
   return mean * left * left;
 }
 
-const livesOfNodes = (spec: ClusterSpec): Law[] => spec.classes.flatMap((kind) => kind.modes.map((mode) => mode.life));
-const livesBeside = (spec: ClusterSpec): Law[] => sections.flatMap((section) => section.lives?.(spec) ?? []);
+const listNodeLifetimes = (spec: ClusterSpec): Distribution[] =>
+  spec.classes.flatMap((kind) => kind.modes.map((mode) => mode.life));
+const listOtherLifetimes = (spec: ClusterSpec): Distribution[] =>
+  sections.flatMap((section) => section.lifetimes?.(spec) ?? []);
 
 /** Checks whether only nodes fail, so that no other event can hit several of them at once. */
-export const failsByNodes = (spec: ClusterSpec): boolean => livesBeside(spec).length === 0;
+export const hasOnlyNodeFailures = (spec: ClusterSpec): boolean => listOtherLifetimes(spec).length === 0;
 
 /**
  * The coefficient of variation below which a lifetime is so regular that the next failure is still predictable after
  * `WARMUP_LIFETIMES` renewals.
  */
-const REGULAR = 0.3;
+const MAX_REGULAR_CV = 0.3;
 
 /**
  * Returns the longest interval of anything that recurs regularly, such as planned work or the end of a fixed lifetime;
  * 0 if nothing does.
  */
-export function longestCycle(spec: ClusterSpec): number {
-  const regular = [...livesOfNodes(spec), ...livesBeside(spec)].filter(
-    ({ mean, variance }) => mean < MOST && variance < (REGULAR * mean) ** 2,
+export function findLongestRecurrenceInterval(spec: ClusterSpec): number {
+  const regular = [...listNodeLifetimes(spec), ...listOtherLifetimes(spec)].filter(
+    ({ mean, variance }) => mean < MAX_WARMUP_SECONDS && variance < (MAX_REGULAR_CV * mean) ** 2,
   );
-  return regular.length === 0 ? 0 : Math.min(MOST, longest(regular) + longestRepair(spec));
+  return regular.length === 0 ? 0 : Math.min(MAX_WARMUP_SECONDS, maxFiniteMean(regular) + findLongestMeanRepair(spec));
 }
 
 /**
  * Checks whether lifetimes vary so little that components which start new together age together for decades.
  * Maintenance that replaces nothing does not count: its effect is the same at any moment.
  */
-export function goesByAge({ maintenance = [], ...rest }: ClusterSpec): boolean {
-  return longestCycle({ ...rest, maintenance: maintenance.filter(({ replaces }) => replaces.length > 0) }) > 0;
+export function hasSynchronizedAging({ maintenance = [], ...rest }: ClusterSpec): boolean {
+  return (
+    findLongestRecurrenceInterval({ ...rest, maintenance: maintenance.filter(({ replaces }) => replaces.length > 0) }) >
+    0
+  );
 }
 
 /** Checks whether it makes no difference which node serves. */
 function areNodesAlike(spec: ClusterSpec): boolean {
   const { network, quorum, pods, sites = [], nodes } = spec;
   const isOneRack = (network?.racks.length ?? 1) === 1;
-  const around = (domain: number) =>
-    domainsAround(sites, domain).map(({ first, end, fails }) => [end - first, fails?.life.mean]);
-  const places = new Set(unique(innermost(sites, nodes)).map((domain) => around(domain).join()));
-  return isOneRack && !(quorum && goesByHistory(quorum)) && pods === undefined && places.size <= 1;
+  const describe = (domain: number) =>
+    listEnclosingDomains(sites, domain).map(({ first, end, fails }) => [end - first, fails?.life.mean]);
+  const profiles = new Set(unique(mapNodesToInnermostDomain(sites, nodes)).map((domain) => describe(domain).join()));
+  return isOneRack && !(quorum && isHistoryDependentQuorum(quorum)) && pods === undefined && profiles.size <= 1;
 }
 
 /**
@@ -90,18 +95,18 @@ function areNodesAlike(spec: ClusterSpec): boolean {
  * domain), the two that fail least decide: work moves between them, and the initial placement is forgotten at their
  * combined failure rate.
  */
-function betweenFailures({ classes, sites = [], nodes, commonCause, disruptions = [] }: ClusterSpec): number {
-  const domains = innermost(sites, nodes);
+function meanTimeBetweenMoves({ classes, sites = [], nodes, commonCause, disruptions = [] }: ClusterSpec): number {
+  const domains = mapNodesToInnermostDomain(sites, nodes);
   const shocks = [...(commonCause ? [{ ...commonCause, perNode: commonCause.perNode ?? 1 }] : []), ...disruptions];
-  const shocked = sumBy(shocks, ({ every, perNode = 0 }) => perNode / every.mean);
+  const shockRate = sumBy(shocks, ({ every, perNode = 0 }) => perNode / every.mean);
   const kinds = new Map<string, number>();
   let node = 0;
   for (const { name, modes, count } of classes) {
     const moving = modes.filter(({ recovery }) => recovery === "failover");
-    const perSecond = sumBy(moving.length > 0 ? moving : modes, (mode) => takesNode(mode));
+    const perSecond = sumBy(moving.length > 0 ? moving : modes, (mode) => nodeLossRate(mode));
     for (const domain of new Set(domains.subarray(node, node + count))) {
-      const struck = sumBy(domainsAround(sites, domain), ({ fails }) => (fails ? 1 / fails.life.mean : 0));
-      kinds.set(`${name} ${domain}`, perSecond + struck + shocked);
+      const domainRate = sumBy(listEnclosingDomains(sites, domain), ({ fails }) => (fails ? 1 / fails.life.mean : 0));
+      kinds.set(`${name} ${domain}`, perSecond + domainRate + shockRate);
     }
     node += count;
   }
@@ -113,7 +118,7 @@ function betweenFailures({ classes, sites = [], nodes, commonCause, disruptions 
  * Returns the rate per second at which a failure mode takes a node down. Hot-swapped redundant components and
  * successful restarts lower it.
  */
-function takesNode({ life, parts: { count, need, swap, nodeDown }, restarts = [] }: FailureModeSpec): number {
+function nodeLossRate({ life, parts: { count, need, swap, nodeDown }, restarts = [] }: FailureModeSpec): number {
   let rate = count / life.mean;
   for (let failed = 1; failed <= count - need && nodeDown === undefined; failed++) {
     const next = (count - failed) / life.mean;
@@ -126,11 +131,11 @@ function takesNode({ life, parts: { count, need, swap, nodeDown }, restarts = []
  * Returns the mean of the longest repair, rebuild or manual recovery: how long an outage that was never observed might
  * have lasted.
  */
-export function longestRepair(spec: ClusterSpec): number {
-  return longest(delays(spec));
+export function findLongestMeanRepair(spec: ClusterSpec): number {
+  return maxFiniteMean(listDelays(spec));
 }
 
-function delays(spec: ClusterSpec): Law[] {
+function listDelays(spec: ClusterSpec): Distribution[] {
   const modes = spec.classes.flatMap((kind) => kind.modes);
   return [
     ...modes.flatMap(({ detection, repair, parts }) => [
@@ -140,11 +145,14 @@ function delays(spec: ClusterSpec): Law[] {
       ...(parts.nodeDown ? [parts.nodeDown] : []),
     ]),
     spec.takeover.law,
-    ...(promotes(spec) < 1 ? [spec.takeover.manual] : []),
+    ...(automaticFailoverProbability(spec) < 1 ? [spec.takeover.manual] : []),
     ...sections.flatMap((section) => section.delays?.(spec) ?? []),
   ];
 }
 
-function longest(laws: readonly Law[]): number {
-  return laws.reduce((most, law) => (Number.isFinite(law.mean) ? Math.max(most, law.mean) : most), 0);
+function maxFiniteMean(distributions: readonly Distribution[]): number {
+  return distributions.reduce(
+    (max, distribution) => (Number.isFinite(distribution.mean) ? Math.max(max, distribution.mean) : max),
+    0,
+  );
 }

@@ -1,34 +1,35 @@
 import { YEAR } from "../../input/units/time.js";
 import type { Model } from "../../kernel/model.js";
-import { masterKey } from "../../kernel/random/streams.js";
-import { remembered } from "../../kernel/remembered.js";
-import { task } from "../../kernel/tasks/task.js";
-import { TooMuch } from "../../kernel/tooMuch.js";
-import type { Observation } from "../../solvers/simulation/observers/observation.js";
-import { mostEvents, type Pace } from "../../solvers/simulation/tooManyEvents.js";
-import { handlersOf, Watch } from "../../solvers/simulation/watch.js";
-import { Blocks } from "./blocks.js";
-import { OutOfTime } from "./length.js";
+import { deriveRngKeyFromSeed } from "../../kernel/random/streams.js";
+import { memoize } from "../../kernel/remembered.js";
+import { registerTaskFunction } from "../../kernel/tasks/task.js";
+import { ComputationTooLargeError } from "../../kernel/tooMuch.js";
+import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/observation.js";
+import { enforceEventLimit, type SimulationProgressCallback } from "../../solvers/simulation/tooManyEvents.js";
+import { createEngineToModelBridge, MonteCarloRunner } from "../../solvers/simulation/watch.js";
+import { MonteCarloBatchScheduler } from "./blocks.js";
+import { OutOfTimeError } from "./length.js";
 
 /** A model and what to observe in its replications. */
-export interface Seen {
+export interface MonteCarloRunSpec {
   readonly model: Model;
-  readonly observation: Observation;
+  readonly observation: SimulationMeasurementSpec;
   readonly seed: string;
   /** True if each replication's individual years are needed. */
   readonly byYear?: boolean | undefined;
   /** True to skip collecting durations. */
-  readonly isUntimed?: boolean | undefined;
+  readonly skipDurations?: boolean | undefined;
 }
 
 /** Consecutive replications: the observer's outputs after each, concatenated, and the durations of all. */
-interface Block {
-  readonly shown: Float64Array;
+interface ReplicationBlock {
+  readonly outputs: Float64Array;
   readonly durations: readonly (readonly Float64Array[])[];
 }
 
-const handlersFor = remembered(
-  ({ model, seed, observation }: Seen) => handlersOf(model, masterKey(seed), observation),
+const getHandlers = memoize(
+  ({ model, seed, observation }: MonteCarloRunSpec) =>
+    createEngineToModelBridge(model, deriveRngKeyFromSeed(seed), observation),
   new WeakMap(),
 );
 
@@ -39,17 +40,17 @@ const MAX_SERVICE_YEARS = 100_000_000;
  * Creates the observer of a model's replications.
  * @throws TooLargeError before allocating anything, if a replication would not fit into memory.
  */
-function watchOf(seen: Seen): Watch {
-  const services = seen.model.services.count;
-  const years = Math.floor(seen.observation.horizon / YEAR);
+function createObserver(setup: MonteCarloRunSpec): MonteCarloRunner {
+  const services = setup.model.services.count;
+  const years = Math.floor(setup.observation.horizon / YEAR);
   const maxYears = Math.floor(MAX_SERVICE_YEARS / services);
   if (years > maxYears) {
-    throw new TooMuch(
+    throw new ComputationTooLargeError(
       `a horizon of ${years} years is too long to simulate ${services} services: services × years may be at most ` +
         `${MAX_SERVICE_YEARS / 1e6} million. Use a shorter one and more replications, such as --horizon 10y`,
     );
   }
-  return new Watch(handlersFor(seen), seen.observation, !seen.isUntimed);
+  return new MonteCarloRunner(getHandlers(setup), setup.observation, !setup.skipDurations);
 }
 
 /** Up to this size the yearly metrics take less than 100 MB. */
@@ -60,58 +61,67 @@ const CHEAP_SERVICE_YEARS = 1_000_000;
  * under a shorter horizon. Does nothing if that memory is small.
  * @throws if the replication would have too many events.
  */
-export function requireFeasibleLength(seen: Seen): void {
-  const { warmup, horizon } = seen.observation;
-  const shorter = (CHEAP_SERVICE_YEARS / seen.model.services.count) * YEAR;
-  if (horizon <= shorter) return;
-  const trial = watchOf({ ...seen, isUntimed: true, observation: { ...seen.observation, horizon: shorter } });
+export function assertSimulationNotTooLong(setup: MonteCarloRunSpec): void {
+  const { warmup, horizon } = setup.observation;
+  const shortHorizon = (CHEAP_SERVICE_YEARS / setup.model.services.count) * YEAR;
+  if (horizon <= shortHorizon) return;
+  const trial = createObserver({
+    ...setup,
+    skipDurations: true,
+    observation: { ...setup.observation, horizon: shortHorizon },
+  });
   try {
     trial.replicate(0, (events, now) => {
-      const next = mostEvents(events, now, warmup + horizon);
-      if (events > 0) throw new OutOfTime();
+      const next = enforceEventLimit(events, now, warmup + horizon);
+      if (events > 0) throw new OutOfTimeError();
       return next;
     });
   } catch (error) {
-    if (!(error instanceof OutOfTime)) throw error;
+    if (!(error instanceof OutOfTimeError)) throw error;
   }
 }
 
-const watchOfBlocks = remembered(watchOf, new WeakMap());
+const getBlockObserver = memoize(createObserver, new WeakMap());
 
-const shownBy = ({ row, worstOfYears, downOfYears, costOfYears }: Watch, { byYear }: Seen): Float64Array[] =>
-  byYear ? [row, worstOfYears, downOfYears, costOfYears] : [row];
+const listOutputs = (
+  { row, worstOfYears, yearlyDowntime, yearlyCost }: MonteCarloRunner,
+  { byYear }: MonteCarloRunSpec,
+): Float64Array[] => (byYear ? [row, worstOfYears, yearlyDowntime, yearlyCost] : [row]);
 
-const blockOf = task("replications", (seen: Seen, from: number, count: number): Block => {
-  const watch = watchOfBlocks(seen);
-  // Discard durations left over from a block that ended in an error.
-  watch.takeDurations();
-  const lists = shownBy(watch, seen);
-  const shown = new Float64Array(count * lists.reduce((sum, { length }) => sum + length, 0));
-  for (let r = from, at = 0; r < from + count; r++) {
-    watch.replicate(r);
-    for (const list of lists) {
-      shown.set(list, at);
-      at += list.length;
+const replicateBlockTask = registerTaskFunction(
+  "replications",
+  (setup: MonteCarloRunSpec, from: number, count: number): ReplicationBlock => {
+    const runner = getBlockObserver(setup);
+    // Discard durations left over from a block that ended in an error.
+    runner.takeDurations();
+    const lists = listOutputs(runner, setup);
+    const outputs = new Float64Array(count * lists.reduce((sum, { length }) => sum + length, 0));
+    for (let r = from, at = 0; r < from + count; r++) {
+      runner.replicate(r);
+      for (const list of lists) {
+        outputs.set(list, at);
+        at += list.length;
+      }
     }
-  }
-  return { shown, durations: watch.takeDurations() };
-});
+    return { outputs, durations: runner.takeDurations() };
+  },
+);
 
 /** Delivers the replications 0, 1, 2… through one observer, whether they were simulated locally or by workers. */
-export class Watched {
-  readonly watch: Watch;
-  readonly blocks: Blocks<Block>;
+export class MonteCarloSampleSource {
+  readonly runner: MonteCarloRunner;
+  readonly blocks: MonteCarloBatchScheduler<ReplicationBlock>;
   private readonly lists: readonly Float64Array[];
   private done = 0;
   /** The block being read, its first replication, and the read offset in it. */
-  private block: Block | null = null;
+  private block: ReplicationBlock | null = null;
   private from = 0;
   private at = 0;
 
-  constructor(seen: Seen) {
-    this.watch = watchOf(seen);
-    this.lists = shownBy(this.watch, seen);
-    this.blocks = new Blocks((from, count) => blockOf(seen, from, count));
+  constructor(setup: MonteCarloRunSpec) {
+    this.runner = createObserver(setup);
+    this.lists = listOutputs(this.runner, setup);
+    this.blocks = new MonteCarloBatchScheduler((from, count) => replicateBlockTask(setup, from, count));
   }
 
   /**
@@ -119,36 +129,37 @@ export class Watched {
    * @param work the activities so far.
    * @throws whatever `check` throws.
    */
-  next(work: number, pace: Pace): Float64Array {
+  next(work: number, check: SimulationProgressCallback): Float64Array {
     if (!this.block) {
-      this.block = this.blocks.after(this.done, work);
+      this.block = this.blocks.takeBlock(this.done, work);
       this.from = this.done;
       this.at = 0;
     }
     if (this.block) this.read(this.block);
-    else this.watch.replicate(this.done, pace);
+    else this.runner.replicate(this.done, check);
     this.done++;
-    return this.watch.row;
+    return this.runner.row;
   }
 
   /**
    * Returns the observer with the durations of all replications so far. A block's durations cannot be split, so the
    * part of it already read is simulated again.
    */
-  settled(): Watch {
+  finish(): MonteCarloRunner {
     this.blocks.drop();
-    for (let r = this.from; this.block && r < this.done; r++) this.watch.replicate(r);
+    for (let r = this.from; this.block && r < this.done; r++) this.runner.replicate(r);
     this.block = null;
-    return this.watch;
+    return this.runner;
   }
 
-  private read({ shown, durations }: Block): void {
+  private read({ outputs, durations }: ReplicationBlock): void {
     for (const list of this.lists) {
-      list.set(shown.subarray(this.at, this.at + list.length));
+      list.set(outputs.subarray(this.at, this.at + list.length));
       this.at += list.length;
     }
-    if (this.at < shown.length) return;
-    for (const [i, one] of this.watch.durations().entries()) for (const some of durations[i]!) one.addPacked(some);
+    if (this.at < outputs.length) return;
+    for (const [i, one] of this.runner.durations().entries())
+      for (const serialized of durations[i]!) one.addSerialized(serialized);
     this.block = null;
   }
 }

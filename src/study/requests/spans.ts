@@ -1,15 +1,18 @@
 import { sumBy } from "../../kernel/collections.js";
-import type { RequestsSpan } from "../../results/drill.js";
-import type { Requests, Stretch } from "./flow.js";
-import { type Latency, latencyOf } from "./latency.js";
+import type { ConstantRequestRateInterval } from "../../results/drill.js";
+import type { FluidQueueSegment, RequestRateAndNodeCapacity } from "./flow.js";
+import { computeRequestLatency, type LatencyStats } from "./latency.js";
 
 /** Merges the requests of all lanes into one timeline, with a span from each change in any lane to the next. */
-export function requestsOver(stretches: readonly Stretch[], requests: Requests): RequestsSpan[] {
-  const times = [...new Set(stretches.flatMap(cuts))].sort((a, b) => a - b);
-  return times.slice(1).flatMap((to, i): RequestsSpan[] => {
+export function buildRequestTimeline(
+  segments: readonly FluidQueueSegment[],
+  requests: RequestRateAndNodeCapacity,
+): ConstantRequestRateInterval[] {
+  const times = [...new Set(segments.flatMap(listBreakpoints))].sort((a, b) => a - b);
+  return times.slice(1).flatMap((to, i): ConstantRequestRateInterval[] => {
     const from = times[i]!;
-    const parts = within(stretches, from, to);
-    const latency = latencyIn(parts, requests);
+    const parts = matchInFolder(segments, from, to);
+    const latency = computeLatencyIfKnown(parts, requests);
     return [
       {
         from,
@@ -24,32 +27,39 @@ export function requestsOver(stretches: readonly Stretch[], requests: Requests):
   });
 }
 
-const PIECES = 12;
+const BACKLOG_SUBDIVISIONS = 12;
 
 /** Lists a segment's ends, plus intermediate times while its backlog changes so that the change is visible. */
-function cuts({ from, to, backlog }: Stretch): number[] {
+function listBreakpoints({ from, to, backlog }: FluidQueueSegment): number[] {
   if (backlog[0] === backlog[1]) return [from, to];
-  return [...Array.from({ length: PIECES }, (_, i) => from + ((to - from) * i) / PIECES), to];
+  return [
+    ...Array.from({ length: BACKLOG_SUBDIVISIONS }, (_, i) => from + ((to - from) * i) / BACKLOG_SUBDIVISIONS),
+    to,
+  ];
 }
 
 /** Checks whether node capacity is specified. Without it, latency cannot be computed. */
-const hasCapacity = ({ perNode }: Requests): boolean => perNode < UNLIMITED;
+const isNodeCapacitySpecified = ({ perNode }: RequestRateAndNodeCapacity): boolean => perNode < UNLIMITED_NODE_CAPACITY;
 
 /** The requests per second of a node whose capacity is not specified. */
-export const UNLIMITED = 1e300;
+export const UNLIMITED_NODE_CAPACITY = 1e300;
 
 /** Returns the part of a segment that lies between two times. */
-function clipped(stretch: Stretch, from: number, to: number): Stretch {
-  const { backlog } = stretch;
-  const begin = Math.max(from, stretch.from);
-  const end = Math.min(to, stretch.to);
-  const slope = (backlog[1] - backlog[0]) / (stretch.to - stretch.from);
-  const at = (time: number) => backlog[0] + slope * (time - stretch.from);
-  return { ...stretch, from: begin, to: end, backlog: [at(begin), at(end)] };
+function clipFluidQueueSegment(segment: FluidQueueSegment, from: number, to: number): FluidQueueSegment {
+  const { backlog } = segment;
+  const begin = Math.max(from, segment.from);
+  const end = Math.min(to, segment.to);
+  const slope = (backlog[1] - backlog[0]) / (segment.to - segment.from);
+  const at = (time: number) => backlog[0] + slope * (time - segment.from);
+  return { ...segment, from: begin, to: end, backlog: [at(begin), at(end)] };
 }
 
-export const within = (stretches: readonly Stretch[], from: number, to: number): Stretch[] =>
-  stretches.filter((one) => one.from < to && one.to > from).map((one) => clipped(one, from, to));
+export const matchInFolder = (stretches: readonly FluidQueueSegment[], from: number, to: number): FluidQueueSegment[] =>
+  stretches
+    .filter((segment) => segment.from < to && segment.to > from)
+    .map((segment) => clipFluidQueueSegment(segment, from, to));
 
-export const latencyIn = (stretches: readonly Stretch[], requests: Requests): Latency | null =>
-  hasCapacity(requests) ? latencyOf(stretches, requests) : null;
+export const computeLatencyIfKnown = (
+  stretches: readonly FluidQueueSegment[],
+  requests: RequestRateAndNodeCapacity,
+): LatencyStats | null => (isNodeCapacitySpecified(requests) ? computeRequestLatency(stretches, requests) : null);

@@ -1,67 +1,86 @@
-import { scenarioOf, summaryOf, valuesIn, valuesOf } from "../../importers/scenarioOf.js";
-import type { System } from "../../importers/system.js";
-import { REGION_LOSS } from "../../importers/terraform/config.js";
-import { said } from "../../input/format/said.js";
-import { placeText } from "../../input/source/source.js";
-import type { Field } from "../../input/yaml/commentedYaml.js";
-import type { Imported, Read } from "../../results/review.js";
-import type { EnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import {
+  formatServicesAsScenario,
+  listImportedServiceFields,
+  serviceToScenarioValues,
+  summarizeImportedService,
+} from "../../importers/scenarioOf.js";
+import type { ImportedSystem } from "../../importers/system.js";
+import { REGION_LOSS_UNMODELED_NOTE } from "../../importers/terraform/config.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { formatSourceLocation } from "../../input/source/source.js";
+import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
+import type { ImportResult, ImportSummary } from "../../results/review.js";
+import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
 
 /** Summarizes what was understood of an imported system, as plain data. */
-export const readOf = ({ files, services, leftOut }: System): Read => ({
+export const summarizeImportedSystem = ({ files, services, omissions }: ImportedSystem): ImportSummary => ({
   files,
   services: services.map((service) => ({
     name: service.name,
-    understood: summaryOf(service),
+    understood: summarizeImportedService(service),
     ...service.at,
-    values: valuesIn(service),
-    assumed: [...new Set(valuesOf(service).flatMap(([, { isAssumed, why }]) => (isAssumed ? [why] : [])))],
+    values: serviceToScenarioValues(service),
+    assumed: [
+      ...new Set(
+        listImportedServiceFields(service).flatMap(([, { isAssumed, origin }]) => (isAssumed ? [origin] : [])),
+      ),
+    ],
   })),
-  leftOut: leftOut.map(({ at, text }) => ({ ...at, text })),
+  leftOut: omissions.map(({ at, text }) => ({ ...at, text })),
 });
 
 /** Summarizes an imported system and generates its scenario. */
-export function importedOf(system: System, topFields: readonly Field[] = []): Imported {
-  const { files, services, leftOut } = system;
-  const heading = said(
+export function buildImportSummaryAndScenario(
+  system: ImportedSystem,
+  topFields: readonly CommentedYamlField[] = [],
+): ImportResult {
+  const { files, services, omissions } = system;
+  const heading = flattenAndDropFalsy(
     `Made by hasim import from ${files.map(({ file, format }) => `${file} (${format})`).join(", ")}.`,
     "Failure rates, repair and prices are presets until you say them here: hasim run --details names each.",
-    leftOut.length > 0 && "Not in this scenario:",
-    leftOut.map(({ at, text }) => `- ${placeText(at)}: ${text}`),
+    omissions.length > 0 && "Not in this scenario:",
+    omissions.map(({ at, text }) => `- ${formatSourceLocation(at)}: ${text}`),
   );
   const title = services.length === 1 ? services[0]!.name : files.map(({ file }) => file).join(", ");
-  return { ...readOf(system), scenario: scenarioOf(services, title, heading, topFields) };
+  return {
+    ...summarizeImportedSystem(system),
+    scenario: formatServicesAsScenario(services, title, heading, topFields),
+  };
 }
 
 /**
  * Chooses the environment that `import` writes, with the reason: the one given, else cloud if the files show one, else
  * datacenter.
  */
-export function chooseEnvironment(
-  { cloudEvidence }: System,
-  given?: EnvironmentName,
-): { readonly name: EnvironmentName; readonly why: string } {
+export function inferHostingEnvironment(
+  { cloudEvidence }: ImportedSystem,
+  given?: HostingEnvironmentName,
+): { readonly name: HostingEnvironmentName; readonly why: string } {
   if (given) return { name: given, why: "as requested" };
   if (cloudEvidence) return { name: "cloud", why: cloudEvidence };
   return { name: "datacenter", why: "assumed: the files show no cloud" };
 }
 
 /** Builds the result of `import`: a system's scenario in its environment. */
-export function importSystem(system: System, environment?: EnvironmentName): Imported {
-  const { name, why } = chooseEnvironment(system, environment);
+export function convertSystemToScenario(system: ImportedSystem, environment?: HostingEnvironmentName): ImportResult {
+  const { name, why } = inferHostingEnvironment(system, environment);
   const effect = name === "none" ? "only the cluster fails" : "adds site, network and release outages";
-  const leftOut = system.leftOut.filter(({ text }) => name !== "cloud" || text !== REGION_LOSS);
-  return importedOf({ ...system, leftOut }, [
+  const omissions = system.omissions.filter(({ text }) => name !== "cloud" || text !== REGION_LOSS_UNMODELED_NOTE);
+  return buildImportSummaryAndScenario({ ...system, omissions }, [
     { path: ["environment"], value: name, comment: `${why}; ${effect}` },
     ...listSloFields(system),
   ]);
 }
 
-function listSloFields({ slo: imported }: System): Field[] {
+function listSloFields({ slo: imported }: ImportedSystem): CommentedYamlField[] {
   if (!imported) return [];
   const { slo, at, name } = imported;
-  return said<Field>(
-    { path: ["slo", "target"], value: slo.target, comment: `${placeText(at)}: ${name}, treated as time-based` },
+  return flattenAndDropFalsy<CommentedYamlField>(
+    {
+      path: ["slo", "target"],
+      value: slo.target,
+      comment: `${formatSourceLocation(at)}: ${name}, treated as time-based`,
+    },
     slo.window !== undefined && { path: ["slo", "window"], value: slo.window },
   );
 }

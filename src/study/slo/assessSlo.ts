@@ -1,32 +1,36 @@
-import { designNamed } from "../../architectures/registry.js";
+import { buildClusterDesign } from "../../architectures/registry.js";
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import type { ClusterSpec } from "../../cluster/spec.js";
 import { YEAR } from "../../input/units/time.js";
-import type { Result } from "../../results/result.js";
+import type { RunResult } from "../../results/result.js";
 import type { SloResult } from "../../results/slo.js";
 import type { StackResult } from "../../results/stack.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import type { Slo } from "../../scenario/slo.js";
-import { observationOf, type Question } from "../answer.js";
-import { type EnvironmentOutage, listEnvironmentOutages, listModeledOutages } from "../forecast/environmentOutages.js";
-import { addEnvironment } from "../forecast/stackForecast.js";
-import { replaceSpec } from "../forecast/withoutEnvironment.js";
-import { type Ask, withPart } from "../method/ask.js";
-import { modelOf, type StackQuestion } from "../stack/stackQuestion.js";
-import { observationOf as observeStack } from "../stack/whole.js";
-import { computeErrorBudget, estimateSlo, type KnownDowntime } from "./estimateSlo.js";
-import type { Subject } from "./simulateWindows.js";
+import type { SloSpec } from "../../scenario/slo.js";
+import { buildObservationSpec, type ScenarioWithDesign } from "../answer.js";
+import {
+  type HostingEnvironmentOutage,
+  listEnvironmentOutages,
+  listModeledEnvironmentOutages,
+} from "../forecast/environmentOutages.js";
+import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
+import { replaceClusterSpec } from "../forecast/withoutEnvironment.js";
+import { type SolverRunOptions, withShareOfRemainingTime } from "../method/ask.js";
+import { buildWholeStackModel, type ServiceStackWithDesigns } from "../stack/stackQuestion.js";
+import { buildStackObservationSpec as observeStack } from "../stack/whole.js";
+import { computeErrorBudget, estimateSloMetrics, type PrecomputedServiceDowntime } from "./estimateSlo.js";
+import type { SloSimulationInput } from "./simulateWindows.js";
 
 /** Adds the metrics of the scenario's SLO, if it has one, to the result of a cluster. */
-export function addSlo(result: Result, question: Question, ask: Ask): Result {
-  const { scenario } = question;
+export function addSloAssessment(result: RunResult, query: ScenarioWithDesign, options: SolverRunOptions): RunResult {
+  const { scenario } = query;
   if (!scenario.slo) return result;
   const { services, unavailability } = result.perService;
   const causes = new Map(Object.entries(result.downtimeByOrigin).map(([cause, { mean }]) => [cause, mean ?? 0]));
   // With several services, the causes of the main result are those of any one of them being down.
   const known = { unavailability: unavailability.mean, causes, areCausesApproximate: services > 1 };
-  const modeled = { subject: describeCluster(question), known };
-  const slo = assess(scenario, scenario.slo, ask, modeled, () => ({
+  const modeled = { subject: describeCluster(query), known };
+  const slo = assess(scenario, scenario.slo, options, modeled, () => ({
     subject: describeCluster(placeInProduction(scenario)),
     known: {
       unavailability: computeForecastShare(result),
@@ -37,33 +41,47 @@ export function addSlo(result: Result, question: Question, ask: Ask): Result {
 }
 
 /** Adds the metrics of the scenario's SLO, if it has one, to the result of a stack. */
-export function addStackSlo(result: StackResult, question: StackQuestion, ask: Ask): StackResult {
-  const { scenario } = question;
+export function addStackSloAssessment(
+  result: StackResult,
+  query: ServiceStackWithDesigns,
+  options: SolverRunOptions,
+): StackResult {
+  const { scenario } = query;
   if (!scenario.slo) return result;
   const services = scenario.stack!.members.map(({ name }) => [name, result.services[name]!.wouldSave] as const);
-  const listCauses = (outages: readonly EnvironmentOutage[]) => {
+  const listCauses = (outages: readonly HostingEnvironmentOutage[]) => {
     const causes = new Map(services);
     for (const { cause, unavailability } of outages)
       causes.set(cause, (causes.get(cause) ?? 0) + unavailability * YEAR);
     return causes;
   };
-  const known = { unavailability: result.unavailability.mean, causes: listCauses(listModeledOutages(scenario)) };
-  const slo = assess(scenario, scenario.slo, ask, { subject: describeStack(question), known }, () => ({
-    subject: describeStack(placeStackInProduction(question)),
+  const known = {
+    unavailability: result.unavailability.mean,
+    causes: listCauses(listModeledEnvironmentOutages(scenario)),
+  };
+  const slo = assess(scenario, scenario.slo, options, { subject: describeStack(query), known }, () => ({
+    subject: describeStack(placeStackInProduction(query)),
     known: { unavailability: computeForecastShare(result), causes: listCauses(listEnvironmentOutages(scenario)) },
   }));
   return { ...result, slo };
 }
 
 /** A model, and what is already known of its downtime. */
-interface Case {
-  readonly subject: Subject;
-  readonly known: KnownDowntime;
+interface SloCase {
+  readonly subject: SloSimulationInput;
+  readonly known: PrecomputedServiceDowntime;
 }
 
-function assess({ environment }: Scenario, slo: Slo, ask: Ask, modeled: Case, inProduction: () => Case): SloResult {
+function assess(
+  { environment }: Scenario,
+  slo: SloSpec,
+  options: SolverRunOptions,
+  modeled: SloCase,
+  inProduction: () => SloCase,
+): SloResult {
   const { target, window, longerThan } = slo;
-  const estimate = ({ subject, known }: Case, share: number) => estimateSlo(subject, slo, withPart(ask, share), known);
+  const estimate = ({ subject, known }: SloCase, share: number) =>
+    estimateSloMetrics(subject, slo, withShareOfRemainingTime(options, share), known);
   return {
     target: target ?? null,
     window,
@@ -75,24 +93,24 @@ function assess({ environment }: Scenario, slo: Slo, ask: Ask, modeled: Case, in
 }
 
 /** Returns the unavailability of one service in the production forecast. */
-const computeForecastShare = ({ forecast }: Pick<Result, "forecast">): number | undefined =>
+const computeForecastShare = ({ forecast }: Pick<RunResult, "forecast">): number | undefined =>
   forecast && forecast.perService.downtimePerYear.mean / YEAR;
 
 /** Returns the cluster with its typical environment added to the model. */
-function placeInProduction(scenario: Scenario): Question {
+function placeInProduction(scenario: Scenario): ScenarioWithDesign {
   const { otherSpec, modeledOutages, otherOutages } = scenario.environment;
   const addOutages = (spec: ClusterSpec, outages: readonly DisruptionSpec[]): ClusterSpec => ({
     ...spec,
     disruptions: [...(spec.disruptions ?? []), ...outages],
   });
   const placed = otherSpec
-    ? replaceSpec(scenario, addOutages(otherSpec, [...modeledOutages, ...otherOutages]))
+    ? replaceClusterSpec(scenario, addOutages(otherSpec, [...modeledOutages, ...otherOutages]))
     : { ...scenario, spec: addOutages(scenario.spec, otherOutages) };
-  return { scenario: placed, design: designNamed(placed.architecture, placed.spec) };
+  return { scenario: placed, design: buildClusterDesign(placed.architecture, placed.spec) };
 }
 
 /** Returns the stack with its typical environment added to the model. */
-function placeStackInProduction({ scenario, clusters }: StackQuestion): StackQuestion {
+function placeStackInProduction({ scenario, clusters }: ServiceStackWithDesigns): ServiceStackWithDesigns {
   const { modeledOutages, otherOutages } = scenario.environment;
   const environment = {
     ...scenario.environment,
@@ -100,18 +118,18 @@ function placeStackInProduction({ scenario, clusters }: StackQuestion): StackQue
     otherOutages: [],
   };
   const placed = { ...scenario, environment };
-  const stack = addEnvironment(placed, scenario.stack!);
+  const stack = addEnvironmentOutagesToStack(placed, scenario.stack!);
   return { scenario: placed, stack, clusters: stack.members.map((_, member) => clusters[member] ?? null) };
 }
 
-const describeCluster = ({ scenario, design }: Question): Subject => ({
+const describeCluster = ({ scenario, design }: ScenarioWithDesign): SloSimulationInput => ({
   model: design.model,
-  observation: { ...observationOf(scenario), charges: undefined },
+  observation: { ...buildObservationSpec(scenario), charges: undefined },
   seed: scenario.seed,
 });
 
-const describeStack = (question: StackQuestion): Subject => ({
-  model: modelOf(question, false),
-  observation: { ...observeStack(question), charges: undefined },
-  seed: question.scenario.seed,
+const describeStack = (query: ServiceStackWithDesigns): SloSimulationInput => ({
+  model: buildWholeStackModel(query, false),
+  observation: { ...observeStack(query), charges: undefined },
+  seed: query.scenario.seed,
 });

@@ -1,5 +1,5 @@
 import { expm1 } from "../../kernel/math/maths.js";
-import type { OutageRate } from "../../solvers/markov/transient/outageRates.js";
+import type { OutageLengthFrequency } from "../../solvers/markov/transient/outageRates.js";
 
 /**
  * The number of grid points in the error budget. Most small numbers divide it, so that a fixed outage of a third of the
@@ -20,7 +20,11 @@ const SLACK = 1 + 1e-6;
  * Returns the probability that an outage longer than `limit` seconds begins in a window, if outages are a Poisson
  * process.
  */
-export function computeLongOutageProbability(outages: readonly OutageRate[], window: number, limit: number): number {
+export function computeLongOutageProbability(
+  outages: readonly OutageLengthFrequency[],
+  window: number,
+  limit: number,
+): number {
   const rate = outages.reduce((sum, { seconds, rate }) => (seconds > limit * SLACK ? sum + rate : sum), 0);
   return -expm1(-rate * window);
 }
@@ -30,7 +34,11 @@ export function computeLongOutageProbability(outages: readonly OutageRate[], win
  * of a compound Poisson distribution, by Panjer's recursion (1981). Only positive numbers are added, so a tiny
  * probability keeps its digits.
  */
-export function computeMissProbability(outages: readonly OutageRate[], window: number, budget: number): number {
+export function computeSloMissProbability(
+  outages: readonly OutageLengthFrequency[],
+  window: number,
+  budget: number,
+): number {
   const grid = chooseGrid(outages, budget);
   const { counts, beyond } = countOverlaps(outages, window, budget, grid);
   const weights = counts.map((count, size) => count * size);
@@ -62,7 +70,7 @@ export function computeMissProbability(outages: readonly OutageRate[], window: n
  * Chooses the grid size. Rounding to the grid adds variance, which matters for short outages, so the grid is then
  * refined as far as the work limit allows.
  */
-function chooseGrid(outages: readonly OutageRate[], budget: number): number {
+function chooseGrid(outages: readonly OutageLengthFrequency[], budget: number): number {
   let [count, squares, longest] = [0, 0, 0];
   for (const { seconds, rate } of outages) {
     const size = Math.min(seconds / budget, 1);
@@ -80,7 +88,7 @@ function chooseGrid(outages: readonly OutageRate[], budget: number): number {
  * uniform between 0 and that. Rounding to the grid preserves the mean.
  */
 function countOverlaps(
-  outages: readonly OutageRate[],
+  outages: readonly OutageLengthFrequency[],
   window: number,
   budget: number,
   grid: number,

@@ -1,22 +1,27 @@
-import { type Estimate, exactly } from "../../kernel/statistics/estimates.js";
-import type { SloFigures } from "../../results/slo.js";
-import type { Slo } from "../../scenario/slo.js";
-import type { WindowLimits } from "../../solvers/simulation/windowWatch.js";
-import type { Ask } from "../method/ask.js";
-import { computeLongOutageProbability, computeMissProbability } from "./compoundPoisson.js";
-import { RareOutages } from "./rareOutages.js";
-import { type Subject, simulateWindows, type WindowCount, type WindowSample } from "./simulateWindows.js";
+import { type Estimate, exactEstimate } from "../../kernel/statistics/estimates.js";
+import type { SloMetrics } from "../../results/slo.js";
+import type { SloSpec } from "../../scenario/slo.js";
+import type { SloWindowLimits } from "../../solvers/simulation/windowWatch.js";
+import type { SolverRunOptions } from "../method/ask.js";
+import { computeLongOutageProbability, computeSloMissProbability } from "./compoundPoisson.js";
+import { RareOutageProbabilityEstimator } from "./rareOutages.js";
 import {
-  MAX_EXACT_OUTAGES,
-  MAX_EXACT_STATES,
-  type SolvedChain,
-  solveExceedance,
-  solveQuantile,
-  solveSmallChain,
+  type SimulatedSloWindowStats,
+  type SloSimulationInput,
+  type SloWindowEventFrequency,
+  simulateSloWindows,
+} from "./simulateWindows.js";
+import {
+  MAX_EXACT_SLO_OUTAGES,
+  MAX_EXACT_SLO_STATES,
+  type MarkovChainWithSteadyState,
+  solveDowntimeExceedance,
+  solveDowntimeQuantile,
+  solveSmallMarkovChain,
 } from "./solveWindows.js";
 
 /** What the main result already knows about the downtime of one service. It takes precedence over the windows' own estimate. */
-export interface KnownDowntime {
+export interface PrecomputedServiceDowntime {
   readonly unavailability?: number | null | undefined;
   /** The relative downtime by cause. */
   readonly causes?: ReadonlyMap<string, number> | undefined;
@@ -25,11 +30,11 @@ export interface KnownDowntime {
 }
 
 /** The share of windows in which a target may be missed and still be promised. */
-export const ALLOWED_MISSES = 0.05;
+export const ALLOWED_SLO_MISS_SHARE = 0.05;
 /** With fewer occurrences than this, a count of windows is too rough. */
-const FEW = 200;
+const MIN_OCCURRENCES = 200;
 /** Above this share of windows, the Poisson approximation is not used. */
-const RARE = 0.02;
+const MAX_RARE_SHARE = 0.02;
 /** Below this probability the exact Laplace inversion has fewer than three digits. */
 const SMALLEST_EXACT = 1e-4;
 
@@ -38,21 +43,26 @@ export const computeErrorBudget = (target: number, window: number): number =>
   Number((Number((1 - target).toFixed(15)) * window).toPrecision(12));
 
 /** Estimates how one service of a model fares against an SLO, in a window that begins at a random moment of the steady state. */
-export function estimateSlo(subject: Subject, slo: Slo, ask: Ask, known: KnownDowntime = {}): SloFigures {
+export function estimateSloMetrics(
+  subject: SloSimulationInput,
+  slo: SloSpec,
+  options: SolverRunOptions,
+  known: PrecomputedServiceDowntime = {},
+): SloMetrics {
   const { target, window, longerThan } = slo;
   const budget = target === undefined ? undefined : computeErrorBudget(target, window);
   const never = Number.POSITIVE_INFINITY;
   const limits = { window, budget: budget ?? never, longerThan: longerThan ?? never };
-  const sample = simulateWindows(subject, limits, ask);
-  const chain = findExactChain(subject, sample, window, ask);
-  const rare = new RareOutages(subject, sample, ask);
-  const miss = budget === undefined ? null : estimateMisses(sample, chain, rare, limits, ask.level);
-  const long = longerThan === undefined ? null : estimateLongOutages(sample, rare, limits, ask.level);
-  const promisable = estimatePromisable(sample, chain, window, ask.level);
+  const sample = simulateSloWindows(subject, limits, options);
+  const chain = findExactChain(subject, sample, window, options);
+  const rare = new RareOutageProbabilityEstimator(subject, sample, options);
+  const miss = budget === undefined ? null : estimateMisses(sample, chain, rare, limits, options.level);
+  const long = longerThan === undefined ? null : estimateLongOutages(sample, rare, limits, options.level);
+  const promisable = estimatePromisable(sample, chain, window, options.level);
   const meanDowntime = (known.unavailability ?? sample.unavailability) * window;
-  const prefersOwn = known.areCausesApproximate && sample.outages.count >= FEW;
+  const prefersOwn = known.areCausesApproximate && sample.outages.count >= MIN_OCCURRENCES;
   const sources = prefersOwn ? [sample.causes, known.causes] : [known.causes, sample.causes];
-  const causes = sources.find((one) => one && [...one.values()].some((amount) => amount > 0));
+  const causes = sources.find((source) => source && [...source.values()].some((amount) => amount > 0));
   return {
     missProbability: miss?.estimate.mean ?? null,
     promisable: promisable.mean!,
@@ -65,35 +75,42 @@ export function estimateSlo(subject: Subject, slo: Slo, ask: Ask, known: KnownDo
   };
 }
 
-function findExactChain({ model }: Subject, sample: WindowSample, window: number, ask: Ask): SolvedChain | null {
+function findExactChain(
+  { model }: SloSimulationInput,
+  sample: SimulatedSloWindowStats,
+  window: number,
+  options: SolverRunOptions,
+): MarkovChainWithSteadyState | null {
   const outagesPerWindow = (sample.outages.count * window) / sample.exposure;
-  if (ask.method === "crude" || ask.method === "accelerated" || outagesPerWindow > MAX_EXACT_OUTAGES) return null;
-  const solved = solveSmallChain(model, MAX_EXACT_STATES);
+  if (options.method === "crude" || options.method === "accelerated" || outagesPerWindow > MAX_EXACT_SLO_OUTAGES)
+    return null;
+  const solved = solveSmallMarkovChain(model, MAX_EXACT_SLO_STATES);
   return solved?.chain.approximated.length === 0 ? solved : null;
 }
 
-const isRare = ({ effective, share }: WindowCount): boolean => effective < FEW && share < RARE;
+const isRare = ({ effective, share }: SloWindowEventFrequency): boolean =>
+  effective < MIN_OCCURRENCES && share < MAX_RARE_SHARE;
 
 function estimateMisses(
-  { missed }: WindowSample,
-  chain: SolvedChain | null,
-  rare: RareOutages,
-  { window, budget }: WindowLimits,
+  { missed }: SimulatedSloWindowStats,
+  chain: MarkovChainWithSteadyState | null,
+  rare: RareOutageProbabilityEstimator,
+  { window, budget }: SloWindowLimits,
   level: number,
-): { estimate: Estimate; method: SloFigures["method"] } {
-  const exact = chain && solveExceedance(chain, window, budget);
-  if (exact !== null && exact >= SMALLEST_EXACT) return { estimate: exactly(exact), method: "exact" };
+): { estimate: Estimate; method: SloMetrics["method"] } {
+  const exact = chain && solveDowntimeExceedance(chain, window, budget);
+  if (exact !== null && exact >= SMALLEST_EXACT) return { estimate: exactEstimate(exact), method: "exact" };
   const extrapolated =
-    isRare(missed) && rare.estimate((outages) => computeMissProbability(outages, window, budget), budget, missed);
+    isRare(missed) && rare.estimate((outages) => computeSloMissProbability(outages, window, budget), budget, missed);
   return extrapolated
     ? { estimate: extrapolated, method: "rare-event" }
     : { estimate: missed.estimate(level), method: "simulated" };
 }
 
 function estimateLongOutages(
-  { withLongOutage: counted }: WindowSample,
-  rare: RareOutages,
-  { window, longerThan }: WindowLimits,
+  { withLongOutage: counted }: SimulatedSloWindowStats,
+  rare: RareOutageProbabilityEstimator,
+  { window, longerThan }: SloWindowLimits,
   level: number,
 ): Estimate {
   const extrapolated =
@@ -102,12 +119,17 @@ function estimateLongOutages(
   return extrapolated || counted.estimate(level);
 }
 
-function estimatePromisable(sample: WindowSample, chain: SolvedChain | null, window: number, level: number): Estimate {
-  const simulated = sample.downtimes.quantileInterval(1 - ALLOWED_MISSES, level);
-  const exact = chain && solveQuantile(chain, window, ALLOWED_MISSES, simulated.mean!);
+function estimatePromisable(
+  sample: SimulatedSloWindowStats,
+  chain: MarkovChainWithSteadyState | null,
+  window: number,
+  level: number,
+): Estimate {
+  const simulated = sample.downtimes.quantileInterval(1 - ALLOWED_SLO_MISS_SHARE, level);
+  const exact = chain && solveDowntimeQuantile(chain, window, ALLOWED_SLO_MISS_SHARE, simulated.mean!);
   // Outages of a fixed length give many windows the same downtime. A budget just below that would be missed in all of them.
   const [mean, high] = [simulated.mean!, simulated.high].map((seconds) => sample.downtimes.roundUp(seconds));
-  const downtime = exact === null ? { ...simulated, mean: mean!, high: high! } : exactly(exact);
+  const downtime = exact === null ? { ...simulated, mean: mean!, high: high! } : exactEstimate(exact);
   const toAvailability = (seconds: number) => Math.max(0, 1 - Number(seconds.toPrecision(exact ? 5 : 9)) / window);
   return {
     mean: toAvailability(downtime.mean!),
@@ -117,10 +139,10 @@ function estimatePromisable(sample: WindowSample, chain: SolvedChain | null, win
   };
 }
 
-function listBurn(causes: ReadonlyMap<string, number>, meanDowntime: number, budget?: number): SloFigures["burn"] {
-  const found = [...causes].filter(([, amount]) => amount > 0).sort((a, b) => b[1] - a[1]);
-  const total = found.reduce((sum, [, amount]) => sum + amount, 0);
-  return found.map(([cause, amount]) => {
+function listBurn(causes: ReadonlyMap<string, number>, meanDowntime: number, budget?: number): SloMetrics["burn"] {
+  const sorted = [...causes].filter(([, amount]) => amount > 0).sort((a, b) => b[1] - a[1]);
+  const total = sorted.reduce((sum, [, amount]) => sum + amount, 0);
+  return sorted.map(([cause, amount]) => {
     const downtime = (meanDowntime * amount) / total;
     return { cause, downtime, share: amount / total, shareOfBudget: budget === undefined ? null : downtime / budget };
   });

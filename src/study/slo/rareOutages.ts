@@ -1,28 +1,28 @@
-import type { WeightedDurations } from "../../kernel/statistics/durations/weightedDurations.js";
-import { type Estimate, exactly } from "../../kernel/statistics/estimates.js";
-import { meanInterval } from "../../kernel/statistics/means/mean.js";
-import { computeOutageRates, type OutageRate } from "../../solvers/markov/transient/outageRates.js";
-import { AcceleratedRun } from "../method/accelerated.js";
-import type { Ask } from "../method/ask.js";
-import { isSolvable } from "../method/signs.js";
-import type { Subject, WindowCount, WindowSample } from "./simulateWindows.js";
-import { type SolvedChain, solveSmallChain } from "./solveWindows.js";
+import type { WeightedHistogram } from "../../kernel/statistics/durations/weightedDurations.js";
+import { type Estimate, exactEstimate } from "../../kernel/statistics/estimates.js";
+import { meanConfidenceInterval } from "../../kernel/statistics/means/mean.js";
+import { computeOutageRatesByLength, type OutageLengthFrequency } from "../../solvers/markov/transient/outageRates.js";
+import { ImportanceSamplingRun } from "../method/accelerated.js";
+import type { SolverRunOptions } from "../method/ask.js";
+import { isExactlySolvable } from "../method/signs.js";
+import type { SimulatedSloWindowStats, SloSimulationInput, SloWindowEventFrequency } from "./simulateWindows.js";
+import { type MarkovChainWithSteadyState, solveSmallMarkovChain } from "./solveWindows.js";
 
 /** Computes a probability per window from the rates of outages by length. */
-type Probability = (outages: readonly OutageRate[]) => number;
+type Probability = (outages: readonly OutageLengthFrequency[]) => number;
 
 /** Sampled outages, and the service-seconds in which they were observed. */
-type OutageSample = Pick<WindowSample, "outages" | "replications" | "exposure">;
+type OutageSample = Pick<SimulatedSloWindowStats, "outages" | "replications" | "exposure">;
 
 /** The confidence interval uses batch means over this many batches of replications. */
-const BATCHES = 8;
+const BATCH_COUNT = 8;
 /** An estimate that lies outside the direct count's interval at this level is discarded. */
-const CONSISTENT = 0.999;
+const CONSISTENCY_LEVEL = 0.999;
 /**
  * Importance sampling aims at the total downtime, and can miss a rare path to long outages without the batches showing it. Against long
  * simulations, estimates fell short by up to 26%. So the upper bound is at least this much above the estimate.
  */
-const UNSEEN_PATHS = 0.4;
+const MISSED_PATH_MARGIN = 0.4;
 const UNBOUNDED: readonly string[] = ["lognormal", "weibull", "gamma", "hyperexponential"];
 const MAX_STATES = 2000;
 /**
@@ -38,14 +38,14 @@ const EVENTS_FACTOR = 0.08;
  * process. Their rates by length come from the Markov chain if that is exact, otherwise from importance sampling or the
  * windows' own outages.
  */
-export class RareOutages {
-  private chain: SolvedChain | null | undefined;
-  private accelerated: OutageSample | null | undefined;
+export class RareOutageProbabilityEstimator {
+  private chain: MarkovChainWithSteadyState | null | undefined;
+  private rareSample: OutageSample | null | undefined;
 
   constructor(
-    private readonly subject: Subject,
-    private readonly sample: WindowSample,
-    private readonly ask: Ask,
+    private readonly subject: SloSimulationInput,
+    private readonly sample: SimulatedSloWindowStats,
+    private readonly options: SolverRunOptions,
   ) {}
 
   /**
@@ -53,18 +53,18 @@ export class RareOutages {
    * which are not a Poisson process, so their estimate contradicts the count.
    * @param limit the length in seconds above which a single outage decides the outcome.
    */
-  estimate(probability: Probability, limit: number, counted: WindowCount): Estimate | null {
-    const { subject, ask } = this;
-    const bounds = counted.estimate(CONSISTENT);
-    const direct = counted.estimate(ask.level);
-    const isUsable = (one: Estimate | null): one is Estimate =>
-      one !== null && one.mean! > 0 && one.mean! >= bounds.low && one.mean! <= bounds.high;
-    const solved = isSolvable(subject.model, subject.seed, { ...ask, exact: {} })
+  estimate(probability: Probability, limit: number, counted: SloWindowEventFrequency): Estimate | null {
+    const { subject, options } = this;
+    const bounds = counted.estimate(CONSISTENCY_LEVEL);
+    const direct = counted.estimate(options.level);
+    const isUsable = (interval: Estimate | null): interval is Estimate =>
+      interval !== null && interval.mean! > 0 && interval.mean! >= bounds.low && interval.mean! <= bounds.high;
+    const solved = isExactlySolvable(subject.model, subject.seed, { ...options, exact: {} })
       ? this.solve(probability, limit)
       : null;
     if (solved?.mean === 0 || isUsable(solved)) return solved;
     const width = ({ mean, low, high }: Estimate) => (high - low) / mean!;
-    const samples = [this.accelerate(), this.sample];
+    const samples = [this.sampleRareEvents(), this.sample];
     const [best] = samples
       .map((sample) => sample && estimateFromSample(sample, probability, limit, direct))
       .filter(isUsable)
@@ -85,25 +85,25 @@ export class RareOutages {
     return longest === 0 || replaced.every(({ kind }) => UNBOUNDED.includes(kind));
   }
 
-  private findChain(): SolvedChain | null {
-    if (this.chain === undefined) this.chain = solveSmallChain(this.subject.model, MAX_STATES);
+  private findChain(): MarkovChainWithSteadyState | null {
+    if (this.chain === undefined) this.chain = solveSmallMarkovChain(this.subject.model, MAX_STATES);
     return this.chain;
   }
 
   private solve(probability: Probability, limit: number): Estimate | null {
     const solved = this.findChain();
     // With a limit of zero, any span will do to count all outages.
-    const outages = solved && computeOutageRates(solved.chain, solved.pi, limit || 1);
-    return outages && exactly(probability(outages));
+    const outages = solved && computeOutageRatesByLength(solved.chain, solved.pi, limit || 1);
+    return outages && exactEstimate(probability(outages));
   }
 
-  private accelerate(): OutageSample | null {
-    if (this.accelerated !== undefined) return this.accelerated;
+  private sampleRareEvents(): OutageSample | null {
+    if (this.rareSample !== undefined) return this.rareSample;
     const { model, observation, seed } = this.subject;
-    const [precision, maxEvents] = [PRECISION_FACTOR * this.ask.precision, EVENTS_FACTOR * this.ask.maxEvents];
-    const plan = { ...this.ask, replications: "auto", precision, maxEvents } as const;
-    const run = new AcceleratedRun(model, observation, seed).until(plan);
-    this.accelerated =
+    const [precision, maxEvents] = [PRECISION_FACTOR * this.options.precision, EVENTS_FACTOR * this.options.maxEvents];
+    const plan = { ...this.options, replications: "auto", precision, maxEvents } as const;
+    const run = new ImportanceSamplingRun(model, observation, seed).runUntil(plan);
+    this.rareSample =
       "refused" in run
         ? null
         : {
@@ -111,7 +111,7 @@ export class RareOutages {
             replications: run.replications,
             exposure: run.replications * run.observation.horizon * model.services.count,
           };
-    return this.accelerated;
+    return this.rareSample;
   }
 }
 
@@ -126,15 +126,20 @@ function estimateFromSample(
   direct: Estimate,
 ): Estimate {
   const mean = probability(listRates(outages, exposure, 0, 1));
-  const batches = Array.from({ length: BATCHES }, (_, batch) => {
-    const size = Math.ceil((replications - batch) / BATCHES);
-    return size > 0 ? [probability(listRates(outages, (exposure * size) / replications, batch, BATCHES))] : [];
+  const batches = Array.from({ length: BATCH_COUNT }, (_, batch) => {
+    const size = Math.ceil((replications - batch) / BATCH_COUNT);
+    return size > 0 ? [probability(listRates(outages, (exposure * size) / replications, batch, BATCH_COUNT))] : [];
   }).flat();
-  const { low, high, level } = meanInterval(batches, direct.level);
+  const { low, high, level } = meanConfidenceInterval(batches, direct.level);
   const half = (high - low) / 2;
-  const upper = Math.max(mean + half, mean * (1 + UNSEEN_PATHS), outages.max > limit ? 0 : direct.high);
+  const upper = Math.max(mean + half, mean * (1 + MISSED_PATH_MARGIN), outages.max > limit ? 0 : direct.high);
   return { mean, low: Math.max(0, mean - half), high: Math.min(1, upper), level };
 }
 
-const listRates = (outages: WeightedDurations, exposure: number, batch: number, batches: number): OutageRate[] =>
+const listRates = (
+  outages: WeightedHistogram,
+  exposure: number,
+  batch: number,
+  batches: number,
+): OutageLengthFrequency[] =>
   outages.listBatch(batch, batches).map(({ seconds, weight }) => ({ seconds, rate: weight / exposure }));

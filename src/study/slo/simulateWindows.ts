@@ -1,23 +1,26 @@
 import { YEAR } from "../../input/units/time.js";
 import { betaQuantile } from "../../kernel/math/special/distributions.js";
-import { type Model, SERVICE_DOWN } from "../../kernel/model.js";
-import { masterKey } from "../../kernel/random/streams.js";
-import type { WeightedDurations } from "../../kernel/statistics/durations/weightedDurations.js";
+import { type Model, SERVICE_DOWN_REWARD_INDEX } from "../../kernel/model.js";
+import { deriveRngKeyFromSeed } from "../../kernel/random/streams.js";
+import type { WeightedHistogram } from "../../kernel/statistics/durations/weightedDurations.js";
 import type { Estimate } from "../../kernel/statistics/estimates.js";
-import { compensatedSum, squaresAbout } from "../../kernel/statistics/sum.js";
-import { causeOf } from "../../metrics/figures.js";
-import { Column, type Observation } from "../../solvers/simulation/observers/observation.js";
-import { handlersOf } from "../../solvers/simulation/watch.js";
-import { type WindowLimits, WindowWatch } from "../../solvers/simulation/windowWatch.js";
-import { type Ask, isOver } from "../method/ask.js";
-import { paceOfFirst, shorter, TooLong } from "../method/length.js";
-import type { Seen } from "../method/watched.js";
+import { compensatedSum, sumSquaredDeviations } from "../../kernel/statistics/sum.js";
+import { parseDowntimeCause } from "../../metrics/figures.js";
+import {
+  ReplicationResultColumn,
+  type SimulationMeasurementSpec,
+} from "../../solvers/simulation/observers/observation.js";
+import { createEngineToModelBridge } from "../../solvers/simulation/watch.js";
+import { type SloWindowLimits, SloWindowSimulator } from "../../solvers/simulation/windowWatch.js";
+import { isOutOfTime, type SolverRunOptions } from "../method/ask.js";
+import { createFirstRunLengthGuard, SimulationRunTooLongError, shortenObservedTimeToBudget } from "../method/length.js";
+import type { MonteCarloRunSpec } from "../method/watched.js";
 
 /** A model with what is needed to simulate its steady state. */
-export type Subject = Pick<Seen, "model" | "observation" | "seed">;
+export type SloSimulationInput = Pick<MonteCarloRunSpec, "model" | "observation" | "seed">;
 
 /** How often an event occurred in the simulated windows. */
-export interface WindowCount {
+export interface SloWindowEventFrequency {
   /** The effective number of independent occurrences. */
   readonly effective: number;
   readonly share: number;
@@ -26,17 +29,17 @@ export interface WindowCount {
 }
 
 /** What a simulation of consecutive windows shows about one service. */
-export interface WindowSample {
+export interface SimulatedSloWindowStats {
   readonly windows: number;
-  readonly missed: WindowCount;
-  readonly withLongOutage: WindowCount;
+  readonly missed: SloWindowEventFrequency;
+  readonly withLongOutage: SloWindowEventFrequency;
   /** Downtime per window. */
-  readonly downtimes: WeightedDurations;
+  readonly downtimes: WeightedHistogram;
   /**
    * The lengths of individual outages; `replications` and `exposure` give the replications and service-seconds
    * observed.
    */
-  readonly outages: WeightedDurations;
+  readonly outages: WeightedHistogram;
   readonly replications: number;
   readonly exposure: number;
   readonly unavailability: number;
@@ -49,7 +52,7 @@ const PRECISION_FACTOR = 0.4;
 /** The share of `--max-events` to spend. Up to `OVERRUN` times that may be spent to reach `MIN_WINDOWS`. */
 const EVENTS_FACTOR = 0.5;
 const OVERRUN = 4;
-const FEWEST_WINDOWS = 10_000;
+const MIN_WINDOWS = 10_000;
 /** The windows needed for the 95% quantile of the downtime, times the square of `--precision`. */
 const QUANTILE_WINDOWS = 125;
 /** Starting and reading a replication costs about as much as this many events. */
@@ -64,45 +67,49 @@ const MAX_SERVICE_YEARS = 100_000;
  * Simulates SLO windows in the steady state until the counts are precise or the event budget is spent. These
  * replications are separate from those of the main result, so adding an SLO changes none of its numbers.
  */
-export function simulateWindows(subject: Subject, limits: WindowLimits, ask: Ask): WindowSample {
+export function simulateSloWindows(
+  subject: SloSimulationInput,
+  limits: SloWindowLimits,
+  options: SolverRunOptions,
+): SimulatedSloWindowStats {
   const { model } = subject;
   const services = model.services.count;
-  const watch = runFirstReplication(subject, limits, ask);
+  const runner = runFirstReplication(subject, limits, options);
   const missed: number[] = [];
   const long: number[] = [];
-  const sums = new Float64Array(watch.row.length);
-  const allowed = ask.maxEvents * EVENTS_FACTOR;
-  const requested = ask.replications === "auto" ? 2 : ask.replications;
-  const count = (counts: readonly number[]) => countWindows(counts, watch.windows, services);
+  const sums = new Float64Array(runner.row.length);
+  const allowed = options.maxEvents * EVENTS_FACTOR;
+  const requested = options.replications === "auto" ? 2 : options.replications;
+  const count = (counts: readonly number[]) => countWindows(counts, runner.windows, services);
   const isPrecise = (counts: readonly number[], limit: number) => {
     if (limit === Number.POSITIVE_INFINITY) return true;
-    const { mean, low, high } = count(counts).estimate(ask.level);
-    return (high - low) / 2 <= PRECISION_FACTOR * ask.precision * mean!;
+    const { mean, low, high } = count(counts).estimate(options.level);
+    return (high - low) / 2 <= PRECISION_FACTOR * options.precision * mean!;
   };
   for (let done = 1, check = FIRST_CHECK; ; done++) {
-    missed.push(watch.missed);
-    long.push(watch.withLongOutage);
-    for (let i = 0; i < sums.length; i++) sums[i]! += watch.row[i]!;
-    const [work, windows] = [sums[Column.EVENTS]! + START_EVENTS * done, done * watch.windows];
-    if (done >= 2 && work >= MIN_EVENTS && isOver(ask)) break;
-    if (done >= requested && work >= allowed * (windows < FEWEST_WINDOWS ? OVERRUN : 1)) break;
+    missed.push(runner.missed);
+    long.push(runner.withLongOutage);
+    for (let i = 0; i < sums.length; i++) sums[i]! += runner.row[i]!;
+    const [work, windows] = [sums[ReplicationResultColumn.EVENTS]! + START_EVENTS * done, done * runner.windows];
+    if (done >= 2 && work >= MIN_EVENTS && isOutOfTime(options)) break;
+    if (done >= requested && work >= allowed * (windows < MIN_WINDOWS ? OVERRUN : 1)) break;
     if (done === check) {
       check = Math.ceil(1.25 * check);
-      const hasEnough = done >= requested && windows * ask.precision * ask.precision >= QUANTILE_WINDOWS;
+      const hasEnough = done >= requested && windows * options.precision * options.precision >= QUANTILE_WINDOWS;
       if (hasEnough && isPrecise(missed, limits.budget) && isPrecise(long, limits.longerThan)) break;
     }
-    watch.replicate(done);
+    runner.replicate(done);
   }
-  const windows = missed.length * watch.windows;
+  const windows = missed.length * runner.windows;
   return {
     windows,
     missed: count(missed),
     withLongOutage: count(long),
-    downtimes: watch.downtimes,
-    outages: watch.outages,
+    downtimes: runner.downtimes,
+    outages: runner.outages,
     replications: missed.length,
     exposure: windows * limits.window * services,
-    unavailability: sums[Column.LEVELS + SERVICE_DOWN]! / (windows * limits.window),
+    unavailability: sums[ReplicationResultColumn.REWARDS + SERVICE_DOWN_REWARD_INDEX]! / (windows * limits.window),
     causes: sumByOrigin(model, sums),
   };
 }
@@ -111,25 +118,29 @@ export function simulateWindows(subject: Subject, limits: WindowLimits, ask: Ask
  * Runs replication 0 over a whole number of windows, shortened if only a few replications of the scenario's length
  * would fit.
  */
-function runFirstReplication({ model, observation, seed }: Subject, limits: WindowLimits, ask: Ask): WindowWatch {
-  const inWindows = (given: Observation): Observation => ({
+function runFirstReplication(
+  { model, observation, seed }: SloSimulationInput,
+  limits: SloWindowLimits,
+  options: SolverRunOptions,
+): SloWindowSimulator {
+  const inWindows = (given: SimulationMeasurementSpec): SimulationMeasurementSpec => ({
     ...given,
     horizon: Math.max(1, Math.floor(given.horizon / limits.window)) * limits.window,
   });
   const longest = (MAX_SERVICE_YEARS / model.services.count) * YEAR;
   const horizon = Math.min(longest, Math.max(observation.horizon, observation.warmup));
   let current = inWindows({ ...observation, horizon });
-  const handlers = handlersOf(attributePerService(model), masterKey(seed), current);
-  const allowed = { ...ask, maxEvents: ask.maxEvents * EVENTS_FACTOR, replications: "auto" } as const;
+  const handlers = createEngineToModelBridge(attributePerService(model), deriveRngKeyFromSeed(seed), current);
+  const allowed = { ...options, maxEvents: options.maxEvents * EVENTS_FACTOR, replications: "auto" } as const;
   for (;;) {
-    const watch = new WindowWatch(handlers, current, limits);
+    const runner = new SloWindowSimulator(handlers, current, limits);
     try {
-      watch.replicate(0, current.horizon > limits.window ? paceOfFirst(allowed, 1) : undefined);
-      return watch;
-    } catch (problem) {
-      if (!(problem instanceof TooLong)) throw problem;
-      const cut = shorter(current, problem);
-      current = inWindows({ ...cut, horizon: Math.min(cut.horizon, current.horizon / 2) });
+      runner.replicate(0, current.horizon > limits.window ? createFirstRunLengthGuard(allowed, 1) : undefined);
+      return runner;
+    } catch (error) {
+      if (!(error instanceof SimulationRunTooLongError)) throw error;
+      const shortened = shortenObservedTimeToBudget(current, error);
+      current = inWindows({ ...shortened, horizon: Math.min(shortened.horizon, current.horizon / 2) });
     }
   }
 }
@@ -142,7 +153,7 @@ function attributePerService(model: Model): Model {
     ...model,
     attribute(world, seconds, sums, from) {
       model.measure(world, levels);
-      model.attribute(world, seconds * levels[SERVICE_DOWN]!, sums, from);
+      model.attribute(world, seconds * levels[SERVICE_DOWN_REWARD_INDEX]!, sums, from);
     },
   };
 }
@@ -150,8 +161,8 @@ function attributePerService(model: Model): Model {
 function sumByOrigin({ levels, causes }: Model, sums: Float64Array): Map<string, number> {
   const origins = new Map<string, number>();
   for (const [i, name] of causes.entries()) {
-    const cause = causeOf(name);
-    const seconds = sums[Column.LEVELS + levels.length + i]!;
+    const cause = parseDowntimeCause(name);
+    const seconds = sums[ReplicationResultColumn.REWARDS + levels.length + i]!;
     if (cause?.partition === "origin") origins.set(cause.name, (origins.get(cause.name) ?? 0) + seconds);
   }
   return origins;
@@ -161,12 +172,12 @@ function sumByOrigin({ levels, causes }: Model, sums: Float64Array): Map<string,
  * Estimates a share of windows from its count in each replication. Windows of one replication are correlated, and so are its services, so
  * the Clopper-Pearson interval is taken at the effective sample size that the variance between replications implies.
  */
-function countWindows(counts: readonly number[], windows: number, services: number): WindowCount {
+function countWindows(counts: readonly number[], windows: number, services: number): SloWindowEventFrequency {
   const n = counts.length;
   const size = windows * services;
   const total = compensatedSum(counts);
   const share = total / (n * size);
-  const variance = squaresAbout(total / n, counts) / (n - 1) / n / (size * size);
+  const variance = sumSquaredDeviations(total / n, counts) / (n - 1) / n / (size * size);
   const trials = variance > 0 ? Math.min(n * size, (share * (1 - share)) / variance) : n * windows;
   const effective = share * trials;
   return {

@@ -1,39 +1,48 @@
-import { perfectLevels, serviceLevel, serviceOutages } from "../../cluster/stack/stackModel.js";
+import {
+  avoidableDowntimeRewardNames,
+  serviceDownRewardName,
+  serviceOutagesMetricName,
+} from "../../cluster/stack/stackModel.js";
 import { YEAR } from "../../input/units/time.js";
-import { complement, times, UNKNOWN } from "../../kernel/statistics/estimates.js";
-import type { Figures } from "../../metrics/figures.js";
+import { complementEstimate, scaleEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimates.js";
+import type { ModelMetrics } from "../../metrics/figures.js";
 import type { Estimate } from "../../results/result.js";
-import type { Outages, ServiceResult } from "../../results/stack.js";
-import type { Combination } from "./combination.js";
-import type { Alone } from "./members.js";
-import { understoodOf } from "./stackGrounds.js";
-import { type StackQuestion, sharedDomains } from "./stackQuestion.js";
+import type { ServiceOutageMetrics, StackServiceResult } from "../../results/stack.js";
+import type { StackReliabilityDiagram } from "./combination.js";
+import type { IsolatedServiceResult } from "./members.js";
+import { describeStackService } from "./stackGrounds.js";
+import { listSharedFailureDomains, type ServiceStackWithDesigns } from "./stackQuestion.js";
 
 /** The results for all services: combined as if independent, and measured on the whole stack. */
-interface Whole {
-  readonly together: Combination;
-  readonly figures: Figures;
+interface StackMetrics {
+  readonly diagram: StackReliabilityDiagram;
+  readonly metrics: ModelMetrics;
 }
 
 /** Builds one service's result: in isolation, with its dependencies, and its impact on users. */
-export function serviceOf(question: StackQuestion, service: number, alone: Alone | null, whole: Whole): ServiceResult {
-  const { stack, clusters } = question;
+export function buildStackServiceResult(
+  query: ServiceStackWithDesigns,
+  service: number,
+  isolated: IsolatedServiceResult | null,
+  whole: StackMetrics,
+): StackServiceResult {
+  const { stack, clusters } = query;
   const { own } = stack.members[service]!;
-  const needsOthers = stack.services[service]!.length > 0;
-  const byItself = alone && outages(alone.figures.unavailability, alone.figures.outagesPerYear);
+  const hasDependencies = stack.services[service]!.length > 0;
+  const ownOutages = isolated && toOutageMetrics(isolated.metrics.unavailability, isolated.metrics.outagesPerYear);
   return {
     kind: own?.kind ?? "group",
-    understood: understoodOf(question, service),
+    understood: describeStackService(query, service),
     nodes: clusters[service]?.scenario.spec.nodes ?? 0,
     dependsOn: stack.services[service]!.map(({ of, need, hard }) => ({
-      of: of.map((one) => stack.members[one]!.name),
+      of: of.map((index) => stack.members[index]!.name),
       need,
       hard,
     })),
-    method: alone?.result?.method ?? null,
-    own: byItself,
-    ...(byItself && !needsOthers ? byItself : withOthers(question, service, whole)),
-    ...ifPerfect(question, service, whole),
+    method: isolated?.result?.method ?? null,
+    own: ownOutages,
+    ...(ownOutages && !hasDependencies ? ownOutages : withDependencies(query, service, whole)),
+    ...evaluateIfPerfect(query, service, whole),
   };
 }
 
@@ -41,15 +50,15 @@ export function serviceOf(question: StackQuestion, service: number, alone: Alone
  * Computes a service's remaining downtime, and the downtime that users are spared, if it never fails by itself. With
  * shared sites, these come from the whole model.
  */
-function ifPerfect(question: StackQuestion, service: number, { together, figures }: Whole) {
-  const [spares, others] = perfectLevels(service);
-  const isShared = sharedDomains(question).length > 0;
-  const shareOf = (level: string) => figures.figures[level]?.mean ?? 0;
+function evaluateIfPerfect(query: ServiceStackWithDesigns, service: number, { diagram, metrics }: StackMetrics) {
+  const [saved, others] = avoidableDowntimeRewardNames(service);
+  const isShared = listSharedFailureDomains(query).length > 0;
+  const getShare = (reward: string) => metrics.figures[reward]?.mean ?? 0;
   const left = () =>
-    isShared ? shareOf(others) : together.shareWithout(together.services[service]!.down, (one) => one === service);
+    isShared ? getShare(others) : diagram.shareIfPerfect(diagram.services[service]!.down, (index) => index === service);
   return {
-    ceiling: question.stack.services[service]!.length > 0 ? 1 - left() : null,
-    wouldSave: YEAR * (isShared ? shareOf(spares) : together.gain(together.whole.down, service)),
+    ceiling: query.stack.services[service]!.length > 0 ? 1 - left() : null,
+    wouldSave: YEAR * (isShared ? getShare(saved) : diagram.improvementPotential(diagram.whole.down, service)),
   };
 }
 
@@ -57,18 +66,23 @@ function ifPerfect(question: StackQuestion, service: number, { together, figures
  * Computes a service's outages including its dependencies. With shared sites they come from the whole model, and a
  * joint simulation gives only their total time, not their frequency.
  */
-function withOthers(question: StackQuestion, service: number, { together, figures }: Whole): Outages {
-  const { down } = together.services[service]!;
-  if (sharedDomains(question).length === 0) return outages(together.share(down), together.perYear(down));
-  return outages(
-    figures.figures[serviceLevel(service)] ?? UNKNOWN,
-    figures.figures[serviceOutages(service)] ?? UNKNOWN,
+function withDependencies(
+  query: ServiceStackWithDesigns,
+  service: number,
+  { diagram, metrics }: StackMetrics,
+): ServiceOutageMetrics {
+  const { down } = diagram.services[service]!;
+  if (listSharedFailureDomains(query).length === 0)
+    return toOutageMetrics(diagram.timeShare(down), diagram.perYear(down));
+  return toOutageMetrics(
+    metrics.figures[serviceDownRewardName(service)] ?? UNKNOWN_ESTIMATE,
+    metrics.figures[serviceOutagesMetricName(service)] ?? UNKNOWN_ESTIMATE,
   );
 }
 
-const outages = (unavailability: Estimate, outagesPerYear: Estimate): Outages => ({
-  availability: complement(unavailability),
+const toOutageMetrics = (unavailability: Estimate, outagesPerYear: Estimate): ServiceOutageMetrics => ({
+  availability: complementEstimate(unavailability),
   unavailability,
-  downtimePerYear: times(unavailability, YEAR),
+  downtimePerYear: scaleEstimate(unavailability, YEAR),
   outagesPerYear,
 });

@@ -1,115 +1,126 @@
 import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
 import { square } from "../../kernel/statistics/estimates.js";
-import { findObservations } from "../../kernel/statistics/observations.js";
-import { ofStack, toldOf } from "../../metrics/list.js";
-import { replacedLaws } from "../../metrics/replaced.js";
-import { simulatedYear } from "../../metrics/yearlyDowntime.js";
-import type { OneTime } from "../../objectives/byClass.js";
-import { type Evidence, warnOfFewObservations } from "../../objectives/evidence.js";
-import { collectRecoveryEvidence } from "../../objectives/recoveryInputs.js";
-import { heldIn } from "../../objectives/registry.js";
-import { rtoResult } from "../../objectives/rtoResult.js";
+import { findMeasuredDurationSamples } from "../../kernel/statistics/observations.js";
+import { omitClusterOnlyMetrics, withDerivedMetrics } from "../../metrics/list.js";
+import { countApproximationNotes } from "../../metrics/replaced.js";
+import { estimateYearlyDowntime } from "../../metrics/yearlyDowntime.js";
+import type { RtoRpoTarget } from "../../objectives/byClass.js";
+import { type MeasuredDurationSamples, warnOfSmallSample } from "../../objectives/evidence.js";
+import { collectMeasuredRecoveryTimes } from "../../objectives/recoveryInputs.js";
+import { listObjectiveRows } from "../../objectives/registry.js";
+import { computeRtoResult } from "../../objectives/rtoResult.js";
 import type { Estimate } from "../../results/result.js";
 import type { StackResult } from "../../results/stack.js";
-import { NO_ENVIRONMENT } from "../../scenario/environment/environment.js";
-import { forecastStack } from "../forecast/stackForecast.js";
-import { judgesClusterAlone } from "../forecast/withoutEnvironment.js";
-import { warnOfComplianceByYears } from "../inputWarnings.js";
-import type { Ask } from "../method/ask.js";
-import { outageCosts } from "../outageCost.js";
-import { serviceOf } from "./serviceOf.js";
-import { singlePointsOf } from "./singlePoints.js";
-import { assumptionsOf, methodOf, nodesOf, notesOf, notModelledOf, understood, warningsOf } from "./stackGrounds.js";
-import type { StackQuestion } from "./stackQuestion.js";
-import { structureOf } from "./structure.js";
-import { groundsOf, wholeOf } from "./whole.js";
+import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/environment.js";
+import { forecastStackDowntime } from "../forecast/stackForecast.js";
+import { rtoAndRpoExcludeEnvironment } from "../forecast/withoutEnvironment.js";
+import { warnIfRtoRpoMetOnlyPerYear } from "../inputWarnings.js";
+import type { SolverRunOptions } from "../method/ask.js";
+import { computeOutageCosts } from "../outageCost.js";
+import { buildStackServiceResult } from "./serviceOf.js";
+import { findSinglePointsOfFailure } from "./singlePoints.js";
+import {
+  countStackNodes,
+  describeStackLayout,
+  getStackSolverMethod,
+  listStackAssumptions,
+  listStackNotes,
+  listStackWarnings,
+  listUnmodeledStackEffects,
+} from "./stackGrounds.js";
+import type { ServiceStackWithDesigns } from "./stackQuestion.js";
+import { buildStackStructureFunction } from "./structure.js";
+import { analyzeStackByDecomposition, computeEndToEndMetrics } from "./whole.js";
 
 /**
  * Evaluates a stack, returning everything that `run` and `solve` report. Each service is solved or simulated in
  * isolation, and the results are combined analytically. Individual outages, and all metrics if a simulation is
  * requested, come from simulating the whole stack.
  */
-export function answerStack(question: StackQuestion, ask: Ask): StackResult {
-  const { scenario, stack } = question;
+export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRunOptions): StackResult {
+  const { scenario, stack } = query;
   // Reject a stack whose diagram is too large before simulating any service.
-  structureOf(stack, (service) => (stack.members[service]!.own ? ["down"] : []));
-  const grounds = groundsOf(question, ask);
-  const { alone, together } = grounds;
-  const figures = wholeOf(question, grounds, ask);
-  const { unavailability, yearly } = figures;
-  const isApproximate = alone.some((one) => replacedLaws(one?.result?.notes ?? []) > 0);
-  const rto = judgesClusterAlone(scenario)
-    ? answerStack(removeFromStack(question), { ...ask, progress: undefined }).rto
-    : rtoResult(
+  buildStackStructureFunction(stack, (service) => (stack.members[service]!.own ? ["down"] : []));
+  const analysis = analyzeStackByDecomposition(query, options);
+  const { alone: isolated, diagram } = analysis;
+  const metrics = computeEndToEndMetrics(query, analysis, options);
+  const { unavailability, yearly } = metrics;
+  const isApproximate = isolated.some((isolated) => countApproximationNotes(isolated?.result?.notes ?? []) > 0);
+  const rto = rtoAndRpoExcludeEnvironment(scenario)
+    ? evaluateStack(withoutEnvironment(query), { ...options, progress: undefined }).rto
+    : computeRtoResult(
         scenario,
-        { ...figures, isApproximate, collectEvidence: (time) => collectStackEvidence(question, time) },
-        figures.violations ? DISRUPTION_CLASSES : [],
+        { ...metrics, isApproximate, collectEvidence: (time) => collectStackEvidence(query, time) },
+        metrics.violations ? DISRUPTION_CLASSES : [],
       );
-  const single = singlePointsOf(question, together);
+  const single = findSinglePointsOfFailure(query, diagram);
   const services = Object.fromEntries(
-    stack.members.map(({ name }, s) => [name, serviceOf(question, s, alone[s]!, { together, figures })]),
+    stack.members.map(({ name }, s) => [name, buildStackServiceResult(query, s, isolated[s]!, { diagram, metrics })]),
   );
-  const told = ofStack(toldOf(figures));
-  const { outage, credits } = outageCosts(scenario, unavailability, figures);
+  const reported = omitClusterOnlyMetrics(withDerivedMetrics(metrics));
+  const { outage, credits } = computeOutageCosts(scenario, unavailability, metrics);
   const isOwn = (service: number) => stack.members[service]?.own?.kind === "cluster";
-  const objectives = heldIn({ ...figures, rto, rpo: null, inputs: stack.members }, scenario);
-  const assumptions = assumptionsOf(question);
-  const forecast = forecastStack(scenario, figures, { objectives, rto }, assumptions);
+  const objectives = listObjectiveRows({ ...metrics, rto, rpo: null, inputs: stack.members }, scenario);
+  const assumptions = listStackAssumptions(query);
+  const forecast = forecastStackDowntime(scenario, metrics, { objectives, rto }, assumptions);
   return {
     formatVersion: "1.0",
     scenario: scenario.title,
-    understood: understood(question),
-    nodes: nodesOf(question),
+    understood: describeStackLayout(query),
+    nodes: countStackNodes(query),
     seed: scenario.seed,
-    method: methodOf(question, grounds, figures),
-    replications: figures.replications,
-    simulatedYears: figures.simulatedYears,
-    ...told,
-    meanOutage: meanOutage(told.downtimePerYear, told.outagesPerYear),
-    yearlyDowntime: yearly && simulatedYear(yearly, ask.level),
+    method: getStackSolverMethod(query, analysis, metrics),
+    replications: metrics.replications,
+    simulatedYears: metrics.simulatedYears,
+    ...reported,
+    meanOutage: estimateMeanOutage(reported.downtimePerYear, reported.outagesPerYear),
+    yearlyDowntime: yearly && estimateYearlyDowntime(yearly, options.level),
     rto,
     objectives,
     ceiling: stack.members.some(({ own }) => own?.kind === "external")
-      ? 1 - together.shareWithout(together.whole.down, isOwn)
+      ? 1 - diagram.shareIfPerfect(diagram.whole.down, isOwn)
       : null,
-    singlePoints: single.found,
+    singlePoints: single.points,
     seen: stack.seen.map((s) => stack.members[s]!.name),
     services,
     cost: {
-      infrastructure: alone.reduce((sum, one) => sum + (one?.result?.cost.infrastructure ?? 0), 0),
+      infrastructure: isolated.reduce((sum, isolated) => sum + (isolated?.result?.cost.infrastructure ?? 0), 0),
       outage,
       credits,
       currency: scenario.prices.currency,
     },
     warnings: [
-      ...warningsOf(question, together, alone, { services, downtimePerYear: told.downtimePerYear }),
-      ...figures.warnings,
-      ...warnOfFewObservations(rto),
-      ...warnOfComplianceByYears(scenario, rto),
+      ...listStackWarnings(query, diagram, isolated, { services, downtimePerYear: reported.downtimePerYear }),
+      ...metrics.warnings,
+      ...warnOfSmallSample(rto),
+      ...warnIfRtoRpoMetOnlyPerYear(scenario, rto),
     ],
-    notModelled: notModelledOf(question, alone),
-    notes: [...notesOf(question, alone, single.untold), ...figures.notes],
+    notModelled: listUnmodeledStackEffects(query, isolated),
+    notes: [...listStackNotes(query, isolated, single.unchecked), ...metrics.notes],
     assumptions,
     ...(forecast && { forecast }),
   };
 }
 
 /** Returns the stack as written, without the service that represents its environment. */
-function removeFromStack({ scenario, clusters }: StackQuestion): StackQuestion {
+function withoutEnvironment({ scenario, clusters }: ServiceStackWithDesigns): ServiceStackWithDesigns {
   const stack = scenario.stack!;
   return {
-    scenario: { ...scenario, environment: NO_ENVIRONMENT },
+    scenario: { ...scenario, environment: NO_HOSTING_ENVIRONMENT },
     stack,
     clusters: clusters.slice(0, stack.members.length),
   };
 }
 
 /** Collects the measured durations that any service's recovery depends on. Outages of external services are of class `node`. */
-function collectStackEvidence({ stack, clusters }: StackQuestion, time: OneTime): Evidence {
+function collectStackEvidence(
+  { stack, clusters }: ServiceStackWithDesigns,
+  time: RtoRpoTarget,
+): MeasuredDurationSamples {
   const observations = stack.members.flatMap(({ own }, member) => {
-    if (own?.kind === "external") return (time.of ?? "node") === "node" ? findObservations(own.outage) : [];
+    if (own?.kind === "external") return (time.of ?? "node") === "node" ? findMeasuredDurationSamples(own.outage) : [];
     const model = clusters[member]?.design.model;
-    return model ? collectRecoveryEvidence(model, time).observations : [];
+    return model ? collectMeasuredRecoveryTimes(model, time).observations : [];
   });
   return { observations };
 }
@@ -118,10 +129,15 @@ function collectStackEvidence({ stack, clusters }: StackQuestion, time: OneTime)
  * Estimates the mean outage duration as downtime over frequency. It ignores their positive correlation, so the interval
  * is conservative.
  */
-function meanOutage(down: Estimate, outages: Estimate): Estimate | null {
+function estimateMeanOutage(down: Estimate, outages: Estimate): Estimate | null {
   if (down.mean === null || outages.mean === null || outages.mean === 0) return null;
   const mean = down.mean / outages.mean;
-  const apart = (a: number, b: number) => Math.sqrt(square(a / down.mean! - 1) + square(b / outages.mean! - 1));
-  const low = Math.max(0, mean * (1 - apart(down.low, outages.high)));
-  return { mean, low, high: mean * (1 + apart(down.high, outages.low)), level: Math.min(down.level, outages.level) };
+  const relativeError = (a: number, b: number) => Math.sqrt(square(a / down.mean! - 1) + square(b / outages.mean! - 1));
+  const low = Math.max(0, mean * (1 - relativeError(down.low, outages.high)));
+  return {
+    mean,
+    low,
+    high: mean * (1 + relativeError(down.high, outages.low)),
+    level: Math.min(down.level, outages.level),
+  };
 }

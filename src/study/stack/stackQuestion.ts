@@ -1,59 +1,70 @@
-import type { Complaint } from "../../architectures/architecture.js";
-import { designNamed } from "../../architectures/registry.js";
-import type { DomainSpec } from "../../cluster/site/sitesSpec.js";
-import { externalModel } from "../../cluster/stack/external.js";
-import type { DomainOfService } from "../../cluster/stack/sharedDomains.js";
-import { type StackModel, stackModel } from "../../cluster/stack/stackModel.js";
-import { getOrCompute, remembered } from "../../kernel/remembered.js";
-import { withRecipe } from "../../kernel/tasks/recipes.js";
-import type { Scenario, StackSpec } from "../../scenario/scenario.js";
-import { designOf, type Question } from "../answer.js";
-import { addEnvironment } from "../forecast/stackForecast.js";
+import type { DesignValidationError } from "../../architectures/architecture.js";
+import { buildClusterDesign } from "../../architectures/registry.js";
+import type { FailureDomainSpec } from "../../cluster/site/sitesSpec.js";
+import { buildExternalServiceModel } from "../../cluster/stack/external.js";
+import type { ServiceFailureDomainRef } from "../../cluster/stack/sharedDomains.js";
+import { buildServiceStackModel, type ServiceStackModel } from "../../cluster/stack/stackModel.js";
+import { getOrCompute, memoize } from "../../kernel/remembered.js";
+import { defineReplayableFactory } from "../../kernel/tasks/recipes.js";
+import type { Scenario, ServiceStackSpec } from "../../scenario/scenario.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../answer.js";
+import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
 
 /** A stack's scenario, with the scenario and design of each cluster in it. */
-export interface StackQuestion {
+export interface ServiceStackWithDesigns {
   readonly scenario: Scenario;
-  readonly stack: StackSpec;
+  readonly stack: ServiceStackSpec;
   /** Indexed by service; null if the service is not a cluster. */
-  readonly clusters: readonly (Question | null)[];
+  readonly clusters: readonly (ScenarioWithDesign | null)[];
 }
 
 /** Resolves the designs of a stack's clusters, or returns the validation errors, each with its service. */
-export function stackQuestionOf(scenario: Scenario, written: StackSpec): StackQuestion | { complaints: Complaint[] } {
-  const stack = addEnvironment(scenario, written);
-  const fitted = stack.members.map(({ own }) => (own?.kind === "cluster" ? designOf(own.scenario) : null));
-  const complaints = fitted.flatMap((one, member) => {
-    if (!one || !("complaints" in one)) return [];
+export function buildStackClusterDesigns(
+  scenario: Scenario,
+  given: ServiceStackSpec,
+): ServiceStackWithDesigns | { validationErrors: DesignValidationError[] } {
+  const stack = addEnvironmentOutagesToStack(scenario, given);
+  const resolved = stack.members.map(({ own }) =>
+    own?.kind === "cluster" ? buildDesignFromScenario(own.scenario) : null,
+  );
+  const validationErrors = resolved.flatMap((entry, member) => {
+    if (!entry || !("validationErrors" in entry)) return [];
     const { name } = stack.members[member]!;
-    return one.complaints.map((complaint) => ({ ...complaint, service: name }));
+    return entry.validationErrors.map((error) => ({ ...error, service: name }));
   });
-  if (complaints.length > 0) return { complaints };
-  return { scenario, stack, clusters: fitted.map((one) => (one && "design" in one ? one : null)) };
+  if (validationErrors.length > 0) return { validationErrors };
+  return { scenario, stack, clusters: resolved.map((entry) => (entry && "design" in entry ? entry : null)) };
 }
 
 /**
  * Builds one model of the whole stack, to simulate or solve like any other. Reward variables per service are needed
  * only if services fail together.
  */
-export const modelOf = withRecipe(
+export const buildWholeStackModel = defineReplayableFactory(
   "stack",
-  (question: StackQuestion, ofEach: boolean = sharedDomains(question).length > 0): StackModel => {
-    const { stack, clusters } = question;
+  (
+    query: ServiceStackWithDesigns,
+    perService: boolean = listSharedFailureDomains(query).length > 0,
+  ): ServiceStackModel => {
+    const { stack, clusters } = query;
     const models = stack.members.map(({ own }, member) => {
-      if (own?.kind === "external") return externalModel(own.unavailability, own.outage);
+      if (own?.kind === "external") return buildExternalServiceModel(own.unavailability, own.outage);
       return clusters[member]?.design.model ?? null;
     });
-    return stackModel(models, stack, sharedDomains(question), ofEach);
+    return buildServiceStackModel(models, stack, listSharedFailureDomains(query), perService);
   },
 );
 
-type Domains = ReadonlyMap<string, readonly DomainOfService[]>;
+type Domains = ReadonlyMap<string, readonly ServiceFailureDomainRef[]>;
 
 /** Returns the stack's failure domains that can fail, by name, with the services in each. */
-export const domainsOf: (question: StackQuestion) => Domains = remembered(domainsIn, new WeakMap());
+export const getStackFailureDomains: (query: ServiceStackWithDesigns) => Domains = memoize(
+  collectDomains,
+  new WeakMap(),
+);
 
-function domainsIn({ stack, clusters }: StackQuestion): Domains {
-  const known = new Map<string, DomainOfService[]>();
+function collectDomains({ stack, clusters }: ServiceStackWithDesigns): Domains {
+  const known = new Map<string, ServiceFailureDomainRef[]>();
   for (const [service, { own }] of stack.members.entries()) {
     if (own?.kind !== "cluster" || !own.sharesSites) continue;
     for (const [domain, { name, fails }] of (clusters[service]?.scenario.spec.sites ?? []).entries()) {
@@ -65,27 +76,32 @@ function domainsIn({ stack, clusters }: StackQuestion): Domains {
 }
 
 /** Lists the failure domains that contain more than one service. */
-export const sharedDomains = (question: StackQuestion): (readonly DomainOfService[])[] =>
-  [...domainsOf(question).values()].filter((domain) => domain.length > 1);
+export const listSharedFailureDomains = (query: ServiceStackWithDesigns): (readonly ServiceFailureDomainRef[])[] =>
+  [...getStackFailureDomains(query).values()].filter((domain) => domain.length > 1);
 
 /** Returns the specification of a failure domain within one service. */
-export const domainOf = ({ clusters }: StackQuestion, { service, domain }: DomainOfService): DomainSpec =>
-  clusters[service]!.scenario.spec.sites![domain]!;
+export const getServiceFailureDomainSpec = (
+  { clusters }: ServiceStackWithDesigns,
+  { service, domain }: ServiceFailureDomainRef,
+): FailureDomainSpec => clusters[service]!.scenario.spec.sites![domain]!;
 
 /** Returns the stack with failures disabled in every domain that several services share. */
-export function withoutSharedStrikes(question: StackQuestion): StackQuestion {
-  const shared = sharedDomains(question).flat();
-  const clusters = question.clusters.map((cluster, service) => {
-    const struck = shared.filter((one) => one.service === service).map(({ domain }) => domain);
-    return cluster && struck.length > 0 ? withoutStrikes(cluster, struck) : cluster;
+export function withoutSharedDomainFailures(query: ServiceStackWithDesigns): ServiceStackWithDesigns {
+  const shared = listSharedFailureDomains(query).flat();
+  const clusters = query.clusters.map((cluster, service) => {
+    const disabled = shared.filter((entry) => entry.service === service).map(({ domain }) => domain);
+    return cluster && disabled.length > 0 ? withoutDomainFailures(cluster, disabled) : cluster;
   });
-  return { ...question, clusters };
+  return { ...query, clusters };
 }
 
 /** Returns the cluster with failures disabled in the given domains. */
-export function withoutStrikes({ scenario }: Question, of: readonly number[]): Question {
+export function withoutDomainFailures(
+  { scenario }: ScenarioWithDesign,
+  disabled: readonly number[],
+): ScenarioWithDesign {
   const { spec, architecture } = scenario;
-  const sites = spec.sites!.map((site, domain) => (of.includes(domain) ? { ...site, fails: undefined } : site));
-  const calm = { ...scenario, spec: { ...spec, sites } };
-  return { scenario: calm, design: designNamed(architecture, calm.spec) };
+  const sites = spec.sites!.map((site, domain) => (disabled.includes(domain) ? { ...site, fails: undefined } : site));
+  const quiet = { ...scenario, spec: { ...spec, sites } };
+  return { scenario: quiet, design: buildClusterDesign(architecture, quiet.spec) };
 }

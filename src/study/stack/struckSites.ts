@@ -1,49 +1,76 @@
-import { NO_COMMON_CAUSE } from "../../cluster/node/commonCauseSection.js";
-import { fromTheTop } from "../../cluster/stack/dependencies.js";
+import { NO_COMMON_CAUSE_WARNING_CODE } from "../../cluster/node/commonCauseSection.js";
+import { sortServicesTopologically } from "../../cluster/stack/dependencies.js";
 import {
-  ownLevels,
-  perfectLevels,
-  type StackModel,
-  serviceLevel,
-  serviceOutages,
+  avoidableDowntimeRewardNames,
+  type ServiceStackModel,
+  serviceDownRewardName,
+  serviceOutagesMetricName,
+  serviceOwnHealthRewardNames,
 } from "../../cluster/stack/stackModel.js";
 import { YEAR } from "../../input/units/time.js";
-import { masterKey } from "../../kernel/random/streams.js";
-import { remembered } from "../../kernel/remembered.js";
-import { bunched } from "../../kernel/statistics/bunched.js";
-import { added, atMostAll, exactly, times } from "../../kernel/statistics/estimates.js";
-import { positiveTotalInterval } from "../../kernel/statistics/means/positiveTotal.js";
-import { nextLook } from "../../kernel/statistics/stopping.js";
+import { deriveRngKeyFromSeed } from "../../kernel/random/streams.js";
+import { memoize } from "../../kernel/remembered.js";
+import { inferEventStatsFromTotals } from "../../kernel/statistics/bunched.js";
+import {
+  addIndependentEstimates,
+  capUpperBoundAtOne,
+  exactEstimate,
+  scaleEstimate,
+} from "../../kernel/statistics/estimates.js";
+import { compoundPoissonInterval } from "../../kernel/statistics/means/positiveTotal.js";
+import { nextStopCheckReplicationCount } from "../../kernel/statistics/stopping.js";
 import { compensatedSum } from "../../kernel/statistics/sum.js";
-import { task } from "../../kernel/tasks/task.js";
-import type { Estimate, Result } from "../../results/result.js";
-import { Aftermath, type Followed, rateOf, type Span, type Strike } from "../../solvers/rareEvent/aftermath.js";
-import { type Ask, isOver, withPart } from "../method/ask.js";
-import { Blocks } from "../method/blocks.js";
-import { Rows } from "../method/rows.js";
-import { sectionWarnings } from "../warnings.js";
-import type { Combination } from "./combination.js";
-import { forgottenAfter, type LongRun, longestOutage, longRun } from "./longRun.js";
-import { type Alone, combined, type Members, membersOf } from "./members.js";
-import { domainOf, modelOf, type StackQuestion, sharedDomains, withoutSharedStrikes } from "./stackQuestion.js";
+import { registerTaskFunction } from "../../kernel/tasks/task.js";
+import type { Estimate, RunResult } from "../../results/result.js";
+import {
+  type RareFaultAftermathResult,
+  RareFaultAftermathSampler,
+  type RareFaultSpec,
+  type RareFaultTimeScales,
+  totalRareFaultRate,
+} from "../../solvers/rareEvent/aftermath.js";
+import { isOutOfTime, type SolverRunOptions, withShareOfRemainingTime } from "../method/ask.js";
+import { MonteCarloBatchScheduler } from "../method/blocks.js";
+import { ColumnStore } from "../method/rows.js";
+import { listScenarioSectionWarnings } from "../warnings.js";
+import type { StackReliabilityDiagram } from "./combination.js";
+import {
+  computeStackWarmup,
+  createStackSteadyStateMetrics,
+  findLongestMeanOutage,
+  type StackSteadyStateMetrics,
+} from "./longRun.js";
+import {
+  combineIndependentServices,
+  evaluateServicesInIsolation,
+  type IsolatedAndCombinedResults,
+  type IsolatedServiceResult,
+} from "./members.js";
+import {
+  buildWholeStackModel,
+  getServiceFailureDomainSpec,
+  listSharedFailureDomains,
+  type ServiceStackWithDesigns,
+  withoutSharedDomainFailures,
+} from "./stackQuestion.js";
 
 /**
  * Above this mean number of site failures per settling time, services are too rarely undisturbed for the decomposition.
  */
-const OFTEN = 0.5;
+const MAX_FAILURES_PER_SETTLE = 0.5;
 /** The shares of the allowed error for the baseline and for the failure episodes. In quadrature they add up to 1. */
-const CALM = 0.8;
-const STRUCK = 0.6;
+const BASELINE_ERROR_SHARE = 0.8;
+const EPISODE_ERROR_SHARE = 0.6;
 /** The share of the time limit spent on the baseline. */
-const HALF = 0.5;
+const BASELINE_TIME_SHARE = 0.5;
 /** The episodes sampled before the first precision check. `MIN_EPISODES` suffice if the time limit is reached. */
-const LEAST = 400;
-const FEWEST = 2;
+const FIRST_CHECK_EPISODES = 400;
+const MIN_EPISODES = 2;
 /**
  * The reward variables of a hundred services. Every activity pays for all rewards, so with more it counts as
  * proportionally more work, and once the budget is spent `episodes` suffice.
  */
-const WIDE = { levels: 503, copies: 100 } as const;
+const WIDE = { rewards: 503, episodes: 100 } as const;
 
 /**
  * Evaluates a stack whose services share only sites, by a regenerative decomposition. In the baseline, with no site
@@ -51,56 +78,76 @@ const WIDE = { levels: 503, copies: 100 } as const;
  * simulated for all services at once. Each failure from the baseline is a renewal, which gives the steady state.
  * @returns null if sites age or fail too often for this.
  */
-export function besideStrikes(question: StackQuestion, ask: Ask): (Members & { readonly longRun: LongRun }) | null {
-  const model = modelOf(question);
-  const clocks = model.sharedClocks.map(({ activity, subject, of }) => ({
+export function evaluateStackWithSharedSites(
+  query: ServiceStackWithDesigns,
+  options: SolverRunOptions,
+): (IsolatedAndCombinedResults & { readonly longRun: StackSteadyStateMetrics }) | null {
+  const model = buildWholeStackModel(query);
+  const clocks = model.sharedClocks.map(({ activity, subject, owner }) => ({
     activity,
     subject,
-    ...domainOf(question, of).fails!,
+    ...getServiceFailureDomainSpec(query, owner).fails!,
   }));
   const rate = clocks.reduce((sum, { life }) => sum + 1 / life.mean, 0);
-  const forget = forgottenAfter(question);
-  if (rate * forget > OFTEN || clocks.some(({ life }) => life.kind !== "exponential")) return null;
-  const calm = membersOf(withoutSharedStrikes(question), { ...withPart(ask, HALF), precision: CALM * ask.precision });
-  const strikes = clocks.map(({ activity, subject, life }) => ({ activity, subject, life: life.mean }));
+  const settle = computeStackWarmup(query);
+  if (rate * settle > MAX_FAILURES_PER_SETTLE || clocks.some(({ life }) => life.kind !== "exponential")) return null;
+  const baseline = evaluateServicesInIsolation(withoutSharedDomainFailures(query), {
+    ...withShareOfRemainingTime(options, BASELINE_TIME_SHARE),
+    precision: BASELINE_ERROR_SHARE * options.precision,
+  });
+  const faults = clocks.map(({ activity, subject, life }) => ({ activity, subject, meanLife: life.mean }));
   const outage = Math.max(...clocks.map(({ repair }) => repair.mean));
-  const seed = `${question.scenario.seed}/struck`;
-  const struck = new Struck({ model, seed, strikes, span: { forget, outage } }, longestOutage(question), ask);
-  struck.follow(calm.together.share(calm.together.whole.down));
-  const inSites = new Set(sharedDomains(question).flatMap((domain) => domain.map(({ service }) => service)));
-  const alone = calm.alone.map((one, service) =>
-    one && inSites.has(service) ? aloneInSites(question, one, service, struck) : one,
+  const seed = `${query.scenario.seed}/struck`;
+  const episodes = new SiteFailureSample(
+    { model, seed, strikes: faults, durations: { settle, outage } },
+    findLongestMeanOutage(query),
+    options,
   );
-  return { ...combined(question, alone), longRun: longRunOf(calm.together, struck, withDependents(question, inSites)) };
+  episodes.sampleUntilPrecise(baseline.diagram.timeShare(baseline.diagram.whole.down));
+  const inSites = new Set(listSharedFailureDomains(query).flatMap((domain) => domain.map(({ service }) => service)));
+  const isolated = baseline.alone.map((other, service) =>
+    other && inSites.has(service) ? addSiteFailures(query, other, service, episodes) : other,
+  );
+  return {
+    ...combineIndependentServices(query, isolated),
+    longRun: combineSteadyState(baseline.diagram, episodes, withDependents(query, inSites)),
+  };
 }
 
 /** Returns the given services and all that depend on them, directly or indirectly. */
-function withDependents({ stack }: StackQuestion, first: ReadonlySet<number>): ReadonlySet<number> {
-  const met = new Set(first);
-  for (const service of fromTheTop(stack).reverse())
-    if (stack.services[service]!.some(({ of }) => of.some((other) => met.has(other)))) met.add(service);
-  return met;
+function withDependents({ stack }: ServiceStackWithDesigns, first: ReadonlySet<number>): ReadonlySet<number> {
+  const affected = new Set(first);
+  for (const service of sortServicesTopologically(stack).reverse())
+    if (stack.services[service]!.some(({ of }) => of.some((other) => affected.has(other)))) affected.add(service);
+  return affected;
 }
 
 /** Adds the failures of its sites to the metrics of an isolated service. */
-function aloneInSites(question: StackQuestion, { figures, result }: Alone, service: number, struck: Struck): Alone {
-  const [down, short] = ownLevels(service);
-  const unavailability = struck.share(figures.unavailability, down);
-  const { scenario } = question.clusters[service]!;
-  const isAbout = ({ code }: Result["warnings"][number]) => code === NO_COMMON_CAUSE;
+function addSiteFailures(
+  query: ServiceStackWithDesigns,
+  { metrics, result }: IsolatedServiceResult,
+  service: number,
+  episodes: SiteFailureSample,
+): IsolatedServiceResult {
+  const [down, short] = serviceOwnHealthRewardNames(service);
+  const unavailability = episodes.share(metrics.unavailability, down);
+  const { scenario } = query.clusters[service]!;
+  const isCommonCause = ({ code }: RunResult["warnings"][number]) => code === NO_COMMON_CAUSE_WARNING_CODE;
   return {
     // Sites are a common cause, so that warning has to be judged again with the unavailability that includes them.
     result: result && {
       ...result,
       warnings: [
-        ...result.warnings.filter((one) => !isAbout(one)),
-        ...sectionWarnings(scenario, { method: result.method, perService: { unavailability } }).filter(isAbout),
+        ...result.warnings.filter((other) => !isCommonCause(other)),
+        ...listScenarioSectionWarnings(scenario, { method: result.method, perService: { unavailability } }).filter(
+          isCommonCause,
+        ),
       ],
     },
-    figures: {
+    metrics: {
       unavailability,
-      outagesPerYear: struck.perYear(figures.outagesPerYear, down),
-      degraded: struck.share(figures.degraded, short),
+      outagesPerYear: episodes.perYear(metrics.outagesPerYear, down),
+      degraded: episodes.share(metrics.degraded, short),
     },
   };
 }
@@ -109,23 +156,30 @@ function aloneInSites(question: StackQuestion, { figures, result }: Alone, servi
  * Combines the baseline and the episodes into steady-state metrics.
  * @param affected the services that site failures affect; the others keep their baseline metrics.
  */
-function longRunOf(calm: Combination, struck: Struck, met: ReadonlySet<number>): LongRun {
-  const { whole, services } = calm;
-  const unavailability = struck.share(calm.share(whole.down), "down");
-  const outagesPerYear = struck.perYear(calm.perYear(whole.down), "down");
-  return longRun(
+function combineSteadyState(
+  baseline: StackReliabilityDiagram,
+  episodes: SiteFailureSample,
+  affected: ReadonlySet<number>,
+): StackSteadyStateMetrics {
+  const { whole, services } = baseline;
+  const unavailability = episodes.share(baseline.timeShare(whole.down), "down");
+  const outagesPerYear = episodes.perYear(baseline.perYear(whole.down), "down");
+  return createStackSteadyStateMetrics(
     unavailability,
     outagesPerYear,
-    struck.share(calm.degraded(whole), "degraded"),
+    episodes.share(baseline.degraded(whole), "degraded"),
     Object.fromEntries(
       services.flatMap(({ down }, s) => {
-        const [share, perYear] = [calm.share(down), calm.perYear(down)];
-        const [spares, others] = perfectLevels(s);
+        const [share, perYear] = [baseline.timeShare(down), baseline.perYear(down)];
+        const [saved, others] = avoidableDowntimeRewardNames(s);
         return [
-          [spares, struck.share(exactly(calm.gain(whole.down, s)), spares)],
-          [others, struck.share(exactly(calm.shareWithout(down, (one) => one === s)), others)],
-          [serviceLevel(s), met.has(s) ? struck.share(share, serviceLevel(s)) : share],
-          [serviceOutages(s), met.has(s) ? struck.perYear(perYear, serviceLevel(s)) : perYear],
+          [saved, episodes.share(exactEstimate(baseline.improvementPotential(whole.down, s)), saved)],
+          [others, episodes.share(exactEstimate(baseline.shareIfPerfect(down, (other) => other === s)), others)],
+          [serviceDownRewardName(s), affected.has(s) ? episodes.share(share, serviceDownRewardName(s)) : share],
+          [
+            serviceOutagesMetricName(s),
+            affected.has(s) ? episodes.perYear(perYear, serviceDownRewardName(s)) : perYear,
+          ],
         ];
       }),
     ),
@@ -133,79 +187,85 @@ function longRunOf(calm: Combination, struck: Struck, met: ReadonlySet<number>):
 }
 
 /** Everything that an episode depends on, apart from its number. */
-interface Striking {
-  readonly model: StackModel;
+interface EpisodeSetup {
+  readonly model: ServiceStackModel;
   readonly seed: string;
-  readonly strikes: readonly Strike[];
-  readonly span: Span;
+  readonly strikes: readonly RareFaultSpec[];
+  readonly durations: RareFaultTimeScales;
 }
 
-const aftermathOf = remembered(
-  ({ model, seed, strikes, span }: Striking) => new Aftermath(model, masterKey(seed), strikes, span),
+const getSampler = memoize(
+  ({ model, seed, strikes: faults, durations }: EpisodeSetup) =>
+    new RareFaultAftermathSampler(model, deriveRngKeyFromSeed(seed), faults, durations),
   new WeakMap(),
 );
 
-const blockOf = task("strikes", (striking: Striking, from: number, count: number): Followed[] =>
-  Array.from({ length: count }, (_, i) => aftermathOf(striking).followed(from + i)),
+const sampleEpisodesTask = registerTaskFunction(
+  "strikes",
+  (setup: EpisodeSetup, from: number, count: number): RareFaultAftermathResult[] =>
+    Array.from({ length: count }, (_, i) => getSampler(setup).sampleEpisode(from + i)),
 );
 
 /** Samples the episodes that follow site failures, and combines them with baseline metrics. */
-class Struck {
+class SiteFailureSample {
   private readonly columns: ReadonlyMap<string, number>;
   private readonly seconds: number[] = [];
-  private readonly levels: Rows;
-  private readonly rises: Rows;
+  private readonly rewards: ColumnStore;
+  private readonly rises: ColumnStore;
   private events = 0;
   private readonly rate: number;
-  private readonly blocks: Blocks<readonly Followed[]>;
+  private readonly blocks: MonteCarloBatchScheduler<readonly RareFaultAftermathResult[]>;
   /** The next episodes, if a worker sampled them, in reverse order. */
-  private ready: Followed[] = [];
+  private ready: RareFaultAftermathResult[] = [];
 
   constructor(
-    private readonly striking: Striking,
+    private readonly setup: EpisodeSetup,
     private readonly unseenOutage: number,
-    private readonly ask: Ask,
+    private readonly options: SolverRunOptions,
   ) {
-    this.columns = new Map(striking.model.levels.map((level, column) => [level, column]));
-    this.levels = new Rows(striking.model.levels.length);
-    this.rises = new Rows(striking.model.levels.length);
-    this.rate = rateOf(striking.strikes);
-    this.blocks = new Blocks((from, count) => blockOf(striking, from, count));
+    this.columns = new Map(setup.model.levels.map((reward, column) => [reward, column]));
+    this.rewards = new ColumnStore(setup.model.levels.length);
+    this.rises = new ColumnStore(setup.model.levels.length);
+    this.rate = totalRareFaultRate(setup.strikes);
+    this.blocks = new MonteCarloBatchScheduler((from, count) => sampleEpisodesTask(setup, from, count));
   }
 
   /** Samples episodes until the downtime they add to the baseline is known precisely enough. */
-  follow(calm: Estimate): void {
-    const { seconds, ask, blocks } = this;
+  sampleUntilPrecise(baseline: Estimate): void {
+    const { seconds, options, blocks } = this;
     blocks.until = Number.POSITIVE_INFINITY;
-    const allowed = (STRUCK * ask.precision) / (1 + ask.precision);
-    const weight = this.columns.size / WIDE.levels;
-    const isSpent = () => weight > 1 && seconds.length >= WIDE.copies && weight * this.events >= ask.maxEvents;
-    for (let look = LEAST; ; look = nextLook(look)) {
-      while (seconds.length < look && !isSpent() && (seconds.length < FEWEST || !isOver(ask))) this.followOne();
-      const { low, high } = this.after(this.levels, "down", this.unseenOutage);
-      const { mean } = this.share(calm, "down");
+    const allowed = (EPISODE_ERROR_SHARE * options.precision) / (1 + options.precision);
+    const weight = this.columns.size / WIDE.rewards;
+    const isSpent = () => weight > 1 && seconds.length >= WIDE.episodes && weight * this.events >= options.maxEvents;
+    for (let check = FIRST_CHECK_EPISODES; ; check = nextStopCheckReplicationCount(check)) {
+      while (seconds.length < check && !isSpent() && (seconds.length < MIN_EPISODES || !isOutOfTime(options)))
+        this.sampleOne();
+      const { low, high } = this.perEpisode(this.rewards, "down", this.unseenOutage);
+      const { mean } = this.share(baseline, "down");
       if ((high - low) / 2 <= allowed * (mean ?? 0) * this.cycle) break;
-      if (this.events >= ask.maxEvents || isSpent() || isOver(ask)) break;
+      if (this.events >= options.maxEvents || isSpent() || isOutOfTime(options)) break;
     }
     blocks.drop();
   }
 
   /** Returns a reward's steady-state share of time, given its baseline share. */
-  share(calm: Estimate, level: string): Estimate {
-    return atMostAll(this.inTheLongRun(calm, this.after(this.levels, level, this.unseenOutage), 1));
+  share(baseline: Estimate, reward: string): Estimate {
+    return capUpperBoundAtOne(
+      this.toSteadyState(baseline, this.perEpisode(this.rewards, reward, this.unseenOutage), 1),
+    );
   }
 
   /** Returns how often per year a reward rises in the steady state, given its baseline frequency. */
-  perYear(calm: Estimate, level: string): Estimate {
-    return this.inTheLongRun(calm, this.after(this.rises, level, 1), YEAR);
+  perYear(baseline: Estimate, reward: string): Estimate {
+    return this.toSteadyState(baseline, this.perEpisode(this.rises, reward, 1), YEAR);
   }
 
-  private followOne(): void {
+  private sampleOne(): void {
     const done = this.seconds.length;
-    this.ready = this.blocks.after(done, this.events)?.toReversed() ?? this.ready;
-    const { seconds, levels, rises, events } = this.ready.pop() ?? aftermathOf(this.striking).followed(done);
+    this.ready = this.blocks.takeBlock(done, this.events)?.toReversed() ?? this.ready;
+    const { seconds, levels: rewards, rises, events } = this.ready.pop() ?? getSampler(this.setup).sampleEpisode(done);
     this.seconds.push(seconds);
-    this.levels.add(levels);
+    this.rewards.add(rewards);
     this.rises.add(rises);
     this.events += events;
   }
@@ -216,13 +276,16 @@ class Struck {
   }
 
   /** Estimates a reward's mean total per episode. */
-  private after(rows: Rows, level: string, unseen: number): Estimate {
-    const totals = rows.column(this.columns.get(level)!);
-    return positiveTotalInterval(totals, 1, bunched(totals), this.ask.level, unseen);
+  private perEpisode(table: ColumnStore, reward: string, unseen: number): Estimate {
+    const totals = table.column(this.columns.get(reward)!);
+    return compoundPoissonInterval(totals, 1, inferEventStatsFromTotals(totals), this.options.level, unseen);
   }
 
-  private inTheLongRun(calm: Estimate, after: Estimate, unit: number): Estimate {
+  private toSteadyState(baseline: Estimate, after: Estimate, unit: number): Estimate {
     const { cycle } = this;
-    return added(times(calm, 1 / (this.rate * cycle)), times(after, unit / cycle));
+    return addIndependentEstimates(
+      scaleEstimate(baseline, 1 / (this.rate * cycle)),
+      scaleEstimate(after, unit / cycle),
+    );
   }
 }

@@ -1,69 +1,69 @@
-import { nearest } from "../../input/diagnostics/nearest.js";
-import { MOST_PROBLEMS } from "../../input/diagnostics/problem.js";
-import { remembered } from "../../kernel/remembered.js";
+import { findClosestMatch } from "../../input/diagnostics/nearest.js";
+import { MAX_REPORTED_INPUT_ERRORS } from "../../input/diagnostics/problem.js";
+import { memoize } from "../../kernel/remembered.js";
 import type { Estimate } from "../../kernel/statistics/estimates.js";
 
 /** The value at a path of a result. */
-export type Found =
-  | ({ readonly is: "estimate" } & Estimate)
-  | { readonly is: "number"; readonly mean: number }
-  | { readonly is: "word"; readonly word: string }
-  | { readonly is: "block"; readonly keys: readonly string[] }
+export type MetricLookupResult =
+  | ({ readonly kind: "estimate" } & Estimate)
+  | { readonly kind: "number"; readonly mean: number }
+  | { readonly kind: "word"; readonly word: string }
+  | { readonly kind: "block"; readonly keys: readonly string[] }
   /** The result has this metric but no value for it: the metric or an enclosing block is null. */
-  | { readonly is: "absent" }
+  | { readonly kind: "absent" }
   /** There is no such metric; `why` lists those that exist. */
-  | { readonly is: "unknown"; readonly why: string };
+  | { readonly kind: "unknown"; readonly why: string };
 
 /**
  * Creates a cached lookup of a result's metrics. Suggestions are slow to find and long to read, so only the first
  * unknown metrics get them.
  */
-export function figuresOf(result: object): (path: string) => Found {
+export function createMetricLookup(result: object): (path: string) => MetricLookupResult {
   let unknowns = 0;
-  return remembered((path: string) => {
-    const figure = figureAt(result, path, unknowns < MOST_PROBLEMS);
-    if (figure.is === "unknown") unknowns++;
-    return figure;
+  return memoize((path: string) => {
+    const metric = lookUpMetric(result, path, unknowns < MAX_REPORTED_INPUT_ERRORS);
+    if (metric.kind === "unknown") unknowns++;
+    return metric;
   });
 }
 
 /** Looks up a metric by its path in `--json`: `mission.downtime`, `warnings.0.code`. */
-function figureAt(result: object, path: string, advises: boolean): Found {
+function lookUpMetric(result: object, path: string, withAdvice: boolean): MetricLookupResult {
   let here: unknown = result;
   let walked = "";
   for (const key of path.split(".")) {
-    if (here === null) return { is: "absent" };
-    if (typeof here !== "object" || !Object.hasOwn(here, key)) return unknown(here, key, walked, advises);
+    if (here === null) return { kind: "absent" };
+    if (typeof here !== "object" || !Object.hasOwn(here, key)) return reportUnknown(here, key, walked, withAdvice);
     here = (here as Record<string, unknown>)[key];
     walked = walked === "" ? key : `${walked}.${key}`;
   }
-  return found(here);
+  return classifyValue(here);
 }
 
-function found(value: unknown): Found {
-  if (value === null || value === undefined) return { is: "absent" };
-  if (typeof value === "number") return { is: "number", mean: value };
-  if (typeof value !== "object") return { is: "word", word: String(value) };
-  if (!isEstimate(value)) return { is: "block", keys: Object.keys(value) };
-  return saysNothing(value) ? { is: "absent" } : { is: "estimate", ...value };
+function classifyValue(value: unknown): MetricLookupResult {
+  if (value === null || value === undefined) return { kind: "absent" };
+  if (typeof value === "number") return { kind: "number", mean: value };
+  if (typeof value !== "object") return { kind: "word", word: String(value) };
+  if (!isEstimate(value)) return { kind: "block", keys: Object.keys(value) };
+  return isUninformative(value) ? { kind: "absent" } : { kind: "estimate", ...value };
 }
 
 /** Checks whether an estimate has no mean and an unbounded interval, so that any expected value would pass. */
-function saysNothing({ mean, low, high }: Estimate): boolean {
+function isUninformative({ mean, low, high }: Estimate): boolean {
   return mean === null && low <= 0 && high === Number.POSITIVE_INFINITY;
 }
 
 function isEstimate(value: object): value is Estimate {
   const { mean, low, high, level } = value as Record<string, unknown>;
-  return [low, high, level].every((part) => typeof part === "number") && (mean === null || typeof mean === "number");
+  return [low, high, level].every((bound) => typeof bound === "number") && (mean === null || typeof mean === "number");
 }
 
-function unknown(here: unknown, key: string, walked: string, advises: boolean): Found {
+function reportUnknown(here: unknown, key: string, walked: string, withAdvice: boolean): MetricLookupResult {
   const where = walked === "" ? "the result" : walked;
-  if (!advises) return { is: "unknown", why: `${where} has no "${key}"` };
+  if (!withAdvice) return { kind: "unknown", why: `${where} has no "${key}"` };
   const known = typeof here === "object" && here !== null ? Object.keys(here) : [];
-  if (known.length === 0) return { is: "unknown", why: `${where} has no "${key}": it has no parts` };
-  const meant = nearest(key, known);
-  const advice = meant === undefined ? `it has ${known.join(", ")}` : `did you mean "${meant}"?`;
-  return { is: "unknown", why: `${where} has no "${key}"; ${advice}` };
+  if (known.length === 0) return { kind: "unknown", why: `${where} has no "${key}": it has no parts` };
+  const similar = findClosestMatch(key, known);
+  const advice = similar === undefined ? `it has ${known.join(", ")}` : `did you mean "${similar}"?`;
+  return { kind: "unknown", why: `${where} has no "${key}"; ${advice}` };
 }

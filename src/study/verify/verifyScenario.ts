@@ -1,80 +1,108 @@
-import type { Design } from "../../architectures/architecture.js";
-import { approximates } from "../../metrics/exact.js";
-import type { Result } from "../../results/result.js";
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { hasApproximatedDistributions } from "../../metrics/exact.js";
+import type { RunResult } from "../../results/result.js";
 import type { StackResult } from "../../results/stack.js";
-import type { Check } from "../../results/verify.js";
-import type { ExperimentAsked } from "../../scenario/drill/experiment.js";
-import type { Drill, Scenario } from "../../scenario/scenario.js";
-import { orTooLarge } from "../../solvers/markov/stateSpace/enumerate.js";
-import { answer } from "../answer.js";
-import { playDrill } from "../drill/drill.js";
-import { playExperiment } from "../drill/experiment.js";
-import type { Ask } from "../method/ask.js";
-import { worthTrying } from "../method/wide.js";
-import { answerStack } from "../stack/stackAnswer.js";
-import type { StackQuestion } from "../stack/stackQuestion.js";
-import { checkExpectations } from "./verify.js";
+import type { ExpectedMetricCheck } from "../../results/verify.js";
+import type { ChaosExperimentSpec } from "../../scenario/drill/experiment.js";
+import type { DrillSpec, Scenario } from "../../scenario/scenario.js";
+import { nullIfTooLarge } from "../../solvers/markov/stateSpace/enumerate.js";
+import { evaluateDesign } from "../answer.js";
+import { simulatePlatformDrill } from "../drill/drill.js";
+import { simulateChaosExperiment } from "../drill/experiment.js";
+import type { SolverRunOptions } from "../method/ask.js";
+import { chooseMarkovStateLimit } from "../method/wide.js";
+import { evaluateStack } from "../stack/stackAnswer.js";
+import type { ServiceStackWithDesigns } from "../stack/stackQuestion.js";
+import { checkExpectedMetricValues } from "./verify.js";
 
 /** The confidence level at which a simulated interval must contain the expected value. */
-const LEVEL = 0.999;
+const CONFIDENCE_LEVEL = 0.999;
 
 /** Larger chains are only simulated, to keep verification fast. */
-const SOLVED = 20_000;
+const MAX_SOLVED_STATES = 20_000;
 
 /** Solves a scenario, simulates it with each seed, and checks its expectations against all results. */
-export const verifyScenario = (scenario: Scenario, design: Design, seeds: readonly string[], ask: Ask): Check[] =>
-  held(
+export const verifyScenarioExpectations = (
+  scenario: Scenario,
+  design: ClusterDesign,
+  seeds: readonly string[],
+  options: SolverRunOptions,
+): ExpectedMetricCheck[] =>
+  checkResults(
     scenario,
     () =>
-      answer(scenario, design, { ...ask, method: "exact", exact: { maxStates: worthTrying(design.model, SOLVED) } }),
-    seeds.map((seed) => answer({ ...scenario, seed }, design, { ...ask, method: "crude", level: LEVEL })),
+      evaluateDesign(scenario, design, {
+        ...options,
+        method: "exact",
+        exact: { maxStates: chooseMarkovStateLimit(design.model, MAX_SOLVED_STATES) },
+      }),
+    seeds.map((seed) =>
+      evaluateDesign({ ...scenario, seed }, design, { ...options, method: "crude", level: CONFIDENCE_LEVEL }),
+    ),
   );
 
 /** Verifies the expectations of a stack, which is simulated as a whole. */
-export const verifyStack = (question: StackQuestion, seeds: readonly string[], ask: Ask): Check[] =>
-  held(
-    question.scenario,
-    () => answerStack(question, { ...ask, method: "exact", exact: { maxStates: SOLVED } }),
-    seeds.map((seed) => answerStack(seeded(question, seed), { ...ask, method: "crude", level: LEVEL })),
+export const verifyStackExpectations = (
+  query: ServiceStackWithDesigns,
+  seeds: readonly string[],
+  options: SolverRunOptions,
+): ExpectedMetricCheck[] =>
+  checkResults(
+    query.scenario,
+    () => evaluateStack(query, { ...options, method: "exact", exact: { maxStates: MAX_SOLVED_STATES } }),
+    seeds.map((seed) => evaluateStack(withSeed(query, seed), { ...options, method: "crude", level: CONFIDENCE_LEVEL })),
   );
 
 /** Sets the seed of a stack and of each of its services. */
-function seeded(question: StackQuestion, seed: string): StackQuestion {
-  const clusters = question.clusters.map((one) => one && { ...one, scenario: { ...one.scenario, seed } });
-  return { ...question, clusters, scenario: { ...question.scenario, seed } };
+function withSeed(query: ServiceStackWithDesigns, seed: string): ServiceStackWithDesigns {
+  const clusters = query.clusters.map((query) => query && { ...query, scenario: { ...query.scenario, seed } });
+  return { ...query, clusters, scenario: { ...query.scenario, seed } };
 }
 
 /** Checks expectations against the exact solution, unless its chain is too large, and against the simulations. */
-function held(
+function checkResults(
   { expect }: Scenario,
-  solve: () => Result | StackResult,
-  [first, ...others]: readonly (Result | StackResult)[],
-): Check[] {
-  const exact = orTooLarge(solve);
+  solve: () => RunResult | StackResult,
+  [first, ...others]: readonly (RunResult | StackResult)[],
+): ExpectedMetricCheck[] {
+  const exact = nullIfTooLarge(solve);
   return [
-    ...checkExpectations(expect, exact, first ?? null, exact !== null && approximates(exact.notes)),
-    ...others.flatMap((simulated) => checkExpectations(expect, null, simulated)),
+    ...checkExpectedMetricValues(
+      expect,
+      exact,
+      first ?? null,
+      exact !== null && hasApproximatedDistributions(exact.notes),
+    ),
+    ...others.flatMap((simulated) => checkExpectedMetricValues(expect, null, simulated)),
   ];
 }
 
 /**
  * Runs an experiment on the scenario's own cluster with each seed, and checks the scenario's expectations against it.
  */
-export function verifyExperiment(
+export function verifyExperimentExpectations(
   scenario: Scenario,
-  design: Design,
-  experiment: ExperimentAsked,
+  design: ClusterDesign,
+  experiment: ChaosExperimentSpec,
   seeds: readonly string[],
-): Check[] {
+): ExpectedMetricCheck[] {
   return seeds.flatMap((seed) => {
-    const result = playExperiment({ ...scenario, seed }, design, experiment, LEVEL);
-    return checkExpectations(scenario.expect, null, result);
+    const result = simulateChaosExperiment({ ...scenario, seed }, design, experiment, CONFIDENCE_LEVEL);
+    return checkExpectedMetricValues(scenario.expect, null, result);
   });
 }
 
 /** Runs a drill with each seed, and checks the scenario's expectations against it. */
-export function verifyDrill(scenario: Scenario, drill: Drill, seeds: readonly string[]): Check[] {
+export function verifyDrillExpectations(
+  scenario: Scenario,
+  drill: DrillSpec,
+  seeds: readonly string[],
+): ExpectedMetricCheck[] {
   return seeds.flatMap((seed) =>
-    checkExpectations(scenario.expect, null, playDrill({ ...scenario, seed }, drill, LEVEL)),
+    checkExpectedMetricValues(
+      scenario.expect,
+      null,
+      simulatePlatformDrill({ ...scenario, seed }, drill, CONFIDENCE_LEVEL),
+    ),
   );
 }

@@ -1,42 +1,49 @@
 import { YEAR } from "../../input/units/time.js";
 import { exp } from "../../kernel/math/maths.js";
-import { times } from "../../kernel/statistics/estimates.js";
-import type { Interval } from "../../kernel/statistics/interval.js";
+import { scaleEstimate } from "../../kernel/statistics/estimates.js";
+import type { ConfidenceInterval } from "../../kernel/statistics/interval.js";
 import { estimateEventRate } from "../../kernel/statistics/means/positiveTotal.js";
-import { clopperPearson } from "../../kernel/statistics/shares/clopperPearson.js";
+import { clopperPearsonInterval } from "../../kernel/statistics/shares/clopperPearson.js";
 import { compensatedSum } from "../../kernel/statistics/sum.js";
-import type { Sums } from "../../solvers/simulation/observers/account.js";
+import type { WorkloadTrackerSums } from "../../solvers/simulation/observers/account.js";
 
 /** Counts the violations in a replication, and the whole steady-state years that have any. */
-export class Violations {
+export class ObjectiveViolationCounter {
   count = 0;
   years = 0;
-  private last = -1;
+  private lastYear = -1;
 
-  constructor(private readonly whole: number) {}
+  constructor(private readonly wholeYears: number) {}
 
   /** Adds `count` consecutive violations between two times, in seconds since the end of the warm-up. */
   add(count: number, from: number, to = from): void {
     this.count += count;
-    const first = Math.max(this.last + 1, Math.floor(from / YEAR));
-    const last = Math.min(this.whole - 1, Math.floor(to / YEAR));
+    const first = Math.max(this.lastYear + 1, Math.floor(from / YEAR));
+    const last = Math.min(this.wholeYears - 1, Math.floor(to / YEAR));
     if (last < first) return;
     this.years += last - first + 1;
-    this.last = last;
+    this.lastYear = last;
   }
 }
 
 /** Estimates the violations per year from their counts per replication. */
-export function perYear(counts: Float64Array, { horizon, level }: Sums): Interval {
-  return times(estimateEventRate(counts, horizon, level), YEAR);
+export function estimateViolationsPerYear(
+  counts: Float64Array,
+  { horizon, level }: WorkloadTrackerSums,
+): ConfidenceInterval {
+  return scaleEstimate(estimateEventRate(counts, horizon, level), YEAR);
 }
 
 /**
  * Estimates the probability of a year without violations. If no whole year was observed, it assumes a Poisson process.
  */
-export function yearWithout(counts: Float64Array, violated: Float64Array, sums: Sums): Interval {
-  const years = counts.length * Math.floor(sums.horizon / YEAR);
-  if (years > 0) return clopperPearson(years - compensatedSum(violated), years, sums.level);
-  const { mean, low, high, level } = perYear(counts, sums);
+export function estimateViolationFreeYearChance(
+  counts: Float64Array,
+  violated: Float64Array,
+  columns: WorkloadTrackerSums,
+): ConfidenceInterval {
+  const years = counts.length * Math.floor(columns.horizon / YEAR);
+  if (years > 0) return clopperPearsonInterval(years - compensatedSum(violated), years, columns.level);
+  const { mean, low, high, level } = estimateViolationsPerYear(counts, columns);
   return { mean: mean === null ? null : exp(-mean), low: exp(-high), high: exp(-low), level };
 }

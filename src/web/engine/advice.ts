@@ -1,15 +1,15 @@
-import { loadCatalogue } from "../../api/catalogue.js";
-import { complaintOf, fieldOf, scenarioText } from "../../api/init/answers.js";
-import { STEPS, type Step } from "../../api/init/steps.js";
+import { loadPresetCatalog } from "../../api/catalogue.js";
+import { formatInitScenario, initAnswerToScenarioField, validateInitAnswers } from "../../api/init/answers.js";
+import { INIT_QUESTIONS, type InitQuestion } from "../../api/init/steps.js";
 import { requireValid } from "../../api/inputProblems.js";
-import { printableAnswer } from "../../input/diagnostics/printable.js";
-import type { Field } from "../../input/yaml/commentedYaml.js";
-import { plan } from "../../planner/plan.js";
-import { advice, briefPlan, obstacles } from "../../report/plan/planText.js";
-import { scenarioText as advisedText } from "../../report/plan/scenarioText.js";
-import { PLAIN } from "./draft.js";
+import { escapeControlCharsDeep } from "../../input/diagnostics/printable.js";
+import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
+import { createPlan } from "../../planner/plan.js";
+import { formatPlanHeadline, formatPlanSummary, listPlanInfeasibilityReasons } from "../../report/plan/planText.js";
+import { formatRecommendedScenario as advisedText } from "../../report/plan/scenarioText.js";
+import { PLAIN_TEXT_STYLE } from "./draft.js";
 
-export interface Asked extends Pick<Step, "question" | "answer"> {
+export interface PlannerFormQuestion extends Pick<InitQuestion, "question" | "answer"> {
   readonly name: string;
   readonly complaint: string | undefined;
 }
@@ -17,26 +17,31 @@ export interface Asked extends Pick<Step, "question" | "answer"> {
 /**
  * Returns the `hasim init` questions that apply given the answers so far, and the scenario that the answers produce.
  */
-export function questionsAfter(given: Readonly<Record<string, string>>): { questions: Asked[]; needs: string } {
+export function buildPlannerQuestionnaire(inputs: Readonly<Record<string, string>>): {
+  questions: PlannerFormQuestion[];
+  needs: string;
+} {
   const answers = new Map<string, string>();
-  const fields: Field[] = [];
-  const questions: Asked[] = [];
-  for (const step of STEPS.plan) {
+  const fields: CommentedYamlField[] = [];
+  const questions: PlannerFormQuestion[] = [];
+  for (const step of INIT_QUESTIONS.plan) {
     if (step.when && !step.when(answers)) continue;
-    const { question, answer, needed } = step;
+    const { question, answer, required } = step;
     const name = step.path.join(".");
-    const text = given[name]?.trim();
-    const missing = needed && `it takes an answer, such as ${answer}`;
-    const complaint = text ? complaintOf("plan", [...fields, fieldOf(step, text)]) : missing;
-    questions.push({ name, question, answer, complaint });
-    if (!text || complaint) continue;
+    const text = inputs[name]?.trim();
+    const missing = required && `it takes an answer, such as ${answer}`;
+    const validationError = text
+      ? validateInitAnswers("plan", [...fields, initAnswerToScenarioField(step, text)])
+      : missing;
+    questions.push({ name, question, answer, complaint: validationError });
+    if (!text || validationError) continue;
     answers.set(name, text);
-    fields.push(fieldOf(step, text));
+    fields.push(initAnswerToScenarioField(step, text));
   }
-  return { questions, needs: scenarioText("plan", fields) };
+  return { questions, needs: formatInitScenario("plan", fields) };
 }
 
-export interface Advice {
+export interface PlannerRecommendation {
   readonly needs: string;
   readonly sentence: string;
   readonly lists: readonly (readonly [title: string, items: readonly string[]])[];
@@ -50,22 +55,22 @@ export interface Advice {
  * Runs the planner on a scenario with `needs:`.
  * @throws InputError
  */
-export function adviceFor(needs: string): Advice {
-  const planned = requireValid(
-    plan({ text: needs, fileName: "needs.yaml", catalogue: loadCatalogue(), overrides: {} }),
+export function computePlannerRecommendation(needs: string): PlannerRecommendation {
+  const plan = requireValid(
+    createPlan({ text: needs, fileName: "needs.yaml", catalog: loadPresetCatalog(), overrides: {} }),
   );
-  const { recommendation, obstacle } = planned;
+  const { recommendation, obstacle } = plan;
   const lists = Object.entries({
     Why: recommendation?.reasons ?? [],
     "This would change if": recommendation?.wouldChangeIf.map(({ text }) => text) ?? [],
-    "What stands in the way": obstacles(planned),
+    "What stands in the way": listPlanInfeasibilityReasons(plan),
     "What would be enough": obstacle?.relaxations.map(({ text }) => text) ?? [],
   }).filter(([, items]) => items.length > 0);
   return {
     needs,
-    sentence: advice(planned),
+    sentence: formatPlanHeadline(plan),
     lists,
-    text: briefPlan(printableAnswer(planned), PLAIN),
-    scenario: advisedText(planned),
+    text: formatPlanSummary(escapeControlCharsDeep(plan), PLAIN_TEXT_STYLE),
+    scenario: advisedText(plan),
   };
 }

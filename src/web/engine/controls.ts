@@ -1,18 +1,23 @@
-import { InputProblems, problemsIn } from "../../api/inputProblems.js";
-import { ARCHITECTURES, architectureNamed } from "../../architectures/registry.js";
-import { sitesWithNodes } from "../../cluster/site/sitesSpec.js";
-import { spansSites } from "../../cluster/traits.js";
+import { extractInputProblems, InputError } from "../../api/inputProblems.js";
+import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
+import { listSitesWithNodes } from "../../cluster/site/sitesSpec.js";
+import { isMultiSiteArchitecture } from "../../cluster/traits.js";
 import { splitEvenly } from "../../kernel/collections.js";
-import { PLATFORMS, type Platform, platformNamed } from "../../platforms/registry.js";
-import { valueAt } from "../../scenario/document.js";
-import { ENVIRONMENTS } from "../../scenario/environment/environmentSchema.js";
-import { overlaid } from "../../scenario/overrides.js";
-import { rewritten } from "../../scenario/rewritten.js";
+import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
+import { getValueAtPath } from "../../scenario/document.js";
+import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
+import { applyScenarioOverrides } from "../../scenario/overrides.js";
+import { serializeScenario } from "../../scenario/rewritten.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import { type Draft, draftOf, read, requireSound } from "./draft.js";
+import {
+  parseScenarioOrThrow,
+  parseScenarioUnvalidated,
+  requireRunnableScenario,
+  type UnvalidatedScenarioObject,
+} from "./draft.js";
 
 /** A control for one design setting: a list of options, a slider, or a text field in scenario notation. */
-export interface Control {
+export interface DesignSettingControl {
   /** A key of `SETTERS`, or the path of a scenario field. */
   readonly name: string;
   readonly label: string;
@@ -22,7 +27,7 @@ export interface Control {
   /** The placeholder: the default value, or an example. */
   readonly hint?: string | undefined;
   /** Why the control cannot be changed here. */
-  readonly fixed?: string | undefined;
+  readonly disabledReason?: string | undefined;
 }
 
 const NONE = "none";
@@ -30,69 +35,80 @@ const NONE = "none";
 const TYPICAL = "forecast only";
 const WITNESS = "with a witness";
 /** The fields that a stack sets once at its top level, not per service. */
-const OF_THE_WHOLE = ["seed", "downtimeCost", "environment"];
+const STACK_LEVEL_FIELDS = ["seed", "downtimeCost", "environment"];
 
 /** Returns the number of seconds of silence after which a node is declared dead. */
-export function timeoutOf({ experiment }: Scenario): number {
+export function getDetectionTimeout({ experiment }: Scenario): number {
   const { heartbeats, detection } = experiment!;
   return Number((heartbeats ? heartbeats.every * heartbeats.misses : detection.mean).toPrecision(6));
 }
 
 /** Builds the controls for the displayed cluster, with the six most important first. */
-export function controlsOf(scenario: Scenario, cluster: Draft, whole: Draft): Control[] {
+export function buildDesignControls(
+  scenario: Scenario,
+  cluster: UnvalidatedScenarioObject,
+  root: UnvalidatedScenarioObject,
+): DesignSettingControl[] {
   const { architecture, spec, platform, assumptions, experiment } = scenario;
-  const design = architectureNamed(architecture)!;
-  const choice = (name: string, label: string, value: string, options: readonly string[]): Control => ({
+  const design = findArchitecture(architecture)!;
+  const choice = (name: string, label: string, value: string, options: readonly string[]): DesignSettingControl => ({
     name,
     label,
     value,
     options: [...new Set([...options, value])],
   });
-  const slider = (name: string, label: string, value: number, max: number, step = 1, unit = ""): Control => ({
+  const slider = (
+    name: string,
+    label: string,
+    value: number,
+    max: number,
+    step = 1,
+    unit = "",
+  ): DesignSettingControl => ({
     name,
     label,
     value: String(value),
     range: { min: step, max: Math.max(max, value), step, unit },
   });
-  const field = (name: string, label: string, example?: string): Control => ({
+  const field = (name: string, label: string, example?: string): DesignSettingControl => ({
     name,
     label,
-    value: inOneLine(valueAt(OF_THE_WHOLE.includes(name) ? whole : cluster, name.split("."))),
+    value: formatInline(getValueAtPath(STACK_LEVEL_FIELDS.includes(name) ? root : cluster, name.split("."))),
     hint: [...assumptions, ...(platform?.assumptions ?? [])].find(({ what }) => what === name)?.value ?? example,
   });
-  const running = (Object.keys(PLATFORMS) as Platform[]).filter((name) =>
-    platformNamed(name).runs.some((trait) => design[trait]),
+  const platforms = (Object.keys(PLATFORM_REGISTRY) as PlatformName[]).filter((name) =>
+    getPlatform(name).runs.some((trait) => design[trait]),
   );
   const architectures = ARCHITECTURES.map(({ name }) => name);
-  const sites = sitesWithNodes(spec.sites ?? []).length;
+  const sites = listSitesWithNodes(spec.sites ?? []).length;
   const beat = experiment!.heartbeats?.every ?? 1;
-  const usual = design.majorityDecides ? "majority" : NONE;
-  const quorum = cluster.quorum?.witness ? WITNESS : (spec.quorum?.policy ?? usual);
-  const settings = platform ? Object.keys(platformNamed(platform.name).settings.shape) : [];
+  const defaultQuorum = design.majorityDecides ? "majority" : NONE;
+  const quorum = cluster.quorum?.witness ? WITNESS : (spec.quorum?.policy ?? defaultQuorum);
+  const settings = platform ? Object.keys(getPlatform(platform.name).settings.shape) : [];
   return [
     choice("architecture", "Architecture", architecture, architectures),
-    choice("platform", "Platform", platform?.name ?? NONE, [NONE, ...running.sort()]),
+    choice("platform", "Platform", platform?.name ?? NONE, [NONE, ...platforms.sort()]),
     {
       ...slider("nodes", "Nodes", spec.nodes, Math.max(12, 2 * design.defaultNodes)),
-      fixed: design.defaultNodes === 1 ? "one, in this architecture" : undefined,
+      disabledReason: design.defaultNodes === 1 ? "one, in this architecture" : undefined,
     },
     {
       name: "sites",
       label: "Sites",
       value: String(sites),
       range: { min: 0, max: Math.max(4, sites), step: 1, unit: "" },
-      fixed: whole.stack && "the stack's",
+      disabledReason: root.stack && "the stack's",
     },
     {
-      ...slider("timeout", "Time-out", timeoutOf(scenario), 20 * beat, beat, " s"),
-      fixed: platform && "the platform's, under More settings",
+      ...slider("timeout", "Time-out", getDetectionTimeout(scenario), 20 * beat, beat, " s"),
+      disabledReason: platform && "the platform's, under More settings",
     },
-    choice("environment", "Environment", whole.environment ?? TYPICAL, [TYPICAL, ...ENVIRONMENTS]),
-    choice("quorum", "Quorum", quorum, [usual, "majority", WITNESS]),
+    choice("environment", "Environment", root.environment ?? TYPICAL, [TYPICAL, ...HOSTING_ENVIRONMENT_NAMES]),
+    choice("quorum", "Quorum", quorum, [defaultQuorum, "majority", WITNESS]),
     choice("fencing", "Fencing", cluster.fencing ? "on" : NONE, [NONE, "on"]),
     field("takeover", "A takeover lasts"),
     field("coverage", "Takeovers that work"),
-    choice("stalls", "Short freezes", cluster.stalls ? `every ${inOneLine(cluster.stalls.every)}` : "never", [
+    choice("stalls", "Short freezes", cluster.stalls ? `every ${formatInline(cluster.stalls.every)}` : "never", [
       "never",
       "every 30d",
       "every 7d",
@@ -106,44 +122,50 @@ export function controlsOf(scenario: Scenario, cluster: Draft, whole: Draft): Co
   ];
 }
 
-const inOneLine = (value: unknown = ""): string => (typeof value === "object" ? JSON.stringify(value) : String(value));
+const formatInline = (value: unknown = ""): string =>
+  typeof value === "object" ? JSON.stringify(value) : String(value);
 
 /** Distributes nodes evenly over the innermost failure domains that already have some. */
-function spread(nodes: number, places: Draft[] = []): void {
-  const innermost = (all: Draft[]): Draft[] => all.flatMap((one) => (one.inside ? innermost(one.inside) : [one]));
-  const used = innermost(places).filter((one) => one.nodes > 0);
-  for (const [i, place] of used.entries()) place.nodes = splitEvenly(nodes, used.length, i);
+function spread(nodes: number, domains: UnvalidatedScenarioObject[] = []): void {
+  const innermost = (all: UnvalidatedScenarioObject[]): UnvalidatedScenarioObject[] =>
+    all.flatMap((draft) => (draft.inside ? innermost(draft.inside) : [draft]));
+  const used = innermost(domains).filter((draft) => draft.nodes > 0);
+  for (const [i, domain] of used.entries()) domain.nodes = splitEvenly(nodes, used.length, i);
 }
 
-function setNodes(cluster: Draft, nodes: number): void {
+function setNodes(cluster: UnvalidatedScenarioObject, nodes: number): void {
   cluster.nodes = nodes;
-  const empty = cluster.sites?.filter((site: Draft) => site.nodes === 0);
+  const empty = cluster.sites?.filter((site: UnvalidatedScenarioObject) => site.nodes === 0);
   spread(nodes, cluster.sites);
   // A site that loses its last node is removed. One that never had any stays, as it may hold a witness.
-  cluster.sites = cluster.sites?.filter((site: Draft) => site.nodes !== 0 || empty.includes(site));
+  cluster.sites = cluster.sites?.filter((site: UnvalidatedScenarioObject) => site.nodes !== 0 || empty.includes(site));
   spread(nodes, cluster.network?.racks);
   if (cluster.in && !Array.isArray(cluster.in)) cluster.in = Object.keys(cluster.in);
 }
 
 /** The setters for controls that do not map to a single field. `now` is the scenario currently being played. */
-const SETTERS: Readonly<Record<string, (cluster: Draft, value: string, now: Scenario) => void>> = {
+const SETTERS: Readonly<Record<string, (cluster: UnvalidatedScenarioObject, value: string, now: Scenario) => void>> = {
   architecture(cluster, name) {
     cluster.architecture = name;
-    setNodes(cluster, architectureNamed(name)!.defaultNodes);
+    setNodes(cluster, findArchitecture(name)!.defaultNodes);
   },
   platform(cluster, name) {
     cluster.platform = name === NONE ? undefined : { name };
   },
-  environment(whole, name) {
-    whole.environment = name === TYPICAL ? undefined : name;
+  environment(root, name) {
+    root.environment = name === TYPICAL ? undefined : name;
   },
   nodes: (cluster, value) => setNodes(cluster, Number(value)),
   sites(cluster, value, { spec, architecture }) {
     const length = Number(value);
-    const there: Draft[] = (cluster.sites ?? []).filter(({ nodes }: Draft) => nodes !== 0);
-    const empty: Draft[] = (cluster.sites ?? []).filter(({ nodes }: Draft) => nodes === 0);
-    const kind = there[0]?.kind ?? (spansSites(architectureNamed(architecture)!) ? "region" : "zone");
-    const sites = Array.from({ length }, (_, i) => there[i] ?? { name: `${kind} ${i + 1}`, kind, nodes: 1 });
+    const populated: UnvalidatedScenarioObject[] = (cluster.sites ?? []).filter(
+      ({ nodes }: UnvalidatedScenarioObject) => nodes !== 0,
+    );
+    const empty: UnvalidatedScenarioObject[] = (cluster.sites ?? []).filter(
+      ({ nodes }: UnvalidatedScenarioObject) => nodes === 0,
+    );
+    const kind = populated[0]?.kind ?? (isMultiSiteArchitecture(findArchitecture(architecture)!) ? "region" : "zone");
+    const sites = Array.from({ length }, (_, i) => populated[i] ?? { name: `${kind} ${i + 1}`, kind, nodes: 1 });
     cluster.sites = length > 0 ? [...sites, ...empty] : undefined;
     setNodes(cluster, Math.max(spec.nodes, length));
   },
@@ -174,15 +196,15 @@ const SETTERS: Readonly<Record<string, (cluster: Draft, value: string, now: Scen
 };
 
 /** Removes a field, and any blocks that this leaves empty. */
-function remove(block: Draft, [key, ...rest]: readonly string[]): void {
+function remove(block: UnvalidatedScenarioObject, [key, ...rest]: readonly string[]): void {
   if (rest.length > 0 && block[key]) remove(block[key], rest);
   if (rest.length === 0 || Object.keys(block[key] ?? {}).length === 0) delete block[key];
 }
 
-function setField(block: Draft, path: string, value: string): void {
+function setField(block: UnvalidatedScenarioObject, path: string, value: string): void {
   if (value.trim() === "") return remove(block, path.split("."));
-  const { data, problems } = overlaid(block, { [path]: value });
-  if (problems.length > 0) throw new InputProblems(problems);
+  const { data, problems } = applyScenarioOverrides(block, { [path]: value });
+  if (problems.length > 0) throw new InputError(problems);
   Object.assign(block, data);
 }
 
@@ -192,29 +214,36 @@ function setField(block: Draft, path: string, value: string): void {
  * @param drill the scenario text of the cluster being played.
  * @throws InputError
  */
-export function withControl(text: string, service: string | undefined, drill: string, name: string, value: string) {
+export function applyControlToScenarioText(
+  text: string,
+  service: string | undefined,
+  drill: string,
+  name: string,
+  value: string,
+) {
   // The expected values applied to the previous design.
-  const { expect, ...whole } = draftOf(text);
-  const cluster: Draft = service === undefined || OF_THE_WHOLE.includes(name) ? whole : whole.stack.services[service];
-  if (Object.hasOwn(SETTERS, name)) SETTERS[name](cluster, value, read(drill).scenario);
+  const { expect, ...root } = parseScenarioUnvalidated(text);
+  const cluster: UnvalidatedScenarioObject =
+    service === undefined || STACK_LEVEL_FIELDS.includes(name) ? root : root.stack.services[service];
+  if (Object.hasOwn(SETTERS, name)) SETTERS[name](cluster, value, parseScenarioOrThrow(drill).scenario);
   else setField(cluster, name, value);
   const dropped: string[] = [];
   for (;;) {
-    const scenario = rewritten(whole, text);
+    const scenario = serializeScenario(root, text);
     try {
-      requireSound(read(scenario));
+      requireRunnableScenario(parseScenarioOrThrow(scenario));
       return { scenario, dropped };
     } catch (error) {
-      const problems = problemsIn(error);
-      const mayGo = (key: string) =>
+      const problems = extractInputProblems(error);
+      const isDroppable = (key: string) =>
         key === "experiment" || (name === "architecture" && key !== name && key !== "nodes");
-      const unfit = problems
+      const unsupported = problems
         .flatMap(({ path }) => path.split(/\W+/))
-        .find((key) => mayGo(key) && cluster[key] !== undefined);
-      if (unfit === undefined)
-        throw new InputProblems(problems.map((one) => ({ ...one, file: "Not changed:", line: undefined })));
-      delete cluster[unfit];
-      dropped.push(unfit);
+        .find((key) => isDroppable(key) && cluster[key] !== undefined);
+      if (unsupported === undefined)
+        throw new InputError(problems.map((problem) => ({ ...problem, file: "Not changed:", line: undefined })));
+      delete cluster[unsupported];
+      dropped.push(unsupported);
     }
   }
 }

@@ -1,33 +1,33 @@
-import { loadCatalogue } from "../../api/catalogue.js";
+import { loadPresetCatalog } from "../../api/catalogue.js";
 import { requireValid } from "../../api/inputProblems.js";
-import { questionIn, stackIn, type Understood } from "../../api/question.js";
-import { readDocument } from "../../scenario/document.js";
-import { readScenario } from "../../scenario/readScenario.js";
+import { type ParsedValidScenario, toDesignQuery, toStackQuery } from "../../api/question.js";
+import { parseAndNormalizeScenario } from "../../scenario/document.js";
+import { parseScenario } from "../../scenario/readScenario.js";
 
 /**
  * A scenario, or one of its blocks, as editable plain data with normalized keys. An edited draft is parsed again before
  * it is used.
  */
 // biome-ignore lint/suspicious/noExplicitAny: the scenario parser validates it.
-export type Draft = Record<string, any>;
+export type UnvalidatedScenarioObject = Record<string, any>;
 
 /** The style in which the command line prints to a pipe. */
-export const PLAIN = { colour: false, width: 100 };
+export const PLAIN_TEXT_STYLE = { color: false, width: 100 };
 
-export const draftOf = (text: string): Draft =>
-  JSON.parse(JSON.stringify(readDocument(text, "", loadCatalogue()).data));
+export const parseScenarioUnvalidated = (text: string): UnvalidatedScenarioObject =>
+  JSON.parse(JSON.stringify(parseAndNormalizeScenario(text, "", loadPresetCatalog()).data));
 
 /**
  * Parses a scenario's text.
  * @throws InputError listing every problem.
  */
-export const read = (text: string, file = "scenario.yaml"): Understood =>
-  requireValid(readScenario(text, file, loadCatalogue()));
+export const parseScenarioOrThrow = (text: string, file = "scenario.yaml"): ParsedValidScenario =>
+  requireValid(parseScenario(text, file, loadPresetCatalog()));
 
 /**
  * Checks that `hasim run` can evaluate a parsed scenario.
  * @throws InputError otherwise.
  */
-export function requireSound(asked: Understood): void {
-  if (!stackIn(asked)) questionIn(asked);
+export function requireRunnableScenario(parsed: ParsedValidScenario): void {
+  if (!toStackQuery(parsed)) toDesignQuery(parsed);
 }

@@ -1,35 +1,40 @@
-import { questionIn, stackIn } from "../../api/question.js";
-import { varied } from "../../api/varied.js";
-import { printableAnswer } from "../../input/diagnostics/printable.js";
+import { toDesignQuery, toStackQuery } from "../../api/question.js";
+import { createPresetRangeVariants } from "../../api/varied.js";
+import { escapeControlCharsDeep } from "../../input/diagnostics/printable.js";
 import { YEAR } from "../../input/units/time.js";
 import {
+  describeAtRiskTarget,
   describeLargestCauses,
-  describeRisk,
-  type Forecasted,
-  formatClusterDowntime,
-  formatProduction,
-  formatRange,
-  listRisks,
-  listWarnings,
-  nameEnvironment,
-  nameSubject,
+  dropWarningsCoveredByForecast,
+  type ForecastableResult,
+  formatClusterOnlyDowntime,
+  formatForecastRange,
+  formatOpsEnvironmentName,
+  formatProductionDowntime,
+  listAtRiskTargets,
+  nameStackOrCluster,
 } from "../../report/forecast/words.js";
-import { briefText } from "../../report/run/briefText.js";
-import { briefStack } from "../../report/stack.js";
-import { inJson } from "../../results/json.js";
-import { type Result, resultSchema } from "../../results/result.js";
-import { type StackResult, stackSchema } from "../../results/stack.js";
+import { formatRunResultSummary } from "../../report/run/briefText.js";
+import { formatServiceStackSummary } from "../../report/stack.js";
+import { createJsonFormatter } from "../../results/json.js";
+import { type RunResult, runResultSchema } from "../../results/result.js";
+import { type StackResult, stackResultSchema } from "../../results/stack.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import { answer } from "../../study/answer.js";
-import { inputUncertainty } from "../../study/inputUncertainty.js";
-import { type Ask, DEFAULT_ASK } from "../../study/method/ask.js";
-import { answerStack } from "../../study/stack/stackAnswer.js";
-import { type Draft, draftOf, PLAIN, read } from "./draft.js";
+import { evaluateDesign } from "../../study/answer.js";
+import { analyzeInputUncertainty } from "../../study/inputUncertainty.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/ask.js";
+import { evaluateStack } from "../../study/stack/stackAnswer.js";
+import {
+  PLAIN_TEXT_STYLE,
+  parseScenarioOrThrow,
+  parseScenarioUnvalidated,
+  type UnvalidatedScenarioObject,
+} from "./draft.js";
 
 /** The long-run metrics that the page shows. Unavailability, downtime and outages are per service. */
-export interface Figures
-  extends Pick<Result, "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings"> {
-  readonly forecast: ShownForecast | undefined;
+export interface WebAvailabilityMetrics
+  extends Pick<RunResult, "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings"> {
+  readonly forecast: ProductionForecastText | undefined;
   readonly name: string;
   /** The scenario's other settings, field by field, which distinguish designs with the same name. */
   readonly fields: readonly string[];
@@ -42,7 +47,7 @@ export interface Figures
 }
 
 /** A production forecast, phrased as on the command line. Downtimes are per year and service. */
-export interface ShownForecast {
+export interface ProductionForecastText {
   readonly isModeled: boolean;
   /** "cluster" or "stack". `alone` is its downtime without the environment. */
   readonly subject: string;
@@ -53,84 +58,100 @@ export interface ShownForecast {
   readonly risks: readonly string[];
 }
 
-function showForecast(result: Forecasted, modeled: Result["downtimePerYear"]): ShownForecast | undefined {
+function formatForecast(
+  result: ForecastableResult,
+  modeled: RunResult["downtimePerYear"],
+): ProductionForecastText | undefined {
   const { forecast } = result;
-  const subject = nameSubject(result);
+  const subject = nameStackOrCluster(result);
   return (
     forecast && {
       isModeled: forecast.isModeled,
       subject,
-      alone: formatClusterDowntime(forecast, modeled),
-      inProduction: formatProduction(forecast),
-      context: `In a typical ${nameEnvironment(forecast)}; 90% range ${formatRange(forecast)}. Largest causes: ${describeLargestCauses(forecast, subject)}.`,
-      risks: listRisks(forecast).map(describeRisk),
+      alone: formatClusterOnlyDowntime(forecast, modeled),
+      inProduction: formatProductionDowntime(forecast),
+      context: `In a typical ${formatOpsEnvironmentName(forecast)}; 90% range ${formatForecastRange(forecast)}. Largest causes: ${describeLargestCauses(forecast, subject)}.`,
+      risks: listAtRiskTargets(forecast).map(describeAtRiskTarget),
     }
   );
 }
 
-export const ROUGH: Partial<Ask> = { method: "crude", maxEvents: 20_000, mttfEvents: 1000 };
+export const QUICK_ESTIMATE_RUN_OPTIONS: Partial<SolverRunOptions> = {
+  method: "crude",
+  maxEvents: 20_000,
+  mttfEvents: 1000,
+};
 
 /**
  * Evaluates a scenario as `hasim run` does or, if `limit` is given, computes a rough first estimate.
  * @throws InputError
  */
-export function figuresOf(text: string, limit?: Partial<Ask>): Figures {
-  const ask = { ...DEFAULT_ASK, ...limit };
-  const asked = read(text);
-  const fields = fieldsOf(draftOf(text)).filter((field) => !UNTOLD.test(field));
-  const stack = stackIn(asked);
+export function computeWebAvailabilityMetrics(text: string, limit?: Partial<SolverRunOptions>): WebAvailabilityMetrics {
+  const options = { ...DEFAULT_RUN_OPTIONS, ...limit };
+  const parsed = parseScenarioOrThrow(text);
+  const fields = describeFields(parseScenarioUnvalidated(text)).filter((field) => !OMITTED_FIELDS.test(field));
+  const stack = toStackQuery(parsed);
   if (stack) {
-    const result = answerStack(stack, ask);
-    const figures = {
+    const result = evaluateStack(stack, options);
+    const metrics = {
       ...result,
-      warnings: listWarnings(result),
-      forecast: showForecast(result, result.downtimePerYear),
+      warnings: dropWarningsCoveredByForecast(result),
+      forecast: formatForecast(result, result.downtimePerYear),
       name: result.understood,
       fields,
       services: 1,
       falseFailovers: 0,
     };
-    if (limit) return figures;
+    if (limit) return metrics;
     return {
-      ...figures,
-      printed: { text: briefStack(printableAnswer(result), PLAIN), json: inJson(stackSchema)(result) },
+      ...metrics,
+      printed: {
+        text: formatServiceStackSummary(escapeControlCharsDeep(result), PLAIN_TEXT_STYLE),
+        json: createJsonFormatter(stackResultSchema)(result),
+      },
     };
   }
-  const question = questionIn(asked);
-  const found = answer(question.scenario, question.design, ask);
-  const { architecture, understood, perService, cost, objectives } = found;
+  const query = toDesignQuery(parsed);
+  const evaluated = evaluateDesign(query.scenario, query.design, options);
+  const { architecture, understood, perService, cost, objectives } = evaluated;
   const name = `${architecture}: ${understood}`;
-  const figures = {
+  const metrics = {
     ...perService,
     name,
     fields,
     cost,
     objectives,
-    warnings: listWarnings(found),
-    forecast: showForecast(found, perService.downtimePerYear),
-    falseFailovers: falseFailoversOf(question.scenario),
+    warnings: dropWarningsCoveredByForecast(evaluated),
+    forecast: formatForecast(evaluated, perService.downtimePerYear),
+    falseFailovers: countFalseFailovers(query.scenario),
   };
-  if (limit) return figures;
-  const result = { ...found, ...inputUncertainty(varied(question, asked), found, ask) };
+  if (limit) return metrics;
+  const result = {
+    ...evaluated,
+    ...analyzeInputUncertainty(createPresetRangeVariants(query, parsed), evaluated, options),
+  };
   return {
-    ...figures,
-    printed: { text: briefText(printableAnswer(result), PLAIN), json: inJson(resultSchema)(result) },
+    ...metrics,
+    printed: {
+      text: formatRunResultSummary(escapeControlCharsDeep(result), PLAIN_TEXT_STYLE),
+      json: createJsonFormatter(runResultSchema)(result),
+    },
   };
 }
 
-const UNTOLD = /^(title|description|architecture|nodes|expect|experiment)\b/;
+const OMITTED_FIELDS = /^(title|description|architecture|nodes|expect|experiment)\b/;
 
 /**
  * Describes each field of a block, such as "takeover 5s" or "detection heartbeat misses 3". A list is described by its
  * length.
  */
-const fieldsOf = (block: Draft): string[] =>
+const describeFields = (block: UnvalidatedScenarioObject): string[] =>
   Object.entries(block).flatMap(([key, value]) => {
-    const inner = Array.isArray(value) ? [value.length] : value instanceof Object ? fieldsOf(value) : [value];
+    const inner = Array.isArray(value) ? [value.length] : value instanceof Object ? describeFields(value) : [value];
     return inner.length > 0 ? inner.map((field) => `${key} ${field}`) : [key];
   });
 
-function falseFailoversOf({ spec }: Scenario): number {
+function countFalseFailovers({ spec }: Scenario): number {
   const suspicion = spec.network?.suspicion;
   const stall = spec.classes[0].modes.find(({ passes, recovery }) => passes && recovery === "failover");
   return (suspicion ? YEAR / (suspicion.again.mean + suspicion.heard.mean) : 0) + (stall ? YEAR / stall.life.mean : 0);

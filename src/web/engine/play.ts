@@ -1,153 +1,172 @@
-import { loadCatalogue } from "../../api/catalogue.js";
-import { problemsIn } from "../../api/inputProblems.js";
-import { questionIn } from "../../api/question.js";
+import { loadPresetCatalog } from "../../api/catalogue.js";
+import { extractInputProblems } from "../../api/inputProblems.js";
+import { toDesignQuery } from "../../api/question.js";
 import { ARCHITECTURES } from "../../architectures/registry.js";
-import { said } from "../../input/format/said.js";
+import { flattenAndDropFalsy } from "../../input/format/said.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { platformNamed } from "../../platforms/registry.js";
-import { drillSchema, type ExperimentResult } from "../../results/drill.js";
-import { inJson } from "../../results/json.js";
-import { readScenario } from "../../scenario/readScenario.js";
-import { rewritten } from "../../scenario/rewritten.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { type ChaosExperimentResult, drillResultSchema } from "../../results/drill.js";
+import { createJsonFormatter } from "../../results/json.js";
+import { parseScenario } from "../../scenario/readScenario.js";
+import { serializeScenario } from "../../scenario/rewritten.js";
 import type { Scenario } from "../../scenario/scenario.js";
-import type { Written } from "../../scenario/schema.js";
-import { scenarioOfService } from "../../scenario/stack/stackAsked.js";
-import { designOf, type Question } from "../../study/answer.js";
-import { playExperiment } from "../../study/drill/experiment.js";
-import type { Fault, Setting } from "../link.js";
-import { type Cast, castOf } from "./cast.js";
-import { type Control, controlsOf, timeoutOf } from "./controls.js";
-import { type Draft, draftOf, read, requireSound } from "./draft.js";
+import type { RawScenario } from "../../scenario/schema.js";
+import { extractServiceScenario } from "../../scenario/stack/stackAsked.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../../study/answer.js";
+import { simulateChaosExperiment } from "../../study/drill/experiment.js";
+import type { PlaybackScenarioAndFaults, ScheduledFault } from "../link.js";
+import { buildClusterDiagram, type ClusterDiagram } from "./cast.js";
+import { buildDesignControls, type DesignSettingControl, getDetectionTimeout } from "./controls.js";
+import {
+  parseScenarioOrThrow,
+  parseScenarioUnvalidated,
+  requireRunnableScenario,
+  type UnvalidatedScenarioObject,
+} from "./draft.js";
 
 /** One simulated experiment, with everything that the diagram, the timeline and the controls show. */
-export interface Play extends Cast {
-  readonly setting: Setting;
+export interface ExperimentPlayback extends ClusterDiagram {
+  readonly setting: PlaybackScenarioAndFaults;
   readonly title: string | undefined;
   /** The names of a stack's clusters. */
   readonly services: readonly string[];
   /** The scenario with which `hasim drill` gives the same result. `json` is that command's `--json` output. */
   readonly drill: string;
   readonly json: string;
-  readonly result: ExperimentResult;
+  readonly result: ChaosExperimentResult;
   /** The injected faults, each with the second at which it first occurs. */
-  readonly faults: readonly { readonly at: number; readonly fault: Fault }[];
+  readonly faults: readonly { readonly at: number; readonly fault: ScheduledFault }[];
   /**
    * Whether the nodes decide among themselves, so that a partition can be simulated. `isSplitBrainGuarded` is true if
    * both majority quorum and fencing are on.
    */
-  readonly divisible: boolean;
-  readonly guarded: boolean;
+  readonly canPartition: boolean;
+  readonly isSplitBrainGuarded: boolean;
   readonly timeout: number;
-  readonly outcome: Outcome;
-  readonly controls: readonly Control[];
+  readonly outcome: FaultOutcome;
+  readonly controls: readonly DesignSettingControl[];
   readonly notes: readonly string[];
 }
 
-const FIRST_FAILURE: Fault = { at: "2s", kind: "shutdown", target: "primary", for: "10min" };
+const DEFAULT_FAULT: ScheduledFault = { at: "2s", kind: "shutdown", target: "primary", for: "10min" };
 
 /**
  * Runs the experiment of a setup once. Returns null if the scenario has needs but no design.
  * @throws InputError
  */
-export function play(setting: Setting): Play | null {
-  const asked = read(setting.scenario);
-  if (asked.isForPlan) return null;
-  const whole = draftOf(setting.scenario);
-  if (asked.scenario.drill?.alone) {
+export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): ExperimentPlayback | null {
+  const parsed = parseScenarioOrThrow(setting.scenario);
+  if (parsed.isForPlan) return null;
+  const root = parseScenarioUnvalidated(setting.scenario);
+  if (parsed.scenario.drill?.alone) {
     const note = "The file drills a platform alone; here its settings run a cluster that loses a server.";
-    return { ...play({ scenario: rewritten(onCluster(whole), setting.scenario) })!, notes: [note] };
+    return {
+      ...simulateExperimentPlayback({ scenario: serializeScenario(toClusterScenario(root), setting.scenario) })!,
+      notes: [note],
+    };
   }
-  requireSound(asked);
-  const clusters = clustersOf(asked.scenario, whole);
+  requireRunnableScenario(parsed);
+  const clusters = listClusters(parsed.scenario, root);
   const { service, cluster } =
-    clusters.find((one) => one.service === setting.service) ??
-    clusters.find((one) => one.cluster.nodes > 1) ??
+    clusters.find((entry) => entry.service === setting.service) ??
+    clusters.find((entry) => entry.cluster.nodes > 1) ??
     clusters[0];
-  const divisible = takesQuorum(cluster.architecture);
+  const canPartition = supportsQuorum(cluster.architecture);
   // Partitions injected into a previous design are dropped if this one cannot have them. Those in the scenario itself
   // stay.
-  const struck = setting.faults?.filter(({ kind }) => divisible || cluster.experiment || kind !== "partition");
-  const { drill, faults, scenario, design } = drilled(cluster, { ...setting, faults: struck });
-  const result = playExperiment(scenario, design, scenario.experiment!);
-  const cast = castOf({ scenario, design }, result, cluster);
+  const injected = setting.faults?.filter(({ kind }) => canPartition || cluster.experiment || kind !== "partition");
+  const { drill, faults, scenario, design } = buildExperiment(cluster, { ...setting, faults: injected });
+  const result = simulateChaosExperiment(scenario, design, scenario.experiment!);
+  const diagram = buildClusterDiagram({ scenario, design }, result, cluster);
   return {
-    ...cast,
+    ...diagram,
     setting: { ...setting, service },
-    title: whole.title,
-    services: clusters.flatMap((one) => one.service ?? []),
+    title: root.title,
+    services: clusters.flatMap((entry) => entry.service ?? []),
     drill,
-    json: inJson(drillSchema)(result),
+    json: createJsonFormatter(drillResultSchema)(result),
     result,
     faults: faults.map((fault, i) => ({ at: result.experiment.faults[i].at, fault })),
-    divisible,
-    guarded: cluster.quorum?.policy === "majority" && cast.fencing,
-    timeout: timeoutOf(scenario),
-    outcome: outcomeOf(result),
-    controls: clusters[0] === STAND_IN ? [] : controlsOf(scenario, cluster, whole),
-    notes: said(
-      clusters[0] === STAND_IN && "No service of this stack is a cluster; one server stands for them on the stage.",
+    canPartition,
+    isSplitBrainGuarded: cluster.quorum?.policy === "majority" && diagram.fencing,
+    timeout: getDetectionTimeout(scenario),
+    outcome: classifyFaultOutcome(result),
+    controls: clusters[0] === PLACEHOLDER_CLUSTER ? [] : buildDesignControls(scenario, cluster, root),
+    notes: flattenAndDropFalsy(
+      clusters[0] === PLACEHOLDER_CLUSTER &&
+        "No service of this stack is a cluster; one server stands for them on the stage.",
       (result.warnings ?? []).map(({ text }) => `Warning: ${text}.`),
     ),
   };
 }
 
 /** Converts a platform drill into a scenario with the first architecture that the platform can run. */
-function onCluster({ title, seed, drill }: Draft): Draft {
-  const [trait = "sharesLoad"] = platformNamed(drill.platform).runs;
+function toClusterScenario({ title, seed, drill }: UnvalidatedScenarioObject): UnvalidatedScenarioObject {
+  const [trait = "sharesLoad"] = getPlatform(drill.platform).runs;
   const architecture = ARCHITECTURES.find((design) => design[trait])!.name;
   return { title, seed, architecture, platform: { name: drill.platform, settings: drill.settings } };
 }
 
-const STAND_IN = { cluster: { architecture: ARCHITECTURES.find(({ strategy }) => strategy === "none")!.name } };
+const PLACEHOLDER_CLUSTER = {
+  cluster: { architecture: ARCHITECTURES.find(({ strategy }) => strategy === "none")!.name },
+};
 
 /** Lists the clusters that can be displayed: the scenario's own, or each of a stack's as if it stood alone. */
-function clustersOf({ stack }: Scenario, whole: Draft): { service?: string; cluster: Draft }[] {
-  if (!stack) return [{ cluster: whole }];
+function listClusters(
+  { stack }: Scenario,
+  root: UnvalidatedScenarioObject,
+): { service?: string; cluster: UnvalidatedScenarioObject }[] {
+  if (!stack) return [{ cluster: root }];
   const clusters = stack.members.flatMap(({ name, own }) => {
     if (own?.kind !== "cluster") return [];
-    const written = { ...whole.stack.services[name], nodes: own.scenario.spec.nodes };
-    return [{ service: name, cluster: scenarioOfService(whole as Written, name, written) }];
+    const raw = { ...root.stack.services[name], nodes: own.scenario.spec.nodes };
+    return [{ service: name, cluster: extractServiceScenario(root as RawScenario, name, raw) }];
   });
-  return clusters.length > 0 ? clusters : [STAND_IN];
+  return clusters.length > 0 ? clusters : [PLACEHOLDER_CLUSTER];
 }
 
 /** Checks whether an architecture accepts a quorum section, by trying to resolve it with one. */
-function takesQuorum(architecture: string): boolean {
-  const asked = readScenario(JSON.stringify({ architecture, quorum: {} }), "", loadCatalogue());
-  return "scenario" in asked && !("complaints" in designOf(asked.scenario));
+function supportsQuorum(architecture: string): boolean {
+  const parsed = parseScenario(JSON.stringify({ architecture, quorum: {} }), "", loadPresetCatalog());
+  return "scenario" in parsed && !("validationErrors" in buildDesignFromScenario(parsed.scenario));
 }
 
 /** Builds a single-trial experiment without thresholds for a cluster. Faults that have no target in it are dropped. */
-function drilled(cluster: Draft, setting: Setting): Question & { drill: string; faults: readonly Fault[] } {
+function buildExperiment(
+  cluster: UnvalidatedScenarioObject,
+  setting: PlaybackScenarioAndFaults,
+): ScenarioWithDesign & { drill: string; faults: readonly ScheduledFault[] } {
   // The environment counts only in the long-run metrics. In the playback, only injected faults occur.
   const { expect, drill: _, objectives, environment, experiment = {}, ...design } = cluster;
-  const { trials, thresholds, steadyState, lasts, faults: own, ...how } = experiment;
-  const faults: readonly Fault[] = setting.faults?.length ? setting.faults : (own ?? [FIRST_FAILURE]);
-  const drill = rewritten(
+  const { trials, thresholds, steadyState, lasts, faults: own, ...settings } = experiment;
+  const faults: readonly ScheduledFault[] = setting.faults?.length ? setting.faults : (own ?? [DEFAULT_FAULT]);
+  const drill = serializeScenario(
     {
       ...design,
       ...(design.platform && objectives?.rtoAt && { objectives: { rtoAt: objectives.rtoAt } }),
-      experiment: { ...how, ...(faults === own && { lasts }), faults },
+      experiment: { ...settings, ...(faults === own && { lasts }), faults },
     },
     setting.scenario,
   );
   try {
-    return { ...questionIn(read(drill, "drill.yaml")), drill, faults };
+    return { ...toDesignQuery(parseScenarioOrThrow(drill, "drill.yaml")), drill, faults };
   } catch (error) {
-    const unfit = problemsIn(error).map(({ path }) => /^experiment\.faults\[(\d+)\]\.(target|kind)/.exec(path)?.[1]);
-    if (faults !== setting.faults || unfit.includes(undefined)) throw error;
-    const left = faults.filter((_, i) => !unfit.includes(String(i)));
-    return drilled(cluster, { ...setting, faults: left });
+    const invalid = extractInputProblems(error).map(
+      ({ path }) => /^experiment\.faults\[(\d+)\]\.(target|kind)/.exec(path)?.[1],
+    );
+    if (faults !== setting.faults || invalid.includes(undefined)) throw error;
+    const valid = faults.filter((_, i) => !invalid.includes(String(i)));
+    return buildExperiment(cluster, { ...setting, faults: valid });
   }
 }
 
 /** What the last injected fault led to. */
-interface Outcome {
+interface FaultOutcome {
   readonly kind: "split brain" | "failover" | "no failover";
   readonly text: string;
 }
 
-function outcomeOf({ faults, timeline, lanes, requests }: ExperimentResult): Outcome {
+function classifyFaultOutcome({ faults, timeline, lanes, requests }: ChaosExperimentResult): FaultOutcome {
   const { at = 0, target = "", detectedAfter = null, recoveredAfter = 0 } = faults.at(-1) ?? {};
   const split = lanes.flatMap(({ spans }) => spans).find(({ state, to }) => state === "two at once" && to > at);
   if (split)
@@ -155,23 +174,28 @@ function outcomeOf({ faults, timeline, lanes, requests }: ExperimentResult): Out
       kind: "split brain",
       text: `Split brain: two nodes write at once for ${formatDuration(split.to - split.from)}.`,
     };
-  const struck = target.split(", ");
-  const since = timeline.filter((one) => one.at >= at);
-  const heir = since.find(({ what, subject }) => what === "restored" && !struck.includes(subject));
-  if (heir)
-    return { kind: "failover", text: `Failover: ${heir.subject} serves after ${formatDuration(heir.at - at)}.` };
-  const without = (text: string): Outcome => ({ kind: "no failover", text });
-  if (target === "") return without("The fault finds nothing to strike.");
-  if (recoveredAfter === null) return without("The service does not come back.");
+  const targets = target.split(", ");
+  const since = timeline.filter((event) => event.at >= at);
+  const successor = since.find(({ what, subject }) => what === "restored" && !targets.includes(subject));
+  if (successor)
+    return {
+      kind: "failover",
+      text: `Failover: ${successor.subject} serves after ${formatDuration(successor.at - at)}.`,
+    };
+  const noFailover = (text: string): FaultOutcome => ({ kind: "no failover", text });
+  if (target === "") return noFailover("The fault finds nothing to strike.");
+  if (recoveredAfter === null) return noFailover("The service does not come back.");
   if (recoveredAfter === 0) {
-    const felt = requests.findLast(({ to, offered, failed, queued }) => to > at && failed + queued > 1e-9 * offered);
-    return without(
-      felt
-        ? `Requests fail or wait until ${formatDuration(felt.to - at)} later.`
+    const affected = requests.findLast(
+      ({ to, offered, failed, queued }) => to > at && failed + queued > 1e-9 * offered,
+    );
+    return noFailover(
+      affected
+        ? `Requests fail or wait until ${formatDuration(affected.to - at)} later.`
         : "The service goes on, and no request fails.",
     );
   }
   const after = formatDuration(recoveredAfter);
-  if (detectedAfter === null) return without(`No failover: it is over after ${after}, before the cluster notices.`);
-  return without(`Noticed after ${formatDuration(detectedAfter)}, recovered after ${after}.`);
+  if (detectedAfter === null) return noFailover(`No failover: it is over after ${after}, before the cluster notices.`);
+  return noFailover(`Noticed after ${formatDuration(detectedAfter)}, recovered after ${after}.`);
 }

@@ -1,30 +1,39 @@
 import "./withoutEval.js";
-import { InputProblems } from "../../api/inputProblems.js";
-import { formatProblem } from "../../input/diagnostics/problem.js";
-import type { TimeLimit } from "../../study/method/ask.js";
-import { adviceFor, questionsAfter } from "./advice.js";
-import { withControl } from "./controls.js";
-import { figuresOf, ROUGH } from "./figures.js";
-import { play } from "./play.js";
+import { InputError } from "../../api/inputProblems.js";
+import { formatInputError } from "../../input/diagnostics/problem.js";
+import type { WallClockLimit } from "../../study/method/ask.js";
+import { buildPlannerQuestionnaire, computePlannerRecommendation } from "./advice.js";
+import { applyControlToScenarioText } from "./controls.js";
+import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./figures.js";
+import { simulateExperimentPlayback } from "./play.js";
 
-function within(milliseconds: number): TimeLimit {
+function timeLimit(milliseconds: number): WallClockLimit {
   const end = performance.now() + milliseconds;
   const left = () => end - performance.now();
   return { left, goOn: () => left() > 0 };
 }
 
-const roughFigures = (text: string) => figuresOf(text, { ...ROUGH, ...within(150) });
-const finerFigures = (text: string) => figuresOf(text, within(700));
+const roughFigures = (text: string) =>
+  computeWebAvailabilityMetrics(text, { ...QUICK_ESTIMATE_RUN_OPTIONS, ...timeLimit(150) });
+const finerFigures = (text: string) => computeWebAvailabilityMetrics(text, timeLimit(700));
 
-const CALLS = { play, withControl, roughFigures, finerFigures, figuresOf, questionsAfter, adviceFor };
-export type Calls = typeof CALLS;
+const CALLS = {
+  play: simulateExperimentPlayback,
+  withControl: applyControlToScenarioText,
+  roughFigures,
+  finerFigures,
+  figuresOf: computeWebAvailabilityMetrics,
+  questionsAfter: buildPlannerQuestionnaire,
+  adviceFor: computePlannerRecommendation,
+};
+export type EngineWorkerApi = typeof CALLS;
 
-self.onmessage = ({ data: [name, given] }: MessageEvent<[keyof Calls, unknown[]]>) => {
+self.onmessage = ({ data: [name, args] }: MessageEvent<[keyof EngineWorkerApi, unknown[]]>) => {
   try {
-    postMessage({ value: Reflect.apply(CALLS[name], undefined, given) });
+    postMessage({ value: Reflect.apply(CALLS[name], undefined, args) });
   } catch (error) {
     const problem =
-      error instanceof InputProblems ? error.problems.map(formatProblem).join("\n") : (error as Error).message;
+      error instanceof InputError ? error.problems.map(formatInputError).join("\n") : (error as Error).message;
     postMessage({ problem });
   }
 };

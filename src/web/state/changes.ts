@@ -1,12 +1,25 @@
 import { batch, signal } from "@preact/signals";
-import type { Play } from "../engine/play.js";
-import type { Fault, Sent, Setting } from "../link.js";
-import { Thread } from "../thread.js";
-import { answers, decide } from "./plan.js";
-import { axis, before, goTo, moment, playFrom, shown } from "./player.js";
-import { figures, kept, learn, MOST_KEPT, tooSoon } from "./years.js";
+import type { ExperimentPlayback } from "../engine/play.js";
+import type { PlaybackScenarioAndFaults, ScheduledFault, ShareLinkState } from "../link.js";
+import { EngineWorker } from "../thread.js";
+import { plannerFormAnswers, requestPlannerRecommendation } from "./plan.js";
+import {
+  currentPlayback,
+  playbackTime,
+  playbackTimeScale,
+  previousPlayback,
+  seekPlayback,
+  startPlaybackAt,
+} from "./player.js";
+import {
+  ignoreQuickEstimateFailure,
+  MAX_COMPARED_SCENARIOS,
+  metricsByScenario,
+  scenariosKeptForComparison,
+  storeScenarioMetrics,
+} from "./years.js";
 
-export const STARTER: Setting = {
+export const DEFAULT_PLAYBACK_SCENARIO: PlaybackScenarioAndFaults = {
   scenario: `title: What happens when a server dies?
 architecture: active-passive
 nodes: 2
@@ -17,74 +30,87 @@ downtimeCost: $500/min
 };
 
 /** The worker for calls that return at once. Long computations have their own workers. */
-export const quick = new Thread();
+export const interactiveWorker = new EngineWorker();
 
 /** The message shown to the user: why something was not done, or what else was done. */
-export const notice = signal("");
+export const userNoticeMessage = signal("");
 /** Control values that the playback does not reflect yet. */
-export const pending = signal<Readonly<Record<string, string | undefined>>>({});
-export const changesUnderWay = signal(0);
+export const pendingControlValues = signal<Readonly<Record<string, string | undefined>>>({});
+export const pendingScenarioEditCount = signal(0);
 
-let last = Promise.resolve();
+let queue = Promise.resolve();
 
 /**
  * Queues a change, so that each starts from the state the previous one left. A change that fails leaves the state
  * untouched.
  */
-function inTurn(change: () => Promise<void>): Promise<void> {
-  changesUnderWay.value++;
-  notice.value = "";
-  last = last
+function enqueue(change: () => Promise<void>): Promise<void> {
+  pendingScenarioEditCount.value++;
+  userNoticeMessage.value = "";
+  queue = queue
     .then(change)
     .catch(({ message }: Error) => {
-      notice.value = message;
+      userNoticeMessage.value = message;
     })
-    .finally(() => changesUnderWay.value--);
-  return last;
+    .finally(() => pendingScenarioEditCount.value--);
+  return queue;
 }
 
 /** Displays a setup next to another playback, and plays it from `from` or else from shortly before its last fault. */
-async function stage(setting: Setting, other: Play | undefined, from?: number): Promise<void> {
-  const play = await quick.ask("play", setting);
-  if (!play) return stageAdvice(setting.scenario);
+async function loadSetup(
+  setting: PlaybackScenarioAndFaults,
+  other: ExperimentPlayback | undefined,
+  from?: number,
+): Promise<void> {
+  const play = await interactiveWorker.call("play", setting);
+  if (!play) return loadRecommendation(setting.scenario);
   batch(() => {
-    shown.value = play;
-    before.value = other;
-    playFrom(from ?? axis.value.momentAt(axis.value.placeOf(play.faults.at(-1)!.at) - 0.5));
+    currentPlayback.value = play;
+    previousPlayback.value = other;
+    startPlaybackAt(
+      from ?? playbackTimeScale.value.toMoment(playbackTimeScale.value.toPosition(play.faults.at(-1)!.at) - 0.5),
+    );
   });
   const { scenario } = play.setting;
-  if (figures.value.has(scenario)) return;
-  quick.ask("roughFigures", scenario).then((found) => learn(scenario, found), tooSoon);
+  if (metricsByScenario.value.has(scenario)) return;
+  interactiveWorker
+    .call("roughFigures", scenario)
+    .then((metrics) => storeScenarioMetrics(scenario, metrics), ignoreQuickEstimateFailure);
 }
 
 /** Handles a scenario that has needs but no design, by playing the recommended design once the planner has found it. */
-async function stageAdvice(needs: string): Promise<void> {
-  if (!shown.value) await stage(STARTER, undefined, 0);
-  notice.value = "This scenario asks what to build. Another design plays until the advice is found.";
-  decide(needs).then(async (scenario) => {
-    if (scenario !== null) await show({ scenario });
-    notice.value = `${scenario === null ? "No design is advised, and another one plays" : "This is the design that is advised"}. Decide, below, says why.`;
+async function loadRecommendation(needs: string): Promise<void> {
+  if (!currentPlayback.value) await loadSetup(DEFAULT_PLAYBACK_SCENARIO, undefined, 0);
+  userNoticeMessage.value = "This scenario asks what to build. Another design plays until the advice is found.";
+  requestPlannerRecommendation(needs).then(async (scenario) => {
+    if (scenario !== null) await playScenarioFromStart({ scenario });
+    userNoticeMessage.value = `${scenario === null ? "No design is advised, and another one plays" : "This is the design that is advised"}. Decide, below, says why.`;
   });
 }
 
 /** Plays a setup from the start, with nothing to compare it to. */
-export const show = (setting: Setting): Promise<void> => inTurn(() => stage(setting, undefined, 0));
+export const playScenarioFromStart = (setting: PlaybackScenarioAndFaults): Promise<void> =>
+  enqueue(() => loadSetup(setting, undefined, 0));
 
 /** Applies a hand-edited scenario. Faults in the text take precedence over those injected on the page. */
-export const rewrite = (scenario: string): Promise<void> =>
-  inTurn(() => {
-    const { service, faults } = shown.value!.setting;
-    return stage({ scenario, service, faults: /\bexperiment"?:/i.test(scenario) ? undefined : faults }, shown.value, 0);
+export const applyScenarioText = (scenario: string): Promise<void> =>
+  enqueue(() => {
+    const { service, faults } = currentPlayback.value!.setting;
+    return loadSetup(
+      { scenario, service, faults: /\bexperiment"?:/i.test(scenario) ? undefined : faults },
+      currentPlayback.value,
+      0,
+    );
   });
 
 /** Injects a fault at the current playback time, replacing all later faults. */
-export function strike(fault: Omit<Fault, "at">): Promise<void> {
+export function injectFaultNow(fault: Omit<ScheduledFault, "at">): Promise<void> {
   // Use the next millisecond, so that what has just happened stays in the past.
-  const at = Math.floor(moment.value * 1000 + 1.5) / 1000;
-  return inTurn(() => {
-    const { setting, faults } = shown.value!;
-    const past = faults.filter((one) => one.at <= at).map((one) => one.fault);
-    return stage({ ...setting, faults: [...past, { at: `${at}s`, ...fault }] }, shown.value, at);
+  const at = Math.floor(playbackTime.value * 1000 + 1.5) / 1000;
+  return enqueue(() => {
+    const { setting, faults } = currentPlayback.value!;
+    const past = faults.filter((entry) => entry.at <= at).map((entry) => entry.fault);
+    return loadSetup({ ...setting, faults: [...past, { at: `${at}s`, ...fault }] }, currentPlayback.value, at);
   });
 }
 
@@ -92,14 +118,18 @@ export function strike(fault: Omit<Fault, "at">): Promise<void> {
  * Sets a control and plays the changed design. While a slider moves, only its latest value is played, and compared with
  * the `baseline` it started from.
  */
-export function set(name: string, value: string, setOut?: Play): Promise<void> {
-  pending.value = { ...pending.value, [name]: value };
-  const isLatest = () => pending.value[name] === value;
-  return inTurn(async () => {
+export function changeDesignControlAndReplay(
+  name: string,
+  value: string,
+  baseline?: ExperimentPlayback,
+): Promise<void> {
+  pendingControlValues.value = { ...pendingControlValues.value, [name]: value };
+  const isLatest = () => pendingControlValues.value[name] === value;
+  return enqueue(async () => {
     if (!isLatest()) return;
     try {
-      const { setting, drill } = shown.value!;
-      const { scenario, dropped } = await quick.ask(
+      const { setting, drill } = currentPlayback.value!;
+      const { scenario, dropped } = await interactiveWorker.call(
         "withControl",
         setting.scenario,
         setting.service,
@@ -107,38 +137,46 @@ export function set(name: string, value: string, setOut?: Play): Promise<void> {
         name,
         value,
       );
-      await stage({ ...setting, scenario }, setOut ?? shown.value);
-      notice.value = dropped.length > 0 ? `Left out, as it does not fit this design: ${dropped.join(", ")}.` : "";
+      await loadSetup({ ...setting, scenario }, baseline ?? currentPlayback.value);
+      userNoticeMessage.value =
+        dropped.length > 0 ? `Left out, as it does not fit this design: ${dropped.join(", ")}.` : "";
     } finally {
-      if (isLatest()) pending.value = { ...pending.value, [name]: undefined };
+      if (isLatest()) pendingControlValues.value = { ...pendingControlValues.value, [name]: undefined };
     }
   });
 }
 
-export function swapFutures(): void {
+export function swapWithPreviousPlayback(): void {
   batch(() => {
-    [shown.value, before.value] = [before.value, shown.value];
+    [currentPlayback.value, previousPlayback.value] = [previousPlayback.value, currentPlayback.value];
   });
 }
 
-export const toSend = (): Sent => ({
-  setting: shown.value!.setting,
-  before: before.value?.setting,
-  moment: moment.value,
-  kept: kept.value,
-  answers: answers.value,
+export const capturePageState = (): ShareLinkState => ({
+  setting: currentPlayback.value!.setting,
+  before: previousPlayback.value?.setting,
+  moment: playbackTime.value,
+  kept: scenariosKeptForComparison.value,
+  answers: plannerFormAnswers.value,
 });
 
 /** Restores shared page state. If that fails and nothing is displayed yet, it plays `fallback`. */
-export const open = (sent: () => Promise<Sent>, otherwise: Setting): Promise<void> =>
-  inTurn(async () => {
+export const restorePageState = (
+  load: () => Promise<ShareLinkState>,
+  fallback: PlaybackScenarioAndFaults,
+): Promise<void> =>
+  enqueue(async () => {
     try {
-      const state = await sent();
-      await stage(state.setting, (state.before && (await quick.ask("play", state.before))) ?? undefined, 0);
-      if (state.moment !== undefined) goTo(state.moment);
-      kept.value = state.kept?.slice(0, MOST_KEPT) ?? [];
-      answers.value = state.answers ?? {};
+      const state = await load();
+      await loadSetup(
+        state.setting,
+        (state.before && (await interactiveWorker.call("play", state.before))) ?? undefined,
+        0,
+      );
+      if (state.moment !== undefined) seekPlayback(state.moment);
+      scenariosKeptForComparison.value = state.kept?.slice(0, MAX_COMPARED_SCENARIOS) ?? [];
+      plannerFormAnswers.value = state.answers ?? {};
     } finally {
-      if (!shown.value) await stage(otherwise, undefined, 0);
+      if (!currentPlayback.value) await loadSetup(fallback, undefined, 0);
     }
   });

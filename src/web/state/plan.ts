@@ -1,26 +1,26 @@
 import { signal } from "@preact/signals";
-import type { Advice } from "../engine/advice.js";
-import { Thread } from "../thread.js";
+import type { PlannerRecommendation } from "../engine/advice.js";
+import { EngineWorker } from "../thread.js";
 
-export const answers = signal<Readonly<Record<string, string>>>({});
+export const plannerFormAnswers = signal<Readonly<Record<string, string>>>({});
 /** The planner's recommendation, or a message that says why there is none yet. */
-export const advice = signal<Advice | string>("");
+export const plannerRecommendation = signal<PlannerRecommendation | string>("");
 
-const thread = new Thread();
+const thread = new EngineWorker();
 
-export function forgetAdvice(): void {
-  thread.abandon();
-  advice.value = "";
+export function clearPlannerRecommendation(): void {
+  thread.cancel();
+  plannerRecommendation.value = "";
 }
 
 /**
  * Runs the planner, canceling any earlier run.
  * @returns the scenario of the recommended design, or null if there is none.
  */
-export async function decide(needs: string): Promise<string | null> {
-  thread.abandon();
-  advice.value = "Weighing the designs…";
-  const found = await thread.ask("adviceFor", needs).catch(({ message }: Error) => message);
-  advice.value = found;
-  return typeof found === "string" ? null : found.scenario;
+export async function requestPlannerRecommendation(needs: string): Promise<string | null> {
+  thread.cancel();
+  plannerRecommendation.value = "Weighing the designs…";
+  const result = await thread.call("adviceFor", needs).catch(({ message }: Error) => message);
+  plannerRecommendation.value = result;
+  return typeof result === "string" ? null : result.scenario;
 }

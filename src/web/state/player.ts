@@ -1,51 +1,59 @@
 import { batch, computed, effect, signal } from "@preact/signals";
-import { Axis } from "../axis.js";
-import type { Play } from "../engine/play.js";
+import { PlaybackTimeScale } from "../axis.js";
+import type { ExperimentPlayback } from "../engine/play.js";
 
 /** The playback on display. `previousPlayback` is the one from before the last change. */
-export const shown = signal<Play>();
-export const before = signal<Play>();
+export const currentPlayback = signal<ExperimentPlayback>();
+export const previousPlayback = signal<ExperimentPlayback>();
 
-export const axis = computed(() => new Axis([shown.value, before.value].map((one) => one?.result.timeline ?? [])));
-export const moment = signal(0);
+export const playbackTimeScale = computed(
+  () =>
+    new PlaybackTimeScale([currentPlayback.value, previousPlayback.value].map((play) => play?.result.timeline ?? [])),
+);
+export const playbackTime = signal(0);
 export const isPlaying = signal(false);
-export const speed = signal(1);
+export const playbackSpeed = signal(1);
 
-export function goTo(time: number): void {
+export function seekPlayback(time: number): void {
   batch(() => {
     isPlaying.value = false;
-    moment.value = Math.max(0, Math.min(time, axis.value.end));
+    playbackTime.value = Math.max(0, Math.min(time, playbackTimeScale.value.end));
   });
 }
 
 /** Starts playing from `time`. If the user prefers reduced motion, it pauses at the next fault instead. */
-export function playFrom(time: number): void {
-  const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
-  goTo(isStill ? (shown.value?.result.faults.find(({ at }) => at >= time)?.at ?? time) : time);
-  isPlaying.value = !isStill;
+export function startPlaybackAt(time: number): void {
+  const reducesMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  seekPlayback(reducesMotion ? (currentPlayback.value?.result.faults.find(({ at }) => at >= time)?.at ?? time) : time);
+  isPlaying.value = !reducesMotion;
 }
 
-export function playOrPause(): void {
-  if (moment.value >= axis.value.end) moment.value = 0;
+export function togglePlayback(): void {
+  if (playbackTime.value >= playbackTimeScale.value.end) playbackTime.value = 0;
   isPlaying.value = !isPlaying.value;
 }
 
-const events = computed(() => new Axis([shown.value!.result.timeline]).moments);
-export const stepForward = (): void => goTo(events.value.find((at) => at > moment.value) ?? axis.value.end);
-export const stepBack = (): void => goTo(events.value.findLast((at) => at < moment.value) ?? 0);
+const events = computed(() => new PlaybackTimeScale([currentPlayback.value!.result.timeline]).moments);
+export const stepToNextEvent = (): void =>
+  seekPlayback(events.value.find((at) => at > playbackTime.value) ?? playbackTimeScale.value.end);
+export const stepToPreviousEvent = (): void =>
+  seekPlayback(events.value.findLast((at) => at < playbackTime.value) ?? 0);
 
 /** Limits the time step, so that a page that was hidden resumes where it was. */
-const LONGEST_FRAME = 0.25;
+const MAX_FRAME_SECONDS = 0.25;
 
 effect(() => {
   if (!isPlaying.value) return;
   let last: number | undefined;
   let frame = requestAnimationFrame(function advance(now) {
-    const passed = Math.min(LONGEST_FRAME, (now - (last ?? now)) / 1000);
+    const elapsed = Math.min(MAX_FRAME_SECONDS, (now - (last ?? now)) / 1000);
     last = now;
     frame = requestAnimationFrame(advance);
-    if (passed > 0) moment.value = axis.value.momentAt(axis.value.placeOf(moment.value) + passed * speed.value);
-    if (moment.value >= axis.value.end) isPlaying.value = false;
+    if (elapsed > 0)
+      playbackTime.value = playbackTimeScale.value.toMoment(
+        playbackTimeScale.value.toPosition(playbackTime.value) + elapsed * playbackSpeed.value,
+      );
+    if (playbackTime.value >= playbackTimeScale.value.end) isPlaying.value = false;
   });
   return () => cancelAnimationFrame(frame);
 });

@@ -1,55 +1,63 @@
 import { useRef } from "preact/hooks";
-import { availability, duration, money, rate, sum } from "../../input/format/numbers.js";
-import { counted } from "../../input/format/said.js";
-import type { Figures, ShownForecast } from "../engine/figures.js";
-import type { Play } from "../engine/play.js";
-import { before } from "../state/player.js";
-import { figures, refusals, wanted } from "../state/years.js";
-import { difference, twoDigits } from "../words.js";
+import {
+  formatAvailabilityEstimate,
+  formatDurationEstimate,
+  formatMoneyAmount,
+  formatMoneyEstimate,
+  formatRateEstimate,
+} from "../../input/format/numbers.js";
+import { pluralize } from "../../input/format/said.js";
+import type { ProductionForecastText, WebAvailabilityMetrics } from "../engine/figures.js";
+import type { ExperimentPlayback } from "../engine/play.js";
+import { previousPlayback } from "../state/player.js";
+import { errorsByScenario, metricsByScenario, scenarioAwaitingMetrics } from "../state/years.js";
+import { describeMetricsChange, roundToTwoSignificantDigits } from "../words.js";
 
-const VERDICTS = { met: "good", missed: "bad", undecided: "doubt" };
+const VERDICT_CLASSES = { met: "good", missed: "bad", undecided: "doubt" };
 
-export function Answer({ play }: { play: Play }) {
+export function ResultsPanel({ play }: { play: ExperimentPlayback }) {
   const { scenario } = play.setting;
-  const found = figures.value.get(scenario);
+  const metrics = metricsByScenario.value.get(scenario);
   // While a slider moves, the previous metrics stay grayed out until the next ones arrive.
-  const last = useRef(found);
-  last.current = found ?? (refusals.value.has(scenario) ? undefined : last.current);
-  const refusal = refusals.value.get(scenario);
-  const whose =
+  const last = useRef(metrics);
+  last.current = metrics ?? (errorsByScenario.value.has(scenario) ? undefined : last.current);
+  const error = errorsByScenario.value.get(scenario);
+  const scope =
     play.services.length > 0
       ? ", end to end"
-      : found && found.services > 1
-        ? `, each of ${found.services} services`
+      : metrics && metrics.services > 1
+        ? `, each of ${metrics.services} services`
         : "";
   return (
-    <div class="answer" aria-busy={!found?.printed && !refusal}>
+    <div class="answer" aria-busy={!metrics?.printed && !error}>
       <h2>
-        Over the years{whose} {!found?.printed && !refusal && <small>{found ? "rough, refining…" : "working…"}</small>}
+        Over the years{scope}{" "}
+        {!metrics?.printed && !error && <small>{metrics ? "rough, refining…" : "working…"}</small>}
       </h2>
-      {refusal && <p class="complaint">{refusal}</p>}
-      {last.current?.forecast && <BothNumbers {...last.current.forecast} />}
-      {last.current && <Headlines {...last.current} />}
-      <p class="change" role="status" aria-busy={wanted.value !== undefined}>
-        {found && changeTold(play, found)}
+      {error && <p class="complaint">{error}</p>}
+      {last.current?.forecast && <ForecastMetrics {...last.current.forecast} />}
+      {last.current && <HeadlineMetrics {...last.current} />}
+      <p class="change" role="status" aria-busy={scenarioAwaitingMetrics.value !== undefined}>
+        {metrics && describeChange(play, metrics)}
       </p>
-      {found?.printed && (
+      {metrics?.printed && (
         <>
-          {found.objectives.map(({ verdict, name, asked, got }) => (
+          {metrics.objectives.map(({ verdict, name, asked, got }) => (
             <p key={name + asked} class="verdict">
-              <b class={VERDICTS[verdict]}>{verdict}</b> {name}: asked {asked}, got {got}
+              <b class={VERDICT_CLASSES[verdict]}>{verdict}</b> {name}: asked {asked}, got {got}
             </p>
           ))}
-          {found.forecast?.risks.map((risk) => (
+          {metrics.forecast?.risks.map((risk) => (
             <p key={risk} class="verdict">
               <b class="doubt">at risk</b> {risk}
             </p>
           ))}
           <details>
             <summary>
-              Why{found.warnings.length > 0 && `, ${counted(found.warnings.length, "warning")}`}, and what is assumed
+              Why{metrics.warnings.length > 0 && `, ${pluralize(metrics.warnings.length, "warning")}`}, and what is
+              assumed
             </summary>
-            <pre>{found.printed.text}</pre>
+            <pre>{metrics.printed.text}</pre>
           </details>
         </>
       )}
@@ -61,12 +69,12 @@ export function Answer({ play }: { play: Play }) {
  * Shows the downtime of the cluster alone next to the forecast for production, and a heading for the metrics that
  * follow.
  */
-function BothNumbers({ isModeled, subject, alone, inProduction, context }: ShownForecast) {
+function ForecastMetrics({ isModeled, subject, alone, inProduction, context }: ProductionForecastText) {
   return (
     <>
       <dl>
-        <Figure name={`downtime/year, ${subject} alone`} told={alone} />
-        <Figure name="expected in production" told={inProduction} />
+        <Metric name={`downtime/year, ${subject} alone`} text={alone} />
+        <Metric name="expected in production" text={inProduction} />
       </dl>
       <p class="causes">{context}</p>
       <h3>{isModeled ? "With" : "Without"} the environment</h3>
@@ -74,26 +82,35 @@ function BothNumbers({ isModeled, subject, alone, inProduction, context }: Shown
   );
 }
 
-function Headlines({ unavailability, downtimePerYear, outagesPerYear, cost, services, falseFailovers }: Figures) {
+function HeadlineMetrics({
+  unavailability,
+  downtimePerYear,
+  outagesPerYear,
+  cost,
+  services,
+  falseFailovers,
+}: WebAvailabilityMetrics) {
   const all = services > 1 ? `, all ${services}` : "";
   return (
     <dl>
-      <Figure name="availability" told={availability(unavailability)} />
-      <Figure name="down a year" told={duration(downtimePerYear)} />
-      <Figure name={`infrastructure a year${all}`} told={sum(cost.infrastructure, cost.currency)} />
+      <Metric name="availability" text={formatAvailabilityEstimate(unavailability)} />
+      <Metric name="down a year" text={formatDurationEstimate(downtimePerYear)} />
+      <Metric name={`infrastructure a year${all}`} text={formatMoneyAmount(cost.infrastructure, cost.currency)} />
       {cost.outage ? (
-        <Figure name={`outages cost${all}`} told={money(cost.outage, cost.currency)} />
+        <Metric name={`outages cost${all}`} text={formatMoneyEstimate(cost.outage, cost.currency)} />
       ) : (
-        <Figure name="outages" told={rate(outagesPerYear)} />
+        <Metric name="outages" text={formatRateEstimate(outagesPerYear)} />
       )}
-      {falseFailovers >= 0.01 && <Figure name="false failovers" told={`${twoDigits(falseFailovers)}/year`} />}
+      {falseFailovers >= 0.01 && (
+        <Metric name="false failovers" text={`${roundToTwoSignificantDigits(falseFailovers)}/year`} />
+      )}
     </dl>
   );
 }
 
 /** Shows a metric formatted as in `run`, with its confidence interval in small print. */
-function Figure({ name, told }: { name: string; told: string }) {
-  const [value, ...interval] = told.split(/ (?=\()/);
+function Metric({ name, text }: { name: string; text: string }) {
+  const [value, ...interval] = text.split(/ (?=\()/);
   return (
     <div>
       <dt>{name}</dt>
@@ -104,14 +121,15 @@ function Figure({ name, told }: { name: string; told: string }) {
   );
 }
 
-function changeTold({ controls, setting }: Play, now: Figures): string {
-  const other = before.value;
-  const was = other && other.setting.scenario !== setting.scenario && figures.value.get(other.setting.scenario);
+function describeChange({ controls, setting }: ExperimentPlayback, now: WebAvailabilityMetrics): string {
+  const other = previousPlayback.value;
+  const was =
+    other && other.setting.scenario !== setting.scenario && metricsByScenario.value.get(other.setting.scenario);
   if (!was) return "";
-  const moved = controls.flatMap(({ name, label, value, range }) => {
-    const old = other.controls.find((one) => one.name === name)?.value ?? value;
+  const changes = controls.flatMap(({ name, label, value, range }) => {
+    const old = other.controls.find((control) => control.name === name)?.value ?? value;
     return old === value ? [] : [`${label} ${old || "unset"} → ${value || "unset"}${range?.unit ?? ""}`];
   });
   const roughly = was.printed && now.printed ? "" : ", roughly";
-  return `${moved.join(", ") || "Since the change"}${roughly}: ${difference(was, now)}.`;
+  return `${changes.join(", ") || "Since the change"}${roughly}: ${describeMetricsChange(was, now)}.`;
 }

@@ -1,17 +1,23 @@
-import { duration, sum } from "../../input/format/numbers.js";
-import type { Figures } from "../engine/figures.js";
-import type { Play } from "../engine/play.js";
-import { show } from "../state/changes.js";
-import { figures, kept, MOST_KEPT, refusals } from "../state/years.js";
+import { formatDurationEstimate, formatMoneyAmount } from "../../input/format/numbers.js";
+import type { WebAvailabilityMetrics } from "../engine/figures.js";
+import type { ExperimentPlayback } from "../engine/play.js";
+import { playScenarioFromStart } from "../state/changes.js";
+import {
+  errorsByScenario,
+  MAX_COMPARED_SCENARIOS,
+  metricsByScenario,
+  scenariosKeptForComparison,
+} from "../state/years.js";
 
 /** Returns the annual cost per service, so that five services on six nodes can be compared with five pairs. */
-const costOf = ({ cost, services }: Figures): number => (cost.infrastructure + (cost.outage?.mean ?? 0)) / services;
+const costPerService = ({ cost, services }: WebAvailabilityMetrics): number =>
+  (cost.infrastructure + (cost.outage?.mean ?? 0)) / services;
 
-export function Compare({ play }: { play: Play }) {
+export function ComparePanel({ play }: { play: ExperimentPlayback }) {
   const { scenario } = play.setting;
-  const all = [...new Set([...kept.value, scenario])].slice(0, MOST_KEPT);
-  const isFull = kept.value.length === MOST_KEPT;
-  const isKept = kept.value.includes(scenario);
+  const scenarios = [...new Set([...scenariosKeptForComparison.value, scenario])].slice(0, MAX_COMPARED_SCENARIOS);
+  const isFull = scenariosKeptForComparison.value.length === MAX_COMPARED_SCENARIOS;
+  const isKept = scenariosKeptForComparison.value.includes(scenario);
   return (
     <section class="card compare" aria-label="Compare">
       <div class="row">
@@ -23,21 +29,30 @@ export function Compare({ play }: { play: Play }) {
               ? "Kept. Now change the design."
               : "Keep a design, change it, see both."}
         </span>
-        <button type="button" class="last" aria-disabled={isFull || isKept} onClick={() => (kept.value = all)}>
+        <button
+          type="button"
+          class="last"
+          aria-disabled={isFull || isKept}
+          onClick={() => (scenariosKeptForComparison.value = scenarios)}
+        >
           Keep this design
         </button>
       </div>
-      {kept.value.length > 0 && <Chart all={all} current={scenario} />}
+      {scenariosKeptForComparison.value.length > 0 && <ComparisonTable scenarios={scenarios} current={scenario} />}
     </section>
   );
 }
 
-function Chart({ all, current }: { all: readonly string[]; current: string }) {
-  const known = all.flatMap((scenario) => figures.value.get(scenario) ?? []);
-  const longest = Math.max(...known.map(({ downtimePerYear: { mean, high } }) => Math.min(high, 2 * (mean ?? high))));
-  const dearest = Math.max(...known.map(costOf));
-  const isOwn = (field: string) => !known.every(({ fields }) => fields.includes(field));
-  const own = all.map((scenario) => figures.value.get(scenario)?.fields.filter(isOwn).join(" · "));
+function ComparisonTable({ scenarios, current }: { scenarios: readonly string[]; current: string }) {
+  const known = scenarios.flatMap((scenario) => metricsByScenario.value.get(scenario) ?? []);
+  const maxDowntime = Math.max(
+    ...known.map(({ downtimePerYear: { mean, high } }) => Math.min(high, 2 * (mean ?? high))),
+  );
+  const maxCost = Math.max(...known.map(costPerService));
+  const isDistinct = (field: string) => !known.every(({ fields }) => fields.includes(field));
+  const distinct = scenarios.map((scenario) =>
+    metricsByScenario.value.get(scenario)?.fields.filter(isDistinct).join(" · "),
+  );
   return (
     <table>
       <thead>
@@ -48,48 +63,60 @@ function Chart({ all, current }: { all: readonly string[]; current: string }) {
         </tr>
       </thead>
       <tbody>
-        {all.map((scenario, i) => {
-          const found = figures.value.get(scenario);
+        {scenarios.map((scenario, i) => {
+          const metrics = metricsByScenario.value.get(scenario);
           return (
-            <tr key={scenario} aria-busy={!found?.printed && !refusals.value.has(scenario)}>
+            <tr key={scenario} aria-busy={!metrics?.printed && !errorsByScenario.value.has(scenario)}>
               <th scope="row">
-                {found?.name ?? refusals.value.get(scenario) ?? "working…"}
-                <small class="own" title={own[i]}>
-                  {own[i]}
+                {metrics?.name ?? errorsByScenario.value.get(scenario) ?? "working…"}
+                <small class="own" title={distinct[i]}>
+                  {distinct[i]}
                 </small>
                 <span class="row">
                   {scenario === current ? (
                     <small>on the stage</small>
                   ) : (
-                    <button type="button" class="small" onClick={() => show({ scenario })}>
+                    <button type="button" class="small" onClick={() => playScenarioFromStart({ scenario })}>
                       Show
                     </button>
                   )}
-                  {kept.value.includes(scenario) && (
-                    <button type="button" class="small" onClick={() => (kept.value = kept.value.toSpliced(i, 1))}>
+                  {scenariosKeptForComparison.value.includes(scenario) && (
+                    <button
+                      type="button"
+                      class="small"
+                      onClick={() =>
+                        (scenariosKeptForComparison.value = scenariosKeptForComparison.value.toSpliced(i, 1))
+                      }
+                    >
                       Remove
                     </button>
                   )}
                 </span>
               </th>
               <td>
-                {found && (
+                {metrics && (
                   <Bar
-                    {...found.downtimePerYear}
-                    most={longest}
-                    told={`${duration(found.downtimePerYear)}${found.printed ? "" : ", rough"}`}
+                    {...metrics.downtimePerYear}
+                    max={maxDowntime}
+                    label={`${formatDurationEstimate(metrics.downtimePerYear)}${metrics.printed ? "" : ", rough"}`}
                   />
                 )}
-                {found?.forecast && (
+                {metrics?.forecast && (
                   <small class="other">
-                    {found.forecast.isModeled
-                      ? `${found.forecast.subject} alone: ${found.forecast.alone}`
-                      : `in production: ${found.forecast.inProduction}`}
+                    {metrics.forecast.isModeled
+                      ? `${metrics.forecast.subject} alone: ${metrics.forecast.alone}`
+                      : `in production: ${metrics.forecast.inProduction}`}
                   </small>
                 )}
               </td>
               <td>
-                {found && <Bar mean={costOf(found)} most={dearest} told={sum(costOf(found), found.cost.currency)} />}
+                {metrics && (
+                  <Bar
+                    mean={costPerService(metrics)}
+                    max={maxCost}
+                    label={formatMoneyAmount(costPerService(metrics), metrics.cost.currency)}
+                  />
+                )}
               </td>
             </tr>
           );
@@ -104,23 +131,23 @@ function Bar({
   mean,
   low = 0,
   high = 0,
-  most,
-  told,
+  max,
+  label,
 }: {
   mean: number | null;
   low?: number;
   high?: number;
-  most: number;
-  told: string;
+  max: number;
+  label: string;
 }) {
-  const x = (value: number) => `${Math.min(100, (100 * value) / most) || 0}%`;
+  const x = (value: number) => `${Math.min(100, (100 * value) / max) || 0}%`;
   return (
     <>
       <svg class="bar" aria-hidden="true">
         <rect width={x(mean ?? 0)} height="100%" rx="3" />
         <line x1={x(low)} x2={x(high)} y1="50%" y2="50%" />
       </svg>
-      {told}
+      {label}
     </>
   );
 }

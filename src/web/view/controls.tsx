@@ -1,33 +1,33 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
-import type { Control } from "../engine/controls.js";
-import type { Play } from "../engine/play.js";
-import { pending, set } from "../state/changes.js";
-import { shown } from "../state/player.js";
+import type { DesignSettingControl } from "../engine/controls.js";
+import type { ExperimentPlayback } from "../engine/play.js";
+import { changeDesignControlAndReplay, pendingControlValues } from "../state/changes.js";
+import { currentPlayback } from "../state/player.js";
 
-const IN_SIGHT = 6;
+const VISIBLE_CONTROLS = 6;
 
-export function Controls({ play: { controls } }: { play: Play }) {
-  const all = controls.map((control) => {
-    const Kind = control.options ? Choice : control.range ? Slider : Written;
-    return <Kind key={control.name} {...control} value={pending.value[control.name] ?? control.value} />;
+export function DesignControls({ play: { controls } }: { play: ExperimentPlayback }) {
+  const fields = controls.map((control) => {
+    const Kind = control.options ? Choice : control.range ? Slider : TextField;
+    return <Kind key={control.name} {...control} value={pendingControlValues.value[control.name] ?? control.value} />;
   });
-  if (all.length === 0) return null;
+  if (fields.length === 0) return null;
   return (
     <>
-      <div class="fields controls">{all.slice(0, IN_SIGHT)}</div>
+      <div class="fields controls">{fields.slice(0, VISIBLE_CONTROLS)}</div>
       <details>
         <summary>More settings</summary>
-        <div class="fields">{all.slice(IN_SIGHT)}</div>
+        <div class="fields">{fields.slice(VISIBLE_CONTROLS)}</div>
       </details>
     </>
   );
 }
 
-const Choice = ({ name, label, value, options }: Control) => (
+const Choice = ({ name, label, value, options }: DesignSettingControl) => (
   <label>
     {label}
-    <select value={value} onChange={(event) => set(name, event.currentTarget.value)}>
+    <select value={value} onChange={(event) => changeDesignControlAndReplay(name, event.currentTarget.value)}>
       {options?.map((option) => (
         <option key={option}>{option}</option>
       ))}
@@ -35,17 +35,17 @@ const Choice = ({ name, label, value, options }: Control) => (
   </label>
 );
 
-function Slider({ name, label, value, range, fixed }: Control) {
+function Slider({ name, label, value, range, disabledReason }: DesignSettingControl) {
   const { unit, ...ends } = range!;
-  const setOut = useRef<Play | undefined>(undefined);
+  const baseline = useRef<ExperimentPlayback | undefined>(undefined);
   const slide = (to: string) => {
-    setOut.current ??= shown.value;
-    set(name, to, setOut.current);
+    baseline.current ??= currentPlayback.value;
+    changeDesignControlAndReplay(name, to, baseline.current);
   };
-  if (fixed)
+  if (disabledReason)
     return (
       <p class="slider aside">
-        {label} <span>{fixed}</span>
+        {label} <span>{disabledReason}</span>
       </p>
     );
   return (
@@ -57,17 +57,17 @@ function Slider({ name, label, value, range, fixed }: Control) {
         {...ends}
         value={value}
         onInput={(event) => slide(event.currentTarget.value)}
-        onChange={() => (setOut.current = undefined)}
+        onChange={() => (baseline.current = undefined)}
       />
       <b>{value === "0" ? "none" : value + unit}</b>
     </label>
   );
 }
 
-function Written({ name, label, value, hint }: Control) {
+function TextField({ name, label, value, hint }: DesignSettingControl) {
   const typed = useSignal<string>();
   const enter = (text: string) => {
-    set(name, text);
+    changeDesignControlAndReplay(name, text);
     typed.value = undefined;
   };
   return (

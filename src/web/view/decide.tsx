@@ -1,31 +1,36 @@
 import { useSignal } from "@preact/signals";
-import type { Advice, Asked } from "../engine/advice.js";
-import { quick, show } from "../state/changes.js";
-import { advice, answers, decide, forgetAdvice } from "../state/plan.js";
-import { Command } from "./take.js";
+import type { PlannerFormQuestion, PlannerRecommendation } from "../engine/advice.js";
+import { interactiveWorker, playScenarioFromStart } from "../state/changes.js";
+import {
+  clearPlannerRecommendation,
+  plannerFormAnswers,
+  plannerRecommendation,
+  requestPlannerRecommendation,
+} from "../state/plan.js";
+import { EquivalentCliCommand } from "./take.js";
 
-export function Decide() {
-  const asked = useSignal<readonly Asked[]>([]);
-  const ask = async () => {
-    const { questions, needs } = await quick.ask("questionsAfter", answers.value);
-    asked.value = questions;
-    return questions.some(({ complaint }) => complaint) ? undefined : needs;
+export function PlannerFormPanel() {
+  const fields = useSignal<readonly PlannerFormQuestion[]>([]);
+  const refresh = async () => {
+    const { questions, needs } = await interactiveWorker.call("questionsAfter", plannerFormAnswers.value);
+    fields.value = questions;
+    return questions.some(({ complaint: validationError }) => validationError) ? undefined : needs;
   };
   const submit = async (event: Event) => {
     event.preventDefault();
-    const needs = await ask();
-    if (needs === undefined) advice.value = "An answer above has to be mended first.";
-    else decide(needs);
+    const needs = await refresh();
+    if (needs === undefined) plannerRecommendation.value = "An answer above has to be mended first.";
+    else requestPlannerRecommendation(needs);
   };
   return (
     <section class="card decide" aria-label="Decide">
       <h2>Decide</h2>
-      <details onToggle={ask}>
+      <details onToggle={refresh}>
         <summary>What should I build? Answer what you know.</summary>
-        <form onSubmit={submit} onChange={ask}>
+        <form onSubmit={submit} onChange={refresh}>
           <div class="fields">
-            {asked.value.map((one) => (
-              <Question key={one.name} {...one} />
+            {fields.value.map((question) => (
+              <Question key={question.name} {...question} />
             ))}
           </div>
           <button type="submit" class="main">
@@ -34,20 +39,24 @@ export function Decide() {
         </form>
       </details>
       <div role="status" class="advice">
-        {typeof advice.value === "string" ? advice.value : <Advised {...advice.value} />}
+        {typeof plannerRecommendation.value === "string" ? (
+          plannerRecommendation.value
+        ) : (
+          <Recommendation {...plannerRecommendation.value} />
+        )}
       </div>
     </section>
   );
 }
 
-function Question({ name, question, answer, complaint }: Asked) {
+function Question({ name, question, answer, complaint: validationError }: PlannerFormQuestion) {
   const field = {
     id: name,
-    value: answers.value[name] ?? "",
-    "aria-invalid": complaint !== undefined,
+    value: plannerFormAnswers.value[name] ?? "",
+    "aria-invalid": validationError !== undefined,
     onInput({ currentTarget }: { currentTarget: { value: string } }) {
-      answers.value = { ...answers.value, [name]: currentTarget.value };
-      forgetAdvice();
+      plannerFormAnswers.value = { ...plannerFormAnswers.value, [name]: currentTarget.value };
+      clearPlannerRecommendation();
     },
   };
   return (
@@ -65,18 +74,18 @@ function Question({ name, question, answer, complaint }: Asked) {
           ))}
         </select>
       )}
-      {complaint && <span class="complaint">{complaint}</span>}
+      {validationError && <span class="complaint">{validationError}</span>}
     </label>
   );
 }
 
-function Advised({ sentence, lists, scenario, needs, text }: Advice) {
+function Recommendation({ sentence, lists, scenario, needs, text }: PlannerRecommendation) {
   return (
     <>
       <p class="row">
         <b>{sentence}</b>
         {scenario !== null && (
-          <button type="button" onClick={() => show({ scenario }).then(() => scrollTo(0, 0))}>
+          <button type="button" onClick={() => playScenarioFromStart({ scenario }).then(() => scrollTo(0, 0))}>
             Play this design
           </button>
         )}
@@ -95,7 +104,7 @@ function Advised({ sentence, lists, scenario, needs, text }: Advice) {
         <summary>Warnings, and what comes next</summary>
         <pre>{text}</pre>
       </details>
-      <Command name="plan" file="needs.yaml" text={needs} />
+      <EquivalentCliCommand name="plan" file="needs.yaml" text={needs} />
     </>
   );
 }

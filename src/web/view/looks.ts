@@ -1,8 +1,8 @@
-import type { LaneState } from "../../cluster/trace/lanes.js";
-import type { RequestsSpan } from "../../results/drill.js";
+import type { TimelineState } from "../../cluster/trace/lanes.js";
+import type { ConstantRequestRateInterval } from "../../results/drill.js";
 
 /** The CSS class that colors each state, and the symbol that identifies it without color. */
-export const LOOKS: Readonly<Record<LaneState, readonly [tone: string, sign: string]>> = {
+export const TIMELINE_STATE_STYLES: Readonly<Record<TimelineState, readonly [tone: string, sign: string]>> = {
   serves: ["good", "✓"],
   "one of two writers": ["alarm", "!!"],
   "stands by": ["idle", "○"],
@@ -23,7 +23,10 @@ export const LOOKS: Readonly<Record<LaneState, readonly [tone: string, sign: str
 };
 
 /** Describes what clients experience during an interval, as a CSS class and a label. */
-export function felt({ offered, failed, queued }: RequestsSpan): { tone: string; text: string } {
+export function describeClientImpact({ offered, failed, queued }: ConstantRequestRateInterval): {
+  tone: string;
+  text: string;
+} {
   const lost = offered > 0 ? Math.round((100 * failed) / offered) : 0;
   if (lost === 100) return { tone: "bad", text: "✕ failed" };
   if (failed > 1e-9 * offered) return { tone: "doubt", text: `✕ ${lost || "under 1"} % failed` };

@@ -1,50 +1,50 @@
 import { computed } from "@preact/signals";
-import { changesUnderWay, notice } from "../state/changes.js";
-import { shown } from "../state/player.js";
-import { Answer } from "./answer.js";
-import { Compare } from "./compare.js";
-import { Controls } from "./controls.js";
-import { Decide } from "./decide.js";
-import { Stage } from "./stage.js";
-import { Sentence, Story } from "./story.js";
-import { Examples, Strikes } from "./strikes.js";
-import { Send, Take } from "./take.js";
-import { Timeline } from "./timeline.js";
+import { pendingScenarioEditCount, userNoticeMessage } from "../state/changes.js";
+import { currentPlayback } from "../state/player.js";
+import { ResultsPanel } from "./answer.js";
+import { ComparePanel } from "./compare.js";
+import { DesignControls } from "./controls.js";
+import { PlannerFormPanel } from "./decide.js";
+import { AnimatedClusterDiagram } from "./stage.js";
+import { EventLog, LatestEvents } from "./story.js";
+import { ExampleFaultButtons, FaultPicker } from "./strikes.js";
+import { ExportPanel, ShareButtons } from "./take.js";
+import { PlaybackTimeline } from "./timeline.js";
 
-const isBusy = computed(() => changesUnderWay.value > 0);
+const isBusy = computed(() => pendingScenarioEditCount.value > 0);
 
-export function Page() {
-  const play = shown.value;
+export function ExplorePage() {
+  const play = currentPlayback.value;
   return (
     <>
       <header>
         <span class="brand">hasim</span>
         <h1>{play ? (play.title ?? play.result.experiment.architecture) : "Starting the cluster…"}</h1>
-        {play && <Send />}
+        {play && <ShareButtons />}
       </header>
       <main aria-busy={isBusy}>
         {play && (
           <>
             <div class="column">
               <section class="card theatre" aria-label="A failure, played">
-                <Examples play={play} />
-                <Stage play={play} />
-                <Strikes />
-                <Sentence play={play} />
-                <Timeline play={play} />
-                <Story play={play} />
+                <ExampleFaultButtons play={play} />
+                <AnimatedClusterDiagram play={play} />
+                <FaultPicker />
+                <LatestEvents play={play} />
+                <PlaybackTimeline play={play} />
+                <EventLog play={play} />
               </section>
             </div>
             <div class="column">
               <section class="card" aria-label="The design over the years">
-                <Controls play={play} />
-                <Answer play={play} />
+                <DesignControls play={play} />
+                <ResultsPanel play={play} />
               </section>
-              <Take play={play} />
+              <ExportPanel play={play} />
             </div>
             <div class="column">
-              <Compare play={play} />
-              <Decide />
+              <ComparePanel play={play} />
+              <PlannerFormPanel />
             </div>
           </>
         )}
@@ -57,10 +57,10 @@ export function Page() {
 function Notice() {
   return (
     <div role="alert" class="notice">
-      {notice.value !== "" && (
+      {userNoticeMessage.value !== "" && (
         <>
-          <p>{notice.value}</p>
-          <button type="button" onClick={() => (notice.value = "")}>
+          <p>{userNoticeMessage.value}</p>
+          <button type="button" onClick={() => (userNoticeMessage.value = "")}>
             Close
           </button>
         </>

@@ -1,46 +1,41 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { counted } from "../../input/format/said.js";
-import { spanAt } from "../axis.js";
-import type { Actor } from "../engine/cast.js";
-import type { Play } from "../engine/play.js";
-import { notice } from "../state/changes.js";
-import { axis, moment } from "../state/player.js";
-import { felt, LOOKS } from "./looks.js";
-import { seated, TO_NETWORK } from "./seats.js";
-import { CUT, DISK, hit, way } from "./strikes.js";
+import { pluralize } from "../../input/format/said.js";
+import { findTimelineSpanAt } from "../axis.js";
+import type { DiagramNode } from "../engine/cast.js";
+import type { ExperimentPlayback } from "../engine/play.js";
+import { userNoticeMessage } from "../state/changes.js";
+import { playbackTime, playbackTimeScale } from "../state/player.js";
+import { describeClientImpact, TIMELINE_STATE_STYLES } from "./looks.js";
+import { layOutClusterDiagram, NODE_TO_NETWORK_PX } from "./seats.js";
+import { DISK_LOSS_FAULT_OPTION, injectSelectedFault, PARTITION_FAULT_OPTION, selectedFaultOption } from "./strikes.js";
 
 /**
  * Draws the cluster at the current playback time. All animation derives from that time, so it pauses with the playback.
  */
-export function Stage({ play }: { play: Play }) {
+export function AnimatedClusterDiagram({ play }: { play: ExperimentPlayback }) {
   const { box, width } = useWidth();
-  const { seats, frames, network, height } = seated(play.actors, width);
-  const now = moment.value;
-  const beat = axis.value.placeOf(now) % 1;
-  const clients = felt(spanAt(play.result.requests, now));
-  const isSplit = play.result.lanes.some(({ spans }) => spanAt(spans, now).state === "two at once");
+  const { positions, frames, network, height } = layOutClusterDiagram(play.actors, width);
+  const now = playbackTime.value;
+  const beat = playbackTimeScale.value.toPosition(now) % 1;
+  const clients = describeClientImpact(findTimelineSpanAt(play.result.requests, now));
+  const isSplit = play.result.lanes.some(({ spans }) => findTimelineSpanAt(spans, now).state === "two at once");
   const middle = width / 2;
   return (
     <div ref={box} class={isSplit ? "stage split" : "stage"}>
       {/* biome-ignore lint/a11y/useSemanticElements: a drawing with buttons in it. */}
       <svg viewBox={`0 0 ${width} ${height}`} role="group" aria-label="The cluster">
-        {frames.map(({ place, ...frame }) => (
+        {frames.map(({ place: domain, ...frame }) => (
           <rect key={`${frame.x} ${frame.y}`} class="place" rx="12" {...frame} />
         ))}
         <path class="wire" d={network} />
-        {seats.map(({ actor, x, y }) => {
-          const tone = requestsTo(actor, now);
-          const from = y === seats[0].y ? `M${middle} 46C${middle} 76 ${x} 56 ${x} 90` : `M${x} ${y - 56}`;
+        {positions.map(({ actor: node, x, y }) => {
+          const tone = getRequestTone(node, now);
+          const from = y === positions[0].y ? `M${middle} 46C${middle} 76 ${x} 56 ${x} 90` : `M${x} ${y - 56}`;
           return (
             tone && (
-              <path
-                key={actor.name}
-                class={`requests ${tone}`}
-                d={`${from}V${y - 32}`}
-                stroke-dashoffset={-48 * beat}
-              />
+              <path key={node.name} class={`requests ${tone}`} d={`${from}V${y - 32}`} stroke-dashoffset={-48 * beat} />
             )
           );
         })}
@@ -48,22 +43,26 @@ export function Stage({ play }: { play: Play }) {
           <rect x={isSplit ? -150 : -100} y="-17" width={isSplit ? 300 : 200} height="34" rx="17" />
           <text>{isSplit ? "!! Split brain: two writers" : `clients ${clients.text}`}</text>
         </g>
-        {frames.map(({ place, x, y, width }) => (
-          <Target key={`${x} ${y}`} label={`${way.value.verb} ${place.name}`} act={() => hit(place.target)}>
+        {frames.map(({ place: domain, x, y, width }) => (
+          <Target
+            key={`${x} ${y}`}
+            label={`${selectedFaultOption.value.verb} ${domain.name}`}
+            onActivate={() => injectSelectedFault(domain.target)}
+          >
             <rect class="touch" x={x} y={y} width={width} height="26" rx="12" />
             <text class="heading" x={x + 10} y={y + 14}>
-              {shortened(place.name, (width - 20) / 7.5)}
+              {truncate(domain.name, (width - 20) / 7.5)}
             </text>
           </Target>
         ))}
-        {seats.map(({ actor, x, y }) => (
-          <g key={actor.name} transform={`translate(${x} ${y})`}>
-            <Server actor={actor} now={now} timeout={play.timeout} />
-            {seats.length > 1 && <Link actor={actor} now={now} beat={beat} />}
+        {positions.map(({ actor: node, x, y }) => (
+          <g key={node.name} transform={`translate(${x} ${y})`}>
+            <Server node={node} now={now} timeout={play.timeout} />
+            {positions.length > 1 && <Link node={node} now={now} beat={beat} />}
           </g>
         ))}
       </svg>
-      <Facts play={play} now={now} />
+      <ClusterStatus play={play} now={now} />
     </div>
   );
 }
@@ -83,20 +82,21 @@ function useWidth() {
   return { box, width: width.value };
 }
 
-const shortened = (name: string, letters: number): string =>
-  name.length > letters ? `${name.slice(0, letters - 1)}…` : name;
+const truncate = (name: string, maxChars: number): string =>
+  name.length > maxChars ? `${name.slice(0, maxChars - 1)}…` : name;
 
-const hitAt = ({ hits }: Actor, kind: string, now: number) =>
-  hits.find((one) => one.kind === kind && one.from <= now && now < one.to);
+const findActiveFault = ({ hits }: DiagramNode, kind: string, now: number) =>
+  hits.find((fault) => fault.kind === kind && fault.from <= now && now < fault.to);
 
-const isDown = (actor: Actor, now: number): boolean => /^(failed|restarts)/.test(spanAt(actor.spans, now).state);
+const isDown = (node: DiagramNode, now: number): boolean =>
+  /^(failed|restarts)/.test(findTimelineSpanAt(node.spans, now).state);
 
 /**
  * Returns the CSS class of the requests flowing to a node, if any. They keep flowing to a failed node until the failure
  * is detected.
  */
-function requestsTo({ spans }: Actor, now: number): string | undefined {
-  const span = spanAt(spans, now);
+function getRequestTone({ spans }: DiagramNode, now: number): string | undefined {
+  const span = findTimelineSpanAt(spans, now);
   if (span.state === "serves") return "good";
   const isMissed = span.state === "failed, unseen" && spans[spans.indexOf(span) - 1]?.state === "serves";
   return isMissed || span.state === "one of two writers" ? "bad" : undefined;
@@ -106,32 +106,32 @@ function requestsTo({ spans }: Actor, now: number): string | undefined {
  * Returns the fraction of the ring around a node to draw. It empties as a timeout runs out, and fills during a
  * failover.
  */
-function arcOf(actor: Actor, now: number, timeout: number): number {
-  const { state, from, to } = spanAt(actor.spans, now);
+function getRingFraction(node: DiagramNode, now: number, timeout: number): number {
+  const { state, from, to } = findTimelineSpanAt(node.spans, now);
   const done = (now - from) / (to - from);
-  if (LOOKS[state][0] === "busy") return done;
+  if (TIMELINE_STATE_STYLES[state][0] === "busy") return done;
   if (state === "to be fenced") return 1 - done;
   if (state === "failed, unseen")
-    return isDown(actor, to) ? 1 - done : 1 - (now - from) / Math.max(timeout, 1.1 * (to - from));
-  const cut = hitAt(actor, CUT.kind, now);
-  return cut?.found && now < cut.found ? (cut.found - now) / (cut.found - cut.from) : 0;
+    return isDown(node, to) ? 1 - done : 1 - (now - from) / Math.max(timeout, 1.1 * (to - from));
+  const cut = findActiveFault(node, PARTITION_FAULT_OPTION.kind, now);
+  return cut?.detectedAt && now < cut.detectedAt ? (cut.detectedAt - now) / (cut.detectedAt - cut.from) : 0;
 }
 
-function Server({ actor, now, timeout }: { actor: Actor; now: number; timeout: number }) {
-  const { name, spans, votes } = actor;
-  const { state } = spanAt(spans, now);
-  const [tone, sign] = LOOKS[state];
-  const arc = arcOf(actor, now, timeout);
-  const down = isDown(actor, now);
-  const hasDisk = !(down && hitAt(actor, DISK.kind, now));
-  const strike = (how = way.value) => {
-    if (down && how.kind !== CUT.kind)
-      notice.value = `${name} is down already. Strike another, or go to another moment.`;
-    else hit(name, how);
+function Server({ node, now, timeout }: { node: DiagramNode; now: number; timeout: number }) {
+  const { name, spans, votes } = node;
+  const { state } = findTimelineSpanAt(spans, now);
+  const [tone, sign] = TIMELINE_STATE_STYLES[state];
+  const arc = getRingFraction(node, now, timeout);
+  const down = isDown(node, now);
+  const hasDisk = !(down && findActiveFault(node, DISK_LOSS_FAULT_OPTION.kind, now));
+  const inject = (action = selectedFaultOption.value) => {
+    if (down && action.kind !== PARTITION_FAULT_OPTION.kind)
+      userNoticeMessage.value = `${name} is down already. Strike another, or go to another moment.`;
+    else injectSelectedFault(name, action);
   };
   return (
     <>
-      <Target label={`${way.value.verb} ${name}: ${state}`} act={strike}>
+      <Target label={`${selectedFaultOption.value.verb} ${name}: ${state}`} onActivate={inject}>
         <g class={`server ${tone}`}>
           <circle class="touch" r="41" />
           <circle class="body" r="29" />
@@ -149,12 +149,12 @@ function Server({ actor, now, timeout }: { actor: Actor; now: number; timeout: n
       </Target>
       {votes > 0 && (
         <g class={down ? "vote idle" : "vote busy"} transform="translate(-36 29)">
-          <title>{counted(down ? 0 : votes, "vote")}</title>
+          <title>{pluralize(down ? 0 : votes, "vote")}</title>
           <rect x="-8" y="-8" width="16" height="16" rx="3" />
           <text>{down ? 0 : votes}</text>
         </g>
       )}
-      <Target label={`${DISK.verb} ${name}`} act={() => strike(DISK)}>
+      <Target label={`${DISK_LOSS_FAULT_OPTION.verb} ${name}`} onActivate={() => inject(DISK_LOSS_FAULT_OPTION)}>
         <g class={hasDisk ? "disk idle" : "disk bad"} transform="translate(37 29)">
           <circle class="touch" r="14" />
           <path d="M-7-5v10a7 3 0 0 0 14 0v-10a7 3 0 0 0-14 0a7 3 0 0 0 14 0" />
@@ -166,12 +166,15 @@ function Server({ actor, now, timeout }: { actor: Actor; now: number; timeout: n
 }
 
 /** Draws a node's network link, with its heartbeat moving along it. */
-function Link({ actor, now, beat }: { actor: Actor; now: number; beat: number }) {
-  const top = TO_NETWORK - 27;
-  const isCut = hitAt(actor, CUT.kind, now) !== undefined;
-  const beats = !isCut && (!isDown(actor, now) || hitAt(actor, DISK.kind, now) !== undefined);
+function Link({ node, now, beat }: { node: DiagramNode; now: number; beat: number }) {
+  const top = NODE_TO_NETWORK_PX - 27;
+  const isCut = findActiveFault(node, PARTITION_FAULT_OPTION.kind, now) !== undefined;
+  const beats = !isCut && (!isDown(node, now) || findActiveFault(node, DISK_LOSS_FAULT_OPTION.kind, now) !== undefined);
   return (
-    <Target label={`cut the link of ${actor.name}`} act={() => hit(actor.name, CUT)}>
+    <Target
+      label={`cut the link of ${node.name}`}
+      onActivate={() => injectSelectedFault(node.name, PARTITION_FAULT_OPTION)}
+    >
       <rect class="touch" x="-18" y={top} width="36" height="32" rx="8" />
       <path class="wire" d={isCut ? `M0 ${top}v4m0 19v4` : `M0 ${top}v27`} />
       {isCut && <path class="cut" d={`M-6 ${top + 7}l12 12m0-12l-12 12`} />}
@@ -187,15 +190,15 @@ function Link({ actor, now, beat }: { actor: Actor; now: number; beat: number })
 }
 
 /** Wraps a part of the drawing in which a fault can be injected, by mouse or keyboard. */
-function Target({ label, act, children }: { label: string; act(): void; children: ComponentChildren }) {
+function Target({ label, onActivate, children }: { label: string; onActivate(): void; children: ComponentChildren }) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Enter" && event.key !== " ") return;
     event.preventDefault();
-    act();
+    onActivate();
   };
   return (
     // biome-ignore lint/a11y: SVG has no button, and spells tabindex in lowercase.
-    <g class="target" role="button" tabindex={0} onClick={() => act()} onKeyDown={onKeyDown}>
+    <g class="target" role="button" tabindex={0} onClick={() => onActivate()} onKeyDown={onKeyDown}>
       <title>{label}</title>
       {children}
     </g>
@@ -203,12 +206,20 @@ function Target({ label, act, children }: { label: string; act(): void; children
 }
 
 /** Shows the state of the cluster as a whole: network, quorum, fencing and data. */
-function Facts({ play: { result, actors, witness, fencing, data }, now }: { play: Play; now: number }) {
+function ClusterStatus({
+  play: { result, actors, witness, fencing, data },
+  now,
+}: {
+  play: ExperimentPlayback;
+  now: number;
+}) {
   const [network, quorum] = ["network", "quorum"].map((name) => {
-    const lane = result.lanes.find((one) => one.name === name);
-    return lane && spanAt(lane.spans, now).state;
+    const lane = result.lanes.find((lane) => lane.name === name);
+    return lane && findTimelineSpanAt(lane.spans, now).state;
   });
-  const fenced = actors.filter(({ spans }) => spanAt(spans, now).state === "to be fenced").map(({ name }) => name);
+  const fenced = actors
+    .filter(({ spans }) => findTimelineSpanAt(spans, now).state === "to be fenced")
+    .map(({ name }) => name);
   const { nodes } = result.experiment;
   return (
     <ul class="facts">

@@ -1,31 +1,31 @@
 import { useSignal } from "@preact/signals";
-import type { Happening } from "../../results/drill.js";
-import type { Play } from "../engine/play.js";
-import { goTo, isPlaying, moment } from "../state/player.js";
-import { clock } from "../words.js";
+import type { DrillTimelineEvent } from "../../results/drill.js";
+import type { ExperimentPlayback } from "../engine/play.js";
+import { isPlaying, playbackTime, seekPlayback } from "../state/player.js";
+import { formatPlaybackTime } from "../words.js";
 
-const Told = ({ what, subject, detail }: Happening) => (
+const EventText = ({ what, subject, detail }: DrillTimelineEvent) => (
   <span>
     <small>{what}</small> <b>{subject}:</b> {detail}
   </span>
 );
 
 /** Shows the most recent events. Screen readers announce them when stepping, but not during playback. */
-export function Sentence({ play: { result } }: { play: Play }) {
-  const past = result.timeline.filter(({ at, what }) => at <= moment.value && what !== "heartbeat");
+export function LatestEvents({ play: { result } }: { play: ExperimentPlayback }) {
+  const past = result.timeline.filter(({ at, what }) => at <= playbackTime.value && what !== "heartbeat");
   const latest = past.filter(({ at }) => at === past.at(-1)!.at).slice(-3);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: long text is scrolled with the keyboard.
     <p tabIndex={0} class="sentence" aria-live={isPlaying.value ? "off" : "polite"}>
       {latest.length === 0 && <span>All is well: {result.experiment.understood}.</span>}
-      {latest.map((one, i) => (
-        <Told key={i} {...one} />
+      {latest.map((event, i) => (
+        <EventText key={i} {...event} />
       ))}
     </p>
   );
 }
 
-export function Story({ play: { result, notes } }: { play: Play }) {
+export function EventLog({ play: { result, notes } }: { play: ExperimentPlayback }) {
   const isOpen = useSignal(false);
   return (
     <>
@@ -34,16 +34,16 @@ export function Story({ play: { result, notes } }: { play: Play }) {
           {note}
         </p>
       ))}
-      <details onToggle={(event) => (isOpen.value = event.currentTarget.open)}>
+      <details onToggle={(toggle) => (isOpen.value = toggle.currentTarget.open)}>
         <summary>The whole story</summary>
         <ol class="story">
           {isOpen.value &&
-            result.timeline.map((one, i) => (
+            result.timeline.map((event, i) => (
               <li key={i}>
-                <button type="button" onClick={() => goTo(one.at)}>
-                  {clock(one.at)}
+                <button type="button" onClick={() => seekPlayback(event.at)}>
+                  {formatPlaybackTime(event.at)}
                 </button>
-                <Told {...one} />
+                <EventText {...event} />
               </li>
             ))}
         </ol>

@@ -1,50 +1,56 @@
 import { signal } from "@preact/signals";
-import type { Play } from "../engine/play.js";
-import type { Fault } from "../link.js";
-import { notice, show, strike } from "../state/changes.js";
-import { shown } from "../state/player.js";
+import type { ExperimentPlayback } from "../engine/play.js";
+import type { ScheduledFault } from "../link.js";
+import { injectFaultNow, playScenarioFromStart, userNoticeMessage } from "../state/changes.js";
+import { currentPlayback } from "../state/player.js";
 
-const KILL = { verb: "kill", kind: "shutdown", lasts: "4h" };
-const FREEZE = { verb: "freeze", kind: "freeze", lasts: "5s" };
-export const CUT = { verb: "cut off", kind: "partition", lasts: "1min" };
-export const DISK = { verb: "take the disk of", kind: "storageDisconnect", lasts: "1min" };
-const WAYS = [
-  KILL,
-  FREEZE,
-  CUT,
-  DISK,
+const KILL_ACTION = { verb: "kill", kind: "shutdown", lasts: "4h" };
+const FREEZE_ACTION = { verb: "freeze", kind: "freeze", lasts: "5s" };
+export const PARTITION_FAULT_OPTION = { verb: "cut off", kind: "partition", lasts: "1min" };
+export const DISK_LOSS_FAULT_OPTION = { verb: "take the disk of", kind: "storageDisconnect", lasts: "1min" };
+const FAULT_ACTIONS = [
+  KILL_ACTION,
+  FREEZE_ACTION,
+  PARTITION_FAULT_OPTION,
+  DISK_LOSS_FAULT_OPTION,
   { verb: "crash the process of", kind: "kill", lasts: "1min" },
   { verb: "gently stop", kind: "stop", lasts: "1min" },
 ];
 
 /** The fault that a click on a node or failure domain injects. */
-export const way = signal(KILL);
+export const selectedFaultOption = signal(KILL_ACTION);
 
-export function hit(target: NonNullable<Fault["target"]>, { kind, lasts } = way.value): void {
-  if (kind !== CUT.kind || shown.value!.divisible) strike({ kind, target, for: lasts });
+export function injectSelectedFault(
+  target: NonNullable<ScheduledFault["target"]>,
+  { kind, lasts } = selectedFaultOption.value,
+): void {
+  if (kind !== PARTITION_FAULT_OPTION.kind || currentPlayback.value!.canPartition)
+    injectFaultNow({ kind, target, for: lasts });
   else
-    notice.value =
+    userNoticeMessage.value =
       "The nodes of this architecture do not decide among themselves, so a cut between them is not played.";
 }
 
-export function Strikes() {
+export function FaultPicker() {
   return (
     <p class="strikes">
       Click to
       <select
         aria-label="What a click does"
-        value={way.value.verb}
-        onChange={(event) => (way.value = WAYS[event.currentTarget.selectedIndex])}
+        value={selectedFaultOption.value.verb}
+        onChange={(event) => (selectedFaultOption.value = FAULT_ACTIONS[event.currentTarget.selectedIndex])}
       >
-        {WAYS.map(({ verb }) => (
+        {FAULT_ACTIONS.map(({ verb }) => (
           <option key={verb}>{verb}</option>
         ))}
       </select>
       a node or zone for
       <select
         aria-label="How long it lasts"
-        value={way.value.lasts}
-        onChange={(event) => (way.value = { ...way.value, lasts: event.currentTarget.value })}
+        value={selectedFaultOption.value.lasts}
+        onChange={(event) =>
+          (selectedFaultOption.value = { ...selectedFaultOption.value, lasts: event.currentTarget.value })
+        }
       >
         {["1s", "2s", "5s", "10s", "30s", "1min", "10min", "4h"].map((lasts) => (
           <option key={lasts}>{lasts}</option>
@@ -55,18 +61,24 @@ export function Strikes() {
   );
 }
 
-const EXAMPLES = { "Kill the leader": KILL, "Freeze it for 5 s": FREEZE, "Cut the network": CUT };
+const EXAMPLES = {
+  "Kill the leader": KILL_ACTION,
+  "Freeze it for 5 s": FREEZE_ACTION,
+  "Cut the network": PARTITION_FAULT_OPTION,
+};
 
 /** Shows buttons that each play one example fault and, for a stack, a selector for the service. */
-export function Examples({ play: { setting, services, divisible } }: { play: Play }) {
+export function ExampleFaultButtons({ play: { setting, services, canPartition } }: { play: ExperimentPlayback }) {
   return (
     <div class="row">
       {Object.entries(EXAMPLES).map(([name, { kind, lasts }]) => (
         <button
           key={name}
           type="button"
-          disabled={kind === CUT.kind && !divisible}
-          onClick={() => show({ ...setting, faults: [{ at: "2s", kind, target: "primary", for: lasts }] })}
+          disabled={kind === PARTITION_FAULT_OPTION.kind && !canPartition}
+          onClick={() =>
+            playScenarioFromStart({ ...setting, faults: [{ at: "2s", kind, target: "primary", for: lasts }] })
+          }
         >
           {name}
         </button>
@@ -76,7 +88,9 @@ export function Examples({ play: { setting, services, divisible } }: { play: Pla
           Service
           <select
             value={setting.service}
-            onChange={(event) => show({ scenario: setting.scenario, service: event.currentTarget.value })}
+            onChange={(event) =>
+              playScenarioFromStart({ scenario: setting.scenario, service: event.currentTarget.value })
+            }
           >
             {services.map((name) => (
               <option key={name} value={name}>

@@ -1,46 +1,56 @@
-import { roughDuration } from "../../input/units/duration.js";
-import type { ExperimentResult } from "../../results/drill.js";
-import type { Play } from "../engine/play.js";
-import { set, swapFutures } from "../state/changes.js";
-import { axis, before, goTo, isPlaying, moment, playOrPause, speed, stepBack, stepForward } from "../state/player.js";
-import { clock } from "../words.js";
-import { felt, LOOKS } from "./looks.js";
+import { formatRoughDuration } from "../../input/units/duration.js";
+import type { ChaosExperimentResult } from "../../results/drill.js";
+import type { ExperimentPlayback } from "../engine/play.js";
+import { changeDesignControlAndReplay, swapWithPreviousPlayback } from "../state/changes.js";
+import {
+  isPlaying,
+  playbackSpeed,
+  playbackTime,
+  playbackTimeScale,
+  previousPlayback,
+  seekPlayback,
+  stepToNextEvent,
+  stepToPreviousEvent,
+  togglePlayback,
+} from "../state/player.js";
+import { formatPlaybackTime } from "../words.js";
+import { describeClientImpact, TIMELINE_STATE_STYLES } from "./looks.js";
 
-interface Stretch {
+interface Segment {
   readonly from: number;
   readonly to: number;
   readonly tone: string;
   readonly text: string;
 }
 
-const MOST_LANES = 12;
+const MAX_LANES = 12;
 
-export function Timeline({ play }: { play: Play }) {
-  const other = before.value;
+export function PlaybackTimeline({ play }: { play: ExperimentPlayback }) {
+  const other = previousPlayback.value;
   const lanes = play.result.lanes.filter(
     ({ name, spans }) => name.startsWith("node") || (name !== "writers" && spans.length > 1),
   );
-  const jumps = axis.value
+  const jumps = playbackTimeScale.value
     .jumps()
-    .map(({ from, to }) => ({ from, to, tone: "jump", text: `» ${roughDuration(to - from)}` }));
+    .map(({ from, to }) => ({ from, to, tone: "jump", text: `» ${formatRoughDuration(to - from)}` }));
   return (
     <>
-      <Transport />
+      <PlaybackControls />
       <div class="lanes">
-        {lanes.slice(0, MOST_LANES).map(({ name, spans }) => (
+        {lanes.slice(0, MAX_LANES).map(({ name, spans }) => (
           <Lane
             key={name}
             name={name.replace(" to node-", "…")}
-            stretches={spans.map((span) => ({
+            segments={spans.map((span) => ({
               ...span,
-              tone: LOOKS[span.state][0],
-              text: `${LOOKS[span.state][1]} ${span.state}`,
+              tone: TIMELINE_STATE_STYLES[span.state][0],
+              text: `${TIMELINE_STATE_STYLES[span.state][1]} ${span.state}`,
             }))}
           />
         ))}
-        <Lane name="clients" stretches={feltIn(play.result)} />
-        {other && <Lane name="… before" stretches={feltIn(other.result)} />}
-        <Lane name="" stretches={jumps} />
+        <Lane name="clients" segments={listClientSegments(play.result)} />
+        {other && <Lane name="… before" segments={listClientSegments(other.result)} />}
+        <Lane name="" segments={jumps} />
         <Cursor />
       </div>
       <div class="outcome" role="status">
@@ -51,7 +61,7 @@ export function Timeline({ play }: { play: Play }) {
         {other && (
           <p class="row aside">
             Before the change: {other.outcome.text}
-            <button type="button" class="small" onClick={swapFutures}>
+            <button type="button" class="small" onClick={swapWithPreviousPlayback}>
               Go to that future
             </button>
           </p>
@@ -61,12 +71,16 @@ export function Timeline({ play }: { play: Play }) {
   );
 }
 
-function NextStep({ play: { outcome, faults, divisible, guarded, controls } }: { play: Play }) {
-  if (outcome.kind === "split brain" && guarded)
+function NextStep({
+  play: { outcome, faults, canPartition, isSplitBrainGuarded, controls },
+}: {
+  play: ExperimentPlayback;
+}) {
+  if (outcome.kind === "split brain" && isSplitBrainGuarded)
     return <span>Both sides write until the cut is noticed; in a quorum architecture they cannot.</span>;
-  if (outcome.kind === "split brain" && divisible)
+  if (outcome.kind === "split brain" && canPartition)
     return (
-      <button type="button" class="main" onClick={() => set("guard", "on")}>
+      <button type="button" class="main" onClick={() => changeDesignControlAndReplay("guard", "on")}>
         Prevent it: add quorum and fencing
       </button>
     );
@@ -74,7 +88,7 @@ function NextStep({ play: { outcome, faults, divisible, guarded, controls } }: {
   if (outcome.kind === "failover") return <span>It was only frozen. Which time-out would have waited for it?</span>;
   if (!controls.some(({ name, value }) => name === "stalls" && value === "never")) return null;
   return (
-    <button type="button" onClick={() => set("stalls", "every 7d")}>
+    <button type="button" onClick={() => changeDesignControlAndReplay("stalls", "every 7d")}>
       And if it freezes every week?
     </button>
   );
@@ -83,24 +97,24 @@ function NextStep({ play: { outcome, faults, divisible, guarded, controls } }: {
 /**
  * Lists the segments of what clients experience, overlaid with the periods of split brain, which they do not notice.
  */
-function feltIn({ requests, lanes }: ExperimentResult): Stretch[] {
+function listClientSegments({ requests, lanes }: ChaosExperimentResult): Segment[] {
   const changes = requests
-    .map((span) => ({ from: span.from, ...felt(span) }))
+    .map((span) => ({ from: span.from, ...describeClientImpact(span) }))
     .filter(({ text }, i, all) => text !== all[i - 1]?.text);
   const splits = lanes.flatMap(({ spans }) => spans).filter(({ state }) => state === "two at once");
   return [
-    ...changes.map((one, i) => ({ ...one, to: changes[i + 1]?.from ?? Number.POSITIVE_INFINITY })),
+    ...changes.map((change, i) => ({ ...change, to: changes[i + 1]?.from ?? Number.POSITIVE_INFINITY })),
     ...splits.map((span) => ({ ...span, tone: "alarm", text: "!! split brain" })),
   ];
 }
 
-function Lane({ name, stretches }: { name: string; stretches: readonly Stretch[] }) {
-  const percent = (time: number) => (100 * axis.value.placeOf(time)) / axis.value.length;
+function Lane({ name, segments }: { name: string; segments: readonly Segment[] }) {
+  const percent = (time: number) => (100 * playbackTimeScale.value.toPosition(time)) / playbackTimeScale.value.length;
   return (
     <div class="lane" aria-hidden="true">
       <span>{name}</span>
       <div>
-        {stretches.map(({ from, to, tone, text }) => (
+        {segments.map(({ from, to, tone, text }) => (
           <span
             key={`${from} ${tone}`}
             class={tone}
@@ -114,63 +128,73 @@ function Lane({ name, stretches }: { name: string; stretches: readonly Stretch[]
   );
 }
 
-const KEYS: Readonly<Record<string, () => void>> = { ArrowLeft: stepBack, ArrowRight: stepForward, " ": playOrPause };
+const KEY_BINDINGS: Readonly<Record<string, () => void>> = {
+  ArrowLeft: stepToPreviousEvent,
+  ArrowRight: stepToNextEvent,
+  " ": togglePlayback,
+};
 
 /** Draws the playback cursor, a slider that lies over the lanes. */
 function Cursor() {
-  const place = axis.value.placeOf(moment.value) / axis.value.length;
+  const position = playbackTimeScale.value.toPosition(playbackTime.value) / playbackTimeScale.value.length;
   const onKeyDown = (event: KeyboardEvent) => {
-    if (!KEYS[event.key] || event.altKey) return;
+    if (!KEY_BINDINGS[event.key] || event.altKey) return;
     event.preventDefault();
-    KEYS[event.key]();
+    KEY_BINDINGS[event.key]();
   };
   return (
     <div class="cursor">
       <input
         type="range"
         aria-label="Moment"
-        aria-valuetext={clock(moment.value)}
+        aria-valuetext={formatPlaybackTime(playbackTime.value)}
         min="0"
         max="1"
         step="0.002"
-        value={place}
+        value={position}
         onKeyDown={onKeyDown}
-        onInput={(event) => goTo(axis.value.momentAt(event.currentTarget.valueAsNumber * axis.value.length))}
+        onInput={(event) =>
+          seekPlayback(
+            playbackTimeScale.value.toMoment(event.currentTarget.valueAsNumber * playbackTimeScale.value.length),
+          )
+        }
       />
-      <i style={{ left: `${100 * place}%` }} />
+      <i style={{ left: `${100 * position}%` }} />
     </div>
   );
 }
 
-function Transport() {
-  const jump = axis.value.jumps().find(({ from, to }) => from < moment.value && moment.value < to);
+function PlaybackControls() {
+  const jump = playbackTimeScale.value
+    .jumps()
+    .find(({ from, to }) => from < playbackTime.value && playbackTime.value < to);
   const faster = (factor: number) => () => {
-    speed.value = Math.max(1 / 4, Math.min(16, speed.value * factor));
+    playbackSpeed.value = Math.max(1 / 4, Math.min(16, playbackSpeed.value * factor));
   };
   return (
     <div class="row transport">
-      <Key name="Step back" act={stepBack} icon="M3 3h2v10H3zM13 3v10L6 8z" />
-      <Key
+      <IconButton name="Step back" onPress={stepToPreviousEvent} icon="M3 3h2v10H3zM13 3v10L6 8z" />
+      <IconButton
         name={isPlaying.value ? "Pause" : "Play"}
-        act={playOrPause}
+        onPress={togglePlayback}
         icon={isPlaying.value ? "M4 3h3v10H4zM9 3h3v10H9z" : "M4 2v12l10-6z"}
       />
-      <Key name="Step forward" act={stepForward} icon="M11 3h2v10h-2zM3 3v10l7-5z" />
-      <b class="clock">{clock(moment.value)}</b>
+      <IconButton name="Step forward" onPress={stepToNextEvent} icon="M11 3h2v10h-2zM3 3v10l7-5z" />
+      <b class="clock">{formatPlaybackTime(playbackTime.value)}</b>
       <span class="aside jumping">
-        {jump && `» time jumps ${roughDuration(jump.to - jump.from)} to the next event`}
+        {jump && `» time jumps ${formatRoughDuration(jump.to - jump.from)} to the next event`}
       </span>
       <span class="row last">
-        <Key name="Slower" act={faster(1 / 2)} icon="M3 7h10v2H3z" />
-        {speed.value}×
-        <Key name="Faster" act={faster(2)} icon="M3 7h10v2H3zM7 3h2v10H7z" />
+        <IconButton name="Slower" onPress={faster(1 / 2)} icon="M3 7h10v2H3z" />
+        {playbackSpeed.value}×
+        <IconButton name="Faster" onPress={faster(2)} icon="M3 7h10v2H3zM7 3h2v10H7z" />
       </span>
     </div>
   );
 }
 
-const Key = ({ name, act, icon }: { name: string; act(): void; icon: string }) => (
-  <button type="button" class="key" aria-label={name} title={name} onClick={act}>
+const IconButton = ({ name, onPress, icon }: { name: string; onPress(): void; icon: string }) => (
+  <button type="button" class="key" aria-label={name} title={name} onClick={onPress}>
     <svg viewBox="0 0 16 16" aria-hidden="true">
       <path d={icon} />
     </svg>

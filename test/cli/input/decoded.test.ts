@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { InputProblems } from "../../../src/api/inputProblems.js";
-import { decoded } from "../../../src/cli/files.js";
+import type { InputError } from "../../../src/api/inputProblems.js";
+import { decodeTextFile } from "../../../src/cli/files.js";
 
 const text = "title: Büro №1\narchitecture: single\n";
 const utf16 = (swap: boolean) => {
@@ -13,15 +13,15 @@ test.each([
   ["UTF-8 with a mark", Buffer.from(`\uFEFF${text}`)],
   ["UTF-16 as PowerShell writes it", utf16(false)],
   ["the other UTF-16", utf16(true)],
-])("decodes %s", (_, bytes) => expect(decoded(bytes, "x.yaml")).toBe(text));
+])("decodes %s", (_, bytes) => expect(decodeTextFile(bytes, "x.yaml")).toBe(text));
 
 test("rejects a character from a legacy code page, giving its position", () => {
   const bytes = Buffer.from("architecture: single\ntitle: Büro\n", "latin1");
   const problems = () => {
     try {
-      return decoded(bytes, "x.yaml");
+      return decodeTextFile(bytes, "x.yaml");
     } catch (error) {
-      return (error as InputProblems).problems;
+      return (error as InputError).problems;
     }
   };
   expect(problems()).toMatchObject([{ file: "x.yaml", line: 2, column: 9, message: expect.stringMatching(/UTF-8/) }]);

@@ -2,20 +2,20 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
-import { InputProblems } from "../../../src/api/inputProblems.js";
-import { readText } from "../../../src/cli/files.js";
-import { overridesOf } from "../../../src/cli/flags/scenarioFlags.js";
-import { requireOnce } from "../../../src/cli/terminal/meant.js";
-import { formatProblem } from "../../../src/input/diagnostics/problem.js";
-import { readScenario } from "../../../src/scenario/readScenario.js";
-import { catalogue } from "../../scenario/catalogue.js";
+import { InputError } from "../../../src/api/inputProblems.js";
+import { readInputText } from "../../../src/cli/files.js";
+import { readScenarioOverrides } from "../../../src/cli/flags/scenarioFlags.js";
+import { rejectRepeatedFlags } from "../../../src/cli/terminal/meant.js";
+import { formatInputError } from "../../../src/input/diagnostics/problem.js";
+import { parseScenario } from "../../../src/scenario/readScenario.js";
+import { shippedCatalog } from "../../scenario/catalogue.js";
 
 /** Returns the error message that `action` produces for the user. */
-function refusal(what: () => unknown): string {
+function errorText(action: () => unknown): string {
   try {
-    what();
+    action();
   } catch (error) {
-    if (error instanceof InputProblems) return error.problems.map(formatProblem).join("\n");
+    if (error instanceof InputError) return error.problems.map(formatInputError).join("\n");
     throw error;
   }
   return "not refused";
@@ -27,14 +27,16 @@ describe("--years", () => {
     ["2.5", "2.5y"],
     ["1e3", "1e3y"],
     ["30d", "30d"],
-  ])("%s sets the horizon to %s", (years, horizon) => expect(overridesOf({ years })).toEqual({ horizon }));
+  ])("%s sets the horizon to %s", (years, horizon) => expect(readScenarioOverrides({ years })).toEqual({ horizon }));
 
   test.each([
     [{ years: "1e9" }, "--years: 1e9 are more than a million"],
     [{ years: "abc" }, '--years: "abc" is not a number of years (such as 10)'],
     [{ years: "" }, '--years: "" is not a number of years (such as 10)'],
     [{ years: "5", horizon: "5y" }, "--years: says the same as --horizon; keep one of them"],
-  ])("rejects %j, naming the flag", (flags, said) => expect(refusal(() => overridesOf(flags))).toBe(said));
+  ])("rejects %j, naming the flag", (flags, message) =>
+    expect(errorText(() => readScenarioOverrides(flags))).toBe(message),
+  );
 });
 
 describe("--heartbeat and --fencing", () => {
@@ -44,16 +46,16 @@ describe("--heartbeat and --fencing", () => {
     [{ fencing: "yes" }, { fencing: "{}" }],
     [{ fencing: "action=30s,success=99%" }, { fencing: "{action: 30s,success: 99%}" }],
     [{ witness: "cloud" }, { "quorum.witness": "cloud" }],
-  ])("converts %j to %j", (flags, fields) => expect(overridesOf(flags)).toEqual(fields));
+  ])("converts %j to %j", (flags, fields) => expect(readScenarioOverrides(flags)).toEqual(fields));
 
   test.each([
     [{ heartbeat: "2" }, '--heartbeat: "2" is not a time and a number of misses (such as 1s or 1s,5)'],
     [{ heartbeat: "1s,0" }, '--heartbeat: "1s,0" is not a time and a number of misses (such as 1s or 1s,5)'],
     [{ heartbeat: "1s", detection: "3s" }, "--heartbeat: says the same as --detection; keep one of them"],
-  ])("rejects %j", (flags, said) => expect(refusal(() => overridesOf(flags))).toBe(said));
+  ])("rejects %j", (flags, message) => expect(errorText(() => readScenarioOverrides(flags))).toBe(message));
 
   test("reports all invalid flags at once", () => {
-    expect(() => overridesOf({ heartbeat: "2", years: "few" })).toThrow(
+    expect(() => readScenarioOverrides({ heartbeat: "2", years: "few" })).toThrow(
       expect.objectContaining({
         problems: ["--heartbeat", "--years"].map((file) => expect.objectContaining({ file })),
       }),
@@ -62,25 +64,25 @@ describe("--heartbeat and --fencing", () => {
 });
 
 test("a repeated flag is rejected, unless it takes a list", () => {
-  expect(refusal(() => requireOnce({ nodes: ["6", "7"], arch: "n+1", set: ["a=1", "b=2"], json: [true, true] }))).toBe(
-    '--nodes: is given 2 times, "6" and "7"; keep one of them',
-  );
+  expect(
+    errorText(() => rejectRepeatedFlags({ nodes: ["6", "7"], arch: "n+1", set: ["a=1", "b=2"], json: [true, true] })),
+  ).toBe('--nodes: is given 2 times, "6" and "7"; keep one of them');
 });
 
 describe("--set without a platform", () => {
-  const said = (text: string, overrides: Record<string, string>) => {
-    const read = readScenario(text, "s.yaml", catalogue, overrides);
-    return "problems" in read ? read.problems.map(formatProblem) : [];
+  const message = (text: string, overrides: Record<string, string>) => {
+    const read = parseScenario(text, "s.yaml", shippedCatalog, overrides);
+    return "problems" in read ? read.problems.map(formatInputError) : [];
   };
   const setting = { "platform.settings.heartbeat": "200ms" };
   it("gives a single error that names --set", () => {
-    expect(said("architecture: n+1", setting)).toEqual([
+    expect(message("architecture: n+1", setting)).toEqual([
       '--set: "heartbeat" is a setting of a platform, and none is named; try "--platform etcd"',
     ]);
   });
   it("is accepted if the file or a flag names a platform", () => {
-    expect(said("architecture: n+1\nplatform: {name: etcd}", setting)).toEqual([]);
-    expect(said("architecture: n+1", { ...setting, "platform.name": "etcd" })).toEqual([]);
+    expect(message("architecture: n+1\nplatform: {name: etcd}", setting)).toEqual([]);
+    expect(message("architecture: n+1", { ...setting, "platform.name": "etcd" })).toEqual([]);
   });
 });
 
@@ -99,5 +101,5 @@ describe("a file that cannot be read", () => {
       "/dev/zero",
       "/dev/zero: is more than 67108864 bytes long; a scenario is at most 1 MiB, the file of another program 64 MiB",
     ],
-  ])("rejects %j", (file, said) => expect(refusal(() => readText(file))).toBe(said));
+  ])("rejects %j", (file, message) => expect(errorText(() => readInputText(file))).toBe(message));
 });

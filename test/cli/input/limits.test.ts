@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../../src/index.js";
-import { hashOf, sentIn } from "../../../src/web/link.js";
-import { hasim } from "../hasim.js";
+import { decodeShareLink, encodeShareLink } from "../../../src/web/link.js";
+import { runHasim } from "../hasim.js";
 
 /** A scenario with one failure per ten million years, which no event limit stops. */
 const RELIABLE = "architecture: n+1\nnodes: 5000\nnode: {failures: {rare: {life: 10000000y, repair: 1h}}}\n";
@@ -13,9 +13,9 @@ describe("input beyond a limit is rejected before memory is allocated", () => {
     ["run reliable.yaml --horizon 900000y --method crude", "services × years may be at most 100 million"],
     ["run single --replications 999999999999", "the limit is 1000000000"],
     ["solve single --phases repair=999999999", "more than 300000 states"],
-  ])("%s", async (words, message) => {
+  ])("%s", async (args, message) => {
     const before = process.memoryUsage().arrayBuffers;
-    const { code, stderr } = await hasim(words.split(" "), { "reliable.yaml": RELIABLE });
+    const { code, stderr } = await runHasim(args.split(" "), { "reliable.yaml": RELIABLE });
     expect(stderr).toContain(message);
     expect(code).toBe(2);
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(500e6);
@@ -26,7 +26,7 @@ describe("input beyond a limit is rejected before memory is allocated", () => {
     ["{share: 1%, burst: 100}", "at most 1000 "],
   ])("too many missed heartbeats under a loss of %s", async (loss, message) => {
     const text = `architecture: active-passive\nnetwork: {loss: ${loss}}\ndetection: {heartbeat: {every: 1s, misses: 999999999}}`;
-    expect(await hasim(["run", "s.yaml"], { "s.yaml": text })).toMatchObject({
+    expect(await runHasim(["run", "s.yaml"], { "s.yaml": text })).toMatchObject({
       code: 2,
       stderr: expect.stringContaining(message),
     });
@@ -37,8 +37,8 @@ describe("input beyond a limit is rejected before memory is allocated", () => {
   });
 
   it("on the web page, for a link that decompresses to a huge size", async () => {
-    const hash = await hashOf({ setting: { scenario: " ".repeat(65 * 1024 * 1024) } });
-    await expect(sentIn(hash)).rejects.toThrow("damaged");
+    const hash = await encodeShareLink({ setting: { scenario: " ".repeat(65 * 1024 * 1024) } });
+    await expect(decodeShareLink(hash)).rejects.toThrow("damaged");
   });
 });
 
@@ -47,7 +47,7 @@ describe("an experiment that reaches the event limit", () => {
     const faults = `[{at: 1min, kind: loss, share: 0.01%, target: node-2, for: 1min}, {at: ${at}, kind: kill, target: primary}]`;
     const experiment = `{lasts: 30d, thresholds: [errorRate == 0], faults: ${faults}}`;
     const text = `architecture: active-passive\ndetection: {heartbeat: {every: 1s, misses: 3}}\nexperiment: ${experiment}`;
-    return hasim(["drill", "s.yaml"], { "s.yaml": text });
+    return runHasim(["drill", "s.yaml"], { "s.yaml": text });
   };
 
   it("is rejected, not passed, if a fault has not been injected yet", async () => {

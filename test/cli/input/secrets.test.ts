@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { importFiles, ScenarioError, simulate } from "../../../src/index.js";
-import { hasim, somewhere } from "../hasim.js";
+import { createTempFolder, runHasim } from "../hasim.js";
 
 const SECRET = "hunter2";
 
@@ -39,11 +39,11 @@ const LOOKALIKES = {
 
 describe("a password in a file is never echoed", () => {
   it.each(Object.entries({ ...UNRECOGNIZED, ...LOOKALIKES }))("from %s", async (_, text) => {
-    const folder = somewhere();
+    const folder = createTempFolder();
     const commands = ["run", "compare x", "plan", "drill", "trace", "verify", "import", "explore", "merge"];
     for (const command of [...commands, "export --to json", "check", "check --json --sarif x.sarif"]) {
       const [name, ...rest] = command.split(" ");
-      const { code, stdout, stderr } = await hasim([name!, "x", ...rest], { x: text }, folder);
+      const { code, stdout, stderr } = await runHasim([name!, "x", ...rest], { x: text }, folder);
       expect(code, command).toBe(2);
       expect(stdout + stderr, command).not.toContain(SECRET);
     }
@@ -59,7 +59,7 @@ describe("a password in a file is never echoed", () => {
 
   it("from a setting that an importer cannot read", async () => {
     const text = `sentinel monitor shop 10.0.0.1 6379 redis://app:${SECRET}@db\n`;
-    const { stderr } = await hasim(["check", "x"], { x: text });
+    const { stderr } = await runHasim(["check", "x"], { x: text });
     expect(stderr).toContain('"redis://***@db" is not a whole number');
   });
 });
@@ -72,6 +72,6 @@ describe("a short scenario with a mistake still gets a suggested fix", () => {
     ["nodes: [{host: a}]", "nodes: must be a number, not a list"],
     ["architecture: n+1\nnodes:3\nseed: 1", 'try "nodes: 3"'],
   ])("%s", async (text, message) => {
-    expect((await hasim(["run", "x"], { x: text })).stderr).toContain(message);
+    expect((await runHasim(["run", "x"], { x: text })).stderr).toContain(message);
   });
 });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { mostEvents, TooManyEvents } from "../../../src/solvers/simulation/tooManyEvents.js";
-import { hasim } from "../hasim.js";
+import { enforceEventLimit, TooManyEventsError } from "../../../src/solvers/simulation/tooManyEvents.js";
+import { runHasim } from "../hasim.js";
 
 const server = `
 architecture: single
@@ -9,8 +9,8 @@ node: {failures: {loose contact: {life: 10s, repair: 1s}}}
 `;
 
 it("a scenario with too many events is rejected with a short message, as soon as that can be predicted", async () => {
-  const words = ["run", "server.yaml", "--method", "crude", "--years", "1000"];
-  const { stderr, stdout, code } = await hasim(words, { "server.yaml": server });
+  const args = ["run", "server.yaml", "--method", "crude", "--years", "1000"];
+  const { stderr, stdout, code } = await runHasim(args, { "server.yaml": server });
   expect(stdout).toBe("");
   expect(stderr).toMatch(/^hasim: one replication has more than 30 million activities: .* say a shorter one/);
   expect(code).toBe(2);
@@ -21,15 +21,15 @@ it("a Markov chain that is too large is rejected with a short message, not as an
     "servers.yaml":
       "architecture: n+1\nnodes: 12\nnode: {failures: {a: {life: 1y, repair: 8h}, b: {life: 2y, repair: 4h}}}\n",
   };
-  const { stderr, stdout, code } = await hasim(["solve", "servers.yaml", "--max-states", "50"], servers);
+  const { stderr, stdout, code } = await runHasim(["solve", "servers.yaml", "--max-states", "50"], servers);
   expect(stdout).toBe("");
   expect(stderr).toMatch(/^hasim: the chain has .* simulate instead/);
   expect(code).toBe(2);
 });
 
 it("the event limit allows for a run slowing down, but never exceeds its maximum", () => {
-  expect(mostEvents(1e5, 1, 300)).toBe(3e7);
-  expect(mostEvents(3e7, 1, 1)).toBe(3e7);
-  expect(() => mostEvents(1e5, 1, 1000)).toThrow(TooManyEvents);
-  expect(() => mostEvents(3e7 + 1, 1, 1)).toThrow(TooManyEvents);
+  expect(enforceEventLimit(1e5, 1, 300)).toBe(3e7);
+  expect(enforceEventLimit(3e7, 1, 1)).toBe(3e7);
+  expect(() => enforceEventLimit(1e5, 1, 1000)).toThrow(TooManyEventsError);
+  expect(() => enforceEventLimit(3e7 + 1, 1, 1)).toThrow(TooManyEventsError);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { hasim } from "../hasim.js";
+import { runHasim } from "../hasim.js";
 
 const bomb = [
   "a: &a [1,1,1,1,1,1,1,1,1]",
@@ -8,7 +8,7 @@ const bomb = [
 const base = "architecture: n+1\nnodes: 6\n";
 
 /** Each case has a description, the arguments, the files, and the location and subject that the message must name. */
-const wrong: [what: string, words: string[], files: Record<string, string>, says: RegExp][] = [
+const INVALID_CASES: [what: string, words: string[], files: Record<string, string>, says: RegExp][] = [
   ["a missing file", ["run", "missing.yaml"], {}, /^missing\.yaml: there is no such file$/m],
   ["bad YAML", ["run", "s.yaml"], { "s.yaml": `${base}service: [` }, /^s\.yaml:3:\d+/m],
   [
@@ -130,10 +130,10 @@ const wrong: [what: string, words: string[], files: Record<string, string>, says
 ];
 
 describe("invalid input gets a one-sentence error with its location, exit code 2 and no other output", () => {
-  for (const [what, words, files, says] of wrong) {
+  for (const [what, args, files, pattern] of INVALID_CASES) {
     it.concurrent(what, async () => {
-      const { code, stdout, stderr, files: left } = await hasim(words, files);
-      expect(stderr).toMatch(says);
+      const { code, stdout, stderr, files: left } = await runHasim(args, files);
+      expect(stderr).toMatch(pattern);
       expect(stderr).not.toMatch(/^\s+at /m);
       expect({ code, stdout, left }).toEqual({ code: 2, stdout: "", left: Object.keys(files) });
     });
@@ -141,7 +141,7 @@ describe("invalid input gets a one-sentence error with its location, exit code 2
 
   it.concurrent("reports all problems of a file at once, in source order", async () => {
     const text = "architecture: n+1\nnodes: 6\ntakeover: -30s\ncoverage: 120%\nfoo: 1\n";
-    const { stderr } = await hasim(["check", "s.yaml"], { "s.yaml": text });
+    const { stderr } = await runHasim(["check", "s.yaml"], { "s.yaml": text });
     expect(stderr.split("\n").map((line) => line.split(":")[1])).toEqual(["3", "4", "5", undefined]);
   });
 });

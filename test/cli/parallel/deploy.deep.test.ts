@@ -4,9 +4,9 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, symlinkSync, writeFil
 import { join, resolve } from "node:path";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { hasim, somewhere } from "../hasim.js";
+import { createTempFolder, runHasim } from "../hasim.js";
 
-const QUESTION = "sweep scenario.yaml --vary nodes=3..5 --vary repair=4h,24h";
+const COMMAND = "sweep scenario.yaml --vary nodes=3..5 --vary repair=4h,24h";
 /** Outages are frequent, so that the sweep points converge quickly. */
 const SCENARIO = `architecture: n+1
 nodes: 3
@@ -15,9 +15,9 @@ node: {failures: {hardware: {life: {exponential: 100h}, repair: 10h}}}
 `;
 
 const read = (...path: string[]) => readFileSync(join(...path), "utf8");
-const bin = somewhere();
+const bin = createTempFolder();
 let folder = "";
-let whole = {};
+let expected = {};
 
 beforeAll(async () => {
   symlinkSync(resolve("bin/hasim.js"), join(bin, "hasim"));
@@ -28,19 +28,19 @@ beforeAll(async () => {
       `#!/bin/sh\nprintf '%s\\t' "$@" | tr -d '\\n' >>calls; echo >>calls; grep -c . calls\n`,
       { mode: 0o755 },
     );
-  const home = somewhere();
-  const { stdout } = await hasim(`${QUESTION} --csv a.csv`.split(" "), { "scenario.yaml": SCENARIO }, home);
-  whole = { text: stdout, csv: read(home, "a.csv") };
+  const home = createTempFolder();
+  const { stdout } = await runHasim(`${COMMAND} --csv a.csv`.split(" "), { "scenario.yaml": SCENARIO }, home);
+  expected = { text: stdout, csv: read(home, "a.csv") };
 });
 
 beforeEach(() => {
-  folder = somewhere();
+  folder = createTempFolder();
   mkdirSync(join(folder, "parts"));
   writeFileSync(join(folder, "scenario.yaml"), SCENARIO);
 });
 
-const run = ([program, ...words]: string[], env: object = {}) =>
-  execFileSync(program!, words, {
+const run = ([program, ...args]: string[], env: object = {}) =>
+  execFileSync(program!, args, {
     cwd: folder,
     env: { PATH: `${bin}:${process.env.PATH}`, ...env },
     encoding: "utf8",
@@ -50,53 +50,53 @@ const run = ([program, ...words]: string[], env: object = {}) =>
 const inShell = (line: string) => ["sh", "-c", line];
 
 /** Runs a script and returns its calls to the scheduler, each as a map from an argument to the next one. */
-function callsOf(script: string, env?: object) {
+function recordCalls(script: string, env?: object) {
   run(["sh", resolve("deploy", script)], env);
   const calls = read(folder, "calls").trim().split("\n");
   return calls.map((call) => Object.fromEntries(call.split("\t").map((word, i, all) => [word, all[i + 1]!])));
 }
 
-function mergedBy(command: string[]) {
+function runMerge(command: string[]) {
   const text = run(command);
   const csv = readdirSync(folder, { recursive: true, encoding: "utf8" }).find((name) => name.endsWith("answer.csv"));
   return { text, csv: read(folder, csv!) };
 }
 
 test("Slurm", () => {
-  const [array, merge] = callsOf("slurm.sh");
+  const [array, merge] = recordCalls("slurm.sh");
   const [from, to] = array!["--array"]!.split("-").map(Number);
   for (let i = from!; i <= to!; i++) run(inShell(array!["--wrap"]!), { SLURM_ARRAY_TASK_ID: i });
   expect(merge!["--dependency"]).toBe("afterany:1");
-  expect(mergedBy(inShell(merge!["--wrap"]!))).toEqual(whole);
+  expect(runMerge(inShell(merge!["--wrap"]!))).toEqual(expected);
 });
 
 test("Kubernetes", () => {
-  const [, array, merge] = parseAllDocuments(read("deploy/kubernetes.yaml")).map((one) => one.toJS().spec);
-  const [shard, joining] = [array, merge].map(({ template }) => template.spec.containers[0]);
+  const [, array, merge] = parseAllDocuments(read("deploy/kubernetes.yaml")).map((document) => document.toJS().spec);
+  const [shard, merger] = [array, merge].map(({ template }) => template.spec.containers[0]);
   for (let i = 0; i < array.completions; i++) run([...shard.command, ...shard.args], { JOB_COMPLETION_INDEX: i });
-  expect(mergedBy([...joining.command, ...joining.args])).toEqual(whole);
+  expect(runMerge([...merger.command, ...merger.args])).toEqual(expected);
 });
 
 test("AWS Batch", () => {
-  const [definition, array, merge] = callsOf("aws-batch.sh", { IMAGE: "image", QUEUE: "queue", EFS: "fs-1" });
-  const [shard, joining] = [array, merge].map((call) => JSON.parse(call!["--container-overrides"]!).command);
+  const [definition, array, merge] = recordCalls("aws-batch.sh", { IMAGE: "image", QUEUE: "queue", EFS: "fs-1" });
+  const [shard, merger] = [array, merge].map((call) => JSON.parse(call!["--container-overrides"]!).command);
   const size = Number(array!["--array-properties"]!.replace("size=", ""));
   for (let i = 0; i < size; i++) run(shard, { AWS_BATCH_JOB_ARRAY_INDEX: i });
   expect(JSON.parse(definition!["--container-properties"]!).image).toBe("image");
   expect(merge!["--depends-on"]).toBe("jobId=2");
-  expect(mergedBy(joining)).toEqual(whole);
+  expect(runMerge(merger)).toEqual(expected);
 });
 
 test("GitHub Actions", () => {
   const { shards, merge } = parse(read("deploy/github-actions.yml")).jobs;
-  const lineOf = (steps: { run?: string }[]) => steps.find((step) => step.run?.startsWith("hasim"))!.run!;
+  const hasimLine = (steps: { run?: string }[]) => steps.find((step) => step.run?.startsWith("hasim"))!.run!;
   const matrix: number[] = shards.strategy.matrix.shard;
   for (const shard of matrix) {
     const values: Record<string, number> = { "matrix.shard": shard, "strategy.job-total": matrix.length };
     const filled = (text: string) => text.replace(/\$\{\{ (\S+) \}\}/g, (_, name) => String(values[name]));
-    run(inShell(filled(lineOf(shards.steps))));
+    run(inShell(filled(hasimLine(shards.steps))));
     const uploaded = filled(shards.steps.at(-1).with.path);
     renameSync(join(folder, uploaded), join(folder, "parts", uploaded));
   }
-  expect(mergedBy(inShell(lineOf(merge.steps)))).toEqual(whole);
+  expect(runMerge(inShell(hasimLine(merge.steps)))).toEqual(expected);
 });

@@ -6,7 +6,7 @@ import { join, resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
-import { hasim, somewhere } from "../hasim.js";
+import { createTempFolder, runHasim } from "../hasim.js";
 
 const B = resolve("scenarios/bench/problem-b.yaml");
 const run = (replications: number) => ["run", B, "--method", "crude", "--replications", `${replications}`, "--json"];
@@ -16,28 +16,28 @@ const PLAN = "plan --rto 48h --environment none --json".split(" ");
 /** Set HASIM_KILLS=100 for the long version of the test. */
 const KILLS = Number(process.env.HASIM_KILLS ?? 12);
 
-const blocksIn = (keep: string) => join(keep, readdirSync(keep)[0]!);
+const blockFolder = (keep: string) => join(keep, readdirSync(keep)[0]!);
 
 afterEach(() => vi.unstubAllEnvs());
 
 it("worker threads compute blocks without changing the output", async () => {
   vi.stubEnv("HASIM_DEBUG", "1");
   const [one, three] = [
-    await hasim([...run(60_000), "--workers", "1"]),
-    await hasim([...run(60_000), "--workers", "3"]),
+    await runHasim([...run(60_000), "--workers", "1"]),
+    await runHasim([...run(60_000), "--workers", "3"]),
   ];
   expect(three.stdout).toBe(one.stdout);
   expect(one.stderr).toContain('"elsewhere":0');
   expect(three.stderr).toMatch(/"elsewhere":[1-9].*"failed":0/);
 });
 
-it.each([run(2_000), sweep("3..5"), PLAN])("%s recomputes only damaged blocks", async (...words) => {
-  const keep = somewhere();
-  const { stdout } = await hasim(words);
-  const kept = () => hasim([...words, "--keep", keep]);
+it.each([run(2_000), sweep("3..5"), PLAN])("%s recomputes only damaged blocks", async (...args) => {
+  const keep = createTempFolder();
+  const { stdout } = await runHasim(args);
+  const kept = () => runHasim([...args, "--keep", keep]);
   expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/ [1-9]\d* computed/) });
   expect(await kept()).toMatchObject({ stdout, stderr: expect.stringContaining(" 0 computed") });
-  const files = readdirSync(blocksIn(keep)).map((name) => join(blocksIn(keep), name));
+  const files = readdirSync(blockFolder(keep)).map((name) => join(blockFolder(keep), name));
   const another = readFileSync(files[0]!);
   for (const [i, file] of files.entries())
     writeFileSync(file, [readFileSync(file).subarray(0, -1), another, ""][i % 3]!);
@@ -45,10 +45,10 @@ it.each([run(2_000), sweep("3..5"), PLAN])("%s recomputes only damaged blocks", 
 });
 
 it("a changed command computes only new blocks, and another seed all of them", async () => {
-  const keep = somewhere();
-  const counts = async (words: string[]) => {
-    const { stdout, stderr } = await hasim([...words, "--keep", keep]);
-    expect(stdout).toBe((await hasim(words)).stdout);
+  const keep = createTempFolder();
+  const counts = async (args: string[]) => {
+    const { stdout, stderr } = await runHasim([...args, "--keep", keep]);
+    expect(stdout).toBe((await runHasim(args)).stdout);
     return /(\d+) found, (\d+) computed/.exec(stderr)!.slice(1).map(Number);
   };
   const [, blocks] = await counts(run(1_000));
@@ -60,12 +60,12 @@ it("a changed command computes only new blocks, and another seed all of them", a
 });
 
 it(`a run that is killed ${KILLS} times still gives identical output`, { timeout: 30_000 * KILLS }, async () => {
-  const [keep, words] = [somewhere(), run(4_000 * KILLS)];
-  const kept = [...words, "--keep", keep, "--workers", "2"];
-  await hasim([...run(100), "--keep", keep]);
+  const [keep, args] = [createTempFolder(), run(4_000 * KILLS)];
+  const kept = [...args, "--keep", keep, "--workers", "2"];
+  await runHasim([...run(100), "--keep", keep]);
   let killed = 0;
   for (const pause of fc.sample(fc.noBias(fc.nat(80)), { seed: 1, numRuns: KILLS })) {
-    const folder = watch(blocksIn(keep));
+    const folder = watch(blockFolder(keep));
     const child = spawn(process.execPath, ["dist/bin/hasim.js", ...kept], { stdio: "ignore" });
     const ended = once(child, "exit");
     // Time the kill from the moment the run starts writing a new block.
@@ -75,9 +75,9 @@ it(`a run that is killed ${KILLS} times still gives identical output`, { timeout
     if ((await ended)[1] === "SIGKILL") killed++;
   }
   expect(killed).toBeGreaterThan(KILLS / 2);
-  const last = await hasim(kept);
+  const last = await runHasim(kept);
   expect(last.stderr).toMatch(/ [1-9]\d* found, \d+ computed\n/);
-  expect(last.stdout).toBe((await hasim(words)).stdout);
+  expect(last.stdout).toBe((await runHasim(args)).stdout);
 });
 
 it.each([
@@ -85,11 +85,11 @@ it.each([
   [["--workers", "9999"], 'try "auto"'],
   [["--keep", B], "cannot keep blocks"],
   [["--keep", "/proc/hasim"], "cannot keep blocks"],
-])("rejects %j", async (flags, said) => {
-  expect(await hasim([...run(2), ...flags])).toMatchObject({
+])("rejects %j", async (flags, message) => {
+  expect(await runHasim([...run(2), ...flags])).toMatchObject({
     code: 2,
     stdout: "",
-    stderr: expect.stringContaining(said),
+    stderr: expect.stringContaining(message),
   });
 });
 
@@ -106,21 +106,21 @@ it.each([
     ["--workers", "two", "--csv", "a.txt", "--precision", "z", "--nodes", "x"],
     ["--nodes nodes", "--precision", "a.txt", "--workers"],
   ],
-])("names every invalid flag in %j", async (flags, places) => {
-  const { code, stderr } = await hasim([...run(2), ...flags]);
-  expect([code, stderr.match(/^[^:]+(?=:)/gm)]).toEqual([2, places]);
+])("names every invalid flag in %j", async (flags, locations) => {
+  const { code, stderr } = await runHasim([...run(2), ...flags]);
+  expect([code, stderr.match(/^[^:]+(?=:)/gm)]).toEqual([2, locations]);
 });
 
 it.each([
   ["compare", "--arch", "single,n+2x"],
   ["sweep", "--arch", "n+2x", "--vary", "nodes=3..4"],
-])("%s reports invalid designs, method flags and thread counts at once", async (...words) => {
-  const { code, stderr } = await hasim([...words, "--precision", "z", "--workers", "0"]);
+])("%s reports invalid designs, method flags and thread counts at once", async (...args) => {
+  const { code, stderr } = await runHasim([...args, "--precision", "z", "--workers", "0"]);
   expect([code, stderr.match(/^--\w+/gm)]).toEqual([2, ["--arch", "--precision", "--workers"]]);
 });
 
 it("an invalid scenario leaves no cache folder behind", async () => {
-  const around = somewhere();
-  expect((await hasim([...run(2), "--nodes", "x", "--keep", join(around, "a", "b")])).code).toBe(2);
-  expect(readdirSync(around)).toEqual([]);
+  const parent = createTempFolder();
+  expect((await runHasim([...run(2), "--nodes", "x", "--keep", join(parent, "a", "b")])).code).toBe(2);
+  expect(readdirSync(parent)).toEqual([]);
 });

@@ -1,24 +1,24 @@
 // @module-tag deep
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { hasim } from "../hasim.js";
-import { expectAsOneRun, shardsOf, textsIn } from "./shardsOf.js";
+import { runHasim } from "../hasim.js";
+import { expectMergeMatchesRun, readFiles, runShards } from "./shardsOf.js";
 
-const PICTURES = "--chart a.svg --report a.html";
+const VISUAL_FLAGS = "--chart a.svg --report a.html";
 const files = { "s.yaml": "architecture: n+1\nnodes: 3\n" };
 
 test("merges a sweep with an infeasible point and a missed objective", () =>
-  expectAsOneRun(
+  expectMergeMatchesRun(
     "sweep s.yaml --vary nodes=1,3,4 --method crude --replications 20 --rto 1s",
-    [`--csv a.csv ${PICTURES}`, "--json"],
+    [`--csv a.csv ${VISUAL_FLAGS}`, "--json"],
     { files, code: 1 },
   ));
 
 test("merges a Monte Carlo run and compares it with an outage history", () =>
-  expectAsOneRun(
+  expectMergeMatchesRun(
     "run s.yaml --method crude --replications 300",
-    [`--csv a.csv ${PICTURES}`, "--json --history outages.csv --impact major"],
-    { files, beside: textsIn("scenarios/files", ["outages.csv"]) },
+    [`--csv a.csv ${VISUAL_FLAGS}`, "--json --history outages.csv --impact major"],
+    { files, mergeFiles: readFiles("scenarios/files", ["outages.csv"]) },
   ));
 
 test.for([
@@ -26,33 +26,33 @@ test.for([
   ["scenarios/reference", "cold-deterministic.yaml", "auto"],
   ["scenarios", "ml-inference-pool.yaml", "auto"],
 ] as const)("merges a run of %s/%s with the method %s", ([folder, name, method]) =>
-  expectAsOneRun(`run ${name} --method ${method} --replications 300`, ["--json --csv a.csv"], {
-    files: textsIn(folder, [name]),
+  expectMergeMatchesRun(`run ${name} --method ${method} --replications 300`, ["--json --csv a.csv"], {
+    files: readFiles(folder, [name]),
   }),
 );
 
 test("merges a run that is too short for a block", async () => {
   const call = "run s.yaml --method crude --replications 2 --json";
-  const merged = await hasim(["merge", "."], await shardsOf(call, 2, files));
-  expect(merged).toMatchObject({ code: 0, stdout: (await hasim(call.split(" "), files)).stdout });
+  const merged = await runHasim(["merge", "."], await runShards(call, 2, files));
+  expect(merged).toMatchObject({ code: 0, stdout: (await runHasim(call.split(" "), files)).stdout });
 });
 
 test("merges an experiment", () =>
-  expectAsOneRun("drill node-shutdown.yaml --trials 70", [`--details --junit a.xml ${PICTURES}`, "--json"], {
-    files: textsIn("scenarios/drills", ["node-shutdown.yaml"]),
+  expectMergeMatchesRun("drill node-shutdown.yaml --trials 70", [`--details --junit a.xml ${VISUAL_FLAGS}`, "--json"], {
+    files: readFiles("scenarios/drills", ["node-shutdown.yaml"]),
   }));
 
 test("merges a drill on imported config files", () => {
   const names = ["corosync.conf", "cib.xml"];
-  return expectAsOneRun(`drill ${names.join(" ")} --trials 50`, [PICTURES, "--json"], {
-    files: textsIn("scenarios/files", names),
+  return expectMergeMatchesRun(`drill ${names.join(" ")} --trials 50`, [VISUAL_FLAGS, "--json"], {
+    files: readFiles("scenarios/files", names),
   });
 });
 
 test("pipes standard input through a shard and a merge", () => {
   const piped = (call: string, input: string) =>
     execFileSync(process.execPath, ["bin/hasim.js", ...call.split(" ")], { input, encoding: "utf8", stdio: "pipe" });
-  const settings = textsIn("scenarios/files", ["patroni.yml"])["patroni.yml"]!;
+  const settings = readFiles("scenarios/files", ["patroni.yml"])["patroni.yml"]!;
   const part = piped("drill - --trials 40 --shard 1/1 --out /dev/stdout", settings);
   expect(piped("merge -", part)).toBe(piped("drill - --trials 40", settings));
 });

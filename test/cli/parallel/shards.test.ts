@@ -1,30 +1,30 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { shardOf } from "../../../src/cli/flags/shardFlags.js";
-import { canonical } from "../../../src/cli/parallel/part.js";
-import { hashOf } from "../../../src/parallel/order.js";
-import { hasim, somewhere } from "../hasim.js";
-import { expectAsOneRun, type Files, shardsOf } from "./shardsOf.js";
+import { parseShardFlag } from "../../../src/cli/flags/shardFlags.js";
+import { toCanonicalJson } from "../../../src/cli/parallel/part.js";
+import { sha256Hex } from "../../../src/parallel/order.js";
+import { createTempFolder, runHasim } from "../hasim.js";
+import { expectMergeMatchesRun, type Files, runShards } from "./shardsOf.js";
 
 const SCENARIO = "title: Zürich\ndrill: {platform: rds, fault: hostLoss, trials: 60}\n";
 const files = { "s.yaml": SCENARIO };
 const DRILL = "drill s.yaml";
 
 test("a merged drill has the same output and exit code as an unsharded one", () =>
-  expectAsOneRun(`${DRILL} --threshold ttr<1s`, ["--junit a.xml", "--json"], { files, code: 1 }));
+  expectMergeMatchesRun(`${DRILL} --threshold ttr<1s`, ["--junit a.xml", "--json"], { files, code: 1 }));
 
 test("a sweep may have more shards than points", () =>
-  expectAsOneRun("sweep n+1 --vary nodes=3,4 --method crude --replications 2", ["--csv a.csv"], { shards: 3 }));
+  expectMergeMatchesRun("sweep n+1 --vary nodes=3,4 --method crude --replications 2", ["--csv a.csv"], { shards: 3 }));
 
 describe("shard files", () => {
-  let [first, second, whole] = ["", "", ""];
+  let [first, second, unsharded] = ["", "", ""];
   beforeAll(async () => {
-    [first = "", second = ""] = Object.values(await shardsOf(DRILL, 2, files));
-    whole = (await hasim(DRILL.split(" "), files)).stdout;
+    [first = "", second = ""] = Object.values(await runShards(DRILL, 2, files));
+    unsharded = (await runHasim(DRILL.split(" "), files)).stdout;
   });
-  const merge = (parts: Files, ...flags: string[]) => hasim(["merge", ...Object.keys(parts), ...flags], parts);
-  const refusal = async (parts: Files, ...flags: string[]) => {
+  const merge = (parts: Files, ...flags: string[]) => runHasim(["merge", ...Object.keys(parts), ...flags], parts);
+  const mergeError = async (parts: Files, ...flags: string[]) => {
     const done = await merge(parts, "--junit", "a.xml", ...flags);
     expect(done).toMatchObject({ code: 2, stdout: "", files: Object.keys(parts) });
     return done.stderr;
@@ -32,7 +32,7 @@ describe("shard files", () => {
   /** Changes a shard file and recomputes its checksum. */
   const changed = (text: string, changes: object) => {
     const part = { ...JSON.parse(text), ...changes, sha256: undefined };
-    return JSON.stringify({ ...part, sha256: hashOf(canonical(part)) });
+    return JSON.stringify({ ...part, sha256: sha256Hex(toCanonicalJson(part)) });
   };
   const reversed = (_: string, value: unknown) =>
     value?.constructor === Object ? Object.fromEntries(Object.entries(value).reverse()) : value;
@@ -43,47 +43,47 @@ describe("shard files", () => {
     ["one line, in ASCII", (text) => JSON.stringify(JSON.parse(text)).replace("ü", "\\u00fc")],
     ["keys in another order", (text) => JSON.stringify(JSON.parse(text), reversed, 4)],
   ])("survive being saved again: %s", async (_, saved) => {
-    const folder = somewhere();
+    const folder = createTempFolder();
     writeFileSync(join(folder, "a"), saved(first));
-    expect(await hasim(["merge", "a", "b"], { b: second }, folder)).toMatchObject({
+    expect(await runHasim(["merge", "a", "b"], { b: second }, folder)).toMatchObject({
       code: 0,
-      stdout: whole,
+      stdout: unsharded,
       stderr: "",
     });
   });
 
   test.each([".", "part-*.json", "part-?.json", "ci", "ci/*", "ci/*/*.json"])("are found by %s", async (word) => {
-    const folder = somewhere();
+    const folder = createTempFolder();
     for (const name of ["ci/1", "ci/2"]) mkdirSync(join(folder, name), { recursive: true });
     const parts = { "part-1.json": first, "part-2.json": second, "ci/1/p.json": first, "ci/2/p.json": second };
-    const done = await hasim(["merge", word], { ...parts, "answer.json": "", "other.json": "{}" }, folder);
-    expect(done).toMatchObject({ code: 0, stdout: whole, stderr: "" });
+    const done = await runHasim(["merge", word], { ...parts, "answer.json": "", "other.json": "{}" }, folder);
+    expect(done).toMatchObject({ code: 0, stdout: unsharded, stderr: "" });
   });
 
   test.each([".", "part-*.json"])("are reported as missing in %s", async (word) =>
-    expect((await hasim(["merge", word], { "other.json": "{}" })).stderr).toContain(`${word}: there is no part`),
+    expect((await runHasim(["merge", word], { "other.json": "{}" })).stderr).toContain(`${word}: there is no part`),
   );
 
   test("in a folder are not overwritten", async () => {
-    const done = await hasim(["merge", ".", "--evidence", "a.json"], { "a.json": first, "b.json": second });
+    const done = await runHasim(["merge", ".", "--evidence", "a.json"], { "a.json": first, "b.json": second });
     expect(done.stderr).toContain("a.json: is read, and --evidence would write over it");
   });
 
   test("count once if duplicated", async () =>
     expect(await merge({ a: first, b: second, c: second })).toMatchObject({
       code: 0,
-      stdout: whole,
+      stdout: unsharded,
       stderr: "c: is doubled: b is shard 2/2 too; it counts once\n",
     }));
 
   test("may come from a scenario with different line endings", async () => {
-    const parts = await shardsOf(DRILL, 2, { "s.yaml": SCENARIO.replaceAll("\n", "\r\n") });
-    expect((await merge({ ...parts, "part-1.json": first })).stdout).toBe(whole);
+    const parts = await runShards(DRILL, 2, { "s.yaml": SCENARIO.replaceAll("\n", "\r\n") });
+    expect((await merge({ ...parts, "part-1.json": first })).stdout).toBe(unsharded);
   });
 
   test("that are unusable are all reported at once", async () => {
-    const foreign = await shardsOf(`${DRILL} --seed 7`, 1, { "s.yaml": `${SCENARIO}# later\n` });
-    const said = await refusal({
+    const foreign = await runShards(`${DRILL} --seed 7`, 1, { "s.yaml": `${SCENARIO}# later\n` });
+    const message = await mergeError({
       a: first,
       b: second.slice(0, -200),
       c: first.replace('"shard": 1', '"shard": 2'),
@@ -94,7 +94,7 @@ describe("shard files", () => {
       h: SCENARIO,
       i: foreign["part-1.json"]!,
     });
-    expect(said.trim().split("\n")).toEqual(
+    expect(message.trim().split("\n")).toEqual(
       [
         "b: is damaged",
         "c: is damaged",
@@ -110,7 +110,7 @@ describe("shard files", () => {
   });
 
   test("accept only the flags of their command", async () =>
-    expect(await refusal({ a: first, b: second }, "--csv", "a.csv", "--since", "2024-01-01")).toMatch(
+    expect(await mergeError({ a: first, b: second }, "--csv", "a.csv", "--since", "2024-01-01")).toMatch(
       /--csv: is no flag of drill.*\n--since: /,
     ));
 
@@ -132,10 +132,10 @@ describe("shard files", () => {
       printed: { json: false, details: false, ...flags },
       words: ["drill", "own", "--report", "x.html"],
     };
-    const given = { a: changed(first, changes), b: changed(second, changes), own: "neither scenario nor history" };
-    expect(await hasim(["merge", "a", "b", "--junit", "c.xml"], given)).toEqual({
+    const input = { a: changed(first, changes), b: changed(second, changes), own: "neither scenario nor history" };
+    expect(await runHasim(["merge", "a", "b", "--junit", "c.xml"], input)).toEqual({
       code: 0,
-      stdout: whole,
+      stdout: unsharded,
       stderr: "",
       files: ["a", "b", "c.xml", "own"],
     });
@@ -149,15 +149,15 @@ test.each([
   ["run n+1 --out a.json", /names the file of a --shard/],
   [`${DRILL} --shard 1/2 --out no/a.json`, /mkdir -p/],
   ["drill patroni --fault hostLoss --set ttl=1y --shard 1/2", /settings are too far apart/],
-])("rejects %s", async (call, said) =>
-  expect(await hasim(call.split(" "), files)).toMatchObject({
+])("rejects %s", async (call, message) =>
+  expect(await runHasim(call.split(" "), files)).toMatchObject({
     code: 2,
-    stderr: expect.stringMatching(said),
+    stderr: expect.stringMatching(message),
     files: ["s.yaml"],
   }),
 );
 
-const saying = (text: string) =>
+const errorContaining = (text: string) =>
   expect.objectContaining({ problems: [expect.objectContaining({ message: expect.stringContaining(text) })] });
 const slurm = (id: number, count: number) => ({ SLURM_ARRAY_TASK_ID: `${id}`, SLURM_ARRAY_TASK_COUNT: `${count}` });
 
@@ -169,7 +169,9 @@ test.each([
   ["auto/8", slurm(3, 1), 3],
   ["auto/8", { JOB_COMPLETION_INDEX: "0" }, 1],
   ["auto/8", { AWS_BATCH_JOB_ARRAY_INDEX: "7", JOB_COMPLETION_INDEX: "" }, 8],
-])("--shard %s with %j is shard %i", (given, env, shard) => expect(shardOf(given, env)).toEqual({ shard, shards: 8 }));
+])("--shard %s with %j is shard %i", (input, env, shard) =>
+  expect(parseShardFlag(input, env)).toEqual({ shard, shards: 8 }),
+);
 
 test.each<[string, NodeJS.ProcessEnv, string]>([
   ["0/8", {}, "from 1/8 to 8/8"],
@@ -179,8 +181,10 @@ test.each<[string, NodeJS.ProcessEnv, string]>([
   ["auto/8", { JOB_COMPLETION_INDEX: "8" }, "no index among 8"],
   ["auto/8", { JOB_COMPLETION_INDEX: "-1" }, "no index among 8"],
   ["auto/8", { ...slurm(1, 8), JOB_COMPLETION_INDEX: "1" }, "differ"],
-])("rejects --shard %s with %j", (given, env, said) => expect(() => shardOf(given, env)).toThrow(saying(said)));
+])("rejects --shard %s with %j", (input, env, message) =>
+  expect(() => parseShardFlag(input, env)).toThrow(errorContaining(message)),
+);
 
-test.each(["", "auto", "1/0", "-1/8", "1.5/8", "3/", "1/10001", "$I/8"])("rejects the malformed --shard %j", (given) =>
-  expect(() => shardOf(given, {})).toThrow(saying("is not which of how many")),
+test.each(["", "auto", "1/0", "-1/8", "1.5/8", "3/", "1/10001", "$I/8"])("rejects the malformed --shard %j", (input) =>
+  expect(() => parseShardFlag(input, {})).toThrow(errorContaining("is not which of how many")),
 );

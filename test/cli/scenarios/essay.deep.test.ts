@@ -2,13 +2,13 @@
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { hasim } from "../hasim.js";
+import { runHasim } from "../hasim.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/essay/", import.meta.url));
 const claims = readdirSync(folder).filter((name) => name.endsWith(".yaml"));
 
 it.concurrent.each(claims)("%s gives its expected values", async (name) => {
-  const { stdout, code } = await hasim(["verify", `${folder}${name}`, "--max-events", "200000"]);
+  const { stdout, code } = await runHasim(["verify", `${folder}${name}`, "--max-events", "200000"]);
   expect(stdout).toMatch(/^ok /);
   expect(code).toBe(0);
 });

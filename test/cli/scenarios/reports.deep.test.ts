@@ -5,11 +5,21 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { availability, duration, rate, sum } from "../../../src/input/format/numbers.js";
-import { SECTIONS } from "../../../src/report/html/report.js";
-import type { Result } from "../../../src/results/result.js";
-import { barriers, browser, isWithoutBrowser, opened } from "../../report/charts/browser.js";
-import { hasim } from "../hasim.js";
+import {
+  formatAvailabilityEstimate,
+  formatDurationEstimate,
+  formatMoneyAmount,
+  formatRateEstimate,
+} from "../../../src/input/format/numbers.js";
+import { REPORT_SECTION_TITLES } from "../../../src/report/html/report.js";
+import type { RunResult } from "../../../src/results/result.js";
+import {
+  findAccessibilityViolations,
+  launchBrowser,
+  openInBrowser,
+  skipBrowserTests,
+} from "../../report/charts/browser.js";
+import { runHasim } from "../hasim.js";
 
 const file = (name: string) => fileURLToPath(new URL(`../../../scenarios/${name}.yaml`, import.meta.url));
 const two = ["--availability", "99.9%", "--zones", "2"];
@@ -22,24 +32,28 @@ const REPORTS: [string, string[], (json: any) => string[]][] = [
     "run",
     ["run", file("postgres-two-node"), ...few],
     ({ perService, outageDuration, objectives, cost, assumptions }) => [
-      availability(perService.unavailability),
-      duration(perService.downtimePerYear),
-      rate(perService.outagesPerYear),
-      duration(outageDuration.p95),
+      formatAvailabilityEstimate(perService.unavailability),
+      formatDurationEstimate(perService.downtimePerYear),
+      formatRateEstimate(perService.outagesPerYear),
+      formatDurationEstimate(outageDuration.p95),
       objectives[0].got,
-      sum(cost.infrastructure, cost.currency),
+      formatMoneyAmount(cost.infrastructure, cost.currency),
       ...assumptions.map(({ source }: { source: string }) => source),
     ],
   ],
   [
     "run of a stack",
     ["run", file("stack/web-and-database-tiers"), ...few],
-    ({ unavailability, outagesPerYear }) => [availability(unavailability), rate(outagesPerYear)],
+    ({ unavailability, outagesPerYear }) => [
+      formatAvailabilityEstimate(unavailability),
+      formatRateEstimate(outagesPerYear),
+    ],
   ],
   [
     "compare",
     ["compare", "--arch", "active-passive,n+1", ...few],
-    ({ results }) => results.map(({ perService }: Result) => duration(perService.downtimePerYear, "/year")),
+    ({ results }) =>
+      results.map(({ perService }: RunResult) => formatDurationEstimate(perService.downtimePerYear, "/year")),
   ],
   [
     "plan",
@@ -49,13 +63,14 @@ const REPORTS: [string, string[], (json: any) => string[]][] = [
   [
     "sweep",
     ["sweep", "--arch", "active-active", "--vary", "nodes=2,3", "--vary", "repair=4h,8h", "--availability", "99.9%"],
-    ({ points }) => points.map(({ result }: { result: Result }) => duration(result.perService.downtimePerYear)),
+    ({ points }) =>
+      points.map(({ result }: { result: RunResult }) => formatDurationEstimate(result.perService.downtimePerYear)),
   ],
   [
     "capacity",
     [..."capacity --demand 9/s --capacity-per-node 5/s --growth 50% --horizon 2y".split(" "), ...two],
     ({ steps, unavailability, assumptions }) => [
-      availability(unavailability),
+      formatAvailabilityEstimate(unavailability),
       `${steps.at(-1).nodes}, ${steps.at(-1).need} of which must serve`,
       ...assumptions.map(({ source }: { source: string }) => source),
     ],
@@ -71,26 +86,26 @@ const REPORTS: [string, string[], (json: any) => string[]][] = [
 ];
 
 /** Collapses whitespace, so that line breaks do not matter. */
-const read = (text: string) => text.replaceAll(/\s+/g, " ");
+const normalizeSpaces = (text: string) => text.replaceAll(/\s+/g, " ");
 
-describe.skipIf(isWithoutBrowser)("--report, opened in a browser", () => {
+describe.skipIf(skipBrowserTests)("--report, opened in a browser", () => {
   const folder = mkdtempSync(join(tmpdir(), "hasim-reports-"));
-  let inside: Browser;
+  let browser: Browser;
   beforeAll(async () => {
-    inside = await browser();
+    browser = await launchBrowser();
   });
-  afterAll(() => inside?.close());
+  afterAll(() => browser?.close());
 
-  it.each(REPORTS)("%s: is readable on screen and in print, and agrees with --json", async (name, words, figures) => {
-    const written = join(folder, `${name}.html`);
-    const { stdout, stderr } = await hasim([...words, "--json", "--report", written]);
+  it.each(REPORTS)("%s: is readable on screen and in print, and agrees with --json", async (name, args, expected) => {
+    const path = join(folder, `${name}.html`);
+    const { stdout, stderr } = await runHasim([...args, "--json", "--report", path]);
     expect(stderr).toBe("");
-    const { page, troubles } = await opened(inside, written);
-    const text = read((await page.evaluate("document.body.innerText")) as string);
-    for (const told of figures(JSON.parse(stdout))) expect(text).toContain(read(told));
-    expect(text).toContain(SECTIONS.architecture);
+    const { page, troubles } = await openInBrowser(browser, path);
+    const text = normalizeSpaces((await page.evaluate("document.body.innerText")) as string);
+    for (const value of expected(JSON.parse(stdout))) expect(text).toContain(normalizeSpaces(value));
+    expect(text).toContain(REPORT_SECTION_TITLES.architecture);
     expect(text).toContain("How to get the same figures again");
-    expect(await barriers(page)).toEqual([]);
+    expect(await findAccessibilityViolations(page)).toEqual([]);
     // At the width of A4 minus its margins, nothing overflows and no row is split across pages.
     await page.emulateMedia({ media: "print" });
     await page.setViewportSize({ width: 680, height: 900 });

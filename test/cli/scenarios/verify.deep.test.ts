@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { hasim } from "../hasim.js";
+import { runHasim } from "../hasim.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/reference/", import.meta.url));
 const files = readdirSync(folder)
@@ -11,7 +11,7 @@ const files = readdirSync(folder)
 
 describe("the reference scenarios", () => {
   it("all verify, exactly and by simulation with three seeds", async () => {
-    const { code, stdout, stderr } = await hasim([
+    const { code, stdout, stderr } = await runHasim([
       "verify",
       ...files,
       "--seeds",

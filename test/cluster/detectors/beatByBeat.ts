@@ -1,8 +1,8 @@
-import type { GilbertElliott } from "../../../src/cluster/detectors/gilbertElliott.js";
-import type { Stream } from "../../../src/kernel/random/stream.js";
+import type { GilbertElliottLink } from "../../../src/cluster/detectors/gilbertElliott.js";
+import type { RandomStream } from "../../../src/kernel/random/stream.js";
 
 /** A slow, obviously correct reference: simulates every heartbeat, and counts them until `misses` in a row are lost. */
-export function beatByBeat(loss: number, misses: number, stream: Stream): number {
+export function simulateEachHeartbeat(loss: number, misses: number, stream: RandomStream): number {
   const below = loss * 4294967296;
   let run = 0;
   for (let beat = 1; ; beat++) {
@@ -15,7 +15,7 @@ export function beatByBeat(loss: number, misses: number, stream: Stream): number
  * Counts heartbeats until `misses` in a row are lost, simulating only the losses. The number received between two
  * losses is geometric, so received heartbeats cost nothing.
  */
-export function lossByLoss(loss: number, misses: number, stream: Stream): number {
+export function simulateEachLoss(loss: number, misses: number, stream: RandomStream): number {
   const perBeat = Math.log1p(-loss);
   let beat = 0;
   let run = 0;
@@ -31,7 +31,7 @@ export function lossByLoss(loss: number, misses: number, stream: Stream): number
  * Counts heartbeats until `misses` in a row are lost on a Gilbert–Elliott link that starts in steady state. The state
  * may change after each heartbeat.
  */
-export function burstyBeatByBeat(link: GilbertElliott, misses: number, stream: Stream): number {
+export function simulateBurstyHeartbeats(link: GilbertElliottLink, misses: number, stream: RandomStream): number {
   const { lossGood, lossBad, toBad, toGood } = link;
   const happens = (chance: number): boolean => stream.uint32() < chance * 4294967296;
   let bad = happens(toBad / (toBad + toGood));
@@ -47,12 +47,12 @@ export function burstyBeatByBeat(link: GilbertElliott, misses: number, stream: S
  * Returns the periods from a crash, at a random time between two heartbeats, to its detection. It simulates heartbeats
  * up to the crash, starts over after any false suspicion, and waits `misses` periods from the last one received.
  */
-export function crashByBeat(loss: number, misses: number, stream: Stream): number {
+export function simulateCrashDetection(loss: number, misses: number, stream: RandomStream): number {
   const last = 40 + Math.floor(20 * stream.uniform());
   let run = 0;
   for (let beat = 1; beat <= last; beat++) {
     run = stream.uniform() < loss ? run + 1 : 0;
-    if (run === misses) return crashByBeat(loss, misses, stream);
+    if (run === misses) return simulateCrashDetection(loss, misses, stream);
   }
   return misses - run - stream.uniform();
 }

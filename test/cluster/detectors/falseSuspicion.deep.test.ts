@@ -1,10 +1,10 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { falseSuspicionLaw } from "../../../src/cluster/detectors/falseSuspicion.js";
-import { burstySuspicionLaw } from "../../../src/cluster/detectors/gilbertElliott.js";
-import { beatByBeat, burstyBeatByBeat, lossByLoss } from "./beatByBeat.js";
+import { falseSuspicionDistribution } from "../../../src/cluster/detectors/falseSuspicion.js";
+import { burstySuspicionDistribution } from "../../../src/cluster/detectors/gilbertElliott.js";
+import { simulateBurstyHeartbeats, simulateEachHeartbeat, simulateEachLoss } from "./beatByBeat.js";
 import { BURSTY, INDEPENDENT } from "./settings.js";
-import { expectTwins } from "./twins.js";
+import { expectMatchesReference } from "./twins.js";
 
 const SAMPLES = 100_000;
 const LONG = 300_000;
@@ -13,8 +13,11 @@ describe("skip-ahead sampling matches simulating each heartbeat, over 100,000 sa
   it.each(INDEPENDENT.map(([loss, misses], i) => ({ loss, misses, i })))(
     "loss $loss, $misses misses",
     ({ loss, misses, i }) => {
-      const law = falseSuspicionLaw({ loss, misses, every: 1 });
-      expectTwins(law, (stream) => beatByBeat(loss, misses, stream), { count: SAMPLES, seed: 1100 + i });
+      const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
+      expectMatchesReference(distribution, (stream) => simulateEachHeartbeat(loss, misses, stream), {
+        count: SAMPLES,
+        seed: 1100 + i,
+      });
     },
     LONG,
   );
@@ -22,8 +25,11 @@ describe("skip-ahead sampling matches simulating each heartbeat, over 100,000 sa
   it.each(BURSTY.map(([link, misses], i) => ({ link, misses, i })))(
     "$link, $misses misses",
     ({ link, misses, i }) => {
-      const law = burstySuspicionLaw({ ...link, misses, every: 1 });
-      expectTwins(law, (stream) => burstyBeatByBeat(link, misses, stream), { count: SAMPLES, seed: 1300 + i });
+      const distribution = burstySuspicionDistribution({ ...link, misses, every: 1 });
+      expectMatchesReference(distribution, (stream) => simulateBurstyHeartbeats(link, misses, stream), {
+        count: SAMPLES,
+        seed: 1300 + i,
+      });
     },
     LONG,
   );
@@ -39,15 +45,15 @@ describe("rare suspicions match a reference that simulates each loss", () => {
   ])(
     "loss %d, %i misses",
     (loss, misses, count) => {
-      const law = falseSuspicionLaw({ loss, misses, every: 1 });
-      expectTwins(law, (stream) => lossByLoss(loss, misses, stream), { count, seed: 1500 });
+      const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
+      expectMatchesReference(distribution, (stream) => simulateEachLoss(loss, misses, stream), { count, seed: 1500 });
     },
     LONG,
   );
 
   it("one draw replaces over 10,000 heartbeats at 1% loss or less with three misses", () => {
     for (const loss of [0.01, 0.005, 0.001]) {
-      expect(falseSuspicionLaw({ loss, misses: 3, every: 1 }).mean).toBeGreaterThan(1e4);
+      expect(falseSuspicionDistribution({ loss, misses: 3, every: 1 }).mean).toBeGreaterThan(1e4);
     }
   });
 });

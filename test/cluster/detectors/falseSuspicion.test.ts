@@ -1,13 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { crashDetection } from "../../../src/cluster/detectors/crashUnderLoss.js";
-import { beatsUntilSuspicion, falseSuspicionLaw } from "../../../src/cluster/detectors/falseSuspicion.js";
-import { burstyBeats, burstySuspicionLaw, meanLoss } from "../../../src/cluster/detectors/gilbertElliott.js";
-import { phiMisses, phiTimeout } from "../../../src/cluster/detectors/phiAccrual.js";
-import { swimDetectionPeriods, swimFalseSuspicion, swimRoundRobinBound } from "../../../src/cluster/detectors/swim.js";
-import type { Law } from "../../../src/kernel/distributions/law.js";
-import { beatByBeat, burstyBeatByBeat, crashByBeat } from "./beatByBeat.js";
+import { crashDetectionUnderLoss } from "../../../src/cluster/detectors/crashUnderLoss.js";
+import { beatsUntilSuspicion, falseSuspicionDistribution } from "../../../src/cluster/detectors/falseSuspicion.js";
+import {
+  burstyBeatsUntilSuspicion,
+  burstySuspicionDistribution,
+  meanHeartbeatLossRate,
+} from "../../../src/cluster/detectors/gilbertElliott.js";
+import { missedBeatsUntilPhiTimeout, phiAccrualTimeout } from "../../../src/cluster/detectors/phiAccrual.js";
+import {
+  swimDetectionPeriods,
+  swimFalseSuspicionProbability,
+  swimWorstCaseDetectionPeriods,
+} from "../../../src/cluster/detectors/swim.js";
+import type { Distribution } from "../../../src/kernel/distributions/law.js";
+import { simulateBurstyHeartbeats, simulateCrashDetection, simulateEachHeartbeat } from "./beatByBeat.js";
 import { BURSTY, INDEPENDENT } from "./settings.js";
-import { average, expectTwins, streamOf } from "./twins.js";
+import { average, createSeededStream, expectMatchesReference } from "./twins.js";
 
 const YEAR = 8766 * 3600;
 
@@ -22,20 +30,26 @@ describe("skip-ahead sampling matches simulating each heartbeat, with independen
   it.each(INDEPENDENT.map(([loss, misses], i) => ({ loss, misses, i })))(
     "loss $loss, $misses misses",
     ({ loss, misses, i }) => {
-      const law = falseSuspicionLaw({ loss, misses, every: 1 });
-      expectTwins(law, (stream) => beatByBeat(loss, misses, stream), { count: samplesFor(law.mean), seed: 100 + i });
+      const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
+      expectMatchesReference(distribution, (stream) => simulateEachHeartbeat(loss, misses, stream), {
+        count: samplesFor(distribution.mean),
+        seed: 100 + i,
+      });
     },
   );
 });
 
 describe("skip-ahead sampling matches simulating each heartbeat, with bursty losses (Gilbert-Elliott)", () => {
   it.each(BURSTY.map(([link, misses], i) => ({ link, misses, i })))("$link, $misses misses", ({ link, misses, i }) => {
-    const law = burstySuspicionLaw({ ...link, misses, every: 1 });
-    expectTwins(law, (s) => burstyBeatByBeat(link, misses, s), { count: samplesFor(law.mean), seed: 300 + i });
+    const distribution = burstySuspicionDistribution({ ...link, misses, every: 1 });
+    expectMatchesReference(distribution, (s) => simulateBurstyHeartbeats(link, misses, s), {
+      count: samplesFor(distribution.mean),
+      seed: 300 + i,
+    });
   });
 
   it("a link with two identical states has independent losses", () => {
-    const same = burstyBeats({ lossGood: 0.2, lossBad: 0.2, toBad: 0.3, toGood: 0.4 }, 3);
+    const same = burstyBeatsUntilSuspicion({ lossGood: 0.2, lossBad: 0.2, toBad: 0.3, toGood: 0.4 }, 3);
     const plain = beatsUntilSuspicion({ loss: 0.2, misses: 3 });
     expect(same.mean / plain.mean).toBeCloseTo(1, 13);
     expect(same.variance / plain.variance).toBeCloseTo(1, 12);
@@ -45,8 +59,8 @@ describe("skip-ahead sampling matches simulating each heartbeat, with bursty los
 
   it("the same loss rate in bursts causes over 21 times as many false alarms", () => {
     const link = { lossGood: 0.001, lossBad: 0.3, toBad: 0.01, toGood: 0.1 };
-    const plain = beatsUntilSuspicion({ loss: meanLoss(link), misses: 4 });
-    const times = plain.mean / burstyBeats(link, 4).mean;
+    const plain = beatsUntilSuspicion({ loss: meanHeartbeatLossRate(link), misses: 4 });
+    const times = plain.mean / burstyBeatsUntilSuspicion(link, 4).mean;
     expect(times).toBeGreaterThan(21);
   });
 });
@@ -92,27 +106,30 @@ describe("numerical values", () => {
   });
 
   it("false alarms per node-year at one heartbeat per second match tabulated values", () => {
-    const aYear = (loss: number, misses: number) => YEAR / falseSuspicionLaw({ loss, misses, every: 1 }).mean;
-    expect(aYear(0.01, 3)).toBeCloseTo(31.2, 1);
-    expect(aYear(0.01, 5)).toBeCloseTo(0.0031, 4);
-    expect(aYear(0.05, 3) / 3750).toBeCloseTo(1, 2);
-    expect(aYear(0.05, 5)).toBeCloseTo(9.4, 1);
-    expect(aYear(0.05, 10) / 2.9e-6).toBeCloseTo(1, 1);
-    expect(aYear(0.001, 3)).toBeCloseTo(0.0315, 4);
+    const perYear = (loss: number, misses: number) =>
+      YEAR / falseSuspicionDistribution({ loss, misses, every: 1 }).mean;
+    expect(perYear(0.01, 3)).toBeCloseTo(31.2, 1);
+    expect(perYear(0.01, 5)).toBeCloseTo(0.0031, 4);
+    expect(perYear(0.05, 3) / 3750).toBeCloseTo(1, 2);
+    expect(perYear(0.05, 5)).toBeCloseTo(9.4, 1);
+    expect(perYear(0.05, 10) / 2.9e-6).toBeCloseTo(1, 1);
+    expect(perYear(0.001, 3)).toBeCloseTo(0.0315, 4);
   });
 
   it("at 10% loss and four misses, a crash is detected after 3.3893 periods on average", () => {
-    const law = crashDetection({ loss: 0.1, misses: 4, every: 1 });
-    expect(law.mean).toBeCloseTo(3.3893, 4);
-    const stream = streamOf(5);
-    const played = Array.from({ length: 40_000 }, () => crashByBeat(0.1, 4, stream));
-    expect(Math.abs(average(played) - law.mean)).toBeLessThan(3 * Math.sqrt(law.variance / played.length));
-    expect(crashDetection({ loss: 0, misses: 3, every: 2 }).mean).toBeCloseTo(5, 12);
+    const distribution = crashDetectionUnderLoss({ loss: 0.1, misses: 4, every: 1 });
+    expect(distribution.mean).toBeCloseTo(3.3893, 4);
+    const stream = createSeededStream(5);
+    const simulated = Array.from({ length: 40_000 }, () => simulateCrashDetection(0.1, 4, stream));
+    expect(Math.abs(average(simulated) - distribution.mean)).toBeLessThan(
+      3 * Math.sqrt(distribution.variance / simulated.length),
+    );
+    expect(crashDetectionUnderLoss({ loss: 0, misses: 3, every: 2 }).mean).toBeCloseTo(5, 12);
   });
 
   it("phi accrual thresholds convert to the expected timeouts, in standard deviations above the mean", () => {
     const z = (shape: "normal" | "logistic", threshold: number) =>
-      phiTimeout({ shape, threshold, mean: 0, deviation: 1 });
+      phiAccrualTimeout({ shape, threshold, mean: 0, deviation: 1 });
     for (const [threshold, deviations] of [
       [1, 1.282],
       [3, 3.09],
@@ -124,9 +141,9 @@ describe("numerical values", () => {
     }
     expect(z("logistic", 8)).toBeCloseTo(5.226, 3);
     expect(z("logistic", 12)).toBeCloseTo(6.292, 3);
-    expect(phiTimeout({ shape: "exponential", threshold: 8, mean: 1, deviation: 0 })).toBeCloseTo(18.42, 2);
-    expect(phiMisses(18.42, 1)).toBe(19);
-    expect(() => phiTimeout({ shape: "normal", threshold: 0, mean: 1, deviation: 1 })).toThrow("threshold");
+    expect(phiAccrualTimeout({ shape: "exponential", threshold: 8, mean: 1, deviation: 0 })).toBeCloseTo(18.42, 2);
+    expect(missedBeatsUntilPhiTimeout(18.42, 1)).toBe(19);
+    expect(() => phiAccrualTimeout({ shape: "normal", threshold: 0, mean: 1, deviation: 1 })).toThrow("threshold");
   });
 
   it("SWIM has the expected detection time, false suspicion rate and round-robin bound", () => {
@@ -134,85 +151,112 @@ describe("numerical values", () => {
     expect(swimDetectionPeriods(10)).toBeCloseTo(1.53, 3);
     expect(swimDetectionPeriods(100)).toBeCloseTo(1.577, 3);
     expect(swimDetectionPeriods(1_000_000)).toBeCloseTo(Math.E / (Math.E - 1), 5);
-    expect(swimFalseSuspicion(0.01, 1)).toBeCloseTo(7.84e-4, 6);
-    expect(swimFalseSuspicion(0.01, 3) / 1.22e-6).toBeCloseTo(1, 2);
-    expect(swimFalseSuspicion(0.01, 5).toPrecision(2)).toBe("1.9e-9");
-    expect(swimRoundRobinBound(10)).toBe(19);
+    expect(swimFalseSuspicionProbability(0.01, 1)).toBeCloseTo(7.84e-4, 6);
+    expect(swimFalseSuspicionProbability(0.01, 3) / 1.22e-6).toBeCloseTo(1, 2);
+    expect(swimFalseSuspicionProbability(0.01, 5).toPrecision(2)).toBe("1.9e-9");
+    expect(swimWorstCaseDetectionPeriods(10)).toBe(19);
     expect(() => swimDetectionPeriods(1)).toThrow("at least 2");
   });
 });
 
 describe("the false suspicion time as a kernel distribution", () => {
-  const laws: Record<string, Law> = {
-    plain: falseSuspicionLaw({ loss: 0.2, misses: 3, every: 0.1 }),
-    bursty: burstySuspicionLaw({ lossGood: 0.01, lossBad: 0.5, toBad: 0.02, toGood: 0.2, misses: 3, every: 0.1 }),
-    rare: falseSuspicionLaw({ loss: 0.001, misses: 8, every: 1 }),
-    rareBursts: burstySuspicionLaw({ lossGood: 1e-4, lossBad: 0.01, toBad: 1e-3, toGood: 0.1, misses: 8, every: 1 }),
-    rarest: burstySuspicionLaw({ lossGood: 1e-6, lossBad: 1e-5, toBad: 1e-3, toGood: 0.1, misses: 8, every: 1 }),
+  const distributions: Record<string, Distribution> = {
+    plain: falseSuspicionDistribution({ loss: 0.2, misses: 3, every: 0.1 }),
+    bursty: burstySuspicionDistribution({
+      lossGood: 0.01,
+      lossBad: 0.5,
+      toBad: 0.02,
+      toGood: 0.2,
+      misses: 3,
+      every: 0.1,
+    }),
+    rare: falseSuspicionDistribution({ loss: 0.001, misses: 8, every: 1 }),
+    rareBursts: burstySuspicionDistribution({
+      lossGood: 1e-4,
+      lossBad: 0.01,
+      toBad: 1e-3,
+      toGood: 0.1,
+      misses: 8,
+      every: 1,
+    }),
+    rarest: burstySuspicionDistribution({
+      lossGood: 1e-6,
+      lossBad: 1e-5,
+      toBad: 1e-3,
+      toGood: 0.1,
+      misses: 8,
+      every: 1,
+    }),
   };
 
-  it.each(Object.keys(laws))(
+  it.each(Object.keys(distributions))(
     "the cumulative hazard crosses each value at its inverse, and not a heartbeat earlier: %s",
     (name) => {
-      const law = laws[name];
-      const every = law.inverseHazard(0) > 1 ? 1 : 0.1;
+      const distribution = distributions[name];
+      const every = distribution.inverseHazard(0) > 1 ? 1 : 0.1;
       for (const hazard of [1e-12, 1e-3, 0.1, 1, 5, 40]) {
-        const at = law.inverseHazard(hazard);
-        expect(law.cumulativeHazard(at)).toBeGreaterThan(hazard * (1 - 1e-9));
-        if (at < 1e12) expect(law.cumulativeHazard(at - every / 2)).toBeLessThanOrEqual(hazard);
+        const at = distribution.inverseHazard(hazard);
+        expect(distribution.cumulativeHazard(at)).toBeGreaterThan(hazard * (1 - 1e-9));
+        if (at < 1e12) expect(distribution.cumulativeHazard(at - every / 2)).toBeLessThanOrEqual(hazard);
       }
     },
   );
 
   it("is memoryless long after the start: the residual time has the full mean", () => {
-    const law = laws.plain;
-    const stream = streamOf(9);
-    const left = Array.from({ length: 20_000 }, () => law.residual(1234.56, stream));
+    const distribution = distributions.plain;
+    const stream = createSeededStream(9);
+    const left = Array.from({ length: 20_000 }, () => distribution.residual(1234.56, stream));
     expect(Math.min(...left)).toBeGreaterThan(0);
-    expect(Math.abs(average(left) - law.mean)).toBeLessThan(3 * Math.sqrt(law.variance / left.length) + 0.3);
+    expect(Math.abs(average(left) - distribution.mean)).toBeLessThan(
+      3 * Math.sqrt(distribution.variance / left.length) + 0.3,
+    );
   });
 
   it("keeps its precision for rare events: the long-run hazard rate is one over the mean", () => {
     for (const name of ["rare", "rareBursts", "rarest"]) {
-      const law = laws[name];
-      expect((law.cumulativeHazard(1e7) / 1e7) * law.mean).toBeCloseTo(1, 4);
-      expect(law.inverseHazard(1) / law.mean).toBeCloseTo(1, 6);
+      const distribution = distributions[name];
+      expect((distribution.cumulativeHazard(1e7) / 1e7) * distribution.mean).toBeCloseTo(1, 4);
+      expect(distribution.inverseHazard(1) / distribution.mean).toBeCloseTo(1, 6);
     }
   });
 
   it("is infinite without loss, and rejects invalid parameters", () => {
-    for (const law of [
-      falseSuspicionLaw({ loss: 0, misses: 3, every: 1 }),
-      burstySuspicionLaw({ lossGood: 0, lossBad: 0, toBad: 0.1, toGood: 0.1, misses: 2, every: 1 }),
+    for (const distribution of [
+      falseSuspicionDistribution({ loss: 0, misses: 3, every: 1 }),
+      burstySuspicionDistribution({ lossGood: 0, lossBad: 0, toBad: 0.1, toGood: 0.1, misses: 2, every: 1 }),
     ]) {
-      expect([law.mean, law.sample(streamOf(1)), law.cumulativeHazard(1e9)]).toEqual([Infinity, Infinity, 0]);
+      expect([
+        distribution.mean,
+        distribution.sample(createSeededStream(1)),
+        distribution.cumulativeHazard(1e9),
+      ]).toEqual([Infinity, Infinity, 0]);
     }
-    expect(() => falseSuspicionLaw({ loss: 1, misses: 3, every: 1 })).toThrow("below 1");
-    expect(() => falseSuspicionLaw({ loss: 0.1, misses: 2.5, every: 1 })).toThrow("whole number");
-    expect(() => falseSuspicionLaw({ loss: 0.1, misses: 2, every: 0 })).toThrow("above zero");
-    expect(() => burstyBeats({ lossGood: 0, lossBad: 0.5, toBad: 0, toGood: 0.1 }, 2)).toThrow("change");
+    expect(() => falseSuspicionDistribution({ loss: 1, misses: 3, every: 1 })).toThrow("below 1");
+    expect(() => falseSuspicionDistribution({ loss: 0.1, misses: 2.5, every: 1 })).toThrow("whole number");
+    expect(() => falseSuspicionDistribution({ loss: 0.1, misses: 2, every: 0 })).toThrow("above zero");
+    expect(() => burstyBeatsUntilSuspicion({ lossGood: 0, lossBad: 0.5, toBad: 0, toGood: 0.1 }, 2)).toThrow("change");
   });
 
   it("is monotone in the uniform variate, which preserves common random numbers", () => {
-    const law = laws.plain;
-    const times = [0.5, 0.1, 0.01, 1e-4, 1e-9].map((u) => law.inverseHazard(-Math.log(u)));
+    const distribution = distributions.plain;
+    const times = [0.5, 0.1, 0.01, 1e-4, 1e-9].map((u) => distribution.inverseHazard(-Math.log(u)));
     expect([...times].sort((a, b) => a - b)).toEqual(times);
   });
 });
 
 it("a year of six nodes at 1% loss takes less than one draw per 10,000 heartbeats", () => {
-  const law = falseSuspicionLaw({ loss: 0.01, misses: 3, every: 1 });
-  const stream = streamOf(77);
-  const alarmsOfAYear = (): number => {
+  const distribution = falseSuspicionDistribution({ loss: 0.01, misses: 3, every: 1 });
+  const stream = createSeededStream(77);
+  const countYearlyAlarms = (): number => {
     let alarms = 0;
     for (let node = 0; node < 6; node++) {
-      for (let time = law.sample(stream); time < YEAR; time += law.sample(stream)) alarms++;
+      for (let time = distribution.sample(stream); time < YEAR; time += distribution.sample(stream)) alarms++;
     }
     return alarms;
   };
-  const years = Array.from({ length: 60 }, alarmsOfAYear);
+  const years = Array.from({ length: 60 }, countYearlyAlarms);
   // About 31.2 alarms per node-year, nearly Poisson. Each draw replaces a million heartbeats.
-  const expected = (6 * YEAR) / law.mean;
+  const expected = (6 * YEAR) / distribution.mean;
   expect(Math.abs(average(years) - expected)).toBeLessThan(4 * Math.sqrt(expected / 60));
   expect((6 * YEAR) / expected).toBeGreaterThan(1e4);
 });

@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
-import { phaseBeats, type Walk } from "../../../src/cluster/detectors/phaseBeats.js";
+import { type AbsorbingChain, discretePhaseType } from "../../../src/cluster/detectors/phaseBeats.js";
 
 /**
  * Builds a chain of three states, of which only the last can absorb. The first two are left with probability `leaving`.
  */
-const walkOf = (leaving: number, ending: number): Walk => ({
+const buildChain = (leaving: number, ending: number): AbsorbingChain => ({
   start: Float64Array.of(1, 0, 0),
   steps: Float64Array.of(1 - leaving, leaving, 0, 0, 1 - leaving, leaving, 0.5 - ending, 0, 0.5),
   ends: Float64Array.of(0, 0, ending),
 });
 
 /** Returns the cumulative hazard after each of `count` steps, computed one step at a time. */
-function stepByStep({ start, steps, ends }: Walk, count: number): number[] {
+function stepByStep({ start, steps, ends }: AbsorbingChain, count: number): number[] {
   const hazards = [0];
   for (let n = 0, at = start; n < count; n++) {
     const ended = at.reduce((sum, share, i) => sum + share * ends[i]!, 0);
@@ -31,9 +31,9 @@ it.each([
 ])(
   "a chain that advances with %d and absorbs with %d matches the step-by-step hazard, even long after mixing",
   (leaving, ending) => {
-    const walk = walkOf(leaving, ending);
-    const hazards = stepByStep(walk, 200_000);
-    const beats = phaseBeats(walk, Number.NaN, Number.NaN);
+    const chain = buildChain(leaving, ending);
+    const hazards = stepByStep(chain, 200_000);
+    const beats = discretePhaseType(chain, Number.NaN, Number.NaN);
     for (const n of [3, 10, 100, 1000, 4097, 33_000, 131_073, 200_000]) {
       expect(beats.hazardAfter(n) / hazards[n]!).toBeCloseTo(1, 9);
       expect(beats.firstPast((hazards[n - 1]! + hazards[n]!) / 2)).toBe(n);

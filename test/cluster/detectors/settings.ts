@@ -1,4 +1,4 @@
-import type { GilbertElliott } from "../../../src/cluster/detectors/gilbertElliott.js";
+import type { GilbertElliottLink } from "../../../src/cluster/detectors/gilbertElliott.js";
 
 /** Settings with independent losses: the loss probability and the consecutive misses. */
 export const INDEPENDENT: [loss: number, misses: number][] = [
@@ -25,7 +25,7 @@ export const INDEPENDENT: [loss: number, misses: number][] = [
 ]; // prettier-ignore
 
 /** Settings with bursty losses: the link and the consecutive misses. */
-export const BURSTY: [link: GilbertElliott, misses: number][] = [
+export const BURSTY: [link: GilbertElliottLink, misses: number][] = [
   [{ lossGood: 0, lossBad: 0.5, toBad: 0.01, toGood: 0.1 }, 3],
   [{ lossGood: 0.01, lossBad: 0.5, toBad: 0.02, toGood: 0.2 }, 4],
   [{ lossGood: 0.001, lossBad: 0.9, toBad: 0.002, toGood: 0.3 }, 3],

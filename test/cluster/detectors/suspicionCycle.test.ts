@@ -1,15 +1,22 @@
 import { describe, expect, it } from "vitest";
-import { burstsOf, type GilbertElliott, meanLoss } from "../../../src/cluster/detectors/gilbertElliott.js";
-import { burstyCycle, independentCycle } from "../../../src/cluster/detectors/suspicionCycle.js";
-import type { Stream } from "../../../src/kernel/random/stream.js";
+import {
+  createBurstyLink,
+  type GilbertElliottLink,
+  meanHeartbeatLossRate,
+} from "../../../src/cluster/detectors/gilbertElliott.js";
+import {
+  burstyLossSuspicionCycle,
+  independentLossSuspicionCycle,
+} from "../../../src/cluster/detectors/suspicionCycle.js";
+import type { RandomStream } from "../../../src/kernel/random/stream.js";
 import { criticalDistance, twoSampleDistance } from "./kolmogorov.js";
-import { average, streamOf } from "./twins.js";
+import { average, createSeededStream } from "./twins.js";
 
 /**
  * Simulates one link heartbeat by heartbeat. Returns how long the node was trusted and suspected in each cycle, and how
  * often each number of consecutive losses occurred.
  */
-function rounds(link: GilbertElliott, misses: number, count: number, stream: Stream) {
+function simulateCycles(link: GilbertElliottLink, misses: number, count: number, stream: RandomStream) {
   const happens = (chance: number): boolean => stream.uniform() < chance;
   const watched: number[] = [];
   const dead: number[] = [];
@@ -35,44 +42,49 @@ function rounds(link: GilbertElliott, misses: number, count: number, stream: Str
   return { watched: watched.slice(1), dead: dead.slice(1), runs };
 }
 
-const lines: [link: GilbertElliott, misses: number][] = [
-  [burstsOf(0.1, 3), 3],
-  [burstsOf(0.02, 2), 3],
-  [burstsOf(0.3, 1.8), 2],
+const links: [link: GilbertElliottLink, misses: number][] = [
+  [createBurstyLink(0.1, 3), 3],
+  [createBurstyLink(0.02, 2), 3],
+  [createBurstyLink(0.3, 1.8), 2],
   [{ lossGood: 0.05, lossBad: 0.8, toBad: 0.05, toGood: 0.2 }, 4],
   [{ lossGood: 0.3, lossBad: 0.5, toBad: 0.5, toGood: 0.5 }, 3],
   [{ lossGood: 0.2, lossBad: 1, toBad: 0.9, toGood: 0.9 }, 3],
 ];
 
 describe("the cycle of being monitored, suspected and heard again", () => {
-  it.each(lines.map(([link, misses], i) => ({ link, misses, i })))("$link, $misses misses", ({ link, misses, i }) => {
-    const { again, heard, crash } = burstyCycle(link, { every: 1, misses });
-    const stream = streamOf(500 + i);
-    const played = rounds(link, misses, 4000, stream);
-    for (const [law, seen] of [
-      [again, played.watched],
-      [heard, played.dead],
+  it.each(links.map(([link, misses], i) => ({ link, misses, i })))("$link, $misses misses", ({ link, misses, i }) => {
+    const { again, heard, crash } = burstyLossSuspicionCycle(link, { every: 1, misses });
+    const stream = createSeededStream(500 + i);
+    const simulated = simulateCycles(link, misses, 4000, stream);
+    for (const [distribution, seen] of [
+      [again, simulated.watched],
+      [heard, simulated.dead],
     ] as const) {
-      const skipped = Float64Array.from(seen, () => law.sample(stream));
+      const skipped = Float64Array.from(seen, () => distribution.sample(stream));
       expect(twoSampleDistance(Float64Array.from(seen), skipped)).toBeLessThan(
         criticalDistance(seen.length, seen.length),
       );
-      expect(Math.abs(average(seen) - law.mean)).toBeLessThan(3.5 * Math.sqrt(law.variance / seen.length));
-      const spread = average(seen.map((n) => (n - law.mean) ** 2));
-      expect(spread / law.variance).toBeGreaterThan(0.8);
-      expect(spread / law.variance).toBeLessThan(1.25);
+      expect(Math.abs(average(seen) - distribution.mean)).toBeLessThan(
+        3.5 * Math.sqrt(distribution.variance / seen.length),
+      );
+      const spread = average(seen.map((n) => (n - distribution.mean) ** 2));
+      expect(spread / distribution.variance).toBeGreaterThan(0.8);
+      expect(spread / distribution.variance).toBeLessThan(1.25);
     }
-    const beats = played.runs.reduce((sum, n) => sum + n, 0);
-    const inARow = played.runs.reduce((sum, n, run) => sum + run * n, 0) / beats;
+    const beats = simulated.runs.reduce((sum, n) => sum + n, 0);
+    const inARow = simulated.runs.reduce((sum, n, run) => sum + run * n, 0) / beats;
     expect(crash.mean).toBeCloseTo(misses - inARow - 0.5, 1);
   });
 
   it("a link with identical states matches independent losses, up to the approximation of the loss run", () => {
-    const same = burstyCycle({ lossGood: 0.2, lossBad: 0.2, toBad: 0.3, toGood: 0.4 }, { every: 2, misses: 3 });
-    const plain = independentCycle(0.2, { every: 2, misses: 3 });
-    for (const part of ["first", "again", "heard", "crash"] as const) {
-      expect(same[part].mean / plain[part].mean).toBeCloseTo(1, part === "crash" ? 2 : 12);
-      expect(same[part].variance / plain[part].variance).toBeCloseTo(1, part === "crash" ? 1 : 10);
+    const same = burstyLossSuspicionCycle(
+      { lossGood: 0.2, lossBad: 0.2, toBad: 0.3, toGood: 0.4 },
+      { every: 2, misses: 3 },
+    );
+    const plain = independentLossSuspicionCycle(0.2, { every: 2, misses: 3 });
+    for (const phase of ["first", "again", "heard", "crash"] as const) {
+      expect(same[phase].mean / plain[phase].mean).toBeCloseTo(1, phase === "crash" ? 2 : 12);
+      expect(same[phase].variance / plain[phase].variance).toBeCloseTo(1, phase === "crash" ? 1 : 10);
     }
     expect([plain.heard.mean, plain.heard.variance]).toEqual([
       expect.closeTo(2 / 0.8, 12),
@@ -81,7 +93,7 @@ describe("the cycle of being monitored, suspected and heard again", () => {
   });
 
   it("an ongoing burst brings the next suspicion sooner", () => {
-    const { first, again } = burstyCycle(
+    const { first, again } = burstyLossSuspicionCycle(
       { lossGood: 0.001, lossBad: 0.6, toBad: 0.001, toGood: 0.05 },
       { every: 1, misses: 4 },
     );
@@ -89,11 +101,11 @@ describe("the cycle of being monitored, suspected and heard again", () => {
   });
 
   it("bursts have the requested loss rate and length", () => {
-    const link = burstsOf(0.02, 4);
-    expect(meanLoss(link)).toBeCloseTo(0.02, 14);
+    const link = createBurstyLink(0.02, 4);
+    expect(meanHeartbeatLossRate(link)).toBeCloseTo(0.02, 14);
     // Three in a row are lost once per burst of at least that length: toBad·(1 − toGood)² of the good heartbeats, which
     // are 98% of all.
-    const { first } = burstyCycle(link, { every: 1, misses: 3 });
+    const { first } = burstyLossSuspicionCycle(link, { every: 1, misses: 3 });
     expect((first.mean * 0.98 * link.toBad * 0.75 ** 2) / 1).toBeCloseTo(1, 0);
   });
 });

@@ -1,10 +1,10 @@
 import { expect } from "vitest";
-import type { Law } from "../../../src/kernel/distributions/law.js";
-import { Stream } from "../../../src/kernel/random/stream.js";
+import type { Distribution } from "../../../src/kernel/distributions/law.js";
+import { RandomStream } from "../../../src/kernel/random/stream.js";
 import { criticalDistance, twoSampleDistance } from "./kolmogorov.js";
 
-export function streamOf(seed: number): Stream {
-  const stream = new Stream();
+export function createSeededStream(seed: number): RandomStream {
+  const stream = new RandomStream();
   stream.seed(seed, 7, 8, 9);
   return stream;
 }
@@ -17,20 +17,20 @@ export const average = (values: Float64Array | readonly number[]): number =>
  * sum of P(N > n), which needs no samples. (Among 60 means, one seed in six has one beyond 3 sigma. One that was at 3.2
  * fell to 1.3 with 15 times the samples, so the seeds of the bursty settings were changed.)
  */
-export function expectTwins(
-  law: Law,
-  slow: (stream: Stream) => number,
+export function expectMatchesReference(
+  distribution: Distribution,
+  reference: (stream: RandomStream) => number,
   { count, seed }: { readonly count: number; readonly seed: number },
 ): void {
-  const stream = streamOf(seed);
-  const played = Float64Array.from({ length: count }, () => slow(stream));
-  const skipped = Float64Array.from({ length: count }, () => law.sample(stream));
-  expect(twoSampleDistance(played, skipped)).toBeLessThan(criticalDistance(count, count));
-  const sigma = Math.sqrt(law.variance / count);
-  expect(Math.abs(average(played) - law.mean)).toBeLessThan(3 * sigma);
-  expect(Math.abs(average(skipped) - law.mean)).toBeLessThan(3 * sigma);
-  if (law.mean > 500) return;
+  const stream = createSeededStream(seed);
+  const simulated = Float64Array.from({ length: count }, () => reference(stream));
+  const skipped = Float64Array.from({ length: count }, () => distribution.sample(stream));
+  expect(twoSampleDistance(simulated, skipped)).toBeLessThan(criticalDistance(count, count));
+  const sigma = Math.sqrt(distribution.variance / count);
+  expect(Math.abs(average(simulated) - distribution.mean)).toBeLessThan(3 * sigma);
+  expect(Math.abs(average(skipped) - distribution.mean)).toBeLessThan(3 * sigma);
+  if (distribution.mean > 500) return;
   let sum = 0;
-  for (let n = 0; n < 30 * law.mean; n++) sum += Math.exp(-law.cumulativeHazard(n));
-  expect(sum / law.mean).toBeCloseTo(1, 9);
+  for (let n = 0; n < 30 * distribution.mean; n++) sum += Math.exp(-distribution.cumulativeHazard(n));
+  expect(sum / distribution.mean).toBeCloseTo(1, 9);
 }

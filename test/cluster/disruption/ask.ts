@@ -1,15 +1,15 @@
 import { expect } from "vitest";
-import type { Result } from "../../../src/results/result.js";
+import type { RunResult } from "../../../src/results/result.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
 
 /** Evaluates a scenario, exactly or with 99.9% confidence intervals. */
-export function ask(text: string, method: "exact" | "crude" | "accelerated" = "exact"): Result {
+export function evaluate(text: string, method: "exact" | "crude" | "accelerated" = "exact"): RunResult {
   const simulated = method === "exact" ? {} : { level: 0.999, replications: 200 };
   return evaluateLongRun(text, { method, ...simulated });
 }
 
 /** Checks that a confidence interval contains the value and is narrower than the value itself. */
-export function covers({ low, high }: Result["unavailability"], value: number): void {
+export function expectTightCover({ low, high }: RunResult["unavailability"], value: number): void {
   expect(low).toBeLessThan(value);
   expect(high).toBeGreaterThan(value);
   expect(high - low).toBeLessThan(value);

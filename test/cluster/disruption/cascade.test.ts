@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { problems, scenario } from "../../scenario/catalogue.js";
-import { ask, covers } from "./ask.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
+import { evaluate, expectTightCover } from "./ask.js";
 
 const pool = (power: number, more = "") => `architecture: active-active
 nodes: 4
@@ -25,11 +25,11 @@ function byHand(power: number): number {
 
 describe("cascading overload of the surviving nodes", () => {
   it.each([0, 1, 2.5])("matches a birth-death chain with power %d", (power) => {
-    expect(ask(pool(power)).unavailability.mean! / byHand(power)).toBeCloseTo(1, 9);
+    expect(evaluate(pool(power)).unavailability.mean! / byHand(power)).toBeCloseTo(1, 9);
   });
 
   it.each(["crude", "accelerated"] as const)("lies within the confidence interval of the %s simulation", (method) => {
-    covers(ask(pool(2), method).unavailability, byHand(2));
+    expectTightCover(evaluate(pool(2), method).unavailability, byHand(2));
   });
 
   it("does not apply while the survivors are idle because the service is down", () => {
@@ -37,7 +37,7 @@ describe("cascading overload of the surviving nodes", () => {
     const worse = [4, 3, 2].map((k) => (k * 1e-3 * (4 / k) ** 2) / 0.05);
     const [a, b, c] = worse;
     const known = (a * b * c) / (1 + a + a * b + a * b * c);
-    expect(ask(pool(2, "survivorsFailWhileDown: false")).unavailability.mean! / known).toBeCloseTo(1, 9);
+    expect(evaluate(pool(2, "survivorsFailWhileDown: false")).unavailability.mean! / known).toBeCloseTo(1, 9);
   });
 });
 
@@ -53,8 +53,8 @@ coverage: 100%
   const known = 1 / (1 + 0.75 * 2 + 0.25 * 1000);
 
   it("gives the unavailability that follows from its mix of lifetimes", () => {
-    expect(ask(server(repeats)).unavailability.mean! / known).toBeCloseTo(1, 10);
-    covers(ask(server(repeats), "crude").unavailability, known);
+    expect(evaluate(server(repeats)).unavailability.mean! / known).toBeCloseTo(1, 10);
+    expectTightCover(evaluate(server(repeats), "crude").unavailability, known);
   });
 
   it("affects the node that takes over like any other, because a coming relapse is invisible", {
@@ -89,16 +89,16 @@ detection: immediate
 takeover: {exponential: 1s}
 coverage: 100%
 `;
-    expect(ask(text).outagesPerYear.mean! / (8766 * perHour)).toBeCloseTo(1, 4);
-    covers(ask(text, "crude").outagesPerYear, 8766 * perHour);
+    expect(evaluate(text).outagesPerYear.mean! / (8766 * perHour)).toBeCloseTo(1, 4);
+    expectTightCover(evaluate(text, "crude").outagesPerYear, 8766 * perHour);
   });
 
   it("does not shorten the time to a new server's first failure", () => {
-    expect(ask(server(repeats)).mttf!.mean! / (1000 * 3600)).toBeCloseTo(1, 10);
+    expect(evaluate(server(repeats)).mttf!.mean! / (1000 * 3600)).toBeCloseTo(1, 10);
   });
 
   it("has a preset, as gray failure does, and neither is on by default", () => {
-    const modes = (text: string) => scenario(`architecture: single\n${text}`).spec.classes[0].modes;
+    const modes = (text: string) => parseValidScenario(`architecture: single\n${text}`).spec.classes[0].modes;
     expect(modes("").map(({ name }) => name)).toEqual(["hardware", "os", "application"]);
     const [gray, flapping] = modes("node: {failures: {gray: {}, flapping: {}}}");
     expect([gray.repeats, gray.detection.mean]).toEqual([undefined, 1800]);
@@ -107,6 +107,6 @@ coverage: 100%
 
   it("is rejected for redundant components", () => {
     const text = `architecture: single\nnode: {failures: {link: {life: 1y, parts: {count: 2}, repeats: {}}}}`;
-    expect(problems(text).join()).toContain("link.repeats: stands beside redundant parts");
+    expect(listScenarioProblems(text).join()).toContain("link.repeats: stands beside redundant parts");
   });
 });

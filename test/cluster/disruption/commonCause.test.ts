@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { enumerate } from "../../../src/solvers/markov/stateSpace/enumerate.js";
-import { designOf } from "../../../src/study/answer.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
-import { ask, covers } from "./ask.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
+import { evaluate, expectTightCover } from "./ask.js";
 
 /** Nodes that each fail once in 1000 h and are repaired in 10 h, of which `need` must run. */
 const pool = (nodes: number, need: number, mode = "", more = "") => `architecture: active-active
@@ -19,7 +19,7 @@ ${more}`;
  * Returns the steady-state probabilities of a chain with these rates, by elimination over the balance equations and the
  * normalization.
  */
-function longRun(rate: (from: number, to: number) => number, states: number): number[] {
+function solveSteadyStateByHand(rate: (from: number, to: number) => number, states: number): number[] {
   const all = Array.from({ length: states }, (_, i) => i);
   const rows = all.map((to) => [
     ...all.map((from) =>
@@ -50,29 +50,29 @@ describe("the beta factor: a share of the failures hits all nodes at once", () =
   const known = none / (1 + one + none);
 
   it("gives a pair the unavailability of the beta-factor model", () => {
-    const { unavailability, downtimeByOrigin } = ask(pool(2, 1, ", beta: 10%"));
+    const { unavailability, downtimeByOrigin } = evaluate(pool(2, 1, ", beta: 10%"));
     expect(unavailability.mean! / known).toBeCloseTo(1, 10);
     expect(Object.keys(downtimeByOrigin)).toEqual(["hardware"]);
   });
 
   it("is the same whether set per mode or for all modes", () => {
-    const said = ask(pool(2, 1, ", beta: 10%")).unavailability;
-    expect(ask(pool(2, 1, "", "commonCause: {beta: 10%}")).unavailability).toEqual(said);
-    expect(ask(pool(2, 1, ", beta: 10%", "commonCause: {beta: 90%}")).unavailability).toEqual(said);
+    const expected = evaluate(pool(2, 1, ", beta: 10%")).unavailability;
+    expect(evaluate(pool(2, 1, "", "commonCause: {beta: 10%}")).unavailability).toEqual(expected);
+    expect(evaluate(pool(2, 1, ", beta: 10%", "commonCause: {beta: 90%}")).unavailability).toEqual(expected);
   });
 
   it.each(["crude", "accelerated"] as const)("lies within the confidence interval of the %s simulation", (method) => {
-    covers(ask(pool(2, 1, ", beta: 10%"), method).unavailability, known);
+    expectTightCover(evaluate(pool(2, 1, ", beta: 10%"), method).unavailability, known);
   });
 
   it.each([0, 5, 50, 100])("leaves a node's failure rate unchanged at β = %i %%", (percent) => {
-    const { figures } = ask(pool(3, 1, `, beta: ${percent}%`));
+    const { figures } = evaluate(pool(3, 1, `, beta: ${percent}%`));
     expect(figures.nodesUp!.mean!).toBeCloseTo(3 / 1.01, 9);
   });
 
   it("does not affect a cold spare", () => {
     const cold = (beta: number) =>
-      ask(`architecture: active-passive
+      evaluate(`architecture: active-passive
 node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}, beta: ${beta}%}}}
 detection: immediate
 takeover: immediate
@@ -86,7 +86,7 @@ standby: cold
     const kind = (name: string) =>
       `{name: ${name}, count: 1, failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}, beta: 10%}}}`;
     const text = pool(2, 1).replace(/node: .*/, `nodeClasses: [${kind("old")}, ${kind("new")}]`);
-    expect(ask(text).unavailability.mean! / (0.01 / 1.01) ** 2).toBeCloseTo(1, 9);
+    expect(evaluate(text).unavailability.mean! / (0.01 / 1.01) ** 2).toBeCloseTo(1, 9);
   });
 });
 
@@ -99,22 +99,22 @@ describe("a shock that hits each working node with some probability", () => {
     const lost = from - to;
     return (lost === 1 ? from * lambda : 0) + sigma * choose(from, lost) * p ** lost * (1 - p) ** to;
   };
-  const working = longRun(rate, 6);
+  const working = solveSteadyStateByHand(rate, 6);
 
   it.each([1, 3])("matches a hand-written chain when %i of five must run", (need) => {
     const down = working.slice(0, need).reduce((sum, share) => sum + share, 0);
-    expect(ask(pool(5, need, "", shock)).unavailability.mean! / down).toBeCloseTo(1, 9);
+    expect(evaluate(pool(5, need, "", shock)).unavailability.mean! / down).toBeCloseTo(1, 9);
   });
 
   it.each(["crude", "accelerated"] as const)("lies within the confidence interval of the %s simulation", (method) => {
-    covers(ask(pool(5, 2, "", shock), method).unavailability, working[0] + working[1]);
+    expectTightCover(evaluate(pool(5, 2, "", shock), method).unavailability, working[0] + working[1]);
   });
 
   it("lumps twenty identical nodes by their counts", () => {
-    const found = designOf(scenario(pool(20, 1, "", shock)));
-    if ("complaints" in found) throw new Error("unfit");
+    const found = buildDesignFromScenario(parseValidScenario(pool(20, 1, "", shock)));
+    if ("validationErrors" in found) throw new Error("unfit");
     // The state counts the nodes that work, failed by themselves or were hit by the shock: C(22, 2) combinations.
-    expect(enumerate(found.design.model).states).toBe(231);
+    expect(generateMarkovChain(found.design.model).states).toBe(231);
   });
 });
 
@@ -130,10 +130,13 @@ describe("common-cause validation and defaults", () => {
     ],
     ["commonCause: {perNode: 30%}", /commonCause\.perNode: is about shocks.*every: 10y/],
     ["commonCause: {beta: 120%}", /commonCause\.beta/],
-  ])("%s", (text, expected) => expect(problems(`architecture: active-active\n${text}`).join("\n")).toMatch(expected));
+  ])("%s", (text, expected) =>
+    expect(listScenarioProblems(`architecture: active-active\n${text}`).join("\n")).toMatch(expected),
+  );
 
   it("the beta factor defaults to 5%, and to none if there are shocks", () => {
-    const beta = (text: string) => scenario(`architecture: active-active\n${text}`).spec.classes[0].modes[0].beta;
+    const beta = (text: string) =>
+      parseValidScenario(`architecture: active-active\n${text}`).spec.classes[0].modes[0].beta;
     expect([beta("commonCause: {}"), beta("commonCause: {every: 10y}"), beta("")]).toEqual([
       0.05,
       undefined,

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
 
 const HOUR = 3600;
 
-function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exact" }): RunResult {
   return evaluateLongRun(text, how);
 }
 
-const spoilt = (design: string, more = "") => `architecture: ${design}
+const corrupted = (design: string, more = "") => `architecture: ${design}
 node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
 detection: immediate
 takeover: immediate
@@ -22,7 +22,7 @@ describe("corruption of every replica", () => {
   it.each(["single", "active-passive", "active-active", "quorum", "n+m"])(
     "takes %s down until the last clean copy is restored",
     (design) => {
-      const { unavailability, downtimeByPhase, downtimeByOrigin, outagesPerYear } = ask(spoilt(design));
+      const { unavailability, downtimeByPhase, downtimeByOrigin, outagesPerYear } = evaluate(corrupted(design));
       expect(unavailability.mean!).toBeCloseTo(40 / 1000, 8);
       expect(outagesPerYear.mean! / (8766 / 1000)).toBeCloseTo(1, 6);
       expect(downtimeByPhase.detection!.mean! / (8766 * HOUR)).toBeCloseTo(10 / 1000, 8);
@@ -32,7 +32,7 @@ describe("corruption of every replica", () => {
   );
 
   it("lies within the simulation's confidence interval, and each outage lasts until the restore", () => {
-    const { unavailability, outageDuration } = ask(spoilt("quorum"), { method: "crude", level: 0.999 });
+    const { unavailability, outageDuration } = evaluate(corrupted("quorum"), { method: "crude", level: 0.999 });
     expect(unavailability.low).toBeLessThan(0.04);
     expect(unavailability.high).toBeGreaterThan(0.04);
     expect(outageDuration!.mean.low).toBeLessThan(40 * HOUR);
@@ -40,13 +40,13 @@ describe("corruption of every replica", () => {
   });
 
   it("has the backup's recovery point, even if all members have every write", () => {
-    const { rpo, warnings } = ask(spoilt("quorum", "objectives: {rpo: 15h}"));
+    const { rpo, warnings } = evaluate(corrupted("quorum", "objectives: {rpo: 15h}"));
     expect(rpo!.lossPerIncident!.max! / HOUR).toBe(27);
     // The backup's age is uniform from 3 to 27 h, so half are older than 15 h.
     expect(rpo!.violationsPerYear.mean! / (8766 / 1000 / 2)).toBeCloseTo(1, 6);
     expect(rpo!.verdict).toBe("missed");
     expect(warnings.map(({ code }) => code)).toContain("backup-exceeds-rpo");
-    const without = ask(spoilt("quorum", "objectives: {rpo: 15h}").replace(/corruption:.*\n/, ""));
+    const without = evaluate(corrupted("quorum", "objectives: {rpo: 15h}").replace(/corruption:.*\n/, ""));
     expect(without.rpo!.verdict).toBe("met");
   });
 });

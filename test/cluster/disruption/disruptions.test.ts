@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
 
 const YEAR = 8766 * 3600;
 
-function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exact" }): RunResult {
   return evaluateLongRun(text, how);
 }
 
@@ -21,7 +21,7 @@ disruptions:
   - {kind: release, every: {exponential: 950h}, found: {exponential: 10h}, mended: {exponential: 40h}}
   - {kind: dns, every: {exponential: 90h}, found: {exponential: 5h}, mended: {exponential: 5h}}
 `;
-const ASIDE: Readonly<Record<string, string>> = {
+const EXTRA_YAML: Readonly<Record<string, string>> = {
   "hot-standby": "sites: [{name: a, nodes: 2, fails: false}, {name: b, nodes: 2, fails: false}]\n",
 };
 const TOGETHER = 1 - 0.95 * 0.9;
@@ -31,21 +31,24 @@ describe("service-wide disruptions", () => {
     "take %s down independently, and share the downtime when they overlap",
     { tags: "deep" },
     (design) => {
-      const { unavailability, downtimeByOrigin, downtimeByPhase, perService } = ask(
-        stopped(design) + (ASIDE[design] ?? ""),
+      const { unavailability, downtimeByOrigin, downtimeByPhase, perService } = evaluate(
+        stopped(design) + (EXTRA_YAML[design] ?? ""),
       );
       expect(unavailability.mean!).toBeCloseTo(TOGETHER, 8);
       expect(perService.unavailability.mean!).toBeCloseTo(TOGETHER, 8);
       expect(downtimeByOrigin.release!.mean! / YEAR).toBeCloseTo(0.05 * 0.9 + (0.05 * 0.1) / 2, 7);
       expect(downtimeByOrigin.dns!.mean! / YEAR).toBeCloseTo(0.95 * 0.1 + (0.05 * 0.1) / 2, 7);
       // The undetected time is 1/5 of the release's and 1/2 of the other's, with overlapping time split in half.
-      const unseen = 0.01 * 0.9 + 0.05 * 0.95 + (0.01 * 0.1 + 0.05 * 0.05) / 2;
-      expect(downtimeByPhase.detection!.mean! / YEAR).toBeCloseTo(unseen, 7);
+      const undetected = 0.01 * 0.9 + 0.05 * 0.95 + (0.01 * 0.1 + 0.05 * 0.05) / 2;
+      expect(downtimeByPhase.detection!.mean! / YEAR).toBeCloseTo(undetected, 7);
     },
   );
 
   it("lie within the simulation's confidence intervals, including the outage duration", () => {
-    const { unavailability, outageDuration, outagesPerYear } = ask(stopped("n+1"), { method: "crude", level: 0.999 });
+    const { unavailability, outageDuration, outagesPerYear } = evaluate(stopped("n+1"), {
+      method: "crude",
+      level: 0.999,
+    });
     expect(unavailability.low).toBeLessThan(TOGETHER);
     expect(unavailability.high).toBeGreaterThan(TOGETHER);
     // An outage begins only while neither is present, which is 855 of every 1000 h, at the sum of the two rates.
@@ -56,20 +59,24 @@ describe("service-wide disruptions", () => {
   });
 
   it("lose no data", () => {
-    expect(ask(stopped("single")).rpo?.violationsPerYear.mean ?? 0).toBeLessThan(1e-6);
+    expect(evaluate(stopped("single")).rpo?.violationsPerYear.mean ?? 0).toBeLessThan(1e-6);
   });
 
   it("reject duplicate and unknown kinds", () => {
-    const found = problems("architecture: single\ndisruptions: [{kind: dns}, {kind: dns}, {kind: relase}]").join("\n");
+    const found = listScenarioProblems(
+      "architecture: single\ndisruptions: [{kind: dns}, {kind: dns}, {kind: relase}]",
+    ).join("\n");
     expect(found).toMatch(/x\.yaml:2:\d+ disruptions\[2\]\.kind: "relase".*release/);
-    expect(problems("architecture: single\ndisruptions: [{kind: dns}, {kind: dns}]").join()).toContain("there already");
+    expect(listScenarioProblems("architecture: single\ndisruptions: [{kind: dns}, {kind: dns}]").join()).toContain(
+      "there already",
+    );
   });
 
   it("are stopped by a canary at the given rate, and end sooner with blue-green rollout", {
     tags: "deep",
   }, () => {
     const release = (more: string) =>
-      ask(`architecture: active-active
+      evaluate(`architecture: active-active
 nodes: 2
 node: {failures: {hardware: {life: {exponential: 1000000000y}}}}
 disruptions: [{kind: release, every: {exponential: 1000h}, found: {exponential: 10h}${more}}]`).downtimePerYear.mean! /
@@ -77,14 +84,14 @@ disruptions: [{kind: release, every: {exponential: 1000h}, found: {exponential: 
     expect(release(", mended: {exponential: 40h}, rollout: canary, stops: 80%")).toBeCloseTo(50 / (5000 + 50), 7);
     expect(release(", mended: {exponential: 40h}, rollout: canary")).toBeCloseTo(50 / (5000 + 50), 7);
     expect(release(", rollout: blueGreen, stops: 0%")).toBeCloseTo((10 + 1 / 60) / (1000 + 10 + 1 / 60), 7);
-    const found = problems("architecture: single\ndisruptions: [{kind: dns, rollout: canary}]").join();
+    const found = listScenarioProblems("architecture: single\ndisruptions: [{kind: dns, rollout: canary}]").join();
     expect(found).toContain("is for what is rolled out");
   });
 });
 
 describe("the first year of a cluster of 2000 machines", () => {
   const kinds = (text: string) =>
-    scenario(`architecture: active-active\nnodes: 4\n${text}`).spec.disruptions!.map(({ origin }) => origin);
+    parseValidScenario(`architecture: active-active\nnodes: 4\n${text}`).spec.disruptions!.map(({ origin }) => origin);
   const all = kinds("disruptions: [{kind: first-year}]");
 
   it("has the ten kinds in Dean's list", () => {
@@ -101,7 +108,7 @@ describe("the first year of a cluster of 2000 machines", () => {
   });
 
   it("hits single nodes at the right rate: each of 20 rack failures a year holds our node with probability 3%", () => {
-    const { downtimeByOrigin, outagesPerYear } = ask(`architecture: single
+    const { downtimeByOrigin, outagesPerYear } = evaluate(`architecture: single
 node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
 detection: immediate
 takeover: immediate
@@ -113,7 +120,7 @@ disruptions: [{kind: rack, every: {exponential: 0.05y}, mended: {exponential: 3.
   });
 
   it("rejects distributions set on the list as a whole", () => {
-    const found = problems("architecture: single\ndisruptions: [{kind: first-year, every: 1y}]").join();
+    const found = listScenarioProblems("architecture: single\ndisruptions: [{kind: first-year, every: 1y}]").join();
     expect(found).toMatch(/disruptions\[0\]\.every: belongs to one kind/);
   });
 });

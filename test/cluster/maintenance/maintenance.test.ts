@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/result.js";
-import { problems } from "../../scenario/catalogue.js";
-import { ask, expectCovered, simulated } from "../repair/ask.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
+import { evaluate, expectCovered, MONTE_CARLO } from "../repair/ask.js";
 
 const YEAR = 8766;
 const HOUR = 3600;
@@ -21,7 +21,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
 describe("planned maintenance", () => {
   it("is an outage on a single server, and planned and unplanned downtime add up to the total", () => {
     const text = patched("single", "life: {exponential: 1000h}");
-    const { downtimePerYear, planned, unplanned, downtimeByPhase, downtimeByOrigin } = ask(text);
+    const { downtimePerYear, planned, unplanned, downtimeByPhase, downtimeByOrigin } = evaluate(text);
     // Relative to uptime: 1 h of work per 100 h and 10 h of repair per 1000 h. In one repair of eleven the work becomes
     // due and follows at once.
     const [work, repair] = [0.01 + 0.001 / 11, 0.01];
@@ -30,13 +30,13 @@ describe("planned maintenance", () => {
     expect(downtimePerYear.mean).toBeCloseTo(planned.mean! + unplanned.mean!, 4);
     expect(downtimeByPhase.planned!.mean).toBeCloseTo(planned.mean!, 4);
     expect(downtimeByOrigin.patching!.mean).toBeCloseTo(planned.mean!, 4);
-    expectCovered(ask(text, simulated).planned, planned.mean!);
-    expectCovered(ask(text, simulated).unplanned, unplanned.mean!);
+    expectCovered(evaluate(text, MONTE_CARLO).planned, planned.mean!);
+    expectCovered(evaluate(text, MONTE_CARLO).unplanned, unplanned.mean!);
   });
 
   it("causes no outage if it is rolling and the other nodes carry the service", () => {
     for (const design of ["active-active\nnodes: 2\nservice: {need: 1}", "active-passive\nnodes: 2"]) {
-      const { downtimePerYear, planned, figures } = ask(patched(design));
+      const { downtimePerYear, planned, figures } = evaluate(patched(design));
       expect(hoursAYear(planned)).toBeLessThan(1e-9);
       expect(hoursAYear(downtimePerYear)).toBeLessThan(1e-6);
       // After every 100 h, one of the two nodes is down for 2 h, an hour each.
@@ -46,12 +46,12 @@ describe("planned maintenance", () => {
   });
 
   it("moves the service once per round, in the specified time or by live migration", { tags: "deep" }, () => {
-    const moved = (how: string) => ask(patched("active-passive\nnodes: 2", undefined, `, moves: ${how}`));
+    const moved = (how: string) => evaluate(patched("active-passive\nnodes: 2", undefined, `, moves: ${how}`));
     // The standby goes first, and then the service moves to it.
     expect(hoursAYear(moved("{exponential: 6min}").planned)).toBeCloseTo((YEAR / 102) * 0.1, 2);
     expect(hoursAYear(moved("immediate").downtimePerYear)).toBeLessThan(1e-6);
     const machines = (how: string) =>
-      ask(`architecture: orchestrated
+      evaluate(`architecture: orchestrated
 nodes: 3
 pods: {count: 2, perNode: 2, are: services}
 node: {failures: {hardware: {life: {exponential: 1000000000y}}}}
@@ -68,7 +68,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     // Failures are so rare that only the shortest paths to an outage count: the rate times the time that both nodes
     // stay down.
     const text = patched("active-active\nnodes: 2\nservice: {need: 1}", "life: {exponential: 1000000h}");
-    const { downtimePerYear, planned, downtimeByOrigin } = ask(text);
+    const { downtimePerYear, planned, downtimeByOrigin } = evaluate(text);
     const away = 2 / 102;
     const inWork = (away * 1e-6) / (1 / 1 + 1 / 10);
     const twoFailures = 2e-6 * 10 * (1 - away) * 1e-6 * 5;
@@ -88,14 +88,14 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
       .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
     // A round takes half an hour per node, and the next begins 30 days later.
     const rounds = YEAR / (720 + nodes / 2);
-    const seen = ask(text, simulated);
+    const seen = evaluate(text, MONTE_CARLO);
     expectCovered(seen.outagesPerYear, moves * rounds);
     expectCovered(seen.planned, moves * rounds * 30);
     expect(seen.planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 2);
     // The exact solver uses the same means, but in one case of sixty the work on a node ends before the takeover from
     // it.
-    expect(ask(text).planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 3);
-    expect(Math.abs(ask(text).outagesPerYear.mean! / (moves * rounds) - 1)).toBeLessThan(1 / 60);
+    expect(evaluate(text).planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 3);
+    expect(Math.abs(evaluate(text).outagesPerYear.mean! / (moves * rounds) - 1)).toBeLessThan(1 / 60);
   });
 
   it.each([
@@ -105,15 +105,15 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     [3, 3, 3],
   ])("takes down %i nodes, %i at once, as long as enough of them serve", { tags: "deep" }, (nodes, atOnce, round) => {
     const text = patched(`active-active\nnodes: ${nodes}\nservice: {need: 2}`, undefined, `, atOnce: ${atOnce}`);
-    const exact = ask(text);
+    const exact = evaluate(text);
     expect(exact.figures.nodesUp!.mean).toBeCloseTo(nodes - nodes / (100 + round), 6);
     expect(hoursAYear(exact.downtimePerYear)).toBeLessThan(1e-6);
-    expectCovered(ask(text, simulated).figures.nodesUp!, exact.figures.nodesUp!.mean!);
+    expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, exact.figures.nodesUp!.mean!);
   });
 
   it("keeps enough spares for services to move to, and enough room for pods", { tags: "deep" }, () => {
     const moves = (design: string, atOnce: number) =>
-      ask(
+      evaluate(
         patched(design, undefined, `, atOnce: ${atOnce}`).replace(
           "takeover: immediate",
           "takeover: {exponential: 30s}",
@@ -135,8 +135,8 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     // Occasionally the next round is due before the last service is taken over, and waits for that.
     const waits = (2 / 3) * (2 / 102) * 2;
     const rounds = YEAR / (100 + waits + 1 + untilBoth + 1);
-    expect(ask(text).perService.outagesPerYear.mean! / rounds).toBeCloseTo(1, 6);
-    expectCovered(ask(text, simulated).perService.outagesPerYear, rounds);
+    expect(evaluate(text).perService.outagesPerYear.mean! / rounds).toBeCloseTo(1, 6);
+    expectCovered(evaluate(text, MONTE_CARLO).perService.outagesPerYear, rounds);
   });
 
   it("is no more frequent under rare-event simulation, since replications do not all start with a round", () => {
@@ -144,7 +144,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
       .replace("repair: {exponential: 10h}", "repair: 1min")
       .replace("takeover: immediate", "takeover: 30s")
       .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
-    const seen = ask(text, { ...simulated, method: "accelerated" });
+    const seen = evaluate(text, { ...MONTE_CARLO, method: "accelerated" });
     expect(seen.method).toBe("accelerated");
     expectCovered(seen.planned, (YEAR / 721) * 30);
   });
@@ -152,8 +152,8 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
   it("is no longer due on a replaced machine, and continues on the others", { tags: "deep" }, () => {
     // Each launch brings a new node, and the rounds continue on the others.
     const text = `${patched("active-active\nnodes: 3\nservice: {need: 1}", "life: {exponential: 300h}")}autoscaling: {launch: {exponential: 1h}, capacityError: 0%}\n`;
-    const exact = ask(text);
-    expectCovered(ask(text, simulated).figures.nodesUp!, exact.figures.nodesUp!.mean!);
+    const exact = evaluate(text);
+    expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, exact.figures.nodesUp!.mean!);
     // In each 100 h plus a round, every node is down for at most an hour. Each also fails once in 300 h of uptime.
     expect(3 - exact.figures.nodesUp!.mean!).toBeLessThan(3 / 103 + 3 / 301);
     expect(3 - exact.figures.nodesUp!.mean!).toBeGreaterThan(0.95 * (3 / 103 + 3 / 301));
@@ -168,18 +168,18 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
         "takeover: {exponential: 1h}",
       );
     // Without a budget, both pods are down for an hour whenever the node that holds them is patched.
-    expect(hoursAYear(ask(pods("")).planned)).toBeGreaterThan(10);
-    expect(hoursAYear(ask(pods(", minAvailable: 1")).downtimePerYear)).toBeLessThan(1e-6);
-    expect(ask(pods(", minAvailable: 1"), simulated).downtimePerYear.mean).toBeNull();
-    const blocked = ask(pods(", minAvailable: 2"));
+    expect(hoursAYear(evaluate(pods("")).planned)).toBeGreaterThan(10);
+    expect(hoursAYear(evaluate(pods(", minAvailable: 1")).downtimePerYear)).toBeLessThan(1e-6);
+    expect(evaluate(pods(", minAvailable: 1"), MONTE_CARLO).downtimePerYear.mean).toBeNull();
+    const blocked = evaluate(pods(", minAvailable: 2"));
     expect(blocked.figures.nodesUp!.mean).toBeCloseTo(2, 9);
     expect(blocked.warnings.map(({ code }) => code)).toContain("budget-blocks-work");
-    expect(ask(patched("single")).warnings.map(({ code }) => code)).not.toContain("budget-blocks-work");
+    expect(evaluate(patched("single")).warnings.map(({ code }) => code)).not.toContain("budget-blocks-work");
   });
 
   it("costs one switchover when the service must move, which succeeds because it is supervised", () => {
     const text = patched("active-passive\nnodes: 2").replace("takeover: immediate", "takeover: {exponential: 1min}");
-    const { planned, unplanned, outagesPerYear } = ask(text.replace("100%", "50%"));
+    const { planned, unplanned, outagesPerYear } = evaluate(text.replace("100%", "50%"));
     expect(hoursAYear(planned) / outagesPerYear.mean!).toBeCloseTo(1 / 60, 6);
     expect(unplanned.mean).toBeLessThan(1e-3);
   });
@@ -190,26 +190,26 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     // A failed spare is found by the next round or by the takeover that needs it; then both nodes are in repair.
     const unseen = fails / (1 / 100 + fails);
     const inRepair = 2 * fails * repair;
-    const { unplanned, notModelled } = ask(pair.replace("takes: {exponential: 1h}", "takes: immediate"));
+    const { unplanned, notModelled } = evaluate(pair.replace("takes: {exponential: 1h}", "takes: immediate"));
     expect(hoursAYear(unplanned) / (YEAR * fails * (unseen + inRepair) * (repair / 2))).toBeCloseTo(1, 4);
     expect(notModelled.join()).toContain("planned moves that fail");
-    expect(ask(patched("single")).notModelled.join()).not.toContain("planned moves");
+    expect(evaluate(patched("single")).notModelled.join()).not.toContain("planned moves");
   });
 
   it("does not violate the RTO", () => {
     const objective = "objectives: {rto: 1min}\n";
-    expect(ask(patched("single") + objective, simulated).rto!.violationsPerYear.high).toBeLessThan(0.1);
+    expect(evaluate(patched("single") + objective, MONTE_CARLO).rto!.violationsPerYear.high).toBeLessThan(0.1);
     expect(
-      ask(patched("single", undefined, ", rolling: false") + objective, simulated).rto!.violationsPerYear.high,
+      evaluate(patched("single", undefined, ", rolling: false") + objective, MONTE_CARLO).rto!.violationsPerYear.high,
     ).toBeLessThan(0.1);
     // Each failure does violate it, once per 1000 h of uptime.
-    const { rto, outagesPerYear } = ask(patched("single", "life: {exponential: 1000h}") + objective, simulated);
+    const { rto, outagesPerYear } = evaluate(patched("single", "life: {exponential: 1000h}") + objective, MONTE_CARLO);
     expectCovered(rto!.violationsPerYear, (YEAR / 1020.1) * Math.exp(-1 / 600));
     expect(outagesPerYear.low).toBeGreaterThan(80);
   });
 
   it("counts as unplanned once it overruns its window", () => {
-    const { planned, unplanned } = ask(patched("single", undefined, ", window: {exponential: 2h}"));
+    const { planned, unplanned } = evaluate(patched("single", undefined, ", window: {exponential: 2h}"));
     // The part of a mean hour that comes before an independent 2 h clock: 1/(1/1 + 1/2).
     expect(hoursAYear(planned)).toBeCloseTo((YEAR * 0.01 * (2 / 3)) / 1.01, 5);
     expect(hoursAYear(unplanned)).toBeCloseTo((YEAR * 0.01 * (1 / 3)) / 1.01, 5);
@@ -217,12 +217,12 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
 
   it("still gives a result if it never ends", () => {
     const text = "architecture: single\nmaintenance: [{kind: patching, every: 30d, takes: 1e15y}]\n";
-    expect(ask(text, { ...simulated, maxEvents: 1000 }).unavailability.mean).toBeCloseTo(1, 9);
+    expect(evaluate(text, { ...MONTE_CARLO, maxEvents: 1000 }).unavailability.mean).toBeCloseTo(1, 9);
   });
 
   it("stops every design if all nodes are taken down at once", { tags: "deep" }, () => {
     for (const design of ["single", "active-active\nnodes: 3", "n+1\nnodes: 3", "quorum\nnodes: 3"]) {
-      const { planned, unplanned } = ask(patched(design, undefined, ", rolling: false"));
+      const { planned, unplanned } = evaluate(patched(design, undefined, ", rolling: false"));
       expect(hoursAYear(planned)).toBeCloseTo((YEAR * 0.01) / 1.01, 5);
       expect(unplanned.mean).toBeLessThan(1e-2);
     }
@@ -230,9 +230,9 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
 
   it("is reported as not modeled by default, and invalid settings are rejected", () => {
     const left = "planned work: releases, updates, maintenance";
-    expect(ask("architecture: single").notModelled).toContain(left);
-    expect(ask(patched("single")).notModelled).not.toContain(left);
-    const found = (work: string) => problems(`architecture: single\nmaintenance: [${work}]`).join("\n");
+    expect(evaluate("architecture: single").notModelled).toContain(left);
+    expect(evaluate(patched("single")).notModelled).not.toContain(left);
+    const found = (work: string) => listScenarioProblems(`architecture: single\nmaintenance: [${work}]`).join("\n");
     expect(found("{kind: patchin}")).toMatch(/maintenance\[0\]\.kind.*patching/);
     expect(found("{kind: patching, every: 0s}")).toContain("longer than nothing");
     expect(found("{kind: patching}, {kind: patching}")).toContain("there already");
@@ -252,9 +252,9 @@ describe("maintenance of a pair that needs both nodes from 07:00 to 20:00", () =
     tags: "deep",
   }, () => {
     const yearly = (hours: number) => (2 * YEAR) / (720 + 2 * hours);
-    expectCovered(ask(pair("takes: 30min"), simulated).planned, yearly(0.5) * 0.5 * (13 / 24) * HOUR);
-    expect(ask(pair("takes: 30min, quiet: true"), simulated).planned.mean).toBeNull();
-    const long = ask(pair("takes: 15h, quiet: true"), simulated);
+    expectCovered(evaluate(pair("takes: 30min"), MONTE_CARLO).planned, yearly(0.5) * 0.5 * (13 / 24) * HOUR);
+    expect(evaluate(pair("takes: 30min, quiet: true"), MONTE_CARLO).planned.mean).toBeNull();
+    const long = evaluate(pair("takes: 15h, quiet: true"), MONTE_CARLO);
     // Work starts at 20:00, and at 07:00 it becomes a four-hour outage, for each node in turn.
     expectCovered(long.planned, yearly(15) * 4 * HOUR);
     expectCovered(long.outagesPerYear, yearly(15));
@@ -263,10 +263,10 @@ describe("maintenance of a pair that needs both nodes from 07:00 to 20:00", () =
   it("needs an hourly pattern for quiet hours, and warns that a Markov chain does not keep them", {
     tags: "deep",
   }, () => {
-    const found = (text: string) => problems(text).join("\n");
+    const found = (text: string) => listScenarioProblems(text).join("\n");
     expect(found("architecture: single\nmaintenance: [{kind: patching, quiet: true}]")).toMatch(/quiet.*pattern/);
     expect(found(pair("rolling: false, quiet: true"))).toContain("everything stops at once");
-    expect(ask(pair("quiet: true")).warnings.map(({ code }) => code)).toContain("hours-solved-as-random");
+    expect(evaluate(pair("quiet: true")).warnings.map(({ code }) => code)).toContain("hours-solved-as-random");
   });
 });
 
@@ -288,7 +288,7 @@ maintenance: [{kind: replacement, every: ${every}, takes: {exponential: 1h}, rep
     for (let i = 0; i < steps; i++) up += (survives((500 * (i + 0.5)) / steps) * 500) / steps;
     const [planned, unplanned] = [survives(500), 10 * (1 - survives(500))];
     const cycle = up + planned + unplanned;
-    const seen = ask(replaced("{weibull: {mean: 1000h, shape: 3}}", "500h"), simulated);
+    const seen = evaluate(replaced("{weibull: {mean: 1000h, shape: 3}}", "500h"), MONTE_CARLO);
     expectCovered(seen.planned, (planned / cycle) * YEAR * HOUR);
     expectCovered(seen.unplanned, (unplanned / cycle) * YEAR * HOUR);
     // The benefit: without replacement the disk fails once in 1010 h.
@@ -296,7 +296,7 @@ maintenance: [{kind: replacement, every: ${every}, takes: {exponential: 1h}, rep
   });
 
   it("does not help a component that does not age", () => {
-    const { planned, unplanned } = ask(replaced("{exponential: 1000h}", "{exponential: 500h}"));
+    const { planned, unplanned } = evaluate(replaced("{exponential: 1000h}", "{exponential: 500h}"));
     expect(hoursAYear(planned)).toBeCloseTo((YEAR * (1 / 500)) / (1 + 1 / 500 + 10 / 1000), 6);
     expect(hoursAYear(unplanned)).toBeCloseTo((YEAR * (10 / 1000)) / (1 + 1 / 500 + 10 / 1000), 6);
   });
@@ -323,11 +323,11 @@ crews: unlimited
     const one = (2 * fails) / (fails + comes);
     const [planned, unplanned] = [(one * comes) / goesIn, (one * fails) / repaired];
     const whole = 1 + one + planned + unplanned;
-    const exact = ask(doubled("single"));
+    const exact = evaluate(doubled("single"));
     expect(hoursAYear(exact.planned)).toBeCloseTo((YEAR * planned) / whole, 6);
     expect(hoursAYear(exact.unplanned)).toBeCloseTo((YEAR * unplanned) / whole, 6);
     expect(exact.downtimeByOrigin["replacement of disk"]!.mean).toBeCloseTo(exact.planned.mean!, 4);
-    const seen = ask(doubled("single"), simulated);
+    const seen = evaluate(doubled("single"), MONTE_CARLO);
     expectCovered(seen.planned, exact.planned.mean!);
     expectCovered(seen.unplanned, exact.unplanned.mean!);
   });
@@ -338,16 +338,16 @@ crews: unlimited
     const rare = (text: string) => text.replaceAll("1000h", "100000h");
     // Only the active node's two disks count; everything else is negligible.
     const moves = (YEAR * 2) / 100_000;
-    const exact = ask(rare(doubled("active-passive\nnodes: 2", "{exponential: 1min}")));
+    const exact = evaluate(rare(doubled("active-passive\nnodes: 2", "{exponential: 1min}")));
     expect(exact.outagesPerYear.mean! / moves).toBeCloseTo(1, 2);
     expect(exact.planned.mean! / (moves * 60)).toBeCloseTo(1, 2);
     for (const method of ["crude", "accelerated"] as const)
       expectCovered(
-        ask(rare(doubled("active-passive\nnodes: 2", "{exponential: 1min}")), { ...simulated, method }).planned,
+        evaluate(rare(doubled("active-passive\nnodes: 2", "{exponential: 1min}")), { ...MONTE_CARLO, method }).planned,
         moves * 60,
       );
     // If one of two nodes is enough there is no outage, because both are never taken down together.
-    expect(ask(doubled("active-active\nnodes: 2\nservice: {need: 1}")).planned.mean).toBeLessThan(1e-6);
+    expect(evaluate(doubled("active-active\nnodes: 2\nservice: {need: 1}")).planned.mean).toBeLessThan(1e-6);
   });
 
   it("leaves working components alone, so each disk is replaced after its own lifetime", () => {
@@ -357,11 +357,11 @@ crews: unlimited
       .replace("{exponential: 1h}", "1min");
     // If both were renewed each time, the interval would be the shorter of two lifetimes, 1000 h / 2^(1/3), rather than
     // half of one.
-    expectCovered(ask(text, simulated).outagesPerYear, (2 * YEAR) / (1000 + 3 / 60));
+    expectCovered(evaluate(text, MONTE_CARLO).outagesPerYear, (2 * YEAR) / (1000 + 3 / 60));
   });
 
   it("is rejected if every component is needed", () => {
-    const found = problems(
+    const found = listScenarioProblems(
       "architecture: single\nnode: {failures: {hardware: {parts: {count: 2, need: 2, nodeDown: 1h}}}}",
     );
     expect(found.join("\n")).toMatch(/parts\.nodeDown.*one more/);

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { ClusterModel } from "../../../src/cluster/model.js";
-import { masterKey } from "../../../src/kernel/random/streams.js";
-import { type Chain, levelVector } from "../../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../../src/solvers/markov/stateSpace/enumerate.js";
-import { Simulation } from "../../../src/solvers/simulation/simulation.js";
-import { modelOf, solve, votersText } from "./voters.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
+import { getRewardVector, type MarkovChain } from "../../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
+import { buildModel, buildQuorumScenario, solveScenario } from "./voters.js";
 
 /** Builds a cluster that is never repaired, so that it stays down once it loses quorum. */
-const dying = (nodes: number, witness: boolean, detection: string): ClusterModel =>
-  modelOf(`architecture: active-passive
+const buildUnrepairedModel = (nodes: number, witness: boolean, detection: string): ClusterModel =>
+  buildModel(`architecture: active-passive
 nodes: ${nodes}
 node: {failures: {hardware: {life: 100h, repair: {exponential: 1000000000000h}}}}
 crews: unlimited
@@ -19,8 +19,8 @@ quorum: {policy: dynamic, stop: immediate${witness ? ", witness: {life: {exponen
 `);
 
 /** Returns the probability of being up after these activities in sequence, starting from the chain's initial state. */
-function upAfter(chain: Chain, steps: readonly string[]): number {
-  const down = levelVector(chain, 0);
+function upAfter(chain: MarkovChain, steps: readonly string[]): number {
+  const down = getRewardVector(chain, 0);
   let share = new Map([[0, 1]]);
   for (const activity of steps) {
     const next = new Map<number, number>();
@@ -41,27 +41,27 @@ function upAfter(chain: Chain, steps: readonly string[]): number {
 }
 
 /** Returns the probability of being up after the second loss, given that the cluster was up after the first. */
-function another(chain: Chain): number {
+function survivesSecondLoss(chain: MarkovChain): number {
   const first = upAfter(chain, ["fail"]);
   return first === 0 ? 0 : upAfter(chain, ["fail", "fail"]) / first;
 }
 
 /** Returns the fraction of runs that are up after the given number of activities. */
 function simulatedUp(model: ClusterModel, events: number, runs: number): number {
-  const simulation = new Simulation(model, masterKey("dynamic"));
-  const levels = new Float64Array(model.levels.length);
+  const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("dynamic"));
+  const rewards = new Float64Array(model.levels.length);
   let up = 0;
   for (let run = 0; run < runs; run++) {
     simulation.reset(run);
     for (let event = 0; event < events; event++) simulation.step();
-    model.measure(simulation.world, levels);
-    up += 1 - levels[0]!;
+    model.measure(simulation.world, rewards);
+    up += 1 - rewards[0]!;
   }
   return up / runs;
 }
 
 const RUNS = 400;
-const within = (share: number, exact: number): boolean =>
+const isClose = (share: number, exact: number): boolean =>
   Math.abs(share - exact) <= 3.5 * Math.sqrt((exact * (1 - exact)) / RUNS);
 
 describe('the cluster model reproduces the table in Microsoft\\\'s "Understanding cluster and pool quorum"', () => {
@@ -75,14 +75,14 @@ describe('the cluster model reproduces the table in Microsoft\\\'s "Understandin
     [5, false, 1, 1, 1],
     [5, true, 1, 1, 1],
   ])("%i nodes, witness %s: survives one %d, another %d, two at once %d", (nodes, witness, one, then, two) => {
-    const apart = dying(nodes, witness, "immediate");
-    const chain = enumerate(apart);
+    const apart = buildUnrepairedModel(nodes, witness, "immediate");
+    const chain = generateMarkovChain(apart);
     expect(upAfter(chain, ["fail"])).toBeCloseTo(one, 12);
-    expect(another(chain)).toBeCloseTo(then, 12);
-    expect(within(simulatedUp(apart, 1, RUNS), one)).toBe(true);
-    expect(within(simulatedUp(apart, 2, RUNS), one * then)).toBe(true);
+    expect(survivesSecondLoss(chain)).toBeCloseTo(then, 12);
+    expect(isClose(simulatedUp(apart, 1, RUNS), one)).toBe(true);
+    expect(isClose(simulatedUp(apart, 2, RUNS), one * then)).toBe(true);
     // Two nodes fail before either is detected, and one regroup excludes both.
-    const together = enumerate(dying(nodes, witness, "{exponential: 1h}"));
+    const together = generateMarkovChain(buildUnrepairedModel(nodes, witness, "{exponential: 1h}"));
     expect(upAfter(together, ["fail", "fail", "detect", "detect"])).toBeCloseTo(two, 12);
   });
 });
@@ -109,12 +109,12 @@ quorum: {policy: dynamic, stop: immediate, witness: {life: {exponential: 1000000
     const one = (none * leaving) / fail;
     const waiting = (repair * none) / (repair + fail);
     const down = (none + waiting) / (1 + one + none + waiting);
-    expect(solve(text).down! / down).toBeCloseTo(1, 9);
+    expect(solveScenario(text).down! / down).toBeCloseTo(1, 9);
   });
 
   it("survives with fewer nodes than a majority quorum", () => {
-    const majority = solve(votersText([4], "quorum: {policy: majority, stop: immediate}"));
-    const follows = solve(votersText([4], "quorum: {policy: dynamic, stop: immediate}"));
+    const majority = solveScenario(buildQuorumScenario([4], "quorum: {policy: majority, stop: immediate}"));
+    const follows = solveScenario(buildQuorumScenario([4], "quorum: {policy: dynamic, stop: immediate}"));
     expect(follows.down).toBeLessThan(majority.down! / 2);
   });
 
@@ -122,16 +122,16 @@ quorum: {policy: dynamic, stop: immediate, witness: {life: {exponential: 1000000
     "never lets two groups serve: %s",
     (quorum) => {
       const fencing = "fencing: {action: {exponential: 30min}, success: 100%}\n";
-      expect(solve(votersText([1, 2], quorum + fencing)).twoWriters).toBe(0);
+      expect(solveScenario(buildQuorumScenario([1, 2], quorum + fencing)).twoWriters).toBe(0);
     },
   );
 
   it("does not depend on how its nodes are numbered", () => {
-    const named = votersText([3], dynamic).replace(
+    const named = buildQuorumScenario([3], dynamic).replace(
       "node: {failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}\n",
       `nodeClasses:\n${["a", "b", "c"].map((name) => `  - {name: ${name}, count: 1, failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}\n`).join("")}`,
     );
-    const [alike, apart] = [solve(votersText([3], dynamic)), solve(named)];
+    const [alike, apart] = [solveScenario(buildQuorumScenario([3], dynamic)), solveScenario(named)];
     expect(apart.down! / alike.down!).toBeCloseTo(1, 9);
   });
 });

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
 
-function answered(text: string, ask: Partial<Ask>) {
-  return evaluateLongRun(text, ask);
+function evaluate(text: string, options: Partial<SolverRunOptions>) {
+  return evaluateLongRun(text, options);
 }
 
 /**
@@ -23,27 +23,27 @@ describe("a quorum rule that favors one of two nodes", () => {
   const device = "{algorithm: ffsplit, kind: cloud, life: 100y, repair: {exponential: 1h}}";
   const witness = `quorum: {policy: votequorum, device: ${device}, stop: {exponential: 60s}}\n`;
   const text = pair("4y", witness);
-  let exact: ReturnType<typeof answered>;
+  let exact: ReturnType<typeof evaluate>;
   beforeAll(() => {
-    exact = answered(text, { method: "exact" });
+    exact = evaluate(text, { method: "exact" });
   });
 
   it("forgets the initial primary in the long run: outages and downtime from link faults match the Markov chain", {
     tags: "deep",
   }, () => {
-    const crude = answered(text, { method: "crude", replications: 10_000, level: 0.999 });
-    expect(covers(crude.outagesPerYear, exact.outagesPerYear)).toBe(true);
+    const monteCarlo = evaluate(text, { method: "crude", replications: 10_000, level: 0.999 });
+    expect(covers(monteCarlo.outagesPerYear, exact.outagesPerYear)).toBe(true);
     // Downtime caused by nodes depends on the rare times when both are down, which are too few here for a confidence
     // interval.
-    expect(covers(crude.downtimeByOrigin.link!, exact.downtimeByOrigin.link!)).toBe(true);
+    expect(covers(monteCarlo.downtimeByOrigin.link!, exact.downtimeByOrigin.link!)).toBe(true);
   });
 
   it("has no single healthy state, so rare-event simulation reports no MTTF and no mission", {
     tags: "deep",
   }, () => {
-    const accelerated = answered(text, { method: "accelerated", level: 0.999 });
-    expect(accelerated).toMatchObject({ method: "accelerated", mttf: null, mission: null });
-    expect(covers(accelerated.unavailability, exact.unavailability)).toBe(true);
+    const rareEvent = evaluate(text, { method: "accelerated", level: 0.999 });
+    expect(rareEvent).toMatchObject({ method: "accelerated", mttf: null, mission: null });
+    expect(covers(rareEvent.unavailability, exact.unavailability)).toBe(true);
   });
 });
 
@@ -52,9 +52,9 @@ it("rare-event simulation matches the Markov chain on the number and duration of
 }, () => {
   // The link rarely fails, because rare-event simulation leaves frequent events to plain Monte Carlo.
   const text = pair("1y", "").replace("link: {life: 1y", "link: {life: 300y");
-  const exact = answered(text, { method: "exact" });
-  const accelerated = answered(text, { method: "accelerated", level: 0.999 });
-  expect(accelerated.method).toBe("accelerated");
-  expect(covers(accelerated.splitBrain.incidentsPerYear, exact.splitBrain.incidentsPerYear)).toBe(true);
-  expect(covers(accelerated.splitBrain.secondsPerYear, exact.splitBrain.secondsPerYear)).toBe(true);
+  const exact = evaluate(text, { method: "exact" });
+  const rareEvent = evaluate(text, { method: "accelerated", level: 0.999 });
+  expect(rareEvent.method).toBe("accelerated");
+  expect(covers(rareEvent.splitBrain.incidentsPerYear, exact.splitBrain.incidentsPerYear)).toBe(true);
+  expect(covers(rareEvent.splitBrain.secondsPerYear, exact.splitBrain.secondsPerYear)).toBe(true);
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { activeActive } from "../../../src/architectures/activeActive.js";
-import { activePassive } from "../../../src/architectures/activePassive.js";
+import { activeActiveArchitecture } from "../../../src/architectures/activeActive.js";
+import { activePassiveArchitecture } from "../../../src/architectures/activePassive.js";
 import type { ClusterSpec } from "../../../src/cluster/spec.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
-import { exactFigures } from "../../../src/metrics/exact.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
 
 const HOUR = 3600;
 const perHour = (rate: number) => exponential({ mean: HOUR / rate });
@@ -14,10 +14,10 @@ const now = immediate();
  * Rates per hour of node failure and repair, link failure and repair, failover, reconciliation, a fence action, the
  * head start and a reboot.
  */
-const RATES = { fail: 0.01, repair: 0.25, cut: 0.05, mend: 0.5, take: 3, resync: 0.8, shot: 2, head: 0.7, boot: 4 };
+const RATES = { fail: 0.01, repair: 0.25, cut: 0.05, heal: 0.5, take: 3, resync: 0.8, shot: 2, head: 0.7, boot: 4 };
 
 /** Returns the spec of two nodes and a link, without quorum or fencing. */
-const pair = (more: Partial<ClusterSpec> = {}): ClusterSpec => ({
+const pair = (changes: Partial<ClusterSpec> = {}): ClusterSpec => ({
   nodes: 2,
   classes: [
     {
@@ -47,17 +47,17 @@ const pair = (more: Partial<ClusterSpec> = {}): ClusterSpec => ({
       { name: "b", nodes: 1 },
     ],
     rings: 1,
-    links: [{ between: [0, 1], paths: 1, life: perHour(RATES.cut), repair: perHour(RATES.mend) }],
+    links: [{ between: [0, 1], paths: 1, life: perHour(RATES.cut), repair: perHour(RATES.heal) }],
     detection: now,
     resync: perHour(RATES.resync),
   },
-  ...more,
+  ...changes,
 });
 
 type Edges = readonly (readonly [from: string, to: string, rate: number])[];
 
 /** Returns the steady-state probabilities of a hand-built chain, by Gaussian elimination. */
-function shares(edges: Edges): Map<string, number> {
+function solveSteadyState(edges: Edges): Map<string, number> {
   const names = [...new Set(edges.map(([from]) => from))];
   const n = names.length;
   const rows = names.map((_, j) => [
@@ -90,8 +90,8 @@ function flow(from: string, to: string, rate: number, of: string, into: string):
  * (t1) or idle (t2), reconciling likewise (r1, r2), none up (0). With the link down, each node serves (S), takes over
  * (T), reconciles (R) or is down (D), in no order.
  */
-function neither(): Edges {
-  const { fail: l, repair: m, cut: c, mend: e, take: t, resync: r } = RATES;
+function listUnfencedEdges(): Edges {
+  const { fail: l, repair: m, cut: c, heal: e, take: t, resync: r } = RATES;
   return [
     ["2", "t1", l],
     ["2", "1", l],
@@ -144,25 +144,25 @@ function neither(): Edges {
 const UP = ["2", "1", "SS", "ST", "SD"];
 const sum = (all: ReadonlyMap<string, number>, names: readonly string[]) =>
   names.reduce((total, name) => total + all.get(name)!, 0);
-const solve = (spec: ClusterSpec) => exactFigures(activePassive.design(spec).model, 1000 * HOUR);
+const solve = (spec: ClusterSpec) => computeExactMetrics(activePassiveArchitecture.design(spec).model, 1000 * HOUR);
 const YEAR_HOURS = 8766;
 
 describe("a pair with neither quorum nor fencing", () => {
-  const all = shares(neither());
-  const figures = solve(pair());
+  const all = solveSteadyState(listUnfencedEdges());
+  const metrics = solve(pair());
 
   it("has the downtime of a hand-built chain", () => {
-    expect(figures.unavailability.mean! / (1 - sum(all, UP))).toBeCloseTo(1, 9);
+    expect(metrics.unavailability.mean! / (1 - sum(all, UP))).toBeCloseTo(1, 9);
   });
 
   it("has that chain's split-brain duration and frequency", () => {
-    expect(figures.splitBrain.secondsPerYear.mean! / (all.get("SS")! * YEAR_HOURS * HOUR)).toBeCloseTo(1, 9);
-    expect(figures.splitBrain.incidentsPerYear.mean! / (all.get("ST")! * RATES.take * YEAR_HOURS)).toBeCloseTo(1, 9);
+    expect(metrics.splitBrain.secondsPerYear.mean! / (all.get("SS")! * YEAR_HOURS * HOUR)).toBeCloseTo(1, 9);
+    expect(metrics.splitBrain.incidentsPerYear.mean! / (all.get("ST")! * RATES.take * YEAR_HOURS)).toBeCloseTo(1, 9);
   });
 
   it("has that chain's reconciliation time, attributed to the storage phase", () => {
     const reconciling = sum(all, ["r1", "r2", "RD"]) * YEAR_HOURS * HOUR;
-    expect(figures.downtimeByPhase.storage.mean! / reconciling).toBeCloseTo(1, 9);
+    expect(metrics.downtimeByPhase.storage.mean! / reconciling).toBeCloseTo(1, 9);
   });
 });
 
@@ -195,9 +195,9 @@ describe("a pair with fencing", () => {
 
   it("in active-active lets the fenced node serve again after it reboots", () => {
     const shot = { ...fencing, delayIfServing: now };
-    const { model } = activeActive.design(pair({ fencing: shot, need: 1 }));
+    const { model } = activeActiveArchitecture.design(pair({ fencing: shot, need: 1 }));
     // If fencing were permanent, both nodes would eventually be lost.
-    expect(exactFigures(model, HOUR).unavailability.mean!).toBeLessThan(0.5);
+    expect(computeExactMetrics(model, HOUR).unavailability.mean!).toBeLessThan(0.5);
   });
 
   it("waits for an operator if the fence device lost power with the node", () => {

@@ -13,6 +13,6 @@ coverage: 100%
 `;
   const exact = solve(text);
   expect(Object.keys(exact.downtimeByPhase)).toEqual(["quorumLost"]);
-  const seen = simulate(text, {}, { method: "crude", maxEvents: 300_000 });
-  expect(Object.keys(seen.downtimeByPhase)).toEqual(["quorumLost"]);
+  const simulated = simulate(text, {}, { method: "crude", maxEvents: 300_000 });
+  expect(Object.keys(simulated.downtimeByPhase)).toEqual(["quorumLost"]);
 });

@@ -1,20 +1,24 @@
 import fc, { type Arbitrary } from "fast-check";
 import type { FencingSpec } from "../../../src/cluster/fencing/fencingSpec.js";
-import type { NetworkSpec, PartitionSpec, SuspicionSpec } from "../../../src/cluster/network/networkSpec.js";
-import { PARTITIONS, type PartitionKind } from "../../../src/cluster/network/partitions.js";
-import { sidesOf } from "../../../src/cluster/network/section/partitionChecks.js";
+import type {
+  FalseSuspicionSpec,
+  NetworkPartitionSpec,
+  NetworkSpec,
+} from "../../../src/cluster/network/networkSpec.js";
+import { PARTITION_KINDS, type PartitionKind } from "../../../src/cluster/network/partitions.js";
+import { resolvePartitionSides } from "../../../src/cluster/network/section/partitionChecks.js";
 import type { QuorumSpec, VotequorumSpec } from "../../../src/cluster/quorum/quorumSpec.js";
 import type { ClusterSpec } from "../../../src/cluster/spec.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
-import type { Law } from "../../../src/kernel/distributions/law.js";
+import type { Distribution } from "../../../src/kernel/distributions/law.js";
 
 /**
  * A cluster of nodes in racks, as plain data that fast-check can print and shrink. Times are in hours, and 0 is
  * immediate. `draftToScenario` writes it as a scenario.
  */
-export interface Draft {
+export interface ClusterDraft {
   readonly architecture: "active-passive" | "n+m" | "active-active" | "quorum";
   readonly racks: readonly number[];
   readonly links: readonly (readonly [number, number])[];
@@ -51,7 +55,7 @@ export interface Draft {
 }
 
 const HOUR = 3600;
-const hours = (mean: number): Law => (mean === 0 ? immediate() : exponential({ mean: mean * HOUR }));
+const hours = (mean: number): Distribution => (mean === 0 ? immediate() : exponential({ mean: mean * HOUR }));
 const delay = fc.constantFrom(0, 0.01, 0.3, 2);
 
 const window = exponential({ mean: 600 });
@@ -79,7 +83,7 @@ const OPTIONS = {
 type Options = keyof typeof OPTIONS;
 
 /** Generates small clusters with very frequent faults. */
-export const drafts: Arbitrary<Draft> = fc
+export const clusterDrafts: Arbitrary<ClusterDraft> = fc
   .record({
     architecture: fc.constantFrom("active-passive", "n+m", "active-active", "quorum"),
     racks: fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 1, maxLength: 3 }),
@@ -93,7 +97,7 @@ export const drafts: Arbitrary<Draft> = fc
     }),
     partition: fc.option(
       fc.record({
-        kind: fc.constantFrom(...PARTITIONS),
+        kind: fc.constantFrom(...PARTITION_KINDS),
         life: fc.constantFrom(5, 50),
         repair: fc.constantFrom(0.5, 5),
       }),
@@ -129,7 +133,7 @@ export const drafts: Arbitrary<Draft> = fc
     links: draft.racks.slice(1).map((_, i): readonly [number, number] => [chain ? i : 0, i + 1]),
   }))
   .map((draft) => (draft.partition && !fits(draft.partition.kind, draft.racks) ? { ...draft, partition: null } : draft))
-  .map((draft) => ({ ...draft, ...meaningful(draft) }));
+  .map((draft) => ({ ...draft, ...makeConsistent(draft) }));
 
 /** Returns whether there are enough nodes for this kind of partition. */
 function fits(kind: PartitionKind, racks: readonly number[]): boolean {
@@ -141,7 +145,12 @@ function fits(kind: PartitionKind, racks: readonly number[]): boolean {
  * Makes the policy valid: two_node needs two nodes, watchdogs need quorum, and the quorum architecture uses a plain
  * majority.
  */
-function meaningful({ architecture, racks, quorum, fencing }: Draft): Pick<Draft, "quorum" | "fencing"> {
+function makeConsistent({
+  architecture,
+  racks,
+  quorum,
+  fencing,
+}: ClusterDraft): Pick<ClusterDraft, "quorum" | "fencing"> {
   const pair = racks.reduce((sum, n) => sum + n, 0) === 2;
   const options = quorum.options === "two node" && !pair ? "plain" : quorum.options;
   const isTwoNode = quorum.policy === "votequorum" && options === "two node";
@@ -152,7 +161,7 @@ function meaningful({ architecture, racks, quorum, fencing }: Draft): Pick<Draft
 }
 
 /** Builds the cluster spec of a draft. A network element with a lifetime of 0 never fails. */
-export function specOf(draft: Draft): ClusterSpec {
+export function draftToSpec(draft: ClusterDraft): ClusterSpec {
   const { racks, quorum, fencing } = draft;
   const nodes = racks.reduce((sum, n) => sum + n, 0);
   const mode = {
@@ -173,13 +182,13 @@ export function specOf(draft: Draft): ClusterSpec {
     standby: { factor: 1, latent: 0, test: immediate() },
     survivorsFailWhileDown: true,
     backup: { every: 1, takes: 1, declare: immediate(), provision: immediate(), restore: immediate() },
-    network: networkOf(draft),
-    quorum: quorum.policy === "votequorum" ? votequorumOf(quorum, nodes) : quorumOf(quorum),
-    fencing: fencing ? fencingOf(fencing) : undefined,
+    network: buildNetwork(draft),
+    quorum: quorum.policy === "votequorum" ? buildVotequorum(quorum, nodes) : buildQuorum(quorum),
+    fencing: fencing ? buildFencing(fencing) : undefined,
   };
 }
 
-function networkOf({ racks, links, rings, wires, notice, partition, suspicion }: Draft): NetworkSpec {
+function buildNetwork({ racks, links, rings, wires, notice, partition, suspicion }: ClusterDraft): NetworkSpec {
   const wire = (life: number) => (life > 0 ? { life: hours(life), repair: hours(wires.repair) } : undefined);
   return {
     racks: racks.map((nodes, i) => ({ name: `r${i}`, nodes })),
@@ -189,24 +198,27 @@ function networkOf({ racks, links, rings, wires, notice, partition, suspicion }:
     nic: wire(wires.nic),
     detection: hours(notice),
     resync: hours(1),
-    partitions: partition ? [partitionOf(partition, racks)] : [],
-    suspicion: suspicion ? suspicionOf(suspicion) : undefined,
+    partitions: partition ? [buildPartition(partition, racks)] : [],
+    suspicion: suspicion ? buildSuspicion(suspicion) : undefined,
   };
 }
 
 /** Builds a partition. A split or one-way partition isolates the first node, and a bridge uses the middle one. */
-function partitionOf({ kind, life, repair }: NonNullable<Draft["partition"]>, racks: readonly number[]): PartitionSpec {
-  const written = { kind, nodes: kind === "split" || kind === "one-way" ? ["node-1"] : undefined };
+function buildPartition(
+  { kind, life, repair }: NonNullable<ClusterDraft["partition"]>,
+  racks: readonly number[],
+): NetworkPartitionSpec {
+  const raw = { kind, nodes: kind === "split" || kind === "one-way" ? ["node-1"] : undefined };
   const named = racks.map((nodes, i) => ({ name: `r${i}`, nodes }));
-  return { kind, sides: sidesOf(written, named), life: hours(life), repair: hours(repair) };
+  return { kind, sides: resolvePartitionSides(raw, named), life: hours(life), repair: hours(repair) };
 }
 
-function suspicionOf({ until, heard }: NonNullable<Draft["suspicion"]>): SuspicionSpec {
+function buildSuspicion({ until, heard }: NonNullable<ClusterDraft["suspicion"]>): FalseSuspicionSpec {
   const first = hours(until);
   return { first, again: first, heard: hours(heard), link: { lossGood: 0.1, lossBad: 0.1, toBad: 0.5, toGood: 0.5 } };
 }
 
-function quorumOf({ policy, noQuorumPolicy, stop, tieBreaker, witness }: Draft["quorum"]): QuorumSpec {
+function buildQuorum({ policy, noQuorumPolicy, stop, tieBreaker, witness }: ClusterDraft["quorum"]): QuorumSpec {
   return {
     policy,
     commits: false,
@@ -221,17 +233,23 @@ function quorumOf({ policy, noQuorumPolicy, stop, tieBreaker, witness }: Draft["
 }
 
 /** Builds a votequorum spec, which has a quorum device instead of a witness and breaks ties by node. */
-function votequorumOf(quorum: Draft["quorum"], nodes: number): QuorumSpec {
+function buildVotequorum(quorum: ClusterDraft["quorum"], nodes: number): QuorumSpec {
   const [votequorum] = OPTIONS[quorum.options];
   const witness = { ...DEVICE, votes: Math.max(1, nodes - 1), grants: "largest" as const };
   return {
-    ...quorumOf({ ...quorum, tieBreaker: false, witness: "no" }),
+    ...buildQuorum({ ...quorum, tieBreaker: false, witness: "no" }),
     votequorum,
     witness: "device" in votequorum ? witness : undefined,
   };
 }
 
-function fencingOf({ delay, action, success, attempts, watchdog }: NonNullable<Draft["fencing"]>): FencingSpec {
+function buildFencing({
+  delay,
+  action,
+  success,
+  attempts,
+  watchdog,
+}: NonNullable<ClusterDraft["fencing"]>): FencingSpec {
   return {
     delay: hours(delay),
     delayIfServing: delay === 0 ? deterministic({ value: 60 }) : hours(2 * delay),
@@ -246,16 +264,17 @@ function fencingOf({ delay, action, success, attempts, watchdog }: NonNullable<D
 }
 
 /** Writes a draft as a runnable scenario, to trace a counterexample. */
-export function scenarioOf(draft: Draft): string {
+export function draftToScenario(draft: ClusterDraft): string {
   const { racks, links, wires, quorum, fencing, partition, suspicion } = draft;
-  const law = (mean: number) => (mean === 0 ? "immediate" : `{exponential: ${mean}h}`);
+  const distribution = (mean: number) => (mean === 0 ? "immediate" : `{exponential: ${mean}h}`);
   const wire = (life: number) => `{life: {exponential: ${life}h}, repair: {exponential: ${wires.repair}h}}`;
   const witness = {
     no: "",
     apart: ", witness: {life: 20h, repair: {exponential: 5h}}",
     "in the first rack": ", witness: {life: 20h, repair: {exponential: 5h}, rack: r0}",
   };
-  const stop = quorum.policy === "none" ? "" : `, noQuorumPolicy: ${quorum.noQuorumPolicy}, stop: ${law(quorum.stop)}`;
+  const stop =
+    quorum.policy === "none" ? "" : `, noQuorumPolicy: ${quorum.noQuorumPolicy}, stop: ${distribution(quorum.stop)}`;
   const counts = quorum.policy === "votequorum";
   const tie = quorum.tieBreaker && !counts && quorum.policy !== "dynamic" ? ", tieBreaker: r0" : "";
   const options = counts ? OPTIONS[quorum.options][1] : witness[quorum.witness];
@@ -265,9 +284,9 @@ export function scenarioOf(draft: Draft): string {
     `architecture: ${draft.architecture}`,
     `nodes: ${nodes}`,
     ...(draft.architecture === "n+m" ? [`service: {spares: ${Math.max(1, Math.floor(nodes / 2))}}`] : []),
-    `node: {failures: {hardware: {life: ${draft.life}h, repair: ${law(draft.repair)}, recovery: ${draft.inPlace ? "in-place" : "failover"}}}}`,
-    `detection: ${law(draft.detection)}`,
-    `takeover: ${law(draft.takeover)}`,
+    `node: {failures: {hardware: {life: ${draft.life}h, repair: ${distribution(draft.repair)}, recovery: ${draft.inPlace ? "in-place" : "failover"}}}}`,
+    `detection: ${distribution(draft.detection)}`,
+    `takeover: ${distribution(draft.takeover)}`,
     `coverage: ${100 * draft.coverage}%`,
     "manualRecovery: {exponential: 1h}",
     "crews: 1",
@@ -278,10 +297,10 @@ export function scenarioOf(draft: Draft): string {
     `  rings: ${draft.rings}`,
     ...(wires.switch > 0 ? [`  switch: ${wire(wires.switch)}`] : []),
     ...(wires.nic > 0 ? [`  nic: ${wire(wires.nic)}`] : []),
-    `  detection: ${law(draft.notice)}`,
+    `  detection: ${distribution(draft.notice)}`,
     ...(partition
       ? [
-          `  partitions: [{kind: ${partition.kind}${/split|one-way/.test(partition.kind) ? ", nodes: [node-1]" : ""}, life: ${partition.life}h, repair: ${law(partition.repair)}}]`,
+          `  partitions: [{kind: ${partition.kind}${/split|one-way/.test(partition.kind) ? ", nodes: [node-1]" : ""}, life: ${partition.life}h, repair: ${distribution(partition.repair)}}]`,
         ]
       : []),
     ...(suspicion ? [`  # a living node is taken for dead every ${suspicion.until} h, for ${suspicion.heard} h`] : []),
@@ -289,12 +308,12 @@ export function scenarioOf(draft: Draft): string {
     `quorum: {policy: ${quorum.policy}${stop}${tie}${options}}`,
     ...(fencing && fencing.watchdog > 0
       ? [
-          `fencing: {watchdog: ${law(fencing.watchdog)}, watchdogWait: ${law(2 * fencing.watchdog)}, confirm: {exponential: 2h}, reboot: {exponential: 0.1h}}`,
+          `fencing: {watchdog: ${distribution(fencing.watchdog)}, watchdogWait: ${distribution(2 * fencing.watchdog)}, confirm: {exponential: 2h}, reboot: {exponential: 0.1h}}`,
         ]
       : []),
     ...(fencing && fencing.watchdog === 0
       ? [
-          `fencing: {delay: ${law(fencing.delay)}, delayIfServing: ${fencing.delay === 0 ? "60s" : law(2 * fencing.delay)}, action: ${law(fencing.action)}, success: ${100 * fencing.success}%, attempts: ${fencing.attempts}, confirm: {exponential: 2h}, reboot: {exponential: 0.1h}}`,
+          `fencing: {delay: ${distribution(fencing.delay)}, delayIfServing: ${fencing.delay === 0 ? "60s" : distribution(2 * fencing.delay)}, action: ${distribution(fencing.action)}, success: ${100 * fencing.success}%, attempts: ${fencing.attempts}, confirm: {exponential: 2h}, reboot: {exponential: 0.1h}}`,
         ]
       : []),
     `seed: ${draft.seed}`,

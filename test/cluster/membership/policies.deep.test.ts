@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { standardErrorsApart, votersText } from "./voters.js";
+import { buildQuorumScenario, simulationZScore } from "./voters.js";
 
 const FENCING = "fencing: {action: {exponential: 30min}, delay: {exponential: 20min}, success: 100%}\n";
 
@@ -29,6 +29,6 @@ describe("a history-dependent quorum policy", () => {
       "{policy: votequorum, stop: immediate, device: {algorithm: lms, life: 100h, repair: {exponential: 10h}}}",
     ],
   ])("gives the same result in simulation and in the Markov chain: %s", (_, racks, quorum) => {
-    expect(standardErrorsApart(votersText(racks as number[], `quorum: ${quorum}`))).toBeLessThan(3.5);
+    expect(simulationZScore(buildQuorumScenario(racks as number[], `quorum: ${quorum}`))).toBeLessThan(3.5);
   });
 });

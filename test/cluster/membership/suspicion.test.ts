@@ -1,25 +1,26 @@
 import { describe, expect, it } from "vitest";
-import { drillModel } from "../../../src/cluster/drillModel.js";
-import { type ClusterModel, clusterModel } from "../../../src/cluster/model.js";
+import { buildFaultInjectionModel } from "../../../src/cluster/drillModel.js";
+import { buildClusterModel, type ClusterModel } from "../../../src/cluster/model.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
-import { masterKey } from "../../../src/kernel/random/streams.js";
-import { levelVector } from "../../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../../src/solvers/markov/stateSpace/enumerate.js";
-import { longRunMean, steadyState } from "../../../src/solvers/markov/steadyState/steadyState.js";
-import { Simulation } from "../../../src/solvers/simulation/simulation.js";
-import { AcceleratedRun, acceleratedUnavailability } from "../../../src/study/method/accelerated.js";
-import { longRun, modelOf } from "./designed.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
+import { getRewardVector } from "../../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
+import { estimateRareUnavailability, ImportanceSamplingRun } from "../../../src/study/method/accelerated.js";
+import { buildModel, simulateLongRun } from "./designed.js";
 
 const YEAR = 8766 * 3600;
-const beats = { every: 1, misses: 3 };
-const head = (architecture: string, loss: string, more = "") =>
+const heartbeats = { every: 1, misses: 3 };
+const scenarioText = (architecture: string, loss: string, extra = "") =>
   `architecture: ${architecture}\nnode: {failures: {hardware: {life: 1y, repair: 10min, crew: false}}}\n` +
   `detection: {heartbeat: {every: 1s, misses: 3}}\ntakeover: {exponential: 2s}\ncoverage: 100%\nmanualRecovery: 5s\n` +
-  `network: {loss: ${loss}}\n${more}`;
+  `network: {loss: ${loss}}\n${extra}`;
 const reliable = "quorum: {policy: majority, stop: 1s}\nfencing: {action: 2s, success: 100%, reboot: 20s}\n";
 
 /** Returns the model of the same cluster with individually simulated heartbeats. */
-const played = (model: ClusterModel) => drillModel(model.cluster.plant, { strikes: [], heartbeats: beats });
+const withSimulatedHeartbeats = (model: ClusterModel) =>
+  buildFaultInjectionModel(model.cluster.config, { strikes: [], heartbeats });
 
 describe("false suspicion in the long-run model matches individually simulated heartbeats", { tags: "deep" }, () => {
   const cases = [
@@ -31,14 +32,14 @@ describe("false suspicion in the long-run model matches individually simulated h
     ["active-active\nnodes: 3\nservice: {need: 2}", "20%", "quorum: {policy: majority, stop: immediate}\n"],
   ] as const;
 
-  it.each(cases)("%s, loss %s", (architecture, loss, more) => {
-    const model = modelOf(head(architecture, loss, more));
-    const years = longRun(model, 2000, 40);
-    const drill = longRun(played(model) as unknown as ClusterModel, 2000, 40, "beats");
-    for (const level of ["down", "served", "twoWriters", "nodesUp"]) {
-      const [a, b] = [years.of(level), drill.of(level)];
+  it.each(cases)("%s, loss %s", (architecture, loss, extra) => {
+    const model = buildModel(scenarioText(architecture, loss, extra));
+    const years = simulateLongRun(model, 2000, 40);
+    const drill = simulateLongRun(withSimulatedHeartbeats(model) as unknown as ClusterModel, 2000, 40, "beats");
+    for (const reward of ["down", "served", "twoWriters", "nodesUp"]) {
+      const [a, b] = [years.of(reward), drill.of(reward)];
       const error = Math.sqrt(a.error ** 2 + b.error ** 2);
-      expect(Math.abs(a.mean - b.mean), `${level}: ${a.mean} and ${b.mean}`).toBeLessThanOrEqual(3.5 * error + 1e-12);
+      expect(Math.abs(a.mean - b.mean), `${reward}: ${a.mean} and ${b.mean}`).toBeLessThanOrEqual(3.5 * error + 1e-12);
     }
     expect(years.of("served").mean).toBeLessThan(0.9999);
     expect(drill.events).toBeGreaterThan(5 * years.events);
@@ -46,9 +47,9 @@ describe("false suspicion in the long-run model matches individually simulated h
 });
 
 it("a leader is deposed whenever three of its heartbeats in a row are lost, for the duration of an election", () => {
-  const text = head("quorum\nnodes: 3", "20%").replace("life: 1y", "life: 1000000y");
-  const model = modelOf(text);
-  const { mean, error } = longRun(model, 20_000, 60).of("down");
+  const text = scenarioText("quorum\nnodes: 3", "20%").replace("life: 1y", "life: 1000000y");
+  const model = buildModel(text);
+  const { mean, error } = simulateLongRun(model, 20_000, 60).of("down");
   // Only the leader matters: one election of 2 s per E[N] + 2 s, with E[N] = (1 − p³)/(q p³) s. A member may also be
   // suspected while it is being elected.
   const until = (1 - 0.008) / (0.8 * 0.008);
@@ -56,67 +57,67 @@ it("a leader is deposed whenever three of its heartbeats in a row are lost, for 
 });
 
 it("the Markov chain treats all times as exponential with the same mean, and matches a simulation that does too", () => {
-  const text = head("active-passive\nnodes: 3", "20%", reliable.replaceAll(/(\d+s)/g, "{exponential: $1}"));
-  const model = modelOf(text.replace("life: 1y", "life: 1000000y"));
-  const chain = enumerate(model, { maxStates: 20_000 });
-  const pi = steadyState(chain);
-  const level = (name: string) => longRunMean(pi, levelVector(chain, chain.levelNames.indexOf(name)));
+  const text = scenarioText("active-passive\nnodes: 3", "20%", reliable.replaceAll(/(\d+s)/g, "{exponential: $1}"));
+  const model = buildModel(text.replace("life: 1y", "life: 1000000y"));
+  const chain = generateMarkovChain(model, { maxStates: 20_000 });
+  const pi = solveSteadyState(chain);
+  const reward = (name: string) => steadyStateMean(pi, getRewardVector(chain, chain.levelNames.indexOf(name)));
   expect(chain.approximated.map(({ activity }) => activity)).toEqual(expect.arrayContaining(["suspect", "hear"]));
-  const { plant } = model.cluster;
-  const { network } = plant.membership!;
+  const { config } = model.cluster;
+  const { network } = config.membership!;
   const { first, heard } = network.suspicion!;
   const [until, back] = [exponential({ mean: first.mean }), exponential({ mean: heard.mean })];
   const suspicion = { ...network.suspicion!, first: until, again: until, heard: back };
-  const memoryless = clusterModel({
-    ...plant,
-    membership: { ...plant.membership!, network: { ...network, suspicion } },
+  const memoryless = buildClusterModel({
+    ...config,
+    membership: { ...config.membership!, network: { ...network, suspicion } },
   });
-  const { of } = longRun(memoryless, 5000, 60);
+  const { of } = simulateLongRun(memoryless, 5000, 60);
   for (const name of ["down", "nodesUp", "served"]) {
-    expect(Math.abs(of(name).mean - level(name)), name).toBeLessThan(3.5 * of(name).error);
+    expect(Math.abs(of(name).mean - reward(name)), name).toBeLessThan(3.5 * of(name).error);
   }
-  expect(level("origin:falseSuspicion")).toBeGreaterThan(0.9 * level("down"));
-  expect([level("twoWriters"), of("twoWriters").mean]).toEqual([0, 0]);
+  expect(reward("origin:falseSuspicion")).toBeGreaterThan(0.9 * reward("down"));
+  expect([reward("twoWriters"), of("twoWriters").mean]).toEqual([0, 0]);
 });
 
 it("rare-event simulation matches the Markov chain for a suspicion once in ten thousand years that causes long downtime", () => {
   const text = `architecture: active-passive\nnodes: 2\nnode: {failures: {hardware: {life: 100000h, repair: {exponential: 8h}}}}
 crews: 1\ndetection: {heartbeat: {every: 1s, misses: 6}}\ntakeover: immediate\ncoverage: 100%
 network: {loss: 1%, resync: {exponential: 1000h}}\n`;
-  const model = modelOf(text);
-  const chain = enumerate(model);
-  const exact = longRunMean(steadyState(chain), levelVector(chain, 0));
-  const what = { warmup: 1e6, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" } as const;
+  const model = buildModel(text);
+  const chain = generateMarkovChain(model);
+  const exact = steadyStateMean(solveSteadyState(chain), getRewardVector(chain, 0));
+  const observation = { warmup: 1e6, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" } as const;
   const plan = { seed: "a", replications: "auto", precision: 0.05, maxEvents: 4e6, level: 0.999 } as const;
-  const sample = new AcceleratedRun(model, what, plan.seed).until(plan);
+  const sample = new ImportanceSamplingRun(model, observation, plan.seed).runUntil(plan);
   if ("refused" in sample) throw new Error(sample.refused);
-  const { low, high } = acceleratedUnavailability(sample, 0.999);
+  const { low, high } = estimateRareUnavailability(sample, 0.999);
   expect([low < exact, exact < high]).toEqual([true, true]);
   expect(high - low).toBeLessThan(0.2 * exact);
-  expect(sample.doubts).toEqual([]);
+  expect(sample.diagnostics).toEqual([]);
 });
 
 it("rare-event simulation stays unbiased with frequent suspicions", { tags: "deep" }, () => {
-  const text = head("active-passive\nnodes: 2", "1%", "fencing: {action: 2s, success: 100%, reboot: 20s}\n");
-  const model = modelOf(text.replace("repair: 10min", "repair: {exponential: 10h}"));
-  const what = { warmup: YEAR, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" } as const;
-  const sample = new AcceleratedRun(model, what, "a").until({
+  const text = scenarioText("active-passive\nnodes: 2", "1%", "fencing: {action: 2s, success: 100%, reboot: 20s}\n");
+  const model = buildModel(text.replace("repair: 10min", "repair: {exponential: 10h}"));
+  const observation = { warmup: YEAR, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" } as const;
+  const sample = new ImportanceSamplingRun(model, observation, "a").runUntil({
     replications: 60,
     precision: 0.05,
     maxEvents: 4e6,
     level: 0.999,
   });
   if ("refused" in sample) throw new Error(sample.refused);
-  const { low, high } = acceleratedUnavailability(sample, 0.999);
-  const { mean, error } = longRun(model, 5 * YEAR, 100).of("down");
+  const { low, high } = estimateRareUnavailability(sample, 0.999);
+  const { mean, error } = simulateLongRun(model, 5 * YEAR, 100).of("down");
   expect(mean + 3.5 * error).toBeGreaterThan(low);
   expect(mean - 3.5 * error).toBeLessThan(high);
 });
 
 it("a year of six nodes that lose 1% of their heartbeats takes about a thousand activities, not 190 million", () => {
-  const text = head("n+1\nnodes: 6", "1%", reliable);
-  const model = modelOf(text);
-  const simulation = new Simulation(model, masterKey("six"));
+  const text = scenarioText("n+1\nnodes: 6", "1%", reliable);
+  const model = buildModel(text);
+  const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("six"));
   simulation.reset(0);
   let suspicions = 0;
   const years = 20;

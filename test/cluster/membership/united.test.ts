@@ -1,51 +1,51 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { architectureNamed } from "../../../src/architectures/registry.js";
-import type { ClusterPart } from "../../../src/cluster/clusterPart.js";
-import { withGroups } from "../../../src/cluster/membership/groupsBench.js";
-import { type ClusterModel, clusterModel } from "../../../src/cluster/model.js";
-import { PARTS } from "../../../src/cluster/wiring.js";
-import { masterKey } from "../../../src/kernel/random/streams.js";
-import { Simulation } from "../../../src/solvers/simulation/simulation.js";
-import { modelOf } from "./designed.js";
-import { type Draft, drafts, scenarioOf, specOf } from "./plants.js";
+import { findArchitecture } from "../../../src/architectures/registry.js";
+import type { ClusterMechanism } from "../../../src/cluster/clusterPart.js";
+import { createMembershipContext } from "../../../src/cluster/membership/groupsBench.js";
+import { buildClusterModel, type ClusterModel } from "../../../src/cluster/model.js";
+import { CLUSTER_MECHANISMS } from "../../../src/cluster/wiring.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
+import { buildModel } from "./designed.js";
+import { type ClusterDraft, clusterDrafts, draftToScenario, draftToSpec } from "./plants.js";
 
 /** A mechanism that clears the converged flag after every activity, so that all nodes are evaluated each time. */
-const forgetful: ClusterPart = {
+const disableFastPath: ClusterMechanism = {
   name: "forgetful",
   build: () => ({
-    bind(bench) {
-      const { united } = withGroups(bench).state;
-      return { hears: { settled: () => void united.fill(0) } };
+    bind(context) {
+      const { united } = createMembershipContext(context).state;
+      return { onSignal: { settled: () => void united.fill(0) } };
     },
   }),
 };
 
-interface Course {
+interface SamplePath {
   /** Per event: its time, marks, rewards, downtime causes, node roles and groups. */
   readonly steps: readonly string[];
   /** The number of events after which the cluster was converged. */
   readonly united: number;
 }
 
-function courseOf(model: ClusterModel, seed: number, events: number): Course {
-  const simulation = new Simulation(model, masterKey(String(seed)));
-  const [levels, causes] = [new Float64Array(model.levels.length), new Float64Array(model.causes.length)];
+function recordPath(model: ClusterModel, seed: number, events: number): SamplePath {
+  const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed(String(seed)));
+  const [rewards, causes] = [new Float64Array(model.levels.length), new Float64Array(model.causes.length)];
   const steps: string[] = [];
   let united = 0;
   let marks: number[] = [];
-  simulation.listener = { heard: (mark, subject) => marks.push(mark, subject) };
+  simulation.listener = { onMark: (mark, subject) => marks.push(mark, subject) };
   simulation.reset(0);
   while (steps.length < events && simulation.due < Number.POSITIVE_INFINITY) {
     marks = [];
     simulation.step();
     const { world, now, due } = simulation;
     const { group, seenGroup, may, able, parts, split } = world.membership!;
-    model.measure(world, levels);
-    if (levels[1]! > 0) model.attribute(world, due - now, causes, 0);
+    model.measure(world, rewards);
+    if (rewards[1]! > 0) model.attribute(world, due - now, causes, 0);
     const { role, slotOf } = world.nodes;
     steps.push(
-      [[now], marks, levels, causes, role, slotOf, group, seenGroup, may, able, parts, split].map(String).join(";"),
+      [[now], marks, rewards, causes, role, slotOf, group, seenGroup, may, able, parts, split].map(String).join(";"),
     );
     united += world.membership!.united[0]!;
   }
@@ -53,19 +53,21 @@ function courseOf(model: ClusterModel, seed: number, events: number): Course {
 }
 
 /** Generates clusters too large for a Markov chain, some without quorum. */
-const larger = fc.tuple(drafts, fc.constantFrom(1, 1, 5), fc.boolean()).map(([draft, times, asksNobody]): Draft => {
-  const { architecture, quorum, fencing, racks, partition } = draft;
-  const free = asksNobody && architecture !== "quorum" && !fencing?.watchdog;
-  const options = quorum.options === "two node" && times > 1 ? "plain" : quorum.options;
-  return {
-    ...draft,
-    racks: racks.map((nodes) => nodes * times),
-    partition: times > 1 ? null : partition,
-    quorum: free
-      ? { ...quorum, policy: "none", options: "plain", witness: "no", tieBreaker: false }
-      : { ...quorum, options },
-  };
-});
+const larger = fc
+  .tuple(clusterDrafts, fc.constantFrom(1, 1, 5), fc.boolean())
+  .map(([draft, times, noQuorum]): ClusterDraft => {
+    const { architecture, quorum, fencing, racks, partition } = draft;
+    const free = noQuorum && architecture !== "quorum" && !fencing?.watchdog;
+    const options = quorum.options === "two node" && times > 1 ? "plain" : quorum.options;
+    return {
+      ...draft,
+      racks: racks.map((nodes) => nodes * times),
+      partition: times > 1 ? null : partition,
+      quorum: free
+        ? { ...quorum, policy: "none", options: "plain", witness: "no", tieBreaker: false }
+        : { ...quorum, options },
+    };
+  });
 
 describe("reevaluating only the changed nodes", () => {
   it("matches a full evaluation event by event, over 400 topologies, policies and seeds", {
@@ -74,13 +76,17 @@ describe("reevaluating only the changed nodes", () => {
     let [events, united] = [0, 0];
     fc.assert(
       fc.property(larger, (draft) => {
-        const model = architectureNamed(draft.architecture)!.design(specOf(draft)).model as ClusterModel;
-        const quick = courseOf(model, draft.seed, 150);
-        const slow = courseOf(clusterModel(model.cluster.plant, [...PARTS, forgetful]), draft.seed, 150);
+        const model = findArchitecture(draft.architecture)!.design(draftToSpec(draft)).model as ClusterModel;
+        const quick = recordPath(model, draft.seed, 150);
+        const slow = recordPath(
+          buildClusterModel(model.cluster.config, [...CLUSTER_MECHANISMS, disableFastPath]),
+          draft.seed,
+          150,
+        );
         const first = slow.steps.findIndex((step, i) => step !== quick.steps[i]);
         if (first >= 0) {
           const [is, was] = [quick, slow].map(({ steps }) => steps[first]);
-          throw new Error(`event ${first} is\n${is}\nand not\n${was}\nin\n${scenarioOf(draft)}`);
+          throw new Error(`event ${first} is\n${is}\nand not\n${was}\nin\n${draftToScenario(draft)}`);
         }
         expect(slow.united).toBe(0);
         events += quick.steps.length;
@@ -102,7 +108,7 @@ describe("a cluster in which some nodes are almost always cut off", () => {
     { tags: "deep" },
     (design) => {
       const racks = ["a", "b", "c", "d", "e"];
-      const model = modelOf(`architecture: ${design}
+      const model = buildModel(`architecture: ${design}
 nodes: 25
 quorum: {policy: majority}
 network:
@@ -111,8 +117,12 @@ network:
   link: {life: 1y, repair: 20d}
   racks: [${racks.map((name) => `{name: ${name}, nodes: 5}`)}]
   links: [${racks.slice(1).map((name) => `{between: [a, ${name}]}`)}]`) as ClusterModel;
-      const quick = courseOf(model, 1, 5_000);
-      const slow = courseOf(clusterModel(model.cluster.plant, [...PARTS, forgetful]), 1, 5_000);
+      const quick = recordPath(model, 1, 5_000);
+      const slow = recordPath(
+        buildClusterModel(model.cluster.config, [...CLUSTER_MECHANISMS, disableFastPath]),
+        1,
+        5_000,
+      );
       expect(slow.steps.findIndex((step, i) => step !== quick.steps[i])).toBe(-1);
       expect(quick.united / quick.steps.length).toBeGreaterThan(0.6);
     },
@@ -122,17 +132,17 @@ network:
 describe("a thousand nodes that are always connected", () => {
   const year = 8766 * 3600;
   /** Returns the time and the served work after each event of a year. */
-  const servedIn = (text: string): string[] => {
-    const model = modelOf(text);
-    const simulation = new Simulation(model, masterKey("a thousand"));
-    const levels = new Float64Array(model.levels.length);
-    const told = ["down", "served", "nodesUp"].map((name) => model.levels.indexOf(name));
+  const recordServed = (text: string): string[] => {
+    const model = buildModel(text);
+    const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("a thousand"));
+    const rewards = new Float64Array(model.levels.length);
+    const indexes = ["down", "served", "nodesUp"].map((name) => model.levels.indexOf(name));
     const steps: string[] = [];
     simulation.reset(0);
     while (simulation.due < year) {
       simulation.step();
-      model.measure(simulation.world, levels);
-      steps.push(`${simulation.now}: ${told.map((level) => levels[level])}`);
+      model.measure(simulation.world, rewards);
+      steps.push(`${simulation.now}: ${indexes.map((index) => rewards[index])}`);
     }
     return steps;
   };
@@ -141,10 +151,10 @@ describe("a thousand nodes that are always connected", () => {
     "behave like a cluster without a network: %s",
     (design) => {
       const text = `nodes: 1000\narchitecture: ${design}\n`;
-      const [judged, undivided] = [servedIn(`${text}network: {}\n`), servedIn(text)];
-      expect(judged.length).toBeGreaterThan(10_000);
-      expect(judged.findIndex((step, i) => step !== undivided[i])).toBe(-1);
-      expect(judged.length).toBe(undivided.length);
+      const [partitionable, centralized] = [recordServed(`${text}network: {}\n`), recordServed(text)];
+      expect(partitionable.length).toBeGreaterThan(10_000);
+      expect(partitionable.findIndex((step, i) => step !== centralized[i])).toBe(-1);
+      expect(partitionable.length).toBe(centralized.length);
     },
   );
 });

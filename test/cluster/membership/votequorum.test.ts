@@ -1,10 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { windowEnds } from "../../../src/cluster/quorum/corosync/votequorum.js";
-import { kill, regroup, start } from "../../../src/cluster/quorum/corosync/votequorumCluster.js";
-import { newVotequorumWorld } from "../../../src/cluster/quorum/corosync/votequorumWorld.js";
-import { masterKey } from "../../../src/kernel/random/streams.js";
-import { Simulation } from "../../../src/solvers/simulation/simulation.js";
-import { expectSame, modelOf, solve, votersText } from "./voters.js";
+import { onLastManStandingExpiry } from "../../../src/cluster/quorum/corosync/votequorum.js";
+import {
+  formCorosyncMemberships,
+  killCorosyncDaemon,
+  startCorosyncDaemon,
+} from "../../../src/cluster/quorum/corosync/votequorumCluster.js";
+import { createVotequorumWorld } from "../../../src/cluster/quorum/corosync/votequorumWorld.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
+import { buildModel, buildQuorumScenario, expectSameSteadyState, solveScenario } from "./voters.js";
 
 const FENCING = "fencing: {action: {exponential: 30min}, delay: {exponential: 20min}, success: 100%}\n";
 
@@ -14,43 +18,43 @@ describe("votequorum in a cluster", () => {
     [[1, 1], ""],
     [[2, 1], FENCING],
   ])("without options equals a majority quorum: racks of %j %s", (racks, fencing) => {
-    expectSame(
-      votersText(racks, `quorum: {policy: votequorum, stop: {exponential: 5min}}\n${fencing}`),
-      votersText(racks, `quorum: {policy: majority, stop: {exponential: 5min}}\n${fencing}`),
+    expectSameSteadyState(
+      buildQuorumScenario(racks, `quorum: {policy: votequorum, stop: {exponential: 5min}}\n${fencing}`),
+      buildQuorumScenario(racks, `quorum: {policy: majority, stop: {exponential: 5min}}\n${fencing}`),
     );
   });
 
   it.each(["", FENCING])("two_node without wait_for_all equals no quorum: %s", (fencing) => {
-    expectSame(
-      votersText([1, 1], `quorum: {policy: votequorum, twoNode: true, waitForAll: false}\n${fencing}`),
-      votersText([1, 1], `quorum: none\n${fencing}`),
+    expectSameSteadyState(
+      buildQuorumScenario([1, 1], `quorum: {policy: votequorum, twoNode: true, waitForAll: false}\n${fencing}`),
+      buildQuorumScenario([1, 1], `quorum: none\n${fencing}`),
       // The only difference is the name of the downtime phase when no node works.
       "phase:",
     );
   });
 
   it("a tie-breaking quorum device equals a tie-breaking witness", () => {
-    const place = "life: 200h, repair: {exponential: 10h}, rack: r0";
-    const device = `quorum: {policy: votequorum, stop: {exponential: 5min}, device: {algorithm: ffsplit, ${place}}}`;
-    const witness = `quorum: {policy: majority, stop: {exponential: 5min}, witness: {${place}, grants: first}}`;
-    expectSame(votersText([1, 1], device), votersText([1, 1], witness));
+    const fields = "life: 200h, repair: {exponential: 10h}, rack: r0";
+    const device = `quorum: {policy: votequorum, stop: {exponential: 5min}, device: {algorithm: ffsplit, ${fields}}}`;
+    const witness = `quorum: {policy: majority, stop: {exponential: 5min}, witness: {${fields}, grants: first}}`;
+    expectSameSteadyState(buildQuorumScenario([1, 1], device), buildQuorumScenario([1, 1], witness));
   });
 
   it("two_node has two writers when the link is cut, and none with fencing", () => {
     const pair = "quorum: {policy: votequorum, twoNode: true}\n";
-    expect(solve(votersText([1, 1], pair)).twoWriters).toBeGreaterThan(0.01);
-    expect(solve(votersText([1, 1], pair + FENCING)).twoWriters).toBe(0);
+    expect(solveScenario(buildQuorumScenario([1, 1], pair)).twoWriters).toBeGreaterThan(0.01);
+    expect(solveScenario(buildQuorumScenario([1, 1], pair + FENCING)).twoWriters).toBe(0);
   });
 
   it("two_node waits for all after a full stop, as a hand-built chain does", () => {
-    const text = (more: string) => `architecture: active-passive
+    const text = (extra: string) => `architecture: active-passive
 nodes: 2
 node: {failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}
 crews: unlimited
 detection: immediate
 takeover: immediate
 coverage: 100%
-quorum: {policy: votequorum, stop: immediate, twoNode: true${more}}
+quorum: {policy: votequorum, stop: immediate, twoNode: true${extra}}
 `;
     // The states are 2, 1 or 0 nodes up, and one node up that waits for the other (w). Solve their balance equations.
     const [fail, repair] = [1 / 100, 1 / 8];
@@ -61,8 +65,8 @@ quorum: {policy: votequorum, stop: immediate, twoNode: true${more}}
     const none = (oneOrWaiting * fail) / (2 * repair);
     const waiting = (2 * repair * none) / (fail + repair);
     const all = two + oneOrWaiting + none;
-    const waits = solve(text("")).down!;
-    const goesOn = solve(text(", waitForAll: false")).down!;
+    const waits = solveScenario(text("")).down!;
+    const goesOn = solveScenario(text(", waitForAll: false")).down!;
     expect(waits / ((none + waiting) / all)).toBeCloseTo(1, 9);
     expect(goesOn / (none / all)).toBeCloseTo(1, 9);
   });
@@ -76,29 +80,30 @@ quorum: {policy: votequorum, stop: immediate, twoNode: true${more}}
     ["device: {algorithm: ffsplit, life: 50h, repair: {exponential: 10h}}", [2, 2]],
     ["device: {algorithm: lms, tieBreaker: node-2, life: 50h, repair: {exponential: 10h}, rack: r1}", [1, 2]],
   ])("each group's quorum matches standalone daemons over 3000 events: %s", { tags: "deep" }, (options, racks) => {
-    const model = modelOf(votersText(racks, `quorum: {policy: votequorum, ${options}}`));
+    const model = buildModel(buildQuorumScenario(racks, `quorum: {policy: votequorum, ${options}}`));
     const rules = model.cluster.membership!.votequorum!;
-    const daemons = newVotequorumWorld(rules);
-    const simulation = new Simulation(model, masterKey(options));
+    const daemons = createVotequorumWorld(rules);
+    const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed(options));
     simulation.reset(0);
     const quorate = new Set<string>();
     for (let event = 0; event < 3000; event++) {
       const { seenGroup, may, witnessDown } = simulation.world.membership!;
       for (const [node, group] of seenGroup.entries()) {
-        if (group < 0 && daemons.running[node] === 1) kill(rules, daemons, node);
-        if (group >= 0 && daemons.running[node] === 0) start(rules, daemons, node);
+        if (group < 0 && daemons.running[node] === 1) killCorosyncDaemon(rules, daemons, node);
+        if (group >= 0 && daemons.running[node] === 0) startCorosyncDaemon(rules, daemons, node);
       }
-      const stands = options.includes("rack: r1");
+      const isInRack = options.includes("rack: r1");
       const reaches = seenGroup.map((_group, node) =>
-        witnessDown[0] === 0 && (!stands || node >= racks[0]! || linkSeen(simulation.world.membership!.wireSeen))
+        witnessDown[0] === 0 && (!isInRack || node >= racks[0]! || isLinkUp(simulation.world.membership!.wireKnownDown))
           ? 1
           : 0,
       );
-      regroup(rules, daemons, { partition: seenGroup, reaches });
-      for (let node = 0; node < rules.nodes; node++) if (daemons.window[node] === 1) windowEnds(rules, daemons, node);
+      formCorosyncMemberships(rules, daemons, { partition: seenGroup, reaches });
+      for (let node = 0; node < rules.nodes; node++)
+        if (daemons.window[node] === 1) onLastManStandingExpiry(rules, daemons, node);
       for (const [node, group] of seenGroup.entries()) {
-        const says = seenGroup.some((other, i) => group >= 0 && other === group && daemons.quorate[i] === 1);
-        expect(may[node], `node ${node + 1} after event ${event}`).toBe(says ? 1 : 0);
+        const isQuorate = seenGroup.some((other, i) => group >= 0 && other === group && daemons.quorate[i] === 1);
+        expect(may[node], `node ${node + 1} after event ${event}`).toBe(isQuorate ? 1 : 0);
       }
       quorate.add(String(may));
       simulation.step();
@@ -107,4 +112,4 @@ quorum: {policy: votequorum, stop: immediate, twoNode: true${more}}
   });
 });
 
-const linkSeen = (wires: Int32Array): boolean => wires[0] === 0;
+const isLinkUp = (wires: Int32Array): boolean => wires[0] === 0;

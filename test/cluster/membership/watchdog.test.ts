@@ -1,27 +1,27 @@
 import { describe, expect, it } from "vitest";
-import { designOf } from "../../../src/study/answer.js";
-import { traceExperiment } from "../../../src/study/drill/trace.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
-import { expectSame, solve, votersText } from "./voters.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import { traceExperimentTrial } from "../../../src/study/drill/trace.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
+import { buildQuorumScenario, expectSameSteadyState, solveScenario } from "./voters.js";
 
 const QUORUM = "quorum: {policy: majority, noQuorumPolicy: freeze}\n";
 const WAIT = "{exponential: 40min}";
-const watchdog = (timeout: string, more = "") =>
-  `fencing: {watchdog: ${timeout}, watchdogWait: ${WAIT}, reboot: {exponential: 20min}${more}}\n`;
-const shot = (more = "") =>
-  `fencing: {delay: ${WAIT}, action: immediate, success: 100%, reboot: {exponential: 20min}${more}}\n`;
+const watchdog = (timeout: string, extra = "") =>
+  `fencing: {watchdog: ${timeout}, watchdogWait: ${WAIT}, reboot: {exponential: 20min}${extra}}\n`;
+const fenceDevice = (extra = "") =>
+  `fencing: {delay: ${WAIT}, action: immediate, success: 100%, reboot: {exponential: 20min}${extra}}\n`;
 
 describe("self-fencing by a watchdog", () => {
   it("that has not fired by the end of the wait equals a fence device that always succeeds then", () => {
-    expectSame(
-      votersText([1, 2], QUORUM + watchdog("{exponential: 1000000000000h}")),
-      votersText([1, 2], QUORUM + shot()),
+    expectSameSteadyState(
+      buildQuorumScenario([1, 2], QUORUM + watchdog("{exponential: 1000000000000h}")),
+      buildQuorumScenario([1, 2], QUORUM + fenceDevice()),
     );
   });
 
   it("keeps the others waiting as long, but stops a serving node that lost quorum", () => {
     const [late, soon] = ["{exponential: 10h}", "immediate"].map((timeout) =>
-      solve(votersText([1, 2], QUORUM + watchdog(timeout))),
+      solveScenario(buildQuorumScenario([1, 2], QUORUM + watchdog(timeout))),
     );
     expect(soon!.down).toBeGreaterThan(late!.down!);
 
@@ -29,22 +29,26 @@ describe("self-fencing by a watchdog", () => {
   });
 
   it("keeps a frozen minority from writing alongside the majority", () => {
-    expect(solve(votersText([1, 2], QUORUM)).twoWriters).toBeGreaterThan(0.001);
-    expect(solve(votersText([1, 2], QUORUM + watchdog("{exponential: 30min}"))).twoWriters).toBe(0);
+    expect(solveScenario(buildQuorumScenario([1, 2], QUORUM)).twoWriters).toBeGreaterThan(0.001);
+    expect(solveScenario(buildQuorumScenario([1, 2], QUORUM + watchdog("{exponential: 30min}"))).twoWriters).toBe(0);
   });
 
   it("needs no power of its own, because a failed node is already off", () => {
-    const person = ", confirm: {exponential: 5h}";
-    const device = solve(votersText([1, 2], QUORUM + shot(`${person}, failsWith: [hardware]`)));
-    expect(device["phase:manualRecovery"]).toBeGreaterThan(0);
-    expect(solve(votersText([1, 2], QUORUM + watchdog("{exponential: 30min}", person)))["phase:manualRecovery"]).toBe(
-      0,
+    const confirm = ", confirm: {exponential: 5h}";
+    const device = solveScenario(
+      buildQuorumScenario([1, 2], QUORUM + fenceDevice(`${confirm}, failsWith: [hardware]`)),
     );
+    expect(device["phase:manualRecovery"]).toBeGreaterThan(0);
+    expect(
+      solveScenario(buildQuorumScenario([1, 2], QUORUM + watchdog("{exponential: 30min}", confirm)))[
+        "phase:manualRecovery"
+      ],
+    ).toBe(0);
   });
 
   it("is not relied on if the lost node also has quorum, and an operator is called", () => {
     // Corosync's tie-breaker lets node-1 stay quorate alone although the other two reconnect.
-    const played = scenario(`architecture: active-passive
+    const parsed = parseValidScenario(`architecture: active-passive
 nodes: 3
 detection: {heartbeat: {every: 1s, misses: 3}}
 takeover: 5s
@@ -58,9 +62,9 @@ experiment:
     - {at: 10s, kind: partition, target: node-2, for: 20s}
     - {at: 30s, kind: partition, target: node-1, for: 60s}
 `);
-    const fitted = designOf(played);
-    if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-    const { story } = traceExperiment(fitted.scenario, fitted.design, played.experiment!, undefined);
+    const resolved = buildDesignFromScenario(parsed);
+    if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
+    const { story } = traceExperimentTrial(resolved.scenario, resolved.design, parsed.experiment!, undefined);
     const decided = story.filter(({ what, detail }) => what === "decision" && detail.includes("held"));
     expect(decided.some(({ subject }) => subject === "node-1")).toBe(true);
     expect(decided.some(({ subject }) => subject === "node-2, node-3")).toBe(true);
@@ -73,10 +77,10 @@ describe("a watchdog in a scenario", () => {
     `architecture: active-passive\nnodes: 3\n${quorum}\nfencing: {${fencing}}\n`;
 
   it("has a default wait of twice its timeout", () => {
-    const { spec, assumptions } = scenario(text("watchdog: 5s"));
+    const { spec, assumptions } = parseValidScenario(text("watchdog: 5s"));
     expect(spec.fencing!.watchdog!.wait.mean).toBe(10);
     expect(assumptions.map(({ preset }) => preset)).toContain("fencing.watchdogWait");
-    expect(scenario(text("watchdog: 5s, watchdogWait: 30s")).spec.fencing!.watchdog!.wait.mean).toBe(30);
+    expect(parseValidScenario(text("watchdog: 5s, watchdogWait: 30s")).spec.fencing!.watchdog!.wait.mean).toBe(30);
   });
 
   it.each([
@@ -87,17 +91,17 @@ describe("a watchdog in a scenario", () => {
     ["watchdog: 5s", "seed: 3", 1, "no node can be without quorum"],
     ["watchdog: 5s", "quorum: {noQuorumPolicy: ignore}", 1, "no node can be without quorum"],
   ])("rejects %s with %s", (fencing, quorum, count, message) => {
-    const found = problems(text(fencing, quorum));
-    expect(found).toHaveLength(count);
-    for (const line of found) expect(line).toContain(message);
+    const errors = listScenarioProblems(text(fencing, quorum));
+    expect(errors).toHaveLength(count);
+    for (const line of errors) expect(line).toContain(message);
   });
 
   it("gets no extra error if the quorum is invalid", () => {
-    expect(problems(text("watchdog: 5s", "quorum: {policy: majorty}"))).toHaveLength(1);
+    expect(listScenarioProblems(text("watchdog: 5s", "quorum: {policy: majorty}"))).toHaveLength(1);
   });
 
   it("is rejected with two_node", () => {
     const pair = text("watchdog: 5s", "quorum: {policy: votequorum, twoNode: true}").replace("nodes: 3", "nodes: 2");
-    expect(problems(pair).join()).toContain("either node has quorum alone");
+    expect(listScenarioProblems(pair).join()).toContain("either node has quorum alone");
   });
 });

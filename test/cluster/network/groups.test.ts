@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { joinSwitches } from "../../../src/cluster/network/fabric.js";
-import { type Contact, groupNodes } from "../../../src/cluster/network/groups.js";
+import { findConnectedSwitches } from "../../../src/cluster/network/fabric.js";
+import { groupConnectedNodes, type NetworkConnectivitySnapshot } from "../../../src/cluster/network/groups.js";
 import type { NetworkSpec } from "../../../src/cluster/network/networkSpec.js";
-import { bridged, middleOf } from "../../../src/cluster/network/partitions.js";
-import { type Topology, unfoldNetwork } from "../../../src/cluster/network/topology.js";
+import { createBridgePartitionSides, getMiddleNode } from "../../../src/cluster/network/partitions.js";
+import { buildNetworkTopology, type NetworkTopology } from "../../../src/cluster/network/topology.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
 
 const now = immediate();
@@ -17,7 +17,7 @@ interface Draft {
   readonly seed: readonly boolean[];
 }
 
-const networkOf = ({ racks, rings, links }: Draft): NetworkSpec => ({
+const buildNetwork = ({ racks, rings, links }: Draft): NetworkSpec => ({
   racks: racks.map((nodes, i) => ({ name: `r${i}`, nodes })),
   rings,
   links: links.map(([a, b]) => ({ between: [a % racks.length, b % racks.length], paths: 1, ...wire })),
@@ -35,24 +35,29 @@ const drafts = fc.record({
 });
 
 /** Returns `size` flags by cycling through a list of random booleans. */
-function dealt(size: number, seed: readonly boolean[], from: number): Int32Array {
+function drawFlags(size: number, seed: readonly boolean[], from: number): Int32Array {
   return Int32Array.from({ length: size }, (_, i) => (seed[(i * 3 + from) % seed.length] ? 1 : 0));
 }
 
-const NONE: Contact["partitions"] = { kinds: [], on: new Int32Array(0), sides: new Int32Array(0) };
+const NONE: NetworkConnectivitySnapshot["partitions"] = { kinds: [], on: new Int32Array(0), sides: new Int32Array(0) };
 
 /** Returns a split, a one-way partition and a ring partition, each randomly active. The first two have random sides. */
-function threePartitions(nodes: number, seed: readonly boolean[]): Contact["partitions"] {
-  const [first, second] = [dealt(2 * nodes, seed, 1), dealt(2 * nodes, seed, 4)];
+function threePartitions(nodes: number, seed: readonly boolean[]): NetworkConnectivitySnapshot["partitions"] {
+  const [first, second] = [drawFlags(2 * nodes, seed, 1), drawFlags(2 * nodes, seed, 4)];
   const sides = Int32Array.from({ length: 3 * nodes }, (_, i) => {
     const node = Math.floor(i / 3);
     return i % 3 === 2 ? node + 1 : first[2 * node + (i % 3)] + second[2 * node + (i % 3)];
   });
-  return { kinds: ["split", "one-way", "ring"], on: dealt(3, seed, 3), sides };
+  return { kinds: ["split", "one-way", "ring"], on: drawFlags(3, seed, 3), sides };
 }
 
 /** Returns whether a partition blocks messages from a to b. An independent restatement of the rule. */
-function isDeaf({ on, sides }: Contact["partitions"], a: number, b: number, nodes: number): boolean {
+function isBlocked(
+  { on, sides }: NetworkConnectivitySnapshot["partitions"],
+  a: number,
+  b: number,
+  nodes: number,
+): boolean {
   const [splitA, oneWayA, splitB, oneWayB] = [sides[3 * a], sides[3 * a + 1], sides[3 * b], sides[3 * b + 1]];
   if (on[0] === 1 && splitA * splitB === 2) return true;
   if (on[1] === 1 && oneWayA === 1 && oneWayB === 2) return true;
@@ -60,38 +65,45 @@ function isDeaf({ on, sides }: Contact["partitions"], a: number, b: number, node
   return on[2] === 1 && steps > Math.ceil(Math.floor(nodes / 2) / 2);
 }
 
-function conditionOf(topology: Topology, seed: readonly boolean[], deafToo: boolean) {
-  const down = dealt(topology.wires.length, seed, 0);
-  const contact: Contact = {
+function buildCondition(topology: NetworkTopology, seed: readonly boolean[], withPartitions: boolean) {
+  const down = drawFlags(topology.wires.length, seed, 0);
+  const connectivity: NetworkConnectivitySnapshot = {
     fabric: new Int32Array(topology.rings * topology.racks),
-    portDown: dealt(topology.nodes * topology.rings, seed, 5),
-    there: dealt(topology.nodes, seed, 2).map((away) => 1 - away),
-    partitions: deafToo ? threePartitions(topology.nodes, seed) : NONE,
-    watch: deafToo ? dealt(topology.nodes, seed, 6).map((thrown) => 1 + thrown) : new Int32Array(0),
+    portDown: drawFlags(topology.nodes * topology.rings, seed, 5),
+    present: drawFlags(topology.nodes, seed, 2).map((away) => 1 - away),
+    partitions: withPartitions ? threePartitions(topology.nodes, seed) : NONE,
+    watch: withPartitions ? drawFlags(topology.nodes, seed, 6).map((flag) => 1 + flag) : new Int32Array(0),
   };
-  joinSwitches(topology, down, contact.fabric);
-  return { down, contact };
+  findConnectedSwitches(topology, down, connectivity.fabric);
+  return { down, contact: connectivity };
 }
 
 /**
  * Reference implementation: returns whether two nodes hear each other, by a graph search over working switches and
  * links.
  */
-function hears(topology: Topology, down: Int32Array, contact: Contact, a: number, b: number): boolean {
+function hears(
+  topology: NetworkTopology,
+  down: Int32Array,
+  connectivity: NetworkConnectivitySnapshot,
+  a: number,
+  b: number,
+): boolean {
   const { rings, racks, rackOf, wires, switchWire, nodes } = topology;
-  if (contact.watch[a] === 2 || contact.watch[b] === 2) return false;
-  const { partitions } = contact;
-  if (partitions.on.length > 0 && (isDeaf(partitions, a, b, nodes) || isDeaf(partitions, b, a, nodes))) return false;
-  const works = (place: number) => switchWire[place] < 0 || down[switchWire[place]] === 0;
+  if (connectivity.watch[a] === 2 || connectivity.watch[b] === 2) return false;
+  const { partitions } = connectivity;
+  if (partitions.on.length > 0 && (isBlocked(partitions, a, b, nodes) || isBlocked(partitions, b, a, nodes)))
+    return false;
+  const works = (index: number) => switchWire[index] < 0 || down[switchWire[index]] === 0;
   for (let ring = 0; ring < rings; ring++) {
     const [from, to] = [a, b].map((node) => ring * racks + rackOf[node]);
-    const plugged = contact.portDown[a * rings + ring] === 0 && contact.portDown[b * rings + ring] === 0;
+    const plugged = connectivity.portDown[a * rings + ring] === 0 && connectivity.portDown[b * rings + ring] === 0;
     if (!plugged || !works(from)) continue;
     const reached = new Set([from]);
-    for (const place of reached) {
+    for (const index of reached) {
       for (const [i, w] of wires.entries()) {
         if (w.kind !== "link" || down[i] === 1) continue;
-        const other = w.from === place ? w.to : w.to === place ? w.from : -1;
+        const other = w.from === index ? w.to : w.to === index ? w.from : -1;
         if (other >= 0 && works(other)) reached.add(other);
       }
     }
@@ -103,30 +115,30 @@ function hears(topology: Topology, down: Int32Array, contact: Contact, a: number
 describe("groups of nodes", () => {
   it.each([false, true])(
     "members of a group hear each other, and no two groups could merge (partitions and suspicions: %s)",
-    (deaf) => {
+    (withPartitions) => {
       fc.assert(
         fc.property(drafts, (draft) => {
-          const topology = unfoldNetwork(networkOf(draft));
-          const { down, contact } = conditionOf(topology, draft.seed, deaf);
+          const topology = buildNetworkTopology(buildNetwork(draft));
+          const { down, contact: connectivity } = buildCondition(topology, draft.seed, withPartitions);
           const group = new Int32Array(topology.nodes);
-          groupNodes(topology, contact, group);
+          groupConnectedNodes(topology, connectivity, group);
           const members = (lowest: number) => [...group.keys()].filter((node) => group[node] === lowest);
           for (const [node, lowest] of group.entries()) {
-            if (contact.there[node] === 0) {
+            if (connectivity.present[node] === 0) {
               expect(lowest).toBe(-1);
               continue;
             }
             expect(members(lowest)[0]).toBe(lowest);
             for (const other of members(lowest)) {
-              expect(other === node || hears(topology, down, contact, node, other)).toBe(true);
+              expect(other === node || hears(topology, down, connectivity, node, other)).toBe(true);
             }
           }
           // No two groups could merge, which would need every member of one to hear every member of the other.
           const groups = [...new Set(group)].filter((lowest) => lowest >= 0).map(members);
-          for (const one of groups) {
+          for (const first of groups) {
             for (const other of groups) {
-              if (one === other) continue;
-              expect(one.every((a) => other.every((b) => hears(topology, down, contact, a, b)))).toBe(false);
+              if (first === other) continue;
+              expect(first.every((a) => other.every((b) => hears(topology, down, connectivity, a, b)))).toBe(false);
             }
           }
         }),
@@ -136,21 +148,21 @@ describe("groups of nodes", () => {
   );
 
   it("a node that bridges two halves joins one of them", () => {
-    const topology = unfoldNetwork({
-      ...networkOf({ racks: [5], rings: 1, links: [], seed: [] }),
+    const topology = buildNetworkTopology({
+      ...buildNetwork({ racks: [5], rings: 1, links: [], seed: [] }),
       switch: undefined,
       nic: undefined,
     });
-    const partitions: Contact["partitions"] = {
+    const partitions: NetworkConnectivitySnapshot["partitions"] = {
       kinds: ["bridge"],
       on: Int32Array.of(1),
-      sides: Int32Array.from(bridged(5, (node) => node === middleOf(5))),
+      sides: Int32Array.from(createBridgePartitionSides(5, (node) => node === getMiddleNode(5))),
     };
-    const there = new Int32Array(5).fill(1);
+    const tested = new Int32Array(5).fill(1);
     const watch = new Int32Array(0);
-    const contact = { fabric: Int32Array.of(0), portDown: new Int32Array(0), there, partitions, watch };
+    const contact = { fabric: Int32Array.of(0), portDown: new Int32Array(0), present: tested, partitions, watch };
     const group = new Int32Array(5);
-    groupNodes(topology, contact, group);
+    groupConnectedNodes(topology, contact, group);
     expect([...group]).toEqual([0, 0, 0, 3, 3]);
   });
 
@@ -160,14 +172,14 @@ describe("groups of nodes", () => {
   ])("groups 10,000 nodes in 100 racks in less than quadratic time: %s", (_, rings, isDivided) => {
     const racks = new Array<number>(100).fill(100);
     const links = racks.slice(1).map((_, rack) => ({ between: [rack, rack + 1] as const, paths: 1, ...wire }));
-    const topology = unfoldNetwork({ ...networkOf({ racks, rings, links: [], seed: [] }), links });
+    const topology = buildNetworkTopology({ ...buildNetwork({ racks, rings, links: [], seed: [] }), links });
     const seed = [true, ...new Array<boolean>(10).fill(false)];
-    const { contact } = conditionOf(topology, seed, false);
+    const { contact: connectivity } = buildCondition(topology, seed, false);
     const sides = Int32Array.from({ length: 3 * topology.nodes }, (_, i) => ((i * 7919) >> (3 + (i % 3))) % 3);
     const partitions = { kinds: ["split", "one-way", "majority"] as const, on: Int32Array.of(1, 1, 1), sides };
-    const there = isDivided ? { ...contact, partitions } : contact;
+    const tested = isDivided ? { ...connectivity, partitions } : connectivity;
     const group = new Int32Array(topology.nodes);
-    groupNodes(topology, there, group);
+    groupConnectedNodes(topology, tested, group);
     expect(new Set(group).size).toBeGreaterThan(1);
     const wrong = [...group.keys()].filter(
       (node) => group[node] >= 0 && (group[node] > node || group[group[node]] !== group[node]),

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { architectureNamed } from "../../../src/architectures/registry.js";
-import { votersOf } from "../../../src/cluster/quorum/autopilot/voters.js";
-import { enumerate } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { findArchitecture } from "../../../src/architectures/registry.js";
+import { selectAutopilotVoters } from "../../../src/cluster/quorum/autopilot/voters.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/enumerate.js";
 import { meanTimeToFirstOutage } from "../../../src/solvers/markov/transient/firstPassage.js";
-import { answered } from "../../scenario/answered.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import { evaluateScenarioText } from "../../scenario/answered.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
 import { expectCovered } from "../repair/ask.js";
 
 const HOUR = 3600;
 
 /** Returns a scenario of servers that fail every 1000 h and are practically never repaired. */
-const servers = (nodes: number, quorum: string, more = "") => `architecture: quorum
+const servers = (nodes: number, quorum: string, extra = "") => `architecture: quorum
 nodes: ${nodes}
 node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 1e9h}}}}
 detection: immediate
@@ -18,17 +18,17 @@ takeover: immediate
 coverage: 100%
 crews: unlimited
 quorum: ${quorum}
-${more}`;
+${extra}`;
 
-const modelOf = (text: string) => architectureNamed("quorum")!.design(scenario(text).spec).model;
+const buildModel = (text: string) => findArchitecture("quorum")!.design(parseValidScenario(text).spec).model;
 
 /** Returns the mean hours from the start to the first outage. */
-const firstOutage = (text: string) => meanTimeToFirstOutage(enumerate(modelOf(text))) / HOUR;
+const firstOutage = (text: string) => meanTimeToFirstOutage(generateMarkovChain(buildModel(text))) / HOUR;
 
 /** Returns the mean hours until fewer than `min` servers are left, if each has an MTBF of 1000 h. */
-function untilFewerThan(least: number, nodes: number): number {
+function untilFewerThan(min: number, nodes: number): number {
   let hours = 0;
-  for (let alive = nodes; alive >= least; alive--) hours += 1000 / alive;
+  for (let alive = nodes; alive >= min; alive--) hours += 1000 / alive;
   return hours;
 }
 
@@ -56,31 +56,36 @@ describe("servers under Autopilot", () => {
 horizon: 20000h
 warmup: 0h
 `;
-    const found = answered(text, { method: "crude", level: 0.999, replications: 1000 }).mttf!;
-    expectCovered(found, (1000 / 3 + 1000 / 2 + 0.5 * 1000) * HOUR);
+    const mttf = evaluateScenarioText(text, { method: "crude", level: 0.999, replications: 1000 }).mttf!;
+    expectCovered(mttf, (1000 / 3 + 1000 / 2 + 0.5 * 1000) * HOUR);
   });
 
   it("describe which of them vote", () => {
-    const said = (text: string) => architectureNamed("quorum")!.design(scenario(text).spec).understood;
-    expect(said(inZones("{policy: autopilot, redundancyZones: true}"))).toContain("one of each votes, 2 of them");
-    expect(said(servers(5, "autopilot"))).toBe("5 members, 3 of them a majority");
-    expect(said(servers(4, "{witness: {votes: 1}}"))).toBe("4 members, 5 votes, 3 of them a majority");
+    const describeDesign = (text: string) =>
+      findArchitecture("quorum")!.design(parseValidScenario(text).spec).understood;
+    expect(describeDesign(inZones("{policy: autopilot, redundancyZones: true}"))).toContain(
+      "one of each votes, 2 of them",
+    );
+    expect(describeDesign(servers(5, "autopilot"))).toBe("5 members, 3 of them a majority");
+    expect(describeDesign(servers(4, "{witness: {votes: 1}}"))).toBe("4 members, 5 votes, 3 of them a majority");
   });
 
   it("have one voter per zone, and keep the substitute for a lost zone", () => {
-    const zoneOf = [0, 0, 1, 1, 2, 2];
-    const there = [true, true, true, true, false, false];
-    const first = votersOf({ there, votes: [1, 0, 1, 0, 1, 0], zoneOf }, true);
+    const zones = [0, 0, 1, 1, 2, 2];
+    const present = [true, true, true, true, false, false];
+    const first = selectAutopilotVoters({ present, votes: [1, 0, 1, 0, 1, 0], zones }, true);
     expect([...first].reduce((sum, vote) => sum + vote)).toBe(3);
-    expect([...votersOf({ there, votes: [1, 0, 1, 1, 0, 0], zoneOf }, true)]).toEqual([1, 0, 1, 1, 0, 0]);
-    expect([...votersOf({ there: there.map(() => false), votes: zoneOf, zoneOf }, true)]).toEqual([0, 0, 0, 0, 0, 0]);
+    expect([...selectAutopilotVoters({ present, votes: [1, 0, 1, 1, 0, 0], zones }, true)]).toEqual([1, 0, 1, 1, 0, 0]);
+    expect([...selectAutopilotVoters({ present: present.map(() => false), votes: zones, zones }, true)]).toEqual([
+      0, 0, 0, 0, 0, 0,
+    ]);
   });
 
   it("need the quorum architecture, and need zones for redundancyZones", () => {
-    expect(problems("architecture: active-passive\nnodes: 2\nquorum: autopilot\n")[0]).toContain(
+    expect(listScenarioProblems("architecture: active-passive\nnodes: 2\nquorum: autopilot\n")[0]).toContain(
       "majority for every write",
     );
-    expect(problems(servers(3, "{policy: autopilot, redundancyZones: true}"))[0]).toContain("needs zones");
-    expect(problems(servers(3, "{policy: majority, redundancyZones: true}"))[0]).toContain("autopilot");
+    expect(listScenarioProblems(servers(3, "{policy: autopilot, redundancyZones: true}"))[0]).toContain("needs zones");
+    expect(listScenarioProblems(servers(3, "{policy: majority, redundancyZones: true}"))[0]).toContain("autopilot");
   });
 });

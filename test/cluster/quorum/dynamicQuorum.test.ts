@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
 import {
-  balanceVotes,
+  balanceDynamicVotes,
+  createDynamicQuorum,
   type DynamicQuorum,
-  newDynamicQuorum,
-  survives,
+  keepsDynamicQuorum,
 } from "../../../src/cluster/quorum/dynamic/dynamicQuorum.js";
-import { Stream } from "../../../src/kernel/random/stream.js";
+import { RandomStream } from "../../../src/kernel/random/stream.js";
 
-const stream = new Stream();
+const stream = new RandomStream();
 stream.seed(2012, 2, 3, 4);
-const oneOf = (from: readonly number[]): number => from[Math.floor(stream.uniform() * from.length)];
+const pickRandom = (from: readonly number[]): number => from[Math.floor(stream.uniform() * from.length)];
 
 /**
  * Removes `count` random members at once. Returns true if the rest keep quorum, in which case they rebalance their
@@ -17,15 +17,15 @@ const oneOf = (from: readonly number[]): number => from[Math.floor(stream.unifor
  */
 function lose(quorum: DynamicQuorum, count: number): boolean {
   const alive = quorum.member.slice();
-  for (let i = 0; i < count; i++) alive[oneOf([...alive.keys()].filter((node) => alive[node] === 1))] = 0;
-  const kept = alive.includes(1) && survives(quorum, alive, quorum.witnessUp[0] === 1);
-  if (kept) balanceVotes(quorum, alive, oneOf);
+  for (let i = 0; i < count; i++) alive[pickRandom([...alive.keys()].filter((node) => alive[node] === 1))] = 0;
+  const kept = alive.includes(1) && keepsDynamicQuorum(quorum, alive, quorum.witnessUp[0] === 1);
+  if (kept) balanceDynamicVotes(quorum, alive, pickRandom);
   return kept;
 }
 
-function newCluster(nodes: number, witness: boolean): DynamicQuorum {
-  const quorum = newDynamicQuorum(nodes, witness);
-  balanceVotes(quorum, quorum.member.slice(), oneOf);
+function createCluster(nodes: number, witness: boolean): DynamicQuorum {
+  const quorum = createDynamicQuorum(nodes, witness);
+  balanceDynamicVotes(quorum, quorum.member.slice(), pickRandom);
   return quorum;
 }
 
@@ -55,34 +55,40 @@ describe('the table in Microsoft\\\'s "Understanding cluster and pool quorum"', 
     [6, false, "yes", "yes", "yes"],
     [8, true, "yes", "yes", "yes"],
   ] as const)("%i nodes, witness %s: one %s, then another %s, two at once %s", (nodes, witness, one, another, two) => {
-    expect(verdict(() => lose(newCluster(nodes, witness), 1))).toBe(one);
+    expect(verdict(() => lose(createCluster(nodes, witness), 1))).toBe(one);
     expect(
       verdict(() => {
-        const quorum = newCluster(nodes, witness);
+        const quorum = createCluster(nodes, witness);
         return lose(quorum, 1) && lose(quorum, 1);
       }),
     ).toBe(another);
-    expect(verdict(() => lose(newCluster(nodes, witness), 2))).toBe(two);
+    expect(verdict(() => lose(createCluster(nodes, witness), 2))).toBe(two);
   });
 });
 
 describe("failure sequences", () => {
   it("a cluster that loses its nodes one at a time, rebalancing in between, survives with the last", () => {
-    const quorum = newCluster(8, true);
+    const quorum = createCluster(8, true);
     for (let left = 7; left >= 1; left--) expect(lose(quorum, 1)).toBe(true);
   });
 
   it("a witness that was lost earlier does not count, so one of two nodes loses its vote", () => {
-    const quorum = newCluster(2, true);
+    const quorum = createCluster(2, true);
     expect([...quorum.vote, quorum.witnessVote[0]]).toEqual([1, 1, 1]);
     quorum.witnessUp[0] = 0;
-    balanceVotes(quorum, [1, 1], () => 1);
+    balanceDynamicVotes(quorum, [1, 1], () => 1);
     expect([...quorum.vote, quorum.witnessVote[0]]).toEqual([1, 0, 0]);
-    expect([survives(quorum, [1, 0], false), survives(quorum, [0, 1], false)]).toEqual([true, false]);
+    expect([keepsDynamicQuorum(quorum, [1, 0], false), keepsDynamicQuorum(quorum, [0, 1], false)]).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it("of two halves, only the one with the witness keeps quorum", () => {
-    const quorum = newCluster(4, true);
-    expect([survives(quorum, [1, 1, 0, 0], true), survives(quorum, [0, 0, 1, 1], false)]).toEqual([true, false]);
+    const quorum = createCluster(4, true);
+    expect([keepsDynamicQuorum(quorum, [1, 1, 0, 0], true), keepsDynamicQuorum(quorum, [0, 0, 1, 1], false)]).toEqual([
+      true,
+      false,
+    ]);
   });
 });

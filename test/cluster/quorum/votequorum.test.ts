@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { VotequorumSettings } from "../../../src/cluster/quorum/corosync/votequorumRules.js";
-import { nodesOf, type Player, votequorumPlayer } from "./votequorumPlayer.js";
+import type { CorosyncConfQuorumSettings } from "../../../src/cluster/quorum/corosync/votequorumRules.js";
+import { createVotequorumDriver, parseNodeList, type VotequorumDriver } from "./votequorumPlayer.js";
 
-const one = (nodes: number): number[] => new Array<number>(nodes).fill(1);
+const oneVoteEach = (nodes: number): number[] => new Array<number>(nodes).fill(1);
 
 /** The table's option names as votequorum settings. */
-const options: Record<string, (nodes: number) => Omit<VotequorumSettings, "votes">> = {
+const options: Record<string, (nodes: number) => Omit<CorosyncConfQuorumSettings, "votes">> = {
   default: () => ({}),
   two_node: () => ({ twoNode: true }),
   two_node_nowfa: () => ({ twoNode: true, waitForAll: false }),
@@ -59,20 +59,20 @@ const runs = [...new Set(rows.map(({ run }) => run))];
  * Replays the steps of one run and calls `atRow` for each row at its step. A step without rows killed the last live
  * node.
  */
-function replay(run: string, atRow: (row: Row, player: Player) => void): void {
-  const ofRun = rows.filter((row) => row.run === run);
-  const [{ nodes, options: option }] = ofRun;
-  const player = votequorumPlayer({ votes: one(nodes), ...options[option](nodes) });
-  for (let step = 0; step <= Math.max(...ofRun.map((row) => row.step)); step++) {
-    const here = ofRun.filter((row) => row.step === step);
-    const living = [...player.world.running.keys()].filter((node) => player.world.running[node] === 1);
-    player.settle(here[0]?.action ?? `kill ${living.map((node) => node + 1).join("|")}`);
-    for (const row of here) atRow(row, player);
+function replay(run: string, atRow: (row: Row, driver: VotequorumDriver) => void): void {
+  const runRows = rows.filter((row) => row.run === run);
+  const [{ nodes, options: option }] = runRows;
+  const driver = createVotequorumDriver({ votes: oneVoteEach(nodes), ...options[option](nodes) });
+  for (let step = 0; step <= Math.max(...runRows.map((row) => row.step)); step++) {
+    const here = runRows.filter((row) => row.step === step);
+    const living = [...driver.world.running.keys()].filter((node) => driver.world.running[node] === 1);
+    driver.settle(here[0]?.action ?? `kill ${living.map((node) => node + 1).join("|")}`);
+    for (const row of here) atRow(row, driver);
   }
 }
 
 describe("pairs of options measured on real corosync 3.1.7", () => {
-  const options: Record<string, Omit<VotequorumSettings, "votes">> = {
+  const options: Record<string, Omit<CorosyncConfQuorumSettings, "votes">> = {
     lms_atb_lowest: { lastManStanding: true, autoTieBreaker: "lowest" },
     lms_atb_lowest_early: { lastManStanding: true, autoTieBreaker: "lowest" },
     lms_atb_highest: { lastManStanding: true, autoTieBreaker: "highest" },
@@ -88,25 +88,25 @@ describe("pairs of options measured on real corosync 3.1.7", () => {
     .filter((line) => !line.startsWith("#"))
     .slice(1)
     .map((line) => line.split(","));
-  const played = [...new Set(measured.map(([n, option, run]) => `${n},${option},${run}`))];
+  const replayed = [...new Set(measured.map(([n, option, run]) => `${n},${option},${run}`))];
 
-  it("are in the fixture", () => expect([measured.length, played.length]).toEqual([352, 16]));
+  it("are in the fixture", () => expect([measured.length, replayed.length]).toEqual([352, 16]));
 
-  it.each(played)("%s: every node matches the daemon, including expected votes and quorum", (run) => {
-    const own = measured.filter(([n, option, name]) => `${n},${option},${name}` === run);
-    const [nodes, option] = own[0];
-    const player = votequorumPlayer({ votes: one(Number(nodes)), ...options[option] });
-    const told: string[] = [];
-    const steps = [...new Set(own.map(([, , , step]) => Number(step)))];
+  it.each(replayed)("%s: every node matches the daemon, including expected votes and quorum", (run) => {
+    const runRows = measured.filter(([n, option, name]) => `${n},${option},${name}` === run);
+    const [nodes, option] = runRows[0];
+    const driver = createVotequorumDriver({ votes: oneVoteEach(Number(nodes)), ...options[option] });
+    const actual: string[] = [];
+    const steps = [...new Set(runRows.map(([, , , step]) => Number(step)))];
     for (const step of steps) {
-      const here = own.filter((row) => Number(row[3]) === step);
-      if (option.endsWith("_early") && step > 0) player.play(here[0][4]);
-      else player.settle(here[0][4]);
+      const here = runRows.filter((row) => Number(row[3]) === step);
+      if (option.endsWith("_early") && step > 0) driver.play(here[0][4]);
+      else driver.settle(here[0][4]);
       for (const [, , , , action, node] of here) {
-        told.push([step, action, node, player.quorate(node), ...player.numbers(Number(node))].join(","));
+        actual.push([step, action, node, driver.quorate(node), ...driver.numbers(Number(node))].join(","));
       }
     }
-    expect(told).toEqual(own.map((row) => row.slice(3).join(",")));
+    expect(actual).toEqual(runRows.map((row) => row.slice(3).join(",")));
   });
 });
 
@@ -124,11 +124,11 @@ describe("the table measured on real corosync 3.1.7", () => {
     const missed: string[] = [];
     let reproduced = 0;
     for (const run of runs) {
-      replay(run, (row, player) => {
-        const [first = 0] = nodesOf(row.side);
-        const mine = [player.quorate(row.side), ...player.numbers(first + 1)].join(" ");
-        if (mine === [row.quorate, ...row.numbers].join(" ")) reproduced++;
-        else missed.push(`${row.line} -> ${mine}`);
+      replay(run, (row, driver) => {
+        const [first = 0] = parseNodeList(row.side);
+        const actual = [driver.quorate(row.side), ...driver.numbers(first + 1)].join(" ");
+        if (actual === [row.quorate, ...row.numbers].join(" ")) reproduced++;
+        else missed.push(`${row.line} -> ${actual}`);
       });
     }
     expect(missed).toEqual([]);
@@ -137,63 +137,67 @@ describe("the table measured on real corosync 3.1.7", () => {
 });
 
 describe("failure sequences", () => {
-  const played = (settings: Omit<VotequorumSettings, "votes">, nodes: number, ...steps: string[]): Player => {
-    const player = votequorumPlayer({ votes: one(nodes), ...settings });
-    player.settle(
-      `start ${one(nodes)
+  const replayed = (
+    settings: Omit<CorosyncConfQuorumSettings, "votes">,
+    nodes: number,
+    ...steps: string[]
+  ): VotequorumDriver => {
+    const driver = createVotequorumDriver({ votes: oneVoteEach(nodes), ...settings });
+    driver.settle(
+      `start ${oneVoteEach(nodes)
         .map((_, node) => node + 1)
         .join("|")}`,
     );
-    for (const step of steps) player.settle(step);
-    return player;
+    for (const step of steps) driver.settle(step);
+    return driver;
   };
 
   it("a node that was never quorate has no tie-breaker, and keeps disagreeing with its partner", () => {
-    const atb = played({ autoTieBreaker: "lowest" }, 4, "kill 4", "kill 3", "kill 2", "start 2");
+    const atb = replayed({ autoTieBreaker: "lowest" }, 4, "kill 4", "kill 3", "kill 2", "start 2");
     expect([atb.quorate("1"), atb.quorate("2")]).toEqual(["Yes", "No"]);
     atb.settle("reform");
     expect([atb.quorate("1"), atb.quorate("2")]).toEqual(["Yes", "No"]);
   });
 
   it("a node that rejoins a shrunken cluster learns its size when the ring next forms", () => {
-    const lms = played({ lastManStanding: true }, 4, "kill 4", "kill 3", "kill 2", "start 2");
+    const lms = replayed({ lastManStanding: true }, 4, "kill 4", "kill 3", "kill 2", "start 2");
     expect([lms.quorate("1"), lms.quorate("2"), lms.numbers(2)]).toEqual(["Yes", "No", [4, 2, 3]]);
     lms.settle("reform");
     expect([lms.quorate("1+2"), lms.numbers(2)]).toEqual(["Yes", [2, 2, 2]]);
   });
 
   it("the lowest node is that of the last quorate membership", () => {
-    const halves = played({ autoTieBreaker: "lowest" }, 4, "split 1|2+3+4");
+    const halves = replayed({ autoTieBreaker: "lowest" }, 4, "split 1|2+3+4");
     halves.settle("split 1|2+3|4");
     expect([halves.quorate("1"), halves.quorate("2+3"), halves.quorate("4")]).toEqual(["No", "Yes", "No"]);
   });
 
   it("the tie-breaker applies to two halves of six nodes, but not to three pairs", () => {
-    const six = played({ autoTieBreaker: "lowest" }, 6, "split 1+2|3+4|5+6");
+    const six = replayed({ autoTieBreaker: "lowest" }, 6, "split 1+2|3+4|5+6");
     expect(["1+2", "3+4", "5+6"].map(six.quorate)).toEqual(["No", "No", "No"]);
     six.settle("heal");
     six.settle("split 1+2+3|4+5+6");
     expect(["1+2+3", "4+5+6"].map(six.quorate)).toEqual(["Yes", "No"]);
-    const highest = played({ autoTieBreaker: "highest" }, 6, "split 1+2+3|4+5+6");
+    const highest = replayed({ autoTieBreaker: "highest" }, 6, "split 1+2+3|4+5+6");
     expect(["1+2+3", "4+5+6"].map(highest.quorate)).toEqual(["No", "Yes"]);
   });
 
   it("a tie-breaker on an odd number of nodes is ignored without wait_for_all", () => {
-    expect(played({ autoTieBreaker: "lowest" }, 5).rules.tieBreaker).toBe("none");
-    expect(played({ autoTieBreaker: "lowest", waitForAll: true }, 5).rules.tieBreaker).toBe("lowest");
+    expect(replayed({ autoTieBreaker: "lowest" }, 5).rules.tieBreaker).toBe("none");
+    expect(replayed({ autoTieBreaker: "lowest", waitForAll: true }, 5).rules.tieBreaker).toBe("lowest");
   });
 
   it("last_man_standing goes down to two nodes, and to one only if it is the tie-breaker", () => {
     const lms = { lastManStanding: true } as const;
-    expect(played(lms, 4, "kill 4", "kill 3").quorate("1+2")).toBe("Yes");
-    expect(played(lms, 4, "kill 4", "kill 3", "kill 2").quorate("1")).toBe("No");
+    expect(replayed(lms, 4, "kill 4", "kill 3").quorate("1+2")).toBe("Yes");
+    expect(replayed(lms, 4, "kill 4", "kill 3", "kill 2").quorate("1")).toBe("No");
     const both = { lastManStanding: true, autoTieBreaker: "lowest" } as const;
-    expect(played(both, 4, "kill 4", "kill 3", "kill 2").quorate("1")).toBe("Yes");
-    expect(played(both, 4, "kill 1", "kill 2", "kill 3").quorate("4")).toBe("No");
+    expect(replayed(both, 4, "kill 4", "kill 3", "kill 2").quorate("1")).toBe("Yes");
+    expect(replayed(both, 4, "kill 1", "kill 2", "kill 3").quorate("4")).toBe("No");
   });
 
   it("two losses within one window are too fast for last_man_standing", () => {
-    const lms = played({ lastManStanding: true }, 4);
+    const lms = replayed({ lastManStanding: true }, 4);
     lms.play("kill 4");
     lms.settle("kill 3");
     expect([lms.quorate("1+2"), lms.numbers(1)]).toEqual(["No", [4, 2, 3]]);
@@ -203,36 +207,36 @@ describe("failure sequences", () => {
     // The quorum is 3, because expected votes never count below the configured five. Two of the three remaining nodes
     // are inquorate.
     const options = { lastManStanding: true, allowDownscale: true } as const;
-    const five = played(options, 5, "split 1+4+5|2+3", "split 1+5|2+3+4");
+    const five = replayed(options, 5, "split 1+4+5|2+3", "split 1+5|2+3+4");
     expect([five.quorate("1+5"), five.numbers(1)]).toEqual(["No", [3, 2, 3]]);
   });
 
   it("last_man_standing can leave two quorate sides, if nodes dropped one by one form a majority of the old votes", () => {
-    const lms = played({ lastManStanding: true }, 5, "split 1|2+3+4+5", "split 1|2|3+4+5", "split 1|2|3|4+5");
+    const lms = replayed({ lastManStanding: true }, 5, "split 1|2+3+4+5", "split 1|2|3+4+5", "split 1|2|3|4+5");
     lms.settle("split 1+2+3|4+5");
     expect([lms.quorate("1+2+3"), lms.quorate("4+5")]).toEqual(["Yes", "Yes"]);
   });
 
   it("wait_for_all does not prevent this for the last dropped node, which had lowered its expected votes to three", () => {
     const options = { lastManStanding: true, waitForAll: true } as const;
-    const lms = played(options, 5, "split 1|2+3+4+5", "split 1|2|3+4+5", "split 1|2|3|4+5", "split 1+2+3|4+5");
+    const lms = replayed(options, 5, "split 1|2+3+4+5", "split 1|2|3+4+5", "split 1|2|3|4+5", "split 1+2+3|4+5");
     expect([lms.quorate("1+2"), lms.quorate("3"), lms.quorate("4+5")]).toEqual(["No", "Yes", "Yes"]);
   });
 
   it("a tie-breaker can also leave two quorate sides, if a node changes sides after the tie-breaker was cut off", () => {
-    const even = played({ autoTieBreaker: "lowest" }, 4, "split 1|2+3+4", "split 1+4|2+3");
+    const even = replayed({ autoTieBreaker: "lowest" }, 4, "split 1|2+3+4", "split 1+4|2+3");
     expect([even.quorate("1"), even.quorate("2+3")]).toEqual(["Yes", "Yes"]);
-    const odd = played({ autoTieBreaker: "lowest", waitForAll: true }, 3, "split 1+3|2", "split 1|2+3");
+    const odd = replayed({ autoTieBreaker: "lowest", waitForAll: true }, 3, "split 1+3|2", "split 1|2+3");
     expect([odd.quorate("1"), odd.quorate("2+3")]).toEqual(["Yes", "Yes"]);
   });
 
   it("two_node keeps both sides quorate after a split, so fencing must decide", () => {
-    const pair = played({ twoNode: true }, 2, "split 1|2");
+    const pair = replayed({ twoNode: true }, 2, "split 1|2");
     expect([pair.quorate("1"), pair.quorate("2")]).toEqual(["Yes", "Yes"]);
   });
 
   it("wait_for_all waits only once", () => {
-    const wfa = votequorumPlayer({ votes: one(4), waitForAll: true });
+    const wfa = createVotequorumDriver({ votes: oneVoteEach(4), waitForAll: true });
     wfa.settle("start 1|2|3");
     expect(wfa.quorate("1+2+3")).toBe("No");
     wfa.settle("start 4");
@@ -242,29 +246,33 @@ describe("failure sequences", () => {
 
   it("with lms, qnetd picks the partition with more connected nodes, or else the tie-breaker's", () => {
     const device = { algorithm: "lms", tieBreaker: "highest", votes: 3 } as const;
-    const more = played({ device }, 4, "splitboth 1+2+3|4");
+    const more = replayed({ device }, 4, "splitboth 1+2+3|4");
     expect([more.quorate("1+2+3"), more.quorate("4")]).toEqual(["Yes", "No"]);
-    const even = played({ device }, 4, "splitboth 1+2|3+4");
+    const even = replayed({ device }, 4, "splitboth 1+2|3+4");
     expect([even.quorate("1+2"), even.quorate("3+4")]).toEqual(["No", "Yes"]);
   });
 
   it("with lms, qnetd does not move its vote to a newly connected partition", () => {
     const device = { algorithm: "lms", tieBreaker: "lowest", votes: 1 } as const;
-    const pair = played({ device }, 2, "split 1|2+qnetd", "splitboth 1|2");
+    const pair = replayed({ device }, 2, "split 1|2+qnetd", "splitboth 1|2");
     expect([pair.quorate("1"), pair.quorate("2")]).toEqual(["No", "Yes"]);
   });
 
   it("rejects what Corosync rejects", () => {
     const device = { algorithm: "ffsplit", tieBreaker: "lowest", votes: 1 } as const;
-    expect(() => votequorumPlayer({ votes: one(2), device, twoNode: true })).toThrow("two_node");
-    expect(() => votequorumPlayer({ votes: one(4), device, autoTieBreaker: "lowest" })).toThrow("auto_tie_breaker");
-    expect(() => votequorumPlayer({ votes: one(3), autoTieBreaker: "lowest", lastManStanding: true })).toThrow("odd");
-    expect(() => votequorumPlayer({ votes: [1, 0.5] })).toThrow("whole number");
+    expect(() => createVotequorumDriver({ votes: oneVoteEach(2), device, twoNode: true })).toThrow("two_node");
+    expect(() => createVotequorumDriver({ votes: oneVoteEach(4), device, autoTieBreaker: "lowest" })).toThrow(
+      "auto_tie_breaker",
+    );
+    expect(() =>
+      createVotequorumDriver({ votes: oneVoteEach(3), autoTieBreaker: "lowest", lastManStanding: true }),
+    ).toThrow("odd");
+    expect(() => createVotequorumDriver({ votes: [1, 0.5] })).toThrow("whole number");
   });
 });
 
 describe("properties", () => {
-  const safe: Record<string, (nodes: number) => Omit<VotequorumSettings, "votes">> = {
+  const safe: Record<string, (nodes: number) => Omit<CorosyncConfQuorumSettings, "votes">> = {
     majority: () => ({}),
     waitForAll: () => ({ waitForAll: true }),
     ffsplit: () => ({ device: { algorithm: "ffsplit", tieBreaker: "lowest", votes: 1 } }),
@@ -272,7 +280,7 @@ describe("properties", () => {
   };
 
   /** Generates a step that splits the nodes into up to three partitions, heals them, or kills or starts a node. */
-  const happening = (nodes: number): fc.Arbitrary<string> =>
+  const arbitraryStep = (nodes: number): fc.Arbitrary<string> =>
     fc.oneof(
       fc.array(fc.integer({ min: 0, max: 2 }), { minLength: nodes, maxLength: nodes }).map((part) => {
         const parts = [0, 1, 2].map((p) => part.flatMap((of, node) => (of === p ? [node + 1] : [])).join("+"));
@@ -283,41 +291,43 @@ describe("properties", () => {
       fc.integer({ min: 1, max: nodes }).map((node) => `start ${node}`),
     );
 
-  const quorateSides = (player: Player, steps: readonly string[]): number => {
-    const nodes = player.rules.nodes;
+  const quorateSides = (driver: VotequorumDriver, steps: readonly string[]): number => {
+    const nodes = driver.rules.nodes;
     let split = "";
-    let most = 0;
+    let max = 0;
     for (const step of steps) {
-      player.settle(step);
+      driver.settle(step);
       if (step.startsWith("split")) split = step.slice("splitboth ".length);
       if (step === "heal") split = "";
       const sides =
         split === ""
           ? [
-              one(nodes)
+              oneVoteEach(nodes)
                 .map((_, node) => node + 1)
                 .join("+"),
             ]
           : split.split("|");
-      most = Math.max(most, sides.filter((side) => player.quorate(side).includes("Yes")).length);
+      max = Math.max(max, sides.filter((side) => driver.quorate(side).includes("Yes")).length);
     }
-    return most;
+    return max;
   };
 
   it.each(Object.keys(safe))("no two partitions are quorate if expected votes never decrease: %s", (name) => {
-    const story = fc
+    const sequence = fc
       .integer({ min: 2, max: 6 })
-      .chain((nodes) => fc.record({ nodes: fc.constant(nodes), steps: fc.array(happening(nodes), { maxLength: 12 }) }));
+      .chain((nodes) =>
+        fc.record({ nodes: fc.constant(nodes), steps: fc.array(arbitraryStep(nodes), { maxLength: 12 }) }),
+      );
     fc.assert(
-      fc.property(story, ({ nodes, steps }) => {
-        const player = votequorumPlayer({ votes: one(nodes), ...safe[name](nodes) });
+      fc.property(sequence, ({ nodes, steps }) => {
+        const driver = createVotequorumDriver({ votes: oneVoteEach(nodes), ...safe[name](nodes) });
         const started = [
-          `start ${one(nodes)
+          `start ${oneVoteEach(nodes)
             .map((_, node) => node + 1)
             .join("|")}`,
           ...steps,
         ];
-        return quorateSides(player, started) <= 1;
+        return quorateSides(driver, started) <= 1;
       }),
       { seed: 20260101, numRuns: 400 },
     );
@@ -326,14 +336,16 @@ describe("properties", () => {
   it.each(["lowest", "highest", "list"] as const)(
     "a single split of a healthy cluster leaves at most one side quorate: %s",
     (tie) => {
-      const story = fc.integer({ min: 2, max: 7 }).chain((nodes) => happening(nodes).map((step) => ({ nodes, step })));
+      const sequence = fc
+        .integer({ min: 2, max: 7 })
+        .chain((nodes) => arbitraryStep(nodes).map((step) => ({ nodes, step })));
       fc.assert(
-        fc.property(story, ({ nodes, step }) => {
+        fc.property(sequence, ({ nodes, step }) => {
           const autoTieBreaker = tie === "list" ? [nodes - 1, 0] : tie;
-          const player = votequorumPlayer({ votes: one(nodes), autoTieBreaker, waitForAll: true });
+          const driver = createVotequorumDriver({ votes: oneVoteEach(nodes), autoTieBreaker, waitForAll: true });
           return (
-            quorateSides(player, [
-              `start ${one(nodes)
+            quorateSides(driver, [
+              `start ${oneVoteEach(nodes)
                 .map((_, node) => node + 1)
                 .join("|")}`,
               step,
@@ -346,12 +358,12 @@ describe("properties", () => {
   );
 
   it("a copy of the cells behaves like the original", () => {
-    const original = votequorumPlayer({ votes: one(4), lastManStanding: true, waitForAll: true });
+    const original = createVotequorumDriver({ votes: oneVoteEach(4), lastManStanding: true, waitForAll: true });
     for (const step of ["start 1|2|3|4", "split 1|2+3+4"]) original.settle(step);
-    const copy = votequorumPlayer({ votes: one(4), lastManStanding: true, waitForAll: true });
+    const copy = createVotequorumDriver({ votes: oneVoteEach(4), lastManStanding: true, waitForAll: true });
     for (const step of ["start 1|2|3|4", "split 1|2+3+4"]) copy.play(step);
     copy.world.cells.set(original.world.cells);
-    for (const player of [original, copy]) for (const step of ["split 1|2|3+4", "heal"]) player.settle(step);
+    for (const driver of [original, copy]) for (const step of ["split 1|2|3+4", "heal"]) driver.settle(step);
     expect([...copy.world.cells]).toEqual([...original.world.cells]);
   });
 });

@@ -1,15 +1,20 @@
-import { votesSeen, windowEnds } from "../../../src/cluster/quorum/corosync/votequorum.js";
-import { kill, leave, regroup, start } from "../../../src/cluster/quorum/corosync/votequorumCluster.js";
+import { countVotesSeenByNode, onLastManStandingExpiry } from "../../../src/cluster/quorum/corosync/votequorum.js";
 import {
-  type VotequorumRules,
-  type VotequorumSettings,
-  votequorumRules,
+  formCorosyncMemberships,
+  killCorosyncDaemon,
+  startCorosyncDaemon,
+  stopCorosyncDaemon,
+} from "../../../src/cluster/quorum/corosync/votequorumCluster.js";
+import {
+  type CorosyncConfQuorumSettings,
+  type EffectiveVotequorumSettings,
+  resolveVotequorumSettings,
 } from "../../../src/cluster/quorum/corosync/votequorumRules.js";
-import { newVotequorumWorld, type VotequorumWorld } from "../../../src/cluster/quorum/corosync/votequorumWorld.js";
+import { createVotequorumWorld, type VotequorumWorld } from "../../../src/cluster/quorum/corosync/votequorumWorld.js";
 
 /** Drives votequorum through steps written as in the fixture, such as "split 1+2|3+4", with nodes numbered from 1. */
-export interface Player {
-  readonly rules: VotequorumRules;
+export interface VotequorumDriver {
+  readonly rules: EffectiveVotequorumSettings;
   readonly world: VotequorumWorld;
   /**
    * Runs one step: start, kill, term, split, splitboth, heal, qkill, wait (the last_man_standing windows expire) or
@@ -24,25 +29,26 @@ export interface Player {
   numbers(node: number): [expected: number, total: number, quorum: number];
 }
 
-export const nodesOf = (text: string): number[] => [...text.matchAll(/\d+/g)].map(([digits]) => Number(digits) - 1);
+export const parseNodeList = (text: string): number[] =>
+  [...text.matchAll(/\d+/g)].map(([digits]) => Number(digits) - 1);
 
-export function votequorumPlayer(settings: VotequorumSettings): Player {
-  const rules = votequorumRules(settings);
+export function createVotequorumDriver(settings: CorosyncConfQuorumSettings): VotequorumDriver {
+  const rules = resolveVotequorumSettings(settings);
   const { nodes } = rules;
-  const world = newVotequorumWorld(rules);
+  const world = createVotequorumWorld(rules);
   let partition = new Array<number>(nodes).fill(0);
   let reaches = new Array<number>(nodes).fill(1);
 
-  const network: Record<string, (of: string) => void> = {
-    split: (of) => {
-      const parts = of.split("|");
-      partition = partition.map((_, node) => parts.findIndex((part) => nodesOf(part).includes(node)));
-      if (of.includes("qnetd")) {
+  const network: Record<string, (args: string) => void> = {
+    split: (args) => {
+      const parts = args.split("|");
+      partition = partition.map((_, node) => parts.findIndex((part) => parseNodeList(part).includes(node)));
+      if (args.includes("qnetd")) {
         const withQnetd = parts.find((part) => part.includes("qnetd")) ?? "";
-        reaches = reaches.map((_, node) => (nodesOf(withQnetd).includes(node) ? 1 : 0));
+        reaches = reaches.map((_, node) => (parseNodeList(withQnetd).includes(node) ? 1 : 0));
       }
     },
-    splitboth: (of) => network.split?.(of),
+    splitboth: (args) => network.split?.(args),
     heal: () => {
       partition = partition.fill(0);
       reaches = reaches.fill(1);
@@ -50,28 +56,29 @@ export function votequorumPlayer(settings: VotequorumSettings): Player {
     qkill: () => {
       reaches = reaches.fill(0);
     },
-    start: (of) => {
-      for (const node of nodesOf(of)) start(rules, world, node);
+    start: (args) => {
+      for (const node of parseNodeList(args)) startCorosyncDaemon(rules, world, node);
     },
-    kill: (of) => {
-      for (const node of nodesOf(of)) kill(rules, world, node);
+    kill: (args) => {
+      for (const node of parseNodeList(args)) killCorosyncDaemon(rules, world, node);
     },
-    term: (of) => {
-      for (const node of nodesOf(of)) leave(rules, world, node);
+    term: (args) => {
+      for (const node of parseNodeList(args)) stopCorosyncDaemon(rules, world, node);
     },
     reform: () => {},
   };
 
   const play = (step: string): void => {
-    const [verb = "", of = ""] = step.split(" ");
+    const [verb = "", args = ""] = step.split(" ");
     if (verb === "wait") {
-      for (let node = 0; node < nodes; node++) if (world.window[node] === 1) windowEnds(rules, world, node);
+      for (let node = 0; node < nodes; node++)
+        if (world.window[node] === 1) onLastManStandingExpiry(rules, world, node);
       return;
     }
     const act = network[verb];
     if (!act) throw new Error(`no such step: ${step}`);
-    act(of);
-    regroup(rules, world, { partition, reaches }, verb === "reform");
+    act(args);
+    formCorosyncMemberships(rules, world, { partition, reaches }, verb === "reform");
   };
 
   return {
@@ -83,12 +90,12 @@ export function votequorumPlayer(settings: VotequorumSettings): Player {
       play("wait");
     },
     quorate: (side) => {
-      const answers = nodesOf(side).map((node) => (world.quorate[node] === 1 ? "Yes" : "No"));
+      const answers = parseNodeList(side).map((node) => (world.quorate[node] === 1 ? "Yes" : "No"));
       return [...new Set(answers)].sort().join("/");
     },
     numbers: (node) => {
       const i = node - 1;
-      return [world.expected[i * nodes + i] ?? 0, votesSeen(rules, world, i), world.quorum[i] ?? 0];
+      return [world.expected[i * nodes + i] ?? 0, countVotesSeenByNode(rules, world, i), world.quorum[i] ?? 0];
     },
   };
 }

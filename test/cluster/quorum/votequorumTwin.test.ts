@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { votequorumPlayer } from "./votequorumPlayer.js";
-import { Twin, type TwinOptions } from "./votequorumTwin.js";
+import { createVotequorumDriver } from "./votequorumPlayer.js";
+import { type ReferenceOptions, ReferenceVotequorum } from "./votequorumTwin.js";
 
-interface Story {
-  readonly options: TwinOptions;
+interface Sequence {
+  readonly options: ReferenceOptions;
   readonly steps: readonly string[];
 }
 
@@ -12,10 +12,13 @@ interface Story {
  * Generates valid options. The default of wait_for_all under two_node, and a tie-breaker disabling two_node, are tested
  * elsewhere.
  */
-const asked = (nodes: number, heavy: boolean): fc.Arbitrary<TwinOptions> =>
+const arbitraryOptions = (nodes: number, weighted: boolean): fc.Arbitrary<ReferenceOptions> =>
   fc
     .record({
-      votes: fc.array(fc.integer({ min: heavy ? 0 : 1, max: heavy ? 3 : 1 }), { minLength: nodes, maxLength: nodes }),
+      votes: fc.array(fc.integer({ min: weighted ? 0 : 1, max: weighted ? 3 : 1 }), {
+        minLength: nodes,
+        maxLength: nodes,
+      }),
       twoNode: fc.boolean(),
       waitForAll: fc.boolean(),
       tie: fc.oneof(
@@ -32,7 +35,7 @@ const asked = (nodes: number, heavy: boolean): fc.Arbitrary<TwinOptions> =>
     });
 
 /** Generates valid steps from a random verb and a random choice per node. */
-const stepsOf = (nodes: number): fc.Arbitrary<string[]> =>
+const arbitrarySteps = (nodes: number): fc.Arbitrary<string[]> =>
   fc
     .array(
       fc.record({
@@ -41,9 +44,9 @@ const stepsOf = (nodes: number): fc.Arbitrary<string[]> =>
       }),
       { maxLength: 14 },
     )
-    .map((wishes) => {
+    .map((choices) => {
       const runs = new Array<boolean>(nodes).fill(true);
-      return wishes.flatMap(({ verb, of }) => {
+      return choices.flatMap(({ verb, of }) => {
         const ids = [...of.keys()];
         if (verb === "split") {
           const parts = [0, 1, 2].map((p) => ids.filter((id) => of[id] === p).map((id) => id + 1));
@@ -61,34 +64,36 @@ const stepsOf = (nodes: number): fc.Arbitrary<string[]> =>
       });
     });
 
-const stories = (heavy: boolean): fc.Arbitrary<Story> =>
+const arbitrarySequences = (weighted: boolean): fc.Arbitrary<Sequence> =>
   fc.integer({ min: 2, max: 6 }).chain((nodes) =>
-    fc.record({ options: asked(nodes, heavy), steps: stepsOf(nodes) }).map(({ options, steps }) => ({
-      options,
-      steps: [`start ${options.votes.map((_, id) => id + 1).join("|")}`, ...steps],
-    })),
+    fc
+      .record({ options: arbitraryOptions(nodes, weighted), steps: arbitrarySteps(nodes) })
+      .map(({ options, steps }) => ({
+        options,
+        steps: [`start ${options.votes.map((_, id) => id + 1).join("|")}`, ...steps],
+      })),
   );
 
-function agrees({ options, steps }: Story): void {
+function expectAgreement({ options, steps }: Sequence): void {
   const { tie, ...same } = options;
-  const player = votequorumPlayer({ ...same, autoTieBreaker: tie });
-  const twin = new Twin(options);
+  const driver = createVotequorumDriver({ ...same, autoTieBreaker: tie });
+  const reference = new ReferenceVotequorum(options);
   for (const step of steps) {
-    player.play(step);
-    twin.play(step);
-    const mine = options.votes.map((_, id) =>
-      player.world.running[id] === 1 ? `${player.world.quorate[id] === 1} ${player.numbers(id + 1).join(" ")}` : "none",
+    driver.play(step);
+    reference.play(step);
+    const actual = options.votes.map((_, id) =>
+      driver.world.running[id] === 1 ? `${driver.world.quorate[id] === 1} ${driver.numbers(id + 1).join(" ")}` : "none",
     );
-    expect(mine, step).toEqual(twin.answers());
+    expect(actual, step).toEqual(reference.answers());
   }
 }
 
 describe("votequorum against a literal port of votequorum.c", () => {
   it("agrees message by message, under every pair of options", { tags: "deep" }, () => {
-    fc.assert(fc.property(stories(false), agrees), { seed: 20260201, numRuns: 1500 });
+    fc.assert(fc.property(arbitrarySequences(false), expectAgreement), { seed: 20260201, numRuns: 1500 });
   });
 
   it("agrees when nodes have weighted votes", { tags: "deep" }, () => {
-    fc.assert(fc.property(stories(true), agrees), { seed: 20260202, numRuns: 1500 });
+    fc.assert(fc.property(arbitrarySequences(true), expectAgreement), { seed: 20260202, numRuns: 1500 });
   });
 });

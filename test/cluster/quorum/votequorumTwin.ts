@@ -3,7 +3,7 @@
  * code with the product. Each daemon keeps its own node list, each message is handled separately, and an unchanged node
  * triggers no recount. It has no quorum device. Steps are written as in `votequorumDriver.ts`.
  */
-export interface TwinOptions {
+export interface ReferenceOptions {
   readonly votes: readonly number[];
   readonly twoNode: boolean;
   readonly waitForAll: boolean;
@@ -13,7 +13,7 @@ export interface TwinOptions {
   readonly allowDownscale: boolean;
 }
 
-interface Known {
+interface NodeEntry {
   state: "member" | "dead" | "leaving";
   votes: number;
   expected: number;
@@ -23,11 +23,11 @@ interface Known {
   leaving: boolean;
 }
 
-type Message = Readonly<Omit<Known, "state"> & { from: number }>;
+type Message = Readonly<Omit<NodeEntry, "state"> & { from: number }>;
 
 class Daemon {
-  readonly list = new Map<number, Known>();
-  readonly us: Known;
+  readonly list = new Map<number, NodeEntry>();
+  readonly us: NodeEntry;
   readonly barrier: number;
   lms: boolean;
   timer = false;
@@ -42,7 +42,7 @@ class Daemon {
 
   constructor(
     readonly id: number,
-    readonly options: TwinOptions,
+    readonly options: ReferenceOptions,
   ) {
     this.barrier = options.votes.reduce((a, b) => a + b, 0);
     this.lms = options.lastManStanding;
@@ -60,7 +60,7 @@ class Daemon {
     this.recalculate(false, false);
   }
 
-  members(): [number, Known][] {
+  members(): [number, NodeEntry][] {
     return [...this.list].filter(([, { state }]) => state === "member").sort(([a], [b]) => a - b);
   }
 
@@ -72,9 +72,9 @@ class Daemon {
     const present = this.members();
     const total = this.total();
     this.us.expected = Math.max(this.us.expected, total);
-    let most = Math.max(0, ...present.map(([, { expected }]) => expected));
-    if (byMembers) most = this.options.allowDownscale ? Math.max(this.barrier, present.length) : present.length;
-    let needed = Math.max(Math.floor((most + 2) / 2), Math.floor((total + 2) / 2));
+    let max = Math.max(0, ...present.map(([, { expected }]) => expected));
+    if (byMembers) max = this.options.allowDownscale ? Math.max(this.barrier, present.length) : present.length;
+    let needed = Math.max(Math.floor((max + 2) / 2), Math.floor((total + 2) / 2));
     if (!mayDecrease) needed = Math.max(needed, this.quorum);
     this.quorum = this.options.twoNode && present.length <= 2 ? 1 : needed;
     if (byMembers) for (const [, node] of present) node.expected = present.length;
@@ -124,30 +124,30 @@ class Daemon {
   }
 
   says(leaving = false): Message {
-    const { state: _, ...told } = this.us;
-    return { ...told, leaving, from: this.id };
+    const { state: _, ...info } = this.us;
+    return { ...info, leaving, from: this.id };
   }
 
   hears(message: Message): void {
-    const { from, ...told } = message;
+    const { from, ...info } = message;
     const old = this.list.get(from);
-    const node: Known = old ?? { ...told, state: "dead" };
+    const node: NodeEntry = old ?? { ...info, state: "dead" };
     this.list.set(from, node);
-    const was = { ...node };
-    Object.assign(node, { ...told, expected: node.expected, state: told.leaving ? "leaving" : "member" });
-    let mayDecrease = told.leaving;
-    if (!this.isQuorate && told.quorate) {
+    const previous = { ...node };
+    Object.assign(node, { ...info, expected: node.expected, state: info.leaving ? "leaving" : "member" });
+    let mayDecrease = info.leaving;
+    if (!this.isQuorate && info.quorate) {
       mayDecrease = true;
-      this.us.expected = told.expected;
+      this.us.expected = info.expected;
     }
-    node.expected = told.quorate || this.options.allowDownscale ? told.expected : this.us.expected;
-    if (this.lms && told.votes > 1) {
+    node.expected = info.quorate || this.options.allowDownscale ? info.expected : this.us.expected;
+    if (this.lms && info.votes > 1) {
       this.lms = false;
       this.timer = false;
     }
-    const turned = (Object.keys(was) as (keyof Known)[]).some((key) => was[key] !== node[key]);
-    if (!old || from === this.id || told.first || turned) this.recalculate(mayDecrease, told.leaving);
-    if (this.options.waitForAll && told.quorate && !told.waiting) this.wait(false);
+    const changed = (Object.keys(previous) as (keyof NodeEntry)[]).some((key) => previous[key] !== node[key]);
+    if (!old || from === this.id || info.first || changed) this.recalculate(mayDecrease, info.leaving);
+    if (this.options.waitForAll && info.quorate && !info.waiting) this.wait(false);
   }
 
   forms(ring: number[]): void {
@@ -170,11 +170,11 @@ class Daemon {
 }
 
 /** A cluster of reference daemons. */
-export class Twin {
+export class ReferenceVotequorum {
   private readonly daemons = new Map<number, Daemon>();
   private parts: number[];
 
-  constructor(private readonly options: TwinOptions) {
+  constructor(private readonly options: ReferenceOptions) {
     this.parts = options.votes.map(() => 0);
   }
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import type { DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
 
 const MINUTE = 60;
 const HOUR = 3600;
 
-function ask(text: string, how: Partial<typeof DEFAULT_ASK>): Result {
+function evaluate(text: string, how: Partial<typeof DEFAULT_RUN_OPTIONS>): RunResult {
   return evaluateLongRun(text, how);
 }
 
@@ -49,7 +49,7 @@ function normalBelow(z: number): number {
   return (sum * h) / 3;
 }
 
-function convolved(a: Float64Array, b: Float64Array): Float64Array {
+function convolve(a: Float64Array, b: Float64Array): Float64Array {
   const sum = new Float64Array(a.length);
   for (let i = 0; i < a.length; i++) for (let j = 0; i + j < a.length; j++) sum[i + j] += a[i] * b[j];
   return sum;
@@ -63,7 +63,7 @@ describe("site recovery as a sequence of steps", () => {
     const grid = 0.1;
     const cells = 1200;
     const of = (mean: number, sigma: number) => lognormalOn(grid, cells, mean, sigma);
-    const three = convolved(convolved(of(45, 0.5), of(30, 0.4)), of(20, 0.3));
+    const three = convolve(convolve(of(45, 0.5), of(30, 0.4)), of(20, 0.3));
     const left = Math.round((120 - 5) / grid - 1.5);
     const below = three.slice(0, left).reduce((sum, p) => sum + p, 0);
 
@@ -76,7 +76,7 @@ describe("site recovery as a sequence of steps", () => {
     - {name: verify, takes: {lognormal: {mean: 20min, sigma: 0.3}}, success: 100%}`,
       "objectives: {rto: 120min}",
     );
-    const { rto } = ask(text, { method: "crude", precision: 1e-4, maxEvents: 6e6 });
+    const { rto } = evaluate(text, { method: "crude", precision: 1e-4, maxEvents: 6e6 });
     // About 400,000 outages give a standard error of 0.0006.
     expect(Math.abs(rto!.withinShare!.mean! - below)).toBeLessThan(0.002);
     expect(rto!.withinShare!.high - rto!.withinShare!.low).toBeLessThan(0.004);
@@ -91,7 +91,7 @@ describe("site recovery as a sequence of steps", () => {
   it("restoring 8 TB at 200 MB/s takes 11.1 h, and every second is attributed to its step", () => {
     // Outages are sixty days apart, so this horizon holds whole cycles and cuts none in two.
     const text = onlyTheSite(fixed, "horizon: 3600d");
-    const { outageDuration, timeToRecover, downtimeByPhase } = ask(text, { method: "crude" });
+    const { outageDuration, timeToRecover, downtimeByPhase } = evaluate(text, { method: "crude" });
     const restore = 8e12 / 200e6;
     expect(restore / HOUR).toBeCloseTo(11.11, 2);
     expect(outageDuration!.p50.mean).toBeCloseTo(35 * MINUTE + restore, 5);
@@ -106,7 +106,8 @@ describe("site recovery as a sequence of steps", () => {
 
   it("the RTO counts from the disruption, or optionally from the declaration", () => {
     const within = (rtoFrom: string, rto: string) =>
-      ask(onlyTheSite(fixed, `objectives: {rto: ${rto}, rtoFrom: ${rtoFrom}}`), { method: "crude" }).rto!.withinShare!;
+      evaluate(onlyTheSite(fixed, `objectives: {rto: ${rto}, rtoFrom: ${rtoFrom}}`), { method: "crude" }).rto!
+        .withinShare!;
     // 11 h 41 min 40 s after the disruption, 11 h 11 min 40 s after the declaration.
     expect(within("disruption", "700min").high).toBeLessThan(0.5);
     expect(within("declaration", "700min").low).toBeGreaterThan(0.5);
@@ -119,7 +120,7 @@ describe("site recovery as a sequence of steps", () => {
   declare: immediate
   steps: [{name: verify, takes: 10min, success: 80%}]
   manual: 5h`;
-    const { outageDuration } = ask(onlyTheSite(steps), { method: "crude" });
+    const { outageDuration } = evaluate(onlyTheSite(steps), { method: "crude" });
     const { mean, low, high } = outageDuration!.mean;
     expect(low).toBeLessThan(10 * MINUTE + 0.2 * 5 * HOUR);
     expect(high).toBeGreaterThan(10 * MINUTE + 0.2 * 5 * HOUR);
@@ -127,7 +128,7 @@ describe("site recovery as a sequence of steps", () => {
   });
 
   it("a step's success rate decays between tests, and is averaged over the test interval", () => {
-    const { spec } = scenario(
+    const { spec } = parseValidScenario(
       onlyTheSite("tests: {every: 180d, halfLife: 360d}\n  steps: [{name: verify, success: 90%}]"),
     );
     const ages = Array.from({ length: 10_000 }, (_, i) => ((i + 0.5) / 10_000) * 180);
@@ -140,14 +141,14 @@ describe("site recovery as a sequence of steps", () => {
       "takes: immediate",
       "takes: 6min",
     );
-    const { planned, downtimeByOrigin, outagesPerYear } = ask(text.replace("declare: ", "x"), { method: "crude" });
+    const { planned, downtimeByOrigin, outagesPerYear } = evaluate(text.replace("declare: ", "x"), { method: "crude" });
     expect(planned.mean! / downtimeByOrigin.failback!.mean!).toBeCloseTo(1, 10);
     expect(planned.mean! / ((outagesPerYear.mean! / 2) * 6 * MINUTE)).toBeCloseTo(1, 2);
   });
 });
 
 describe("data loss in a site recovery", () => {
-  const { rpo } = ask(
+  const { rpo } = evaluate(
     `${onlyTheSite("detect: immediate\n  lag: {uniform: [3h, 27h]}", "objectives: {rpo: 15h}")}`.replace(
       "state: stateless",
       "state: stateful",
@@ -201,7 +202,7 @@ objectives: {rpo: 60s}
       share = next;
     }
     const moves = rates.reduce((sum, [from, , rate, isMove]) => sum + share[from]! * rate * isMove, 0);
-    const { rpo } = ask(text, { method: "exact" });
+    const { rpo } = evaluate(text, { method: "exact" });
     expect(rpo!.violationsPerYear.mean! / (8766 * moves * Math.exp(-1))).toBeCloseTo(1, 6);
   });
 
@@ -214,27 +215,31 @@ objectives: {rpo: 60s}
 
 describe("recovery validation", () => {
   it("rejects automatic failover between two sites without a third vote", () => {
-    const found = problems("architecture: warm-standby\nrecovery: {declare: automatic}");
+    const found = listScenarioProblems("architecture: warm-standby\nrecovery: {declare: automatic}");
     expect(found.join("\n")).toMatch(/x\.yaml:2:21 .*automatic needs a third site with a vote/);
-    expect(problems("architecture: warm-standby\nrecovery: {declare: automatic, thirdSite: true}")).toEqual([]);
+    expect(listScenarioProblems("architecture: warm-standby\nrecovery: {declare: automatic, thirdSite: true}")).toEqual(
+      [],
+    );
   });
 
   it("rejects a test half-life of zero", () => {
-    const found = problems("architecture: warm-standby\nrecovery: {tests: {every: 90d, halfLife: 0s}}");
+    const found = listScenarioProblems("architecture: warm-standby\nrecovery: {tests: {every: 90d, halfLife: 0s}}");
     expect(found.join("\n")).toMatch(/recovery\.tests\.halfLife: 0 would have nothing work/);
   });
 
   it("rejects standby: in a design that defines its own", () => {
-    const found = problems("architecture: warm-standby\nstandby: cold").join("\n");
+    const found = listScenarioProblems("architecture: warm-standby\nstandby: cold").join("\n");
     expect(found).toContain("is what warm-standby says itself");
   });
 
   it("rejects recovery: in a design without site failover", () => {
-    expect(problems("architecture: n+1\nnodes: 6\nrecovery: {declare: 1h}").join("\n")).toContain("no site takes over");
+    expect(listScenarioProblems("architecture: n+1\nnodes: 6\nrecovery: {declare: 1h}").join("\n")).toContain(
+      "no site takes over",
+    );
   });
 
   it("rejects sites with the wrong node total, duplicate names or no node count", () => {
-    const found = problems(`architecture: warm-standby
+    const found = listScenarioProblems(`architecture: warm-standby
 nodes: 4
 sites:
   - {name: a, nodes: 1}
@@ -242,12 +247,15 @@ sites:
 `).join("\n");
     expect(found).toContain("names two domains");
     expect(found).toContain("say how many nodes are in it");
-    const few = problems("architecture: warm-standby\nnodes: 4\nsites: [{name: a, nodes: 1}, {name: b, nodes: 0}]");
+    const few = listScenarioProblems(
+      "architecture: warm-standby\nnodes: 4\nsites: [{name: a, nodes: 1}, {name: b, nodes: 0}]",
+    );
     expect(few.join("\n")).toContain("hold 1 nodes, but there are 4");
   });
 
   it("rejects fields that do not apply to a step", () => {
-    const steps = (step: string) => problems(`architecture: warm-standby\nrecovery: {steps: [${step}]}`).join("\n");
+    const steps = (step: string) =>
+      listScenarioProblems(`architecture: warm-standby\nrecovery: {steps: [${step}]}`).join("\n");
     expect(steps("{name: redirect, size: 1TB, rate: 1MB/s}")).toContain("is not of redirect");
     expect(steps("{name: restore, size: 1TB}")).toContain("needs rate beside it");
     expect(steps("{name: restore, size: 1TB, rate: 1MB/s, takes: 1h}")).toContain("keep one");

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
+import type { RunResult } from "../../../src/results/result.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
 
-function solve(text: string): Result {
+function solve(text: string): RunResult {
   return evaluateLongRun(text, { method: "exact" });
 }
 
@@ -46,7 +46,7 @@ describe("a third site with a vote", () => {
   });
 
   it("must be a known domain that is independent of both sites", () => {
-    const of = (recovery: string, third = witness) => problems(region(recovery, third)).join("\n");
+    const of = (recovery: string, third = witness) => listScenarioProblems(region(recovery, third)).join("\n");
     expect(of("thirdSite: main, declare: automatic")).toContain("would be lost together with it");
     expect(of("thirdSite: thrid, declare: automatic")).toContain("third");
     expect(of("thirdSite: third, declare: 1h")).toContain("means nothing where a person decides");
@@ -72,7 +72,7 @@ describe("scaling up while everyone else does", () => {
 
   it("has default success rates with and without the rush", () => {
     const of = (kind: string) =>
-      scenario(region("steps: [{name: scaleUp}]", "", kind)).spec.recovery!.steps.map(({ success, rush }) => [
+      parseValidScenario(region("steps: [{name: scaleUp}]", "", kind)).spec.recovery!.steps.map(({ success, rush }) => [
         success,
         rush,
       ]);
@@ -81,7 +81,7 @@ describe("scaling up while everyone else does", () => {
   });
 
   it("rejects rush where it does not apply", () => {
-    const of = (step: string, kind: string) => problems(region(`steps: [${step}]`, "", kind)).join("\n");
+    const of = (step: string, kind: string) => listScenarioProblems(region(`steps: [${step}]`, "", kind)).join("\n");
     expect(of("{name: verify, rush: 50%}", "region")).toContain("is not of verify");
     expect(of("{name: scaleUp, rush: 50%}", "room")).toContain("nobody else is lost with it");
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { problems } from "../../scenario/catalogue.js";
-import { ask, expectCovered, simulated } from "./ask.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
+import { evaluate, expectCovered, MONTE_CARLO } from "./ask.js";
 
 const servers = (
   nodes: number,
@@ -22,13 +22,13 @@ ${more}
  * in each state.
  */
 function meanDown(
-  most: number,
+  max: number,
   fails: (k: number) => number,
-  mends: (k: number) => number,
+  repairs: (k: number) => number,
   down: (k: number) => number,
 ) {
   const weight = [1];
-  for (let k = 1; k <= most; k++) weight.push((weight[k - 1]! * fails(k - 1)) / mends(k));
+  for (let k = 1; k <= max; k++) weight.push((weight[k - 1]! * fails(k - 1)) / repairs(k));
   const whole = weight.reduce((a, b) => a + b);
   return weight.reduce((sum, w, k) => sum + (w / whole) * down(k), 0);
 }
@@ -42,8 +42,8 @@ describe("gotcha 13: realistic repair", () => {
       (k) => Math.min(k, crews) / 10,
       (k) => k,
     );
-    expect(5 - ask(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
-    expectCovered(ask(text, simulated).figures.nodesUp!, 5 - down);
+    expect(5 - evaluate(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
+    expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, 5 - down);
   });
 
   it("specialist crews are separate: software crews do not replace disks", () => {
@@ -63,8 +63,8 @@ describe("gotcha 13: realistic repair", () => {
         down += weight * (i + j);
       }
     }
-    expect(nodes - ask(text).figures.nodesUp!.mean!).toBeCloseTo(down / whole, 8);
-    expectCovered(ask(text, simulated).figures.nodesUp!, nodes - down / whole);
+    expect(nodes - evaluate(text).figures.nodesUp!.mean!).toBeCloseTo(down / whole, 8);
+    expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, nodes - down / whole);
   });
 
   it.each([0, 1, 3])("with %d spare parts, reordered one for one, nodes that wait for a part are down", (parts) => {
@@ -77,14 +77,14 @@ describe("gotcha 13: realistic repair", () => {
       (k) => k / 50,
       waiting,
     );
-    expect(4 - ask(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
-    expectCovered(ask(text, simulated).figures.nodesUp!, 4 - down);
+    expect(4 - evaluate(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
+    expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, 4 - down);
   });
 
   it("a four-hour repair that starts at a random time of a 40-hour week takes the expected elapsed time", () => {
     const text = servers(1, "1000h", "4h", "workingHours: {days: 5, hours: 8h, holidays: 0}");
     const lasts = meanOverWeek((moment) => elapsed(moment, 4));
-    expectCovered(ask(text, simulated).unavailability, lasts / (1000 + lasts));
+    expectCovered(evaluate(text, MONTE_CARLO).unavailability, lasts / (1000 + lasts));
     // By hand, weighting each span of the week by its hours: the same day, overnight, over the weekend, from a night,
     // and from the weekend.
     expect(lasts).toBeCloseTo((20 * 4 + 16 * 20 + 4 * 68 + 64 * (8 + 4) + 64 * (32 + 4)) / 168, 3);
@@ -101,7 +101,7 @@ describe("gotcha 13: realistic repair", () => {
   ])("a repair of whole working days, %s, ends with the last of them and not the next morning", (takes, lasts) => {
     const text = servers(1, "10000h", takes, "workingHours: {days: 5, hours: 8h, holidays: 0}");
     for (const method of ["crude", "accelerated"] as const)
-      expectCovered(ask(text, { ...simulated, method }).unavailability, lasts / (10_000 + lasts));
+      expectCovered(evaluate(text, { ...MONTE_CARLO, method }).unavailability, lasts / (10_000 + lasts));
   });
 
   it("all repairs wait for the same morning, so two servers' outages are not independent", () => {
@@ -114,7 +114,7 @@ describe("gotcha 13: realistic repair", () => {
         common += 0.5 * (Math.min(end, second + elapsed(second % WEEK, 4)) - second);
       return common;
     }, 0.5);
-    expectCovered(ask(text, { ...simulated, maxEvents: 6e5 }).unavailability, (2 / 10000 / 10000) * both);
+    expectCovered(evaluate(text, { ...MONTE_CARLO, maxEvents: 6e5 }).unavailability, (2 / 10000 / 10000) * both);
   });
 
   it("a failure that recurs soon after its repair is usually fixed the same day", () => {
@@ -125,7 +125,7 @@ describe("gotcha 13: realistic repair", () => {
       return left === 0 ? lasts : lasts + row(moment + lasts + 1.5, left - 1) / 2;
     };
     const down = meanOverWeek((moment) => row(moment), 0.1);
-    const { unavailability } = ask(text, simulated);
+    const { unavailability } = evaluate(text, MONTE_CARLO);
     expectCovered(unavailability, down / (10000 + 1.5 + down));
     // If each failure came at a random time of the week, both would be down equally long.
     const apart = 2 * meanOverWeek((moment) => elapsed(moment, 2));
@@ -141,7 +141,7 @@ describe("gotcha 13: realistic repair", () => {
         .replace(/service.*\n/, "")
         .replace("takeover: immediate", "takeover: {exponential: 1h}");
       const worked = `${text}maintenance: [{kind: patching, every: {exponential: 200h}, takes: {exponential: 2h}}]\n`;
-      const [exact, seen] = [ask(worked), ask(worked, { ...simulated, maxEvents: 1e5 })];
+      const [exact, seen] = [evaluate(worked), evaluate(worked, { ...MONTE_CARLO, maxEvents: 1e5 })];
       expectCovered(seen.unavailability, exact.unavailability.mean!);
       expectCovered(seen.planned, exact.planned.mean!);
       expectCovered(seen.figures.nodesUp!, exact.figures.nodesUp!.mean!);
@@ -152,21 +152,21 @@ describe("gotcha 13: realistic repair", () => {
     "%s warns that it has no effect if no crew is needed",
     (more) => {
       const text = servers(2, "100h", "1h, crew: false", more);
-      expect(ask(text).warnings.map(({ code }) => code)).toContain("no-crew-needed");
-      expect(ask(text.replace("crew: false", "crew: true")).warnings.map(({ code }) => code)).not.toContain(
+      expect(evaluate(text).warnings.map(({ code }) => code)).toContain("no-crew-needed");
+      expect(evaluate(text.replace("crew: false", "crew: true")).warnings.map(({ code }) => code)).not.toContain(
         "no-crew-needed",
       );
-      expect(problems(text.replace("crew: false", "crew: false, crews: 2"))[0]).toContain("crews");
+      expect(listScenarioProblems(text.replace("crew: false", "crew: false, crews: 2"))[0]).toContain("crews");
     },
   );
 
   it("holidays lengthen repairs, and impossible working hours are rejected", () => {
     const of = (hours: string) => servers(1, "1000h", "4h", `workingHours: ${hours}`);
-    const down = (hours: string) => ask(of(hours), simulated).unavailability;
+    const down = (hours: string) => evaluate(of(hours), MONTE_CARLO).unavailability;
     expect(down("{holidays: 60}").low).toBeGreaterThan(down("{holidays: 0}").high);
-    expect(problems(of("{hours: 25h}")).join()).toContain("longer than a day");
-    expect(problems(of("{hours: 0h}")).join()).toContain("longer than nothing");
-    expect(problems(of("{days: 1, holidays: 60}")).join()).toContain("no day on which anybody works");
+    expect(listScenarioProblems(of("{hours: 25h}")).join()).toContain("longer than a day");
+    expect(listScenarioProblems(of("{hours: 0h}")).join()).toContain("longer than nothing");
+    expect(listScenarioProblems(of("{days: 1, holidays: 60}")).join()).toContain("no day on which anybody works");
   });
 
   it.each([
@@ -181,20 +181,21 @@ detection: immediate
 takeover: immediate
 coverage: 100%
 `;
-    const { unavailability, warnings, assumptions } = ask(text(""));
+    const { unavailability, warnings, assumptions } = evaluate(text(""));
     expect(unavailability.mean).toBeCloseTo(lasts / (1000 + lasts), 9);
-    expectCovered(ask(text(""), simulated).unavailability, lasts / (1000 + lasts));
+    expectCovered(evaluate(text(""), MONTE_CARLO).unavailability, lasts / (1000 + lasts));
     expect(warnings.map(({ code }) => code)).toContain("hours-not-kept");
     expect(assumptions.find(({ what }) => what === "repair.hours")!.value).toBe("around the clock");
     // A repair time given in the scenario keeps to working hours.
-    const own = ask(text(`, repair: ${lasts}h`), simulated);
+    const own = evaluate(text(`, repair: ${lasts}h`), MONTE_CARLO);
     expect(own.unavailability.low).toBeGreaterThan((2 * lasts) / 1000);
     expect(own.warnings.map(({ code }) => code)).not.toContain("hours-not-kept");
   });
 
   it("a contract has a separate repair time under working hours", () => {
     const contract = "architecture: single\nrepairContract: next-business-day\n";
-    const repair = (more: string) => ask(`${contract}${more}`).assumptions.find(({ what }) => what === "repair")!.value;
+    const repair = (more: string) =>
+      evaluate(`${contract}${more}`).assumptions.find(({ what }) => what === "repair")!.value;
     expect(repair("")).toContain("mean 36 h");
     expect(repair("workingHours: {}")).toContain("8 h, then lognormal");
   });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 const servers = (life: string, nodes: number) => {
   const text = `architecture: active-active
@@ -15,9 +15,14 @@ crews: unlimited
 horizon: 1y
 warmup: 300y
 `;
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "crude", level: 0.999, maxEvents: 2e5 });
+  const found = buildDesignFromScenario(parseValidScenario(text));
+  if ("validationErrors" in found) throw new Error(JSON.stringify(found.validationErrors));
+  return evaluateDesign(found.scenario, found.design, {
+    ...DEFAULT_RUN_OPTIONS,
+    method: "crude",
+    level: 0.999,
+    maxEvents: 2e5,
+  });
 };
 
 it("gotcha 22: with equal mean lifetimes, new servers fail early together, while servers of mixed ages fail as if memoryless", () => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems } from "../../scenario/catalogue.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
 
 const YEAR = 8766 * 3600;
 
-function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exact" }): RunResult {
   return evaluateLongRun(text, how);
 }
 
@@ -48,7 +48,7 @@ function byHand(error: number) {
 
 describe("operator errors", () => {
   it.each([0, 0.1, 0.5])("take down the second of two servers in a fraction %d of repairs", (error) => {
-    const { unavailability } = ask(servers("active-active", 2, `error: ${100 * error}%`));
+    const { unavailability } = evaluate(servers("active-active", 2, `error: ${100 * error}%`));
     expect(unavailability.mean! / byHand(error)).toBeCloseTo(1, 9);
   });
 
@@ -59,8 +59,8 @@ describe("operator errors", () => {
       const text = servers(design, design === "quorum" ? 3 : 2, "error: 30%")
         .replace(/service.*\n/, "")
         .replace("takeover: immediate", "takeover: {exponential: 1h}");
-      const exact = ask(text);
-      const { unavailability } = ask(text, { method: "crude", level: 0.999 });
+      const exact = evaluate(text);
+      const { unavailability } = evaluate(text, { method: "crude", level: 0.999 });
       expect(exact.downtimeByOrigin.operator!.mean! / YEAR).toBeGreaterThan(0);
       expect(unavailability.low).toBeLessThan(exact.unavailability.mean!);
       expect(unavailability.high).toBeGreaterThan(exact.unavailability.mean!);
@@ -69,8 +69,8 @@ describe("operator errors", () => {
 
   it("are off by default, and reported as not modeled", () => {
     const bare = "architecture: active-passive\nnodes: 2\n";
-    expect(ask(bare).notModelled).toContain("operator error");
-    expect(ask(`${bare}operator: {}`).notModelled).not.toContain("operator error");
-    expect(problems(`${bare}operator: {eror: 1%}`).join()).toContain('try "error"');
+    expect(evaluate(bare).notModelled).toContain("operator error");
+    expect(evaluate(`${bare}operator: {}`).notModelled).not.toContain("operator error");
+    expect(listScenarioProblems(`${bare}operator: {eror: 1%}`).join()).toContain('try "error"');
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { problems, scenario } from "../../scenario/catalogue.js";
-import { solvedLevels } from "../../solvers/solvedLevels.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
+import { solveRewards } from "../../solvers/solvedLevels.js";
 
 const cluster = (design: string, recovery: string, repair = "10h") => `architecture: ${design}
 nodes: ${design === "quorum" ? 3 : 2}
@@ -13,7 +13,7 @@ crews: 1
 
 /** Checks that two scenarios have the same metrics, up to the solver's precision. */
 function expectSame(one: string, other: string): void {
-  const [a, b] = [solvedLevels(one), solvedLevels(other)];
+  const [a, b] = [solveRewards(one), solveRewards(other)];
   expect(a.down).toBeGreaterThan(0);
   for (const name of Object.keys(a)) expect(Math.abs(a[name]! - b[name]!), name).toBeLessThanOrEqual(1e-9 * a[name]!);
 }
@@ -41,9 +41,9 @@ describe.each(["active-passive", "active-active", "n+1", "quorum"])("a restart b
 
 describe("a restart before failover", () => {
   it("reports its defaults as assumptions", () => {
-    const { assumptions } = scenario(cluster("n+1", "{restart: 10s}"));
-    const told = assumptions.filter(({ preset }) => preset.startsWith("operations.restart"));
-    expect(told.map(({ what, value }) => `${what} ${value}`)).toEqual([
+    const { assumptions } = parseValidScenario(cluster("n+1", "{restart: 10s}"));
+    const assumed = assumptions.filter(({ preset }) => preset.startsWith("operations.restart"));
+    expect(assumed.map(({ what, value }) => `${what} ${value}`)).toEqual([
       "failures.application.recovery.helps 90 %",
       "failures.application.recovery.tries 3",
     ]);
@@ -56,7 +56,7 @@ describe("a restart before failover", () => {
     ["{tries: 2}", "recovery.restart: is missing"],
     ["{restart: 10s, trie: 2}", 'recovery.trie: unknown key; try "tries"'],
     ["[]", "recovery"],
-  ])("rejects %s", (recovery, says) => {
-    expect(problems(cluster("n+1", recovery)).join("\n")).toContain(says);
+  ])("rejects %s", (recovery, message) => {
+    expect(listScenarioProblems(cluster("n+1", recovery)).join("\n")).toContain(message);
   });
 });

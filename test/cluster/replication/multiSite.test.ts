@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import { designOf } from "../../../src/study/answer.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
 
 const YEAR = 8766 * 3600;
 // Only the sites fail. They are unavailable 5% and 10% of the time.
@@ -19,13 +19,13 @@ sites:
   - {name: b, nodes: 2, life: {exponential: 90h}, repair: {exponential: 10h}, detection: immediate, restart: immediate}
 ${more}`;
 
-function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exact" }): RunResult {
   return evaluateLongRun(text, how);
 }
 
 describe("sites that all serve", () => {
   it("are down when both are lost, and each loss takes the writes not yet replicated", () => {
-    const { unavailability, rpo } = ask(
+    const { unavailability, rpo } = evaluate(
       sites("replication: {mode: async, lag: {exponential: 60s}}\nobjectives: {rpo: 60s}"),
     );
     expect(unavailability.mean!).toBeCloseTo(A * B, 9);
@@ -35,7 +35,7 @@ describe("sites that all serve", () => {
   });
 
   it("stall synchronous writes when one is lost, until it times out or returns", () => {
-    const { unavailability, downtimeByOrigin, rpo } = ask(
+    const { unavailability, downtimeByOrigin, rpo } = evaluate(
       sites("replication: {mode: sync, stall: {exponential: 1h}}\nobjectives: {rpo: 0s}"),
     );
     // By hand: the wait ends with the stall timeout (1/h), the return of the lost site, or the loss of the other, which
@@ -63,10 +63,10 @@ objectives: {rpo: 0s}
     // Each loss while the other site writes stalls it until it continues alone, the lost one returns, or both are lost.
     const serving = architecture === "multi-site" ? 2 : 1;
     const waits = (serving * 0.9 * 0.9) / 90 / (1 + 1 / 10 + 1 / 90);
-    const { downtimeByOrigin } = ask(pair("sync, stall: {exponential: 1h}"));
+    const { downtimeByOrigin } = evaluate(pair("sync, stall: {exponential: 1h}"));
     expect(downtimeByOrigin.replication!.mean! / YEAR / waits).toBeCloseTo(1, 6);
     if (serving === 1) return;
-    const { rpo } = ask(pair("async, lag: {exponential: 1s}"));
+    const { rpo } = evaluate(pair("async, lag: {exponential: 1s}"));
     expect(rpo!.violationsPerYear.mean! / (8766 * 2 * (0.9 / 90))).toBeCloseTo(1, 6);
   });
 
@@ -81,20 +81,22 @@ sites:
 `;
     // Half of the requests are lost until detection and then, if the site is still down (10 in 11), until clients move
     // or it returns.
-    const astray = (1 + 10 / 11 / (1 / 2 + 1 / 10)) / 2 / 10_010;
-    expect((1 - ask(text).served.mean!) / astray).toBeCloseTo(1, 3);
+    const misrouted = (1 + 10 / 11 / (1 / 2 + 1 / 10)) / 2 / 10_010;
+    expect((1 - evaluate(text).served.mean!) / misrouted).toBeCloseTo(1, 3);
     const misplaced = text.replace(
       "{name: b, nodes: 1, fails: false}",
       "{name: b, inside: [{name: c, nodes: 1, redirect: 1h}]}",
     );
-    expect(problems(misplaced).join()).toContain("is of a whole site");
-    expect(problems(text.replace("multi-site", "hot-standby")).join()).toContain("it is a step of recovery:");
+    expect(listScenarioProblems(misplaced).join()).toContain("is of a whole site");
+    expect(listScenarioProblems(text.replace("multi-site", "hot-standby")).join()).toContain(
+      "it is a step of recovery:",
+    );
   });
 
   it("default to two halves with asynchronous replication", () => {
     const { understood, design } = (() => {
-      const found = designOf(scenario("architecture: multi-site\nnodes: 5"));
-      if ("complaints" in found) throw new Error("refused");
+      const found = buildDesignFromScenario(parseValidScenario("architecture: multi-site\nnodes: 5"));
+      if ("validationErrors" in found) throw new Error("refused");
       return { understood: found.design.understood, design: found.design };
     })();
     expect(understood).toBe("5 active at 2 sites, 2 needed");
@@ -102,12 +104,12 @@ sites:
   });
 
   it("must be able to survive the loss of any one site", () => {
-    expect(problems("architecture: multi-site\nreplication: {mode: async, maxLag: 1s}").join()).toContain(
+    expect(listScenarioProblems("architecture: multi-site\nreplication: {mode: async, maxLag: 1s}").join()).toContain(
       "nobody is promoted",
     );
     const refused = (text: string) => {
-      const found = designOf(scenario(text));
-      return "complaints" in found ? found.complaints.map(({ message }) => message).join() : "";
+      const found = buildDesignFromScenario(parseValidScenario(text));
+      return "validationErrors" in found ? found.validationErrors.map(({ message }) => message).join() : "";
     };
     expect(refused("architecture: multi-site\nnodes: 4\nservice: {need: 3}")).toContain("would not survive that");
     expect(refused("architecture: multi-site\nnodes: 2\nsites: [{name: a, nodes: 2}]")).toContain("two sites or more");

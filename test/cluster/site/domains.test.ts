@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import { designOf } from "../../../src/study/answer.js";
-import { compare } from "../../../src/study/compare/compare.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import { compareDesigns } from "../../../src/study/compare/compare.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
 
-function ask(text: string, method: "exact" | "crude"): Result {
+function evaluate(text: string, method: "exact" | "crude"): RunResult {
   return evaluateLongRun(text, { method });
 }
 
@@ -30,7 +30,7 @@ sites:
       - {name: feed, kind: power, ${fails("500h", "5h")}, inside: [{name: rack, kind: rack, nodes: 1, ${fails("200h", "10h")}}]}
 `;
     const up = (life: number, repair: number) => life / (life + repair);
-    const { unavailability, downtimeByOrigin } = ask(text, "exact");
+    const { unavailability, downtimeByOrigin } = evaluate(text, "exact");
     expect(unavailability.mean! / (1 - up(1000, 20) * up(500, 5) * up(200, 10))).toBeCloseTo(1, 8);
     expect(Object.keys(downtimeByOrigin).sort()).toEqual(["hardware", "power", "rack", "room"]);
     expect(downtimeByOrigin.hardware!.mean).toBeLessThan(1);
@@ -46,13 +46,13 @@ ${["a", "b", "c"].map((name) => `  - {name: ${name}, kind: zone, nodes: ${nodes}
 
   it.each([1, 2])("a service across three zones of %i nodes is down while two zones are", (nodes) => {
     const q = 10 / 310;
-    const { unavailability } = ask(zones(nodes), "exact");
+    const { unavailability } = evaluate(zones(nodes), "exact");
     expect(unavailability.mean! / (3 * q * q * (1 - q) + q ** 3)).toBeCloseTo(1, 8);
   });
 
   it("the simulation's confidence interval contains the exact value", () => {
-    const exact = ask(zones(1), "exact").unavailability.mean!;
-    const { low, high } = ask(zones(1), "crude").unavailability;
+    const exact = evaluate(zones(1), "exact").unavailability.mean!;
+    const { low, high } = evaluate(zones(1), "crude").unavailability;
     expect(low).toBeLessThan(exact);
     expect(high).toBeGreaterThan(exact);
   });
@@ -80,18 +80,18 @@ sites: [{name: s, nodes: 1, destroys: ${destroys}, ${fails("150h", "30h")}}]
       const darkBroken = (d * broken) / b;
       const darkUp = d / b;
       const known = (broken + darkBroken + darkUp) / (1 + broken + darkBroken + darkUp);
-      expect(ask(text, "exact").unavailability.mean! / known).toBeCloseTo(1, 9);
+      expect(evaluate(text, "exact").unavailability.mean! / known).toBeCloseTo(1, 9);
     },
   );
 
   it("a comparison warns that a design without sites is spared the site losses of another", { tags: "deep" }, () => {
     const of = (name: string) => {
-      const found = designOf(scenario(`architecture: ${name}\nnodes: 4\nstate: stateless`));
-      if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+      const found = buildDesignFromScenario(parseValidScenario(`architecture: ${name}\nnodes: 4\nstate: stateless`));
+      if ("validationErrors" in found) throw new Error(JSON.stringify(found.validationErrors));
       return found;
     };
     const contenders = [of("active-passive"), of("hot-standby")];
-    const { results } = compare(contenders, { ...DEFAULT_ASK, maxEvents: 20_000 });
+    const { results } = compareDesigns(contenders, { ...DEFAULT_RUN_OPTIONS, maxEvents: 20_000 });
     const codes = results.map(({ warnings }) => warnings.map(({ code }) => code));
     expect(codes[0]).toContain("spared-the-site");
     expect(codes[1]).not.toContain("spared-the-site");
@@ -108,16 +108,16 @@ coverage: 100%
 sites: [{name: a, nodes: 1, fails: false${crews}}, {name: b, nodes: 1, fails: false${crews}}]
 `;
     const q = 50 / 150;
-    expect(ask(text(", crews: 1"), "exact").unavailability.mean! / (q * q)).toBeCloseTo(1, 9);
+    expect(evaluate(text(", crews: 1"), "exact").unavailability.mean! / (q * q)).toBeCloseTo(1, 9);
     // One crew for both is the machine repair model: p2/p0 = 2·ρ².
     const rho = 0.5;
     const both = (2 * rho * rho) / (1 + 2 * rho + 2 * rho * rho);
-    expect(ask(text(""), "exact").unavailability.mean! / both).toBeCloseTo(1, 9);
+    expect(evaluate(text(""), "exact").unavailability.mean! / both).toBeCloseTo(1, 9);
   });
 });
 
 it("sites without node counts report only that error", () => {
-  expect(problems("architecture: active-active\nsites: [Berlin, München]\n")).toEqual([
+  expect(listScenarioProblems("architecture: active-active\nsites: [Berlin, München]\n")).toEqual([
     expect.stringContaining("sites[0].nodes: is missing"),
     expect.stringContaining("sites[1].nodes: is missing"),
   ]);

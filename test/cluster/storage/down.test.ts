@@ -1,26 +1,26 @@
 import { describe, expect, it } from "vitest";
-import { exactFigures } from "../../../src/metrics/exact.js";
-import type { Figures } from "../../../src/metrics/figures.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
+import type { ModelMetrics } from "../../../src/metrics/figures.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
 
 const HOUR = 3600;
 
-function designed(storage: string) {
-  const found = designOf(
-    scenario(`architecture: single
+function resolve(storage: string) {
+  const found = buildDesignFromScenario(
+    parseValidScenario(`architecture: single
 node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
 detection: immediate
 takeover: immediate
 storage: {kind: ceph, unreadable: 0%, ${storage}}`),
   );
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  if ("validationErrors" in found) throw new Error(JSON.stringify(found.validationErrors));
   return found;
 }
 
-const solved = (storage: string): Figures =>
-  exactFigures(designed(storage).design.model, 8766 * HOUR, { insight: false });
+const solve = (storage: string): ModelMetrics =>
+  computeExactMetrics(resolve(storage).design.model, 8766 * HOUR, { insight: false });
 
 /** Mean times in hours. */
 interface Times {
@@ -32,9 +32,9 @@ interface Times {
   readonly out: number;
 }
 
-const written = (units: number, survives: number, minimum: number, t: Times): string => {
-  const law = (hours: number) => `{exponential: ${hours}h}`;
-  return `units: ${units}, survives: ${survives}, minimum: ${minimum}, life: ${law(t.life)}, rebuild: ${law(t.rebuild)}, restore: ${law(t.restore)}, down: {every: ${law(t.every)}, lasts: ${law(t.lasts)}, out: ${law(t.out)}}`;
+const storageYaml = (units: number, survives: number, minimum: number, t: Times): string => {
+  const distribution = (hours: number) => `{exponential: ${hours}h}`;
+  return `units: ${units}, survives: ${survives}, minimum: ${minimum}, life: ${distribution(t.life)}, rebuild: ${distribution(t.rebuild)}, restore: ${distribution(t.restore)}, down: {every: ${distribution(t.every)}, lasts: ${distribution(t.lasts)}, out: ${distribution(t.out)}}`;
 };
 
 /** The number of units that are healthy, lost, down, and down and marked out. */
@@ -94,7 +94,7 @@ describe("a storage unit that is only temporarily down", () => {
     [4, 1, 3],
   ])("matches a hand-written chain for %i units that survive %i losses, with %i needed", (units, survives, minimum) => {
     const known = byHand(units, survives, minimum, QUICK);
-    const { figures, unavailability, downtimeByPhase } = solved(written(units, survives, minimum, QUICK));
+    const { figures, unavailability, downtimeByPhase } = solve(storageYaml(units, survives, minimum, QUICK));
     expect(figures.dataLost!.mean! / known.lost).toBeCloseTo(1, 9);
     expect(figures.dataShort!.mean! / known.short).toBeCloseTo(1, 9);
     expect(unavailability.mean! / (known.lost + known.short)).toBeCloseTo(1, 6);
@@ -104,16 +104,21 @@ describe("a storage unit that is only temporarily down", () => {
   it("reduces redundancy without a rebuild, so availability is binomial k of n if no unit is lost", () => {
     const calm = { ...QUICK, life: 1e15, out: 1e15 };
     const [up, down] = [100 / 105, 5 / 105];
-    const { unavailability, figures } = solved(written(3, 2, 2, calm));
+    const { unavailability, figures } = solve(storageYaml(3, 2, 2, calm));
     expect(unavailability.mean! / (3 * up * down ** 2 + down ** 3)).toBeCloseTo(1, 6);
     expect(figures.dataLost!.mean!).toBeLessThan(1e-12);
   });
 
   it("gives the same result in simulation", () => {
-    const text = written(3, 2, 2, QUICK);
-    const { scenario, design } = designed(text);
-    const exact = solved(text);
-    const crude = answer(scenario, design, { ...DEFAULT_ASK, method: "crude", level: 0.999, maxEvents: 60_000 });
+    const text = storageYaml(3, 2, 2, QUICK);
+    const { scenario, design } = resolve(text);
+    const exact = solve(text);
+    const crude = evaluateDesign(scenario, design, {
+      ...DEFAULT_RUN_OPTIONS,
+      method: "crude",
+      level: 0.999,
+      maxEvents: 60_000,
+    });
     for (const key of ["unavailability", "outagesPerYear"] as const) {
       expect(exact[key].mean!).toBeGreaterThan(crude[key].low);
       expect(exact[key].mean!).toBeLessThan(crude[key].high);
@@ -121,12 +126,12 @@ describe("a storage unit that is only temporarily down", () => {
   });
 
   it("rejects impossible settings, and has defaults for each kind of storage", () => {
-    const of = (storage: string) => problems(`architecture: single\nstorage: {${storage}}`).join("\n");
+    const of = (storage: string) => listScenarioProblems(`architecture: single\nstorage: {${storage}}`).join("\n");
     expect(of("kind: ceph, minimum: 4")).toContain("there are only 3");
     expect(of("kind: raid, minimum: 5")).toContain("6 are needed to read the data");
     expect(of("kind: ceph, down: {lasts: -1s}")).toContain("storage.down.lasts");
     expect(of("kind: ceph, down: {every: 0s}")).toContain("longer than nothing");
-    const spec = (storage: string) => scenario(`architecture: single\nstorage: {${storage}}`).spec.storage!;
+    const spec = (storage: string) => parseValidScenario(`architecture: single\nstorage: {${storage}}`).spec.storage!;
     expect(spec("kind: ceph")).toMatchObject({ down: undefined, minimum: undefined });
     expect(spec("kind: ceph, down: {}")).toMatchObject({ minimum: 2, down: { out: { mean: 600 } } });
     expect(spec("kind: ceph, units: 2, down: {}").minimum).toBe(1);

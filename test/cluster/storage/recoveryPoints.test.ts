@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems } from "../../scenario/catalogue.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;
 
-function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exact" }): RunResult {
   return evaluateLongRun(text, how);
 }
 
@@ -22,7 +22,7 @@ const disk =
   "storage: {kind: local, life: {exponential: 1000h}, rebuild: {exponential: 1h}, restore: {exponential: 50h}}\n";
 const deletion = "corruption: {every: {exponential: 960h}, found: {exponential: 10h}, restore: {exponential: 30h}}\n";
 const pair = `architecture: active-passive\n${calm}`;
-const worst = ({ rpo }: Result) => ({
+const worst = ({ rpo }: RunResult) => ({
   storage: rpo?.causes.storage?.longest,
   corruption: rpo?.causes.corruption?.longest,
   max: rpo?.lossPerIncident?.max,
@@ -30,10 +30,10 @@ const worst = ({ rpo }: Result) => ({
 
 describe("data lost per incident", () => {
   it("goes back to the last backup after storage loss or deletion: at most 27 h for a nightly backup that takes 3 h", () => {
-    const answered = ask(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h}`);
-    expect(worst(answered)).toEqual({ storage: 27 * HOUR, corruption: 27 * HOUR, max: 27 * HOUR });
+    const result = evaluate(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h}`);
+    expect(worst(result)).toEqual({ storage: 27 * HOUR, corruption: 27 * HOUR, max: 27 * HOUR });
     // The age is uniform from 3 h to 27 h, so it is never within 1 h.
-    const { violationsPerYear, causes, lossPerIncident } = answered.rpo!;
+    const { violationsPerYear, causes, lossPerIncident } = result.rpo!;
     expect(causes.storage!.perYear.mean! / (YEAR / (1050 * HOUR))).toBeCloseTo(1, 6);
     expect(causes.corruption!.perYear.mean! / (YEAR / (1000 * HOUR))).toBeCloseTo(1, 6);
     expect(violationsPerYear.mean! / (8766 / 1050 + 8766 / 1000)).toBeCloseTo(1, 6);
@@ -41,10 +41,12 @@ describe("data lost per incident", () => {
   });
 
   it("is minutes with log shipping; a snapshot covers a deletion but is lost with the storage", () => {
-    const logged = ask(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h, logs: {every: 5min, takes: 30s}}`);
+    const logged = evaluate(
+      `${pair}${disk}${deletion}backup: {every: 24h, takes: 3h, logs: {every: 5min, takes: 30s}}`,
+    );
     expect(worst(logged)).toEqual({ storage: 330, corruption: 330, max: 330 });
     expect(logged.rpo!.verdict).toBe("met");
-    const snapped = ask(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h, snapshots: 1h}`);
+    const snapped = evaluate(`${pair}${disk}${deletion}backup: {every: 24h, takes: 3h, snapshots: 1h}`);
     expect(worst(snapped)).toEqual({ storage: 27 * HOUR, corruption: HOUR, max: 27 * HOUR });
     // Only storage loss exceeds an hour. Deletions, which lose less, are 1000⁻¹ / (1000⁻¹ + 1050⁻¹) of all incidents.
     const { violationsPerYear, lossPerIncident } = snapped.rpo!;
@@ -68,7 +70,7 @@ sites:
     ["backup-and-restore", 1],
     ["active-passive", 2],
   ])("is everything in %s if the destroyed room also holds the backup", (design, nodes) => {
-    const of = (backup: string) => ask(`architecture: ${design}\n${calm}${rooms(backup, nodes)}`);
+    const of = (backup: string) => evaluate(`architecture: ${design}\n${calm}${rooms(backup, nodes)}`);
     const beside = of("in: A");
     expect(beside.rpo!.causes.everything!.perYear.mean! / 8.766).toBeCloseTo(1, 6);
     expect(beside.rpo!.lossPerIncident!.max).toBeNull();
@@ -89,9 +91,9 @@ sites:
   - {name: A, kind: room, nodes: 0, destroys: true, life: {exponential: 900h}, repair: {exponential: 100h}}
   - {name: B, kind: room, nodes: 2, fails: false}
 `;
-    const exact = ask(text);
+    const exact = evaluate(text);
     expect(exact.unavailability.mean!).toBeCloseTo((100 + 1 / (1 / 50 + 1 / 900)) / 1000, 8);
-    const crude = ask(text, { method: "crude", level: 0.999, maxEvents: 60_000 });
+    const crude = evaluate(text, { method: "crude", level: 0.999, maxEvents: 60_000 });
     for (const figure of ["unavailability", "outagesPerYear"] as const) {
       expect(exact[figure].mean!).toBeGreaterThan(crude[figure].low);
       expect(exact[figure].mean!).toBeLessThan(crude[figure].high);
@@ -102,16 +104,17 @@ sites:
   });
 
   it("is the same for a single server with storage; without storage, its data is lost with it", () => {
-    const { rpo } = ask(`architecture: single\n${calm}${disk}`);
+    const { rpo } = evaluate(`architecture: single\n${calm}${disk}`);
     expect(rpo!.causes.storage!.perYear.mean! / (8766 / 1050)).toBeCloseTo(1, 6);
     expect(rpo!.violationsPerYear.mean).toBe(rpo!.causes.storage!.perYear.mean);
-    const alone = ask(`architecture: single\n${calm}`);
+    const alone = evaluate(`architecture: single\n${calm}`);
     expect(alone.rpo!.verdict).toBe("missed");
     expect(alone.objectives.find(({ name }) => name === "rpo")!.got).not.toContain("not known");
   });
 
   it("rejects impossible backup settings", () => {
-    const of = (backup: string) => problems(`architecture: backup-and-restore\nbackup: {${backup}}`).join("\n");
+    const of = (backup: string) =>
+      listScenarioProblems(`architecture: backup-and-restore\nbackup: {${backup}}`).join("\n");
     expect(of("in: cellar")).toContain("there are no sites:");
     expect(of("logs: 0s")).toContain("longer than nothing");
     expect(of("logs: {every: 0s}")).toContain("longer than nothing");

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems } from "../../scenario/catalogue.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
 
 const HOUR = 3600;
 
-function ask(text: string, how: Partial<Ask> = { method: "exact" }): Result {
+function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exact" }): RunResult {
   return evaluateLongRun(text, how);
 }
 
@@ -23,7 +23,7 @@ describe("shared storage", () => {
     // m0 = 1/2λ + (1 − p)·m1, m1 = 1/(λ + μ) + μ/(λ + μ)·m0.
     const back = m / (l + m);
     const known = (1 / (2 * l) + (1 - pu) / (l + m)) / (1 - (1 - pu) * back);
-    const { figures } = ask(single(disks(2, 1, ", unreadable: 10%")));
+    const { figures } = evaluate(single(disks(2, 1, ", unreadable: 10%")));
     expect(figures.timeToDataLoss!.mean! / (known * HOUR)).toBeCloseTo(1, 9);
   });
 
@@ -33,14 +33,14 @@ node: {failures: {hardware: {life: {exponential: 5000h}, detection: immediate}}}
 backup: {every: 24h, takes: 1h, declare: {exponential: 1h}, provision: {exponential: 1h}, restore: {exponential: 3h}}
 storage: {${disks(2, 0, ", unreadable: 0%")}}\n`;
     const perHour = 1 / 5000 + 2 / 1000;
-    expect(ask(text).figures.timeToDataLoss!.mean!).toBeCloseTo(HOUR / perHour, 3);
-    const seen = ask(text, { method: "crude", level: 0.999 }).figures.timeToDataLoss!;
+    expect(evaluate(text).figures.timeToDataLoss!.mean!).toBeCloseTo(HOUR / perHour, 3);
+    const seen = evaluate(text, { method: "crude", level: 0.999 }).figures.timeToDataLoss!;
     expect(seen.low).toBeLessThan(HOUR / perHour);
     expect(seen.high).toBeGreaterThan(HOUR / perHour);
   });
 
   it("is down only from a data loss until the backup is restored", () => {
-    const { figures, unavailability, outagesPerYear, downtimeByPhase, downtimePerYear } = ask(
+    const { figures, unavailability, outagesPerYear, downtimeByPhase, downtimePerYear } = evaluate(
       single(disks(4, 1, ", unreadable: 0%")),
     );
     const between = figures.timeToDataLoss!.mean! / HOUR;
@@ -53,7 +53,7 @@ storage: {${disks(2, 0, ", unreadable: 0%")}}\n`;
     "kind: san, units: 1, survives: 0, life: {exponential: 1000000000y}, rebuild: {exponential: 1h}, rebuilds: 1, unreadable: 0%, restore: {exponential: 1h}, head: {life: {exponential: 990h}, repair: {exponential: 10h}}";
 
   it("is unavailable, but not lost, while its head is down", () => {
-    const { unavailability, figures } = ask(single(heads));
+    const { unavailability, figures } = evaluate(single(heads));
     expect(unavailability.mean!).toBeCloseTo(0.01, 9);
     expect(figures.dataLost!.mean!).toBeLessThan(1e-12);
   });
@@ -63,8 +63,8 @@ storage: {${disks(2, 0, ", unreadable: 0%")}}\n`;
     (design) => {
       const text = `architecture: ${design}\nnodes: 3\nnode: {failures: {hardware: {life: {exponential: 500h}, repair: {exponential: 10h}}}}
 detection: {exponential: 1min}\ntakeover: {exponential: 5min}\ncoverage: 100%\nstorage: {${heads}}\n`;
-      const exact = ask(text);
-      const crude = ask(text, { method: "crude", level: 0.999 });
+      const exact = evaluate(text);
+      const crude = evaluate(text, { method: "crude", level: 0.999 });
       for (const key of ["unavailability", "outagesPerYear"] as const) {
         for (const [known, seen] of [
           [exact[key], crude[key]],
@@ -84,18 +84,18 @@ detection: {exponential: 1min}\ntakeover: {exponential: 5min}\ncoverage: 100%\ns
   );
 
   it("goes down with its failure domain", { tags: "deep" }, () => {
-    const text = (place: string) => `architecture: active-active\nnodes: 2\nservice: {need: 1}\n${calm}
-storage: {${heads.replace("990h", "1000000000y")}, in: ${place}}
+    const text = (domain: string) => `architecture: active-active\nnodes: 2\nservice: {need: 1}\n${calm}
+storage: {${heads.replace("990h", "1000000000y")}, in: ${domain}}
 sites:
   - {name: a, kind: rack, nodes: 1, life: {exponential: 95h}, repair: {exponential: 5h}, detection: immediate, restart: immediate}
   - {name: b, kind: rack, nodes: 1, fails: false}
 `;
-    expect(ask(text("a")).unavailability.mean!).toBeCloseTo(0.05, 8);
-    expect(ask(text("b")).unavailability.mean!).toBeLessThan(1e-8);
+    expect(evaluate(text("a")).unavailability.mean!).toBeCloseTo(0.05, 8);
+    expect(evaluate(text("b")).unavailability.mean!).toBeLessThan(1e-8);
   });
 
   it("rejects impossible storage settings", () => {
-    const of = (storage: string) => problems(`architecture: single\nstorage: {${storage}}`).join("\n");
+    const of = (storage: string) => listScenarioProblems(`architecture: single\nstorage: {${storage}}`).join("\n");
     expect(of("kind: raid, units: 4, survives: 4")).toContain("leave nothing to read");
     expect(of("kind: ceph, survives: 5")).toContain("5 of 3 lost leave nothing to read");
     expect(of("kind: ceph, units: 2")).toBe("");

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems } from "../../scenario/catalogue.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
 
-const MOST = { maxEvents: 60_000, level: 0.999 };
+const MAX = { maxEvents: 60_000, level: 0.999 };
 
-function ask(text: string, how: Partial<Ask>): Result {
+function evaluate(text: string, how: Partial<SolverRunOptions>): RunResult {
   return evaluateLongRun(text, how);
 }
 
@@ -24,17 +24,17 @@ describe("the volume delay of a stateful service", () => {
     tags: "deep",
   }, () => {
     const seconds = (more: string) => {
-      const { downtimeByPhase, outagesPerYear } = ask(pair(more), { method: "exact" });
+      const { downtimeByPhase, outagesPerYear } = evaluate(pair(more), { method: "exact" });
       return downtimeByPhase.failover!.mean! / outagesPerYear.mean!;
     };
     expect(seconds(SAN)).toBeCloseTo(95, 2);
     expect(seconds("")).toBeCloseTo(30, 2);
-    const { notes } = ask(pair(SAN), { method: "exact" });
+    const { notes } = evaluate(pair(SAN), { method: "exact" });
     expect(notes.join("\n")).toContain("1.58 min on average: 30 s start, 5 s detach, 15 s attach, 45 s replay");
   });
 
   it("is longest for a crash just before a checkpoint: outages are uniform from 50 s to 140 s", () => {
-    const { outageDuration } = ask(pair(SAN).replace("1000000h", "10000h"), { method: "crude", ...MOST });
+    const { outageDuration } = evaluate(pair(SAN).replace("1000000h", "10000h"), { method: "crude", ...MAX });
     const { p5, p50 } = outageDuration!;
     for (const [quantile, known] of [
       [p5, 54.5],
@@ -51,7 +51,7 @@ node: {failures: {os: {life: {exponential: 1000h}, repair: {exponential: 100s}, 
 detection: immediate
 ${more}`;
     const down = (more: string) => {
-      const { unavailability: u } = ask(text(more), { method: "exact" });
+      const { unavailability: u } = evaluate(text(more), { method: "exact" });
       return (u.mean! / (1 - u.mean!)) * 3_600_000;
     };
     expect(down("volume: {kind: local, log: 4GB, replay: 100MB/s}")).toBeCloseTo(120, 4);
@@ -60,7 +60,7 @@ ${more}`;
   });
 
   it("rejects impossible volume settings", () => {
-    const of = (more: string) => problems(pair(more)).join("\n");
+    const of = (more: string) => listScenarioProblems(pair(more)).join("\n");
     expect(of("volume: local")).toContain("nobody can take over");
     expect(of("volume: drbd")).toContain("replication: {mode: drbd-c}");
     expect(of("volume: drbd\nreplication: {mode: drbd-c}")).toBe("");
@@ -69,6 +69,8 @@ ${more}`;
     expect(of("volume: {kind: san, replay: 0MB/s}")).toContain("never end");
     expect(of("volume: {kind: san, log: 0GB, replay: 1MB/s}")).toContain("there is no log");
     expect(of("volume: usb")).toContain("san, nas, ceph");
-    expect(problems("architecture: quorum\nvolume: san").join()).toContain("each member has the data already");
+    expect(listScenarioProblems("architecture: quorum\nvolume: san").join()).toContain(
+      "each member has the data already",
+    );
   });
 });

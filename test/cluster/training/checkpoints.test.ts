@@ -1,22 +1,31 @@
 import { describe, expect, it } from "vitest";
-import { checkpointsIn, daly, optimum, savedPerRun, young } from "../../../src/study/work/checkpoints/checkpoints.js";
-import { ageAtInterruption } from "../../../src/study/work/checkpoints/interrupted.js";
+import {
+  countValidCheckpoints,
+  dalyCheckpointInterval,
+  meanWorkSavedPerInterruption,
+  optimalCheckpointInterval,
+  youngCheckpointInterval,
+} from "../../../src/study/work/checkpoints/checkpoints.js";
+import { checkpointAgeAtInterruption } from "../../../src/study/work/checkpoints/interrupted.js";
 
 const MIN = 60;
 const DAY = 1440 * MIN;
 
 describe("the optimal interval for 5 min checkpoints with one failure a day", () => {
-  const best = optimum(5 * MIN, DAY);
+  const best = optimalCheckpointInterval(5 * MIN, DAY);
 
   it("is 116.690073327 min, which Young's formula gives to first order (120 min) and Daly's to third", () => {
-    expect(young(5 * MIN, DAY) / MIN).toBeCloseTo(120, 12);
-    expect(Math.abs(daly(5 * MIN, DAY) - best)).toBeLessThan(0.001 * MIN);
+    expect(youngCheckpointInterval(5 * MIN, DAY) / MIN).toBeCloseTo(120, 12);
+    expect(Math.abs(dalyCheckpointInterval(5 * MIN, DAY) - best)).toBeLessThan(0.001 * MIN);
     expect(best / MIN).toBeCloseTo(116.690073327, 8);
   });
 
   it("gives 91.2605631379% effective time with a 10 min restart", () => {
     const cycle = DAY * Math.exp(10 / 1440);
-    expect(savedPerRun({ every: best, stall: 5 * MIN, lag: 0 }, DAY) / cycle).toBeCloseTo(0.912605631379, 12);
+    expect(meanWorkSavedPerInterruption({ every: best, stall: 5 * MIN, lag: 0 }, DAY) / cycle).toBeCloseTo(
+      0.912605631379,
+      12,
+    );
   });
 });
 
@@ -28,8 +37,8 @@ it.each([
 ])(
   "no interval saves more work than the optimal one, for %d s checkpoints and failures %d s apart",
   (stall, between) => {
-    const saved = (every: number) => savedPerRun({ every, stall, lag: 0 }, between);
-    const best = optimum(stall, between);
+    const saved = (every: number) => meanWorkSavedPerInterruption({ every, stall, lag: 0 }, between);
+    const best = optimalCheckpointInterval(stall, between);
     for (const factor of [0.5, 0.9, 0.99, 1.01, 1.1, 2]) expect(saved(factor * best)).toBeLessThan(saved(best));
   },
 );
@@ -43,8 +52,8 @@ it.each([
   const step = 0.5;
   let sum = 0;
   for (let run = step / 2; run < 60 * between; run += step)
-    sum += ((checkpointsIn(plan, run) * plan.every * step) / between) * Math.exp(-run / between);
-  expect(savedPerRun(plan, between) / sum).toBeCloseTo(1, 4);
+    sum += ((countValidCheckpoints(plan, run) * plan.every * step) / between) * Math.exp(-run / between);
+  expect(meanWorkSavedPerInterruption(plan, between) / sum).toBeCloseTo(1, 4);
 });
 
 it.each([
@@ -52,12 +61,12 @@ it.each([
   { every: 600, stall: 5, lag: 900 },
 ])("the work lost at an interruption matches numerical integration over run lengths: %o", (plan) => {
   const between = 5000;
-  const age = ageAtInterruption(plan, between);
+  const age = checkpointAgeAtInterruption(plan, between);
   const step = 0.5;
   const segment = plan.every + plan.stall;
   let [mean, half, longest] = [0, 0, 0];
   for (let run = step / 2; run < 60 * between; run += step) {
-    const lost = run - checkpointsIn(plan, run) * segment;
+    const lost = run - countValidCheckpoints(plan, run) * segment;
     const chance = (step / between) * Math.exp(-run / between);
     longest = Math.max(longest, lost);
     mean += lost * chance;
@@ -65,6 +74,6 @@ it.each([
   }
   expect(age.longest / longest).toBeCloseTo(1, 2);
   expect(age.mean / mean).toBeCloseTo(1, 4);
-  expect(age.beyond(segment / 2)).toBeCloseTo(half, 3);
-  for (const share of [0.01, 0.3, 0.9]) expect(1 - age.beyond(age.within(share))).toBeCloseTo(share, 10);
+  expect(age.survival(segment / 2)).toBeCloseTo(half, 3);
+  for (const share of [0.01, 0.3, 0.9]) expect(1 - age.survival(age.quantile(share))).toBeCloseTo(share, 10);
 });

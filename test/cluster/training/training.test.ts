@@ -1,14 +1,15 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
-import { answered } from "../../scenario/answered.js";
-import { problems } from "../../scenario/catalogue.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
+import { evaluateScenarioText } from "../../scenario/answered.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
 
 const MIN = 60;
 const HOUR = 3600;
 const DAY = 24 * HOUR;
 
-const ask = (text: string, how: Partial<Ask> = {}) => answered(text, { method: "crude", level: 0.999, ...how });
+const evaluate = (text: string, how: Partial<SolverRunOptions> = {}) =>
+  evaluateScenarioText(text, { method: "crude", level: 0.999, ...how });
 
 /** 24 servers, of which one fails per day. It is replaced at once, and the job restarts after 10 min. */
 const daily = (checkpoints: string, more = "") => `architecture: training
@@ -31,7 +32,7 @@ horizon: 4y
 stragglers: {${stragglers}, repair: immediate}
 checkpoints: {${checkpoints}}`;
 
-function expectCovers(result: Result, name: string, value: number): void {
+function expectCovers(result: RunResult, name: string, value: number): void {
   const { low, high } = result.figures[name]!;
   expect(low, `${name} is ${value}`).toBeLessThanOrEqual(value);
   expect(high, `${name} is ${value}`).toBeGreaterThanOrEqual(value);
@@ -42,7 +43,7 @@ describe("a training job that is interrupted by one failure a day", () => {
   const cycle = DAY * Math.exp(10 / 1440);
 
   it("has 91.26% effective time with the optimal interval", () => {
-    const result = ask(daily("every: optimal, takes: 5min"));
+    const result = evaluate(daily("every: optimal, takes: 5min"));
     expect(result.figures.checkpointEvery!.mean! / MIN).toBeCloseTo(116.690073327, 8);
     expect(result.figures.youngEvery!.mean! / MIN).toBeCloseTo(120, 10);
     expectCovers(result, "effectiveTime", 0.912605631379);
@@ -57,7 +58,7 @@ describe("a training job that is interrupted by one failure a day", () => {
     ["remember it", "{weibull: {shape: 2, mean: 24d}}"],
   ])("is not interrupted again during a restart if idle nodes do not fail, where they %s", (_, life) => {
     const idle = daily("every: 2h, takes: 5min", "survivorsFailWhileDown: false").replace("{exponential: 24d}", life);
-    const { unavailability, outageDuration } = ask(idle);
+    const { unavailability, outageDuration } = evaluate(idle);
     expect(outageDuration!.max).toBeCloseTo(10 * MIN, 6);
     // It takes a day until one of the 24 fails, and the restart takes 10 min.
     const down = 10 / (1440 + 10);
@@ -66,32 +67,32 @@ describe("a training job that is interrupted by one failure a day", () => {
   });
 
   it("loses what an asynchronous checkpoint has not yet written", () => {
-    const result = ask(daily("every: 2h, takes: 1h, asynchronous: true"));
+    const result = evaluate(daily("every: 2h, takes: 1h, asynchronous: true"));
     const saved = (2 * HOUR * Math.exp(-1 / 24)) / Math.expm1(2 / 24);
     expectCovers(result, "effectiveTime", saved / cycle);
     expect(result.figures.checkpointTime!.mean).toBeNull();
   });
 
   it("loses at each interruption the work that its RPO counts", () => {
-    const found = ask(daily("every: 2h, takes: 5min", "objectives: {rpo: 1h}"));
-    const { rpo, figures, outagesPerYear } = found;
+    const result = evaluate(daily("every: 2h, takes: 5min", "objectives: {rpo: 1h}"));
+    const { rpo, figures, outagesPerYear } = result;
     expect(rpo!.verdict).toBe("missed");
-    expectCovers(found, "lostPerInterruption", rpo!.lossPerIncident!.mean.mean!);
+    expectCovers(result, "lostPerInterruption", rpo!.lossPerIncident!.mean.mean!);
     expect(rpo!.causes.interruption!.perYear.mean! / (365.25 * figures.interruptionsPerDay!.mean!)).toBeCloseTo(1, 2);
     expect(rpo!.causes.interruption!.perYear.mean! / outagesPerYear.mean!).toBeCloseTo(1, 2);
-    expect(ask(daily("every: 2h, takes: 5min", "objectives: {rpo: 125min}"), { replications: 2 }).rpo!.verdict).toBe(
-      "met",
-    );
+    expect(
+      evaluate(daily("every: 2h, takes: 5min", "objectives: {rpo: 125min}"), { replications: 2 }).rpo!.verdict,
+    ).toBe("met");
   });
 
   it("starts over if it has no checkpoints", () => {
-    expectCovers(ask(daily("every: never, work: 2d").replace("2y", "4y")), "jobTakes", cycle * Math.expm1(2));
+    expectCovers(evaluate(daily("every: never, work: 2d").replace("2y", "4y")), "jobTakes", cycle * Math.expm1(2));
   });
 
   it("saves almost nothing of a long job without checkpoints, from the first measured day", { tags: "deep" }, () => {
     const text = daily("every: never, work: 10d, takes: 5min").replace("2y", "1y");
     const exact = (10 * DAY) / Math.expm1(10) / cycle;
-    const { low, high } = ask(text, { replications: 2000 }).figures.effectiveTime!;
+    const { low, high } = evaluate(text, { replications: 2000 }).figures.effectiveTime!;
     expect(low).toBeLessThan(exact);
     expect(high).toBeGreaterThan(exact);
     // A job that started on the first measured day would have a day of work not yet lost, which is 0.3% of the year.
@@ -99,23 +100,23 @@ describe("a training job that is interrupted by one failure a day", () => {
   });
 
   it("writes no checkpoint while it hangs", () => {
-    const found = ask(
+    const result = evaluate(
       slowing("every: {exponential: 20h}, speed: 0%, found: 5h", "every: 2h, takes: 1min, restart: 5min"),
     );
     const saved = (2 * HOUR) / Math.expm1((121 * MIN) / (20 * HOUR));
     const cycle = 20 * HOUR + 5 * HOUR + 5 * MIN;
-    expectCovers(found, "effectiveTime", saved / cycle);
-    expectCovers(found, "slowTime", (5 * HOUR) / cycle);
+    expectCovers(result, "effectiveTime", saved / cycle);
+    expectCovers(result, "slowTime", (5 * HOUR) / cycle);
   });
 
   it("is solved by the renewal formula if all distributions are memoryless", () => {
     const text = daily("every: 2h, takes: 5min, work: 30d").replace("restart: 10min", "restart: {exponential: 10min}");
-    const { effectiveTime, jobTakes } = ask(text, { method: "exact" }).figures;
+    const { effectiveTime, jobTakes } = evaluate(text, { method: "exact" }).figures;
     // An exponential restart has the same remaining time after a further failure as before.
     const saved = (2 * HOUR) / Math.expm1((125 * MIN) / DAY) / (DAY + 10 * MIN);
     expect(effectiveTime!.mean! / saved).toBeCloseTo(1, 9);
     expect((jobTakes!.mean! * saved) / (30 * DAY)).toBeCloseTo(1, 9);
-    expectCovers(ask(text), "effectiveTime", saved);
+    expectCovers(evaluate(text), "effectiveTime", saved);
   });
 
   // A server slows down 40 h after it returns, and is removed 20 h later. The job is slow for those 20 h, minus any
@@ -123,23 +124,23 @@ describe("a training job that is interrupted by one failure a day", () => {
   const slow = 20 - (4 - 40 * (1 - Math.exp(-4 / 40)));
 
   it("waits for a slow node until it is found and removed", () => {
-    const found = ask(
+    const result = evaluate(
       slowing(
         "every: {exponential: 40h}, speed: 60%, found: 20h",
         "every: 1s, takes: 1s, asynchronous: true, restart: 4h",
       ),
     );
     const shares = { slowTime: (0.4 * slow) / 60, effectiveTime: (56 - 0.4 * slow) / 60 };
-    for (const [name, share] of Object.entries(shares)) expectCovers(found, name, share);
-    expect(Object.keys(found.downtimeByOrigin)).toEqual(["straggler"]);
+    for (const [name, share] of Object.entries(shares)) expectCovers(result, name, share);
+    expect(Object.keys(result.downtimeByOrigin)).toEqual(["straggler"]);
   });
 
   it("loses nothing to a slow node while writing a checkpoint, and never more than the total time", () => {
-    const found = ask(
+    const result = evaluate(
       slowing("every: {exponential: 40h}, speed: 60%, found: 20h", "every: 1s, takes: 9s, restart: 4h"),
     );
     const shares = { slowTime: (0.4 * slow) / 600, effectiveTime: (56 - 0.4 * slow) / 600 };
-    for (const [name, share] of Object.entries(shares)) expectCovers(found, name, share);
+    for (const [name, share] of Object.entries(shares)) expectCovers(result, name, share);
   });
 
   it("gives the same result solved and simulated, with each restart attributed to what stopped the job", () => {
@@ -148,11 +149,11 @@ describe("a training job that is interrupted by one failure a day", () => {
       .replace("repair: immediate", "repair: {exponential: 3d}")
       .replace("restart: 10min", "restart: {exponential: 6h}")
       .replace("horizon: 2y", "horizon: 20y");
-    const exact = ask(text, { method: "exact" });
-    const { low, high } = ask(text).unavailability;
+    const exact = evaluate(text, { method: "exact" });
+    const { low, high } = evaluate(text).unavailability;
     expect(exact.unavailability.mean).toBeGreaterThan(low);
     expect(exact.unavailability.mean).toBeLessThan(high);
-    const total = (causes: Result["downtimeByPhase"]) =>
+    const total = (causes: RunResult["downtimeByPhase"]) =>
       Object.values(causes).reduce((sum, { mean }) => sum + mean!, 0);
     expect(total(exact.downtimeByPhase) / exact.downtimePerYear.mean!).toBeCloseTo(1, 9);
     expect(total(exact.downtimeByOrigin) / exact.downtimePerYear.mean!).toBeCloseTo(1, 9);
@@ -164,7 +165,7 @@ describe("a training job that is interrupted by one failure a day", () => {
 // failures per 1000 node-days, 8 GPUs per node, a 5 min restart and free checkpoints.
 describe("Meta's published clusters", { tags: "deep" }, () => {
   const run = (nodes: number, every: string) =>
-    ask(
+    evaluate(
       `architecture: training
 nodes: ${nodes}
 node: {failures: {gpu: {life: {exponential: {rate: 0.0065/d}}, repair: immediate, crew: false}}}
@@ -211,7 +212,7 @@ describe("Llama 3, forecast from the first half of its 54 days", () => {
     const modes = halves.map(
       ([kind, n]) => `${kind}: {life: {exponential: ${(27 * 2048) / Number(n)}d}, repair: immediate}`,
     );
-    const { mission } = ask(
+    const { mission } = evaluate(
       `architecture: training
 nodes: 2048
 node: {failures: {${modes.join(", ")}}}
@@ -243,6 +244,6 @@ describe("invalid checkpoint settings", () => {
     ["architecture: training\ncheckpoints: {asynchronous: true, takes: 2h, every: 1h}", "while the last"],
     ["architecture: training\ncheckpoints: {restart: immediate}", "takes some time"],
   ])("%j: %s", (text, message) => {
-    expect(problems(text).join("\n")).toContain(message);
+    expect(listScenarioProblems(text).join("\n")).toContain(message);
   });
 });

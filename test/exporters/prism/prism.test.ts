@@ -2,89 +2,89 @@ import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ARCHITECTURES, designsFor } from "../../../src/architectures/registry.js";
-import { questionOf } from "../../../src/cli/question.js";
+import { ARCHITECTURES, createArchitectureLookup } from "../../../src/architectures/registry.js";
+import { loadScenarioAndDesign } from "../../../src/cli/question.js";
 import type { ClusterModel } from "../../../src/cluster/model.js";
-import type { Plant } from "../../../src/cluster/plant.js";
-import { spansSites } from "../../../src/cluster/traits.js";
-import { prismExplicit } from "../../../src/exporters/prism/prismExplicit.js";
-import { prismModel } from "../../../src/exporters/prism/prismModel.js";
+import type { ClusterConfig } from "../../../src/cluster/plant.js";
+import { isMultiSiteArchitecture } from "../../../src/cluster/traits.js";
+import { exportPrismExplicit } from "../../../src/exporters/prism/prismExplicit.js";
+import { exportPrismModel } from "../../../src/exporters/prism/prismModel.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
 import type { Model } from "../../../src/kernel/model.js";
-import { enumerate, TooManyStates } from "../../../src/solvers/markov/stateSpace/enumerate.js";
-import { type Draft, exponentialDraft, specOf } from "../../architectures/specs.js";
-import { readExplicit } from "./prismExplicitReader.js";
-import { expectSame, figuresFromText, ourFigures } from "./prismFigures.js";
-import { readProperties } from "./prismGrammar.js";
-import { answer } from "./prismReader.js";
+import { generateMarkovChain, TooManyStatesError } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { buildSpec, exponentialDraft, type SpecDraft } from "../../architectures/specs.js";
+import { readPrismExplicit } from "./prismExplicitReader.js";
+import { computeHasimMetrics, expectSameMetrics, solvePrismExport } from "./prismFigures.js";
+import { parsePrismProperties } from "./prismGrammar.js";
+import { evaluatePrismProperties } from "./prismReader.js";
 
 const HOUR = 3600;
 
 const folder = fileURLToPath(new URL("../../../scenarios/reference/", import.meta.url));
 /** The architectures that counters can express. With sites or pods, placement matters. Storage is excluded below. */
-const counted = ARCHITECTURES.filter((design) => !spansSites(design) && !design.placesPods);
+const counted = ARCHITECTURES.filter((design) => !isMultiSiteArchitecture(design) && !design.placesPods);
 const references = readdirSync(folder).filter(
   (name) =>
     name.endsWith(".yaml") &&
-    !spansSites(designsFor(reference(name).scenario.architecture).design) &&
+    !isMultiSiteArchitecture(createArchitectureLookup(reference(name).scenario.architecture).design) &&
     !reference(name).scenario.spec.storage,
 );
 
 function reference(name: string) {
-  const { scenario, design } = questionOf(`${folder}${name}`, {});
+  const { scenario, design } = loadScenarioAndDesign(`${folder}${name}`, {});
   return { scenario, model: design.model as ClusterModel };
 }
 
 /** Properties not checked on the explicit model: those over a horizon are slow, and it has no partition label. */
-const NOT_OF_STATES = /const double T[^\n]*|"(?:mission\w*|unreliability|partitioned)":[^\n]*/g;
+const NON_EXPLICIT_PROPERTIES = /const double T[^\n]*|"(?:mission\w*|unreliability|partitioned)":[^\n]*/g;
 
 describe("the PRISM export, read by an independent parser", () => {
   it("has reference scenarios to test", () => expect(references.length).toBeGreaterThan(10));
 
   describe.each(references)("of %s", (name) => {
     const { scenario, model } = reference(name);
-    const text = prismModel(model.cluster.plant, scenario.title, scenario.horizon);
-    const ours = ourFigures(model, scenario.horizon);
+    const text = exportPrismModel(model.cluster.config, scenario.title, scenario.horizon);
+    const ours = computeHasimMetrics(model, scenario.horizon);
 
-    it("matches hasim within 1e-9", () => expectSame(figuresFromText(text), ours, 1e-9));
+    it("matches hasim within 1e-9", () => expectSameMetrics(solvePrismExport(text), ours, 1e-9));
 
     it("matches hasim as an explicit model", () => {
-      if ("obstacles" in text) throw new Error("cannot be written");
-      const files = new Map(prismExplicit(enumerate(model)).map(({ ending, text }) => [ending, text]));
-      const properties = readProperties(text.properties.replaceAll(NOT_OF_STATES, ""));
+      if ("blockers" in text) throw new Error("cannot be written");
+      const files = new Map(exportPrismExplicit(generateMarkovChain(model)).map(({ suffix, text }) => [suffix, text]));
+      const properties = parsePrismProperties(text.properties.replaceAll(NON_EXPLICIT_PROPERTIES, ""));
       expect(properties.properties.size).toBe(5);
-      expectSame(answer(readExplicit(files), properties), ours, 1e-9);
+      expectSameMetrics(evaluatePrismProperties(readPrismExplicit(files), properties), ours, 1e-9);
     });
   });
 
   it.each(counted)("matches hasim within 1e-9 for any exportable $name", { tags: "deep" }, (architecture) => {
-    let written = 0;
+    let exported = 0;
     fc.assert(
       fc.property(
-        exponentialDraft(architecture).map(architecture.name === "quorum" ? votesAlone : sayable),
+        exponentialDraft(architecture).map(architecture.name === "quorum" ? makeQuorumExportable : makeExportable),
         (draft) => {
-          const model = architecture.design(specOf(draft)).model as ClusterModel;
-          const text = prismModel(model.cluster.plant, "any plant", MISSION);
-          const ours = "obstacles" in text ? null : figuresOfSmall(model);
+          const model = architecture.design(buildSpec(draft)).model as ClusterModel;
+          const text = exportPrismModel(model.cluster.config, "any plant", MISSION);
+          const ours = "blockers" in text ? null : metricsIfSmall(model);
           if (!ours) return;
-          written++;
-          expectSame(figuresFromText(text), ours, 1e-9);
+          exported++;
+          expectSameMetrics(solvePrismExport(text), ours, 1e-9);
         },
       ),
       { seed: 4, numRuns: 70 },
     );
-    if (architecture.name !== "backup-and-restore") expect(written).toBeGreaterThan(8);
+    if (architecture.name !== "backup-and-restore") expect(exported).toBeGreaterThan(8);
   });
 });
 
 const MISSION = 1000 * HOUR;
 
 /** Returns the metrics of a model whose chain is small enough to solve quickly, and null otherwise. */
-function figuresOfSmall(model: Model): ReturnType<typeof ourFigures> | null {
+function metricsIfSmall(model: Model): ReturnType<typeof computeHasimMetrics> | null {
   try {
-    return ourFigures(model, MISSION, 100);
+    return computeHasimMetrics(model, MISSION, 100);
   } catch (error) {
-    if (error instanceof TooManyStates) return null;
+    if (error instanceof TooManyStatesError) return null;
     throw error;
   }
 }
@@ -93,7 +93,7 @@ function figuresOfSmall(model: Model): ReturnType<typeof ourFigures> | null {
  * Removes what counters cannot express from a draft: different classes, redundant components and undetected failures of
  * spares.
  */
-function sayable(draft: Draft): Draft {
+function makeExportable(draft: SpecDraft): SpecDraft {
   const [{ modes }] = draft.classes;
   const single = { count: 1, need: 1, swap: { law: "immediate", mean: 0 } } as const;
   const plain = modes.map((mode) => ({ ...mode, restarts: undefined, parts: single }));
@@ -111,8 +111,8 @@ function sayable(draft: Draft): Draft {
 /**
  * Reduces a draft to an exportable quorum cluster: one failure mode, immediate detection and immediate leader changes.
  */
-function votesAlone(draft: Draft): Draft {
-  const { classes, ...rest } = sayable(draft);
+function makeQuorumExportable(draft: SpecDraft): SpecDraft {
+  const { classes, ...rest } = makeExportable(draft);
   const now = { law: "immediate", mean: 0 } as const;
   const modes = classes[0].modes
     .slice(0, 1)
@@ -128,35 +128,35 @@ function votesAlone(draft: Draft): Draft {
 
 describe("a mutated PRISM model", () => {
   const { scenario, model } = reference("L4.yaml");
-  const text = prismModel(model.cluster.plant, scenario.title, scenario.horizon);
-  if ("obstacles" in text) throw new Error("cannot be written");
-  const figures = (changed: string) => figuresFromText({ model: changed, properties: text.properties });
-  const right = figures(text.model);
+  const text = exportPrismModel(model.cluster.config, scenario.title, scenario.horizon);
+  if ("blockers" in text) throw new Error("cannot be written");
+  const metrics = (changed: string) => solvePrismExport({ model: changed, properties: text.properties });
+  const expected = metrics(text.model);
 
   /** Returns whether the text is rejected or some metric differs. */
-  function isNoticed(changed: string): boolean {
+  function isDetected(changed: string): boolean {
     try {
-      return [...figures(changed)].some(
-        ([name, value]) => value !== right.get(name) && !(Math.abs(value / right.get(name)! - 1) < 1e-9),
+      return [...metrics(changed)].some(
+        ([name, value]) => value !== expected.get(name) && !(Math.abs(value / expected.get(name)! - 1) < 1e-9),
       );
     } catch {
       return true;
     }
   }
 
-  it("is not flagged if it is unchanged", () => expect(isNoticed(text.model)).toBe(false));
+  it("is not flagged if it is unchanged", () => expect(isDetected(text.model)).toBe(false));
 
   it("is flagged if any rate or probability changes by a millionth", () => {
     const constants = text.model.match(/const double \w+ = [^;]+/g) ?? [];
     expect(constants.length).toBe(7);
     for (const constant of constants)
-      expect(isNoticed(text.model.replace(constant, `${constant}*0.999999`))).toBe(true);
+      expect(isDetected(text.model.replace(constant, `${constant}*0.999999`))).toBe(true);
   });
 
   it("is flagged if any command is removed", () => {
     const commands = text.model.match(/^ {2}\[\w*\] .*$/gm) ?? [];
     expect(commands.length).toBe(12);
-    for (const command of commands) expect(isNoticed(text.model.replace(command, ""))).toBe(true);
+    for (const command of commands) expect(isDetected(text.model.replace(command, ""))).toBe(true);
   });
 
   it.each([
@@ -175,18 +175,18 @@ describe("a mutated PRISM model", () => {
     ["an integer of more than 32 bits", "1/4380", "1/4380000000000"],
   ])("is rejected for %s", (_, from, to) => {
     expect(text.model).toContain(from);
-    expect(() => figures(text.model.replace(from, to))).toThrow();
+    expect(() => metrics(text.model.replace(from, to))).toThrow();
   });
 });
 
 describe("reports what counters cannot express", () => {
   const { model } = reference("L1.yaml");
-  const { plant } = model.cluster;
-  const [kind] = plant.classes;
+  const { config } = model.cluster;
+  const [kind] = config.classes;
   const [mode] = kind.modes;
-  const whole = (part: Partial<Plant>) => prismModel({ ...plant, ...part }, "x", HOUR);
+  const exportWith = (changes: Partial<ClusterConfig>) => exportPrismModel({ ...config, ...changes }, "x", HOUR);
 
-  it.each<[string, Partial<Plant>, RegExp]>([
+  it.each<[string, Partial<ClusterConfig>, RegExp]>([
     [
       "two classes",
       {
@@ -202,7 +202,7 @@ describe("reports what counters cannot express", () => {
       { classes: [{ ...kind, modes: [{ ...mode, parts: { ...mode.parts, count: 2 } }] }] },
       /2 parts .*"hardware"/,
     ],
-    ["unseen failures", { standby: { ...plant.standby, latent: 0.1 } }, /unseen/],
+    ["unseen failures", { standby: { ...config.standby, latent: 0.1 } }, /unseen/],
     ["a rebuild", { rebuild: { declare: mode.repair, provision: mode.repair, restore: mode.repair } }, /rebuilt/],
     ["repairs that take no time", { classes: [{ ...kind, modes: [{ ...mode, repair: immediate() }] }] }, /no time/],
     [
@@ -210,8 +210,8 @@ describe("reports what counters cannot express", () => {
       { classes: [{ ...kind, modes: [mode, { ...mode, name: "os", repair: mode.life }] }] },
       /one queue for 1 crews?/,
     ],
-  ])("%s", (_, part, clause) => {
-    const text = whole(part);
-    expect("obstacles" in text && text.obstacles.join("; ")).toMatch(clause);
+  ])("%s", (_, changes, clause) => {
+    const text = exportWith(changes);
+    expect("blockers" in text && text.blockers.join("; ")).toMatch(clause);
   });
 });

@@ -1,30 +1,34 @@
 import { expect } from "vitest";
-import type { PrismModel } from "../../../src/exporters/prism/prismModel.js";
+import type { PrismExport } from "../../../src/exporters/prism/prismModel.js";
 import type { Model } from "../../../src/kernel/model.js";
-import { exactFigures } from "../../../src/metrics/exact.js";
-import { readModel, readProperties } from "./prismGrammar.js";
-import { answer, buildChain } from "./prismReader.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
+import { parsePrismModel, parsePrismProperties } from "./prismGrammar.js";
+import { buildPrismChain, evaluatePrismProperties } from "./prismReader.js";
 
 const HOUR = 3600;
 const YEAR_HOURS = 8766;
 
 /** Solves an exported model with the independent reader. */
-export function figuresFromText(text: PrismModel): Map<string, number> {
-  if ("obstacles" in text) throw new Error(text.obstacles.join("; "));
-  return answer(buildChain(readModel(text.model)), readProperties(text.properties));
+export function solvePrismExport(text: PrismExport): Map<string, number> {
+  if ("blockers" in text) throw new Error(text.blockers.join("; "));
+  return evaluatePrismProperties(buildPrismChain(parsePrismModel(text.model)), parsePrismProperties(text.properties));
 }
 
 /** Metrics by property name. */
-type Figures = ReadonlyMap<string, number | null | undefined>;
+type Metrics = ReadonlyMap<string, number | null | undefined>;
 
 /** Returns hasim's exact metrics, with times in hours, keyed by property name. */
-export function ourFigures(model: Model, horizon: number, maxStates = 3000): Figures {
-  const { unavailability, degraded, served, outagesPerYear, mttf, mission, figures } = exactFigures(model, horizon, {
-    maxStates,
-    insight: false,
-    // The export replaces every other distribution with an exponential one, and says so.
-    onlyMeans: true,
-  });
+export function computeHasimMetrics(model: Model, horizon: number, maxStates = 3000): Metrics {
+  const { unavailability, degraded, served, outagesPerYear, mttf, mission, figures } = computeExactMetrics(
+    model,
+    horizon,
+    {
+      maxStates,
+      insight: false,
+      // The export replaces every other distribution with an exponential one, and says so.
+      onlyMeans: true,
+    },
+  );
   return new Map([
     ["unavailability", unavailability.mean],
     ["degradedShare", degraded.mean],
@@ -38,10 +42,10 @@ export function ourFigures(model: Model, horizon: number, maxStates = 3000): Fig
   ]);
 }
 
-export function expectSame(theirs: ReadonlyMap<string, number>, ours: Figures, within: number): void {
+export function expectSameMetrics(theirs: ReadonlyMap<string, number>, ours: Metrics, tolerance: number): void {
   for (const [name, value] of theirs) {
     const mine = ours.get(name) as number;
     if (value === mine) continue;
-    expect(Math.abs(value / mine - 1), `${name}: ${value} from the text, ${mine} from hasim`).toBeLessThan(within);
+    expect(Math.abs(value / mine - 1), `${name}: ${value} from the text, ${mine} from hasim`).toBeLessThan(tolerance);
   }
 }

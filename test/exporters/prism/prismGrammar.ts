@@ -31,7 +31,7 @@ export interface RewardItem {
   readonly reward: Expression;
 }
 
-export interface ModelText {
+export interface ParsedModel {
   readonly constants: ReadonlyMap<string, { readonly type: string; readonly value: Expression }>;
   readonly formulas: ReadonlyMap<string, Expression>;
   readonly variables: readonly Variable[];
@@ -48,13 +48,13 @@ interface Property {
   readonly bound: Expression | null;
 }
 
-export interface PropertiesText {
-  readonly constants: ModelText["constants"];
+export interface ParsedProperties {
+  readonly constants: ParsedModel["constants"];
   readonly properties: ReadonlyMap<string, Property>;
 }
 
 const WORD = /[A-Za-z_]\w*/y;
-const SIGNS = [
+const TOKEN_PATTERNS = [
   /\s+|\/\/[^\n]*/y,
   /\d+(?=\.\.)|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?/y,
   WORD,
@@ -62,11 +62,11 @@ const SIGNS = [
   /->|\.\.|<=|>=|!=|=\?|[-+*/=<>&|!?:;,(){}[\]']/y,
 ];
 
-function signs(text: string): string[] {
+function tokenize(text: string): string[] {
   const found: string[] = [];
   for (let at = 0; at < text.length; ) {
     let next = at;
-    for (const [kind, pattern] of SIGNS.entries()) {
+    for (const [kind, pattern] of TOKEN_PATTERNS.entries()) {
       pattern.lastIndex = at;
       const match = pattern.exec(text)?.[0];
       if (match === undefined) continue;
@@ -92,28 +92,28 @@ const RESERVED = new Set(
  * Parses a PRISM model.
  * @throws Error at the first syntax error.
  */
-export function readModel(text: string): ModelText {
-  return new Reader(text).model();
+export function parsePrismModel(text: string): ParsedModel {
+  return new Parser(text).model();
 }
 
 /**
  * Parses PRISM properties.
  * @throws Error at the first syntax error.
  */
-export function readProperties(text: string): PropertiesText {
-  return new Reader(text).properties();
+export function parsePrismProperties(text: string): ParsedProperties {
+  return new Parser(text).properties();
 }
 
-class Reader {
-  private readonly words: readonly string[];
+class Parser {
+  private readonly tokens: readonly string[];
   private at = 0;
   private readonly names = new Set<string>();
 
   constructor(text: string) {
-    this.words = signs(text);
+    this.tokens = tokenize(text);
   }
 
-  model(): ModelText {
+  model(): ParsedModel {
     const constants: Map<string, { type: string; value: Expression }> = new Map();
     const formulas = new Map<string, Expression>();
     const variables: Variable[] = [];
@@ -121,7 +121,7 @@ class Reader {
     const labels = new Map<string, Expression>();
     const rewards = new Map<string, RewardItem[]>();
     this.take("ctmc");
-    while (this.at < this.words.length) {
+    while (this.at < this.tokens.length) {
       const part = this.next();
       if (part === "const") constants.set(...this.constant());
       else if (part === "formula") formulas.set(this.newName(), this.definition());
@@ -134,10 +134,10 @@ class Reader {
     return { constants, formulas, variables, commands, labels, rewards };
   }
 
-  properties(): PropertiesText {
+  properties(): ParsedProperties {
     const constants: Map<string, { type: string; value: Expression }> = new Map();
     const properties = new Map<string, Property>();
-    while (this.at < this.words.length) {
+    while (this.at < this.tokens.length) {
       if (this.accept("const")) constants.set(...this.constant());
       else properties.set(this.quoted(properties), this.property());
     }
@@ -155,13 +155,13 @@ class Reader {
     }
     this.take("=?");
     this.take("[");
-    const asked = this.asked(operator, reward);
+    const query = this.query(operator, reward);
     this.take("]");
     this.take(";");
-    return asked;
+    return query;
   }
 
-  private asked(operator: string, reward: string): Property {
+  private query(operator: string, reward: string): Property {
     const is = (asks: Property["asks"], label: string, bound: Expression | null = null): Property => ({
       asks,
       label,
@@ -309,12 +309,12 @@ class Reader {
   }
 
   private primary(): Expression {
-    const word = this.next();
-    if (word === "-") return apply("negative", this.primary());
-    if (word === "true" || word === "false") return { is: "value", value: word === "true" };
-    if (/^[\d.]/.test(word)) return { is: "value", value: number(word) };
-    if (word === "min" || word === "max") return this.function(word);
-    if (word !== "(") {
+    const token = this.next();
+    if (token === "-") return apply("negative", this.primary());
+    if (token === "true" || token === "false") return { is: "value", value: token === "true" };
+    if (/^[\d.]/.test(token)) return { is: "value", value: parseNumber(token) };
+    if (token === "min" || token === "max") return this.function(token);
+    if (token !== "(") {
       this.at--;
       return { is: "name", name: this.name() };
     }
@@ -334,9 +334,9 @@ class Reader {
   private leftToRight(operators: readonly string[], part: () => Expression): Expression {
     let left = part();
     for (
-      let found = operators.find((one) => this.accept(one));
+      let found = operators.find((operator) => this.accept(operator));
       found;
-      found = operators.find((one) => this.accept(one))
+      found = operators.find((operator) => this.accept(operator))
     ) {
       left = apply(found, left, part());
     }
@@ -344,10 +344,10 @@ class Reader {
   }
 
   private name(): string {
-    const word = this.next();
+    const token = this.next();
     WORD.lastIndex = 0;
-    if (WORD.exec(word)?.[0] !== word || RESERVED.has(word)) throw new Error(`"${word}" is no name`);
-    return word;
+    if (WORD.exec(token)?.[0] !== token || RESERVED.has(token)) throw new Error(`"${token}" is no name`);
+    return token;
   }
 
   private newName(): string {
@@ -358,33 +358,33 @@ class Reader {
   }
 
   private quoted(taken?: ReadonlyMap<string, unknown>): string {
-    const word = this.next();
-    if (!word.startsWith('"')) throw new Error(`${word} should be in quotes`);
-    const name = word.slice(1, -1);
-    if (taken?.has(name)) throw new Error(`${word} is defined twice`);
-    if (taken && (name === "init" || name === "deadlock")) throw new Error(`${word} is defined already`);
+    const token = this.next();
+    if (!token.startsWith('"')) throw new Error(`${token} should be in quotes`);
+    const name = token.slice(1, -1);
+    if (taken?.has(name)) throw new Error(`${token} is defined twice`);
+    if (taken && (name === "init" || name === "deadlock")) throw new Error(`${token} is defined already`);
     return name;
   }
 
   private peek(): string {
-    return this.words[this.at] ?? "the end";
+    return this.tokens[this.at] ?? "the end";
   }
 
   private next(): string {
-    const word = this.words[this.at++];
-    if (word === undefined) throw new Error("the text ends too soon");
-    return word;
+    const token = this.tokens[this.at++];
+    if (token === undefined) throw new Error("the text ends too soon");
+    return token;
   }
 
-  private accept(word: string): boolean {
-    if (this.words[this.at] !== word) return false;
+  private accept(token: string): boolean {
+    if (this.tokens[this.at] !== token) return false;
     this.at++;
     return true;
   }
 
-  private take(word: string): void {
+  private take(token: string): void {
     const found = this.next();
-    if (found !== word) throw new Error(`"${found}" stands where "${word}" should`);
+    if (found !== token) throw new Error(`"${found}" stands where "${token}" should`);
   }
 }
 
@@ -406,7 +406,7 @@ function checkModules(variables: readonly Variable[], commands: readonly Command
 const apply = (operator: string, ...to: Expression[]): Expression => ({ is: "apply", operator, to });
 
 /** Parses a number. Integers must fit in 32 bits. */
-function number(word: string): number {
-  if (/^\d+$/.test(word) && Number(word) >= 2 ** 31) throw new Error(`${word} is too large for an integer`);
-  return Number(word);
+function parseNumber(token: string): number {
+  if (/^\d+$/.test(token) && Number(token) >= 2 ** 31) throw new Error(`${token} is too large for an integer`);
+  return Number(token);
 }

@@ -1,30 +1,30 @@
 import { fileURLToPath } from "node:url";
 import fc, { type Arbitrary } from "fast-check";
 import { describe, expect, it } from "vitest";
-import { quorum } from "../../../src/architectures/quorum.js";
-import { questionOf } from "../../../src/cli/question.js";
-import type { MembershipPlan } from "../../../src/cluster/membership/membershipPlan.js";
+import { quorumArchitecture } from "../../../src/architectures/quorum.js";
+import { loadScenarioAndDesign } from "../../../src/cli/question.js";
+import type { MembershipConfig } from "../../../src/cluster/membership/membershipPlan.js";
 import type { ClusterModel } from "../../../src/cluster/model.js";
-import type { LinkSpec, NetworkSpec } from "../../../src/cluster/network/networkSpec.js";
-import type { Plant } from "../../../src/cluster/plant.js";
+import type { InterRackLinkSpec, NetworkSpec } from "../../../src/cluster/network/networkSpec.js";
+import type { ClusterConfig } from "../../../src/cluster/plant.js";
 import type { QuorumSpec } from "../../../src/cluster/quorum/quorumSpec.js";
 import type { ClusterSpec, FailureModeSpec } from "../../../src/cluster/spec.js";
-import { obstacles } from "../../../src/exporters/prism/obstacles.js";
-import { prismModel } from "../../../src/exporters/prism/prismModel.js";
+import { listPrismExportBlockers } from "../../../src/exporters/prism/obstacles.js";
+import { exportPrismModel } from "../../../src/exporters/prism/prismModel.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
-import { expectSame, figuresFromText, ourFigures } from "./prismFigures.js";
+import { computeHasimMetrics, expectSameMetrics, solvePrismExport } from "./prismFigures.js";
 
 const HOUR = 3600;
 const hours = (mean: number) => exponential({ mean: mean * HOUR });
 const now = immediate();
 
 const reference = (name: string) =>
-  questionOf(fileURLToPath(new URL(`../../../scenarios/reference/${name}.yaml`, import.meta.url)), {});
+  loadScenarioAndDesign(fileURLToPath(new URL(`../../../scenarios/reference/${name}.yaml`, import.meta.url)), {});
 
-function textOf(plant: Plant, title = "votes", horizon = 300 * HOUR) {
-  const text = prismModel(plant, title, horizon);
-  if ("obstacles" in text) throw new Error(text.obstacles.join("; "));
+function exportOrThrow(config: ClusterConfig, title = "votes", horizon = 300 * HOUR) {
+  const text = exportPrismModel(config, title, horizon);
+  if ("blockers" in text) throw new Error(text.blockers.join("; "));
   return text;
 }
 
@@ -40,72 +40,79 @@ const NAMES = ["unavailability", "partitioned", "missionDowntime", "unreliabilit
 
 describe.each(["Q1", "Q2"] as const)("the PRISM export of %s", (name) => {
   const { scenario, design } = reference(name);
-  const text = textOf((design.model as ClusterModel).cluster.plant, scenario.title, scenario.horizon);
+  const text = exportOrThrow((design.model as ClusterModel).cluster.config, scenario.title, scenario.horizon);
   const published = new Map(PUBLISHED[name].map((value, i) => [NAMES[i], value]));
 
-  it("gives the published metrics within 1e-9", () => expectSame(published, figuresFromText(text), 1e-9));
+  it("gives the published metrics within 1e-9", () => expectSameMetrics(published, solvePrismExport(text), 1e-9));
 
   it("gives different metrics if any rate, crew or command changes", () => {
-    const unlike = (from: string, to: string) => {
+    const expectDifferent = (from: string, to: string) => {
       expect(text.model).toContain(from);
       const model = text.model.replace(from, to);
-      expect(() => expectSame(published, figuresFromText({ ...text, model }), 1e-9), `${from} > ${to}`).toThrow();
+      expect(
+        () => expectSameMetrics(published, solvePrismExport({ ...text, model }), 1e-9),
+        `${from} > ${to}`,
+      ).toThrow();
     };
     const rates = text.model.match(/const double \w+ = [^;]+/g) ?? [];
     const commands = text.model.match(/^ {2}\[\w*\] .* -> .*$/gm) ?? [];
     expect([rates.length, commands.length]).toEqual([4, 6]);
-    for (const rate of rates) unlike(rate, `${rate}*0.999999`);
-    for (const command of commands) unlike(command, "");
-    unlike("crews_A = 1", "crews_A = 2");
-    unlike(">=need", ">need");
+    for (const rate of rates) expectDifferent(rate, `${rate}*0.999999`);
+    for (const command of commands) expectDifferent(command, "");
+    expectDifferent("crews_A = 1", "crews_A = 2");
+    expectDifferent(">=need", ">need");
   });
 });
 
 describe("reports what the quorum model cannot express", () => {
-  const { plant } = (reference("Q1").design.model as ClusterModel).cluster;
-  const { network, quorum: votes } = plant.membership as MembershipPlan;
-  const [kind] = plant.classes;
+  const { config } = (reference("Q1").design.model as ClusterModel).cluster;
+  const { network, quorum: votes } = config.membership as MembershipConfig;
+  const [kind] = config.classes;
   const [mode] = kind.modes;
-  const net = (part: Partial<NetworkSpec>): Partial<Plant> => ({
-    membership: { network: { ...network, ...part }, quorum: votes, fencing: undefined },
+  const withNetwork = (changes: Partial<NetworkSpec>): Partial<ClusterConfig> => ({
+    membership: { network: { ...network, ...changes }, quorum: votes, fencing: undefined },
   });
-  const says = (part: Partial<QuorumSpec>): Partial<Plant> => ({
-    membership: { network, quorum: { ...votes, ...part }, fencing: undefined },
+  const withQuorum = (changes: Partial<QuorumSpec>): Partial<ClusterConfig> => ({
+    membership: { network, quorum: { ...votes, ...changes }, fencing: undefined },
   });
-  const fails = (...modes: FailureModeSpec[]): Partial<Plant> => ({ classes: [{ ...kind, modes }] });
+  const withModes = (...modes: FailureModeSpec[]): Partial<ClusterConfig> => ({ classes: [{ ...kind, modes }] });
   const wire = { life: hours(1000), repair: hours(2) };
 
-  it.each<[string, Partial<Plant>, RegExp]>([
-    ["no majority", says({ commits: false }), /unless every write needs a majority$/],
-    ["detection", fails({ ...mode, detection: hours(1) }), /takes time \(detection\)/],
-    ["a cut seen late", net({ detection: hours(1) }), /takes time \(network.detection\)/],
-    ["people", { takeover: { ...plant.takeover, coverage: 0.9, manual: hours(1) } }, /takes time \(takeover\)/],
-    ["restarts in place", fails({ ...mode, recovery: "in-place" }), /restarts in place after "hardware"/],
-    ["two ways to fail", fails(mode, { ...mode, name: "os" }), /fail in 2 ways/],
-    ["followers that age less", { standby: { ...plant.standby, factor: 0 } }, /another rate/],
+  it.each<[string, Partial<ClusterConfig>, RegExp]>([
+    ["no majority", withQuorum({ commits: false }), /unless every write needs a majority$/],
+    ["detection", withModes({ ...mode, detection: hours(1) }), /takes time \(detection\)/],
+    ["a cut seen late", withNetwork({ detection: hours(1) }), /takes time \(network.detection\)/],
+    ["people", { takeover: { ...config.takeover, coverage: 0.9, manual: hours(1) } }, /takes time \(takeover\)/],
+    ["restarts in place", withModes({ ...mode, recovery: "in-place" }), /restarts in place after "hardware"/],
+    ["two ways to fail", withModes(mode, { ...mode, name: "os" }), /fail in 2 ways/],
+    ["followers that age less", { standby: { ...config.standby, factor: 0 } }, /another rate/],
     ["a common cause", { commonCause: { ...mode, every: hours(9000), needsCrew: true } }, /common cause/],
-    ["votes that differ", says({ votes: [1, 2, 1] }), /rack A have different votes/],
+    ["votes that differ", withQuorum({ votes: [1, 2, 1] }), /rack A have different votes/],
     [
       "one crew for two racks",
-      net({ racks: network.racks.map(({ name, nodes }) => ({ name, nodes })) }),
+      withNetwork({ racks: network.racks.map(({ name, nodes }) => ({ name, nodes })) }),
       /A, B share 1 crew/,
     ],
-    ["rings", net({ rings: 2 }), /2 rings/],
-    ["switches", net({ switch: wire }), /switch/],
-    ["ports", net({ nic: wire }), /ports/],
+    ["rings", withNetwork({ rings: 2 }), /2 rings/],
+    ["switches", withNetwork({ switch: wire }), /switch/],
+    ["ports", withNetwork({ nic: wire }), /ports/],
     [
       "five racks",
-      net({
+      withNetwork({
         racks: [...network.racks, ..."CDE"].map((rack) => (typeof rack === "string" ? { name: rack, nodes: 0 } : rack)),
       }),
       /5 racks/,
     ],
-    ["votes that follow the members", says({ policy: "dynamic" }), /went through before \(policy: dynamic\)/],
-    ["corosync's own count", says({ policy: "votequorum" }), /went through before \(policy: votequorum\)/],
-    ["a witness back at once", says({ witness: { ...wire, repair: now, votes: 1, grants: "first" } }), /in no time/],
-  ])("%s", (_, part, clause) => {
-    const text = prismModel({ ...plant, ...part }, "x", HOUR);
-    expect("obstacles" in text && text.obstacles.join("; ")).toMatch(clause);
+    ["votes that follow the members", withQuorum({ policy: "dynamic" }), /went through before \(policy: dynamic\)/],
+    ["corosync's own count", withQuorum({ policy: "votequorum" }), /went through before \(policy: votequorum\)/],
+    [
+      "a witness back at once",
+      withQuorum({ witness: { ...wire, repair: now, votes: 1, grants: "first" } }),
+      /in no time/,
+    ],
+  ])("%s", (_, changes, clause) => {
+    const text = exportPrismModel({ ...config, ...changes }, "x", HOUR);
+    expect("blockers" in text && text.blockers.join("; ")).toMatch(clause);
   });
 });
 
@@ -157,12 +164,12 @@ const PAIRS = [
   [0, 2],
 ] as const;
 
-function specOf({ racks, links, witness, tieBreaker, life, survivorsFailWhileDown }: Draft): ClusterSpec {
+function buildSpec({ racks, links, witness, tieBreaker, life, survivorsFailWhileDown }: Draft): ClusterSpec {
   const nodes = racks.reduce((sum, rack) => sum + rack.nodes, 0);
-  const fails = { name: "hardware", life: hours(life), detection: now, repair: hours(5), needsCrew: true };
+  const withModes = { name: "hardware", life: hours(life), detection: now, repair: hours(5), needsCrew: true };
   const wired = links
     .map(
-      ({ pair, paths, repair }): LinkSpec => ({
+      ({ pair, paths, repair }): InterRackLinkSpec => ({
         between: PAIRS[pair],
         paths,
         life: hours(3 * life),
@@ -176,7 +183,7 @@ function specOf({ racks, links, witness, tieBreaker, life, survivorsFailWhileDow
       {
         name: "node",
         count: nodes,
-        modes: [{ ...fails, recovery: "failover", parts: { count: 1, need: 1, swap: now } }],
+        modes: [{ ...withModes, recovery: "failover", parts: { count: 1, need: 1, swap: now } }],
       },
     ],
     crews: 1,
@@ -213,7 +220,7 @@ function isSmall({ racks, links, witness }: Draft): boolean {
 }
 
 /** Returns a draft of two rooms joined by a link. The nodes of the first room have one vote each. */
-const rooms = (first: number, second: number, votes: number, part: Partial<Draft>): Draft => ({
+const rooms = (first: number, second: number, votes: number, changes: Partial<Draft>): Draft => ({
   racks: [
     { nodes: first, votes: 1, crews: 1 },
     { nodes: second, votes, crews: 1 },
@@ -223,11 +230,11 @@ const rooms = (first: number, second: number, votes: number, part: Partial<Draft
   tieBreaker: undefined,
   life: 100,
   survivorsFailWhileDown: true,
-  ...part,
+  ...changes,
 });
 
 /** Cases in which a tie is broken, a repair takes away the witness's vote, and equal groups compete for it. */
-const TELLING: readonly Draft[] = [
+const EDGE_CASES: readonly Draft[] = [
   rooms(2, 2, 1, { tieBreaker: 0 }),
   rooms(1, 2, 1, { witness: { votes: 1, rack: undefined, grants: "first" } }),
   rooms(2, 1, 2, { witness: { votes: 1, rack: undefined, grants: "largest" } }),
@@ -235,19 +242,19 @@ const TELLING: readonly Draft[] = [
 
 describe("the export blockers", () => {
   const plain = rooms(2, 1, 1, {});
-  const obstaclesWith = (network: object) => {
-    const spec = specOf(plain);
-    const { model } = quorum.design({ ...spec, network: { ...spec.network!, ...network } });
-    return obstacles((model as ClusterModel).cluster.plant);
+  const blockersWith = (network: object) => {
+    const spec = buildSpec(plain);
+    const { model } = quorumArchitecture.design({ ...spec, network: { ...spec.network!, ...network } });
+    return listPrismExportBlockers((model as ClusterModel).cluster.config);
   };
-  const law = exponential({ mean: HOUR });
+  const distribution = exponential({ mean: HOUR });
 
   it("name partitions and false suspicion, and nothing else", () => {
-    const partition = { kind: "one" as const, life: law, repair: law };
+    const partition = { kind: "one" as const, life: distribution, repair: distribution };
     const link = { lossGood: 0.1, lossBad: 0.1, toBad: 0.5, toGood: 0.5 };
-    const suspicion = { first: law, again: law, heard: law, link };
-    expect(obstaclesWith({})).toEqual([]);
-    expect(obstaclesWith({ partitions: [partition], suspicion })).toEqual([
+    const suspicion = { first: distribution, again: distribution, heard: distribution, link };
+    expect(blockersWith({})).toEqual([]);
+    expect(blockersWith({ partitions: [partition], suspicion })).toEqual([
       "partitions cut nodes off that the wires still join",
       "heartbeats get lost, and then a living node is taken for dead",
     ]);
@@ -256,17 +263,17 @@ describe("the export blockers", () => {
 
 describe("the export of any quorum cluster", () => {
   it("matches hasim within 1e-9", { tags: "deep" }, () => {
-    let parted = 0;
+    let partitioned = 0;
     fc.assert(
       fc.property(drafts.filter(isSmall), (draft) => {
-        const { model } = quorum.design(specOf(draft));
-        const ours = ourFigures(model, 300 * HOUR);
+        const { model } = quorumArchitecture.design(buildSpec(draft));
+        const ours = computeHasimMetrics(model, 300 * HOUR);
         if (!Number(ours.get("mttf"))) return; // It is down in its initial state.
-        if (Number(ours.get("partitioned")) > 0) parted++;
-        expectSame(figuresFromText(textOf((model as ClusterModel).cluster.plant)), ours, 1e-9);
+        if (Number(ours.get("partitioned")) > 0) partitioned++;
+        expectSameMetrics(solvePrismExport(exportOrThrow((model as ClusterModel).cluster.config)), ours, 1e-9);
       }),
-      { seed: 7, numRuns: 40, examples: TELLING.map((draft) => [draft]) },
+      { seed: 7, numRuns: 40, examples: EDGE_CASES.map((draft) => [draft]) },
     );
-    expect(parted).toBeGreaterThan(15);
+    expect(partitioned).toBeGreaterThan(15);
   });
 });

@@ -1,15 +1,16 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { lengthOf } from "../../../src/importers/outages/length.js";
-import { momentText } from "../../../src/input/dates/calendar.js";
-import { anyMoment, ordersOf, secondsOf } from "../../../src/input/dates/moment.js";
+import { parseDurationCell } from "../../../src/importers/outages/length.js";
+import { formatIsoTimestamp } from "../../../src/input/dates/calendar.js";
+import { inferDateOrders, parseDateTimeAnyOrder, toUnixSeconds } from "../../../src/input/dates/moment.js";
 
 it("agrees with the JavaScript Date calendar", () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 4e9 }), (seconds) => {
       const date = new Date(1000 * seconds);
-      expect(momentText(seconds)).toBe(date.toISOString().replace(".000", ""));
-      for (const text of [date.toISOString(), date.toUTCString()]) expect(secondsOf(anyMoment(text)!)).toBe(seconds);
+      expect(formatIsoTimestamp(seconds)).toBe(date.toISOString().replace(".000", ""));
+      for (const text of [date.toISOString(), date.toUTCString()])
+        expect(toUnixSeconds(parseDateTimeAnyOrder(text)!)).toBe(seconds);
     }),
     { seed: 1, numRuns: 500 },
   );
@@ -21,7 +22,9 @@ it.each([
   ...["Tue Mar 19 14:05:00 UTC 2024", "19/Mar/2024:14:05:00 +0000", "mardi 19 mars 2024 14h05", "14:05 19/03/2024"],
   ...["Tue Mar 19 2024 15:05:00 GMT+0100 (Central European Standard Time)", "2024年3月19日 14:05"],
   ...["19 de marzo de 2024 14:05", "1710857100", "1710857100000", "45370.586805556", "2024-03-19 16:05 UTC+2"],
-])("parses %s", (text) => expect(momentText(secondsOf(anyMoment(text)!))).toBe("2024-03-19T14:05:00Z"));
+])("parses %s", (text) =>
+  expect(formatIsoTimestamp(toUnixSeconds(parseDateTimeAnyOrder(text)!))).toBe("2024-03-19T14:05:00Z"),
+);
 
 it.each([
   "2023-02-29",
@@ -32,7 +35,7 @@ it.each([
   "192.0.2.1",
   "15 hrs, 38 mins",
   "42",
-])("rejects %s as a date", (text) => expect(anyMoment(text)).toBeUndefined());
+])("rejects %s as a date", (text) => expect(parseDateTimeAnyOrder(text)).toBeUndefined());
 
 it.each([
   [["01/02/2024", "13/02/2024"], ["dmy"]],
@@ -43,7 +46,7 @@ it.each([
   ],
   [["01.02.2024"], ["dmy"]],
   [["24-02-13"], ["dmy", "ymd"]],
-])("infers the date order of %j", (texts, orders) => expect(ordersOf(texts)).toEqual(orders));
+])("infers the date order of %j", (texts, orders) => expect(inferDateOrders(texts)).toEqual(orders));
 
 it.each([
   "1 hrs, 30 mins",
@@ -54,4 +57,4 @@ it.each([
   "PT1H30M",
   "1 Std. 30 Min.",
   "90+ min",
-])("parses the duration %s", (text) => expect(lengthOf(text)).toBe(5400));
+])("parses the duration %s", (text) => expect(parseDurationCell(text)).toBe(5400));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
-import { hasim } from "../../cli/hasim.js";
+import { runHasim } from "../../cli/hasim.js";
 
 const YEAR = { since: "2024-01-01", until: "2024-12-31" };
 
@@ -55,7 +55,7 @@ describe("service names", () => {
 
   it("selects the same rows when the history accompanies a scenario", async () => {
     const files = { "s.yaml": "architecture: single", "h.csv": history("service", "Shop", "shop", "api") };
-    const { stdout } = await hasim("solve s.yaml --history h.csv --history-service shop --json".split(" "), files);
+    const { stdout } = await runHasim("solve s.yaml --history h.csv --history-service shop --json".split(" "), files);
     expect(JSON.parse(stdout).history.had.downtime).toBe(180);
   });
 });
@@ -91,8 +91,8 @@ describe("severity", () => {
   });
 
   it("accepts the file's own label as a threshold, from any column", async () => {
-    const words = "fit h.csv --impact SEV2 --columns severity=Class --json".split(" ");
-    const { stdout } = await hasim(words, { "h.csv": history("Class", "SEV1", "SEV2", "SEV3") });
+    const argv = "fit h.csv --impact SEV2 --columns severity=Class --json".split(" ");
+    const { stdout } = await runHasim(argv, { "h.csv": history("Class", "SEV1", "SEV2", "SEV3") });
     expect(JSON.parse(stdout).downtime).toBe(180);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
-import { hasim } from "../../cli/hasim.js";
-import { sample } from "../read.js";
+import { runHasim } from "../../cli/hasim.js";
+import { testWithRealSample } from "../read.js";
 
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 /** Monday, 1 January 2024. */
@@ -119,18 +119,18 @@ describe("a Prometheus range query", () => {
     [response(series([0.2, 0.3], { __name__: "probe_duration_seconds" })), "is not an availability"],
     [response(series("11", {}, 60_000, 1000 * START)), "Unix time in seconds"],
   ])("rejects %s", async (text, message) => {
-    const { code, stderr } = await hasim(["fit", "up.json"], { "up.json": text });
+    const { code, stderr } = await runHasim(["fit", "up.json"], { "up.json": text });
     expect(stderr).toContain(message);
     expect(code).toBe(2);
   });
 
   it("is not mistaken for a cluster's config file", async () => {
-    const { stderr } = await hasim(["run", "up.json"], { "up.json": response(series("101")) });
+    const { stderr } = await runHasim(["run", "up.json"], { "up.json": response(series("101")) });
     expect(stderr).toContain('try "hasim fit up.json"');
   });
 });
 
-sample("prometheus/up-three-targets.json", ({ text }) => {
+testWithRealSample("prometheus/up-three-targets.json", ({ text }) => {
   const { services, period } = fitHistory(text);
   expect(services.map(({ outages }) => outages)).toEqual([1, 12, 0]);
   for (const [i, expected] of [0, 1 - 13 / 360, 1].entries())

@@ -6,8 +6,8 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
-import { somewhere } from "../../cli/hasim.js";
-import { freePort, installed, PATIENT } from "../../parallel/queueServers.js";
+import { createTempFolder } from "../../cli/hasim.js";
+import { findExecutable, findFreePort, LONG_WAIT } from "../../parallel/queueServers.js";
 
 const HOST = "127.0.0.1";
 const MINUTE = 60;
@@ -51,21 +51,21 @@ async function startTarget(): Promise<{ port: number; countScrapes: () => number
 
 /** Starts Prometheus with the recorded samples and one target, and returns a function that calls its API. */
 async function startPrometheus(targetPort: number) {
-  const cwd = somewhere();
+  const cwd = createTempFolder();
   const job = { job_name: "mock", scrape_interval: "200ms", static_configs: [{ targets: [`${HOST}:${targetPort}`] }] };
   writeFileSync(join(cwd, "prometheus.yml"), JSON.stringify({ scrape_configs: [job] }));
   writeFileSync(join(cwd, "samples.txt"), writeOpenMetrics());
   const backfill = ["tsdb", "create-blocks-from", "openmetrics", "samples.txt", "data"];
-  execFileSync(installed("promtool")!, backfill, { cwd, stdio: "pipe", timeout: LIFETIME_MS });
-  const address = `${HOST}:${await freePort()}`;
+  execFileSync(findExecutable("promtool")!, backfill, { cwd, stdio: "pipe", timeout: LIFETIME_MS });
+  const address = `${HOST}:${await findFreePort()}`;
   const flags = ["--config.file=prometheus.yml", "--storage.tsdb.path=data", `--web.listen-address=${address}`];
   const options = { cwd, stdio: "ignore", timeout: LIFETIME_MS, killSignal: "SIGKILL" } as const;
-  const server = spawn(installed("prometheus")!, flags, options);
+  const server = spawn(findExecutable("prometheus")!, flags, options);
   onTestFinished(async () => {
     if (server.kill("SIGKILL")) await once(server, "exit");
     rmSync(cwd, { recursive: true });
   });
-  await vi.waitFor(async () => expect((await fetch(`http://${address}/-/ready`)).ok).toBe(true), PATIENT);
+  await vi.waitFor(async () => expect((await fetch(`http://${address}/-/ready`)).ok).toBe(true), LONG_WAIT);
   return async (endpoint: string, parameters: Record<string, string | number>): Promise<string> => {
     const query = new URLSearchParams(Object.entries(parameters).map(([key, value]) => [key, String(value)]));
     return (await fetch(`http://${address}/api/v1/${endpoint}?${query}`)).text();
@@ -73,7 +73,7 @@ async function startPrometheus(targetPort: number) {
 }
 
 it("parses the responses of a real Prometheus server", { tags: "deep" }, async ({ skip }) => {
-  skip(!installed("prometheus") || !installed("promtool"), "Prometheus is not installed");
+  skip(!findExecutable("prometheus") || !findExecutable("promtool"), "Prometheus is not installed");
   const target = await startTarget();
   const call = await startPrometheus(target.port);
   const range = { start: START, end: START + 119 * MINUTE, step: MINUTE };
@@ -99,7 +99,7 @@ it("parses the responses of a real Prometheus server", { tags: "deep" }, async (
   const instant = await call("query", { query: "probe_success", time: START });
   expect(() => fitHistory(instant)).toThrow("instant query");
 
-  await vi.waitFor(() => expect(target.countScrapes()).toBeGreaterThan(10), PATIENT);
+  await vi.waitFor(() => expect(target.countScrapes()).toBeGreaterThan(10), LONG_WAIT);
   const end = Math.floor(Date.now() / 1000) + 1;
   const live = { start: end - 120, end, step: 0.125 };
   const scraped = await call("query_range", { query: "up", ...live });

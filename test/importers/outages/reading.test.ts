@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fit as fitted, ScenarioError } from "../../../src/index.js";
-import { fitSchema } from "../../../src/results/fit.js";
-import { published } from "../../../src/results/json.js";
-import { example, refusal, sample } from "../read.js";
+import { fitResultSchema } from "../../../src/results/fit.js";
+import { toPublicJson } from "../../../src/results/json.js";
+import { getImportErrors, readExampleFile, testWithRealSample } from "../read.js";
 
 const [A, B, C, D] = ["2024-01-13 23:45", "2024-01-14 00:15", "2024-02-03 10:00", "2024-02-03 11:00"];
 const YEAR = { since: "2024-01-01", until: "2024-12-31" };
@@ -53,7 +53,7 @@ describe.each(Object.entries(FORMS))("a history with %s", (_, text) => {
   });
 
   it("is recognized when given instead of a cluster's config", () =>
-    expect(refusal(text)).toContain('try "hasim fit file1"'));
+    expect(getImportErrors(text)).toContain('try "hasim fit file1"'));
 
   it("is parsed or rejected cleanly when corrupted", () => {
     const parts = text.split(/\b/);
@@ -62,7 +62,7 @@ describe.each(Object.entries(FORMS))("a history with %s", (_, text) => {
       fc.property(fc.array(fc.tuple(fc.nat(parts.length), fc.nat(3), junk), { maxLength: 3 }), (edits) => {
         const damaged = edits.reduce((all, [at, gone, put]) => all.toSpliced(at, gone, put), parts).join("");
         try {
-          const { low, mean, high } = published(fitSchema, fitted(damaged)).availability;
+          const { low, mean, high } = toPublicJson(fitResultSchema, fitted(damaged)).availability;
           expect(0 <= low && low <= mean! && mean! <= high && high <= 1).toBe(true);
         } catch (error) {
           if (!(error instanceof ScenarioError)) throw error;
@@ -75,10 +75,10 @@ describe.each(Object.entries(FORMS))("a history with %s", (_, text) => {
 
 describe("which outages count", () => {
   it("merges overlaps, splits by month and excludes planned work", () => {
-    const { months, availability } = fitted(example("outages.csv"), YEAR);
+    const { months, availability } = fitted(readExampleFile("outages.csv"), YEAR);
     expect(months.map(({ downtime }) => downtime / 60)).toEqual([75, 10, 0, 10, 58, 0, 132, 0, 55, 9, 0, 4]);
     expect(availability.mean).toBeCloseTo(1 - 353 / (366 * 1440), 12);
-    expect(fitted(example("outages.csv"), { planned: true }).downtime).toBe(60 * (353 + 90));
+    expect(fitted(readExampleFile("outages.csv"), { planned: true }).downtime).toBe(60 * (353 + 90));
     expect(fitted(FORMS.Statuspage, { impact: "major" }).downtime).toBe(3600);
   });
 
@@ -117,8 +117,8 @@ it.each([
   ],
   [`start,end\n${A},${B}`, "--since", YEAR, 1800],
   ['{"incidents": []}', "holds no outage", YEAR, 0],
-] as const)("rejects %j with a suggestion that works", (text, advice, options, downtime) => {
-  expect(() => fitted(text)).toThrow(advice);
+] as const)("rejects %j with a suggestion that works", (text, suggestion, options, downtime) => {
+  expect(() => fitted(text)).toThrow(suggestion);
   expect(fitted(text, options).downtime).toBe(downtime);
 });
 
@@ -139,14 +139,14 @@ describe("real-world histories", () => {
     "failure-traces/lanl-event-trace-extract.tab": { outages: 274, averagedOver: 149 },
   };
   for (const [name, answer] of Object.entries(answers))
-    sample(name, (source) => {
+    testWithRealSample(name, (source) => {
       expect(fitted(source.text)).toMatchObject(answer);
-      expect(refusal(source)).toContain("hasim fit");
+      expect(getImportErrors(source)).toContain("hasim fit");
     });
-  sample("incident-logs/pagerduty-api-v1.json", ({ text }) => {
+  testWithRealSample("incident-logs/pagerduty-api-v1.json", ({ text }) => {
     expect(() => fitted(text)).toThrow("one outage of 10.1 h (3 incidents)");
     expect(fitted(text, { since: "2016-05-01" })).toMatchObject({ incidents: 3, outages: 1 });
   });
   for (const name of ["incident-logs/hand-kept-times.csv", "failure-traces/hpc-log-extract.log"])
-    sample(name, ({ text }) => expect(() => fitted(text)).toThrow("not when outages ended"));
+    testWithRealSample(name, ({ text }) => expect(() => fitted(text)).toThrow("not when outages ended"));
 });

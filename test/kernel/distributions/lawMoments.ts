@@ -1,16 +1,20 @@
-import type { Law } from "../../../src/kernel/distributions/law.js";
+import type { Distribution } from "../../../src/kernel/distributions/law.js";
 
 /**
  * Computes a distribution's mean and variance from its survival function alone, E X = ∫ S(a) da and E X² = ∫ 2a S(a)
  * da, by the trapezoidal rule over ln a. That converges very fast for smooth functions, and linearly in the step for
  * those with jumps.
  */
-export function momentsFromSurvival(law: Law, near: number, step: number): { mean: number; variance: number } {
+export function momentsFromSurvival(
+  distribution: Distribution,
+  near: number,
+  step: number,
+): { mean: number; variance: number } {
   let first = 0;
   let second = 0;
   for (let y = -45; y < 45; y += step) {
     const age = near * Math.exp(y);
-    const survival = Math.exp(-law.cumulativeHazard(age));
+    const survival = Math.exp(-distribution.cumulativeHazard(age));
     if (survival === 0) break;
     first += survival * age * step;
     second += 2 * survival * age * age * step;

@@ -3,7 +3,7 @@ import { describe, expect, it, test } from "vitest";
 import { exp, expm1, log, log1p, pow } from "../../../src/kernel/math/maths.js";
 import { erf, erfc, erfcScaled } from "../../../src/kernel/math/special/erf.js";
 import { lnGamma } from "../../../src/kernel/math/special/lnGamma.js";
-import { Stream } from "../../../src/kernel/random/stream.js";
+import { RandomStream } from "../../../src/kernel/random/stream.js";
 import { ulps } from "./ulps.js";
 
 /**
@@ -216,7 +216,7 @@ describe("deterministic math", () => {
   });
 
   it("returns the same bits on every engine (golden hash)", () => {
-    const stream = new Stream();
+    const stream = new RandomStream();
     stream.seed(1, 2, 3, 4);
     const value = new Float64Array(1);
     const words = new Uint32Array(value.buffer);

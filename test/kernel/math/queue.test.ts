@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { erlangC, sojourn } from "../../../src/kernel/math/queue.js";
+import { erlangC, mmcSojournTime } from "../../../src/kernel/math/queue.js";
 
 /** Computes Erlang C directly from its definition. */
 function erlangCByTerms(servers: number, load: number): number {
@@ -39,18 +39,18 @@ describe("Erlang C", () => {
 
 describe("the M/M/c sojourn time", () => {
   it("is Exp(μ − λ) for one server", () => {
-    const { mean, tail, beyond } = sojourn(1, 10, 7);
+    const { mean, tail, tailIntegral } = mmcSojournTime(1, 10, 7);
     expect(mean).toBeCloseTo(1 / 3, 12);
     for (const t of [0.01, 0.3, 2]) {
       expect(tail(t)).toBeCloseTo(Math.exp(-3 * t), 12);
-      expect(beyond(t)).toBeCloseTo(Math.exp(-3 * t) / 3, 12);
+      expect(tailIntegral(t)).toBeCloseTo(Math.exp(-3 * t) / 3, 12);
     }
   });
 
   it("has a tail that starts at 1 and integrates to the mean", () => {
     fc.assert(
       fc.property(busy, ({ servers, use }) => {
-        const { mean, tail, beyond } = sojourn(servers, 2, 2 * servers * use);
+        const { mean, tail, tailIntegral } = mmcSojournTime(servers, 2, 2 * servers * use);
         const step = mean / 400;
         let sum = 0;
         for (let i = 0; i < 40_000; i++) {
@@ -59,7 +59,7 @@ describe("the M/M/c sojourn time", () => {
         }
         expect(tail(0)).toBe(1);
         expect(sum / mean).toBeCloseTo(1, 3);
-        expect(beyond(0) / mean).toBeCloseTo(1, 9);
+        expect(tailIntegral(0) / mean).toBeCloseTo(1, 9);
       }),
       { seed: 2, numRuns: 30 },
     );
@@ -67,7 +67,7 @@ describe("the M/M/c sojourn time", () => {
 
   it("is continuous where the drain rate equals the service rate", () => {
     // Two servers of rate 1: cμ − λ = μ at λ = 1.
-    const at = (arrivals: number) => sojourn(2, 1, arrivals).tail(1.5);
+    const at = (arrivals: number) => mmcSojournTime(2, 1, arrivals).tail(1.5);
     expect(at(1)).toBeCloseTo((at(0.9999) + at(1.0001)) / 2, 6);
   });
 
@@ -84,7 +84,7 @@ describe("the M/M/c sojourn time", () => {
       free[first] = Math.max(now, free[first]!) + exponential(service);
       took.push(free[first]! - now);
     }
-    const { mean, tail } = sojourn(servers, service, arrivals);
+    const { mean, tail } = mmcSojournTime(servers, service, arrivals);
     const seen = (t: number) => took.filter((time) => time > t).length / customers;
     // Consecutive sojourn times are correlated, so the error is that of a few tens of thousands of independent ones.
     expect(took.reduce((a, b) => a + b) / customers / mean).toBeCloseTo(1, 1.5);

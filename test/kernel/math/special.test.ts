@@ -2,16 +2,16 @@ import fc from "fast-check";
 import jstat from "jstat";
 import { describe, expect, it, test } from "vitest";
 import {
-  betaI,
   betaQuantile,
   chiSquareQuantile,
-  gammaP,
-  gammaQ,
   gammaQuantile,
-  inverseLogNormalSurvivalTail,
-  logNormalSurvivalTail,
+  inverseLnNormalSurvival,
+  lnNormalSurvival,
   normalCdf,
   normalQuantile,
+  regularizedBeta,
+  regularizedGammaP,
+  regularizedGammaQ,
   studentTQuantile,
 } from "../../../src/kernel/math/special/distributions.js";
 
@@ -49,7 +49,7 @@ const reference: Record<string, { f: (...x: number[]) => number; allowed: number
     ],
   },
   logNormalSurvivalTail: {
-    f: logNormalSurvivalTail,
+    f: lnNormalSurvival,
     allowed: 2e-15,
     rows: [
       [-8, -6.2209605742717860585e-16],
@@ -63,7 +63,7 @@ const reference: Record<string, { f: (...x: number[]) => number; allowed: number
     ],
   },
   inverseLogNormalSurvivalTail: {
-    f: inverseLogNormalSurvivalTail,
+    f: inverseLnNormalSurvival,
     allowed: 2e-15,
     rows: [
       [-45006.62273211866336, 300],
@@ -76,7 +76,7 @@ const reference: Record<string, { f: (...x: number[]) => number; allowed: number
     ],
   },
   gammaP: {
-    f: gammaP,
+    f: regularizedGammaP,
     allowed: 2e-13,
     rows: [
       [0.5, 0.001, 0.035670591729679885417],
@@ -88,7 +88,7 @@ const reference: Record<string, { f: (...x: number[]) => number; allowed: number
     ],
   },
   gammaQ: {
-    f: gammaQ,
+    f: regularizedGammaQ,
     allowed: 2e-13,
     rows: [
       [0.5, 30, 9.4857375710738483885e-15],
@@ -100,7 +100,7 @@ const reference: Record<string, { f: (...x: number[]) => number; allowed: number
     ],
   },
   betaI: {
-    f: betaI,
+    f: regularizedBeta,
     allowed: 2e-13,
     rows: [
       [0.1, 0.5, 0.5, 0.20483276469913345754],
@@ -181,9 +181,9 @@ describe("distribution functions", () => {
   it("agrees with closed forms", () => {
     fc.assert(
       fc.property(probability, fc.double({ min: 0.2, max: 20, noNaN: true }), (p, x) => {
-        expect(relativeError(gammaQ(1, x), Math.exp(-x))).toBeLessThan(1e-14);
+        expect(relativeError(regularizedGammaQ(1, x), Math.exp(-x))).toBeLessThan(1e-14);
         expect(relativeError(gammaQuantile(p, 1), -Math.log1p(-p))).toBeLessThan(1e-13);
-        expect(relativeError(betaI(p, 1, x), -Math.expm1(x * Math.log1p(-p)))).toBeLessThan(1e-13);
+        expect(relativeError(regularizedBeta(p, 1, x), -Math.expm1(x * Math.log1p(-p)))).toBeLessThan(1e-13);
         expect(relativeError(betaQuantile(p, x, 1), p ** (1 / x))).toBeLessThan(1e-13);
         const half = p / 2;
         const cauchy = -1 / Math.tan(Math.PI * half);
@@ -199,9 +199,9 @@ describe("distribution functions", () => {
     fc.assert(
       fc.property(probability, shape, shape, (p, a, b) => {
         const x = gammaQuantile(p, a);
-        expect(gammaP(a, x)).toBeCloseTo(jstat.gamma.cdf(x, a, 1), 7);
+        expect(regularizedGammaP(a, x)).toBeCloseTo(jstat.gamma.cdf(x, a, 1), 7);
         const y = betaQuantile(p, a, b);
-        expect(betaI(y, a, b)).toBeCloseTo(jstat.beta.cdf(y, a, b), 7);
+        expect(regularizedBeta(y, a, b)).toBeCloseTo(jstat.beta.cdf(y, a, b), 7);
         expect(jstat.studentt.cdf(studentTQuantile(p, a + 1), a + 1)).toBeCloseTo(p, 7);
         expect(normalCdf(normalQuantile(p))).toBeCloseTo(jstat.normal.cdf(normalQuantile(p), 0, 1), 7);
       }),
@@ -215,10 +215,10 @@ describe("distribution functions", () => {
     fc.assert(
       fc.property(tiny, anyDeviation, shape, shape, (q, deviation, a, b) => {
         expect(relativeError(normalCdf(normalQuantile(q)), q)).toBeLessThan(1e-12);
-        const z = inverseLogNormalSurvivalTail(logNormalSurvivalTail(deviation));
+        const z = inverseLnNormalSurvival(lnNormalSurvival(deviation));
         expect(Math.abs(z - deviation)).toBeLessThan(1e-13 * (1 + Math.abs(deviation)));
-        expect(relativeError(gammaP(a, gammaQuantile(q, a)), q)).toBeLessThan(1e-10);
-        expect(relativeError(betaI(betaQuantile(q, a, b), a, b), q)).toBeLessThan(1e-10);
+        expect(relativeError(regularizedGammaP(a, gammaQuantile(q, a)), q)).toBeLessThan(1e-10);
+        expect(relativeError(regularizedBeta(betaQuantile(q, a, b), a, b), q)).toBeLessThan(1e-10);
       }),
       options,
     );
@@ -228,8 +228,8 @@ describe("distribution functions", () => {
     fc.assert(
       fc.property(probability, shape, shape, (p, a, b) => {
         expect(relativeError(studentTQuantile(1 - p, a), -studentTQuantile(p, a))).toBeLessThan(1e-8);
-        expect(Math.abs(betaI(p, a, b) + betaI(1 - p, b, a) - 1)).toBeLessThan(1e-11);
-        expect(Math.abs(gammaP(a, b) + gammaQ(a, b) - 1)).toBeLessThan(1e-14);
+        expect(Math.abs(regularizedBeta(p, a, b) + regularizedBeta(1 - p, b, a) - 1)).toBeLessThan(1e-11);
+        expect(Math.abs(regularizedGammaP(a, b) + regularizedGammaQ(a, b) - 1)).toBeLessThan(1e-14);
       }),
       options,
     );
@@ -242,9 +242,11 @@ describe("distribution functions", () => {
       Infinity,
       NaN,
     ]);
-    expect([inverseLogNormalSurvivalTail(0), inverseLogNormalSurvivalTail(-Infinity)]).toEqual([-Infinity, Infinity]);
+    expect([inverseLnNormalSurvival(0), inverseLnNormalSurvival(-Infinity)]).toEqual([-Infinity, Infinity]);
     expect([gammaQuantile(0, 2), gammaQuantile(1, 2), gammaQuantile(0.5, -1)]).toEqual([0, Infinity, NaN]);
-    expect([betaQuantile(0, 2, 3), betaQuantile(1, 2, 3), betaI(0, 2, 3), betaI(1, 2, 3)]).toEqual([0, 1, 0, 1]);
+    expect([betaQuantile(0, 2, 3), betaQuantile(1, 2, 3), regularizedBeta(0, 2, 3), regularizedBeta(1, 2, 3)]).toEqual([
+      0, 1, 0, 1,
+    ]);
     expect([studentTQuantile(0, 3), studentTQuantile(0.5, 3), studentTQuantile(1, 3)]).toEqual([
       -Infinity,
       0,

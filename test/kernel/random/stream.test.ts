@@ -1,18 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { chiSquareQuantile, normalCdf } from "../../../src/kernel/math/special/distributions.js";
-import { Stream } from "../../../src/kernel/random/stream.js";
-import { masterKey, Streams } from "../../../src/kernel/random/streams.js";
+import { RandomStream } from "../../../src/kernel/random/stream.js";
+import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../src/kernel/random/streams.js";
 
 const DRAWS = 100_000;
 
-function seeded(): Stream {
-  const stream = new Stream();
+function seeded(): RandomStream {
+  const stream = new RandomStream();
   stream.seed(20, 7, 19, 69);
   return stream;
 }
 
-function drawn<T>(count: number, draw: () => T): T[] {
+function drawMany<T>(count: number, draw: () => T): T[] {
   return Array.from({ length: count }, draw);
 }
 
@@ -25,7 +25,7 @@ function kolmogorov(sample: number[], cdf: (x: number) => number): number {
 }
 
 /** Returns the chi-square statistic of counts against equal shares. */
-function unevenness(counts: ArrayLike<number>): number {
+function chiSquareStatistic(counts: ArrayLike<number>): number {
   const all = Array.from(counts);
   const mean = all.reduce((a, b) => a + b, 0) / all.length;
   return all.reduce((sum, count) => sum + (count - mean) ** 2 / mean, 0);
@@ -41,7 +41,7 @@ function correlation(xs: number[], ys: number[]): number {
 
 describe("RandomStream", () => {
   it("repeats the same draws after reseeding, regardless of earlier use", () => {
-    const draws = (s: Stream) => drawn(50, () => [s.uint32(), s.uniform(), s.exponential(), s.normal()]);
+    const draws = (s: RandomStream) => drawMany(50, () => [s.uint32(), s.uniform(), s.exponential(), s.normal()]);
     const stream = seeded();
     const first = draws(stream);
     stream.seed(20, 7, 19, 69);
@@ -60,12 +60,12 @@ describe("RandomStream", () => {
       c = word(((c << 21n) | (c >> 11n)) + out);
       return Number(out);
     };
-    drawn(12, next);
+    drawMany(12, next);
     const stream = seeded();
-    expect(drawn(1000, () => stream.uint32())).toEqual(drawn(1000, next));
+    expect(drawMany(1000, () => stream.uint32())).toEqual(drawMany(1000, next));
     // A uniform draw takes two words at once, and 26 bits of each.
     const uniform = () => ((next() >>> 6) * 2 ** 26 + (next() >>> 6) + 0.5) / 2 ** 52;
-    expect(drawn(1000, () => stream.uniform())).toEqual(drawn(1000, uniform));
+    expect(drawMany(1000, () => stream.uniform())).toEqual(drawMany(1000, uniform));
   });
 
   it("matches its golden values", () => {
@@ -91,19 +91,19 @@ describe("RandomStream", () => {
     }
     for (const count of ones) expect(Math.abs(count - DRAWS / 2)).toBeLessThan(4.5 * Math.sqrt(DRAWS / 4));
     for (const counts of [high, low, pairs]) {
-      expect(unevenness(counts)).toBeLessThan(chiSquareQuantile(0.9999, 255));
-      expect(unevenness(counts)).toBeGreaterThan(chiSquareQuantile(0.0001, 255));
+      expect(chiSquareStatistic(counts)).toBeLessThan(chiSquareQuantile(0.9999, 255));
+      expect(chiSquareStatistic(counts)).toBeGreaterThan(chiSquareQuantile(0.0001, 255));
     }
   });
 
   it("draws uniforms strictly between 0 and 1", () => {
     const stream = seeded();
-    const sample = drawn(DRAWS, () => stream.uniform());
+    const sample = drawMany(DRAWS, () => stream.uniform());
     expect(Math.min(...sample.slice(0, 50_000))).toBeGreaterThan(0);
     expect(Math.max(...sample.slice(0, 50_000))).toBeLessThan(1);
     expect(kolmogorov(sample, (x) => x)).toBeLessThan(2.23);
     const from = (...state) => {
-      const stream = new Stream();
+      const stream = new RandomStream();
       stream.load(Int32Array.from(state), 0);
       return stream.uniform();
     };
@@ -114,7 +114,7 @@ describe("RandomStream", () => {
 
   it("draws exponentials with the right body, mean, variance and tail", () => {
     const stream = seeded();
-    const sample = drawn(DRAWS, () => stream.exponential());
+    const sample = drawMany(DRAWS, () => stream.exponential());
     expect(Math.min(...sample.slice(0, 50_000))).toBeGreaterThan(0);
     expect(kolmogorov(sample, (x) => -Math.expm1(-x))).toBeLessThan(2.23);
     const count = 2_000_000;
@@ -140,7 +140,7 @@ describe("RandomStream", () => {
     const stream = seeded();
     expect(
       kolmogorov(
-        drawn(DRAWS, () => stream.normal()),
+        drawMany(DRAWS, () => stream.normal()),
         normalCdf,
       ),
     ).toBeLessThan(2.23);
@@ -169,25 +169,25 @@ describe("RandomStream", () => {
 
 describe("named streams", () => {
   const names = ["node 0: hardware", "node 1: hardware", "node 0: repair"];
-  const take = (streams: Streams, i: number, count = 5) => drawn(count, () => streams.of(i).uint32());
+  const take = (streams: NamedRandomStreams, i: number, count = 5) => drawMany(count, () => streams.stream(i).uint32());
 
   it("accept any string as a seed, and give different strings different keys", () => {
     const seeds = ["", " ", "0", "42", "hasim", "störung", "st\u{f6}rung ", "Ā", "\0", "\ud800", "x".repeat(300)];
-    const keys = seeds.map((seed) => masterKey(seed).join());
+    const keys = seeds.map((seed) => deriveRngKeyFromSeed(seed).join());
     expect(new Set(keys).size).toBe(seeds.length);
-    expect(keys).toEqual(seeds.map((seed) => masterKey(seed).join()));
+    expect(keys).toEqual(seeds.map((seed) => deriveRngKeyFromSeed(seed).join()));
   });
 
   it("match their golden values", () => {
-    const streams = new Streams(masterKey("hasim"), names);
-    streams.replication(5_000_000_000);
-    expect([...masterKey("hasim"), ...take(streams, 1, 3)]).toEqual([
+    const streams = new NamedRandomStreams(deriveRngKeyFromSeed("hasim"), names);
+    streams.startReplication(5_000_000_000);
+    expect([...deriveRngKeyFromSeed("hasim"), ...take(streams, 1, 3)]).toEqual([
       -1107520159, -176597912, -1061867667, 1867726328, 3293543720, 2300339973, 1652823328,
     ]);
   });
 
   it("reject a duplicate name, which would give identical numbers", () => {
-    expect(() => new Streams(masterKey("a"), ["disk", "disk"])).toThrow(/"disk" and "disk"/);
+    expect(() => new NamedRandomStreams(deriveRngKeyFromSeed("a"), ["disk", "disk"])).toThrow(/"disk" and "disk"/);
   });
 
   it("give a name the same numbers regardless of other names and of the order of replications", {
@@ -200,16 +200,16 @@ describe("named streams", () => {
         fc.uniqueArray(name, { maxLength: 6 }),
         fc.array(fc.maxSafeNat(), { minLength: 1, maxLength: 4 }),
         (few, more, replications) => {
-          const key = masterKey("twin");
-          const alone = new Streams(key, few);
-          const together = new Streams(key, [...new Set([...more, ...few])].reverse());
+          const key = deriveRngKeyFromSeed("twin");
+          const alone = new NamedRandomStreams(key, few);
+          const together = new NamedRandomStreams(key, [...new Set([...more, ...few])].reverse());
           const order = [...new Set([...more, ...few])].reverse();
           const before = replications.map((r) => {
-            alone.replication(r);
+            alone.startReplication(r);
             return few.map((_, i) => take(alone, i));
           });
           const after = replications.toReversed().map((r) => {
-            together.replication(r);
+            together.startReplication(r);
             return few.map((n) => take(together, order.indexOf(n)));
           });
           expect(after.toReversed()).toEqual(before);
@@ -220,22 +220,27 @@ describe("named streams", () => {
   });
 
   it("restart with each replication and continue within it", () => {
-    const streams = new Streams(masterKey("a"), names);
+    const streams = new NamedRandomStreams(deriveRngKeyFromSeed("a"), names);
     const zero = take(streams, 0, 10);
-    streams.replication(1);
+    streams.startReplication(1);
     const one = take(streams, 0, 10);
-    streams.replication(0);
+    streams.startReplication(0);
     const again = [...take(streams, 0, 4), ...take(streams, 0, 6)];
     expect(again).toEqual(zero);
     expect(one).not.toEqual(zero);
   });
 
   it("avalanche: flipping any bit of the replication number flips half of the first output bits", () => {
-    const streams = new Streams(masterKey("avalanche"), names);
+    const streams = new NamedRandomStreams(deriveRngKeyFromSeed("avalanche"), names);
     const random = seeded();
     const first = (r: number) => {
-      streams.replication(r);
-      return [streams.of(0).uint32(), streams.of(0).uint32(), streams.of(1).uint32(), streams.of(2).uint32()];
+      streams.startReplication(r);
+      return [
+        streams.stream(0).uint32(),
+        streams.stream(0).uint32(),
+        streams.stream(1).uint32(),
+        streams.stream(2).uint32(),
+      ];
     };
     const trials = 400;
     for (let bit = 0; bit < 53; bit++) {
@@ -253,17 +258,17 @@ describe("named streams", () => {
 
   it("are independent for similar names, replications and seeds", () => {
     const many = Array.from({ length: 64 }, (_, i) => `node ${i}`);
-    const streams = new Streams(masterKey("1"), many);
-    const cousin = new Streams(masterKey("2"), many);
+    const streams = new NamedRandomStreams(deriveRngKeyFromSeed("1"), many);
+    const cousin = new NamedRandomStreams(deriveRngKeyFromSeed("2"), many);
     const replications = 400;
     // The first draws of all streams in all replications, as one sequence, are uniform and uncorrelated.
     const firsts = Array.from({ length: replications }, (_, r) => {
-      streams.replication(r);
-      return many.map((_, i) => streams.of(i).uniform());
+      streams.startReplication(r);
+      return many.map((_, i) => streams.stream(i).uniform());
     });
     const other = Array.from({ length: replications }, (_, r) => {
-      cousin.replication(r);
-      return many.map((_, i) => cousin.of(i).uniform());
+      cousin.startReplication(r);
+      return many.map((_, i) => cousin.stream(i).uniform());
     });
     const flat = firsts.flat();
     const bound = 4 / Math.sqrt(flat.length);
@@ -279,11 +284,11 @@ describe("named streams", () => {
   });
 
   it("never share a starting state among 200,000 pairs of name and replication", () => {
-    const streams = new Streams(masterKey("1"), ["a", "b"]);
+    const streams = new NamedRandomStreams(deriveRngKeyFromSeed("1"), ["a", "b"]);
     const seen = new Set<string>();
     for (let r = 0; r < 100_000; r++) {
-      streams.replication(r);
-      for (const i of [0, 1]) seen.add(`${streams.of(i).uint32()} ${streams.of(i).uint32()}`);
+      streams.startReplication(r);
+      for (const i of [0, 1]) seen.add(`${streams.stream(i).uint32()} ${streams.stream(i).uint32()}`);
     }
     expect(seen.size).toBe(200_000);
   });

@@ -1,11 +1,11 @@
-import { Stream } from "../../../src/kernel/random/stream.js";
+import { RandomStream } from "../../../src/kernel/random/stream.js";
 
 /** The range of hits that 95% coverage gives in 999 of 1,000 such studies (a 99.9% binomial band). */
-export const BAND_1000 = [926, 971] as const;
-export const BAND_400 = [364, 393] as const;
+export const COVERAGE_BAND_1000 = [926, 971] as const;
+export const COVERAGE_BAND_400 = [364, 393] as const;
 
-export function streamOf(seed: number): Stream {
-  const stream = new Stream();
+export function seededStream(seed: number): RandomStream {
+  const stream = new RandomStream();
   stream.seed(seed, 5, 6, 7);
   return stream;
 }

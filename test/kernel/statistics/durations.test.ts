@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { lognormal } from "../../../src/kernel/distributions/lognormal.js";
-import { Durations } from "../../../src/kernel/statistics/durations/durations.js";
-import { quantileRank, quantileRanks } from "../../../src/kernel/statistics/durations/quantileRanks.js";
-import { WeightedDurations } from "../../../src/kernel/statistics/durations/weightedDurations.js";
-import { BAND_400, binomialBetween, streamOf } from "./coverage.js";
+import { DurationHistogram } from "../../../src/kernel/statistics/durations/durations.js";
+import { quantileConfidenceRanks, quantileRank } from "../../../src/kernel/statistics/durations/quantileRanks.js";
+import { WeightedHistogram } from "../../../src/kernel/statistics/durations/weightedDurations.js";
+import { binomialBetween, COVERAGE_BAND_400, seededStream } from "./coverage.js";
 
-function collect(values: readonly number[]): Durations {
-  const durations = new Durations();
+function collect(values: readonly number[]): DurationHistogram {
+  const durations = new DurationHistogram();
   for (const value of values) durations.add(value);
   return durations;
 }
@@ -26,21 +26,21 @@ describe("quantile ranks", () => {
     [59, 0.95, 52, 60],
     [20, 0.5, 6, 15],
   ])("n = %d, q = %d: match SciPy's binom.ppf", (n, q, low, high) => {
-    expect(quantileRanks(n, q, 0.95)).toMatchObject({ low, high });
+    expect(quantileConfidenceRanks(n, q, 0.95)).toMatchObject({ low, high });
   });
 
   it.each([
     [100, 0.95, 98.3],
     [1000, 0.95, 95.8],
   ])("n = %d, q = %d: have a coverage of %d %%", (n, q, percent) => {
-    const { low, high } = quantileRanks(n, q, 0.95);
+    const { low, high } = quantileConfidenceRanks(n, q, 0.95);
     expect(Math.abs(100 * binomialBetween(n, q, low, high - 1) - percent)).toBeLessThan(0.06);
   });
 
   it("never have less coverage than the confidence level", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 400 }), share, (n, q) => {
-        const { rank, low, high } = quantileRanks(n, q, 0.95);
+        const { rank, low, high } = quantileConfidenceRanks(n, q, 0.95);
         expect(binomialBetween(n, q, low, high - 1)).toBeGreaterThanOrEqual(0.95 - 1e-9);
         expect(low).toBeLessThanOrEqual(rank);
         expect(high).toBeGreaterThanOrEqual(rank);
@@ -55,8 +55,8 @@ describe("quantile ranks", () => {
   });
 
   it("reject an empty sample and a quantile outside (0, 1)", () => {
-    expect(() => quantileRanks(0, 0.5, 0.95)).toThrow(/at least one value/);
-    expect(() => quantileRanks(9, 1, 0.95)).toThrow(/between 0 and 1, not 1/);
+    expect(() => quantileConfidenceRanks(0, 0.5, 0.95)).toThrow(/at least one value/);
+    expect(() => quantileConfidenceRanks(9, 1, 0.95)).toThrow(/between 0 and 1, not 1/);
   });
 });
 
@@ -72,7 +72,7 @@ describe("duration histograms", () => {
     const start = 3e8;
     const lasts = (i: number) => (i % 10 === 0 ? 810 + (i % 17) / 10 : start + i / 7 + 810 - (start + i / 7));
     const seen = Array.from({ length: 2000 }, (_, i) => lasts(i));
-    const weighted = new WeightedDurations();
+    const weighted = new WeightedHistogram();
     for (const [i, seconds] of seen.entries()) weighted.add(seconds, 0.5, i);
     for (const { low, mean, high } of [collect(seen), weighted].map((all) => all.quantileInterval(0.8, 0.95))) {
       expect(mean).toBeCloseTo(810, 6);
@@ -85,7 +85,7 @@ describe("duration histograms", () => {
   });
 
   it("report nothing when empty", () => {
-    const none = new Durations();
+    const none = new DurationHistogram();
     expect(none.quantile(0.5)).toBeNull();
     expect(none.quantileInterval(0.5, 0.95)).toEqual({
       mean: null,
@@ -99,8 +99,8 @@ describe("duration histograms", () => {
   it("accept zero and reject negative durations", () => {
     expect(collect([0, -0, 5]).quantile(0.5)).toBe(0);
     expect(collect([Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]).max).toBe(Number.POSITIVE_INFINITY);
-    expect(() => new Durations().add(-1)).toThrow(/zero or more, not -1/);
-    expect(() => new Durations().add(Number.NaN)).toThrow(RangeError);
+    expect(() => new DurationHistogram().add(-1)).toThrow(/zero or more, not -1/);
+    expect(() => new DurationHistogram().add(Number.NaN)).toThrow(RangeError);
   });
 
   it("agree with a sorted list within 0.4%", () => {
@@ -121,7 +121,7 @@ describe("duration histograms", () => {
       fc.property(fc.array(duration, { maxLength: 200 }), fc.nat({ max: 200 }), (values, cut) => {
         const whole = collect(values).bins();
         const merged = collect(values.slice(cut));
-        merged.addPacked(collect(values.slice(0, cut)).packed());
+        merged.addSerialized(collect(values.slice(0, cut)).serialize());
         expect(merged.bins()).toEqual(whole);
         expect(merged.count).toBe(values.length);
         expect(collect([...values].reverse()).bins()).toEqual(whole);
@@ -142,18 +142,18 @@ describe("duration histograms", () => {
   });
 
   it("cover the true p95 of lognormal durations in 95.8% of runs, as the ranks predict", () => {
-    const stream = streamOf(64);
-    const law = lognormal({ mean: 30, sigma: 0.5 });
-    const truth = law.inverseHazard(Math.log(20));
+    const stream = seededStream(64);
+    const distribution = lognormal({ mean: 30, sigma: 0.5 });
+    const truth = distribution.inverseHazard(Math.log(20));
     let hits = 0;
     for (let run = 0; run < 400; run++) {
-      const { low, high } = collect(Array.from({ length: 1000 }, () => law.sample(stream))).quantileInterval(
+      const { low, high } = collect(Array.from({ length: 1000 }, () => distribution.sample(stream))).quantileInterval(
         0.95,
         0.95,
       );
       if (low <= truth && truth <= high) hits++;
     }
-    expect(hits).toBeGreaterThanOrEqual(BAND_400[0]);
+    expect(hits).toBeGreaterThanOrEqual(COVERAGE_BAND_400[0]);
     expect(hits).toBeLessThanOrEqual(396);
   });
 });

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Interval } from "../../../src/kernel/statistics/interval.js";
-import { meanInterval, pairedDifference } from "../../../src/kernel/statistics/means/mean.js";
+import type { ConfidenceInterval } from "../../../src/kernel/statistics/interval.js";
+import { meanConfidenceInterval, pairedDifferenceInterval } from "../../../src/kernel/statistics/means/mean.js";
 import { poissonRateInterval } from "../../../src/kernel/statistics/means/poissonRate.js";
-import { clopperPearson } from "../../../src/kernel/statistics/shares/clopperPearson.js";
+import { clopperPearsonInterval } from "../../../src/kernel/statistics/shares/clopperPearson.js";
 import { compensatedSum } from "../../../src/kernel/statistics/sum.js";
-import { BAND_1000, binomialBetween, streamOf } from "./coverage.js";
+import { binomialBetween, COVERAGE_BAND_1000, seededStream } from "./coverage.js";
 
 const infinite = Number.POSITIVE_INFINITY;
 
-function expectEnds({ low, high }: Interval, [a, b]: readonly [number, number], digits = 10): void {
+function expectEnds({ low, high }: ConfidenceInterval, [a, b]: readonly [number, number], digits = 10): void {
   expect(low).toBeCloseTo(a, digits);
   expect(high).toBeCloseTo(b, digits);
 }
@@ -17,26 +17,26 @@ function expectEnds({ low, high }: Interval, [a, b]: readonly [number, number], 
 describe("the confidence interval of a mean", () => {
   it("matches SciPy's t.interval", () => {
     const values = [4.2, 3.9, 5.1, 4.8, 4.4];
-    expectEnds(meanInterval(values, 0.95), [3.888415185314205, 5.071584814685794]);
-    expectEnds(meanInterval(values, 0.9), [4.025761526613106, 4.934238473386893]);
-    expect(meanInterval(values, 0.95).mean).toBeCloseTo(4.48, 14);
+    expectEnds(meanConfidenceInterval(values, 0.95), [3.888415185314205, 5.071584814685794]);
+    expectEnds(meanConfidenceInterval(values, 0.9), [4.025761526613106, 4.934238473386893]);
+    expect(meanConfidenceInterval(values, 0.95).mean).toBeCloseTo(4.48, 14);
   });
 
   it("has infinite bounds for one value and no mean for none", () => {
-    expect(meanInterval([3], 0.95)).toEqual({ mean: 3, low: -infinite, high: infinite, level: 0.95 });
-    expect(meanInterval([], 0.95)).toEqual({ mean: null, low: -infinite, high: infinite, level: 0.95 });
+    expect(meanConfidenceInterval([3], 0.95)).toEqual({ mean: 3, low: -infinite, high: infinite, level: 0.95 });
+    expect(meanConfidenceInterval([], 0.95)).toEqual({ mean: null, low: -infinite, high: infinite, level: 0.95 });
   });
 
   it("has zero width only if all values are equal", () => {
-    expect(meanInterval([3, 3, 3], 0.95)).toEqual({ mean: 3, low: 3, high: 3, level: 0.95 });
-    const barely = meanInterval([1, 1 + 2 ** -52, 1], 0.95);
+    expect(meanConfidenceInterval([3, 3, 3], 0.95)).toEqual({ mean: 3, low: 3, high: 3, level: 0.95 });
+    const barely = meanConfidenceInterval([1, 1 + 2 ** -52, 1], 0.95);
     expect(barely.low).toBeLessThan(barely.high);
   });
 
   it("contains the mean, and has positive width whenever the values differ", () => {
     fc.assert(
       fc.property(fc.array(fc.double({ min: -1e9, max: 1e9, noNaN: true }), { minLength: 2 }), (values) => {
-        const { mean, low, high } = meanInterval(values, 0.95);
+        const { mean, low, high } = meanConfidenceInterval(values, 0.95);
         expect(low).toBeLessThanOrEqual(mean ?? Number.NaN);
         expect(high).toBeGreaterThanOrEqual(mean ?? Number.NaN);
         if (values.some((value) => value !== values[0])) expect(low).toBeLessThan(high);
@@ -46,25 +46,25 @@ describe("the confidence interval of a mean", () => {
   });
 
   it("covers the true mean of exponential data in 95% of runs", () => {
-    const stream = streamOf(41);
+    const stream = seededStream(41);
     let hits = 0;
     for (let run = 0; run < 1000; run++) {
-      const { low, high } = meanInterval(
+      const { low, high } = meanConfidenceInterval(
         Float64Array.from({ length: 200 }, () => stream.exponential()),
         0.95,
       );
       if (low <= 1 && 1 <= high) hits++;
     }
-    expect(hits).toBeGreaterThanOrEqual(BAND_1000[0]);
-    expect(hits).toBeLessThanOrEqual(BAND_1000[1]);
+    expect(hits).toBeGreaterThanOrEqual(COVERAGE_BAND_1000[0]);
+    expect(hits).toBeLessThanOrEqual(COVERAGE_BAND_1000[1]);
   });
 
   it("cancels common variation in a paired difference", () => {
-    const storms = [10, 500, 3, 77];
-    const better = storms.map((storm, i) => storm - 1 - 0.01 * i);
-    expect(pairedDifference(storms, better, 0.95)).toMatchObject({ mean: expect.closeTo(1.015, 12) });
-    expect(pairedDifference(storms, better, 0.95).high).toBeLessThan(1.05);
-    expect(() => pairedDifference([1], [1, 2], 0.95)).toThrow(/as many of the one \(1\) as of the other \(2\)/);
+    const baseline = [10, 500, 3, 77];
+    const better = baseline.map((value, i) => value - 1 - 0.01 * i);
+    expect(pairedDifferenceInterval(baseline, better, 0.95)).toMatchObject({ mean: expect.closeTo(1.015, 12) });
+    expect(pairedDifferenceInterval(baseline, better, 0.95).high).toBeLessThan(1.05);
+    expect(() => pairedDifferenceInterval([1], [1, 2], 0.95)).toThrow(/as many of the one \(1\) as of the other \(2\)/);
   });
 
   it("sums small values among large ones without loss", () => {
@@ -74,7 +74,7 @@ describe("the confidence interval of a mean", () => {
   });
 
   it("rejects a confidence level outside (0, 1)", () => {
-    for (const level of [0, 1, 95, Number.NaN]) expect(() => meanInterval([1, 2], level)).toThrow(RangeError);
+    for (const level of [0, 1, 95, Number.NaN]) expect(() => meanConfidenceInterval([1, 2], level)).toThrow(RangeError);
   });
 });
 
@@ -109,15 +109,15 @@ describe("the Clopper–Pearson interval", () => {
     [999, 1000, [0.9944410757201502, 0.9999746825125083]],
     [37, 400, [0.06596594259068848, 0.1252433130966564]],
   ] as const)("matches SciPy's proportion_ci for %d of %d", (successes, n, exact) => {
-    expectEnds(clopperPearson(successes, n, 0.95), exact);
+    expectEnds(clopperPearsonInterval(successes, n, 0.95), exact);
   });
 
   it("never estimates 0% or 100%, and is unknown without trials", () => {
-    expect(clopperPearson(0, 20, 0.95).mean).toBeNull();
-    expect(clopperPearson(20, 20, 0.95).mean).toBeNull();
-    expect(clopperPearson(0, 0, 0.95)).toEqual({ mean: null, low: 0, high: 1, level: 0.95 });
-    expect(clopperPearson(5, 20, 0.95).mean).toBe(0.25);
-    expect(() => clopperPearson(3, 2, 0.95)).toThrow(/0 ≤ 3 ≤ 2 does not hold/);
+    expect(clopperPearsonInterval(0, 20, 0.95).mean).toBeNull();
+    expect(clopperPearsonInterval(20, 20, 0.95).mean).toBeNull();
+    expect(clopperPearsonInterval(0, 0, 0.95)).toEqual({ mean: null, low: 0, high: 1, level: 0.95 });
+    expect(clopperPearsonInterval(5, 20, 0.95).mean).toBe(0.25);
+    expect(() => clopperPearsonInterval(3, 2, 0.95)).toThrow(/0 ≤ 3 ≤ 2 does not hold/);
   });
 
   it.each([
@@ -126,7 +126,7 @@ describe("the Clopper–Pearson interval", () => {
   ])("has the tabulated coverage for p = %d, n = %d", (p, n, tabulated) => {
     let covered = 0;
     for (let k = 0; k <= n; k++) {
-      const { low, high } = clopperPearson(k, n, 0.95);
+      const { low, high } = clopperPearsonInterval(k, n, 0.95);
       if (low <= p && p <= high) covered += binomialBetween(n, p, k, k);
     }
     expect(Math.abs(100 * covered - tabulated)).toBeLessThan(0.06);

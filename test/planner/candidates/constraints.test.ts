@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { formatProblem } from "../../../src/input/diagnostics/problem.js";
-import { exactFigures } from "../../../src/metrics/exact.js";
-import { candidatesFor, type Unfit } from "../../../src/planner/candidates/candidates.js";
-import { plan } from "../../../src/planner/plan.js";
-import { readQuestion } from "../../../src/planner/question.js";
-import type { CandidateName } from "../../../src/results/plan.js";
-import { designOf } from "../../../src/study/answer.js";
-import { hasim } from "../../cli/hasim.js";
-import { catalogue, scenario } from "../../scenario/catalogue.js";
-import { planOf } from "../ask.js";
+import { formatInputError } from "../../../src/input/diagnostics/problem.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
+import { generateCandidates, type RejectedDesign } from "../../../src/planner/candidates/candidates.js";
+import { createPlan } from "../../../src/planner/plan.js";
+import { parsePlanRequest } from "../../../src/planner/question.js";
+import type { CandidateIdentity } from "../../../src/results/plan.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import { runHasim } from "../../cli/hasim.js";
+import { parseValidScenario, shippedCatalog } from "../../scenario/catalogue.js";
+import { cachedPlan } from "../ask.js";
 
 const CONTRACT = "repairContracts: [four-hour]";
 /** The needs of a stateful service whose region may fail. */
@@ -16,53 +16,58 @@ const needs = (sites: string, constraints = "", objectives = "rto: {region: 4h},
   `needs: {services: [{kind: stateful}], objectives: {${objectives}}, sites: {${sites}}, constraints: {${CONTRACT}, maxNodes: 2${constraints}}}`;
 
 /** Generates the candidates of a request. */
-function choice(text: string) {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
-  if ("problems" in asked) throw new Error(asked.problems.map(formatProblem).join("\n"));
-  return candidatesFor(asked);
+function generate(text: string) {
+  const result = parsePlanRequest({
+    text,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none" },
+  });
+  if ("problems" in result) throw new Error(result.problems.map(formatInputError).join("\n"));
+  return generateCandidates(result);
 }
-interface Choice {
-  readonly candidates: readonly CandidateName[];
-  readonly unfit: readonly Unfit[];
+interface Generated {
+  readonly candidates: readonly CandidateIdentity[];
+  readonly unfit: readonly RejectedDesign[];
 }
 
-const settingsOf = ({ candidates }: Choice, design: string) =>
+const listSettings = ({ candidates }: Generated, design: string) =>
   candidates.filter(({ architecture }) => architecture === design).map(({ settings }) => settings);
-const whyNot = ({ unfit }: Choice, design: string) =>
+const listRejections = ({ unfit }: Generated, design: string) =>
   unfit.filter(({ architecture }) => architecture === design).map(({ why }) => why);
 
 describe("site constraints", () => {
   test("with one site, no design spans two, and the excluded ones are listed with the reason", () => {
-    const one = choice(needs("max: 1"));
-    expect(settingsOf(one, "active-passive")).toEqual(["in 1 region"]);
-    expect(whyNot(one, "active-passive")).toEqual(["in more than one site: one is all there may be"]);
-    expect(whyNot(one, "hot-standby")).toEqual(["it takes two sites: one is all there may be"]);
-    expect(settingsOf(choice(needs("max: 2")), "active-passive")).toContain("in 2 regions, synchronous copy");
+    const singleSite = generate(needs("max: 1"));
+    expect(listSettings(singleSite, "active-passive")).toEqual(["in 1 region"]);
+    expect(listRejections(singleSite, "active-passive")).toEqual(["in more than one site: one is all there may be"]);
+    expect(listRejections(singleSite, "hot-standby")).toEqual(["it takes two sites: one is all there may be"]);
+    expect(listSettings(generate(needs("max: 2")), "active-passive")).toContain("in 2 regions, synchronous copy");
   });
 
   test("suggests a second site if that alone makes the plan feasible", { tags: "deep" }, () => {
-    const { obstacle } = planOf(needs("max: 1", "", "rto: {region: 1h}, compliance: {years: 99%}"));
-    const lifted = obstacle?.relaxations.find(({ objective }) => objective === "sites.max");
-    expect(lifted).toMatchObject({ value: 2, to: expect.stringContaining("in-2-regions") });
-    expect(lifted?.text).toMatch(/^a second site, with active-passive of 2 nodes/);
+    const { obstacle } = cachedPlan(needs("max: 1", "", "rto: {region: 1h}, compliance: {years: 99%}"));
+    const relaxation = obstacle?.relaxations.find(({ objective }) => objective === "sites.max");
+    expect(relaxation).toMatchObject({ value: 2, to: expect.stringContaining("in-2-regions") });
+    expect(relaxation?.text).toMatch(/^a second site, with active-passive of 2 nodes/);
   });
 
   test("considers sites if their distance or number is given, even without a target for their loss", () => {
-    const none = choice(needs("third: true", "", "rto: 48h"));
-    expect(settingsOf(none, "active-passive")).toEqual([null]);
-    const two = choice(needs("distances: [400km]", "", "rto: 48h"));
-    expect(settingsOf(two, "active-passive")).toContain("in 2 sites, synchronous copy");
+    const none = generate(needs("third: true", "", "rto: 48h"));
+    expect(listSettings(none, "active-passive")).toEqual([null]);
+    const two = generate(needs("distances: [400km]", "", "rto: 48h"));
+    expect(listSettings(two, "active-passive")).toContain("in 2 sites, synchronous copy");
   });
 
   test("a write waits a round trip to the nearest replica: 5 µs per km of fiber, over 1.4 times the distance", {
     tags: "deep",
   }, () => {
-    const asked = needs(
+    const result = needs(
       "distances: [900km, 400km], writeWithin: 3ms",
       "",
       "rto: {region: 1h}, rpo: {region: 0s}, compliance: {years: 99%}",
     );
-    const { obstacle, candidates } = planOf(asked);
+    const { obstacle, candidates } = cachedPlan(result);
     const latency = obstacle?.relaxations.find(({ objective }) => objective === "latency");
     expect(latency?.value).toBeCloseTo(2 * 1.4 * 5e-6 * 400, 12);
     expect(latency?.distance).toBeCloseTo(3e-3 / (2 * 1.4 * 5e-9), 3);
@@ -76,11 +81,11 @@ describe("site constraints", () => {
 
   test("chooses the nearest of equivalent sites, regardless of their order", { tags: "deep" }, () => {
     const sites = "sites: [{name: Berlin, nodes: 2}, {name: Ulm, nodes: 0}, {name: Bonn, nodes: 0}]\nnodes: 2\n";
-    const asked = planOf(
+    const result = cachedPlan(
       `${sites}${needs("distances: [600km, 500km], writeWithin: 8ms", "", "rto: 10min, rpo: 0s, availability: 99.99%")}`,
     );
-    expect(asked.recommendation?.candidate.settings).toBe("in 2 sites, synchronous copy");
-    expect(asked.recommendation?.scenario).toMatchObject({
+    expect(result.recommendation?.candidate.settings).toBe("in 2 sites, synchronous copy");
+    expect(result.recommendation?.scenario).toMatchObject({
       sites: [{ name: "Berlin" }, { name: "Bonn" }],
       replication: { distance: "500km", writeWithin: "8ms" },
     });
@@ -88,14 +93,14 @@ describe("site constraints", () => {
 
   test("without a third site, only designs that need no witness span two sites", () => {
     const text = needs("third: false");
-    expect(settingsOf(choice(text), "active-passive")).toEqual(["in 1 region"]);
-    expect(whyNot(choice(text), "active-passive")[0]).toContain("no third place for a vote");
-    expect(settingsOf(choice(text), "quorum")).toEqual(["in 1 region", "in 2 regions"]);
+    expect(listSettings(generate(text), "active-passive")).toEqual(["in 1 region"]);
+    expect(listRejections(generate(text), "active-passive")[0]).toContain("no third place for a vote");
+    expect(listSettings(generate(text), "quorum")).toEqual(["in 1 region", "in 2 regions"]);
   });
 
   test("a witness at a third site arbitrates between two, and adds to the cost", { tags: "deep" }, () => {
     const text = needs("third: true", ", architectures: [hot-standby]", "rto: {region: 1h}, compliance: {years: 99%}");
-    const { candidates } = planOf(text);
+    const { candidates } = cachedPlan(text);
     const person = candidates.find(({ settings }) => settings === "in 2 regions, synchronous copy");
     const vote = candidates.find(
       ({ settings }) => settings === "in 2 regions, synchronous copy, a vote at a third site",
@@ -111,7 +116,7 @@ describe("site constraints", () => {
     const racks =
       "network: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}\nnodes: 2\narchitecture: active-passive\n";
     const of = (sites: string) =>
-      new Set(settingsOf(choice(`${racks}${needs(sites, "", "rto: 5min, rpo: 0s")}`), "active-passive"));
+      new Set(listSettings(generate(`${racks}${needs(sites, "", "rto: 5min, rpo: 0s")}`), "active-passive"));
     expect(of("third: true")).toEqual(new Set([null, "a witness", "fencing"]));
     expect(of("third: false")).toEqual(new Set([null, "fencing"]));
   });
@@ -119,40 +124,42 @@ describe("site constraints", () => {
 
 describe("other constraints", () => {
   test("without automatic site failover, no design fails over between sites by itself", () => {
-    const asked = choice(needs("max: 2", ", automaticSiteFailover: false"));
-    expect(settingsOf(asked, "active-passive")).toEqual(["in 1 region"]);
-    expect(settingsOf(asked, "hot-standby")).toContain("in 2 regions, synchronous copy");
-    expect(whyNot(asked, "multi-site")[0]).toContain("a person is to declare");
+    const result = generate(needs("max: 2", ", automaticSiteFailover: false"));
+    expect(listSettings(result, "active-passive")).toEqual(["in 1 region"]);
+    expect(listSettings(result, "hot-standby")).toContain("in 2 regions, synchronous copy");
+    expect(listRejections(result, "multi-site")[0]).toContain("a person is to declare");
   });
 
   test("without a cloud, no design launches servers on demand", () => {
-    const asked = choice(needs("max: 2", ", automaticSiteFailover: false, cloud: false"));
-    expect(whyNot(asked, "pilot-light")).toEqual(["it launches servers when it needs them, which takes a cloud"]);
-    expect(settingsOf(asked, "hot-standby")).not.toEqual([]);
+    const result = generate(needs("max: 2", ", automaticSiteFailover: false, cloud: false"));
+    expect(listRejections(result, "pilot-light")).toEqual([
+      "it launches servers when it needs them, which takes a cloud",
+    ]);
+    expect(listSettings(result, "hot-standby")).not.toEqual([]);
   });
 
   test("a design runs only on a platform that supports it, with the same timeouts as run --platform", {
     tags: "deep",
   }, () => {
-    const asked = planOf(needs("max: 1", ", platforms: [patroni, galera]", "rto: 48h"));
-    expect(whyNot(asked, "quorum")).toEqual(["it does not run on patroni or galera"]);
-    expect(settingsOf(asked, "active-active")).toEqual(["on galera"]);
-    expect(settingsOf(asked, "backup-and-restore")).toEqual([null]);
-    const pair = asked.candidates.find(({ architecture }) => architecture === "active-passive");
+    const result = cachedPlan(needs("max: 1", ", platforms: [patroni, galera]", "rto: 48h"));
+    expect(listRejections(result, "quorum")).toEqual(["it does not run on patroni or galera"]);
+    expect(listSettings(result, "active-active")).toEqual(["on galera"]);
+    expect(listSettings(result, "backup-and-restore")).toEqual([null]);
+    const pair = result.candidates.find(({ architecture }) => architecture === "active-passive");
     expect(pair?.settings).toBe("on patroni");
-    const fitted = designOf(
-      scenario("architecture: active-passive\nrepairContract: four-hour\nplatform: {name: patroni}"),
+    const resolved = buildDesignFromScenario(
+      parseValidScenario("architecture: active-passive\nrepairContract: four-hour\nplatform: {name: patroni}"),
     );
-    if ("complaints" in fitted) throw new Error("does not fit");
-    const { unavailability } = exactFigures(fitted.design.model, 0, { insight: false, onlyMeans: true });
+    if ("validationErrors" in resolved) throw new Error("does not fit");
+    const { unavailability } = computeExactMetrics(resolved.design.model, 0, { insight: false, onlyMeans: true });
     expect(pair?.unavailability.mean).toBeCloseTo(unavailability.mean!, 12);
   });
 });
 
 describe("contradictory constraints are reported with a location and a fix", () => {
   const problems = (text: string) => {
-    const found = plan({ text, fileName: "x.yaml", catalogue });
-    return "problems" in found ? found.problems.map(formatProblem) : [];
+    const result = createPlan({ text, fileName: "x.yaml", catalog: shippedCatalog });
+    return "problems" in result ? result.problems.map(formatInputError) : [];
   };
   test.each([
     ["needs: {sites: {max: 1, third: true}}", /^x\.yaml:1:32 needs\.sites\.third: .*max: 1.*try "max: 2"/],
@@ -176,7 +183,7 @@ describe("contradictory constraints are reported with a location and a fix", () 
   });
 
   test("are reported under their flags", async () => {
-    const { stderr, code } = await hasim(["plan", "--max-sites", "1", "--third-site", "true"]);
+    const { stderr, code } = await runHasim(["plan", "--max-sites", "1", "--third-site", "true"]);
     expect([code, stderr]).toEqual([2, expect.stringMatching(/^--third-site /)]);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hasim } from "../../cli/hasim.js";
+import { runHasim } from "../../cli/hasim.js";
 
 test.each([
   ["no time at all on one node", ["--rto", "0s", "--max-nodes", "1"], /--rto .*mending it takes a while/],
@@ -8,7 +8,7 @@ test.each([
   ["a negative budget", ["--budget=-$5/y"], /--budget .*-\$5\/y/],
   ["a negative time", ["--rto=-5s"], /--rto .*negative/],
 ])("rejects impossible needs with a message: %s", async (_, flags, sentence) => {
-  const { stderr, stdout, code } = await hasim(["plan", ...flags]);
+  const { stderr, stdout, code } = await runHasim(["plan", ...flags]);
   expect(stderr).toMatch(sentence);
   expect([stdout, code]).toEqual(["", 2]);
 });

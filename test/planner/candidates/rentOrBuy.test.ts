@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { problems, scenario } from "../../scenario/catalogue.js";
-import { planOf } from "../ask.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
+import { cachedPlan } from "../ask.js";
 
 /** A single-node service, so that only prices decide. */
-const question = (instance: string, server = "$12000") => `
+const buildRequest = (instance: string, server = "$12000") => `
 state: stateless
 prices: {like: own-hardware, server: ${server}}
 needs:
@@ -20,7 +20,7 @@ const rented = (instance: number) => instance + 96 + 10 * 100;
 
 describe("buying or renting servers", () => {
   test("prices each from its own list, and recommends the cheaper", () => {
-    const { candidates, recommendation } = planOf(question("$5000/y"));
+    const { candidates, recommendation } = cachedPlan(buildRequest("$5000/y"));
     expect(Object.fromEntries(candidates.map(({ id, infrastructure }) => [id, infrastructure]))).toEqual({
       "single/1/four-hour": expect.closeTo(owned(12_000), 6),
       "single/1/cloud-replace": expect.closeTo(rented(5000), 6),
@@ -34,16 +34,16 @@ describe("buying or renting servers", () => {
     ["$6000/y", "instancePrice", "below", owned(12_000) - rented(0)],
     ["$6000/y", "serverPrice", "above", (rented(6000) - owned(0)) / 0.3],
   ])("at %s per instance, the break-even %s is %s %d", (instance, input, direction, value) => {
-    const flips = planOf(question(instance)).recommendation?.wouldChangeIf ?? [];
-    const flip = flips.find((one) => one.input === input);
+    const points = cachedPlan(buildRequest(instance)).recommendation?.wouldChangeIf ?? [];
+    const flip = points.find((one) => one.input === input);
     expect(flip).toMatchObject({ direction });
     expect((flip?.value ?? 0) / value).toBeGreaterThan(0.995);
     expect((flip?.value ?? 0) / value).toBeLessThan(1.005);
   });
 
   test("a repair contract selects its price list", () => {
-    expect(scenario("{architecture: single, repairContract: cloud-replace}").prices.name).toBe("cloud");
-    const { candidates } = planOf(
+    expect(parseValidScenario("{architecture: single, repairContract: cloud-replace}").prices.name).toBe("cloud");
+    const { candidates } = cachedPlan(
       "prices: {like: own-hardware, exchange: €0.5}\nneeds: {constraints: {architectures: [single], repairContracts: [four-hour, cloud-replace]}}",
     );
     expect(candidates.map(({ infrastructure }) => infrastructure)).toEqual(
@@ -52,7 +52,7 @@ describe("buying or renting servers", () => {
   });
 
   test("reports an unknown price list under its flag", () => {
-    const [problem] = problems("needs: {}", { "needs.prices": "[clowd]" });
+    const [problem] = listScenarioProblems("needs: {}", { "needs.prices": "[clowd]" });
     expect(problem).toMatch(/^--price-lists needs\.prices.*try "cloud"/);
   });
 
@@ -67,6 +67,6 @@ describe("buying or renting servers", () => {
     ["needs: {constraints: {cloud: false}, prices: [own-hardware, cloud]}", 'needs.prices[1]: "cloud" takes a cloud'],
     ["needs: {prices: [cloud, own-hardware]}\nrepair: 4h", "needs.prices[1]: brings repairs of its own"],
   ])("rejects %s", (text, problem) => {
-    expect(problems(text).join("\n")).toContain(problem);
+    expect(listScenarioProblems(text).join("\n")).toContain(problem);
   });
 });

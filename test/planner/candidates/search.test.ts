@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { plan } from "../../../src/index.js";
-import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
-import { capacity } from "../../../src/planner/capacity/capacity.js";
-import { tooFewRepaired } from "../../../src/planner/capacity/kOfN.js";
-import { readQuestion } from "../../../src/planner/question.js";
-import { catalogue } from "../../scenario/catalogue.js";
-import { expectRunToAgree, findAdvice } from "../advice.js";
+import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
+import { planCapacity } from "../../../src/planner/capacity/capacity.js";
+import { repairQueueUnavailability } from "../../../src/planner/capacity/kOfN.js";
+import { parsePlanRequest } from "../../../src/planner/question.js";
+import { shippedCatalog } from "../../scenario/catalogue.js";
+import { expectRunToMatchPlan, findRecommendation } from "../advice.js";
 
 const HOURS = 8766;
 const INSTANT = "state: stateless\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n";
@@ -20,13 +20,18 @@ function binomial(nodes: number, down: number): number[] {
 const moreThan = (spares: number, nodes: number, down: number): number =>
   binomial(nodes, down).reduce((sum, p, k) => sum + (k > spares ? p : 0), 0);
 
-const firstThat = (holds: (spares: number) => boolean): number =>
+const findFewestSpares = (holds: (spares: number) => boolean): number =>
   Array.from({ length: 200 }).findIndex((_, i) => holds(i));
 
 function listCandidates(text: string) {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
-  if ("problems" in asked) throw new Error(JSON.stringify(asked.problems));
-  return candidatesFor(asked).candidates;
+  const context = parsePlanRequest({
+    text,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none" },
+  });
+  if ("problems" in context) throw new Error(JSON.stringify(context.problems));
+  return generateCandidates(context).candidates;
 }
 
 describe("spares for a training job", () => {
@@ -49,10 +54,10 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
   };
 
   it("are added while the next one pays off, and a run prices lost work as the plan does", () => {
-    const advice = findAdvice(job("downtimeCost: $6000/h,"))!;
-    expect(advice.nodes - 16).toBe(bestAt(6000 * HOURS));
-    expect(advice.nodes - 16).toBeGreaterThan(10);
-    const { cost, figures } = expectRunToAgree(advice);
+    const recommended = findRecommendation(job("downtimeCost: $6000/h,"))!;
+    expect(recommended.nodes - 16).toBe(bestAt(6000 * HOURS));
+    expect(recommended.nodes - 16).toBeGreaterThan(10);
+    const { cost, figures } = expectRunToMatchPlan(recommended);
     expect(cost.outage!.mean).toBeCloseTo((1 - figures.effectiveTime!.mean!) * 6000 * HOURS, 3);
   });
 
@@ -73,17 +78,17 @@ needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {archite
   it("get more than two if the availability target requires it", () => {
     const unserved = (spares: number) =>
       binomial(8 + spares, 0.1).reduce((sum, p, k) => sum + (p * Math.max(0, k - spares)) / 8, 0);
-    const advice = findAdvice(pool("{availability: 99.97%}"))!;
-    expect(advice.nodes - 8).toBe(firstThat((spares) => unserved(spares) <= 0.0003));
-    expect(advice.nodes - 8).toBeGreaterThan(3);
-    expectRunToAgree(advice);
+    const recommended = findRecommendation(pool("{availability: 99.97%}"))!;
+    expect(recommended.nodes - 8).toBe(findFewestSpares((spares) => unserved(spares) <= 0.0003));
+    expect(recommended.nodes - 8).toBeGreaterThan(3);
+    expectRunToMatchPlan(recommended);
   });
 
   it("get more than two if the RTO requires it", () => {
     // A failure finds no spare if as many of the other nodes are down as there are spares.
-    const needed = firstThat((spares) => moreThan(spares - 1, 7 + spares, 0.1) < 0.04);
+    const needed = findFewestSpares((spares) => moreThan(spares - 1, 7 + spares, 0.1) < 0.04);
     expect(needed).toBe(4);
-    expect(findAdvice(pool("{rto: 1min, compliance: 96%}"))!.nodes - 8).toBe(needed);
+    expect(findRecommendation(pool("{rto: 1min, compliance: 96%}"))!.nodes - 8).toBe(needed);
   });
 });
 
@@ -99,9 +104,9 @@ needs:
   const VMS = "{count: 120, perNode: 20, are: services}";
 
   it("120 VMs at 20 per host need six hosts, and a seventh to fail over to", { tags: "deep" }, () => {
-    const advice = findAdvice(hosts(VMS, "{count: 120}", "99.99%"))!;
-    expect(advice.nodes).toBe(7);
-    expectRunToAgree(advice);
+    const recommended = findRecommendation(hosts(VMS, "{count: 120}", "99.99%"))!;
+    expect(recommended.nodes).toBe(7);
+    expectRunToMatchPlan(recommended);
   });
 
   it("hosts are filled completely only if no further host is allowed", () => {
@@ -128,20 +133,20 @@ needs:
   services: [{demand: ${nodes}/s, capacityPerNode: 1/s}]
   objectives: {availability: 99.9%}
   constraints: {architectures: [active-active], repairContracts: [four-hour]}`;
-  const OFTEN = "{life: 400d, repair: {exponential: 100d}, crew: false}";
-  const sparesFor = (need: number) => firstThat((spares) => moreThan(spares, need + spares, 0.2) <= 0.001);
+  const FREQUENT_FAILURES = "{life: 400d, repair: {exponential: 100d}, crew: false}";
+  const sparesNeeded = (need: number) => findFewestSpares((spares) => moreThan(spares, need + spares, 0.2) <= 0.001);
 
   it("more than fifty spares are considered", () => {
-    expect(sparesFor(200)).toBeGreaterThan(70);
-    expect(listCandidates(tier(OFTEN, 200)).map(({ nodes }) => nodes)).toContain(200 + sparesFor(200));
+    expect(sparesNeeded(200)).toBeGreaterThan(70);
+    expect(listCandidates(tier(FREQUENT_FAILURES, 200)).map(({ nodes }) => nodes)).toContain(200 + sparesNeeded(200));
   });
 
   it("capacity planning tries more than twelve spares", { tags: "deep" }, () => {
     const text = tier("{life: 1y, repair: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
-    const found = capacity({ text, fileName: "x.yaml", catalogue });
-    if ("problems" in found) throw new Error(JSON.stringify(found.problems));
-    expect(firstThat((spares) => moreThan(spares, 3 + spares, 0.5) <= 0.003)).toBe(13);
-    expect(found.steps[0]!.nodes).toBe(3 + 13);
+    const result = planCapacity({ text, fileName: "x.yaml", catalog: shippedCatalog });
+    if ("problems" in result) throw new Error(JSON.stringify(result.problems));
+    expect(findFewestSpares((spares) => moreThan(spares, 3 + spares, 0.5) <= 0.003)).toBe(13);
+    expect(result.steps[0]!.nodes).toBe(3 + 13);
   });
 
   it("continues if the first estimate misses a source of downtime", () => {
@@ -149,7 +154,7 @@ needs:
     const shocks = "commonCause: {every: 4d, perNode: 1%, repair: {exponential: 100d}, crew: false}";
     const text = tier("{life: 100000y, repair: {exponential: 1h}, crew: false}", 1, shocks);
     expect(Math.max(...listCandidates(text).map(({ nodes }) => nodes))).toBe(3);
-    expect(findAdvice(text)!.nodes).toBe(1 + sparesFor(1));
+    expect(findRecommendation(text)!.nodes).toBe(1 + sparesNeeded(1));
   });
 
   it("a fourth and a fifth zone are considered where they save nodes", () => {
@@ -165,6 +170,6 @@ needs:
 
   it("the queueing model does not overflow where repairs pile up", () => {
     // One crew keeps a Poisson number of nodes up, with a mean of 1/ratio.
-    expect(tooFewRepaired(5000, 1, 0.5, 1)).toBeCloseTo(Math.exp(-2), 12);
+    expect(repairQueueUnavailability(5000, 1, 0.5, 1)).toBeCloseTo(Math.exp(-2), 12);
   });
 });

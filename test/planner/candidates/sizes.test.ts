@@ -1,13 +1,18 @@
 import { describe, expect, test } from "vitest";
-import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
-import { tooFewRepaired, tooFewUp } from "../../../src/planner/capacity/kOfN.js";
-import { readQuestion } from "../../../src/planner/question.js";
-import { catalogue } from "../../scenario/catalogue.js";
+import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
+import { kOutOfNUnavailability, repairQueueUnavailability } from "../../../src/planner/capacity/kOfN.js";
+import { parsePlanRequest } from "../../../src/planner/question.js";
+import { shippedCatalog } from "../../scenario/catalogue.js";
 
 function candidates(text: string) {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
-  if ("problems" in asked) throw new Error(JSON.stringify(asked.problems));
-  return candidatesFor(asked).candidates;
+  const context = parsePlanRequest({
+    text,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none" },
+  });
+  if ("problems" in context) throw new Error(JSON.stringify(context.problems));
+  return generateCandidates(context).candidates;
 }
 
 const ZONES = (names: string) => `
@@ -23,10 +28,10 @@ describe("sizes that survive the loss of a zone", () => {
     ["abc", 9, 3],
     ["ab", 12, 2],
   ])("a load for six nodes in zones %s needs %i nodes across all zones", (names, nodes, zones) => {
-    const spread = candidates(ZONES(names)).filter((one) => one.nodes === nodes);
+    const spread = candidates(ZONES(names)).filter((candidate) => candidate.nodes === nodes);
     expect(new Set(spread.map(({ architecture }) => architecture))).toEqual(new Set(["active-active", "multi-site"]));
-    const places = spread.map(({ scenario }) => scenario.spec.sites?.length ?? 0);
-    expect(Math.min(...places)).toBe(zones);
+    const zoneCounts = spread.map(({ scenario }) => scenario.spec.sites?.length ?? 0);
+    expect(Math.min(...zoneCounts)).toBe(zones);
   });
 });
 
@@ -44,13 +49,13 @@ needs: {services: [{kind: stateful}], constraints: {architectures: [hot-standby]
 describe("the machine-repairman model", () => {
   test("with a crew per node, nodes are down independently", () => {
     const ratio = 0.05;
-    expect(tooFewRepaired(7, 4, ratio, 7)).toBeCloseTo(tooFewUp(7, 4, ratio / (1 + ratio)), 14);
+    expect(repairQueueUnavailability(7, 4, ratio, 7)).toBeCloseTo(kOutOfNUnavailability(7, 4, ratio / (1 + ratio)), 14);
   });
 
   test("two nodes and one crew have state weights 2ρ², 2ρ, 1", () => {
     const ratio = 0.25;
-    const all = 1 + 2 * ratio + 2 * ratio ** 2;
-    expect(tooFewRepaired(2, 1, ratio, 1)).toBeCloseTo((2 * ratio ** 2) / all, 14);
-    expect(tooFewRepaired(2, 2, ratio, 1)).toBeCloseTo(1 - 1 / all, 14);
+    const total = 1 + 2 * ratio + 2 * ratio ** 2;
+    expect(repairQueueUnavailability(2, 1, ratio, 1)).toBeCloseTo((2 * ratio ** 2) / total, 14);
+    expect(repairQueueUnavailability(2, 2, ratio, 1)).toBeCloseTo(1 - 1 / total, 14);
   });
 });

@@ -1,29 +1,31 @@
 import { describe, expect, it } from "vitest";
-import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
-import { plan } from "../../../src/planner/plan.js";
-import { readQuestion } from "../../../src/planner/question.js";
-import { catalogue } from "../../scenario/catalogue.js";
+import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
+import { createPlan } from "../../../src/planner/plan.js";
+import { parsePlanRequest } from "../../../src/planner/question.js";
+import { shippedCatalog } from "../../scenario/catalogue.js";
 
 /** Nodes that are independently down a fifth of the time. */
-const OFTEN = `node: {failures: {hardware: {life: 80h, repair: {exponential: 20h}}}}
+const FREQUENT_FAILURES = `node: {failures: {hardware: {life: 80h, repair: {exponential: 20h}}}}
 crews: unlimited
 detection: immediate
 takeover: immediate
 coverage: 100%
 `;
 
-const question = (text: string, availability: string) => ({
+const buildRequest = (text: string, availability: string) => ({
   text,
   fileName: "x.yaml",
-  catalogue,
+  catalog: shippedCatalog,
   overrides: { environment: "none", "objectives.availability": availability },
 });
 
-function mostNodes(architecture: string, availability: string): number {
-  const asked = readQuestion(question(`architecture: ${architecture}\n${OFTEN}`, availability));
-  if ("problems" in asked) throw new Error(JSON.stringify(asked.problems));
-  const of = candidatesFor(asked).candidates.filter((one) => one.architecture === architecture);
-  return Math.max(...of.map(({ scenario }) => scenario.spec.nodes));
+function maxNodes(architecture: string, availability: string): number {
+  const context = parsePlanRequest(buildRequest(`architecture: ${architecture}\n${FREQUENT_FAILURES}`, availability));
+  if ("problems" in context) throw new Error(JSON.stringify(context.problems));
+  const matching = generateCandidates(context).candidates.filter(
+    (candidate) => candidate.architecture === architecture,
+  );
+  return Math.max(...matching.map(({ scenario }) => scenario.spec.nodes));
 }
 
 describe("the largest size that a plan considers", () => {
@@ -37,13 +39,15 @@ describe("the largest size that a plan considers", () => {
     // A majority of three is up 89.6% of the time.
     ["quorum", "80%", 5],
   ])("%s at %s: the size that the formula requires, plus one step", (architecture, availability, nodes) =>
-    expect(mostNodes(architecture, availability)).toBe(nodes),
+    expect(maxNodes(architecture, availability)).toBe(nodes),
   );
 
   it("is reported if nothing is feasible", () => {
-    const found = plan(question(`architecture: active-passive\n${OFTEN}needs: {budget: $1/y}\n`, "99%"));
-    if ("problems" in found) throw new Error(JSON.stringify(found.problems));
-    expect(found.recommendation).toBeNull();
-    expect(found.obstacle?.searchEnd).toMatch(/no more than \d+ nodes were considered/);
+    const result = createPlan(
+      buildRequest(`architecture: active-passive\n${FREQUENT_FAILURES}needs: {budget: $1/y}\n`, "99%"),
+    );
+    if ("problems" in result) throw new Error(JSON.stringify(result.problems));
+    expect(result.recommendation).toBeNull();
+    expect(result.obstacle?.searchEnd).toMatch(/no more than \d+ nodes were considered/);
   });
 });

@@ -1,20 +1,20 @@
 import { describe, expect, it } from "vitest";
 import { plan, simulate, solve } from "../../../src/index.js";
 import { YEAR } from "../../../src/input/units/time.js";
-import { planReport } from "../../../src/report/plan/planReport.js";
-import { briefPlan } from "../../../src/report/plan/planText.js";
-import { scenarioText } from "../../../src/report/plan/scenarioText.js";
+import { buildPlanReport } from "../../../src/report/plan/planReport.js";
+import { formatPlanSummary } from "../../../src/report/plan/planText.js";
+import { formatRecommendedScenario } from "../../../src/report/plan/scenarioText.js";
 import type { PlanResult } from "../../../src/results/plan.js";
-import { listEnvironmentOutages, sumUnavailability } from "../../../src/study/forecast/environmentOutages.js";
-import { scenario } from "../../scenario/catalogue.js";
-import { expectRunToAgree, findAdvice } from "../advice.js";
+import { combineOutageUnavailability, listEnvironmentOutages } from "../../../src/study/forecast/environmentOutages.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
+import { expectRunToMatchPlan, findRecommendation } from "../advice.js";
 
-const brief = (planned: PlanResult): string => briefPlan(planned, { colour: false, width: 80 });
+const brief = (planned: PlanResult): string => formatPlanSummary(planned, { color: false, width: 80 });
 const unwrap = (text: string): string => text.replaceAll(/\s+/g, " ");
 const findChosen = ({ options }: PlanResult) => options[0]!;
 
 /** A stateless service in a cloud, on one machine or two that share the load. */
-const askFor = (needs: string, more = "", architectures = "single, active-active"): string => `prices: cloud
+const buildRequest = (needs: string, more = "", architectures = "single, active-active"): string => `prices: cloud
 state: stateless
 ${more}
 needs: {${needs}, constraints: {architectures: [${architectures}], maxNodes: 2, settings: false}}`;
@@ -22,17 +22,17 @@ needs: {${needs}, constraints: {architectures: [${architectures}], maxNodes: 2, 
 describe("on preset failure data", () => {
   it.each(["cloud", "own-hardware"])("no single machine meets four nines with %s prices", (prices) => {
     const needs = "{objectives: {availability: 99.99%}, constraints: {maxNodes: 1, settings: false}}";
-    expect(findAdvice(`prices: ${prices}\nstate: stateless\nneeds: ${needs}`)).toBeNull();
+    expect(findRecommendation(`prices: ${prices}\nstate: stateless\nneeds: ${needs}`)).toBeNull();
   });
 
   it("99.99% requires two zones and practices, and the text, JSON and report say so", () => {
-    const planned = plan(askFor("objectives: {availability: 99.99%}, downtimeCost: $100/min"));
-    const { candidate, scenario: written } = planned.recommendation!;
+    const planned = plan(buildRequest("objectives: {availability: 99.99%}, downtimeCost: $100/min"));
+    const { candidate, scenario: exported } = planned.recommendation!;
     expect(candidate).toMatchObject({ nodes: 2, settings: "in 2 zones" });
-    expect(written).toMatchObject({ environment: "cloud", changes: { rollout: "canary" } });
+    expect(exported).toMatchObject({ environment: "cloud", changes: { rollout: "canary" } });
     expect(planned.environment).toMatchObject({ name: "cloud", isIncluded: true, isSpecified: false });
     expect(planned.measures!.rows.find(({ measure }) => measure === "spread")!.isChosen).toBe(true);
-    for (const text of [unwrap(brief(planned)), JSON.stringify(planReport(planned))]) {
+    for (const text of [unwrap(brief(planned)), JSON.stringify(buildPlanReport(planned))]) {
       expect(text).toContain("Assumes a typical cloud environment");
       expect(text).toContain("faster rollback");
     }
@@ -42,11 +42,11 @@ describe("on preset failure data", () => {
   it("99.999% is unattainable, and the availability that the plan suggests instead is feasible", {
     tags: "deep",
   }, () => {
-    const { recommendation, obstacle } = plan(askFor("objectives: {availability: 99.999%}"));
+    const { recommendation, obstacle } = plan(buildRequest("objectives: {availability: 99.999%}"));
     expect(recommendation).toBeNull();
     expect(obstacle!.text).toMatch(/at best the environment alone takes .*region \d+%/);
     const { value, to } = obstacle!.relaxations[0]!;
-    expect(findAdvice(askFor(`objectives: {availability: ${value - 1e-10}}`))!.id).toBe(to);
+    expect(findRecommendation(buildRequest(`objectives: {availability: ${value - 1e-10}}`))!.id).toBe(to);
   });
 });
 
@@ -57,24 +57,27 @@ describe("the environment is left out", () => {
     ["with the user's own failure data", own],
     ["with environment: none", `${own}\nenvironment: none`],
   ])("%s, and one line says what it would add", (_, more) => {
-    const planned = plan(askFor("objectives: {availability: 99%}", more, "single"));
+    const planned = plan(buildRequest("objectives: {availability: 99%}", more, "single"));
     expect(findChosen(planned).downtimePerYear.mean! / (4 * 3600)).toBeCloseTo(1, 2);
-    const typical = listEnvironmentOutages(scenario("architecture: single\nstate: stateless\nprices: cloud"));
-    expect(planned.environment!.downtimePerYear).toBeCloseTo(YEAR * sumUnavailability(typical), 3);
+    const typical = listEnvironmentOutages(parseValidScenario("architecture: single\nstate: stateless\nprices: cloud"));
+    expect(planned.environment!.downtimePerYear).toBeCloseTo(YEAR * combineOutageUnavailability(typical), 3);
     expect(brief(planned)).toMatch(/^Not included: a typical cloud environment would add .*year\.$/m);
     expect(planned.measures).toBeUndefined();
   });
 
   it("unless the request names it", () => {
-    const advice = findAdvice(askFor("objectives: {availability: 99%}", `${own}\nenvironment: server-room`, "single"))!;
-    expect(advice.downtimePerYear.mean).toBeGreaterThan(20 * 3600);
+    const recommended = findRecommendation(
+      buildRequest("objectives: {availability: 99%}", `${own}\nenvironment: server-room`, "single"),
+    )!;
+    expect(recommended.downtimePerYear.mean).toBeGreaterThan(20 * 3600);
   });
 });
 
 describe("practices", () => {
   /** 12 bad releases a year, each taking 30 minutes to notice and 30 to roll back; no other external outages. */
   const RELEASES = "environment: none\nchanges: {deploys: 20/month, failureRate: 5%, rollback: 30min}";
-  const askAt = (price: string, more = ""): string => askFor(`downtimeCost: ${price}${more}`, RELEASES, "single");
+  const requestAt = (price: string, more = ""): string =>
+    buildRequest(`downtimeCost: ${price}${more}`, RELEASES, "single");
 
   it("are adopted in the combination with the lowest total cost", () => {
     // A canary stops 80%; a fast rollback takes 5 minutes; on-call staff notice within 5 minutes.
@@ -86,27 +89,27 @@ describe("practices", () => {
     });
     for (const price of [5, 20, 100, 1000]) {
       const best = totals.toSorted((a, b) => a.cost + price * a.minutes - (b.cost + price * b.minutes))[0]!;
-      expect(findAdvice(askAt(`$${price}/min`))!.practices, `$${price}/min`).toEqual(best.practices);
+      expect(findRecommendation(requestAt(`$${price}/min`))!.practices, `$${price}/min`).toEqual(best.practices);
     }
   });
 
   it("change at the reported break-even points, and stay within a budget", () => {
-    const planned = plan(askAt("$20/min"));
-    const flips = planned.recommendation!.wouldChangeIf.filter(({ input }) => input === "downtimeCost");
-    expect(flips.map(({ direction }) => direction)).toEqual(["above", "below"]);
-    for (const { surelyAt, to } of flips) expect(findAdvice(askAt(`$${surelyAt}/s`))!.id).toBe(to);
+    const planned = plan(requestAt("$20/min"));
+    const points = planned.recommendation!.wouldChangeIf.filter(({ input }) => input === "downtimeCost");
+    expect(points.map(({ direction }) => direction)).toEqual(["above", "below"]);
+    for (const { surelyAt, to } of points) expect(findRecommendation(requestAt(`$${surelyAt}/s`))!.id).toBe(to);
     const budget = Math.ceil(findChosen(planned).infrastructure);
-    expect(findAdvice(askAt("$1000/min", `, budget: $${budget}/y`))!.practices).toEqual(["canary"]);
+    expect(findRecommendation(requestAt("$1000/min", `, budget: $${budget}/y`))!.practices).toEqual(["canary"]);
   });
 
   it("are not recommended again to a team that has them", () => {
     const team = "changes: {rollout: canary, rollback: 2min}\npractices: [on-call]";
-    const advice = findAdvice(askFor("downtimeCost: $10000/min", team, "single"))!;
-    expect(advice.practices).toEqual(["overload-protection", "dependency-fallbacks"]);
+    const recommended = findRecommendation(buildRequest("downtimeCost: $10000/min", team, "single"))!;
+    expect(recommended.practices).toEqual(["overload-protection", "dependency-fallbacks"]);
   });
 
   it("are compared with another node in one sentence", () => {
-    const { measures } = plan(askFor("downtimeCost: $100/min", RELEASES));
+    const { measures } = plan(buildRequest("downtimeCost: $100/min", RELEASES));
     expect(measures!.conclusion).toMatch(/^A canary buys more than a second node/);
   });
 });
@@ -115,57 +118,67 @@ describe("a run of the scenario that a plan writes", () => {
   it("reproduces its downtime, its escalating outage cost and its SLA credits", { tags: "deep" }, () => {
     const costs =
       "downtimeCost: {flat: $20/min, after: {1h: $60/min}}, slaCredit: {fee: $20k/month, below: {99.99%: 10%, 99.9%: 25%}}";
-    const advice = findAdvice(askFor(costs, "", "single"))!;
-    expect(advice.practices!.length).toBeGreaterThan(0);
-    const { cost } = expectRunToAgree(advice);
-    expect(advice.badYear!.total!.low).toBeLessThan(cost.total95!.high);
-    expect(advice.badYear!.total!.high).toBeGreaterThan(cost.total95!.low);
+    const recommended = findRecommendation(buildRequest(costs, "", "single"))!;
+    expect(recommended.practices!.length).toBeGreaterThan(0);
+    const { cost } = expectRunToMatchPlan(recommended);
+    expect(recommended.badYear!.total!.low).toBeLessThan(cost.total95!.high);
+    expect(recommended.badYear!.total!.high).toBeGreaterThan(cost.total95!.low);
   });
 
   it("reproduces its downtime if the environment is calibrated to the team's own record", () => {
-    const advice = findAdvice(
-      askFor("downtimeCost: $50/min", "environment: cloud\ncalibration: {outageRate: 3, outageDuration: 2}", "single"),
+    const recommended = findRecommendation(
+      buildRequest(
+        "downtimeCost: $50/min",
+        "environment: cloud\ncalibration: {outageRate: 3, outageDuration: 2}",
+        "single",
+      ),
     )!;
-    expect(advice.practices).toContain("canary");
-    const solved = solve(advice.out, {}, { exact: { insight: false } }).perService.downtimePerYear.mean!;
-    expect(advice.downtimePerYear.mean! / solved).toBeCloseTo(1, 2);
+    expect(recommended.practices).toContain("canary");
+    const solved = solve(recommended.out, {}, { exact: { insight: false } }).perService.downtimePerYear.mean!;
+    expect(recommended.downtimePerYear.mean! / solved).toBeCloseTo(1, 2);
   });
 
   it("meets its RTO, which covers the cluster alone", { tags: "deep" }, () => {
-    const planned = plan(askFor("objectives: {rto: 2min}", "", "active-active"));
-    const { objectives } = simulate(scenarioText(planned)!, {}, { maxEvents: 80_000, exact: { insight: false } });
+    const planned = plan(buildRequest("objectives: {rto: 2min}", "", "active-active"));
+    const { objectives } = simulate(
+      formatRecommendedScenario(planned)!,
+      {},
+      { maxEvents: 80_000, exact: { insight: false } },
+    );
     expect(objectives.map(({ verdict }) => verdict)).toEqual(["met"]);
   });
 });
 
 describe("an RTO or RPO without a class", () => {
   it("lists what it does not cover, at the cost that a plan for that class finds", { tags: "deep" }, () => {
-    const ask = (rto: string): string =>
-      askFor(`objectives: {rto: ${rto}}`, "environment: datacenter", "active-active").replace(
+    const request = (rto: string): string =>
+      buildRequest(`objectives: {rto: ${rto}}`, "environment: datacenter", "active-active").replace(
         "prices: cloud",
         "repairContract: four-hour",
       );
-    const planned = plan(ask("2min"));
-    expect(planned.notCovered!.map((one) => one.class)).toEqual(["zone", "region", "release"]);
+    const planned = plan(request("2min"));
+    expect(planned.notCovered!.map((entry) => entry.class)).toEqual(["zone", "region", "release"]);
     const [zone, , release] = planned.notCovered!;
-    const covering = findAdvice(ask("{node: 2min, zone: 2min}"))!;
+    const covering = findRecommendation(request("{node: 2min, zone: 2min}"))!;
     expect(zone!.extraCostPerYear).toBeCloseTo(covering.infrastructure - findChosen(planned).infrastructure, 6);
     expect(zone!.extraCostPerYear).toBeGreaterThan(0);
     expect(release).toMatchObject({ extraCostPerYear: null, isEstimate: true });
     expect(unwrap(brief(planned))).toMatch(/Not covered .*zone loss \+\$3,600.*nothing considered covers bad releases/);
-    expect(JSON.stringify(planReport(planned))).toContain(zone!.text);
+    expect(JSON.stringify(buildPlanReport(planned))).toContain(zone!.text);
   });
 
   it("prices corruption by the backup that meets the RPO", () => {
-    const ask = (rpo: string): string =>
+    const request = (rpo: string): string =>
       `environment: none\nneeds: {objectives: {rpo: ${rpo}}, constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}}`;
-    const planned = plan(ask("1h"));
-    const { extraCostPerYear } = planned.notCovered!.find((one) => one.class === "corruption")!;
-    const covering = findAdvice(ask("{node: 1h, corruption: 1h}"))!;
+    const planned = plan(request("1h"));
+    const { extraCostPerYear } = planned.notCovered!.find((entry) => entry.class === "corruption")!;
+    const covering = findRecommendation(request("{node: 1h, corruption: 1h}"))!;
     expect(extraCostPerYear).toBeCloseTo(covering.infrastructure - findChosen(planned).infrastructure, 6);
   });
 
   it("cannot be made to cover everything", () => {
-    expect(() => plan(askFor("objectives: {rto: 1h, covers: all}"))).toThrow(/needs\.objectives\.covers.*"cluster"/);
+    expect(() => plan(buildRequest("objectives: {rto: 1h, covers: all}"))).toThrow(
+      /needs\.objectives\.covers.*"cluster"/,
+    );
   });
 });

@@ -3,12 +3,16 @@ import { YEAR } from "../../../src/input/units/time.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
-import type { Law } from "../../../src/kernel/distributions/law.js";
-import { type Outage, priceAddedCredits, priceLongOutages } from "../../../src/planner/environment/outageCosts.js";
+import type { Distribution } from "../../../src/kernel/distributions/law.js";
+import {
+  computeAddedSlaCredits,
+  computeLongOutageSurcharge,
+  type ExternalOutage,
+} from "../../../src/planner/environment/outageCosts.js";
 
 const HOUR = 3600;
 
-const outage = (perYear: number, mended: Law, found: Law = immediate()): Outage => ({
+const outage = (perYear: number, mended: Distribution, found: Distribution = immediate()): ExternalOutage => ({
   cause: "release",
   perYear,
   unavailability: (perYear * (found.mean + mended.mean)) / YEAR,
@@ -36,12 +40,12 @@ describe("the cost of outages that grows with their duration", () => {
   it("matches the closed form for exponential durations", () => {
     const beyond = (after: number) => 2 * HOUR * Math.exp(-after / (2 * HOUR));
     const expected = 3 * (2 * beyond(HOUR) + 7 * beyond(4 * HOUR));
-    expect(priceLongOutages([outage(3, exponential({ mean: 2 * HOUR }))], cost) / expected).toBeCloseTo(1, 3);
+    expect(computeLongOutageSurcharge([outage(3, exponential({ mean: 2 * HOUR }))], cost) / expected).toBeCloseTo(1, 3);
   });
 
   it("counts the time until an outage is noticed", () => {
-    const one = outage(1, exponential({ mean: HOUR }), deterministic({ value: HOUR }));
-    expect(priceLongOutages([one], cost) / (2 * HOUR + 7 * HOUR * Math.exp(-3))).toBeCloseTo(1, 3);
+    const delayed = outage(1, exponential({ mean: HOUR }), deterministic({ value: HOUR }));
+    expect(computeLongOutageSurcharge([delayed], cost) / (2 * HOUR + 7 * HOUR * Math.exp(-3))).toBeCloseTo(1, 3);
   });
 });
 
@@ -52,21 +56,21 @@ describe("SLA credits", () => {
     period: YEAR / 12,
     steps: [{ down, credit: 1 }],
   });
-  const poissonAbove = (mean: number, most: number): number => {
+  const poissonAbove = (mean: number, max: number): number => {
     let [term, sum] = [Math.exp(-mean), 0];
-    for (let k = 0; k <= most; term *= mean / ++k) sum += term;
+    for (let k = 0; k <= max; term *= mean / ++k) sum += term;
     return 1 - sum;
   };
 
   it("are due when a month has more outages of a fixed length than fit", () => {
-    const credits = priceAddedCredits([outage(18, deterministic({ value: 100 }))], sla(250));
+    const credits = computeAddedSlaCredits([outage(18, deterministic({ value: 100 }))], sla(250));
     expect(credits).toBeCloseTo(poissonAbove(1.5, 2), 3);
   });
 
   it("are not paid twice for a month that the cluster has already missed", () => {
     const own = { perYear: 12, unavailability: (12 * HOUR) / YEAR };
     // With one second allowed, nearly any outage misses the month.
-    const credits = priceAddedCredits([outage(6, deterministic({ value: 100 }))], sla(1), own);
+    const credits = computeAddedSlaCredits([outage(6, deterministic({ value: 100 }))], sla(1), own);
     expect(credits).toBeCloseTo(Math.exp(-1) * (1 - Math.exp(-0.5)), 2);
   });
 });

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { exactFigures } from "../../../src/metrics/exact.js";
-import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
-import { newGauge } from "../../../src/planner/evaluation/measure.js";
-import { readQuestion } from "../../../src/planner/question.js";
-import { catalogue } from "../../scenario/catalogue.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
+import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
+import { createCandidateEvaluator } from "../../../src/planner/evaluation/measure.js";
+import { parsePlanRequest } from "../../../src/planner/question.js";
+import { shippedCatalog } from "../../scenario/catalogue.js";
 
 /** Every distribution is exponential, so the Markov chain, though too large for a plan, gives the true value. */
 const POOL = `state: stateless
@@ -18,13 +18,18 @@ crews: 2
 needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s}], constraints: {architectures: [active-active], maxNodes: 4}}`;
 
 test("outages too rare for a few thousand simulated years use rare-event simulation, which does not miss the long ones", () => {
-  const asked = readQuestion({ text: POOL, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
-  if ("problems" in asked) throw new Error(asked.problems[0]?.message);
-  const four = candidatesFor(asked).candidates.find(({ nodes }) => nodes === 4)!;
-  const { method, unavailability } = newGauge().measure(four);
+  const context = parsePlanRequest({
+    text: POOL,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none" },
+  });
+  if ("problems" in context) throw new Error(context.problems[0]?.message);
+  const four = generateCandidates(context).candidates.find(({ nodes }) => nodes === 4)!;
+  const { method, unavailability } = createCandidateEvaluator().measure(four);
   expect(method).toBe("accelerated");
-  const truth = exactFigures(four.design.model, 0, { maxStates: 20_000, insight: false }).perService.unavailability
-    .mean!;
+  const truth = computeExactMetrics(four.design.model, 0, { maxStates: 20_000, insight: false }).perService
+    .unavailability.mean!;
   expect(truth).toBeGreaterThan(unavailability.low);
   expect(truth).toBeLessThan(unavailability.high);
   expect(unavailability.high / unavailability.low).toBeLessThan(1.5);

@@ -1,29 +1,34 @@
 import { describe, expect, test } from "vitest";
 import { YEAR } from "../../../src/input/units/time.js";
-import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
-import { newGauge } from "../../../src/planner/evaluation/measure.js";
-import { readQuestion } from "../../../src/planner/question.js";
-import { answer } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { catalogue } from "../../scenario/catalogue.js";
+import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
+import { createCandidateEvaluator } from "../../../src/planner/evaluation/measure.js";
+import { parsePlanRequest } from "../../../src/planner/question.js";
+import { evaluateDesign } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
+import { shippedCatalog } from "../../scenario/catalogue.js";
 
-function candidateOf(text: string, id: string) {
-  const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
-  if ("problems" in asked) throw new Error(asked.problems[0]?.message);
-  const found = candidatesFor(asked).candidates.find((candidate) => candidate.id === id);
-  if (!found) throw new Error(`no ${id}`);
-  return found;
+function findCandidate(text: string, id: string) {
+  const expected = parsePlanRequest({
+    text,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none" },
+  });
+  if ("problems" in expected) throw new Error(expected.problems[0]?.message);
+  const match = generateCandidates(expected).candidates.find((candidate) => candidate.id === id);
+  if (!match) throw new Error(`no ${id}`);
+  return match;
 }
 
-const PAIR = candidateOf("needs: {constraints: {repairContracts: [four-hour]}}", "active-passive/2/four-hour");
-const SINGLE = candidateOf(
+const PAIR = findCandidate("needs: {constraints: {repairContracts: [four-hour]}}", "active-passive/2/four-hour");
+const SINGLE = findCandidate(
   "state: stateless\ncrews: unlimited\ndetection: 0s\nrepair: {deterministic: 1h}\nnode: {failures: {hardware: {life: 5y}}}\nneeds: {}",
   "single/1",
 );
 
 /** Ten-hour outages at $60 an hour. Their number per year is Poisson with mean 1. */
 const TEN_HOURS = (count: number) =>
-  candidateOf(
+  findCandidate(
     `state: stateless
 crews: unlimited
 detection: immediate
@@ -42,7 +47,7 @@ describe("the 95th-percentile year", () => {
     [1, 3],
     [5, 9],
   ])("%d servers have %d outages in it, averaged over the servers", (count, times) => {
-    const { down, cost, years } = newGauge().badYear(TEN_HOURS(count), 1)!;
+    const { down, cost, years } = createCandidateEvaluator().badYear(TEN_HOURS(count), 1)!;
     expect(years).toBe(3000);
     expect(down.mean! / 3600).toBeCloseTo((10 * times) / count, 1);
     expect(cost.mean!).toBeCloseTo((600 * times) / count, 0);
@@ -52,11 +57,11 @@ describe("the 95th-percentile year", () => {
 
   test("matches that of an ordinary run", () => {
     const candidate = TEN_HOURS(1);
-    const ask = { ...DEFAULT_ASK, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
-    const { yearlyDowntime, cost } = answer(candidate.scenario, candidate.design, ask);
-    const seen = newGauge().badYear(candidate, 0)!;
-    expect(seen.down).toEqual(yearlyDowntime!.quantiles!.p95);
-    expect(seen.cost.mean! + cost.infrastructure).toBeCloseTo(cost.total95!.mean!, 9);
+    const options = { ...DEFAULT_RUN_OPTIONS, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
+    const { yearlyDowntime, cost } = evaluateDesign(candidate.scenario, candidate.design, options);
+    const badYear = createCandidateEvaluator().badYear(candidate, 0)!;
+    expect(badYear.down).toEqual(yearlyDowntime!.quantiles!.p95);
+    expect(badYear.cost.mean! + cost.infrastructure).toBeCloseTo(cost.total95!.mean!, 9);
   });
 });
 
@@ -64,51 +69,59 @@ const IN_YEARS = { years: 0.9 };
 
 describe("a candidate's simulated years", () => {
   test("give the same RTO compliance as an ordinary run", () => {
-    const gauge = newGauge();
+    const evaluator = createCandidateEvaluator();
     for (const rto of [20, 45, 90]) {
       const objectives = { ...PAIR.scenario.objectives, rto };
       // The 300 years of the first stage are 30 replications of ten years.
-      const ask = { ...DEFAULT_ASK, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
-      const { rto: run } = answer({ ...PAIR.scenario, objectives }, PAIR.design, ask);
-      expect(gauge.kept(PAIR, { seconds: rto }, 0, IN_YEARS)).toEqual(run?.yearWithout);
+      const options = {
+        ...DEFAULT_RUN_OPTIONS,
+        method: "crude" as const,
+        replications: 30,
+        level: 0.99,
+        mttfEvents: 0,
+      };
+      const { rto: run } = evaluateDesign({ ...PAIR.scenario, objectives }, PAIR.design, options);
+      expect(evaluator.rtoCompliance(PAIR, { seconds: rto }, 0, IN_YEARS)).toEqual(run?.yearWithout);
     }
   });
 
   test("give the same compliance per disruption class as an ordinary run", () => {
     const objectives = { ...PAIR.scenario.objectives, rto: { application: 9, node: 45 } };
-    const ask = { ...DEFAULT_ASK, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
-    const { rto: run } = answer({ ...PAIR.scenario, objectives }, PAIR.design, ask);
-    const gauge = newGauge();
-    expect(gauge.kept(PAIR, { of: "application", seconds: 9 }, 0, IN_YEARS)).toEqual(
+    const options = { ...DEFAULT_RUN_OPTIONS, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
+    const { rto: run } = evaluateDesign({ ...PAIR.scenario, objectives }, PAIR.design, options);
+    const evaluator = createCandidateEvaluator();
+    expect(evaluator.rtoCompliance(PAIR, { of: "application", seconds: 9 }, 0, IN_YEARS)).toEqual(
       run!.byClass!.application!.yearWithout,
     );
-    expect(gauge.kept(PAIR, { of: "node", seconds: 45 }, 0, IN_YEARS)).toEqual(run!.byClass!.node!.yearWithout);
+    expect(evaluator.rtoCompliance(PAIR, { of: "node", seconds: 45 }, 0, IN_YEARS)).toEqual(
+      run!.byClass!.node!.yearWithout,
+    );
     // Compliance by disruptions matches too, except within the histogram bin that contains the RTO.
     for (const [of, seconds] of [
       ["application", 9],
       ["node", 45],
     ] as const) {
-      const [kept, asked] = [gauge.kept(PAIR, { of, seconds }, 0, 0.9)!, run!.byClass![of]!.kept];
-      expect(Math.abs(kept.low - asked.low)).toBeLessThan(0.005);
+      const [kept, expected] = [evaluator.rtoCompliance(PAIR, { of, seconds }, 0, 0.9)!, run!.byClass![of]!.kept];
+      expect(Math.abs(kept.low - expected.low)).toBeLessThan(0.005);
     }
   });
 
   test("a server that fails every five years complies in e^-0.2 of years with any RTO shorter than its repair", () => {
-    const gauge = newGauge();
-    const kept = gauge.kept(SINGLE, { seconds: 1800 }, 2, IN_YEARS);
+    const evaluator = createCandidateEvaluator();
+    const kept = evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, 2, IN_YEARS);
     const exact = 0.818730753; // e^-0.2; the hour spent in repair per failure changes it by 1e-6
     expect(kept?.low).toBeLessThan(exact);
     expect(kept?.high).toBeGreaterThan(exact);
     expect((kept?.high ?? 1) - (kept?.low ?? 0)).toBeLessThan(0.03);
-    expect(gauge.kept(SINGLE, { seconds: 1800 }, 4, IN_YEARS)).toBeNull();
+    expect(evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, 4, IN_YEARS)).toBeNull();
   });
 
   test("compliance is monotone in the RTO and independent of the order of queries", { tags: "deep" }, () => {
     const times = [10, 20, 30, 45, 60, 90, 600];
-    const upwards = newGauge();
-    const downwards = newGauge();
-    const up = times.map((rto) => upwards.kept(PAIR, { seconds: rto }, 1, IN_YEARS));
-    const down = [...times].reverse().map((rto) => downwards.kept(PAIR, { seconds: rto }, 1, IN_YEARS));
+    const upwards = createCandidateEvaluator();
+    const downwards = createCandidateEvaluator();
+    const up = times.map((rto) => upwards.rtoCompliance(PAIR, { seconds: rto }, 1, IN_YEARS));
+    const down = [...times].reverse().map((rto) => downwards.rtoCompliance(PAIR, { seconds: rto }, 1, IN_YEARS));
     expect(down.reverse()).toEqual(up);
     const lows = up.map((kept) => kept?.low ?? 0);
     expect([...lows].sort((a, b) => a - b)).toEqual(lows);
@@ -117,10 +130,12 @@ describe("a candidate's simulated years", () => {
   test("downtime gives an upper bound on the years with a violation", () => {
     // An hour of repair and a few minutes every five years: half an hour is exceeded in at most slightly over 0.4 of
     // the years.
-    const { unavailability } = newGauge().measure(SINGLE);
-    const most = (unavailability.high * YEAR) / 1800;
-    expect(most).toBeGreaterThan(0.4);
-    expect(most).toBeLessThan(0.45);
-    expect(1 - (newGauge().kept(SINGLE, { seconds: 1800 }, 2, IN_YEARS)?.mean ?? 0)).toBeLessThan(most);
+    const { unavailability } = createCandidateEvaluator().measure(SINGLE);
+    const max = (unavailability.high * YEAR) / 1800;
+    expect(max).toBeGreaterThan(0.4);
+    expect(max).toBeLessThan(0.45);
+    expect(
+      1 - (createCandidateEvaluator().rtoCompliance(SINGLE, { seconds: 1800 }, 2, IN_YEARS)?.mean ?? 0),
+    ).toBeLessThan(max);
   });
 });

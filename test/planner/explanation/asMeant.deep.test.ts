@@ -1,60 +1,63 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { advice, briefPlan } from "../../../src/report/plan/planText.js";
-import { planOf } from "../ask.js";
+import { formatPlanHeadline, formatPlanSummary } from "../../../src/report/plan/planText.js";
+import { cachedPlan } from "../ask.js";
 
 /** Plans for a few designs whose nodes have one failure mode. */
-const ask = (needs: string, beside = "", designs = "active-passive", nodes = 2) =>
-  planOf(`node: {failures: {hardware: {life: {exponential: 10y}}}}
+const planFor = (needs: string, extra = "", designs = "active-passive", nodes = 2) =>
+  cachedPlan(`node: {failures: {hardware: {life: {exponential: 10y}}}}
 repair: {exponential: 8h}
-${beside}
+${extra}
 needs: {${needs}, constraints: {architectures: [${designs}], maxNodes: ${nodes}}}`);
 
 describe("every given input is used", () => {
   it("price lists apply with the scenario's own repair times", () => {
     const costs = (server: string) =>
-      ask(`prices: [{like: own-hardware, server: ${server}, writtenOff: 5y}]`, "", "single").candidates[0]!
+      planFor(`prices: [{like: own-hardware, server: ${server}, writtenOff: 5y}]`, "", "single").candidates[0]!
         .infrastructure;
     expect(costs("$60k") - costs("$10k")).toBeCloseTo(50_000 / 5);
-    expect(advice(ask("prices: [cloud]", "", "single"))).toMatch(/^Rent single of 1 node/);
+    expect(formatPlanHeadline(planFor("prices: [cloud]", "", "single"))).toMatch(/^Rent single of 1 node/);
   });
 
   it("the data size sets the restore time after corruption: 18 TB at 100 MB/s take 50 h", () => {
     const needs = "data: {size: 18TB, restoreRate: 100MB/s}, objectives: {rto: {corruption: 24h}}";
-    const [way] = ask(needs, "corruption: {found: 1h}").obstacle!.relaxations;
-    expect(way!.value / 3600).toBeCloseTo(51, 0);
-    expect(ask(needs).recommendation).toBeNull();
-    expect(ask(needs, "corruption: {found: 1h, restore: 1h}").recommendation).not.toBeNull();
+    const [relaxation] = planFor(needs, "corruption: {found: 1h}").obstacle!.relaxations;
+    expect(relaxation!.value / 3600).toBeCloseTo(51, 0);
+    expect(planFor(needs).recommendation).toBeNull();
+    expect(planFor(needs, "corruption: {found: 1h, restore: 1h}").recommendation).not.toBeNull();
   });
 
   it("fencing does not rule out a single server", () => {
-    expect(advice(ask("objectives: {availability: 99%}", "fencing: {}", "single, active-passive"))).toMatch(
-      /^Buy single/,
-    );
+    expect(
+      formatPlanHeadline(planFor("objectives: {availability: 99%}", "fencing: {}", "single, active-passive")),
+    ).toMatch(/^Buy single/);
   });
 
   it("the summary names an input that is not used", () => {
-    const plan = ask("data: {restoreRate: 1MB/s}", "", "single");
-    expect(briefPlan(plan, { colour: false, width: 100 })).toContain("Not used (--details says why): restoreRate");
+    const plan = planFor("data: {restoreRate: 1MB/s}", "", "single");
+    expect(formatPlanSummary(plan, { color: false, width: 100 })).toContain(
+      "Not used (--details says why): restoreRate",
+    );
   });
 });
 
 describe("failure domains that only an objective names", () => {
   it("a pair in one region meets a region RPO only by shipping logs elsewhere", () => {
-    const { candidate } = ask("objectives: {rpo: {region: 15min}}, sites: {max: 1}").recommendation!;
+    const { candidate } = planFor("objectives: {rpo: {region: 15min}}, sites: {max: 1}").recommendation!;
     expect(candidate.settings).toBe("in 1 region, logs shipped every 5 min");
   });
 
   it("zones in one region are enough if the RTO allows waiting for the region", () => {
     const where = (region: string) =>
-      ask(`objectives: {rto: {zone: 10min, region: ${region}}}`, "state: stateless").recommendation?.candidate.settings;
+      planFor(`objectives: {rto: {zone: 10min, region: ${region}}}`, "state: stateless").recommendation?.candidate
+        .settings;
     expect([where("30d"), where("10min")]).toEqual(["in 2 zones of 1 region", "in 2 regions"]);
   });
 });
 
 describe("a plan's explanations", () => {
   it("credits a snapshot, not another node, with surviving corruption", () => {
-    const reasons = ask("objectives: {rpo: {corruption: 15min}}").recommendation!.reasons.join("\n");
+    const reasons = planFor("objectives: {rpo: {corruption: 15min}}").recommendation!.reasons.join("\n");
     expect(reasons).toContain("without, the newest backup can be 26 h old, more than the RPO of 15 min for corruption");
     expect(reasons).toContain("the newest snapshot can be 15 min old");
     expect(reasons).not.toMatch(/another node|write at once/);
@@ -62,34 +65,34 @@ describe("a plan's explanations", () => {
 
   it("relaxes two classes of one objective together", () => {
     const times = "detection: 10s\ntakeover: 20s\ncoverage: 100%\ncorruption: {found: 1h, restore: 1h}";
-    const [way] = ask("objectives: {rto: {node: 1s, corruption: 1s}}", times).obstacle!.relaxations;
-    expect(way!.after!.value).toBeCloseTo(30, 0);
-    expect(way!.value / 3600).toBeCloseTo(2, 1);
+    const [relaxation] = planFor("objectives: {rto: {node: 1s, corruption: 1s}}", times).obstacle!.relaxations;
+    expect(relaxation!.after!.value).toBeCloseTo(30, 0);
+    expect(relaxation!.value / 3600).toBeCloseTo(2, 1);
   });
 
   it("a relaxation takes tuning into account", () => {
     const backup = "backup: {declare: 10h, provision: 1min, restore: 1min}";
-    const [way] = ask("objectives: {rto: 1s}", backup, "backup-and-restore", 1).obstacle!.relaxations;
-    expect(way!.text).toContain("by a written rule");
-    expect(way!.value).toBeLessThan(3600);
+    const [relaxation] = planFor("objectives: {rto: 1s}", backup, "backup-and-restore", 1).obstacle!.relaxations;
+    expect(relaxation!.text).toContain("by a written rule");
+    expect(relaxation!.value).toBeLessThan(3600);
   });
 
   it("a relaxation does not add a third node for less than 1% of the downtime", () => {
-    const { obstacle } = ask("objectives: {availability: 99.99999%}", "takeover: 10min", "active-passive", 3);
+    const { obstacle } = planFor("objectives: {availability: 99.99999%}", "takeover: 10min", "active-passive", 3);
     expect(obstacle!.relaxations[0]!.to).toBe("active-passive/2");
   });
 
   it("quotes money in the period that the request used", () => {
-    const { obstacle, candidates } = ask("budget: $100/month", "", "single");
+    const { obstacle, candidates } = planFor("budget: $100/month", "", "single");
     expect(obstacle!.text).toContain(`a budget of $${Math.ceil(candidates[0]!.infrastructure / 12)} a month`);
-    const [flip] = ask("downtimeCost: $1/min", "", "single, active-passive").recommendation!.wouldChangeIf;
+    const [flip] = planFor("downtimeCost: $1/min", "", "single, active-passive").recommendation!.wouldChangeIf;
     expect(flip!.text).toContain(`$${Math.round(60 * flip!.value!)} a minute`);
   });
 
   it("says what breaks a tie", () => {
-    const [flip] = ask("downtimeCost: $1/min", "", "single, active-passive").recommendation!.wouldChangeIf;
-    const tie = ask(`downtimeCost: $${(1.001 * flip!.value!).toFixed(4)}/s`, "", "single, active-passive");
-    expect(advice(tie)).toMatch(
+    const [flip] = planFor("downtimeCost: $1/min", "", "single, active-passive").recommendation!.wouldChangeIf;
+    const tie = planFor(`downtimeCost: $${(1.001 * flip!.value!).toFixed(4)}/s`, "", "single, active-passive");
+    expect(formatPlanHeadline(tie)).toMatch(
       /As good is single .* less to have and is down longer, so the price of downtime tips it/,
     );
     expect(tie.recommendation!.reasons.join()).not.toContain("the money decides");
@@ -97,7 +100,7 @@ describe("a plan's explanations", () => {
 });
 
 it("skips the most expensive candidates and says so: three of 2 + 2 + 1 nodes survive any zone outage", () => {
-  const { recommendation, notes } = planOf(`needs:
+  const { recommendation, notes } = cachedPlan(`needs:
   services: [{kind: stateless, demand: 3000/s, capacityPerNode: 1000/s}]
   objectives: {rto: {zone: 1min}}
   constraints: {repairContracts: [four-hour]}`);

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { percent } from "../../../src/objectives/words.js";
-import { planText } from "../../../src/report/plan/planText.js";
-import { planOf } from "../ask.js";
+import { formatRoundedPercentRange } from "../../../src/objectives/words.js";
+import { formatPlanDetails } from "../../../src/report/plan/planText.js";
+import { cachedPlan } from "../ask.js";
 
 const MINUTE =
   "needs: {downtimeCost: $200/min, constraints: {repairContracts: [next-business-day, four-hour], architectures: [backup-and-restore, active-passive], maxNodes: 2, settings: false}}";
 const at = (rto: string, nodes = 2) =>
-  planOf(MINUTE.replace("maxNodes: 2", `maxNodes: ${nodes}`), { "objectives.rto": rto });
-const textOf = (plan: ReturnType<typeof planOf>) => planText(plan, { colour: false, width: 100 });
+  cachedPlan(MINUTE.replace("maxNodes: 2", `maxNodes: ${nodes}`), { "objectives.rto": rto });
+const formatDetails = (plan: ReturnType<typeof cachedPlan>) => formatPlanDetails(plan, { color: false, width: 100 });
 
 describe("statements about the candidates that lost", () => {
   test("the recommended cluster with faster repair is feasible too", { tags: "deep" }, () => {
@@ -15,7 +15,7 @@ describe("statements about the candidates that lost", () => {
     expect(plan.recommendation?.candidate.id).toBe("active-passive/2/next-business-day");
     const faster = plan.candidates.find(({ id }) => id === "active-passive/2/four-hour");
     expect(faster).toMatchObject({ feasible: true, rto: "met" });
-    expect(textOf(plan)).not.toContain("nothing else considered");
+    expect(formatDetails(plan)).not.toContain("nothing else considered");
   });
 
   test("at every RTO each loser is feasible, infeasible or inconclusive, and the reasons agree", {
@@ -50,8 +50,8 @@ describe("statements about the candidates that lost", () => {
     const [rto] = obstacle?.excludes ?? [];
     expect(rto?.unclear).toBe(candidates.filter(({ unclear }) => unclear).length);
     expect(rto?.unclear).toBeGreaterThan(0);
-    expect(textOf(at("56.5s"))).toMatch(/^Nothing considered surely does what is asked: /);
-    expect(textOf(at("56.5s"))).toContain(`(${rto?.unclear} more: too close to tell)`);
+    expect(formatDetails(at("56.5s"))).toMatch(/^Nothing considered surely does what is asked: /);
+    expect(formatDetails(at("56.5s"))).toContain(`(${rto?.unclear} more: too close to tell)`);
   });
 });
 
@@ -64,32 +64,32 @@ describe("compliance percentages", () => {
     [0.884, 0.95, "88 to 95 %"],
     [0.8931, 0.9069, "89.3 to 90.7 %"],
   ])("%f to %f", (low, high, text) => {
-    expect(percent({ mean: (low + high) / 2, low, high, level: 0.99 })).toBe(text);
+    expect(formatRoundedPercentRange({ mean: (low + high) / 2, low, high, level: 0.99 })).toBe(text);
   });
 
   test("a plan never says 100%, whatever compliance is required", { tags: "deep" }, () => {
-    const asked = planOf(MINUTE, { "objectives.rto": "48h", "objectives.compliance": "99.99%" });
-    expect(textOf(asked)).not.toMatch(/\b100 %/);
-    expect(textOf(asked)).toContain("99.99 % is asked");
-    expect(textOf(at("60s"))).not.toMatch(/\b100 %/);
+    const result = cachedPlan(MINUTE, { "objectives.rto": "48h", "objectives.compliance": "99.99%" });
+    expect(formatDetails(result)).not.toMatch(/\b100 %/);
+    expect(formatDetails(result)).toContain("99.99 % is asked");
+    expect(formatDetails(at("60s"))).not.toMatch(/\b100 %/);
   });
 });
 
 test("the recommended candidate's warnings come after the headline and before the reasons", {
   tags: "deep",
 }, () => {
-  const plan = planOf(MINUTE, { "objectives.rto": "20min", detection: "25min" });
+  const plan = cachedPlan(MINUTE, { "objectives.rto": "20min", detection: "25min" });
   expect(plan.candidates[0]?.warnings.map(({ code }) => code)).toContain("detection-exceeds-rto");
   const certain = at("60s");
   expect(certain.recommendation?.warnings.map(({ code }) => code)).toContain("no-common-cause");
-  const lines = textOf(certain).split("\n");
+  const lines = formatDetails(certain).split("\n");
   expect(lines[1]).toMatch(/^warning: more than five nines without a common cause/);
   expect(lines.indexOf("Why")).toBeGreaterThan(1);
 });
 
 test("a cluster that needs all its servers is not called highly available", () => {
   const strategy = (perNode: number) =>
-    planOf(`needs:
+    cachedPlan(`needs:
   services: [{kind: stateless, demand: 3000/s, capacityPerNode: ${perNode}/s}]
   objectives: {availability: 99%}
   constraints: {architectures: [active-active], repairContracts: [four-hour], maxNodes: 3}`).recommendation?.strategy;

@@ -1,17 +1,17 @@
 // @module-tag deep
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
-import { assumeEnvironment } from "../../../src/planner/environment/assumeEnvironment.js";
-import { judge, priceOf } from "../../../src/planner/evaluation/judge.js";
-import { newGauge } from "../../../src/planner/evaluation/measure.js";
-import { unheard, unheardIn } from "../../../src/planner/explanation/unheard.js";
-import { termsOf } from "../../../src/planner/plan.js";
-import { readQuestion } from "../../../src/planner/question.js";
-import { hasim } from "../../cli/hasim.js";
-import { catalogue } from "../../scenario/catalogue.js";
+import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
+import { chooseExternalOutageSources } from "../../../src/planner/environment/assumeEnvironment.js";
+import { assessCandidate, computeCandidateCost } from "../../../src/planner/evaluation/judge.js";
+import { createCandidateEvaluator } from "../../../src/planner/evaluation/measure.js";
+import { explainIgnoredFields, parseIgnoredFieldsFromNotes } from "../../../src/planner/explanation/unheard.js";
+import { extractPlanRequirements } from "../../../src/planner/plan.js";
+import { parsePlanRequest } from "../../../src/planner/question.js";
+import { runHasim } from "../../cli/hasim.js";
+import { shippedCatalog } from "../../scenario/catalogue.js";
 
-const QUESTION = `
+const REQUEST = `
 environment: none
 node: {failures: {hardware: {life: {exponential: 10y}}}}
 repair: {exponential: 8h}
@@ -113,32 +113,39 @@ const withKey = (document, [key, ...inner]: string[], value) =>
 /**
  * Returns everything that a plan chooses by and the keys that it reports as ignored, or the problems of the request.
  */
-function marketOf(document: unknown) {
-  const read = readQuestion({ text: JSON.stringify(document), fileName: "x.yaml", catalogue });
-  if ("problems" in read) return read;
-  const asked = assumeEnvironment(read);
-  const [{ candidates }, terms, gauge] = [candidatesFor(asked), termsOf(asked), newGauge()];
-  const figures = candidates.map((one) => {
-    const { measured, feasible } = judge(gauge, one, terms, "short");
-    return [one.id, feasible, priceOf(one, measured, terms).total.high];
+function evaluateAll(document: unknown) {
+  const parsed = parsePlanRequest({ text: JSON.stringify(document), fileName: "x.yaml", catalog: shippedCatalog });
+  if ("problems" in parsed) return parsed;
+  const context = chooseExternalOutageSources(parsed);
+  const [{ candidates }, requirements, evaluator] = [
+    generateCandidates(context),
+    extractPlanRequirements(context),
+    createCandidateEvaluator(),
+  ];
+  const figures = candidates.map((tested) => {
+    const { metrics, feasible } = assessCandidate(evaluator, tested, requirements, "short");
+    return [tested.id, feasible, computeCandidateCost(tested, metrics, requirements).total.high];
   });
-  return { figures: JSON.stringify(figures), unused: unheardIn(unheard(asked, candidates, true)) };
+  return {
+    figures: JSON.stringify(figures),
+    unused: parseIgnoredFieldsFromNotes(explainIgnoredFields(context, candidates, true)),
+  };
 }
 
-const usual = marketOf(parse(QUESTION));
+const baseline = evaluateAll(parse(REQUEST));
 
 it("every key of a scenario and of its needs has an extreme value here", async () => {
-  const { properties } = JSON.parse((await hasim(["schema"])).stdout);
+  const { properties } = JSON.parse((await runHasim(["schema"])).stdout);
   const keys = [...Object.keys(properties), ...Object.keys(properties.needs.properties).map((key) => `needs.${key}`)];
   const tried = [...NO_INPUT, ...Object.keys(EXTREME)];
-  expect(keys.filter((key) => !tried.some((one) => `${one}.`.startsWith(`${key}.`)))).toEqual([]);
+  expect(keys.filter((key) => !tried.some((tested) => `${tested}.`.startsWith(`${key}.`)))).toEqual([]);
 });
 
 it.each(Object.entries(EXTREME))("%s changes the plan, is rejected, or is reported as ignored", (key, value) => {
   const path = key.split(".");
-  const found = marketOf(withKey(parse(QUESTION), path, value));
-  if ("problems" in found) return;
-  const isSaid = found.unused.includes(path.at(-1)!);
-  const isSame = "figures" in usual && found.figures === usual.figures;
-  expect({ isSaid }).toEqual({ isSaid: isSame });
+  const result = evaluateAll(withKey(parse(REQUEST), path, value));
+  if ("problems" in result) return;
+  const isReported = result.unused.includes(path.at(-1)!);
+  const isSame = "figures" in baseline && result.figures === baseline.figures;
+  expect({ isReported }).toEqual({ isReported: isSame });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { hasim } from "../../cli/hasim.js";
-import { planOf } from "../ask.js";
+import { runHasim } from "../../cli/hasim.js";
+import { cachedPlan } from "../ask.js";
 
 const NEEDS = `needs:
   services: [{kind: stateful}]
@@ -12,15 +12,22 @@ const NEEDS = `needs:
 
 describe("the listed defaults", () => {
   test("exclude what the needs specify", { tags: "deep" }, () => {
-    const listed = planOf(NEEDS).assumptions.map(({ what }) => what);
-    for (const said of ["horizon", "state", "objectives.compliance", "backup.every", "backup.takes", "backup.restore"])
-      expect(listed).not.toContain(said);
+    const listed = cachedPlan(NEEDS).assumptions.map(({ what }) => what);
+    for (const specified of [
+      "horizon",
+      "state",
+      "objectives.compliance",
+      "backup.every",
+      "backup.takes",
+      "backup.restore",
+    ])
+      expect(listed).not.toContain(specified);
     expect(listed).toContain("backup.declare");
   });
 
   test("exclude what a flag specifies: --years", () => {
     const by = (years: string | undefined) =>
-      planOf(
+      cachedPlan(
         "needs: {constraints: {architectures: [single], repairContracts: [four-hour]}}",
         years ? { horizon: years } : {},
       );
@@ -30,18 +37,18 @@ describe("the listed defaults", () => {
 });
 
 describe("if no design fits", () => {
-  const first = ({ obstacle }: ReturnType<typeof planOf>) => obstacle?.text;
+  const first = ({ obstacle }: ReturnType<typeof cachedPlan>) => obstacle?.text;
 
   test("the first sentence says what blocks the nearest design", () => {
     const load = { "service.demand": "4000/s", "service.capacityPerNode": "1500/s" };
-    expect(first(planOf("needs: {}", load))).toMatch(/active-active .* nobody says .* \(--state stateless\)/);
-    expect(first(planOf("needs: {}", { ...load, state: "stateful" }))).toMatch(
+    expect(first(cachedPlan("needs: {}", load))).toMatch(/active-active .* nobody says .* \(--state stateless\)/);
+    expect(first(cachedPlan("needs: {}", { ...load, state: "stateful" }))).toMatch(
       /active-active .* the service keeps data/,
     );
   });
 
   test("the obstacle names the constraint to drop", () => {
-    const { obstacle } = planOf("needs: {constraints: {architectures: [n+1]}}");
+    const { obstacle } = cachedPlan("needs: {constraints: {architectures: [n+1]}}");
     expect(obstacle?.text).toMatch(
       /^no design fits; n\+1 comes nearest, .* there is one; the nearest way out: another design/,
     );
@@ -51,9 +58,9 @@ describe("if no design fits", () => {
 
 test("suggests a missing value as a flag for flags, and as a field for files", async () => {
   const load = ["--demand", "4000/s", "--capacity-per-node", "1500/s", "--growth", "20%"];
-  expect((await hasim(["plan", ...load])).stderr).toMatch(/^--growth .*\(such as --horizon 3y\)$/m);
+  expect((await runHasim(["plan", ...load])).stderr).toMatch(/^--growth .*\(such as --horizon 3y\)$/m);
   const text = "needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s, growth: 20%}]}";
-  expect((await hasim(["plan", "s.yaml"], { "s.yaml": text })).stderr).toMatch(
+  expect((await runHasim(["plan", "s.yaml"], { "s.yaml": text })).stderr).toMatch(
     /^s\.yaml:1:\d+ .*\(such as horizon: 3y\)$/m,
   );
 });

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { planOf } from "../ask.js";
+import { cachedPlan } from "../ask.js";
 
 const PAIR = "constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}";
 /** Lists the fields that a plan's notes report as ignored. */
-const inVain = (text) =>
-  planOf(text).notes.flatMap((note) => /^(\w+): (changes nothing|that of needs is taken)/.exec(note)?.[1] ?? []);
+const listIgnored = (text) =>
+  cachedPlan(text).notes.flatMap((note) => /^(\w+): (changes nothing|that of needs is taken)/.exec(note)?.[1] ?? []);
 
 it("a plan names the fields that it ignores", { tags: "deep" }, () => {
   const text = `
@@ -13,10 +13,10 @@ horizon: 20y
 recovery: {declare: 3d}
 downtimeCost: $1M/min
 needs: {objectives: {availability: 99.99%}, downtimeCost: $1/min, dataLossCost: $5/min, data: {writeRate: 9MB/s}, ${PAIR}}`;
-  expect(inVain(text)).toEqual(["downtimeCost", "nodes", "horizon", "recovery", "dataLossCost", "writeRate"]);
-  expect(inVain(`needs: {objectives: {availability: 99.99%}, backup: {every: 90d}, ${PAIR}}`)).toEqual(["backup"]);
+  expect(listIgnored(text)).toEqual(["downtimeCost", "nodes", "horizon", "recovery", "dataLossCost", "writeRate"]);
+  expect(listIgnored(`needs: {objectives: {availability: 99.99%}, backup: {every: 90d}, ${PAIR}}`)).toEqual(["backup"]);
 });
 
 it("a plan does not name fields that have an effect", () => {
-  expect(inVain(`downtimeCost: $1/min\nneeds: {services: [{growth: 10%}], horizon: 3y, ${PAIR}}`)).toEqual([]);
+  expect(listIgnored(`downtimeCost: $1/min\nneeds: {services: [{growth: 10%}], horizon: 3y, ${PAIR}}`)).toEqual([]);
 });

@@ -1,8 +1,16 @@
 // @module-tag deep
 import fc from "fast-check";
 import { describe, test } from "vitest";
-import type { Terms } from "../../../src/planner/evaluation/judge.js";
-import { type Asked, dearerDowntime, easierTerms, marketOf, nothingBetter, variation, varied } from "./laws.js";
+import type { PlanRequirements } from "../../../src/planner/evaluation/judge.js";
+import {
+  applyVariation,
+  expectLooserIsCheaper,
+  expectMonotoneInDowntimeCost,
+  expectNotDominated,
+  getSelectionProblem,
+  requirementsVariation,
+  type SelectionProblem,
+} from "./laws.js";
 
 const SERVER = `
 repair: {exponential: 8h}
@@ -12,7 +20,7 @@ node: {failures: {hardware: {life: {exponential: 200d}}}}`;
  * Requests for other designs. Some are solved; others are simulated, because their chains are too large or their
  * distributions are not exponential.
  */
-const WORLDS = {
+const REQUESTS = {
   "what copies and backups lose": `${SERVER}
 needs:
   objectives: {rto: {node: 10min}, rpo: {node: 1min}}
@@ -58,14 +66,16 @@ needs:
   constraints: {architectures: [active-active], maxNodes: 4}`,
 };
 
-describe.each(Object.entries(WORLDS))("%s", (_name, text) => {
-  const holds = (law: (asked: Asked, terms: Terms) => void) =>
+describe.each(Object.entries(REQUESTS))("%s", (_name, text) => {
+  const holds = (property: (problem: SelectionProblem, requirements: PlanRequirements) => void) =>
     fc.assert(
-      fc.property(variation, (how) => law(marketOf(text), varied(marketOf(text), how))),
+      fc.property(requirementsVariation, (change) =>
+        property(getSelectionProblem(text), applyVariation(getSelectionProblem(text), change)),
+      ),
       { seed: 7, numRuns: 100 },
     );
 
-  test("a higher downtime cost never raises the recommended downtime", () => holds(dearerDowntime));
-  test("looser requirements never raise the cost", () => holds(easierTerms));
-  test("a dominated candidate is never recommended", () => holds(nothingBetter));
+  test("a higher downtime cost never raises the recommended downtime", () => holds(expectMonotoneInDowntimeCost));
+  test("looser requirements never raise the cost", () => holds(expectLooserIsCheaper));
+  test("a dominated candidate is never recommended", () => holds(expectNotDominated));
 });

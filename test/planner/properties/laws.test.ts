@@ -1,21 +1,21 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Terms } from "../../../src/planner/evaluation/judge.js";
-import type { Judged, PlanResult } from "../../../src/results/plan.js";
-import { freshPlanOf } from "../ask.js";
+import type { PlanRequirements } from "../../../src/planner/evaluation/judge.js";
+import type { CandidateResult, PlanResult } from "../../../src/results/plan.js";
+import { freshPlan } from "../ask.js";
 import {
-  type Asked,
-  advised,
-  dearerDowntime,
-  easierTerms,
-  marketOf,
-  nothingBetter,
-  variation,
-  varied,
+  applyVariation,
+  expectLooserIsCheaper,
+  expectMonotoneInDowntimeCost,
+  expectNotDominated,
+  getSelectionProblem,
+  recommendFrom,
+  requirementsVariation,
+  type SelectionProblem,
 } from "./laws.js";
-import { question, textOf } from "./smallQuestions.js";
+import { formatSmallRequest, smallRequest } from "./smallQuestions.js";
 
-const chosen = ({ candidates, recommendation }: PlanResult): Judged | undefined =>
+const chosen = ({ candidates, recommendation }: PlanResult): CandidateResult | undefined =>
   candidates.find(({ id }) => id === recommendation?.candidate.id);
 
 /** Servers from very unreliable to unrealistically good, with low and high failover success rates. */
@@ -31,26 +31,26 @@ const models = fc.constantFrom(
 );
 
 describe("for any requirements", () => {
-  const holds = (law: (asked: Asked, terms: Terms) => void) =>
+  const holds = (property: (input: SelectionProblem, requirements: PlanRequirements) => void) =>
     fc.assert(
-      fc.property(models, variation, (model, how) => {
-        const asked = marketOf(textOf({ ...model, perHour: 0, nines: 3 }));
-        law(asked, varied(asked, how));
+      fc.property(models, requirementsVariation, (model, change) => {
+        const input = getSelectionProblem(formatSmallRequest({ ...model, perHour: 0, nines: 3 }));
+        property(input, applyVariation(input, change));
       }),
       { seed: 7, numRuns: 300 },
     );
 
-  test("a higher downtime cost never raises the recommended downtime", () => holds(dearerDowntime));
-  test("looser requirements never raise the cost", () => holds(easierTerms));
-  test("a dominated candidate is never recommended", () => holds(nothingBetter));
+  test("a higher downtime cost never raises the recommended downtime", () => holds(expectMonotoneInDowntimeCost));
+  test("looser requirements never raise the cost", () => holds(expectLooserIsCheaper));
+  test("a dominated candidate is never recommended", () => holds(expectNotDominated));
 
   test("a full plan recommends the candidate that these properties test", () =>
     fc.assert(
-      fc.property(question, (asked) => {
-        const text = textOf(asked);
-        const { market, terms } = marketOf(text);
-        const own = chosen(freshPlanOf(text));
-        expect(own?.id ?? null).toBe(advised(market, terms).id);
+      fc.property(smallRequest, (input) => {
+        const text = formatSmallRequest(input);
+        const { candidateSet, requirements } = getSelectionProblem(text);
+        const own = chosen(freshPlan(text));
+        expect(own?.id ?? null).toBe(recommendFrom(candidateSet, requirements).id);
       }),
       { seed: 7, numRuns: 3 },
     ));
@@ -60,26 +60,26 @@ describe("the recommendation is invariant under", () => {
   const RACKS = (names: readonly string[]) => `
 sites:
 ${names.map((name, i) => `  - {name: ${name}, kind: rack, nodes: ${i === 0 ? 1 : 0}, life: {exponential: ${name.length}y}, repair: {exponential: 5h}}`).join("\n")}`;
-  const asked = { life: 300, repair: 8, coverage: 98, perHour: 500, nines: 3 };
-  const costOf = (text: string) => {
-    const { market, terms } = marketOf(text);
-    const { id, total, down } = advised(market, terms);
+  const input = { life: 300, repair: 8, coverage: 98, perHour: 500, nines: 3 };
+  const summarize = (text: string) => {
+    const { candidateSet, requirements } = getSelectionProblem(text);
+    const { id, total, down } = recommendFrom(candidateSet, requirements);
     return [id?.split("/").slice(0, 2), total.toFixed(9), down.toFixed(12)];
   };
 
   test("the names and order of failure domains", () => {
-    const plain = costOf(textOf(asked, RACKS(["aa", "bbb", "cccc"])));
-    expect(costOf(textOf(asked, RACKS(["xx", "yyy", "zzzz"])))).toEqual(plain);
-    expect(costOf(textOf(asked, RACKS(["cccc", "aa", "bbb"])))).toEqual(plain);
+    const plain = summarize(formatSmallRequest(input, RACKS(["aa", "bbb", "cccc"])));
+    expect(summarize(formatSmallRequest(input, RACKS(["xx", "yyy", "zzzz"])))).toEqual(plain);
+    expect(summarize(formatSmallRequest(input, RACKS(["cccc", "aa", "bbb"])))).toEqual(plain);
   });
 
   test("the currency label", () => {
-    const euros = `${textOf(asked)}prices: {like: own-hardware, exchange: €1}`.replace("$500", "€500");
-    expect(costOf(euros)).toEqual(costOf(textOf(asked)));
+    const euros = `${formatSmallRequest(input)}prices: {like: own-hardware, exchange: €1}`.replace("$500", "€500");
+    expect(summarize(euros)).toEqual(summarize(formatSmallRequest(input)));
   });
 
   test("adding a dominated candidate", () => {
-    const more = textOf(asked).replace("[single, active-passive]", "[single, active-passive, quorum]");
-    expect(costOf(more)).toEqual(costOf(textOf(asked)));
+    const more = formatSmallRequest(input).replace("[single, active-passive]", "[single, active-passive, quorum]");
+    expect(summarize(more)).toEqual(summarize(formatSmallRequest(input)));
   });
 });

@@ -1,17 +1,20 @@
 import fc from "fast-check";
 
 /** Generates requests whose few candidates are quick to solve, varying MTBF, repair time and failover success rate. */
-export const question = fc.record({
+export const smallRequest = fc.record({
   life: fc.integer({ min: 20, max: 2000 }),
   repair: fc.integer({ min: 1, max: 100 }),
   coverage: fc.integer({ min: 50, max: 100 }),
   perHour: fc.integer({ min: 0, max: 3000 }),
   nines: fc.double({ min: 1, max: 4, noNaN: true }),
 });
-export type Question = typeof question extends fc.Arbitrary<infer Q> ? Q : never;
+export type SmallRequest = typeof smallRequest extends fc.Arbitrary<infer Q> ? Q : never;
 
 /** Formats a small request as a scenario. */
-export const textOf = ({ life, repair, coverage, perHour, nines }: Question, more = "") => `state: stateless
+export const formatSmallRequest = (
+  { life, repair, coverage, perHour, nines }: SmallRequest,
+  more = "",
+) => `state: stateless
 repair: {exponential: ${repair}h}
 crews: 1
 coverage: ${coverage}%

@@ -1,11 +1,11 @@
 // @module-tag deep
 
 import { describe, expect, test } from "vitest";
-import type { Flip } from "../../../src/results/plan.js";
-import { chooseCandidate, type PlanChoice, planOf } from "../ask.js";
+import type { BreakEvenPoint } from "../../../src/results/plan.js";
+import { cachedPlan, chooseCandidate, type PlanChoice } from "../ask.js";
 
 // Requests with few candidates, since each is planned many times. Some specify their own failure rate.
-const questions: Readonly<Record<string, string>> = {
+const requests: Readonly<Record<string, string>> = {
   "a minute, and downtime has a price":
     "needs: {objectives: {rto: 60s}, downtimeCost: $200/min, constraints: {repairContracts: [next-business-day, four-hour], architectures: [backup-and-restore, active-passive], maxNodes: 2}}",
   "two days, and hardly a price":
@@ -15,58 +15,58 @@ const questions: Readonly<Record<string, string>> = {
 };
 
 /** Plans again with the input of a break-even point set to `value`. */
-function replanned(text: string, { input }: Flip, value: number): PlanChoice {
+function replanAt(text: string, { input }: BreakEvenPoint, value: number): PlanChoice {
   const overrides: Record<string, string> =
     input === "rto" ? { "objectives.rto": `${value.toFixed(6)}s` } : { downtimeCost: `$${value.toFixed(9)}/s` };
   return chooseCandidate(text, overrides);
 }
 
-const idOf = (plan: PlanChoice) => plan.recommendation?.candidate.id ?? null;
+const recommendedId = (plan: PlanChoice) => plan.recommendation?.candidate.id ?? null;
 
-describe.each(Object.entries(questions))("%s", (_, text) => {
-  const plan = planOf(text);
-  const flips = plan.recommendation?.wouldChangeIf ?? [];
+describe.each(Object.entries(requests))("%s", (_, text) => {
+  const plan = cachedPlan(text);
+  const points = plan.recommendation?.wouldChangeIf ?? [];
 
   test("has break-even points, including a shorter RTO", () => {
-    expect(flips.map(({ input, direction }) => `${input} ${direction}`)).toContain("rto below");
+    expect(points.map(({ input, direction }) => `${input} ${direction}`)).toContain("rto below");
   });
 
-  test.each(flips)(
+  test.each(points)(
     "$input $direction $value: replanning on both sides gives the reported recommendations",
 
     (flip) => {
       const { value, surelyAt, direction, to } = flip;
       if (value === null || surelyAt === null) throw new Error("a stated objective has a value");
       const [inside, beyond] = direction === "below" ? [1, 1 / 1.01] : [1 / 1.01, 1.01];
-      expect(idOf(replanned(text, flip, value * inside))).toBe(idOf(plan));
-      expect(idOf(replanned(text, flip, surelyAt))).toBe(to);
+      expect(recommendedId(replanAt(text, flip, value * inside))).toBe(recommendedId(plan));
+      expect(recommendedId(replanAt(text, flip, surelyAt))).toBe(to);
       // The text says so if the two are further apart than "about" allows.
       const further = direction === "below" ? value / surelyAt : surelyAt / value;
       expect(flip.text.includes("too close to tell")).toBe(further > 1.03);
-      if (further <= 1.03) expect(idOf(replanned(text, flip, value * beyond))).toBe(to);
+      if (further <= 1.03) expect(recommendedId(replanAt(text, flip, value * beyond))).toBe(to);
     },
   );
 });
 
 test("prints a low price to within 1%, in the period that the request used", () => {
-  const plan = planOf(
+  const plan = cachedPlan(
     "repair: {exponential: 48h}\ncrews: 1\nnode: {failures: {hardware: {life: 10d}}}\nneeds: {downtimeCost: $2000/h, constraints: {architectures: [single, active-passive], maxNodes: 2}}",
   );
   const flip = plan.recommendation?.wouldChangeIf.find(({ input }) => input === "downtimeCost");
   const [, amount = ""] = /\$([\d,.]+) an hour/.exec(flip?.text ?? "") ?? [];
   expect((flip?.value ?? 1) * 3600).toBeLessThan(100);
-  const said = Number(amount.replace(",", "")) / 3600;
-  expect(said / (flip?.value ?? 0)).toBeGreaterThan(0.99);
-  expect(said / (flip?.value ?? 0)).toBeLessThan(1.01);
+  const printed = Number(amount.replace(",", "")) / 3600;
+  expect(printed / (flip?.value ?? 0)).toBeGreaterThan(0.99);
+  expect(printed / (flip?.value ?? 0)).toBeLessThan(1.01);
 });
 
 test("the nearest relaxation is feasible, and a slightly smaller one is not", () => {
-  const text = `${questions["a minute, and downtime has a price"]}`;
+  const text = `${requests["a minute, and downtime has a price"]}`;
   const at = (rto: string) => chooseCandidate(text, { "objectives.rto": rto });
-  const [way] = planOf(text, { "objectives.rto": "20s" }).obstacle?.relaxations ?? [];
-  expect(way?.objective).toBe("rto");
-  expect(idOf(at(`${way?.value}s`))).toBe(way?.to);
-  expect(idOf(at(`${(way?.value ?? 0) / 1.03}s`))).toBeNull();
+  const [relaxation] = cachedPlan(text, { "objectives.rto": "20s" }).obstacle?.relaxations ?? [];
+  expect(relaxation?.objective).toBe("rto");
+  expect(recommendedId(at(`${relaxation?.value}s`))).toBe(relaxation?.to);
+  expect(recommendedId(at(`${(relaxation?.value ?? 0) / 1.03}s`))).toBeNull();
 });
 
 test.each([
@@ -77,7 +77,7 @@ test.each([
   (life, isNamed) => {
     // The second server costs $8360 a year more and saves an hour per failure: $95,000 an hour, or a thousand times as
     // much.
-    const { recommendation } = planOf(`state: stateless
+    const { recommendation } = cachedPlan(`state: stateless
 node: {failures: {hardware: {life: {exponential: ${life}}}}}
 detection: immediate
 takeover: immediate

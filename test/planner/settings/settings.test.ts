@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { check, solve } from "../../../src/index.js";
-import { scenarioText } from "../../../src/report/plan/scenarioText.js";
+import { formatRecommendedScenario } from "../../../src/report/plan/scenarioText.js";
 import type { PlanResult } from "../../../src/results/plan.js";
-import { planOf } from "../ask.js";
+import { cachedPlan } from "../ask.js";
 
 /** A server with an RPO of 15 minutes. A daily backup that takes two hours can be 26 hours old. */
 const LEDGER = (more = "", constraints = "") => `${more}
@@ -15,18 +15,18 @@ const settings = ({ recommendation }: PlanResult) => recommendation?.candidate.s
 
 describe("a setting that a plan tunes before buying more", () => {
   test("appears in the exported scenario, costs what the plan says, and meets the objectives", () => {
-    const planned = planOf(LEDGER());
+    const planned = cachedPlan(LEDGER());
     expect(settings(planned)).toBe("logs shipped every 5 min");
-    const written = scenarioText(planned)!;
-    expect(check(written)).toEqual([]);
-    const { cost, rpo } = solve(written);
-    const advised = planned.candidates.find(({ id }) => id === planned.recommendation?.candidate.id);
-    expect(cost.infrastructure).toBeCloseTo(advised!.infrastructure, 6);
+    const exported = formatRecommendedScenario(planned)!;
+    expect(check(exported)).toEqual([]);
+    const { cost, rpo } = solve(exported);
+    const recommended = planned.candidates.find(({ id }) => id === planned.recommendation?.candidate.id);
+    expect(cost.infrastructure).toBeCloseTo(recommended!.infrastructure, 6);
     expect(rpo?.verdict).toBe("met");
   });
 
   test("is reported with its price and with what is missed without it", () => {
-    const { because, purchases, takesForGranted } = planOf(LEDGER()).recommendation!;
+    const { because, purchases, takesForGranted } = cachedPlan(LEDGER()).recommendation!;
     expect(because[0]).toMatchObject({ decides: "settings", instead: "backup-and-restore/1/four-hour" });
     expect(because[0]?.text).toMatch(/^logs shipped every 5 min costs \$140 a year; without, .*26 h old/);
     expect(purchases).toContainEqual(expect.objectContaining({ what: "logArchive", each: 140 }));
@@ -34,43 +34,43 @@ describe("a setting that a plan tunes before buying more", () => {
   });
 
   test("is not chosen if it costs more than another server", { tags: "deep" }, () => {
-    const dear = planOf(LEDGER("prices: {like: own-hardware, logArchive: $20k/y}"));
-    expect(dear.recommendation?.candidate.architecture).toBe("active-passive");
+    const expensive = cachedPlan(LEDGER("prices: {like: own-hardware, logArchive: $20k/y}"));
+    expect(expensive.recommendation?.candidate.architecture).toBe("active-passive");
   });
 
   test("is not changed if the constraints forbid it, which is named as the obstacle if nothing else helps", {
     tags: "deep",
   }, () => {
-    expect(planOf(LEDGER("", ", settings: false")).recommendation?.candidate.architecture).toBe("active-passive");
-    const alone = planOf(LEDGER("", ", settings: false").replace(", active-passive]", "]"));
+    expect(cachedPlan(LEDGER("", ", settings: false")).recommendation?.candidate.architecture).toBe("active-passive");
+    const alone = cachedPlan(LEDGER("", ", settings: false").replace(", active-passive]", "]"));
     expect(alone.recommendation).toBeNull();
-    const lifted = alone.obstacle?.relaxations.find(({ objective }) => objective === "constraints.settings");
-    expect(lifted?.text).toMatch(/^logs shipped every 5 min, with backup-and-restore of 1 node/);
+    const relaxation = alone.obstacle?.relaxations.find(({ objective }) => objective === "constraints.settings");
+    expect(relaxation?.text).toMatch(/^logs shipped every 5 min, with backup-and-restore of 1 node/);
   });
 
   test("reduces the relaxation needed: logs shipped every minute, plus 10 s in transit", () => {
-    const alone = planOf(LEDGER().replace(", active-passive]", "]"), { "objectives.rpo": "10s" });
+    const alone = cachedPlan(LEDGER().replace(", active-passive]", "]"), { "objectives.rpo": "10s" });
     expect(alone.recommendation).toBeNull();
-    const [way] = alone.obstacle?.relaxations ?? [];
-    expect(way).toMatchObject({ objective: "rpo", to: expect.stringContaining("logs-shipped-every-1-min") });
-    expect(way?.value).toBeGreaterThanOrEqual(70);
-    expect(way?.value).toBeLessThan(71);
+    const [relaxation] = alone.obstacle?.relaxations ?? [];
+    expect(relaxation).toMatchObject({ objective: "rpo", to: expect.stringContaining("logs-shipped-every-1-min") });
+    expect(relaxation?.value).toBeGreaterThanOrEqual(70);
+    expect(relaxation?.value).toBeLessThan(71);
   });
 
   test("is recognized as part of the current setup in the next plan", { tags: "deep" }, () => {
     const today = "{architecture: backup-and-restore, nodes: 1, settings: logs-shipped-every-5-min}";
-    const again = planOf(`${LEDGER().trimEnd()}\n  today: ${today}\n`);
+    const again = cachedPlan(`${LEDGER().trimEnd()}\n  today: ${today}\n`);
     expect(again.options[0]).toMatchObject({ is: ["cheapest", "leastChange", "today"], changes: [] });
   });
 
   test("is not needed if the scenario's backups are already frequent enough", { tags: "deep" }, () => {
-    const hourly = planOf(LEDGER("backup: {every: 5min, takes: 1min}"));
+    const hourly = cachedPlan(LEDGER("backup: {every: 5min, takes: 1min}"));
     expect(settings(hourly)).toBeNull();
   });
 
   test("is chosen if data loss is priced, even without an RPO", { tags: "deep" }, () => {
     const priced = (perHour: string) =>
-      planOf(
+      cachedPlan(
         `needs: {dataLossCost: ${perHour}, objectives: {rto: 48h}, constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}}`,
       );
     expect(settings(priced("$1000/h"))).toBe("logs shipped every 5 min");

@@ -1,24 +1,31 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../src/api/platforms.js";
-import { masterKey } from "../../../src/kernel/random/streams.js";
-import type { SettingsOf } from "../../../src/platforms/shared/settings/defaults.js";
-import { type Incident, playIncident } from "../../../src/solvers/simulation/drill/incident.js";
-import { Simulation } from "../../../src/solvers/simulation/simulation.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
+import type { PlatformSettings } from "../../../src/platforms/shared/settings/defaults.js";
+import {
+  type FailoverMilestoneTimes,
+  simulateFailoverIncident,
+} from "../../../src/solvers/simulation/drill/incident.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
 
 const INCIDENTS = 2000;
 
-function cut(changes: Partial<SettingsOf<"patroni">>, lasts?: number, incidents = INCIDENTS): Incident[] {
+function simulateCut(
+  changes: Partial<PlatformSettings<"patroni">>,
+  lasts?: number,
+  incidents = INCIDENTS,
+): FailoverMilestoneTimes[] {
   const model = PLATFORMS.patroni.incident({ ...PLATFORMS.patroni.defaults, ...changes }, "dcsCut", lasts);
-  const simulation = new Simulation(model, masterKey("cut"));
-  return Array.from({ length: incidents }, (_, i) => playIncident(simulation, i));
+  const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("cut"));
+  return Array.from({ length: incidents }, (_, i) => simulateFailoverIncident(simulation, i));
 }
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 describe("the link between a healthy primary and its etcd is cut", () => {
   it("for 14.8 s at 30/1/14: the primary is always demoted, with no writes for about 12 s, as reported from production", () => {
-    const incidents = cut({ ttl: 30, loopWait: 1, retryTimeout: 14 }, 14.8);
+    const incidents = simulateCut({ ttl: 30, loopWait: 1, retryTimeout: 14 }, 14.8);
     const down = incidents.map((incident) => incident.down);
     // Stopped in 5 to 14 s, started in 2 to 2.7 s and promoted in 0.1 to 0.3 s, or a replica acquires the key after 29
     // to 31 s.
@@ -33,7 +40,7 @@ describe("the link between a healthy primary and its etcd is cut", () => {
   });
 
   it("for 14.8 s at 60/10/20: the lease is renewed, whenever the cut starts", () => {
-    const incidents = cut({ ttl: 60, loopWait: 10, retryTimeout: 20 }, 14.8);
+    const incidents = simulateCut({ ttl: 60, loopWait: 10, retryTimeout: 20 }, 14.8);
     expect(new Set(incidents.map(({ restored, down }) => `${restored} ${down}`))).toEqual(new Set(["0 0"]));
   });
 
@@ -46,7 +53,7 @@ describe("the link between a healthy primary and its etcd is cut", () => {
     fc.assert(
       fc.property(anySettings, fc.double({ min: 0, max: 0.5, noNaN: true }), (settings, share) => {
         const ttl = settings.loopWait + 2 * settings.retryTimeout;
-        const incidents = cut({ ...settings, ttl }, share * settings.retryTimeout, 50);
+        const incidents = simulateCut({ ...settings, ttl }, share * settings.retryTimeout, 50);
         expect(incidents.every(({ down }) => down === 0)).toBe(true);
       }),
       { numRuns: 100, seed: 11 },
@@ -56,18 +63,18 @@ describe("the link between a healthy primary and its etcd is cut", () => {
   it("permanently: the primary is demoted, a replica takes over when the lease expires, and there are never two writers", () => {
     const settings = { ...PLATFORMS.patroni.defaults };
     const model = PLATFORMS.patroni.incident(settings, "dcsCut");
-    const simulation = new Simulation(model, masterKey("for ever"));
-    const levels = new Float64Array(model.levels.length);
+    const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("for ever"));
+    const rewards = new Float64Array(model.levels.length);
     for (let i = 0; i < 200; i++) {
       simulation.reset(i);
       while (simulation.due < Number.POSITIVE_INFINITY) {
         simulation.step();
-        model.measure(simulation.world, levels);
-        expect(levels[model.levels.indexOf("twoWriters")]).toBe(0);
+        model.measure(simulation.world, rewards);
+        expect(rewards[model.levels.indexOf("twoWriters")]).toBe(0);
       }
-      expect(levels[0]).toBe(0);
+      expect(rewards[0]).toBe(0);
     }
-    for (const { restored, down } of cut({})) {
+    for (const { restored, down } of simulateCut({})) {
       expect(restored).toBeGreaterThan(20.1);
       expect(restored).toBeLessThan(30.8);
       // The agent gave up 7/6 of retry_timeout after its loop started, when the lease had 20 s left.
@@ -77,7 +84,7 @@ describe("the link between a healthy primary and its etcd is cut", () => {
   });
 
   it("for longer: downtime never decreases", () => {
-    const downs = [5, 9, 12, 14.8, 25, 60].map((lasts) => mean(cut({}, lasts).map(({ down }) => down)));
+    const downs = [5, 9, 12, 14.8, 25, 60].map((lasts) => mean(simulateCut({}, lasts).map(({ down }) => down)));
     expect(downs[0]).toBe(0);
     for (const [i, down] of downs.slice(0, 4).entries()) expect(downs[i + 1]!).toBeGreaterThanOrEqual(down - 0.3);
   });

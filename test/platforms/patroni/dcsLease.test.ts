@@ -1,18 +1,21 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../src/api/platforms.js";
-import { masterKey } from "../../../src/kernel/random/streams.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
 import type { FaultKind } from "../../../src/platforms/protocol.js";
-import type { SettingsOf } from "../../../src/platforms/shared/settings/defaults.js";
-import { Simulation } from "../../../src/solvers/simulation/simulation.js";
-import { misses, predict } from "../judge.js";
-import { judgedOf, patroniReading } from "../settings.js";
+import type { PlatformSettings } from "../../../src/platforms/shared/settings/defaults.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
+import { findMismatches, sampleIncidentTimes } from "../judge.js";
+import { compareWithMeasurements, MEASURED_PATRONI } from "../settings.js";
 
-const times = (fault: FaultKind, settings: SettingsOf<"patroni"> = PLATFORMS.patroni.defaults, incidents = 2000) =>
-  predict(PLATFORMS.patroni.incident(settings, fault), incidents);
+const times = (
+  fault: FaultKind,
+  settings: PlatformSettings<"patroni"> = PLATFORMS.patroni.defaults,
+  incidents = 2000,
+) => sampleIncidentTimes(PLATFORMS.patroni.incident(settings, fault), incidents);
 
 /** Settings that satisfy loop_wait + 2 × retry_timeout ≤ ttl. */
-const rightSettings = fc
+const validSettings = fc
   .record({
     loopWait: fc.integer({ min: 1, max: 20 }),
     retryTimeout: fc.integer({ min: 3, max: 20 }),
@@ -28,7 +31,7 @@ const rightSettings = fc
 describe("Patroni's leader key", () => {
   it("expires between ttl − loop_wait and ttl, and is removed within half a second", () => {
     fc.assert(
-      fc.property(rightSettings, (settings) => {
+      fc.property(validSettings, (settings) => {
         const { ttd, ttr } = times("kill", settings, 200);
         expect(ttd[0]).toBeGreaterThanOrEqual(settings.ttl - settings.loopWait);
         expect(ttd[199]).toBeLessThanOrEqual(settings.ttl + 0.5);
@@ -56,26 +59,26 @@ describe("Patroni's leader key", () => {
 
   it("killing only the agent leaves two writers once the replica is promoted", () => {
     const model = PLATFORMS.patroni.incident(PLATFORMS.patroni.defaults, "agentKill");
-    const simulation = new Simulation(model, masterKey("two writers"));
-    const levels = new Float64Array(model.levels.length);
+    const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("two writers"));
+    const rewards = new Float64Array(model.levels.length);
     simulation.reset(0);
     while (simulation.due < Number.POSITIVE_INFINITY) simulation.step();
-    model.measure(simulation.world, levels);
-    expect(levels[model.levels.indexOf("twoWriters")]).toBe(1);
+    model.measure(simulation.world, rewards);
+    expect(rewards[model.levels.indexOf("twoWriters")]).toBe(1);
   });
 
   it("a partitioned primary demotes itself before another takes over", () => {
     fc.assert(
-      fc.property(rightSettings, (settings) => {
+      fc.property(validSettings, (settings) => {
         const model = PLATFORMS.patroni.incident(settings, "partition");
-        const simulation = new Simulation(model, masterKey("one writer"));
-        const levels = new Float64Array(model.levels.length);
+        const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("one writer"));
+        const rewards = new Float64Array(model.levels.length);
         for (let replication = 0; replication < 20; replication++) {
           simulation.reset(replication);
           while (simulation.due < Number.POSITIVE_INFINITY) {
             simulation.step();
-            model.measure(simulation.world, levels);
-            expect(levels[model.levels.indexOf("twoWriters")]).toBe(0);
+            model.measure(simulation.world, rewards);
+            expect(rewards[model.levels.indexOf("twoWriters")]).toBe(0);
           }
         }
       }),
@@ -96,12 +99,12 @@ describe("Patroni's leader key", () => {
     // A node that Consul's gossip marks failed loses its session whatever the ttl. One whose agent is alive keeps it.
     ["linkDown", { store: "consul", ttl: 120 }, 7, 14],
     ["freeze", { store: "consul", ttl: 120 }, 110, 120],
-  ] as const)("%s with %j: the key is gone after %f to %f s", (fault, changes, least, most) => {
+  ] as const)("%s with %j: the key is gone after %f to %f s", (fault, changes, min, max) => {
     const { ttd } = times(fault, { ...PLATFORMS.patroni.defaults, ...changes });
-    expect(ttd[0]).toBeGreaterThanOrEqual(least);
-    expect(ttd[0]).toBeLessThan(least + 0.5);
-    expect(ttd.at(-1)).toBeLessThanOrEqual(most + 1e-9);
-    expect(ttd.at(-1)).toBeGreaterThan(most - 0.5);
+    expect(ttd[0]).toBeGreaterThanOrEqual(min);
+    expect(ttd[0]).toBeLessThan(min + 0.5);
+    expect(ttd.at(-1)).toBeLessThanOrEqual(max + 1e-9);
+    expect(ttd.at(-1)).toBeGreaterThan(max - 0.5);
   });
 
   it("rejects a ttl shorter than one loop plus two retries", () => {
@@ -111,11 +114,11 @@ describe("Patroni's leader key", () => {
 });
 
 it("matches the measurements of Patroni: 15 kills, 15 restarts and 9 partitions", () => {
-  const judged = judgedOf(patroniReading, 4000, 9);
-  expect(judged.map(({ measured }) => measured.fault).sort()).toEqual([
+  const comparisons = compareWithMeasurements(MEASURED_PATRONI, 4000, 9);
+  expect(comparisons.map(({ measured }) => measured.fault).sort()).toEqual([
     "partition_primary",
     "sigkill_patroni_and_postgres",
     "sigkill_postgres_only",
   ]);
-  expect(misses(judged)).toEqual([]);
+  expect(findMismatches(comparisons)).toEqual([]);
 });

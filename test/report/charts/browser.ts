@@ -2,21 +2,22 @@ import { existsSync } from "node:fs";
 import axe from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
 
-const PROGRAM = process.env.CHROMIUM ?? "/usr/bin/chromium";
+const CHROMIUM_PATH = process.env.CHROMIUM ?? "/usr/bin/chromium";
 
 /** True if Chromium is not installed, so that local test runs skip browser tests. CI never skips them. */
-export const isWithoutBrowser = !existsSync(PROGRAM) && !process.env.CI;
+export const skipBrowserTests = !existsSync(CHROMIUM_PATH) && !process.env.CI;
 
-export const browser = (): Promise<Browser> => chromium.launch({ executablePath: PROGRAM, args: ["--no-sandbox"] });
+export const launchBrowser = (): Promise<Browser> =>
+  chromium.launch({ executablePath: CHROMIUM_PATH, args: ["--no-sandbox"] });
 
 /** Opens a file in a new page, collecting its console messages, errors and network requests. */
-export async function opened(
-  inside: Browser,
+export async function openInBrowser(
+  browser: Browser,
   file: string,
   colorScheme: "light" | "dark" = "light",
 ): Promise<{ page: Page; troubles: string[] }> {
   const troubles: string[] = [];
-  const page = await inside.newPage({ colorScheme, viewport: { width: 800, height: 900 } });
+  const page = await browser.newPage({ colorScheme, viewport: { width: 800, height: 900 } });
   page.on("console", (message) => troubles.push(message.text()));
   page.on("pageerror", (error) => troubles.push(error.message));
   page.on("request", (request) => {
@@ -27,7 +28,7 @@ export async function opened(
 }
 
 /** Returns the IDs of the serious and critical accessibility violations that axe finds. */
-export async function barriers(page: Page): Promise<string[]> {
+export async function findAccessibilityViolations(page: Page): Promise<string[]> {
   await page.evaluate(axe.source);
   const { violations } = (await page.evaluate("axe.run()")) as { violations: { id: string; impact: string }[] };
   return violations.filter(({ impact }) => ["serious", "critical"].includes(impact)).map(({ id }) => id);

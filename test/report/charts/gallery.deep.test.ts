@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { barriers, browser, isWithoutBrowser, opened } from "./browser.js";
+import { findAccessibilityViolations, launchBrowser, openInBrowser, skipBrowserTests } from "./browser.js";
 
 /** The width of A4 minus its margins, in CSS pixels. Anything wider is scaled down in print. */
-const PRINTED = 700;
-const LEAST_LETTERS = 11;
+const PRINT_WIDTH = 700;
+const MIN_FONT_SIZE = 11;
 
 /** The axis titles, including units, that each chart must show. */
 const AXES: Readonly<Record<string, readonly string[]>> = {
@@ -32,7 +32,7 @@ const AXES: Readonly<Record<string, readonly string[]>> = {
   recovery: ["seconds from the fault to being served", "trials"],
 };
 
-interface Drawn {
+interface RenderedChartInfo {
   readonly name: string;
   readonly texts: readonly string[];
   readonly marks: number;
@@ -44,7 +44,7 @@ interface Drawn {
 }
 
 /** Measures every chart on a page as the browser renders it. */
-function drawnIn(page: Page): Promise<Drawn[]> {
+function measureCharts(page: Page): Promise<RenderedChartInfo[]> {
   return page.evaluate(() => {
     const root = globalThis as unknown as { document: { querySelectorAll(selector: string): Iterable<Shape> } };
     interface Box {
@@ -62,7 +62,7 @@ function drawnIn(page: Page): Promise<Drawn[]> {
       getBoundingClientRect(): Box;
       getAttribute(name: string): string | null;
     }
-    const meet = (a: Box, b: Box) =>
+    const overlap = (a: Box, b: Box) =>
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
       Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
     return [...root.document.querySelectorAll("figure svg")]
@@ -70,50 +70,50 @@ function drawnIn(page: Page): Promise<Drawn[]> {
       .map((svg) => {
         const frame = svg.getBoundingClientRect();
         const texts = [...svg.querySelectorAll("text")].map((text) => ({
-          told: text.textContent,
+          content: text.textContent,
           box: text.getBoundingClientRect(),
           // Axis labels that do not fit are present but hidden.
           isShown: text.getAttribute("opacity") !== "0",
           size: Number.parseFloat(text.getAttribute("font-size") ?? "0"),
         }));
-        const told = texts.filter(({ told: words, isShown }) => isShown && words.trim() !== "");
+        const visible = texts.filter(({ content: text, isShown }) => isShown && text.trim() !== "");
         return {
           name: svg.closest("figure")!.id,
-          texts: told.map(({ told: words }) => words),
+          texts: visible.map(({ content: text }) => text),
           marks: [...svg.querySelectorAll(".role-mark path, .role-mark line")].length,
           symbols: [...svg.querySelectorAll(".mark-symbol.role-mark path")].length,
           width: frame.width,
-          smallest: Math.min(...told.map(({ size }) => size)),
-          overlapping: told.flatMap((a, i) =>
-            told.slice(i + 1).flatMap((b) => (meet(a.box, b.box) ? [`${a.told} | ${b.told}`] : [])),
+          smallest: Math.min(...visible.map(({ size }) => size)),
+          overlapping: visible.flatMap((a, i) =>
+            visible.slice(i + 1).flatMap((b) => (overlap(a.box, b.box) ? [`${a.content} | ${b.content}`] : [])),
           ),
-          cut: told
+          cut: visible
             .filter(
               ({ box }) =>
                 box.left < frame.left || box.right > frame.right || box.top < frame.top || box.bottom > frame.bottom,
             )
-            .map(({ told: words }) => words),
+            .map(({ content: text }) => text),
         };
       });
   });
 }
 
-describe.skipIf(isWithoutBrowser)("the gallery, in a browser", () => {
+describe.skipIf(skipBrowserTests)("the gallery, in a browser", () => {
   const folder = mkdtempSync(join(tmpdir(), "hasim-gallery-"));
   const file = join(folder, "gallery.html");
-  let inside: Browser;
+  let browser: Browser;
 
   beforeAll(async () => {
     execFileSync(process.execPath, ["gallery/gallery.mjs", file]);
-    inside = await browser();
+    browser = await launchBrowser();
   }, 120_000);
   afterAll(async () => {
-    await inside?.close();
+    await browser?.close();
     rmSync(folder, { recursive: true });
   });
 
-  async function lettered(theme: "light" | "dark") {
-    const { page, troubles } = await opened(inside, file, theme);
+  async function openWithFonts(theme: "light" | "dark") {
+    const { page, troubles } = await openInBrowser(browser, file, theme);
     // Load the fonts that charts are measured with, regardless of what is installed.
     const fonts = ["", "-Bold"].map((kind) => {
       const data = readFileSync(`fonts/DejaVuSans${kind}.ttf`).toString("base64");
@@ -126,14 +126,14 @@ describe.skipIf(isWithoutBrowser)("the gallery, in a browser", () => {
   }
 
   it.each(["light", "dark"] as const)("has no clipped, tiny or overlapping text on a %s page", async (theme) => {
-    const { page, troubles } = await lettered(theme);
-    const drawn = await drawnIn(page);
+    const { page, troubles } = await openWithFonts(theme);
+    const drawn = await measureCharts(page);
     expect(drawn.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(AXES)));
     const points = drawn.filter(({ name }) => name === "downtime").map(({ symbols }) => symbols);
     expect(points).toEqual([3, 20]);
     for (const { name, texts, overlapping, cut, smallest, width, marks } of drawn) {
       expect({ name, overlapping, cut }).toEqual({ name, overlapping: [], cut: [] });
-      expect(smallest * Math.min(1, PRINTED / width), name).toBeGreaterThanOrEqual(LEAST_LETTERS);
+      expect(smallest * Math.min(1, PRINT_WIDTH / width), name).toBeGreaterThanOrEqual(MIN_FONT_SIZE);
       expect(texts.length, name).toBeGreaterThan(3);
       expect(marks, name).toBeGreaterThan(1);
       expect(texts, name).toEqual(expect.arrayContaining([...AXES[name]!]));
@@ -142,7 +142,7 @@ describe.skipIf(isWithoutBrowser)("the gallery, in a browser", () => {
   });
 
   it("has no serious accessibility violations", async () => {
-    const { page } = await opened(inside, file, "dark");
-    expect(await barriers(page)).toEqual([]);
+    const { page } = await openInBrowser(browser, file, "dark");
+    expect(await findAccessibilityViolations(page)).toEqual([]);
   });
 });

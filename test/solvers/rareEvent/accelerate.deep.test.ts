@@ -1,8 +1,8 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { EFFORT } from "../../../src/solvers/rareEvent/accelerate.js";
-import { AcceleratedRun, acceleratedUnavailability } from "../../../src/study/method/accelerated.js";
-import { ORACLES } from "./rareOracles.js";
+import { DEFAULT_RARE_EVENT_TUNING } from "../../../src/solvers/rareEvent/accelerate.js";
+import { estimateRareUnavailability, ImportanceSamplingRun } from "../../../src/study/method/accelerated.js";
+import { RARE_EVENT_ORACLES } from "./rareOracles.js";
 
 /**
  * Runs trials until Wald's sequential probability ratio test decides between 95% and 88% coverage (A. Wald, Annals of
@@ -21,13 +21,13 @@ function covers(hold: (run: number) => boolean): { accepted: boolean; runs: numb
 
 describe("95% intervals of sequentially stopped runs have nominal coverage", () => {
   it.each(["L2", "2 of 3, 8760/1 h", "cold standby, gamma repair"])("%s", (name) => {
-    const { model, exact, warmup } = ORACLES.find((oracle) => oracle.name === name)!;
-    const what = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };
+    const { model, exact, warmup } = RARE_EVENT_ORACLES.find((oracle) => oracle.name === name)!;
+    const observation = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };
     const found = covers((run) => {
       const plan = { seed: `run ${run}`, replications: "auto" as const, precision: 0.05, maxEvents: 2e7, level: 0.95 };
-      const sample = new AcceleratedRun(model, what, plan.seed).until(plan);
+      const sample = new ImportanceSamplingRun(model, observation, plan.seed).runUntil(plan);
       if ("refused" in sample) throw new Error(sample.refused);
-      const { low, high } = acceleratedUnavailability(sample, 0.95);
+      const { low, high } = estimateRareUnavailability(sample, 0.95);
       return low <= exact && exact <= high;
     });
     expect(found.accepted).toBe(true);
@@ -39,13 +39,16 @@ describe("95% intervals of sequentially stopped runs have nominal coverage", () 
 });
 
 it("a likelihood ratio that is wrong by 1% is detected", () => {
-  const { model, exact, warmup } = ORACLES.find(({ name }) => name === "2 of 3 Weibull 2 / deterministic")!;
+  const { model, exact, warmup } = RARE_EVENT_ORACLES.find(({ name }) => name === "2 of 3 Weibull 2 / deterministic")!;
   const off = (misweight: number) => {
-    const what = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };
+    const observation = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };
     const plan = { seed: "mutant", replications: 6000, precision: 0.05, maxEvents: 2e7, level: 0.999 };
-    const sample = new AcceleratedRun(model, what, plan.seed, { ...EFFORT, misweight }).until(plan);
+    const sample = new ImportanceSamplingRun(model, observation, plan.seed, {
+      ...DEFAULT_RARE_EVENT_TUNING,
+      misweight,
+    }).runUntil(plan);
     if ("refused" in sample) throw new Error(sample.refused);
-    const { low, high } = acceleratedUnavailability(sample, 0.999);
+    const { low, high } = estimateRareUnavailability(sample, 0.999);
     return exact < low || exact > high;
   };
   expect(off(1)).toBe(false);

@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { clusterModel } from "../../../src/cluster/model.js";
-import type { Plant } from "../../../src/cluster/plant.js";
+import { buildClusterModel } from "../../../src/cluster/model.js";
+import type { ClusterConfig } from "../../../src/cluster/plant.js";
 import { mixture } from "../../../src/kernel/distributions/composite/mixture.js";
-import { shifted } from "../../../src/kernel/distributions/composite/shifted.js";
+import { shiftDistribution } from "../../../src/kernel/distributions/composite/shifted.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import { empirical } from "../../../src/kernel/distributions/empirical.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
@@ -13,25 +13,42 @@ import { immediate } from "../../../src/kernel/distributions/immediate.js";
 import { lognormal } from "../../../src/kernel/distributions/lognormal.js";
 import { uniform } from "../../../src/kernel/distributions/uniform.js";
 import { weibull } from "../../../src/kernel/distributions/weibull.js";
-import { DOWN, type Model } from "../../../src/kernel/model.js";
-import { Stream } from "../../../src/kernel/random/stream.js";
-import { masterKey } from "../../../src/kernel/random/streams.js";
-import { ratioInterval } from "../../../src/kernel/statistics/means/ratio.js";
-import { acceleratedFigures } from "../../../src/metrics/accelerated.js";
-import { exactFigures } from "../../../src/metrics/exact.js";
-import type { AcceleratedSample } from "../../../src/metrics/sample.js";
-import { Acceleration, EFFORT, type Effort, Terms } from "../../../src/solvers/rareEvent/accelerate.js";
-import { lengthBiased } from "../../../src/solvers/rareEvent/lengthBiased.js";
-import { Column, type Observation } from "../../../src/solvers/simulation/observers/observation.js";
-import { AcceleratedRun, acceleratedUnavailability, crudeEvents } from "../../../src/study/method/accelerated.js";
-import { replicate } from "../../../src/study/method/replications.js";
-import { columns } from "../simulation/columns.js";
-import { kOfN, ORACLES } from "./rareOracles.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/model.js";
+import { RandomStream } from "../../../src/kernel/random/stream.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
+import { ratioEstimatorInterval } from "../../../src/kernel/statistics/means/ratio.js";
+import { computeRareEventMetrics } from "../../../src/metrics/accelerated.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
+import type { RareEventSample } from "../../../src/metrics/sample.js";
+import {
+  DEFAULT_RARE_EVENT_TUNING,
+  DowntimeContributionStats,
+  RareEventSimulator,
+  type RareEventTuning,
+} from "../../../src/solvers/rareEvent/accelerate.js";
+import { createLengthBiasedSampler } from "../../../src/solvers/rareEvent/lengthBiased.js";
+import {
+  ReplicationResultColumn,
+  type SimulationMeasurementSpec,
+} from "../../../src/solvers/simulation/observers/observation.js";
+import {
+  estimateRareUnavailability,
+  ImportanceSamplingRun,
+  predictMonteCarloEventsNeeded,
+} from "../../../src/study/method/accelerated.js";
+import { runMonteCarloReplications } from "../../../src/study/method/replications.js";
+import { columnRange } from "../simulation/columns.js";
+import { buildKOfNConfig, RARE_EVENT_ORACLES } from "./rareOracles.js";
 
 const HOUR = 3600;
 const Z = 3.5;
 
-const asked = (warmup: number, rto = 60): Observation => ({ warmup, horizon: 1, rto, rtoFrom: "disruption" });
+const observe = (warmup: number, rto = 60): SimulationMeasurementSpec => ({
+  warmup,
+  horizon: 1,
+  rto,
+  rtoFrom: "disruption",
+});
 const plan = (seed: string, replications: number | "auto" = "auto", precision = 0.05) => ({
   seed,
   replications,
@@ -40,8 +57,13 @@ const plan = (seed: string, replications: number | "auto" = "auto", precision = 
   level: 0.95,
 });
 
-function accelerated(model: Model, what: Observation, how = plan("seed"), effort: Effort = EFFORT): AcceleratedSample {
-  const sample = new AcceleratedRun(model, what, how.seed, effort).until(how);
+function runRareEvent(
+  model: Model,
+  observation: SimulationMeasurementSpec,
+  how = plan("seed"),
+  tuning: RareEventTuning = DEFAULT_RARE_EVENT_TUNING,
+): RareEventSample {
+  const sample = new ImportanceSamplingRun(model, observation, how.seed, tuning).runUntil(how);
   if ("refused" in sample) throw new Error(sample.refused);
   return sample;
 }
@@ -53,21 +75,21 @@ function meanAndError(values: ArrayLike<number>): { mean: number; error: number 
   return { mean, error: Math.sqrt(squares / (n - 1) / n) };
 }
 
-function sigmasOff(sample: AcceleratedSample, exact: number): number {
-  const { mean, error } = meanAndError(sample.column(Column.LEVELS + DOWN));
+function sigmasOff(sample: RareEventSample, exact: number): number {
+  const { mean, error } = meanAndError(sample.column(ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX));
   return (mean / sample.observation.horizon - exact) / (error / sample.observation.horizon);
 }
 
 describe("rare downtime is estimated to ±5% and agrees with known results", () => {
   const squares: number[] = [];
-  for (const { name, model, exact, warmup } of ORACLES) {
+  for (const { name, model, exact, warmup } of RARE_EVENT_ORACLES) {
     it(`${name}: ${exact.toExponential(3)}`, () => {
-      const sample = accelerated(model, asked(warmup), plan(name));
+      const sample = runRareEvent(model, observe(warmup), plan(name));
       const z = sigmasOff(sample, exact);
       squares.push(z * z);
-      const { mean, high } = acceleratedUnavailability(sample, 0.95);
+      const { mean, high } = estimateRareUnavailability(sample, 0.95);
       expect((high - mean!) / mean!).toBeLessThan(0.05);
-      expect(sample.cut).toBe(false);
+      expect(sample.isTruncated).toBe(false);
       expect(Math.abs(z)).toBeLessThan(Z);
     });
   }
@@ -83,10 +105,10 @@ describe("rare downtime is estimated to ±5% and agrees with known results", () 
 describe("its metrics match those of the exact solver", () => {
   for (const name of ["L2 changed", "3 of 5, 8760/1 h", "two failure modes"]) {
     it(name, () => {
-      const { model, warmup } = ORACLES.find((oracle) => oracle.name === name)!;
+      const { model, warmup } = RARE_EVENT_ORACLES.find((oracle) => oracle.name === name)!;
       const decade = 87_660 * HOUR;
-      const exact = exactFigures(model, decade);
-      const found = acceleratedFigures(model, accelerated(model, asked(warmup), plan(name)), decade, 0.9999);
+      const exact = computeExactMetrics(model, decade);
+      const found = computeRareEventMetrics(model, runRareEvent(model, observe(warmup), plan(name)), decade, 0.9999);
       const pairs = [
         ["mttf", found.mttf, exact.mttf!],
         ["mission downtime", found.mission?.downtime, exact.mission!.downtime],
@@ -103,12 +125,12 @@ describe("its metrics match those of the exact solver", () => {
         ...Object.entries(exact.downtimeByOrigin).map(
           ([cause, value]) => [cause, found.downtimeByOrigin[cause], value] as const,
         ),
-        ...Object.entries(exact.figures).map(([level, value]) => [level, found.figures[level], value] as const),
+        ...Object.entries(exact.figures).map(([reward, value]) => [reward, found.figures[reward], value] as const),
       ] as const;
-      for (const [figure, ours, theirs] of pairs) {
-        expect(ours, figure).toBeDefined();
-        expect(ours!.low, figure).toBeLessThanOrEqual(theirs.mean! * (1 + 1e-12));
-        expect(ours!.high, figure).toBeGreaterThanOrEqual(theirs.mean! * (1 - 1e-12));
+      for (const [metric, ours, theirs] of pairs) {
+        expect(ours, metric).toBeDefined();
+        expect(ours!.low, metric).toBeLessThanOrEqual(theirs.mean! * (1 + 1e-12));
+        expect(ours!.high, metric).toBeGreaterThanOrEqual(theirs.mean! * (1 - 1e-12));
       }
     });
   }
@@ -116,9 +138,9 @@ describe("its metrics match those of the exact solver", () => {
 
 describe("weighted durations of rare outages", () => {
   const durations = (name: string, seed: string, replications: number | "auto" = "auto") => {
-    const { model, warmup } = ORACLES.find((oracle) => oracle.name === name)!;
-    const sample = accelerated(model, asked(warmup, HOUR / 4), plan(seed, replications));
-    return acceleratedFigures(model, sample, HOUR, 0.9999);
+    const { model, warmup } = RARE_EVENT_ORACLES.find((oracle) => oracle.name === name)!;
+    const sample = runRareEvent(model, observe(warmup, HOUR / 4), plan(seed, replications));
+    return computeRareEventMetrics(model, sample, HOUR, 0.9999);
   };
   const QUANTILES = { p5: 0.05, p50: 0.5, p95: 0.95, p99: 0.99 } as const;
 
@@ -146,11 +168,11 @@ describe("weighted durations of rare outages", () => {
   });
 
   it("the confidence interval of the median has nominal coverage", () => {
-    const { model, warmup } = ORACLES.find((oracle) => oracle.name === "3 of 5, 8760/1 h")!;
+    const { model, warmup } = RARE_EVENT_ORACLES.find((oracle) => oracle.name === "3 of 5, 8760/1 h")!;
     const runs = 200;
     let covered = 0;
     for (let run = 0; run < runs; run++) {
-      const { outage } = accelerated(model, asked(warmup), plan(`median ${run}`, 32)).durations;
+      const { outage } = runRareEvent(model, observe(warmup), plan(`median ${run}`, 32)).durations;
       const { low, high } = outage.quantileInterval(0.5, 0.95);
       if (low <= firstOfThree(0.5) && firstOfThree(0.5) <= high) covered++;
     }
@@ -161,7 +183,7 @@ describe("weighted durations of rare outages", () => {
 });
 
 /** Six nodes including a spare, with many features, failing often enough for plain Monte Carlo. */
-function busy(changes: Partial<Plant> = {}): Plant {
+function busyCluster(changes: Partial<ClusterConfig> = {}): ClusterConfig {
   const mode = {
     name: "hardware",
     life: weibull({ mean: 1500 * HOUR, shape: 1.5 }),
@@ -207,7 +229,7 @@ function busy(changes: Partial<Plant> = {}): Plant {
 
 describe("every result column matches plain Monte Carlo", () => {
   const { EVENTS, YEARS_VIOLATED, VIOLATION_AHEAD, MISSION_DOWN, MISSION_OUTAGES, MISSION_FAILED, FIRST_OUTAGE } =
-    Column;
+    ReplicationResultColumn;
   const notEstimated: readonly number[] = [
     EVENTS,
     YEARS_VIOLATED,
@@ -215,29 +237,33 @@ describe("every result column matches plain Monte Carlo", () => {
     // violationFreeYears.test.ts.
     VIOLATION_AHEAD,
     // The previous two, by disruption class.
-    ...columns(Column.YEARS_VIOLATED_OF, Column.DATA_LOSSES),
+    ...columnRange(ReplicationResultColumn.YEARS_VIOLATED_BY_CLASS, ReplicationResultColumn.DATA_LOSSES),
     MISSION_DOWN,
     MISSION_OUTAGES,
     MISSION_FAILED,
     FIRST_OUTAGE,
   ];
-  const plants: Record<string, Plant> = {
-    "n+1, heartbeat timeout, 30 s takeover, coverage, latent faults, redundant disks, common cause": busy(),
-    "a shared service whose survivors rest while it is down": busy({
+  const configs: Record<string, ClusterConfig> = {
+    "n+1, heartbeat timeout, 30 s takeover, coverage, latent faults, redundant disks, common cause": busyCluster(),
+    "a shared service whose survivors rest while it is down": busyCluster({
       slots: 6,
       need: 4,
       hosting: "shared",
       survivorsFailWhileDown: false,
     }),
   };
-  for (const [name, plant] of Object.entries(plants)) {
+  for (const [name, config] of Object.entries(configs)) {
     it(name, () => {
-      const model = clusterModel(plant);
+      const model = buildClusterModel(config);
       const warmup = 6000 * HOUR;
-      const fast = accelerated(model, asked(warmup), plan("fast", 200));
-      const slow = replicate(model, { ...asked(warmup), horizon: fast.observation.horizon * 2 }, plan("slow", 200));
+      const fast = runRareEvent(model, observe(warmup), plan("fast", 200));
+      const slow = runMonteCarloReplications(
+        model,
+        { ...observe(warmup), horizon: fast.observation.horizon * 2 },
+        plan("slow", 200),
+      );
       let compared = 0;
-      for (let c = 0; c < Column.LEVELS + model.levels.length + model.causes.length; c++) {
+      for (let c = 0; c < ReplicationResultColumn.REWARDS + model.levels.length + model.causes.length; c++) {
         if (notEstimated.includes(c)) continue;
         const a = meanAndError(fast.column(c));
         const b = meanAndError(slow.column(c).map((x) => x / 2));
@@ -254,20 +280,23 @@ describe("every result column matches plain Monte Carlo", () => {
 });
 
 describe("rare-event simulation", () => {
-  const { model, warmup, exact } = ORACLES.find(({ name }) => name === "2 of 3, 8760/1 h")!;
+  const { model, warmup, exact } = RARE_EVENT_ORACLES.find(({ name }) => name === "2 of 3, 8760/1 h")!;
 
   it("gives the same rows for the same seed, and different rows for another", () => {
-    const rows = (seed: string) => accelerated(model, asked(warmup), plan(seed, 20)).column(Column.LEVELS + DOWN);
+    const rows = (seed: string) =>
+      runRareEvent(model, observe(warmup), plan(seed, 20)).column(
+        ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX,
+      );
     expect(rows("a")).toEqual(rows("a"));
     expect(rows("a")).not.toEqual(rows("b"));
   });
 
   it("gives a replication the same row regardless of which were computed before", () => {
-    const what = { ...asked(warmup), horizon: 1e8 };
-    const reading = () => new Acceleration(model, masterKey("s"), what, HOUR);
-    const inOrder = reading();
+    const observation = { ...observe(warmup), horizon: 1e8 };
+    const simulator = () => new RareEventSimulator(model, deriveRngKeyFromSeed("s"), observation, HOUR);
+    const inOrder = simulator();
     const rows = [0, 1, 2, 3].map((r) => inOrder.replicate(r).slice());
-    const other = reading();
+    const other = simulator();
     for (const r of [3, 1]) expect(other.replicate(r)).toEqual(rows[r]);
   });
 
@@ -276,25 +305,30 @@ describe("rare-event simulation", () => {
       { force: 0.3, balance: 0, branches: 1 },
       { force: 0.6, balance: 1, branches: 5 },
     ]) {
-      expect(Math.abs(sigmasOff(accelerated(model, asked(warmup), plan("push"), effort), exact))).toBeLessThan(Z);
+      expect(Math.abs(sigmasOff(runRareEvent(model, observe(warmup), plan("push"), effort), exact))).toBeLessThan(Z);
     }
   });
 
   it("would reveal a likelihood ratio that is wrong by 1%", () => {
     // Two nodes are left for an hour. One of them fails with probability 1 − e^(−2·1/8760), which is an outage.
-    const three = clusterModel(kOfN(2, 3, exponential({ mean: 8760 * HOUR }), deterministic({ value: HOUR })));
+    const three = buildClusterModel(
+      buildKOfNConfig(2, 3, exponential({ mean: 8760 * HOUR }), deterministic({ value: HOUR })),
+    );
     const exactly = -Math.expm1(-2 / 8760);
     const off = (misweight: number) => {
-      const what = { ...asked(0), horizon: 1e9 };
-      const reading = new Acceleration(three, masterKey("mutant"), what, HOUR, { ...EFFORT, misweight });
+      const observation = { ...observe(0), horizon: 1e9 };
+      const simulator = new RareEventSimulator(three, deriveRngKeyFromSeed("mutant"), observation, HOUR, {
+        ...DEFAULT_RARE_EVENT_TUNING,
+        misweight,
+      });
       const counts: number[] = [];
       const outages = Array.from({ length: 1200 }, (_, r) => {
-        const before = reading.excursions;
-        const found = reading.replicate(r)[Column.OUTAGES]!;
-        counts.push(reading.excursions - before);
+        const before = simulator.excursions;
+        const found = simulator.replicate(r)[ReplicationResultColumn.OUTAGES]!;
+        counts.push(simulator.excursions - before);
         return found;
       });
-      const { mean, high } = ratioInterval(outages, counts, 0.95);
+      const { mean, high } = ratioEstimatorInterval(outages, counts, 0.95);
       return (mean! - exactly) / ((high - mean!) / 1.966);
     };
     expect(Math.abs(off(1))).toBeLessThan(Z);
@@ -304,33 +338,38 @@ describe("rare-event simulation", () => {
 
   it("predicts whether plain Monte Carlo would be feasible", () => {
     const events = (name: string) => {
-      const oracle = ORACLES.find((o) => o.name === name)!;
-      const sample = accelerated(oracle.model, asked(oracle.warmup));
-      return crudeEvents(sample, sample.eventsPerSecond, 0.05);
+      const oracle = RARE_EVENT_ORACLES.find((o) => o.name === name)!;
+      const sample = runRareEvent(oracle.model, observe(oracle.warmup));
+      return predictMonteCarloEventsNeeded(sample, sample.eventsPerSecond, 0.05);
     };
     expect(events("2 of 3, 200/4 h")).toBeLessThan(3e6);
     expect(events("3 of 5, 8760/1 h")).toBeGreaterThan(1e9);
   });
 
   it("refuses a system that is rarely healthy, and gives the reason", () => {
-    const crowd = clusterModel(kOfN(1000, 2000, exponential({ mean: 1000 * HOUR }), exponential({ mean: 100 * HOUR })));
-    expect(new AcceleratedRun(crowd, asked(0), "s").until(plan("s"))).toEqual({
+    const large = buildClusterModel(
+      buildKOfNConfig(1000, 2000, exponential({ mean: 1000 * HOUR }), exponential({ mean: 100 * HOUR })),
+    );
+    expect(new ImportanceSamplingRun(large, observe(0), "s").runUntil(plan("s"))).toEqual({
       refused: "all was never well again in a pilot run",
     });
   });
 
   it("flags weights that predict fewer outages than the unweighted trunk observed", () => {
-    const frequent = ORACLES.find(({ name }) => name === "2 of 3, 200/4 h")!;
+    const frequent = RARE_EVENT_ORACLES.find(({ name }) => name === "2 of 3, 200/4 h")!;
     const of = (misweight: number) =>
-      accelerated(frequent.model, asked(frequent.warmup), plan("seen", 100), { ...EFFORT, misweight }).doubts.join();
+      runRareEvent(frequent.model, observe(frequent.warmup), plan("seen", 100), {
+        ...DEFAULT_RARE_EVENT_TUNING,
+        misweight,
+      }).diagnostics.join();
     expect(of(1)).toBe("");
     expect(of(0.5)).toMatch(/had an outage by chance where the weights expect/);
   });
 
   it("flags a result that rests on few terms", () => {
-    const sample = accelerated(model, asked(warmup), plan("s", 2));
-    expect(sample.doubts.join()).toMatch(/effective sample size is \d+, below 100/);
-    const terms = new Terms();
+    const sample = runRareEvent(model, observe(warmup), plan("s", 2));
+    expect(sample.diagnostics.join()).toMatch(/effective sample size is \d+, below 100/);
+    const terms = new DowntimeContributionStats();
     for (const x of [1, 1, 1, 1]) terms.add(x);
     expect(terms.effective).toBe(4);
     terms.add(1000);
@@ -339,7 +378,7 @@ describe("rare-event simulation", () => {
 });
 
 describe("a length-biased distribution", () => {
-  const laws = {
+  const distributions = {
     exponential: exponential({ mean: 3 }),
     lognormal: lognormal({ mean: 3, sigma: 0.7 }),
     gamma: gamma({ mean: 3, shape: 2.5 }),
@@ -347,31 +386,34 @@ describe("a length-biased distribution", () => {
     uniform: uniform({ from: 1, to: 5 }),
     hyperexponential: hyperexponentialFromMoments({ mean: 3, cv: 2 }),
     empirical: empirical({ values: [1, 2, 2, 7] }),
-    shifted: shifted({ by: 1, law: gamma({ mean: 2, shape: 2 }) }),
+    shifted: shiftDistribution({ by: 1, distribution: gamma({ mean: 2, shape: 2 }) }),
     mixture: mixture({
       parts: [
-        { weight: 1, law: weibull({ mean: 1, shape: 2 }) },
-        { weight: 2, law: exponential({ mean: 4 }) },
+        { weight: 1, distribution: weibull({ mean: 1, shape: 2 }) },
+        { weight: 2, distribution: exponential({ mean: 4 }) },
       ],
     }),
   };
-  for (const [name, law] of Object.entries(laws)) {
+  for (const [name, distribution] of Object.entries(distributions)) {
     it(`of ${name} has mean (variance + mean²)/mean, and the density x·g(x)/mean`, () => {
-      const stream = new Stream();
+      const stream = new RandomStream();
       stream.seed(1, 2, 3, 4);
-      const sample = lengthBiased(law)!;
+      const sample = createLengthBiasedSampler(distribution)!;
       const values = Array.from({ length: 40_000 }, () => sample(stream));
       const first = meanAndError(values);
-      expect(Math.abs(first.mean - (law.variance + law.mean * law.mean) / law.mean) / first.error).toBeLessThan(4);
+      expect(
+        Math.abs(first.mean - (distribution.variance + distribution.mean * distribution.mean) / distribution.mean) /
+          first.error,
+      ).toBeLessThan(4);
       const reciprocal = meanAndError(values.map((x) => 1 / (1 + x)));
       const plain = meanAndError(
-        Array.from({ length: 40_000 }, () => law.sample(stream)).map((x) => x / law.mean / (1 + x)),
+        Array.from({ length: 40_000 }, () => distribution.sample(stream)).map((x) => x / distribution.mean / (1 + x)),
       );
       expect(Math.abs(reciprocal.mean - plain.mean) / Math.hypot(reciprocal.error, plain.error)).toBeLessThan(4);
     });
   }
 
   it("of a constant is that constant", () => {
-    expect(lengthBiased(deterministic({ value: 5 }))!(new Stream())).toBe(5);
+    expect(createLengthBiasedSampler(deterministic({ value: 5 }))!(new RandomStream())).toBe(5);
   });
 });

@@ -1,27 +1,27 @@
-import { quorum } from "../../../src/architectures/quorum.js";
-import { clusterModel } from "../../../src/cluster/model.js";
-import type { Plant } from "../../../src/cluster/plant.js";
+import { quorumArchitecture } from "../../../src/architectures/quorum.js";
+import { buildClusterModel } from "../../../src/cluster/model.js";
+import type { ClusterConfig } from "../../../src/cluster/plant.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { gamma } from "../../../src/kernel/distributions/gamma.js";
 import { hyperexponentialFromMoments } from "../../../src/kernel/distributions/hyperexponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
-import type { Law } from "../../../src/kernel/distributions/law.js";
+import type { Distribution } from "../../../src/kernel/distributions/law.js";
 import { lognormal } from "../../../src/kernel/distributions/lognormal.js";
 import { uniform } from "../../../src/kernel/distributions/uniform.js";
 import { weibull } from "../../../src/kernel/distributions/weibull.js";
-import { DOWN, type Model } from "../../../src/kernel/model.js";
-import { levelVector } from "../../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../../src/solvers/markov/stateSpace/enumerate.js";
-import type { PhaseChoice } from "../../../src/solvers/markov/stateSpace/standIns.js";
-import { longRunMean, steadyState } from "../../../src/solvers/markov/steadyState/steadyState.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/model.js";
+import { getRewardVector } from "../../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import type { ErlangPhaseCountByActivity } from "../../../src/solvers/markov/stateSpace/standIns.js";
+import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
 import fixture from "../../fixtures/exactCases.json" with { type: "json" };
-import { referencePlant } from "../referenceSpecs.js";
+import { buildReferenceConfig } from "../referenceSpecs.js";
 
 const HOUR = 3600;
 
 /** A system whose steady-state unavailability is known without simulation. */
-export interface Oracle {
+export interface RareEventOracle {
   readonly name: string;
   readonly model: Model;
   readonly exact: number;
@@ -36,7 +36,14 @@ const det = (hours: number) => deterministic({ value: hours * HOUR });
 const gam = (hours: number, shape: number) => gamma({ mean: hours * HOUR, shape });
 
 /** Builds k of n nodes that serve together, each with the given lifetime and repair distributions. */
-export function kOfN(k: number, n: number, life: Law, repair: Law, crews = n, changes: Partial<Plant> = {}): Plant {
+export function buildKOfNConfig(
+  k: number,
+  n: number,
+  life: Distribution,
+  repair: Distribution,
+  crews = n,
+  changes: Partial<ClusterConfig> = {},
+): ClusterConfig {
   const mode = {
     name: "hardware",
     life,
@@ -60,13 +67,13 @@ export function kOfN(k: number, n: number, life: Law, repair: Law, crews = n, ch
 }
 
 /** Returns the unavailability from the Markov chain, with negligible rounding error down to 1e-18. */
-function chainUnavailability(model: Model, phases: PhaseChoice = {}): number {
-  const chain = enumerate(model, { phases });
-  return longRunMean(steadyState(chain), levelVector(chain, DOWN));
+function chainUnavailability(model: Model, phases: ErlangPhaseCountByActivity = {}): number {
+  const chain = generateMarkovChain(model, { phases });
+  return steadyStateMean(solveSteadyState(chain), getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX));
 }
 
-function byChain(name: string, plant: Plant, phases: PhaseChoice = {}): Oracle {
-  const model = clusterModel(plant);
+function markovOracle(name: string, config: ClusterConfig, phases: ErlangPhaseCountByActivity = {}): RareEventOracle {
+  const model = buildClusterModel(config);
   return { name, model, exact: chainUnavailability(model, phases), warmup: 400 * HOUR };
 }
 
@@ -74,11 +81,17 @@ function byChain(name: string, plant: Plant, phases: PhaseChoice = {}): Oracle {
  * With a crew per node, each node is independently down with probability MTTR/(MTTF + MTTR), whatever the
  * distributions.
  */
-export function byProduct(name: string, k: number, n: number, life: Law, repair: Law): Oracle {
+export function productFormOracle(
+  name: string,
+  k: number,
+  n: number,
+  life: Distribution,
+  repair: Distribution,
+): RareEventOracle {
   const q = repair.mean / (life.mean + repair.mean);
   let exact = 0;
   for (let j = n - k + 1; j <= n; j++) exact += binomial(n, j) * q ** j * (1 - q) ** (n - j);
-  return { name, model: clusterModel(kOfN(k, n, life, repair)), exact, warmup: 5 * life.mean };
+  return { name, model: buildClusterModel(buildKOfNConfig(k, n, life, repair)), exact, warmup: 5 * life.mean };
 }
 
 function binomial(n: number, k: number): number {
@@ -95,37 +108,37 @@ function standby(
   name: string,
   hot: boolean,
   mtbfHours: number,
-  repair: Law,
+  repair: Distribution,
   transform: (rate: number) => number,
-): Oracle {
+): RareEventOracle {
   const rate = 1 / (mtbfHours * HOUR);
   const l = transform(rate);
   const exact = (repair.mean - (1 - l) / rate) / (repair.mean + l / (hot ? 2 * rate : rate));
-  const plant = kOfN(1, 2, exp(mtbfHours), repair, 1, {
+  const config = buildKOfNConfig(1, 2, exp(mtbfHours), repair, 1, {
     slots: 1,
     hosting: "each",
     standby: { factor: hot ? 1 : 0, latent: 0, test: immediate() },
   });
-  return { name, model: clusterModel(plant), exact, warmup: 20 * repair.mean };
+  return { name, model: buildClusterModel(config), exact, warmup: 20 * repair.mean };
 }
 
 const cases: Record<string, { model: string; parameters: Record<string, number>; exact: Record<string, number> }> =
   fixture.cases;
 
-function reference(name: string, changes: Partial<Plant> = {}): Oracle {
+function reference(name: string, changes: Partial<ClusterConfig> = {}): RareEventOracle {
   const { model, parameters } = cases[name]!;
-  return byChain(`${name}${Object.keys(changes).length > 0 ? " changed" : ""}`, {
-    ...referencePlant(model, parameters),
+  return markovOracle(`${name}${Object.keys(changes).length > 0 ? " changed" : ""}`, {
+    ...buildReferenceConfig(model, parameters),
     ...changes,
   });
 }
 
 /** Two classes of node, one failing ten times as often as the other. */
-function unequal(): Plant {
-  const plant = kOfN(2, 4, exp(10_000), exp(4), 4);
-  const mode = plant.classes[0]!.modes[0]!;
+function unequal(): ClusterConfig {
+  const config = buildKOfNConfig(2, 4, exp(10_000), exp(4), 4);
+  const mode = config.classes[0]!.modes[0]!;
   return {
-    ...plant,
+    ...config,
     classes: [
       { name: "good", count: 2, modes: [mode] },
       { name: "bad", count: 2, modes: [{ ...mode, life: exp(1_000), repair: exp(8) }] },
@@ -134,9 +147,9 @@ function unequal(): Plant {
 }
 
 /** Nodes that restart often and break rarely, with long repairs. */
-function twoModes(): Plant {
-  const plant = kOfN(2, 3, exp(40_000), exp(8));
-  const mode = plant.classes[0]!.modes[0]!;
+function twoModes(): ClusterConfig {
+  const config = buildKOfNConfig(2, 3, exp(40_000), exp(8));
+  const mode = config.classes[0]!.modes[0]!;
   const restart = {
     ...mode,
     name: "os",
@@ -145,45 +158,50 @@ function twoModes(): Plant {
     needsCrew: false,
     recovery: "in-place" as const,
   };
-  return { ...plant, classes: [{ name: "node", count: 3, modes: [mode, restart] }] };
+  return { ...config, classes: [{ name: "node", count: 3, modes: [mode, restart] }] };
 }
 
 /**
  * Five services on six nodes: seconds of downtime at each failover, and hours if a second node fails before the repair.
  */
-function failoversAndLosses(): Plant {
-  const plant = kOfN(5, 6, exp(8760), exp(4), 1, {
+function failoversAndLosses(): ClusterConfig {
+  const config = buildKOfNConfig(5, 6, exp(8760), exp(4), 1, {
     slots: 5,
     hosting: "each",
     takeover: { law: deterministic({ value: 30 }), coverage: 1, manual: immediate() },
   });
-  const mode = { ...plant.classes[0]!.modes[0]!, detection: deterministic({ value: 3 }) };
-  return { ...plant, classes: [{ name: "node", count: 6, modes: [mode] }] };
+  const mode = { ...config.classes[0]!.modes[0]!, detection: deterministic({ value: 3 }) };
+  return { ...config, classes: [{ name: "node", count: 6, modes: [mode] }] };
 }
 
 /**
  * `slots` services with one spare node, with detection and failover in seconds. Occasionally a failover fails and takes
  * an operator hours.
  */
-function seldomFailingTakeovers(slots: number, life: number, fails: number, changes: Partial<Plant> = {}): Plant {
-  const plant = kOfN(slots, slots + 1, exp(life), exp(8), 1, {
+function rarelyFailingTakeovers(
+  slots: number,
+  life: number,
+  fails: number,
+  changes: Partial<ClusterConfig> = {},
+): ClusterConfig {
+  const config = buildKOfNConfig(slots, slots + 1, exp(life), exp(8), 1, {
     slots,
     hosting: "each",
     takeover: { law: exp(30 / 3600), coverage: 1 - fails, manual: exp(24) },
     ...changes,
   });
-  const mode = { ...plant.classes[0]!.modes[0]!, detection: exp(3 / 3600) };
-  return { ...plant, classes: [{ name: "node", count: slots + 1, modes: [mode] }] };
+  const mode = { ...config.classes[0]!.modes[0]!, detection: exp(3 / 3600) };
+  return { ...config, classes: [{ name: "node", count: slots + 1, modes: [mode] }] };
 }
 
 /**
  * Voters in two racks with a crew each, and the link between them; rates are per hour. Modeled on the reference models
  * Q1 and Q2.
  */
-function twoRacks(name: string, a: number, b: number, fails: number, cut: number): Oracle {
-  const { classes, takeover, standby } = kOfN(1, a + b, exp(1 / fails), exp(4));
+function twoRacks(name: string, a: number, b: number, fails: number, cut: number): RareEventOracle {
+  const { classes, takeover, standby } = buildKOfNConfig(1, a + b, exp(1 / fails), exp(4));
   const nothing = immediate();
-  const { model } = quorum.design({
+  const { model } = quorumArchitecture.design({
     nodes: a + b,
     classes,
     takeover,
@@ -207,7 +225,7 @@ function twoRacks(name: string, a: number, b: number, fails: number, cut: number
 
 const shock = (hours: number) => ({ every: exp(hours), detection: immediate(), repair: exp(1), needsCrew: true });
 
-export const ORACLES: readonly Oracle[] = [
+export const RARE_EVENT_ORACLES: readonly RareEventOracle[] = [
   reference("K1"),
   reference("K2"),
   reference("K3"),
@@ -219,47 +237,56 @@ export const ORACLES: readonly Oracle[] = [
   reference("L3"),
   reference("L4"),
   reference("L2", { takeover: { law: exp(0.01), coverage: 0.9, manual: exp(1) } }),
-  byChain("2 of 3, 8760/1 h", kOfN(2, 3, exp(8760), exp(1))),
-  byChain("2 of 3, 8760/1 h, one crew", kOfN(2, 3, exp(8760), exp(1), 1)),
-  byChain("3 of 5, 8760/1 h", kOfN(3, 5, exp(8760), exp(1))),
-  byChain("3 of 5, 8760/1 h, one crew", kOfN(3, 5, exp(8760), exp(1), 1)),
-  byChain("4 of 7, 8760/0.1 h", kOfN(4, 7, exp(8760), exp(0.1))),
-  byChain("5 of 6, 4380/8 h, one crew", kOfN(5, 6, exp(4380), exp(8), 1)),
-  byChain("1 of 2, 50000/0.2 h", kOfN(1, 2, exp(50_000), exp(0.2))),
-  byChain("1 of 3, 2000/2 h, one crew", kOfN(1, 3, exp(2000), exp(2), 1)),
-  byChain(
+  markovOracle("2 of 3, 8760/1 h", buildKOfNConfig(2, 3, exp(8760), exp(1))),
+  markovOracle("2 of 3, 8760/1 h, one crew", buildKOfNConfig(2, 3, exp(8760), exp(1), 1)),
+  markovOracle("3 of 5, 8760/1 h", buildKOfNConfig(3, 5, exp(8760), exp(1))),
+  markovOracle("3 of 5, 8760/1 h, one crew", buildKOfNConfig(3, 5, exp(8760), exp(1), 1)),
+  markovOracle("4 of 7, 8760/0.1 h", buildKOfNConfig(4, 7, exp(8760), exp(0.1))),
+  markovOracle("5 of 6, 4380/8 h, one crew", buildKOfNConfig(5, 6, exp(4380), exp(8), 1)),
+  markovOracle("1 of 2, 50000/0.2 h", buildKOfNConfig(1, 2, exp(50_000), exp(0.2))),
+  markovOracle("1 of 3, 2000/2 h, one crew", buildKOfNConfig(1, 3, exp(2000), exp(2), 1)),
+  markovOracle(
     "pair, a takeover in 10 000 fails, common cause",
-    seldomFailingTakeovers(1, 10_000, 1e-4, { commonCause: { ...shock(8.766e6), repair: exp(20) } }),
+    rarelyFailingTakeovers(1, 10_000, 1e-4, { commonCause: { ...shock(8.766e6), repair: exp(20) } }),
   ),
-  byChain("n+1 of six, a takeover in 1000 fails", seldomFailingTakeovers(5, 876_600, 1e-3)),
-  byChain(
+  markovOracle("n+1 of six, a takeover in 1000 fails", rarelyFailingTakeovers(5, 876_600, 1e-3)),
+  markovOracle(
     "pair, a spare's failure in 100 unseen",
-    seldomFailingTakeovers(1, 10_000, 0, { standby: { factor: 1, latent: 0.01, test: exp(720) } }),
+    rarelyFailingTakeovers(1, 10_000, 0, { standby: { factor: 1, latent: 0.01, test: exp(720) } }),
   ),
-  byChain("2 of 3 with a common cause each 1e9 h", kOfN(2, 3, exp(8760), exp(1), 3, { commonCause: shock(1e9) })),
-  byChain("3 of 5 with a common cause each 1e12 h", kOfN(3, 5, exp(8760), exp(1), 5, { commonCause: shock(1e12) })),
-  byChain("3 of 5 with a common cause each 1e6 h", kOfN(3, 5, exp(8760), exp(1), 5, { commonCause: shock(1e6) })),
-  byChain("unequal nodes", unequal()),
-  byChain("two failure modes", twoModes()),
-  byChain("2 of 3, 60/4 h", kOfN(2, 3, exp(60), exp(4))),
-  byChain("2 of 3, 200/4 h", kOfN(2, 3, exp(200), exp(4))),
-  byChain("2 of 3, repair by Erlang-2", kOfN(2, 3, exp(8760), gam(2, 2), 1), { repair: "match" }),
-  byChain(
+  markovOracle(
+    "2 of 3 with a common cause each 1e9 h",
+    buildKOfNConfig(2, 3, exp(8760), exp(1), 3, { commonCause: shock(1e9) }),
+  ),
+  markovOracle(
+    "3 of 5 with a common cause each 1e12 h",
+    buildKOfNConfig(3, 5, exp(8760), exp(1), 5, { commonCause: shock(1e12) }),
+  ),
+  markovOracle(
+    "3 of 5 with a common cause each 1e6 h",
+    buildKOfNConfig(3, 5, exp(8760), exp(1), 5, { commonCause: shock(1e6) }),
+  ),
+  markovOracle("unequal nodes", unequal()),
+  markovOracle("two failure modes", twoModes()),
+  markovOracle("2 of 3, 60/4 h", buildKOfNConfig(2, 3, exp(60), exp(4))),
+  markovOracle("2 of 3, 200/4 h", buildKOfNConfig(2, 3, exp(200), exp(4))),
+  markovOracle("2 of 3, repair by Erlang-2", buildKOfNConfig(2, 3, exp(8760), gam(2, 2), 1), { repair: "match" }),
+  markovOracle(
     "2 of 3, repair by a hyperexponential",
-    kOfN(2, 3, exp(8760), hyperexponentialFromMoments({ mean: HOUR, cv: 3 }), 1),
+    buildKOfNConfig(2, 3, exp(8760), hyperexponentialFromMoments({ mean: HOUR, cv: 3 }), 1),
     { repair: "match" },
   ),
-  byProduct("2 of 3 Weibull 0.7 / lognormal 1", 2, 3, wb(8760, 0.7), ln(1, 1)),
-  byProduct("2 of 3 Weibull 2 / deterministic", 2, 3, wb(8760, 2), det(1)),
-  byProduct("3 of 5 Weibull 2 / lognormal 1", 3, 5, wb(8760, 2), ln(1, 1)),
-  byProduct("3 of 5 Weibull 0.7 / lognormal 1", 3, 5, wb(8760, 0.7), ln(1, 1)),
-  byProduct("4 of 7 Weibull 1.5 / gamma 3", 4, 7, wb(8760, 1.5), gam(1, 3)),
-  byProduct("2 of 4 lognormal / uniform", 2, 4, ln(8760, 0.8), uniform({ from: HOUR, to: 5 * HOUR })),
-  byProduct("1 of 2 gamma / Weibull", 1, 2, gam(4000, 2), wb(6, 0.8)),
-  byProduct("1 of 6, deterministic repair", 1, 6, exp(1000), det(20)),
-  byProduct("2 of 3, gamma repair", 2, 3, exp(3000), gam(10, 4)),
+  productFormOracle("2 of 3 Weibull 0.7 / lognormal 1", 2, 3, wb(8760, 0.7), ln(1, 1)),
+  productFormOracle("2 of 3 Weibull 2 / deterministic", 2, 3, wb(8760, 2), det(1)),
+  productFormOracle("3 of 5 Weibull 2 / lognormal 1", 3, 5, wb(8760, 2), ln(1, 1)),
+  productFormOracle("3 of 5 Weibull 0.7 / lognormal 1", 3, 5, wb(8760, 0.7), ln(1, 1)),
+  productFormOracle("4 of 7 Weibull 1.5 / gamma 3", 4, 7, wb(8760, 1.5), gam(1, 3)),
+  productFormOracle("2 of 4 lognormal / uniform", 2, 4, ln(8760, 0.8), uniform({ from: HOUR, to: 5 * HOUR })),
+  productFormOracle("1 of 2 gamma / Weibull", 1, 2, gam(4000, 2), wb(6, 0.8)),
+  productFormOracle("1 of 6, deterministic repair", 1, 6, exp(1000), det(20)),
+  productFormOracle("2 of 3, gamma repair", 2, 3, exp(3000), gam(10, 4)),
   // Using one to six phases for the two timers changes only the seventh digit.
-  byChain("n+1 of six, heartbeat timeout, 30 s takeover", failoversAndLosses(), { detect: 2, takeover: 2 }),
+  markovOracle("n+1 of six, heartbeat timeout, 30 s takeover", failoversAndLosses(), { detect: 2, takeover: 2 }),
   twoRacks("three votes in two racks, links fail", 2, 1, 1e-3, 5e-4),
   twoRacks("five votes in two racks, links fail", 3, 2, 1e-3, 5e-4),
   twoRacks("five votes in two racks, all seldom fail", 3, 2, 5e-5, 2e-5),

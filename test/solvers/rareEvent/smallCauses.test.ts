@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/time.js";
-import { masterKey } from "../../../src/kernel/random/streams.js";
-import { meanInterval } from "../../../src/kernel/statistics/means/mean.js";
-import { exactFigures } from "../../../src/metrics/exact.js";
-import { Acceleration } from "../../../src/solvers/rareEvent/accelerate.js";
-import { Column } from "../../../src/solvers/simulation/observers/observation.js";
-import { designOf, observationOf } from "../../../src/study/answer.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
+import { meanConfidenceInterval } from "../../../src/kernel/statistics/means/mean.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
+import { RareEventSimulator } from "../../../src/solvers/rareEvent/accelerate.js";
+import { ReplicationResultColumn } from "../../../src/solvers/simulation/observers/observation.js";
+import { buildDesignFromScenario, buildObservationSpec } from "../../../src/study/answer.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 /** Both nodes are rarely lost at once, while minutes of downtime from other causes are frequent. */
 const PAIR = `architecture: active-passive
@@ -36,14 +36,14 @@ const REPLICATIONS = 3000;
 
 /** Returns the fraction of time lost to a phase in each replication. */
 function replicate(text: string, excursion: number, phase: string): { values: number[]; exact: number; ofAll: number } {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
+  const found = buildDesignFromScenario(parseValidScenario(text));
+  if ("validationErrors" in found) throw new Error(JSON.stringify(found.validationErrors));
   const { model } = found.design;
-  const what = { ...observationOf(found.scenario), horizon: YEAR };
-  const reading = new Acceleration(model, masterKey("small causes"), what, excursion);
-  const column = Column.LEVELS + model.levels.length + model.causes.indexOf(`phase:${phase}`);
-  const values = Array.from({ length: REPLICATIONS }, (_, r) => reading.replicate(r)[column]! / what.horizon);
-  const { unavailability, downtimeByPhase } = exactFigures(model, 0);
+  const observation = { ...buildObservationSpec(found.scenario), horizon: YEAR };
+  const simulator = new RareEventSimulator(model, deriveRngKeyFromSeed("small causes"), observation, excursion);
+  const column = ReplicationResultColumn.REWARDS + model.levels.length + model.causes.indexOf(`phase:${phase}`);
+  const values = Array.from({ length: REPLICATIONS }, (_, r) => simulator.replicate(r)[column]! / observation.horizon);
+  const { unavailability, downtimeByPhase } = computeExactMetrics(model, 0);
   const exact = downtimeByPhase[phase]!.mean! / YEAR;
   return { values, exact, ofAll: exact / unavailability.mean! };
 }
@@ -57,7 +57,7 @@ it.each([
   { tags: "deep" },
   (_, text, seconds) => {
     const { values, exact, ofAll } = replicate(text, seconds, "capacityLost");
-    const { mean, high } = meanInterval(values, 0.95);
+    const { mean, high } = meanConfidenceInterval(values, 0.95);
     const error = (high - mean!) / 1.96;
     expect(ofAll).toBeLessThan(0.0012);
     expect(error / exact).toBeLessThan(0.05);

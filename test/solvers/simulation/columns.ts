@@ -1,2 +1,3 @@
 /** Returns the column indices from `from` up to but excluding `end`. */
-export const columns = (from: number, end: number): number[] => Array.from({ length: end - from }, (_, i) => from + i);
+export const columnRange = (from: number, end: number): number[] =>
+  Array.from({ length: end - from }, (_, i) => from + i);

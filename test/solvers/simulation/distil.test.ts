@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../src/api/platforms.js";
-import { masterKey, Streams } from "../../../src/kernel/random/streams.js";
-import type { Platform } from "../../../src/platforms/registry.js";
-import { type Distilled, distil } from "../../../src/solvers/simulation/drill/distil.js";
-import { playIncident } from "../../../src/solvers/simulation/drill/incident.js";
-import { Simulation } from "../../../src/solvers/simulation/simulation.js";
-import { protocolOf } from "../../platforms/protocolOf.js";
+import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../src/kernel/random/streams.js";
+import type { PlatformName } from "../../../src/platforms/registry.js";
+import { deriveFailoverTiming, type FailoverTiming } from "../../../src/solvers/simulation/drill/distil.js";
+import { simulateFailoverIncident } from "../../../src/solvers/simulation/drill/incident.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
+import { getProtocol } from "../../platforms/protocolOf.js";
 
 const INCIDENTS = 2000;
 
@@ -15,28 +15,34 @@ interface Pair {
 }
 
 /** Simulates incidents of the protocol itself, with a separate seed. */
-function played(platform: Platform, fault: Parameters<ReturnType<typeof protocolOf>["incident"]>[1]): Pair[] {
-  const protocol = protocolOf(platform);
-  const simulation = new Simulation(protocol.incident(protocol.defaults, fault), masterKey("held together"));
+function simulateProtocol(
+  platform: PlatformName,
+  fault: Parameters<ReturnType<typeof getProtocol>["incident"]>[1],
+): Pair[] {
+  const platformWithDefaults = getProtocol(platform);
+  const simulation = new StepwiseSimulation(
+    platformWithDefaults.incident(platformWithDefaults.defaults, fault),
+    deriveRngKeyFromSeed("held together"),
+  );
   return Array.from({ length: INCIDENTS }, (_, i) => {
-    const { detected, restored } = playIncident(simulation, i);
+    const { detected, restored } = simulateFailoverIncident(simulation, i);
     return { ttd: detected, rest: restored - detected };
   });
 }
 
-function drawn({ classes }: Distilled): Pair[] {
-  const streams = new Streams(masterKey("drawn"), ["class", "ttd", "held", "rest"]);
+function sampleTiming({ classes }: FailoverTiming): Pair[] {
+  const streams = new NamedRandomStreams(deriveRngKeyFromSeed("drawn"), ["class", "ttd", "held", "rest"]);
   return Array.from({ length: INCIDENTS }, (_, i) => {
-    streams.replication(i);
+    streams.startReplication(i);
     // All classes of a derived timing are equally likely.
-    const of = classes[Math.floor(classes.length * streams.of(0).uniform())]!;
-    const held = of.held?.sample(streams.of(2)) ?? 0;
-    return { ttd: of.detection.sample(streams.of(1)), rest: held + of.recovery.sample(streams.of(3)) };
+    const of = classes[Math.floor(classes.length * streams.stream(0).uniform())]!;
+    const held = of.held?.sample(streams.stream(2)) ?? 0;
+    return { ttd: of.detection.sample(streams.stream(1)), rest: held + of.recovery.sample(streams.stream(3)) };
   });
 }
 
 /** Returns the two-sample Kolmogorov–Smirnov distance, ignoring differences from rounding. */
-function distance(one: readonly number[], other: readonly number[]): number {
+function ksDistance(one: readonly number[], other: readonly number[]): number {
   const rounded = (times: readonly number[]) => times.map((time) => Math.round(time * 1e6)).sort((a, b) => a - b);
   const [a, b] = [rounded(one), rounded(other)];
   const below = (times: readonly number[], value: number) => {
@@ -67,10 +73,17 @@ function correlation(pairs: readonly Pair[]): number {
 }
 
 /** `npm test` checks the first fault of these platforms, whose distributions are partly exact and partly sampled. */
-const QUICK_PLATFORMS: readonly Platform[] = ["keepalived", "corosync", "pacemaker", "patroni", "kubernetes", "etcd"];
+const QUICK_PLATFORMS: readonly PlatformName[] = [
+  "keepalived",
+  "corosync",
+  "pacemaker",
+  "patroni",
+  "kubernetes",
+  "etcd",
+];
 
-const cases = (Object.keys(PLATFORMS) as Platform[]).flatMap((platform) =>
-  protocolOf(platform).faults.map((fault, i) => ({
+const cases = (Object.keys(PLATFORMS) as PlatformName[]).flatMap((platform) =>
+  getProtocol(platform).faults.map((fault, i) => ({
     platform,
     fault,
     tags: i === 0 && QUICK_PLATFORMS.includes(platform) ? [] : ["deep"],
@@ -79,29 +92,29 @@ const cases = (Object.keys(PLATFORMS) as Platform[]).flatMap((platform) =>
 
 describe.each(cases)("$platform with the fault $fault", ({ platform, fault, tags }) => {
   it("matches its derived timing in each time, their sum and their correlation", { tags }, () => {
-    const protocol = protocolOf(platform);
-    const distilled = distil(protocol.incident(protocol.defaults, fault));
-    const pairs = played(platform, fault);
-    if (typeof distilled === "string" || distilled.classes.length === 0) {
-      const last = typeof distilled === "string" ? ("ttd" as const) : ("rest" as const);
+    const platformWithDefaults = getProtocol(platform);
+    const timing = deriveFailoverTiming(platformWithDefaults.incident(platformWithDefaults.defaults, fault));
+    const pairs = simulateProtocol(platform, fault);
+    if (typeof timing === "string" || timing.classes.length === 0) {
+      const last = typeof timing === "string" ? ("ttd" as const) : ("rest" as const);
       expect(pairs.every((pair) => Number.isNaN(pair[last]))).toBe(true);
       return;
     }
-    const law = drawn(distilled);
+    const distribution = sampleTiming(timing);
     for (const of of [(p: Pair) => p.ttd, (p: Pair) => p.rest, (p: Pair) => p.ttd + p.rest]) {
-      expect(distance(pairs.map(of), law.map(of))).toBeLessThan(CRITICAL);
+      expect(ksDistance(pairs.map(of), distribution.map(of))).toBeLessThan(CRITICAL);
     }
     // A correlation's standard error is 0.022 here. Allow for two such errors, and for the loss from dividing into
     // classes.
-    expect(Math.abs(correlation(pairs) - correlation(law))).toBeLessThan(0.12);
+    expect(Math.abs(correlation(pairs) - correlation(distribution))).toBeLessThan(0.12);
   });
 });
 
 describe("exactly derived timings", () => {
   it("keepalived: three advertisement intervals plus the skew, minus the time since the last advertisement", () => {
-    const { detection, classes, sampled } = distil(
+    const { detection, classes, sampled } = deriveFailoverTiming(
       PLATFORMS.keepalived.incident(PLATFORMS.keepalived.defaults, "kill"),
-    ) as Distilled;
+    ) as FailoverTiming;
     const skew = 156 / 256;
     expect(sampled).toBe(0);
     expect(detection.mean).toBeCloseTo(2.5 + skew, 12);
@@ -111,7 +124,9 @@ describe("exactly derived timings", () => {
   });
 
   it("corosync: the consensus timeout, plus an extra join in one case in ten", () => {
-    const { classes } = distil(PLATFORMS.corosync.incident(PLATFORMS.corosync.defaults, "kill")) as Distilled;
+    const { classes } = deriveFailoverTiming(
+      PLATFORMS.corosync.incident(PLATFORMS.corosync.defaults, "kill"),
+    ) as FailoverTiming;
     // 1.2 × (3 s + 650 ms), 4 ms, and 50 ms × 0.1.
     expect(classes[0]!.recovery.mean).toBeCloseTo(1.2 * 3.65 + 0.004 + 0.005, 12);
   });

@@ -1,7 +1,11 @@
 import type { Model } from "../../../src/kernel/model.js";
-import { masterKey } from "../../../src/kernel/random/streams.js";
-import type { Observation } from "../../../src/solvers/simulation/observers/observation.js";
-import { handlersOf, Watch } from "../../../src/solvers/simulation/watch.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
+import type { SimulationMeasurementSpec } from "../../../src/solvers/simulation/observers/observation.js";
+import { createEngineToModelBridge, MonteCarloRunner } from "../../../src/solvers/simulation/watch.js";
 
-export const watchOf = (model: Model, seed: string, what: Observation): Watch =>
-  new Watch(handlersOf(model, masterKey(seed), what), what);
+export const createReplicationRunner = (
+  model: Model,
+  seed: string,
+  observation: SimulationMeasurementSpec,
+): MonteCarloRunner =>
+  new MonteCarloRunner(createEngineToModelBridge(model, deriveRngKeyFromSeed(seed), observation), observation);

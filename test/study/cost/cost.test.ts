@@ -1,25 +1,25 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { exp } from "../../../src/kernel/math/maths.js";
-import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
-import { priceOf } from "../../../src/planner/evaluation/judge.js";
-import { newGauge } from "../../../src/planner/evaluation/measure.js";
-import { termsOf } from "../../../src/planner/plan.js";
-import { readQuestion } from "../../../src/planner/question.js";
+import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
+import { computeCandidateCost } from "../../../src/planner/evaluation/judge.js";
+import { createCandidateEvaluator } from "../../../src/planner/evaluation/measure.js";
+import { extractPlanRequirements } from "../../../src/planner/plan.js";
+import { parsePlanRequest } from "../../../src/planner/question.js";
 import type { Estimate } from "../../../src/results/result.js";
-import { dearerBy } from "../../../src/scenario/prices/growingCost.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { infrastructureLines } from "../../../src/study/cost.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { catalogue, problems, scenario } from "../../scenario/catalogue.js";
+import { computeOutageEscalationCost } from "../../../src/scenario/prices/growingCost.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
+import { listInfrastructureCosts } from "../../../src/study/cost.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
+import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/catalogue.js";
 
 const YEAR = 8766 * 3600;
 
 /** Returns a design's annual infrastructure cost, and a lookup of its lines by name. */
-function bought(text: string) {
-  const fitted = designOf(scenario(text));
-  if ("complaints" in fitted) throw new Error(fitted.complaints[0]?.message);
-  const lines = infrastructureLines(fitted.scenario, fitted.design);
+function priceDesign(text: string) {
+  const resolved = buildDesignFromScenario(parseValidScenario(text));
+  if ("validationErrors" in resolved) throw new Error(resolved.validationErrors[0]?.message);
+  const lines = listInfrastructureCosts(resolved.scenario, resolved.design);
   const line = (word: string) => lines.find(({ what }) => what.includes(word))?.perYear ?? 0;
   return { sum: lines.reduce((sum, { perYear }) => sum + perYear, 0), line };
 }
@@ -28,7 +28,7 @@ describe("infrastructure cost", () => {
   it("a pair pays for a backup if its only site can be destroyed", () => {
     const site = (destroys) => `{name: a, kind: site, nodes: 2, life: 20y, repair: 3d, destroys: ${destroys}}`;
     const backup = (destroys) =>
-      bought(`{architecture: active-passive, sites: [${site(destroys)}]}`).line("backupStorage");
+      priceDesign(`{architecture: active-passive, sites: [${site(destroys)}]}`).line("backupStorage");
     expect([backup(false), backup(true)]).toEqual([0, 280]);
   });
 
@@ -36,7 +36,7 @@ describe("infrastructure cost", () => {
     "a service costs most on active-active, less on active-passive, least with a shared spare: %s",
     (prices) => {
       const each = (architecture: string, nodes: number, services: number) =>
-        bought(`{architecture: ${architecture}, nodes: ${nodes}, prices: ${prices}}`).sum / services;
+        priceDesign(`{architecture: ${architecture}, nodes: ${nodes}, prices: ${prices}}`).sum / services;
       const costs = [each("active-active", 2, 1), each("active-passive", 2, 1), each("n+1", 6, 5)];
       expect(costs).toEqual(costs.toSorted((a, b) => b - a));
       expect(new Set(costs).size).toBe(3);
@@ -45,14 +45,14 @@ describe("infrastructure cost", () => {
 
   it("a contract is paid per server, and a spare on the shelf once", () => {
     const contract = (name: string) =>
-      bought(`{architecture: n+1, nodes: 6, repairContract: ${name}}`).line(`repair contract ${name}`);
+      priceDesign(`{architecture: n+1, nodes: 6, repairContract: ${name}}`).line(`repair contract ${name}`);
     expect(contract("four-hour")).toBe(6 * 1200);
     expect(contract("spare-on-shelf")).toBe(2400);
   });
 
   it("a contract costs 25 times as much for a server that costs 25 times as much, unless its price is given", () => {
     const contract = (prices: string) =>
-      bought(`{architecture: active-passive, prices: {like: own-hardware, ${prices}}}`).line("contract four-hour");
+      priceDesign(`{architecture: active-passive, prices: {like: own-hardware, ${prices}}}`).line("contract four-hour");
     expect(contract("server: $300k")).toBeCloseTo(2 * 25 * 1200, 6);
     expect(contract("server: €300k, exchange: €2")).toBeCloseTo(2 * 12.5 * (2 * 1200), 6);
     expect(contract("server: $300k, four-hour: $9k/y")).toBeCloseTo(2 * 9000, 6);
@@ -61,16 +61,16 @@ describe("infrastructure cost", () => {
   });
 
   it("a rented machine has no repair contract cost, because it is replaced", () => {
-    expect(bought("{architecture: active-passive, prices: cloud}").line("repair contract")).toBe(0);
-    expect(scenario("{architecture: active-passive, prices: {like: cloud, instance: $1000/y}}").contract?.name).toBe(
-      "cloud-replace",
-    );
-    expect(bought("{architecture: active-passive}").line("repair contract four-hour")).toBe(2 * 1200);
+    expect(priceDesign("{architecture: active-passive, prices: cloud}").line("repair contract")).toBe(0);
+    expect(
+      parseValidScenario("{architecture: active-passive, prices: {like: cloud, instance: $1000/y}}").contract?.name,
+    ).toBe("cloud-replace");
+    expect(priceDesign("{architecture: active-passive}").line("repair contract four-hour")).toBe(2 * 1200);
   });
 
   it("a machine that is rented on demand costs nothing until then", () => {
     const instances = (architecture: string) =>
-      bought(`{architecture: ${architecture}, prices: cloud}`).line("instance");
+      priceDesign(`{architecture: ${architecture}, prices: cloud}`).line("instance");
     const all = instances("hot-standby");
     expect(instances("pilot-light")).toBeCloseTo(all / 2, 6);
     expect(instances("warm-standby")).toBeCloseTo((3 * all) / 4, 6);
@@ -78,7 +78,7 @@ describe("infrastructure cost", () => {
 
   it("software licensed per serving node is free on a standby", () => {
     const licences = (architecture: string, nodes: number) =>
-      bought(
+      priceDesign(
         `{architecture: ${architecture}, nodes: ${nodes}, prices: {like: own-hardware, servingLicence: $1000/y}}`,
       ).line("servingLicence");
     expect(licences("active-active", 2)).toBe(2000);
@@ -89,7 +89,7 @@ describe("infrastructure cost", () => {
 
   it("a backup is paid for whenever a recovery restores from it", () => {
     const backup = (more: string) =>
-      bought(`architecture: active-passive\nneeds: {data: {size: 2TB}}\n${more}`).line("backupStorage");
+      priceDesign(`architecture: active-passive\nneeds: {data: {size: 2TB}}\n${more}`).line("backupStorage");
     expect(backup("")).toBe(0);
     expect(backup("corruption: {}")).toBeCloseTo(2 * 280, 6);
     expect(backup("storage: {kind: san}")).toBeCloseTo(2 * 280, 6);
@@ -100,13 +100,14 @@ describe("infrastructure cost", () => {
     const places = (kind: string) =>
       `sites: [{name: a, kind: ${kind}, nodes: 1}, {name: b, kind: ${kind}, nodes: 1}, {name: c, kind: ${kind}, nodes: 1}]`;
     const data = "needs: {data: {size: 5TB, writeRate: 1MB/s}}";
-    const quorum = (kind: string) => bought(`architecture: quorum\nnodes: 3\nprices: cloud\n${places(kind)}\n${data}`);
+    const quorum = (kind: string) =>
+      priceDesign(`architecture: quorum\nnodes: 3\nprices: cloud\n${places(kind)}\n${data}`);
     // $20 per terabyte, at one megabyte per second, to two other locations.
     const traffic = (20 * 2 * 1e6 * YEAR) / 1e12;
     expect(quorum("zone").line("crossZoneTraffic")).toBeCloseTo(traffic, 6);
     expect(quorum("region").line("crossRegionTraffic")).toBeCloseTo(traffic, 6);
     expect(quorum("region").line("crossZoneTraffic")).toBe(0);
-    expect(bought(`architecture: backup-and-restore\n${data}`).line("backupStorage")).toBeCloseTo(5 * 280, 6);
+    expect(priceDesign(`architecture: backup-and-restore\n${data}`).line("backupStorage")).toBeCloseTo(5 * 280, 6);
   });
 
   it.each([
@@ -117,26 +118,26 @@ describe("infrastructure cost", () => {
     ["one at each site", "warm-standby\nnodes: 4\nsites: [{name: a, nodes: 2}, {name: b, nodes: 2}]", 2],
     ["none of a service that keeps no data", "active-active\nstate: stateless", 0],
   ])("charges for the live copies of the data: %s", (_, design, copies) => {
-    const { line } = bought(
+    const { line } = priceDesign(
       `architecture: ${design}\nprices: {like: cloud, dataStorage: $0.1/GB-month}\nneeds: {data: {size: 3TB}}`,
     );
     expect(line("dataStorage")).toBeCloseTo(copies * 3000 * 0.1 * 12, 6);
   });
 
   it("charges for a witness, a WAN link to the second site, licenses and support", () => {
-    const { line } = bought(`
+    const { line } = priceDesign(`
 architecture: active-passive
 sites: [{name: a, nodes: 1}, {name: b, nodes: 1}]
 quorum: {witness: {kind: cloud}}
 prices: {like: own-hardware, siteLine: $500/month, witness: $10/month, softwareLicence: $7k/y, support: $5k/y}`);
     expect([line("siteLine"), line("witness")]).toEqual([6000, 120].map((money) => expect.closeTo(money, 6)));
     expect([line("softwareLicence"), line("support")]).toEqual([14_000, 5000].map((money) => expect.closeTo(money, 6)));
-    expect(bought("architecture: active-passive").line("siteLine")).toBe(0);
+    expect(priceDesign("architecture: active-passive").line("siteLine")).toBe(0);
   });
 
   it("charges for each rack after the first", () => {
     const racks = (...nodes: number[]) =>
-      bought(`architecture: active-active
+      priceDesign(`architecture: active-active
 sites: [${nodes.map((count, i) => `{name: r${i}, kind: rack, nodes: ${count}}`)}]`).line("rack");
     expect([racks(3), racks(1, 2), racks(1, 1, 1), racks(2, 1, 0)]).toEqual([0, 1000, 2000, 1000]);
   });
@@ -147,14 +148,16 @@ sites: [${nodes.map((count, i) => `{name: r${i}, kind: rack, nodes: ${count}}`)}
     ["dataStorage: $3/acre-month", "is not a price"],
     ["four-hour: $900", "such as $500/y"],
     ["cloud-replace: $900/y", "unknown price; own-hardware has"],
-  ])("rejects %s", (price, sentence) => {
-    expect(problems(`architecture: single\nprices: {like: own-hardware, ${price}}`).join("\n")).toContain(sentence);
+  ])("rejects %s", (price, message) => {
+    expect(listScenarioProblems(`architecture: single\nprices: {like: own-hardware, ${price}}`).join("\n")).toContain(
+      message,
+    );
   });
 });
 
 describe("downtime cost", () => {
   const perMinute = (cost: string) =>
-    60 * scenario(`architecture: single\ndowntimeCost: ${cost}`).downtimeCost!.perSecond;
+    60 * parseValidScenario(`architecture: single\ndowntimeCost: ${cost}`).downtimeCost!.perSecond;
 
   /** Of 8,766 hours a year, 52 weeks of 40 h are worked and paid. */
   const atWork = 2080 / 8766;
@@ -181,14 +184,14 @@ describe("downtime cost", () => {
     ["{after: {1h: $10/min, 60min: $50/min}}", "after.60min: is the same moment as 1h"],
     ["{flat: $10/min, after: {one hour: $50/min}}", "is not a duration"],
     ["{flat: $10/min, after: {1h: €50/min}}", "mixes USD and EUR"],
-  ])("rejects %s", (cost, sentence) => {
-    expect(problems(`architecture: single\ndowntimeCost: ${cost}`).join("\n")).toContain(sentence);
+  ])("rejects %s", (cost, message) => {
+    expect(listScenarioProblems(`architecture: single\ndowntimeCost: ${cost}`).join("\n")).toContain(message);
   });
 });
 
 describe("a downtime cost that escalates", () => {
   const GROWING = "{flat: $100/min, after: {1h: $500/min, 1d: $2000/min}}";
-  const cost = scenario(`architecture: single\ndowntimeCost: ${GROWING}`).downtimeCost!;
+  const cost = parseValidScenario(`architecture: single\ndowntimeCost: ${GROWING}`).downtimeCost!;
 
   it("charges each second at the rate of its step", () => {
     const perSecond = (second: number) => (second < 3600 ? 100 : second < 86_400 ? 500 : 2000) / 60;
@@ -196,14 +199,14 @@ describe("a downtime cost that escalates", () => {
       fc.property(fc.integer({ min: 0, max: 200_000 }), (seconds) => {
         let money = 0;
         for (let second = 0; second < seconds; second++) money += perSecond(second);
-        expect(seconds * cost.perSecond + dearerBy(cost, seconds)).toBeCloseTo(money, 3);
+        expect(seconds * cost.perSecond + computeOutageEscalationCost(cost, seconds)).toBeCloseTo(money, 3);
       }),
       { numRuns: 20 },
     );
   });
 
   it("can start at zero, and treats a step at 0s as the initial rate", () => {
-    const read = (text: string) => scenario(`architecture: single\ndowntimeCost: ${text}`).downtimeCost!;
+    const read = (text: string) => parseValidScenario(`architecture: single\ndowntimeCost: ${text}`).downtimeCost!;
     expect(read("{after: {5min: $60/min}}")).toMatchObject({ perSecond: 0, later: [{ after: 300, perSecond: 1 }] });
     expect(read("{after: {1h: $120/min, 0s: $60/min}}")).toEqual(read("{flat: $60/min, after: {1h: $120/min}}"));
   });
@@ -221,10 +224,10 @@ downtimeCost: ${GROWING}`;
   const SINGLE = failing("single", "{exponential: 4h}", "immediate");
   const each = 4 * 60 * (100 + 400 * exp(-1 / 4) + 1500 * exp(-6));
   const perYear = (8766 / 1000) * each;
-  const costOf = (text: string, method: Ask["method"]) => {
-    const fitted = designOf(scenario(text));
-    if ("complaints" in fitted) throw new Error(fitted.complaints[0]?.message);
-    return answer(fitted.scenario, fitted.design, { ...DEFAULT_ASK, method, level: 0.999 }).cost;
+  const costOf = (text: string, method: SolverRunOptions["method"]) => {
+    const resolved = buildDesignFromScenario(parseValidScenario(text));
+    if ("validationErrors" in resolved) throw new Error(resolved.validationErrors[0]?.message);
+    return evaluateDesign(resolved.scenario, resolved.design, { ...DEFAULT_RUN_OPTIONS, method, level: 0.999 }).cost;
   };
   const expectNear = ({ low, high }: Estimate) => {
     expect(low).toBeLessThan(perYear);
@@ -243,10 +246,18 @@ downtimeCost: ${GROWING}`;
 
   it("is the same in a plan", () => {
     const text = `${SINGLE}\nneeds: {constraints: {architectures: [single]}}`;
-    const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
-    if ("problems" in asked) throw new Error(asked.problems[0]?.message);
-    const [candidate] = candidatesFor(asked).candidates;
-    expectNear(priceOf(candidate!, newGauge().measure(candidate!), termsOf(asked)).outage);
+    const query = parsePlanRequest({
+      text,
+      fileName: "x.yaml",
+      catalog: shippedCatalog,
+      overrides: { environment: "none" },
+    });
+    if ("problems" in query) throw new Error(query.problems[0]?.message);
+    const [candidate] = generateCandidates(query).candidates;
+    expectNear(
+      computeCandidateCost(candidate!, createCandidateEvaluator().measure(candidate!), extractPlanRequirements(query))
+        .outage,
+    );
   });
 
   it("is unknown to the exact solver, which does not track individual outages", () => {

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { candidatesFor } from "../../../src/planner/candidates/candidates.js";
-import { priceOf } from "../../../src/planner/evaluation/judge.js";
-import { newGauge } from "../../../src/planner/evaluation/measure.js";
-import { termsOf } from "../../../src/planner/plan.js";
-import { readQuestion } from "../../../src/planner/question.js";
+import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
+import { computeCandidateCost } from "../../../src/planner/evaluation/judge.js";
+import { createCandidateEvaluator } from "../../../src/planner/evaluation/measure.js";
+import { extractPlanRequirements } from "../../../src/planner/plan.js";
+import { parsePlanRequest } from "../../../src/planner/question.js";
 import type { Estimate } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { answerStack } from "../../../src/study/stack/stackAnswer.js";
-import { catalogue, problems, scenario } from "../../scenario/catalogue.js";
-import { stackIn } from "../stack/ask.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
+import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
+import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/catalogue.js";
+import { parseStackQuery } from "../stack/ask.js";
 
 const MONTH = 8766 / 12;
 const LIFE = 996;
@@ -21,7 +21,7 @@ const REPAIR = 4;
  * sum of both rates. With n events, k of the n + 1 pieces are down, and their share is Beta(k, n + 1 − k), which
  * exceeds x as often as fewer than k of n uniforms are below x.
  */
-function downForMore(x: number, hours: number): number {
+function probabilityDownMoreThan(x: number, hours: number): number {
   const p = REPAIR / (LIFE + REPAIR);
   const events = hours * (1 / LIFE + 1 / REPAIR);
   let chance = 0;
@@ -50,12 +50,16 @@ crews: unlimited
 state: stateless
 ${CREDIT}`;
 const perYear =
-  12 * 40_000 * (0.1 * downForMore(1e-4, MONTH) + 0.2 * downForMore(0.01, MONTH) + 0.7 * downForMore(0.05, MONTH));
+  12 *
+  40_000 *
+  (0.1 * probabilityDownMoreThan(1e-4, MONTH) +
+    0.2 * probabilityDownMoreThan(0.01, MONTH) +
+    0.7 * probabilityDownMoreThan(0.05, MONTH));
 
-function costOf(text: string, method: Ask["method"]) {
-  const fitted = designOf(scenario(text));
-  if ("complaints" in fitted) throw new Error(fitted.complaints[0]?.message);
-  return answer(fitted.scenario, fitted.design, { ...DEFAULT_ASK, method, level: 0.999 });
+function evaluate(text: string, method: SolverRunOptions["method"]) {
+  const resolved = buildDesignFromScenario(parseValidScenario(text));
+  if ("validationErrors" in resolved) throw new Error(resolved.validationErrors[0]?.message);
+  return evaluateDesign(resolved.scenario, resolved.design, { ...DEFAULT_RUN_OPTIONS, method, level: 0.999 });
 }
 
 function expectNear({ low, high }: Estimate) {
@@ -66,28 +70,36 @@ function expectNear({ low, high }: Estimate) {
 
 describe("SLA credits", () => {
   it.each(["crude", "accelerated", "auto"] as const)("match the distribution of monthly downtime: %s", (method) => {
-    const { cost } = costOf(SINGLE, method);
+    const { cost } = evaluate(SINGLE, method);
     expectNear(cost.credits!);
     expect(cost.outage).toBeNull();
     expect(cost.total!.mean).toBeCloseTo(cost.infrastructure + cost.credits!.mean!, 6);
   });
 
   it("add to the cost of the outages themselves", () => {
-    const { cost } = costOf(`${SINGLE}\ndowntimeCost: $100/h`, "auto");
+    const { cost } = evaluate(`${SINGLE}\ndowntimeCost: $100/h`, "auto");
     expect(cost.outage!.mean).toBeCloseTo(100 * 8.766 * REPAIR, 3);
     expect(cost.total!.mean).toBeCloseTo(cost.infrastructure + cost.outage!.mean! + cost.credits!.mean!, 6);
   });
 
   it("are the same in a plan", () => {
     const text = `${SINGLE.replace(CREDIT, "")}\nneeds: {${CREDIT}, constraints: {architectures: [single]}}`;
-    const asked = readQuestion({ text, fileName: "x.yaml", catalogue, overrides: { environment: "none" } });
-    if ("problems" in asked) throw new Error(asked.problems[0]?.message);
-    const [candidate] = candidatesFor(asked).candidates;
-    expectNear(priceOf(candidate!, newGauge().measure(candidate!), termsOf(asked)).credits!);
+    const query = parsePlanRequest({
+      text,
+      fileName: "x.yaml",
+      catalog: shippedCatalog,
+      overrides: { environment: "none" },
+    });
+    if ("problems" in query) throw new Error(query.problems[0]?.message);
+    const [candidate] = generateCandidates(query).candidates;
+    expectNear(
+      computeCandidateCost(candidate!, createCandidateEvaluator().measure(candidate!), extractPlanRequirements(query))
+        .credits!,
+    );
   });
 
   it("are unknown to the exact solver, which says so", () => {
-    const { cost, notes } = costOf(SINGLE, "exact");
+    const { cost, notes } = evaluate(SINGLE, "exact");
     expect(cost.credits).toMatchObject({ mean: null, high: Number.POSITIVE_INFINITY });
     expect(notes.join("\n")).toContain("need a simulation, and so does what customers are paid back");
   });
@@ -96,17 +108,21 @@ describe("SLA credits", () => {
     "are the same for a stack that consists of that one server: %s",
     (method) => {
       const text = SINGLE.replace("architecture: single", "stack: {services: {web: {architecture: single}}}");
-      const question = stackIn(text.replace("state: stateless\n", ""));
-      expectNear(answerStack(question, { ...DEFAULT_ASK, method, level: 0.999 }).cost.credits!);
+      const query = parseStackQuery(text.replace("state: stateless\n", ""));
+      expectNear(evaluateStack(query, { ...DEFAULT_RUN_OPTIONS, method, level: 0.999 }).cost.credits!);
     },
   );
 
   it("are bounded by the months that an unobserved outage might last", () => {
     const [fee, years] = [40_000, 10 * 20];
     const never = SINGLE.replace("996h", "1000000000y").replace("{exponential: 4h}", "{exponential: 2922h}");
-    const found = designOf(scenario(never));
-    if ("complaints" in found) throw new Error(found.complaints[0]?.message);
-    const { cost } = answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "crude", replications: 20 });
+    const found = buildDesignFromScenario(parseValidScenario(never));
+    if ("validationErrors" in found) throw new Error(found.validationErrors[0]?.message);
+    const { cost } = evaluateDesign(found.scenario, found.design, {
+      ...DEFAULT_RUN_OPTIONS,
+      method: "crude",
+      replications: 20,
+    });
     // The outage lasts four months on average, so twelve at worst, and touches thirteen unless it starts with one. All
     // are credited in full, apart from rounding.
     const outages = -Math.log(0.05) / years;
@@ -125,7 +141,7 @@ describe("SLA credits", () => {
     ["{fee: $40k, below: {99%: 10%}}", "is not a sum of money per time"],
     ["{fee: €1/month, below: {99%: 10%}}", "is in EUR, but the prices are in USD"],
     ["10%", "must be a block of keys"],
-  ])("rejects %s", (credit, sentence) => {
-    expect(problems(`architecture: single\nslaCredit: ${credit}`).join("\n")).toContain(sentence);
+  ])("rejects %s", (credit, message) => {
+    expect(listScenarioProblems(`architecture: single\nslaCredit: ${credit}`).join("\n")).toContain(message);
   });
 });

@@ -1,17 +1,17 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { ExperimentResult } from "../../../src/results/drill.js";
-import { designOf } from "../../../src/study/answer.js";
-import { playExperiment } from "../../../src/study/drill/experiment.js";
+import type { ChaosExperimentResult } from "../../../src/results/drill.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import { simulateChaosExperiment } from "../../../src/study/drill/experiment.js";
 import { criticalDistance, twoSampleDistance } from "../../cluster/detectors/kolmogorov.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 /** Runs the experiment of a scenario's text. */
-function played(text: string): ExperimentResult {
-  const asked = scenario(text);
-  const fitted = designOf(asked);
-  if (!("design" in fitted) || !asked.experiment) throw new Error("no experiment");
-  return playExperiment(asked, fitted.design, asked.experiment);
+function runExperiment(text: string): ChaosExperimentResult {
+  const parsed = parseValidScenario(text);
+  const resolved = buildDesignFromScenario(parsed);
+  if (!("design" in resolved) || !parsed.experiment) throw new Error("no experiment");
+  return simulateChaosExperiment(parsed, resolved.design, parsed.experiment);
 }
 
 const pair = "architecture: active-passive\nnodes: 2\ncoverage: 100%\ntakeover: 5s\ndetection: 3s\n";
@@ -20,7 +20,7 @@ const experiment = (faults: string, more = "") => `experiment: {faults: [${fault
 
 describe("a chaos experiment", () => {
   it("on a pair fails all requests during detection and failover", () => {
-    const result = played(pair + experiment("{at: 1min, kind: shutdown, target: primary, for: 2min}"));
+    const result = runExperiment(pair + experiment("{at: 1min, kind: shutdown, target: primary, for: 2min}"));
     expect(result.faults).toEqual([
       { at: 60, kind: "shutdown", target: "node-1", detectedAfter: 3, recoveredAfter: 8 },
     ]);
@@ -35,7 +35,7 @@ describe("a chaos experiment", () => {
   });
 
   it("on a pool loses the share of requests sent to a dead node until it is detected", () => {
-    const result = played(pool + experiment("{at: 1min, kind: shutdown, target: node-2, for: 2min}"));
+    const result = runExperiment(pool + experiment("{at: 1min, kind: shutdown, target: node-2, for: 2min}"));
     expect(result.errorRate.mean).toBeCloseTo((0.25 * 3) / 600, 12);
     expect(result.availability.mean).toBe(1);
     expect(result.faults).toMatchObject([{ target: "node-2", detectedAfter: 3, recoveredAfter: 3 }]);
@@ -44,7 +44,8 @@ describe("a chaos experiment", () => {
   it("detects each kind of fault in its own way", () => {
     const beats = pair.replace("3s", "{heartbeat: {every: 1s, misses: 3}}");
     const detected = (kind: string, text = beats) =>
-      played(text + experiment(`{at: 1min, kind: ${kind}, target: primary, for: 2min}`)).faults[0]!.detectedAfter!;
+      runExperiment(text + experiment(`{at: 1min, kind: ${kind}, target: primary, for: 2min}`)).faults[0]!
+        .detectedAfter!;
     expect(detected("stop")).toBe(0);
     expect(detected("kill")).toBeLessThan(2);
     for (const kind of ["shutdown", "freeze"]) {
@@ -52,16 +53,16 @@ describe("a chaos experiment", () => {
       expect(detected(kind)).toBeLessThanOrEqual(3);
     }
     const own = `{at: 1min, kind: freeze, target: primary, for: 2min, detection: 20s}`;
-    expect(played(beats + experiment(own)).faults[0]!.detectedAfter).toBe(20);
+    expect(runExperiment(beats + experiment(own)).faults[0]!.detectedAfter).toBe(20);
     expect(
-      played(beats + experiment("{at: 1min, kind: storageDisconnect, target: primary, for: 2min}")).timeline.map(
+      runExperiment(beats + experiment("{at: 1min, kind: storageDisconnect, target: primary, for: 2min}")).timeline.map(
         ({ what }) => what,
       ),
     ).not.toContain("missed");
   });
 
   it("causes no failover if the fault ends before it is detected", () => {
-    const result = played(pair + experiment("{at: 1min, kind: freeze, target: primary, for: 1s}"));
+    const result = runExperiment(pair + experiment("{at: 1min, kind: freeze, target: primary, for: 1s}"));
     expect(result.faults).toMatchObject([{ detectedAfter: null, recoveredAfter: 1 }]);
     expect(result.notDetected).toBe(1);
     expect(result.timeline.map(({ what }) => what)).toEqual(["fault", "service", "over", "restored", "service"]);
@@ -70,37 +71,40 @@ describe("a chaos experiment", () => {
   it("restarts a failover that a second fault interrupts", () => {
     const both =
       "{at: 1min, kind: shutdown, target: node-1, for: 2min}, {at: 65s, kind: freeze, target: node-2, for: 1s}";
-    expect(played(pair + experiment(both)).faults).toMatchObject([{ recoveredAfter: 11 }, { recoveredAfter: 0 }]);
+    expect(runExperiment(pair + experiment(both)).faults).toMatchObject([
+      { recoveredAfter: 11 },
+      { recoveredAfter: 0 },
+    ]);
   });
 
   it("repairs a fault without `for` as the scenario specifies", () => {
     const text = `${pair}crews: 1\nnode: {failures: {hardware: {life: 5y, repair: 90s}}}\n`;
-    const { timeline } = played(text + experiment("{at: 1min, kind: shutdown, target: primary}"));
+    const { timeline } = runExperiment(text + experiment("{at: 1min, kind: shutdown, target: primary}"));
     expect(timeline.find(({ what }) => what === "back")).toMatchObject({ at: 153, subject: "node-1" });
   });
 
   it("takes down all nodes of a zone, and the service for as long as a fault on all nodes lasts", () => {
     const zones = ", zones: {a: [node-1, node-2], b: [node-3, node-4]}";
-    const zone = played(pool + experiment('{at: 1min, kind: zoneDown, target: "zone:b", for: 1min}', zones));
+    const zone = runExperiment(pool + experiment('{at: 1min, kind: zoneDown, target: "zone:b", for: 1min}', zones));
     expect(zone.faults[0]).toMatchObject({ target: "node-3, node-4", recoveredAfter: 3 });
     expect(zone.errorRate.mean).toBeCloseTo((0.5 * 3) / 600, 12);
     const sites =
       "sites: [{name: home, inside: [{name: our room, nodes: 1}, {name: b, nodes: 1}]}, {name: away, nodes: 2}]\n";
-    const struck = (name: string) =>
-      played(pool + sites + experiment(`{at: 1min, kind: zoneDown, target: "zone:${name}", for: 1min}`)).faults[0]!
-        .target;
-    expect(["home", "our room", "b", "away"].map(struck)).toEqual([
+    const targetOf = (name: string) =>
+      runExperiment(pool + sites + experiment(`{at: 1min, kind: zoneDown, target: "zone:${name}", for: 1min}`))
+        .faults[0]!.target;
+    expect(["home", "our room", "b", "away"].map(targetOf)).toEqual([
       "node-1, node-2",
       "node-1",
       "node-2",
       "node-3, node-4",
     ]);
-    const all = played(pair + experiment("{at: 1min, kind: storageDisconnect, target: all, for: 1min}"));
+    const all = runExperiment(pair + experiment("{at: 1min, kind: storageDisconnect, target: all, for: 1min}"));
     expect(all.faults[0]!.recoveredAfter).toBe(65);
   });
 
   it("repeats a periodic fault, possibly on a different node each time", () => {
-    const result = played(pool + experiment("{at: 10s, kind: freeze, target: one, for: 20s, every: 1min}"));
+    const result = runExperiment(pool + experiment("{at: 10s, kind: freeze, target: one, for: 20s, every: 1min}"));
     expect(result.faults.map(({ at }) => at)).toEqual([10, 70, 130, 190, 250, 310, 370, 430, 490, 550]);
     expect(new Set(result.faults.map(({ target }) => target)).size).toBeGreaterThan(1);
   });
@@ -108,8 +112,8 @@ describe("a chaos experiment", () => {
   it("reports the timeline of the first trial, and the distributions over all trials", () => {
     const beats = pair.replace("3s", "{heartbeat: {every: 1s, misses: 3}}");
     const text = beats + experiment("{at: 1min, kind: shutdown, target: primary, for: 2min}", ", trials: 600");
-    const many = played(text);
-    const once = played(text.replace("600", "1"));
+    const many = runExperiment(text);
+    const once = runExperiment(text.replace("600", "1"));
     expect(many.timeline).toEqual(once.timeline);
     expect(many.errorRate.mean).not.toBe(once.errorRate.mean);
     const { ttd, ttr } = many.trials!;
@@ -128,17 +132,19 @@ describe("a chaos experiment", () => {
     const delays = (detection: string, seed: string) => {
       const faults = "{at: 20s, kind: shutdown, target: primary, for: 20s, every: {uniform: [40s, 90s]}}";
       const text = `${pair.replace("3s", detection)}seed: ${seed}\nexperiment: {faults: [${faults}], lasts: 20h}\n`;
-      return played(text).faults.map(({ detectedAfter }) => detectedAfter!);
+      return runExperiment(text).faults.map(({ detectedAfter }) => detectedAfter!);
     };
     const beats = delays("{heartbeat: {every: 4s, misses: 3}}", "beats");
-    const law = delays("{uniform: [8s, 12s]}", "law");
-    expect(Math.min(beats.length, law.length)).toBeGreaterThan(1000);
-    expect(twoSampleDistance(beats, law)).toBeLessThan(criticalDistance(beats.length, law.length));
+    const distribution = delays("{uniform: [8s, 12s]}", "law");
+    expect(Math.min(beats.length, distribution.length)).toBeGreaterThan(1000);
+    expect(twoSampleDistance(beats, distribution)).toBeLessThan(criticalDistance(beats.length, distribution.length));
   });
 
   it("that only drops heartbeats makes a live node look dead, after which it returns", () => {
     const beats = pair.replace("3s", "{heartbeat: {every: 1s, misses: 3}}");
-    const { timeline } = played(beats + experiment("{at: 1min, kind: loss, target: primary, share: 100%, for: 10s}"));
+    const { timeline } = runExperiment(
+      beats + experiment("{at: 1min, kind: loss, target: primary, share: 100%, for: 10s}"),
+    );
     const whats = timeline
       .filter(({ subject }) => subject === "node-1")
       .map(({ what, detail }) => `${what}: ${detail}`);
@@ -152,13 +158,17 @@ describe("a chaos experiment", () => {
     ["2001ms", true],
   ])("that delays heartbeats by %s: suspected %s, since (k − 1)H = 2 s is tolerated", (by, suspected) => {
     const beats = pair.replace("3s", "{heartbeat: {every: 1s, misses: 3}}");
-    const { timeline } = played(beats + experiment(`{at: 1min, kind: latency, target: primary, by: ${by}, for: 1min}`));
+    const { timeline } = runExperiment(
+      beats + experiment(`{at: 1min, kind: latency, target: primary, by: ${by}, for: 1min}`),
+    );
     expect(timeline.some(({ what }) => what === "declared")).toBe(suspected);
   });
 
   it("reports latency before, during and after a fault, as an M/M/1 queue on the serving node", () => {
     const load = "service: {demand: 30/s, capacityPerNode: 50/s}\n";
-    const slow = played(pair + load + experiment("{at: 1min, kind: slow, target: primary, speed: 80%, for: 1min}"));
+    const slow = runExperiment(
+      pair + load + experiment("{at: 1min, kind: slow, target: primary, speed: 80%, for: 1min}"),
+    );
     const spans = slow.requests.map(({ from, to, latency }) => [from, to, latency!.mean]);
     expect(spans.map((span) => span.slice(0, 2))).toEqual([
       [0, 60],
@@ -173,7 +183,7 @@ describe("a chaos experiment", () => {
   it("builds a backlog when two nodes cannot carry the load of three", () => {
     const load = "service: {demand: 140/s, capacityPerNode: 50/s, minimum: 50%}\n";
     const text = `${pool.replace("service: {need: 1}\n", load).replace("4", "3")}${experiment("{at: 1min, kind: stop, target: one, for: 1min}")}`;
-    const { requests, errorRate, faults } = played(text);
+    const { requests, errorRate, faults } = runExperiment(text);
     // The excess is 40 requests a second for a minute plus a failover; then 10 a second are spare.
     expect(requests.find(({ to }) => to === 125)!.queued).toBeCloseTo(2600, 6);
     expect(requests.find(({ from, queued }) => from >= 125 && queued < 1e-6)!.to).toBeCloseTo(385, 6);
@@ -183,7 +193,7 @@ describe("a chaos experiment", () => {
 
   it("is judged by its thresholds and its steady state", () => {
     const text = `${pair}${experiment("{at: 1min, kind: shutdown, target: primary, for: 2min}", ", steadyState: [errorRate == 0, availability == 100%], thresholds: [ttr < 9s, ttr < 8s, errorRate < 2%, dataLoss == 0]")}objectives: {rto: 30s}\n`;
-    const { thresholds, steadyState, passed } = played(text);
+    const { thresholds, steadyState, passed } = runExperiment(text);
     expect(thresholds.map(({ expression, value, passed }) => [expression, Number(value.toFixed(4)), passed])).toEqual([
       ["ttr p95 < 30s", 8, true],
       ["ttr < 9s", 8, true],
@@ -196,7 +206,9 @@ describe("a chaos experiment", () => {
   });
 
   it("fails instead of passing when no node is left", () => {
-    const result = played(pair + experiment("{at: 1min, kind: shutdown, target: all}", ", thresholds: [ttr < 1min]"));
+    const result = runExperiment(
+      pair + experiment("{at: 1min, kind: shutdown, target: all}", ", thresholds: [ttr < 1min]"),
+    );
     expect(result.faults[0]!.recoveredAfter).toBeGreaterThan(60);
     expect(result.passed).toBe(false);
   });
@@ -234,7 +246,7 @@ describe("properties of experiments", () => {
     fc.assert(
       fc.property(cases, ({ design, faults, seed }) => {
         const text = `architecture: ${design}\ntakeover: 5s\ncoverage: 100%\nseed: ${seed}\nservice: {demand: 40/s, capacityPerNode: 50/s}\nexperiment: {faults: [${faults}], lasts: 10min}\n`;
-        const result = played(text);
+        const result = runExperiment(text);
         expect(result.notRecovered).toBe(0);
         expect(result.errorRate.mean).toBeGreaterThanOrEqual(0);
         expect(result.errorRate.mean).toBeLessThanOrEqual(1);
@@ -247,7 +259,7 @@ describe("properties of experiments", () => {
         }
         const last = result.requests.at(-1)!;
         expect([last.to, last.failed]).toEqual([600, 0]);
-        expect(played(text)).toEqual(result);
+        expect(runExperiment(text)).toEqual(result);
       }),
       { seed: 8, numRuns: 15 },
     );
@@ -260,7 +272,9 @@ describe("partitions", () => {
     experiment(`{at: 1min, kind: partition, target: ${target}, for: 1min}`, more);
 
   it("with a quorum move the service to the majority, and never have two writers", () => {
-    const { faults, splitBrainSeconds, errorRate } = played(three + cut("primary", ", thresholds: [splitBrain == 0s]"));
+    const { faults, splitBrainSeconds, errorRate } = runExperiment(
+      three + cut("primary", ", thresholds: [splitBrain == 0s]"),
+    );
     // Detection takes 3 s. The failover of 5 s starts at once, and the old node stops 1 s later.
     expect(faults).toMatchObject([{ target: "node-1", detectedAfter: 3, recoveredAfter: 8 }]);
     expect(errorRate.mean).toBeCloseTo(4 / 600, 12);
@@ -268,7 +282,7 @@ describe("partitions", () => {
   });
 
   it("without quorum and fencing leave two writers, which counts as data loss", () => {
-    const { splitBrainSeconds, dataLossSeconds, passed } = played(
+    const { splitBrainSeconds, dataLossSeconds, passed } = runExperiment(
       pair + cut("primary", ", thresholds: [splitBrain == 0s]"),
     );
     // From 60 + 3 + 5 s until the healed network is detected at 120 + 3 s.
@@ -276,7 +290,7 @@ describe("partitions", () => {
   });
 
   it("that cut off a standby cause no downtime", () => {
-    expect(played(three + cut("node-3")).faults).toMatchObject([{ detectedAfter: 3, recoveredAfter: 0 }]);
+    expect(runExperiment(three + cut("node-3")).faults).toMatchObject([{ detectedAfter: 3, recoveredAfter: 0 }]);
   });
 
   it("with a quorum and reliable fencing never have two writers, whatever other faults occur", () => {
@@ -299,7 +313,7 @@ describe("partitions", () => {
         const head = `architecture: active-passive\nnodes: ${nodes}\nseed: ${seed}\ncoverage: 100%\ntakeover: 5s\ndetection: 3s\n`;
         const safe = "quorum: majority\nfencing: {action: 2s, success: 100%}\n";
         const text = `${head}${safe}experiment: {faults: [${faults}], lasts: 5min}\n`;
-        expect(played(text).splitBrainSeconds, text).toBe(0);
+        expect(runExperiment(text).splitBrainSeconds, text).toBe(0);
       }),
       { seed: 12, numRuns: 60 },
     );

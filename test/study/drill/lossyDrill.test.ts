@@ -1,21 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { designOf } from "../../../src/study/answer.js";
-import { playExperiment } from "../../../src/study/drill/experiment.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import { simulateChaosExperiment } from "../../../src/study/drill/experiment.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 /**
  * Returns the detection times of a lost server over many trials with individual heartbeats, and the distribution that
  * long-run simulations use.
  */
 function detections(network: string, misses: number) {
-  const read = scenario(
+  const read = parseValidScenario(
     "architecture: active-passive\nnodes: 3\nquorum: majority\ntakeover: 5s\n" +
       `detection: {heartbeat: {every: 1s, misses: ${misses}}}\nnetwork: {${network}}\n` +
       "experiment: {faults: [{at: 97s, kind: shutdown, target: node-3}], trials: 400, lasts: 2min}\n",
   );
-  const fitted = designOf(read);
-  if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-  const { timeToDetect } = playExperiment(fitted.scenario, fitted.design, read.experiment!);
+  const resolved = buildDesignFromScenario(read);
+  if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
+  const { timeToDetect } = simulateChaosExperiment(resolved.scenario, resolved.design, read.experiment!);
   return { played: timeToDetect!, law: read.spec.classes[0]!.modes[0]!.detection };
 }
 
@@ -28,15 +28,17 @@ describe("on a network that loses and delays heartbeats, simulated detection mat
     ["latency: 300ms, jitter: 200ms, loss: 10%", 4, undefined],
     ["latency: {exponential: 100ms}", 3, 2.6],
   ])("%s, %i misses", (network, misses, mean) => {
-    const { played, law } = detections(network, misses);
-    if (mean !== undefined) expect(law.mean).toBeCloseTo(mean, 12);
+    const { played, law: distribution } = detections(network, misses);
+    if (mean !== undefined) expect(distribution.mean).toBeCloseTo(mean, 12);
     // With heavy loss a node may already be suspected when it crashes. Those few cases are detected at once.
-    expect(Math.abs(played.mean.mean! - law.mean)).toBeLessThan(3.5 * Math.sqrt(law.variance / 400) + 0.02);
-    expect(Math.abs(played.p50.mean! - law.inverseHazard(Math.LN2))).toBeLessThan(0.2);
+    expect(Math.abs(played.mean.mean! - distribution.mean)).toBeLessThan(
+      3.5 * Math.sqrt(distribution.variance / 400) + 0.02,
+    );
+    expect(Math.abs(played.p50.mean! - distribution.inverseHazard(Math.LN2))).toBeLessThan(0.2);
   });
 
   it("the mean is (misses − consecutive losses − ½) periods plus the latency: 3.3893 s for 10% loss and four misses", () => {
-    const { spec } = scenario(
+    const { spec } = parseValidScenario(
       "architecture: active-passive\nnodes: 2\ndetection: {heartbeat: {every: 1s, misses: 4}}\nnetwork: {loss: 10%, latency: 5ms, jitter: 1ms}\n",
     );
     for (const { detection } of [spec.classes[0]!.modes[0]!, spec.network!]) {
@@ -47,8 +49,8 @@ describe("on a network that loses and delays heartbeats, simulated detection mat
   it("with redundant rings, a heartbeat is lost only if all rings lose it", () => {
     const text = (network: string) =>
       `architecture: active-passive\nnodes: 2\ndetection: {heartbeat: {every: 1s, misses: 3}}\nnetwork: {${network}}\n`;
-    const one = scenario(text("loss: 1%")).spec.network!.suspicion!;
-    const two = scenario(text("loss: 10%, rings: 2")).spec.network!.suspicion!;
-    expect(two.first.mean / one.first.mean).toBeCloseTo(1, 12);
+    const suspicion = parseValidScenario(text("loss: 1%")).spec.network!.suspicion!;
+    const two = parseValidScenario(text("loss: 10%, rings: 2")).spec.network!.suspicion!;
+    expect(two.first.mean / suspicion.first.mean).toBeCloseTo(1, 12);
   });
 });

@@ -4,7 +4,7 @@ import { check, simulate, solve, stack } from "../../../src/index.js";
 import { YEAR } from "../../../src/input/units/time.js";
 
 const MINUTE = 60;
-const BRIEFLY = { method: "crude", replications: 4, mttfEvents: 1 } as const;
+const QUICK = { method: "crude", replications: 4, mttfEvents: 1 } as const;
 /** A node that fails once a year for exactly an hour on average, which the solver handles at once. */
 const NODE = { failures: { crash: { life: "1y", repair: { exponential: "1h" }, crew: false } } };
 const SIMPLE = { node: NODE, detection: "immediate", takeover: "immediate", coverage: "100%" };
@@ -12,11 +12,11 @@ const SINGLE = { architecture: "single", ...SIMPLE };
 const ZONES = ["a", "b", "c"].map((name) => ({ name, kind: "zone", nodes: 1 }));
 
 const listCauses = (scenario: object) =>
-  simulate(scenario, {}, BRIEFLY)
+  simulate(scenario, {}, QUICK)
     .forecast!.causes.map(({ cause }) => cause)
     .filter((cause) => cause !== "cluster")
     .sort();
-const minutesOf = (
+const getCauseMinutes = (
   result: { forecast?: { causes: readonly { cause: string; downtimePerYear: number }[] } },
   cause: string,
 ) => (result.forecast!.causes.find((one) => one.cause === cause)?.downtimePerYear ?? 0) / MINUTE;
@@ -24,9 +24,9 @@ const minutesOf = (
 describe("the production forecast", () => {
   it("leaves all other results as they are without an environment", () => {
     for (const architecture of ["n+1", "active-passive"]) {
-      const { forecast, ...rest } = simulate({ architecture }, {}, BRIEFLY);
+      const { forecast, ...rest } = simulate({ architecture }, {}, QUICK);
       expect(forecast).toMatchObject({ environment: "datacenter", isModeled: false });
-      expect(rest).toEqual(simulate({ architecture, environment: "none" }, {}, BRIEFLY));
+      expect(rest).toEqual(simulate({ architecture, environment: "none" }, {}, QUICK));
     }
   });
 
@@ -52,7 +52,7 @@ describe("the production forecast", () => {
     const { forecast } = solve({ ...scenario, prices: "cloud" });
     const modeled = { ...scenario, environment: "cloud", horizon: "100y" };
     const solved = solve(modeled);
-    const simulated = simulate(modeled, {}, { ...BRIEFLY, replications: 150, level: 0.999 });
+    const simulated = simulate(modeled, {}, { ...QUICK, replications: 150, level: 0.999 });
     expect(solved.perService.downtimePerYear.mean).toBeCloseTo(forecast!.perService.downtimePerYear.mean, 3);
     expect(solved.forecast!.clusterDowntimePerYear).toBeCloseTo(forecast!.clusterDowntimePerYear, -1);
     const pairs = [
@@ -71,11 +71,11 @@ describe("the production forecast", () => {
 
   it("includes the split-brains of a pair that has no fencing", () => {
     const pair = { architecture: "active-passive", ...SIMPLE, detection: "3s", prices: "cloud" };
-    const modeled = simulate({ ...pair, environment: "cloud", horizon: "100y" }, {}, { ...BRIEFLY, replications: 20 });
+    const modeled = simulate({ ...pair, environment: "cloud", horizon: "100y" }, {}, { ...QUICK, replications: 20 });
     expect(modeled.splitBrain!.incidentsPerYear.mean).toBeGreaterThan(0.15);
     // 0.2 partitions a year, each followed by 90 min of resynchronization. 400 of them, with sigma 0.6, have a standard error of 6%.
-    for (const result of [modeled, simulate(pair, {}, BRIEFLY)])
-      expect(Math.abs(minutesOf(result, "partition") / 18 - 1)).toBeLessThan(3.5 * 0.06);
+    for (const result of [modeled, simulate(pair, {}, QUICK)])
+      expect(Math.abs(getCauseMinutes(result, "partition") / 18 - 1)).toBeLessThan(3.5 * 0.06);
     expect(listCauses({ ...pair, state: "stateless" })).not.toContain("partition");
   });
 
@@ -98,7 +98,7 @@ describe("an environment", () => {
 
   it.each(ARCHITECTURES.map(({ name }) => name))("fits the design %s", (architecture) => {
     for (const environment of ["cloud", "datacenter", "server-room"]) {
-      const { forecast, perService } = simulate({ architecture, environment }, {}, { ...BRIEFLY, replications: 2 });
+      const { forecast, perService } = simulate({ architecture, environment }, {}, { ...QUICK, replications: 2 });
       expect(forecast!.perService.downtimePerYear.mean).toBeCloseTo(perService.downtimePerYear.mean!, 3);
       expect(forecast!.causes.reduce((sum, { share }) => sum + share, 0)).toBeCloseTo(1, 9);
     }
@@ -118,7 +118,7 @@ describe("an environment", () => {
   });
 
   it("puts a zone into each of several regions", () => {
-    const { layout } = simulate({ architecture: "hot-standby", environment: "cloud" }, {}, BRIEFLY);
+    const { layout } = simulate({ architecture: "hot-standby", environment: "cloud" }, {}, QUICK);
     expect(layout!.places.map(({ kind }) => kind)).toEqual(["region", "zone", "region", "zone"]);
   });
 
@@ -140,7 +140,7 @@ describe("an environment", () => {
           objectives: { availability: "99.99%", rto: "10min", covers },
         },
         {},
-        { ...BRIEFLY, replications: 100 },
+        { ...QUICK, replications: 100 },
       ).objectives.map(({ verdict }) => verdict);
     expect(verdicts("all")).toEqual(["missed", "missed"]);
     expect(verdicts("cluster")).toEqual(["missed", "met"]);
@@ -168,24 +168,24 @@ describe("a team's way of working", () => {
     const { downtimeByOrigin, forecast } = solve({ ...SINGLE, changes, environment });
     // 12 bad releases a year, of which a canary stops 80%; 30 min to notice and 10 to roll back.
     expect(downtimeByOrigin.release!.mean! / MINUTE / (12 * 0.2 * 40)).toBeCloseTo(1, 2);
-    if (forecast) expect(minutesOf({ forecast }, "release") / (12 * 0.2 * 40)).toBeCloseTo(1, 2);
+    if (forecast) expect(getCauseMinutes({ forecast }, "release") / (12 * 0.2 * 40)).toBeCloseTo(1, 2);
   });
 
   it("shortens and prevents outages through its practices", () => {
     const result = solve({ ...SINGLE, changes, practices: ["on-call", "overload-protection", "dependency-fallbacks"] });
-    expect(minutesOf(result, "configuration")).toBeCloseTo(0.8 * 0.2 * (5 + 10), 1);
-    expect(minutesOf(result, "overload")).toBeCloseTo(0.6 * 0.2 * (5 + 20), 1);
-    expect(minutesOf(result, "dependency")).toBeCloseTo(0.4 * 0.2 * 120, 1);
+    expect(getCauseMinutes(result, "configuration")).toBeCloseTo(0.8 * 0.2 * (5 + 10), 1);
+    expect(getCauseMinutes(result, "overload")).toBeCloseTo(0.6 * 0.2 * (5 + 20), 1);
+    expect(getCauseMinutes(result, "dependency")).toBeCloseTo(0.4 * 0.2 * 120, 1);
   });
 
   it("has no bad releases if no deploy fails", () => {
     const careful = { ...SINGLE, environment: "cloud", changes: { failureRate: "0%" } };
-    expect(minutesOf(solve(careful), "release")).toBe(0);
-    expect(minutesOf(simulate(careful, {}, BRIEFLY), "release")).toBe(0);
+    expect(getCauseMinutes(solve(careful), "release")).toBe(0);
+    expect(getCauseMinutes(simulate(careful, {}, QUICK), "release")).toBe(0);
   });
 
   it("accepts deployment frequencies in everyday notation", () => {
-    const releases = (deploys: string) => minutesOf(solve({ ...SINGLE, changes: { deploys } }), "release");
+    const releases = (deploys: string) => getCauseMinutes(solve({ ...SINGLE, changes: { deploys } }), "release");
     for (const deploys of ["daily", "7 deploys a week", "1 release/day"])
       expect(releases(deploys)).toBeCloseTo(releases("1/d"), 6);
     expect(check({ ...SINGLE, changes: { deploys: "20/m" } })).toMatchObject([{ suggestion: "20/month" }]);

@@ -1,18 +1,18 @@
 import { expect, it } from "vitest";
 import { fit as fitted } from "../../../src/index.js";
-import { CAUSES } from "../../../src/study/history/causes.js";
-import { hasim } from "../../cli/hasim.js";
-import { example } from "../../importers/read.js";
+import { INCIDENT_CAUSE_PATTERNS } from "../../../src/study/history/causes.js";
+import { runHasim } from "../../cli/hasim.js";
+import { readExampleFile } from "../../importers/read.js";
 
-const OUTAGES = example("outages.csv");
+const OUTAGES = readExampleFile("outages.csv");
 const node = (repair: string) =>
   `node: {failures: {any: {life: 50d, repair: {exponential: ${repair}}, detection: immediate}}}`;
 const server = (repair = "5min") => `architecture: single\ntakeover: immediate\n${node(repair)}\n`;
-const run = (words: string, scenario = server(), history = OUTAGES) =>
-  hasim(words.split(" "), { "s.yaml": scenario, "h.csv": history });
-const held = async (scenario: string, history?: string) =>
+const run = (text: string, scenario = server(), history = OUTAGES) =>
+  runHasim(text.split(" "), { "s.yaml": scenario, "h.csv": history });
+const compareHistory = async (scenario: string, history?: string) =>
   JSON.parse((await run("solve s.yaml --history h.csv --json", scenario, history)).stdout).history;
-const causesOf = ({ leftOut }: { leftOut: { cause: string }[] }) => leftOut.map(({ cause }) => cause);
+const listLeftOut = ({ leftOut }: { leftOut: { cause: string }[] }) => leftOut.map(({ cause }) => cause);
 
 it("fit prints the library's result and draws its chart", async () => {
   const { stdout, files } = await run("fit h.csv --json --chart m.vl.json");
@@ -27,11 +27,11 @@ it("reports the causes that the model lacks, and whether chance explains the res
   expect(stdout.replace(/\s+/g, " ")).toMatch(
     /says 36.5 min a year.*worse than chance.*deploys 3.25 h a year 3 of 10.*Without them.*chance can explain/,
   );
-  expect((await held(server("2d").replace("50d", "10d"))).had.verdict).toBe("better");
+  expect((await compareHistory(server("2d").replace("50d", "10d"))).had.verdict).toBe("better");
 });
 
 it("lists every cause as missing from a bare cluster, but none that the model has", async () => {
-  const words = [
+  const text = [
     "cert",
     "deploy",
     "config",
@@ -43,12 +43,12 @@ it("lists every cause as missing from a bare cluster, but none that the model ha
     "dependency",
     "in maintenance",
   ];
-  const history = `date,minutes,cause\n${words.map((word, i) => `2024-${String(i + 1).padStart(2, "0")}-01,5,${word}`).join("\n")}`;
-  expect(causesOf(await held(`architecture: active-passive\n${node("1h")}`, history))).toEqual(
-    CAUSES.map(({ name }) => name),
+  const history = `date,minutes,cause\n${text.map((word, i) => `2024-${String(i + 1).padStart(2, "0")}-01,5,${word}`).join("\n")}`;
+  expect(listLeftOut(await compareHistory(`architecture: active-passive\n${node("1h")}`, history))).toEqual(
+    INCIDENT_CAUSE_PATTERNS.map(({ name }) => name),
   );
-  expect(causesOf(await held(`${server()}disruptions: [{kind: release}]`))).toEqual(["certificates"]);
-  expect(causesOf(await held(`stack: {services: {a: {architecture: single, ${node("1h")}}}}`))).toEqual([
+  expect(listLeftOut(await compareHistory(`${server()}disruptions: [{kind: release}]`))).toEqual(["certificates"]);
+  expect(listLeftOut(await compareHistory(`stack: {services: {a: {architecture: single, ${node("1h")}}}}`))).toEqual([
     "deploys",
     "certificates",
   ]);
@@ -56,8 +56,11 @@ it("lists every cause as missing from a bare cluster, but none that the model ha
 
 it("counts planned work if the model has some", async () => {
   expect(
-    (await held(`${server()}maintenance: [{kind: patching, every: {exponential: 30d}, takes: {exponential: 10min}}]`))
-      .had.outages,
+    (
+      await compareHistory(
+        `${server()}maintenance: [{kind: patching, every: {exponential: 30d}, takes: {exponential: 10min}}]`,
+      )
+    ).had.outages,
   ).toBe(11);
 });
 
@@ -71,8 +74,8 @@ it.each([
   ["fit h.csv --since yesterday", '--since: "yesterday" is no day'],
   ["fit h.csv --since 2025-01-01", "from 2024-01-09 to 2024-12-11"],
   ["fit h.csv --service web", 'has no service "web"'],
-])("rejects %s", async (words, why) => {
-  const { code, stdout, stderr } = await run(words);
+])("rejects %s", async (text, why) => {
+  const { code, stdout, stderr } = await run(text);
   expect(stdout + stderr).toContain(why);
   expect(code).toBe(2);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compareWithHistory, fit as fitHistory, type Result, simulate } from "../../../src/index.js";
-import { hasim } from "../../cli/hasim.js";
+import { runHasim } from "../../cli/hasim.js";
 
 const [HOUR, YEAR] = [3600, 8766 * 3600];
 const START = 1_704_067_200;
@@ -45,8 +45,8 @@ describe("a model compared with a history", () => {
 
   it("prints the forecasts, with the scenario lines that the library returns", async () => {
     const [text, { since, until }] = writeRecord(1, 10, HOUR);
-    const words = ["solve", "s.yaml", "--history", "h.csv", "--since", since, "--until", until];
-    const { stdout } = await hasim(words, { "s.yaml": SERVER, "h.csv": text });
+    const argv = ["solve", "s.yaml", "--history", "h.csv", "--since", since, "--until", until];
+    const { stdout } = await runHasim(argv, { "s.yaml": SERVER, "h.csv": text });
     expect(stdout).toMatch(/Your record +10 h\n +Next year, by your record .*\n +Production forecast .*\n +Updated/);
     expect(stdout).toContain(`\n${compare(SERVER, 1, 10, HOUR).history.updatedEnvironment!.scenario}`);
   });
@@ -86,8 +86,8 @@ describe("the environment updated by a record", () => {
     const stack = "stack: {services: {web: {architecture: single}}}\n";
     const [text, { since, until }] = writeRecord(2, 15, 2 * HOUR);
     const solve = async (scenario: string) => {
-      const words = ["solve", "s.yaml", "--history", "h.csv", "--since", since, "--until", until, "--json"];
-      return JSON.parse((await hasim(words, { "s.yaml": scenario, "h.csv": text })).stdout);
+      const argv = ["solve", "s.yaml", "--history", "h.csv", "--since", since, "--until", until, "--json"];
+      return JSON.parse((await runHasim(argv, { "s.yaml": scenario, "h.csv": text })).stdout);
     };
     const update = (await solve(stack)).history.updatedEnvironment;
     expect((await solve(stack + update.scenario)).downtimePerYear.mean / update.downtimePerYear).toBeCloseTo(1, 2);

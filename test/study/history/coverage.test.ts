@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
-import { hasim } from "../../cli/hasim.js";
-import { sample } from "../../importers/read.js";
+import { runHasim } from "../../cli/hasim.js";
+import { testWithRealSample } from "../../importers/read.js";
 
 const YEAR = { since: "2024-01-01", until: "2024-12-31" };
 const DAY = 86_400;
@@ -30,8 +30,8 @@ describe("a truncated list", () => {
   });
 
   it("is shortened in the same way when compared with a scenario", async () => {
-    const words = "solve s.yaml --history h.json --since 2024-01-01 --until 2024-12-31 --json".split(" ");
-    const { stdout } = await hasim(words, { "s.yaml": "architecture: single", "h.json": LAST_50 });
+    const argv = "solve s.yaml --history h.json --since 2024-01-01 --until 2024-12-31 --json".split(" ");
+    const { stdout } = await runHasim(argv, { "s.yaml": "architecture: single", "h.json": LAST_50 });
     expect(JSON.parse(stdout).history.had.downtimePerYear).toBeCloseTo(365.25 * 3600, 3);
   });
 
@@ -74,7 +74,7 @@ describe("a truncated list", () => {
     );
   });
 
-  sample("incident-logs/monitor-api-50-incidents.json", ({ text }) => {
+  testWithRealSample("incident-logs/monitor-api-50-incidents.json", ({ text }) => {
     expect(fitHistory(text, { since: "2026-01-01" }).period.since).toMatch(/^2026-08-18/);
   });
 });
@@ -95,7 +95,7 @@ describe("a log of daily checks", () => {
 });
 
 it("warns of a period that ends in the future", async () => {
-  const run = (until: string) => hasim(["fit", "h.json", "--until", until], { "h.json": statuspage([1, 2]) });
+  const run = (until: string) => runHasim(["fit", "h.json", "--until", until], { "h.json": statuspage([1, 2]) });
   expect((await run("2099-01-01")).stderr).toContain("ends in the future");
   expect((await run("2024-12-31")).stderr).toBe("");
 });
@@ -140,9 +140,9 @@ describe("a file in which most rows fail", () => {
   it("exits with 2 in both commands", async () => {
     const files = { "s.yaml": "architecture: single", "h.csv": file("start,end", good, (day) => `${at(day)},`) };
     for (const command of ["fit h.csv", "solve s.yaml --history h.csv"]) {
-      const words = `${command} --since 2024-01-01`.split(" ");
-      expect((await hasim(words, files)).code).toBe(2);
-      expect((await hasim([...words, "--skip-incomplete"], files)).code).toBe(0);
+      const argv = `${command} --since 2024-01-01`.split(" ");
+      expect((await runHasim(argv, files)).code).toBe(2);
+      expect((await runHasim([...argv, "--skip-incomplete"], files)).code).toBe(0);
     }
   });
 });

@@ -1,9 +1,9 @@
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
-import { forecastDowntime } from "../../../src/study/history/prediction.js";
-import { hasim } from "../../cli/hasim.js";
-import { example } from "../../importers/read.js";
+import { forecastDowntimeFromHistory } from "../../../src/study/history/prediction.js";
+import { runHasim } from "../../cli/hasim.js";
+import { readExampleFile } from "../../importers/read.js";
 
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 /** Monday, 1 January 2024. */
@@ -24,11 +24,11 @@ const repeat = (count: number, length: number): number[] => Array(count).fill(le
 
 describe("a forecast from a history", () => {
   it("is the same from the command and the library, and absent unless requested", async () => {
-    const files = { "h.csv": example("outages.csv") };
-    const { stdout } = await hasim(["fit", "h.csv", "--forecast", "180d", "--json"], files);
+    const files = { "h.csv": readExampleFile("outages.csv") };
+    const { stdout } = await runHasim(["fit", "h.csv", "--forecast", "180d", "--json"], files);
     expect(JSON.parse(stdout)).toEqual(fitHistory(files, { forecast: "180d" }));
     expect(fitHistory(files)).not.toHaveProperty("forecast");
-    expect((await hasim(["fit", "h.csv", "--forecast", "180d"], files)).stdout).toMatch(
+    expect((await runHasim(["fit", "h.csv", "--forecast", "180d"], files)).stdout).toMatch(
       /Forecast for the next 180 days\n.*95% prediction interval\n +Downtime/,
     );
   });
@@ -99,7 +99,9 @@ describe("a forecast from a history", () => {
     ["0s", "longer than 0"],
     ["soon", "is not a duration"],
   ])("rejects --forecast %s", async (period, message) => {
-    const { code, stderr } = await hasim(["fit", "h.csv", "--forecast", period], { "h.csv": example("outages.csv") });
+    const { code, stderr } = await runHasim(["fit", "h.csv", "--forecast", period], {
+      "h.csv": readExampleFile("outages.csv"),
+    });
     expect(stderr).toContain(message);
     expect(code).toBe(2);
   });
@@ -113,7 +115,7 @@ it("covers the next year of simulated drifting services, with a median near the 
   const normal = () => Math.sqrt(2 * exponential()) * Math.cos(2 * Math.PI * random());
   const shapes = [exponential, () => exponential() ** 2 / 2, () => Math.exp(1.3 * normal() - 0.845)];
   const trials = 400;
-  let [held, above] = [0, 0];
+  let [covered, above] = [0, 0];
   for (let trial = 0; trial < trials; trial++) {
     const [rate, mean] = [3 * 10 ** random(), 20 * MINUTE * 20 ** random()];
     const drawYear = (drift: number): number[] => {
@@ -122,14 +124,14 @@ it("covers the next year of simulated drifting services, with a median near the 
         lengths.push(Math.ceil(mean * shapes[trial % 3]()));
       return lengths;
     };
-    const outages = drawYear(1).map((to) => ({ from: 0, to, isOpen: false, isCut: false, cause: undefined }));
+    const outages = drawYear(1).map((to) => ({ from: 0, to, isOpen: false, isCensored: false, cause: undefined }));
     const tracks = [{ from: 0, to: 364 * DAY, outages }];
-    const { downtime } = forecastDowntime({ tracks, serviceHours: undefined }, 364 * DAY, 400);
+    const { downtime } = forecastDowntimeFromHistory({ tracks, serviceHours: undefined }, 364 * DAY, 400);
     const next = drawYear(Math.exp(0.7 * normal())).reduce((sum, one) => sum + one, 0);
-    if (downtime.low <= next && next <= downtime.high) held++;
+    if (downtime.low <= next && next <= downtime.high) covered++;
     if (next > downtime.median) above++;
   }
-  expect(held / trials).toBeGreaterThan(0.95 - 3 * Math.sqrt((0.95 * 0.05) / trials));
+  expect(covered / trials).toBeGreaterThan(0.95 - 3 * Math.sqrt((0.95 * 0.05) / trials));
   // Of these services about 57% exceed the median, because it leaves more room for a quiet year than their drift does.
   expect(Math.abs(above / trials - 0.5)).toBeLessThan(0.07 + 3 * Math.sqrt(0.25 / trials));
 });

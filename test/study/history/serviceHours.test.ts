@@ -1,13 +1,14 @@
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { observedOf } from "../../../src/cli/history.js";
+import { loadOutageHistoryOrThrow } from "../../../src/cli/history.js";
 import { fit as fitHistory } from "../../../src/index.js";
-import { sourceOf } from "../../../src/input/source/source.js";
-import { fitOf } from "../../../src/study/history/fit.js";
-import { hasim } from "../../cli/hasim.js";
+import { createImportedTextFile } from "../../../src/input/source/source.js";
+import { fitOutageHistory } from "../../../src/study/history/fit.js";
+import { runHasim } from "../../cli/hasim.js";
 
 /** Fits a history as the command line does, which knows time zones by name. */
-const fitInZone = (text, options) => fitOf(observedOf([sourceOf("history", text)], options));
+const fitInZone = (text, options) =>
+  fitOutageHistory(loadOutageHistoryOrThrow([createImportedTextFile("history", text)], options));
 
 const HOUR = 3600;
 /** Four weeks from a Monday. */
@@ -94,7 +95,7 @@ describe("fit with service hours", () => {
   );
 
   it("prints the service hours", async () => {
-    const { stdout } = await hasim("fit h.csv --hours 8-18 --days Mon-Fri".split(" "), { "h.csv": HISTORY });
+    const { stdout } = await runHasim("fit h.csv --hours 8-18 --days Mon-Fri".split(" "), { "h.csv": HISTORY });
     expect(stdout.replace(/\s+/g, " ")).toContain("service hours Mon-Fri 08:00-18:00");
   });
 });
@@ -105,8 +106,8 @@ takeover: immediate
 node: {failures: {any: {life: 10d, repair: {exponential: 1h}, detection: immediate}}}
 objectives: {hours: 08:00-18:00, days: 5}`;
   const compare = async (history: string) => {
-    const words = "solve s.yaml --history h.csv --since 2024-01-01 --until 2024-01-28 --json".split(" ");
-    return JSON.parse((await hasim(words, { "s.yaml": scenario, "h.csv": history })).stdout).history;
+    const argv = "solve s.yaml --history h.csv --since 2024-01-01 --until 2024-01-28 --json".split(" ");
+    return JSON.parse((await runHasim(argv, { "s.yaml": scenario, "h.csv": history })).stdout).history;
   };
 
   it("is compared with the history in those hours", async () => {

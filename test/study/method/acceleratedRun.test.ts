@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { loadCatalogue } from "../../../src/api/catalogue.js";
-import { questionIn } from "../../../src/api/question.js";
-import { readScenario } from "../../../src/scenario/readScenario.js";
-import { observationOf } from "../../../src/study/answer.js";
-import { AcceleratedRun } from "../../../src/study/method/accelerated.js";
+import { loadPresetCatalog } from "../../../src/api/catalogue.js";
+import { toDesignQuery } from "../../../src/api/question.js";
+import { parseScenario } from "../../../src/scenario/readScenario.js";
+import { buildObservationSpec } from "../../../src/study/answer.js";
+import { ImportanceSamplingRun } from "../../../src/study/method/accelerated.js";
 
 const THREE_OF_FOUR = `
 architecture: active-active
@@ -12,26 +12,26 @@ node: {failures: {hardware: {life: 2000h, repair: {exponential: 4h}}}}
 service: {need: 3}
 crews: unlimited`;
 
-function asked(text: string) {
-  const read = readScenario(text, "scenario", loadCatalogue());
+function toQuery(text: string) {
+  const read = parseScenario(text, "scenario", loadPresetCatalog());
   if ("problems" in read) throw new Error(JSON.stringify(read.problems));
-  return questionIn(read);
+  return toDesignQuery(read);
 }
 
-const { scenario, design } = asked(THREE_OF_FOUR);
-const what = observationOf(scenario);
+const { scenario, design } = toQuery(THREE_OF_FOUR);
+const observation = buildObservationSpec(scenario);
 const TARGET = { replications: "auto", maxEvents: 1e6, level: 0.95 } as const;
 
 /** Summarizes a run's sample, including its sums. */
-function told(sample: ReturnType<AcceleratedRun["until"]>) {
+function summarize(sample: ReturnType<ImportanceSamplingRun["runUntil"]>) {
   if ("refused" in sample) throw new Error(sample.refused);
-  const { replications, events, cut, doubts, failed, terms, column, durations } = sample;
+  const { replications, events, isTruncated, diagnostics, failed, terms, column, durations } = sample;
   const { outage } = durations;
   return {
     replications,
     events,
-    cut,
-    doubts,
+    cut: isTruncated,
+    doubts: diagnostics,
     failed,
     terms: { ...terms },
     sums: [0, 1, 2, 3, 4, 5].map(column),
@@ -39,10 +39,10 @@ function told(sample: ReturnType<AcceleratedRun["until"]>) {
   };
 }
 const fromScratch = (precision: number, replications: number | "auto" = "auto") =>
-  told(new AcceleratedRun(design.model, what, "s").until({ ...TARGET, precision, replications }));
+  summarize(new ImportanceSamplingRun(design.model, observation, "s").runUntil({ ...TARGET, precision, replications }));
 
 test("a resumed run gives the same sample as a fresh one", { tags: "deep" }, () => {
-  const run = new AcceleratedRun(design.model, what, "s");
+  const run = new ImportanceSamplingRun(design.model, observation, "s");
   const steps = [
     [0.1, 8],
     [0.1, 30],
@@ -53,14 +53,16 @@ test("a resumed run gives the same sample as a fresh one", { tags: "deep" }, () 
     [0.1, 30],
   ] as const;
   for (const [precision, replications] of steps) {
-    expect(told(run.until({ ...TARGET, precision, replications }))).toEqual(fromScratch(precision, replications));
+    expect(summarize(run.runUntil({ ...TARGET, precision, replications }))).toEqual(
+      fromScratch(precision, replications),
+    );
   }
 });
 
 test("a fully healthy state is not a renewal point if repaired components may fail again soon", () => {
   const renews = (text: string) => {
-    const { design, scenario } = asked(text);
-    const sample = new AcceleratedRun(design.model, observationOf(scenario), "s").until({
+    const { design, scenario } = toQuery(text);
+    const sample = new ImportanceSamplingRun(design.model, buildObservationSpec(scenario), "s").runUntil({
       ...TARGET,
       precision: 0.1,
       replications: 2,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { simulate, solve } from "../../../src/index.js";
-import { defaultWarmup } from "../../../src/study/method/warmup.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { computeDefaultWarmup } from "../../../src/study/method/warmup.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 /**
  * Disks that wear out, with Weibull shape 3 and a mean life of 5 y. A new one survives t with probability e^−(t/b)³,
@@ -75,10 +75,10 @@ it.each([
 );
 
 it("the warm-up is short if a common cause moves the service, even though no node fails by itself", () => {
-  const { spec } = scenario(`architecture: orchestrated
+  const { spec } = parseValidScenario(`architecture: orchestrated
 nodes: 3
 pods: {count: 1, perNode: 4, need: 1}
 node: {failures: {hw: {life: {exponential: 1000000y}, repair: 8h}}}
 commonCause: {every: 1000h, repair: 10h}`);
-  expect(defaultWarmup(spec) / 3600).toBeLessThan(10_000);
+  expect(computeDefaultWarmup(spec) / 3600).toBeLessThan(10_000);
 });

@@ -1,33 +1,33 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { type Pool, withPool } from "../../../src/kernel/tasks/task.js";
-import { Blocks } from "../../../src/study/method/blocks.js";
+import { type TaskPool, withTaskPool } from "../../../src/kernel/tasks/task.js";
+import { MonteCarloBatchScheduler } from "../../../src/study/method/blocks.js";
 
-const eager: Pool = { room: () => 4, begin: ({ run }) => ({ result: run, drop() {} }) };
+const eager: TaskPool = { lookahead: () => 4, submit: ({ run }) => ({ result: run, drop() {} }) };
 
 /**
  * Reads replications up to each end in turn.
  * @returns their numbers in order of arrival, and how many ran locally.
  */
 function read(ends: readonly { until: number; read: number }[], each: number) {
-  const blocks = new Blocks((from, count) => ({
+  const blocks = new MonteCarloBatchScheduler((from, count) => ({
     name: "numbers",
     about: {},
     part: [from, count],
     run: () => Array.from({ length: count }, (_, i) => from + i),
   }));
-  return withPool(eager, () => {
+  return withTaskPool(eager, () => {
     const numbers: number[] = [];
-    let [ready, alone]: [number[], number] = [[], 0];
+    let [ready, local]: [number[], number] = [[], 0];
     for (const { until, read } of ends) {
       blocks.until = until;
       while (numbers.length < read) {
-        ready = blocks.after(numbers.length, each * numbers.length)?.toReversed() ?? ready;
-        if (ready.length === 0) alone++;
+        ready = blocks.takeBlock(numbers.length, each * numbers.length)?.toReversed() ?? ready;
+        if (ready.length === 0) local++;
         numbers.push(ready.pop() ?? numbers.length);
       }
     }
-    return { numbers, alone };
+    return { numbers, alone: local };
   });
 }
 

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { loadCatalogue } from "../../../src/api/catalogue.js";
-import { readScenario } from "../../../src/scenario/readScenario.js";
-import { answer, designOf, observationOf } from "../../../src/study/answer.js";
-import { compare } from "../../../src/study/compare/compare.js";
-import { AcceleratedRun, crudeEvents } from "../../../src/study/method/accelerated.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { chooseMethod, type Signs } from "../../../src/study/method/choice.js";
-import { signsOf } from "../../../src/study/method/signs.js";
+import { loadPresetCatalog } from "../../../src/api/catalogue.js";
+import { parseScenario } from "../../../src/scenario/readScenario.js";
+import { buildDesignFromScenario, buildObservationSpec, evaluateDesign } from "../../../src/study/answer.js";
+import { compareDesigns } from "../../../src/study/compare/compare.js";
+import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "../../../src/study/method/accelerated.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
+import { chooseSolverMethod, type SolverSelectionMetrics } from "../../../src/study/method/choice.js";
+import { measureModelForSolverChoice } from "../../../src/study/method/signs.js";
 
-const LARGE: Signs["chain"] = null;
-const chain = (replacedLaws = 0) => ({ states: 133, replacedLaws });
+const LARGE: SolverSelectionMetrics["chain"] = null;
+const chain = (replacedDistributions = 0) => ({ states: 133, replacedDistributions });
 const forecast = (crudeEvents: number, acceleratedEvents: number) => ({ crudeEvents, acceleratedEvents });
 const REFUSED = { refused: "all is seldom well" };
 
@@ -17,7 +17,14 @@ const REFUSED = { refused: "all is seldom well" };
  * Each row has the indicators, then the expected method and how individual outages are sampled. The budget is a million
  * events.
  */
-const TABLE: readonly [string, Signs["chain"], boolean, Signs["pilot"], string, string | null][] = [
+const TABLE: readonly [
+  string,
+  SolverSelectionMetrics["chain"],
+  boolean,
+  SolverSelectionMetrics["pilot"],
+  string,
+  string | null,
+][] = [
   ["a small chain of its own laws", chain(), false, forecast(1e5, 1e4), "exact", "crude"],
   ["the same where outages are rare", chain(), false, forecast(1e9, 1e4), "exact", "accelerated"],
   ["the same where all is seldom well", chain(), false, REFUSED, "exact", "crude"],
@@ -42,23 +49,23 @@ const TABLE: readonly [string, Signs["chain"], boolean, Signs["pilot"], string, 
 
 describe("the rule of --method auto", () => {
   it.each(TABLE)("%s", (_, chain, phasesAccepted, pilot, method, sampling) => {
-    const choice = chooseMethod({ chain, phasesAccepted, pilot, budget: 1e6 });
+    const choice = chooseSolverMethod({ chain, phasesAccepted, pilot, budget: 1e6 });
     expect(choice).toMatchObject({ method, sampling });
     expect(choice.why).not.toBe("");
   });
 });
 
-function question(text: string) {
-  const read = readScenario(text, "scenario", loadCatalogue());
+function toQuery(text: string) {
+  const read = parseScenario(text, "scenario", loadPresetCatalog());
   if ("problems" in read) throw new Error(JSON.stringify(read.problems));
-  const fitted = designOf(read.scenario);
-  if (!("design" in fitted)) throw new Error(JSON.stringify(fitted.complaints));
-  return fitted;
+  const resolved = buildDesignFromScenario(read.scenario);
+  if (!("design" in resolved)) throw new Error(JSON.stringify(resolved.validationErrors));
+  return resolved;
 }
 
-function answered(text: string, ask: Partial<Ask> = {}) {
-  const { scenario, design } = question(text);
-  return answer(scenario, design, { ...DEFAULT_ASK, mttfEvents: 0, ...ask });
+function evaluate(text: string, options: Partial<SolverRunOptions> = {}) {
+  const { scenario, design } = toQuery(text);
+  return evaluateDesign(scenario, design, { ...DEFAULT_RUN_OPTIONS, mttfEvents: 0, ...options });
 }
 
 const servers = (architecture: string, nodes: number, life: string, repair: string, more = "") =>
@@ -69,7 +76,7 @@ const pair = servers("active-passive", 2, "100h", "{exponential: 2h}");
 
 describe("--method auto", () => {
   it("solves a small chain, and still reports outage durations and RTO violations", () => {
-    const result = answered(`${pair}\nobjectives: {rto: 1h}`);
+    const result = evaluate(`${pair}\nobjectives: {rto: 1h}`);
     expect(result).toMatchObject({ method: "exact", cut: false, effectiveSampleSize: null });
     expect(result.unavailability.low).toBe(result.unavailability.high);
     // Both are down until the first of two repairs with mean 2 h ends, which is exponential with mean 1 h.
@@ -84,43 +91,48 @@ describe("--method auto", () => {
   it("simulates frequent outages plainly and rare ones by importance sampling, and reports why and the effective sample size", {
     tags: "deep",
   }, () => {
-    const frequent = answered(servers("active-passive", 2, "100h", LOGNORMAL));
+    const frequent = evaluate(servers("active-passive", 2, "100h", LOGNORMAL));
     expect(frequent).toMatchObject({ method: "crude", choice: { asked: "auto", fellBack: false } });
     expect(frequent.choice.why).toMatch(/outages are frequent/);
-    const rare = answered(threeOfFive);
+    const rare = evaluate(threeOfFive);
     expect(rare).toMatchObject({ method: "accelerated", choice: { asked: "auto", fellBack: false } });
     expect(rare.choice.why).toMatch(/outages are rare/);
     expect(rare.effectiveSampleSize).toBeGreaterThan(100);
   });
 
   it("detects frequent outages with a plain pilot, whose prediction matches that of a rare-event pilot", () => {
-    const { scenario, design } = question(servers("active-passive", 2, "100h", LOGNORMAL));
-    const what = observationOf(scenario);
-    const ask = { ...DEFAULT_ASK, seed: scenario.seed, replications: 300 };
-    const { pilot } = signsOf(design.model, what, scenario.seed, DEFAULT_ASK);
+    const { scenario, design } = toQuery(servers("active-passive", 2, "100h", LOGNORMAL));
+    const observation = buildObservationSpec(scenario);
+    const options = { ...DEFAULT_RUN_OPTIONS, seed: scenario.seed, replications: 300 };
+    const { pilot } = measureModelForSolverChoice(design.model, observation, scenario.seed, DEFAULT_RUN_OPTIONS);
     expect(pilot).toMatchObject({ acceleratedEvents: null });
-    const sample = new AcceleratedRun(design.model, what, ask.seed).until(ask);
+    const sample = new ImportanceSamplingRun(design.model, observation, options.seed).runUntil(options);
     if ("refused" in sample || "refused" in pilot) throw new Error("refused");
-    const ratio = pilot.crudeEvents / crudeEvents(sample, sample.eventsPerSecond, ask.precision);
+    const ratio = pilot.crudeEvents / predictMonteCarloEventsNeeded(sample, sample.eventsPerSecond, options.precision);
     // Both sum squares of skewed durations, so allow a factor of 1.5.
     expect(Math.abs(Math.log(ratio))).toBeLessThan(Math.log(1.5));
   });
 
   it("refuses to weight thousands of non-exponential clocks at every step", () => {
-    const ageing = "{weibull: {mean: 1000000h, shape: 2}}";
-    const many = servers("active-active", 2000, ageing, LOGNORMAL, "service: {need: 1990}");
-    const { scenario, design } = question(many);
-    const { pilot } = signsOf(design.model, observationOf(scenario), scenario.seed, DEFAULT_ASK);
+    const aging = "{weibull: {mean: 1000000h, shape: 2}}";
+    const many = servers("active-active", 2000, aging, LOGNORMAL, "service: {need: 1990}");
+    const { scenario, design } = toQuery(many);
+    const { pilot } = measureModelForSolverChoice(
+      design.model,
+      buildObservationSpec(scenario),
+      scenario.seed,
+      DEFAULT_RUN_OPTIONS,
+    );
     expect(pilot).toEqual({ refused: expect.stringContaining("2000 clocks run at once") });
   });
 
   it("never uses a method whose diagnostics fail", () => {
     // The prediction calls for rare-event simulation, but this is too little work to pass its diagnostics.
-    const result = answered(threeOfFive, { replications: 8 });
+    const result = evaluate(threeOfFive, { replications: 8 });
     expect(result).toMatchObject({ method: "crude", replications: 8, choice: { fellBack: true } });
     expect(result.choice.why).toMatch(/simulated without acceleration: .*(effective sample size|one term|halves)/);
-    const crowd = servers("active-active", 2000, "1000h", "100h", "service: {need: 1000}\nhorizon: 30d\nwarmup: 1d");
-    const seldomWell = answered(crowd, { replications: 2 });
+    const fleet = servers("active-active", 2000, "1000h", "100h", "service: {need: 1000}\nhorizon: 30d\nwarmup: 1d");
+    const seldomWell = evaluate(fleet, { replications: 2 });
     expect(seldomWell).toMatchObject({ method: "crude", choice: { why: "all was never well again in a pilot run" } });
   });
 
@@ -128,7 +140,7 @@ describe("--method auto", () => {
     tags: "deep",
   }, () => {
     const shocks = "commonCause: {every: {uniform: [1y, 20000y]}, repair: {exponential: 2000h}}\n";
-    const seldom = answered(servers("active-passive", 2, "1000h", "{exponential: 8h}", shocks), {
+    const seldom = evaluate(servers("active-passive", 2, "1000h", "{exponential: 8h}", shocks), {
       method: "accelerated",
       maxEvents: 100_000,
     });
@@ -140,9 +152,9 @@ describe("--method auto", () => {
     for (const text of [threeOfFive, pair, servers("active-passive", 2, "100h", LOGNORMAL)]) {
       // This counts clock checks, of which a rare-event run makes one before each replication.
       let left = 230;
-      const cut = answered(text, { precision: 0.001, goOn: () => --left > 0 });
+      const cut = evaluate(text, { precision: 0.001, goOn: () => --left > 0 });
       expect(cut.replications).toBeGreaterThanOrEqual(100);
-      expect(answered(text, { precision: 0.001, replications: cut.replications })).toEqual(cut);
+      expect(evaluate(text, { precision: 0.001, replications: cut.replications })).toEqual(cut);
       expect(cut.cut).toBe(cut.method !== "exact");
     }
   });
@@ -152,12 +164,18 @@ describe("a comparison", () => {
   it("is exact if both results are, paired if both are plain simulations, and independent if one uses rare-event simulation", {
     tags: "deep",
   }, () => {
-    const ask = { ...DEFAULT_ASK, mttfEvents: 0 };
-    const small = compare([question(pair), question(servers("active-passive", 2, "100h", "{exponential: 4h}"))], ask);
+    const options = { ...DEFAULT_RUN_OPTIONS, mttfEvents: 0 };
+    const small = compareDesigns(
+      [toQuery(pair), toQuery(servers("active-passive", 2, "100h", "{exponential: 4h}"))],
+      options,
+    );
     expect(small.differences[0]!.downtimePerYear.level).toBe(1);
     const down = small.results.map(({ perService }) => perService.downtimePerYear.mean!);
     expect(small.differences[0]!.downtimePerYear.mean).toBe(down[1]! - down[0]!);
-    const mixed = compare([question(threeOfFive), question(servers("active-passive", 2, "100h", LOGNORMAL))], ask);
+    const mixed = compareDesigns(
+      [toQuery(threeOfFive), toQuery(servers("active-passive", 2, "100h", LOGNORMAL))],
+      options,
+    );
     expect(mixed.results.map(({ method }) => method)).toEqual(["accelerated", "crude"]);
     const { mean, low, high } = mixed.differences[0]!.downtimePerYear;
     expect([mean! > 0, low < mean!, high > mean!]).toEqual([true, true, true]);

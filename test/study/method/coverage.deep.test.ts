@@ -1,14 +1,14 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { clusterModel } from "../../../src/cluster/model.js";
+import { buildClusterModel } from "../../../src/cluster/model.js";
 import { YEAR } from "../../../src/input/units/time.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
-import type { Law } from "../../../src/kernel/distributions/law.js";
+import type { Distribution } from "../../../src/kernel/distributions/law.js";
 import type { Model } from "../../../src/kernel/model.js";
-import { exactFigures } from "../../../src/metrics/exact.js";
-import { simulatedFigures } from "../../../src/metrics/simulated.js";
-import { replicate } from "../../../src/study/method/replications.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
+import { computeMonteCarloMetrics } from "../../../src/metrics/simulated.js";
+import { runMonteCarloReplications } from "../../../src/study/method/replications.js";
 
 const HOUR = 3600;
 const RUNS = 1000;
@@ -21,8 +21,8 @@ interface Servers {
   /** 1 for a hot standby, 0 for a cold one. */
   readonly factor?: number;
   readonly life: number;
-  readonly repair: Law;
-  readonly takeover?: { readonly law: Law; readonly coverage: number; readonly manual: Law };
+  readonly repair: Distribution;
+  readonly takeover?: { readonly law: Distribution; readonly coverage: number; readonly manual: Distribution };
 }
 
 /** Builds one service on this many servers, with one crew. Means are in seconds. */
@@ -42,7 +42,7 @@ function servers({
     recovery: "failover",
     parts: { count: 1, need: 1, swap: immediate() },
   } as const;
-  return clusterModel({
+  return buildClusterModel({
     classes: [{ name: "server", count: nodes, modes: [hardware] }],
     slots: 1,
     need: 1,
@@ -63,7 +63,7 @@ interface Known {
 }
 
 const exact = (model: Model) => {
-  const { unavailability, outagesPerYear } = exactFigures(model, YEAR);
+  const { unavailability, outagesPerYear } = computeExactMetrics(model, YEAR);
   return { unavailability: unavailability.mean ?? Number.NaN, outagesPerYear: outagesPerYear.mean ?? Number.NaN };
 };
 
@@ -96,15 +96,15 @@ function runsCovered({ name, model, unavailability, outagesPerYear, longestDelay
   } as const;
   let covered = 0;
   for (let run = 0; run < RUNS; run++) {
-    const asked = {
+    const plan = {
       seed: `coverage of ${name}, ${expected} outages, run ${run}`,
       replications: REPLICATIONS,
       precision: 1,
       maxEvents: Number.POSITIVE_INFINITY,
       level: 0.95,
     };
-    const sample = replicate(model, observation, asked);
-    const { low, high } = simulatedFigures(model, sample, null, 0.95).unavailability;
+    const sample = runMonteCarloReplications(model, observation, plan);
+    const { low, high } = computeMonteCarloMetrics(model, sample, null, 0.95).unavailability;
     if (low <= unavailability && unavailability <= high) covered++;
   }
   return covered;

@@ -26,7 +26,7 @@ const unavailability = inRepair * inRepair + (5 * 3 + 0.2 * 1) / YEAR;
 
 describe("outages that are too rare to be observed early but make up most of the downtime", () => {
   it.each(["crude", "auto"] as const)("are covered by the confidence interval: %s", { tags: "deep" }, (method) => {
-    const held = Array.from({ length: 6 }, (_, seed) => {
+    const covered = Array.from({ length: 6 }, (_, seed) => {
       const { low, high } = simulate(
         pair,
         { seed: `${seed}` },
@@ -35,7 +35,7 @@ describe("outages that are too rare to be observed early but make up most of the
       return low <= unavailability && unavailability <= high;
     });
     // Fewer than four of six 95% intervals contain the true value only once in 450 times.
-    expect(held.filter(Boolean).length).toBeGreaterThanOrEqual(4);
+    expect(covered.filter(Boolean).length).toBeGreaterThanOrEqual(4);
   });
 
   it("are covered by the interval of a run that is too short to observe one", () => {
@@ -55,8 +55,8 @@ describe("outages that are too rare to be observed early but make up most of the
     // The time in which any service is down is the sum over the 99 services, so both have the same relative precision.
     const [each, all] = upper("");
     expect(each).toBeLessThan(1.2 * all);
-    const [struck] = upper("commonCause: {every: 10000y}");
-    expect(struck).toBeGreaterThan(2 * all);
+    const [withCommonCause] = upper("commonCause: {every: 10000y}");
+    expect(withCommonCause).toBeGreaterThan(2 * all);
   });
 
   it("are covered by the bound on unplanned downtime if only planned outages were observed", { tags: "deep" }, () => {

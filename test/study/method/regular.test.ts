@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/result.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 const YEAR = 8766;
 
 function simulated(text: string) {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, { ...DEFAULT_ASK, method: "crude", level: 0.999 });
+  const found = buildDesignFromScenario(parseValidScenario(text));
+  if ("validationErrors" in found) throw new Error(JSON.stringify(found.validationErrors));
+  return evaluateDesign(found.scenario, found.design, { ...DEFAULT_RUN_OPTIONS, method: "crude", level: 0.999 });
 }
 
 function expectKnown({ low, high }: Estimate, value: number): void {
@@ -24,11 +24,11 @@ detection: immediate
 takeover: immediate
 coverage: 100%
 `;
-const LASTS = server("{exponential: 1000000y}", "1h");
+const NEVER_FAILS = server("{exponential: 1000000y}", "1h");
 
 // Ten years contain an eight-yearly event once or twice, depending on when they start.
 it.each([1, 3, 8])("a day of planned work every %d years gives its long-run share over a ten-year horizon", (years) => {
-  const { planned } = simulated(`${LASTS}maintenance: [{kind: patching, every: ${years}y, takes: 1d}]\n`);
+  const { planned } = simulated(`${NEVER_FAILS}maintenance: [{kind: patching, every: ${years}y, takes: 1d}]\n`);
   expectKnown(planned, (24 * 3600 * YEAR) / (years * YEAR + 24));
 });
 

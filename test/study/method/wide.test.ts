@@ -1,21 +1,21 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { questionFrom } from "../../../src/api/given.js";
+import { parseDesignScenario } from "../../../src/api/given.js";
 import { check } from "../../../src/index.js";
-import { enumerate, TooManyStates } from "../../../src/solvers/markov/stateSpace/enumerate.js";
-import { fewestStates, worthTrying } from "../../../src/study/method/wide.js";
-import { OF_ANY_KIND, randomCluster } from "../../solvers/randomClusters.js";
+import { generateMarkovChain, TooManyStatesError } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { chooseMarkovStateLimit, estimateMinChainStates } from "../../../src/study/method/wide.js";
+import { ANY_DISTRIBUTIONS, randomCluster } from "../../solvers/randomClusters.js";
 
-const modelOf = (text: string) => questionFrom(text, {}).design.model;
+const buildModel = (text: string) => parseDesignScenario(text, {}).design.model;
 
 it("six nodes with three failure modes have at least C(12, 6) states", () => {
-  expect(fewestStates(modelOf("{architecture: n+1, nodes: 6}"))).toBe(924);
+  expect(estimateMinChainStates(buildModel("{architecture: n+1, nodes: 6}"))).toBe(924);
 });
 
 it("a chain is hardly attempted if it is certain to exceed the state limit", () => {
-  const model = modelOf("{architecture: n+1, nodes: 6}");
-  expect(worthTrying(model, 924)).toBe(924);
-  expect(worthTrying(model, 923)).toBeLessThan(8);
+  const model = buildModel("{architecture: n+1, nodes: 6}");
+  expect(chooseMarkovStateLimit(model, 924)).toBe(924);
+  expect(chooseMarkovStateLimit(model, 923)).toBeLessThan(8);
 });
 
 /**
@@ -24,12 +24,14 @@ it("a chain is hardly attempted if it is certain to exceed the state limit", () 
  */
 function checkLowerBound(numRuns: number): number {
   const models = fc
-    .sample(randomCluster(OF_ANY_KIND, 5, ["patroni", "kubernetes"]), { seed: 8, numRuns })
+    .sample(randomCluster(ANY_DISTRIBUTIONS, 5, ["patroni", "kubernetes"]), { seed: 8, numRuns })
     .filter((text) => check(text).length === 0)
-    .map((text) => [text, modelOf(text)] as const)
-    .filter(([, model]) => fewestStates(model) > 8 && fewestStates(model) < 300);
+    .map((text) => [text, buildModel(text)] as const)
+    .filter(([, model]) => estimateMinChainStates(model) > 8 && estimateMinChainStates(model) < 300);
   for (const [text, model] of models)
-    expect(() => enumerate(model, { maxStates: fewestStates(model) - 1 }), text).toThrow(TooManyStates);
+    expect(() => generateMarkovChain(model, { maxStates: estimateMinChainStates(model) - 1 }), text).toThrow(
+      TooManyStatesError,
+    );
   return models.length;
 }
 

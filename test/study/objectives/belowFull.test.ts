@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 test("if neither outage nor degradation was observed, the bound on time below full service is at most the sum of their bounds", () => {
   const quiet = [
@@ -11,10 +11,10 @@ test("if neither outage nor degradation was observed, the bound on time below fu
     "horizon: 1y",
     "node: {failures: {hardware: {life: 9000y, repair: 6h, detection: 3s}}}",
   ].join("\n");
-  const fitted = designOf(scenario(quiet));
-  if ("complaints" in fitted) throw new Error("does not fit");
-  const ask = { ...DEFAULT_ASK, method: "crude", replications: 20 } as const;
-  const { unavailability, degraded, figures } = answer(fitted.scenario, fitted.design, ask);
+  const resolved = buildDesignFromScenario(parseValidScenario(quiet));
+  if ("validationErrors" in resolved) throw new Error("does not fit");
+  const options = { ...DEFAULT_RUN_OPTIONS, method: "crude", replications: 20 } as const;
+  const { unavailability, degraded, figures } = evaluateDesign(resolved.scenario, resolved.design, options);
   expect([unavailability.mean, degraded.mean, figures.belowFull!.mean]).toEqual([null, null, null]);
   expect(figures.belowFull!.high).toBeGreaterThan(0);
   expect(figures.belowFull!.high).toBeLessThanOrEqual(unavailability.high + degraded.high);

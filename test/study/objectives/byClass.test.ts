@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionClass.js";
-import type { Result } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems } from "../../scenario/catalogue.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
 
 const HOURS_A_YEAR = 8766;
 
-function ask(text: string, how: Partial<Ask> = {}): Result {
+function runScenario(text: string, options: Partial<SolverRunOptions> = {}): RunResult {
   return evaluateLongRun(text, {
     method: "crude",
     replications: 8,
     mttfEvents: 1_000,
-    ...how,
+    ...options,
   });
 }
 
@@ -32,23 +32,27 @@ objectives: ${objectives}
 describe("an RTO per disruption class", () => {
   it("is violated at the rate of that class's longer outages: λ·e^(−RTO/repair) times the availability", () => {
     for (const method of ["crude", "accelerated"] as const) {
-      const { rto } = ask(server("{rto: {application: 2h, node: 30h}}"), { method, replications: 30, level: 0.9999 });
+      const { rto } = runScenario(server("{rto: {application: 2h, node: 30h}}"), {
+        method,
+        replications: 30,
+        level: 0.9999,
+      });
       const up = 1 / (1 + 1 / 300 + 20 / 1200);
       for (const [of, life, beyond] of [
         ["application", 300, 2 / 1],
         ["node", 1200, 30 / 20],
       ] as const) {
-        const wanted = (HOURS_A_YEAR / life) * up * Math.exp(-beyond);
+        const expected = (HOURS_A_YEAR / life) * up * Math.exp(-beyond);
         const { low, high } = rto!.byClass![of]!.violationsPerYear;
-        expect(low, `${method} ${of}`).toBeLessThan(wanted);
-        expect(high, `${method} ${of}`).toBeGreaterThan(wanted);
+        expect(low, `${method} ${of}`).toBeLessThan(expected);
+        expect(high, `${method} ${of}`).toBeGreaterThan(expected);
         expect(high / low).toBeLessThan(1.6);
       }
     }
   });
 
   it("is judged separately for each class", () => {
-    const { rto, objectives } = ask(server("{rto: {application: 20h, node: 1h}}"));
+    const { rto, objectives } = runScenario(server("{rto: {application: 20h, node: 1h}}"));
     expect(rto).toMatchObject({ objective: null, verdict: "missed", outOfScope: ["zone", "region", "corruption"] });
     expect(rto!.byClass).toMatchObject({ application: { verdict: "met" }, node: { verdict: "missed" } });
     expect(objectives.map(({ name, verdict }) => `${name} ${verdict}`)).toEqual([
@@ -58,7 +62,9 @@ describe("an RTO per disruption class", () => {
   });
 
   it("is inconclusive, never met, for a class that the model lacks", () => {
-    const { rto, rpo, objectives } = ask(server("{rto: {application: 20h, region: 1y}, rpo: {corruption: 1y}}"));
+    const { rto, rpo, objectives } = runScenario(
+      server("{rto: {application: 20h, region: 1y}, rpo: {corruption: 1y}}"),
+    );
     expect(rto!.byClass!.region).toMatchObject({ inModel: false, verdict: "undecided" });
     expect([rto!.verdict, rpo!.verdict]).toEqual(["undecided", "undecided"]);
     expect(objectives[1]!.got).toMatch(/nothing of that class is in this model.*sites:/);
@@ -89,9 +95,9 @@ replication: {mode: sync}`,
 describe("disruption classes", () => {
   it.each(Object.entries(DESIGNS))("partition the violations of a single RTO: %s", (_, design) => {
     const each = DISRUPTION_CLASSES.map((of) => `${of}: 1min`).join(", ");
-    const whole = ask(`${design}\nobjectives: {rto: 1min}`).rto!;
-    const parts = ask(`${design}\nobjectives: {rto: {${each}}}`).rto!;
-    const sum = Object.values(parts.byClass!).reduce((all, one) => all + (one.violationsPerYear.mean ?? 0), 0);
+    const whole = runScenario(`${design}\nobjectives: {rto: 1min}`).rto!;
+    const parts = runScenario(`${design}\nobjectives: {rto: {${each}}}`).rto!;
+    const sum = Object.values(parts.byClass!).reduce((total, entry) => total + (entry.violationsPerYear.mean ?? 0), 0);
     expect(whole.violationsPerYear.mean).toBeGreaterThan(0);
     expect(sum / whole.violationsPerYear.mean!).toBeCloseTo(1, 9);
     expect(parts.yearWithout).toEqual(whole.yearWithout);
@@ -103,7 +109,7 @@ node: {failures: {power: {life: 300h, repair: 1h}}}
 sites: [{name: hall, kind: power, nodes: 1, life: 300h, repair: 5h}]
 horizon: 20y
 objectives: {rto: {node: 1min, zone: 1min}}`;
-    const { rto, downtimeByOrigin, downtimePerYear } = ask(text);
+    const { rto, downtimeByOrigin, downtimePerYear } = runScenario(text);
     for (const of of ["node", "zone"] as const)
       expect(rto!.byClass![of]!.violationsPerYear.mean! / (HOURS_A_YEAR / 300)).toBeCloseTo(1, 0);
     expect(downtimeByOrigin.power!.mean! / downtimePerYear.mean!).toBeCloseTo(1, 9);
@@ -123,7 +129,7 @@ objectives: {rpo: ${rpo}}
 `;
 
   it("uses the surviving copy: the backup after corruption, and shared storage after a node loss", () => {
-    const { byClass, verdict } = ask(pair("{node: 0s, corruption: 15h}"), { method: "exact" }).rpo!;
+    const { byClass, verdict } = runScenario(pair("{node: 0s, corruption: 15h}"), { method: "exact" }).rpo!;
     expect(byClass!.node).toMatchObject({ verdict: "met", violationsPerYear: { mean: 0 } });
     // Backup age is uniform between 3 and 27 h, so half exceed 15 h. Corruption occurs once in 960 + 10 + 30 h.
     expect(byClass!.corruption!.violationsPerYear.mean! / (HOURS_A_YEAR / 1000 / 2)).toBeCloseTo(1, 6);
@@ -134,7 +140,7 @@ objectives: {rpo: ${rpo}}
     const disk =
       "storage: {kind: raid, units: 1, survives: 0, life: {exponential: 990h}, restore: {exponential: 10h}, head: none}\n";
     const shared = (rpo: string) =>
-      ask(`${pair(rpo).replace(/corruption: \{every.*\n/, "")}${disk}`, { method: "exact" }).rpo!;
+      runScenario(`${pair(rpo).replace(/corruption: \{every.*\n/, "")}${disk}`, { method: "exact" }).rpo!;
     const halfTheLosses = HOURS_A_YEAR / 1000 / 2;
     expect(shared("15h").violationsPerYear.mean! / halfTheLosses).toBeCloseTo(1, 6);
     expect(shared("{node: 15h}").byClass!.node!.violationsPerYear.mean! / halfTheLosses).toBeCloseTo(1, 6);
@@ -142,10 +148,11 @@ objectives: {rpo: ${rpo}}
 
   it("uses the lag distribution of an asynchronous standby", () => {
     const text = `${pair("{node: 60s, corruption: 30h}")}replication: {mode: async, lag: {exponential: 60s}}\n`;
-    const { byClass } = ask(text, { method: "exact" }).rpo!;
-    const all = ask(text.replace(/corruption: \{every.*\n/, "").replace(/rpo: .*\}/, "rpo: 0s}"), { method: "exact" })
-      .rpo!;
-    const exceeding = byClass!.node!.violationsPerYear.mean! / all.violationsPerYear.mean!;
+    const { byClass } = runScenario(text, { method: "exact" }).rpo!;
+    const total = runScenario(text.replace(/corruption: \{every.*\n/, "").replace(/rpo: .*\}/, "rpo: 0s}"), {
+      method: "exact",
+    }).rpo!;
+    const exceeding = byClass!.node!.violationsPerYear.mean! / total.violationsPerYear.mean!;
     expect(exceeding).toBeCloseTo(Math.exp(-1), 3);
     expect(byClass!.corruption!.verdict).toBe("met");
   });
@@ -160,13 +167,15 @@ describe("an invalid per-class objective", () => {
     ["[30s]", /objectives\.rto: must be/],
     ["later", /objectives\.rto: "later" is not a duration/],
   ])("%s", (rto, message) => {
-    const found = problems(`architecture: single\nobjectives: {rto: ${rto}}\n`);
-    expect(found).toHaveLength(1);
-    expect(found[0]).toMatch(message);
+    const result = listScenarioProblems(`architecture: single\nobjectives: {rto: ${rto}}\n`);
+    expect(result).toHaveLength(1);
+    expect(result[0]).toMatch(message);
   });
 
   it("is rejected in a drill, which injects one fault", () => {
     const text = "drill: {platform: etcd, fault: kill}\nobjectives: {rto: {node: 30s}}\n";
-    expect(problems(text)).toEqual([expect.stringMatching(/objectives\.rto: is by class.*\(such as 30s\)/)]);
+    expect(listScenarioProblems(text)).toEqual([
+      expect.stringMatching(/objectives\.rto: is by class.*\(such as 30s\)/),
+    ]);
   });
 });

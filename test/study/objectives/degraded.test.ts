@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { YEAR } from "../../../src/input/units/time.js";
-import { answer, designOf } from "../../../src/study/answer.js";
-import { compare } from "../../../src/study/compare/compare.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { planOf } from "../../planner/ask.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
+import { compareDesigns } from "../../../src/study/compare/compare.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
+import { cachedPlan } from "../../planner/ask.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 /** Each node is down for 1 h after 99 h, independently of the others. */
 const NODES =
@@ -19,13 +19,13 @@ const oneUp = (nodes: number): number => nodes * (1 - DOWN) * DOWN ** (nodes - 1
 
 const design = (nodes: number, degraded: string) => {
   const text = `${NODES}architecture: active-active\nnodes: ${nodes}\nservice: {${LOAD}}\nobjectives: {degraded: ${degraded}}`;
-  const fitted = designOf(scenario(text));
-  if ("complaints" in fitted) throw new Error("does not fit");
-  return fitted;
+  const resolved = buildDesignFromScenario(parseValidScenario(text));
+  if ("validationErrors" in resolved) throw new Error("does not fit");
+  return resolved;
 };
 const solved = (nodes: number, degraded: string) => {
-  const { scenario, design: found } = design(nodes, degraded);
-  return answer(scenario, found, { ...DEFAULT_ASK, method: "exact" });
+  const { scenario, design: model } = design(nodes, degraded);
+  return evaluateDesign(scenario, model, { ...DEFAULT_RUN_OPTIONS, method: "exact" });
 };
 
 /** Formats a fraction of time as hours per month. */
@@ -34,21 +34,21 @@ const hours = (share: number): string => `${(share * YEAR) / 12 / 3600}h/month`;
 describe("the degraded-time objective", () => {
   test("the metric matches the closed form, and the verdict changes there", () => {
     expect(solved(3, "1h/month").degraded.mean).toBeCloseTo(oneUp(3), 12);
-    const verdict = (most: number) => solved(3, hours(most)).objectives.map(({ name, verdict }) => [name, verdict]);
+    const verdict = (max: number) => solved(3, hours(max)).objectives.map(({ name, verdict }) => [name, verdict]);
     expect(verdict(1.001 * oneUp(3))).toEqual([["degraded", "met"]]);
     expect(verdict(0.999 * oneUp(3))).toEqual([["degraded", "missed"]]);
   });
 
   test("a simulation is inconclusive if its confidence interval contains the limit", () => {
-    const { scenario, design: found } = design(3, hours(oneUp(3)));
-    const few = answer(scenario, found, { ...DEFAULT_ASK, method: "crude", replications: 5 });
+    const { scenario, design: model } = design(3, hours(oneUp(3)));
+    const few = evaluateDesign(scenario, model, { ...DEFAULT_RUN_OPTIONS, method: "crude", replications: 5 });
     expect(few.degraded.low).toBeLessThan(oneUp(3));
     expect(few.objectives).toMatchObject([{ name: "degraded", verdict: "undecided" }]);
   });
 
   test("a comparison judges each design", () => {
-    const asked = [2, 3].map((nodes) => design(nodes, hours(2 * oneUp(3))));
-    const { results } = compare(asked, { ...DEFAULT_ASK, replications: 50 });
+    const queries = [2, 3].map((nodes) => design(nodes, hours(2 * oneUp(3))));
+    const { results } = compareDesigns(queries, { ...DEFAULT_RUN_OPTIONS, replications: 50 });
     expect(results.map(({ objectives }) => objectives[0]?.verdict)).toEqual(["missed", "met"]);
   });
 });
@@ -58,14 +58,14 @@ describe("a plan", () => {
     `${NODES}needs: {services: [{kind: stateless, ${LOAD}}], objectives: {degraded: ${degraded}}, constraints: {architectures: [active-active], maxNodes: 3}}`;
 
   test("recommends as many nodes as the limit requires", { tags: "deep" }, () => {
-    const nodesFor = (most: number) => planOf(needs(hours(most))).recommendation?.candidate.nodes;
+    const nodesFor = (max: number) => cachedPlan(needs(hours(max))).recommendation?.candidate.nodes;
     expect(nodesFor(1.001 * oneUp(2))).toBe(2);
     expect(nodesFor(0.999 * oneUp(2))).toBe(3);
     expect(nodesFor(1.001 * oneUp(3))).toBe(3);
   });
 
   test("says how much degraded time to allow if nothing meets the limit", () => {
-    const { obstacle, candidates } = planOf(needs(hours(0.5 * oneUp(3))));
+    const { obstacle, candidates } = cachedPlan(needs(hours(0.5 * oneUp(3))));
     const [nearest] = obstacle?.relaxations ?? [];
     expect(nearest).toMatchObject({ objective: "degraded", to: expect.stringContaining("active-active/3") });
     expect(nearest?.value).toBeCloseTo(oneUp(3), 12);

@@ -1,23 +1,23 @@
 import { describe, expect, it } from "vitest";
 import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionClass.js";
-import { exactFigures } from "../../../src/metrics/exact.js";
-import { keptAfter } from "../../../src/metrics/sample.js";
-import { simulatedFigures } from "../../../src/metrics/simulated.js";
-import { answer, designOf, observationOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { replicate } from "../../../src/study/method/replications.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
+import { onTimeRecoveryInterval } from "../../../src/metrics/sample.js";
+import { computeMonteCarloMetrics } from "../../../src/metrics/simulated.js";
+import { buildDesignFromScenario, buildObservationSpec, evaluateDesign } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
+import { runMonteCarloReplications } from "../../../src/study/method/replications.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
-function ask(text: string, how = {}) {
-  const found = designOf(scenario(text));
-  if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-  return answer(found.scenario, found.design, {
-    ...DEFAULT_ASK,
+function runScenario(text: string, options = {}) {
+  const resolved = buildDesignFromScenario(parseValidScenario(text));
+  if ("validationErrors" in resolved) throw new Error(JSON.stringify(resolved.validationErrors));
+  return evaluateDesign(resolved.scenario, resolved.design, {
+    ...DEFAULT_RUN_OPTIONS,
     method: "crude",
     replications: 50,
     mttfEvents: 1_000,
     level: 0.999,
-    ...how,
+    ...options,
   });
 }
 
@@ -37,7 +37,9 @@ const REPAIRED_IN_TWO_HOURS = 1 - Math.exp(-2);
 
 describe("an objective is judged per disruption", () => {
   it.each(["300d", "30y"])("however rare it is: a board that fails every %s", (life) => {
-    const { rto } = ask(server(life, "{rto: {node: 2h}}", "1000y"), { replications: life === "30y" ? 800 : 30 });
+    const { rto } = runScenario(server(life, "{rto: {node: 2h}}", "1000y"), {
+      replications: life === "30y" ? 800 : 30,
+    });
     const { kept } = rto!.byClass!.node!;
     expect(kept.low).toBeLessThan(REPAIRED_IN_TWO_HOURS);
     expect(kept.high).toBeGreaterThan(REPAIRED_IN_TWO_HOURS);
@@ -46,12 +48,12 @@ describe("an objective is judged per disruption", () => {
   });
 
   it("or per year if requested: nineteen years in twenty have no failure", () => {
-    const seldom = server("30y", "{rto: {node: 2h}, compliance: {years: 90%}}");
-    expect(ask(seldom).rto!.verdict).toBe("met");
+    const rare = server("30y", "{rto: {node: 2h}, compliance: {years: 90%}}");
+    expect(runScenario(rare).rto!.verdict).toBe("met");
   });
 
   it("a single RTO applies to each class, so harmless restarts do not hide a board failure", () => {
-    const { rto, objectives } = ask(server("300d", "{rto: 15min}"));
+    const { rto, objectives } = runScenario(server("300d", "{rto: 15min}"));
     expect(rto).toMatchObject({ least: "node", verdict: "missed" });
     expect(rto!.withinShare!.low).toBeGreaterThan(0.97);
     expect(objectives[0]).toMatchObject({ asked: "15 min after 90% of disruptions", verdict: "missed" });
@@ -68,23 +70,23 @@ node: {failures: {board: {life: {exponential: 100h}, repair: {exponential: 10h}}
 crews: 3
 ${quick}objectives: {rto: 1h}
 `;
-    const [fails, mended] = [1 / 100, 1 / 10];
-    const second = (2 * fails) / (2 * fails + mended);
+    const [fails, repairs] = [1 / 100, 1 / 10];
+    const second = (2 * fails) / (2 * fails + repairs);
     // The service is up with three nodes or with two, and a disruption can occur in either state.
     const perFirst = 1 / (1 - second);
-    const late = Math.exp(-2 * mended) * second * perFirst;
-    const struck = 1 + second * perFirst;
+    const late = Math.exp(-2 * repairs) * second * perFirst;
+    const disruptions = 1 + second * perFirst;
     for (const method of ["crude", "accelerated"]) {
-      const { kept } = ask(pool, { method, replications: 60 }).rto!;
-      expect(kept.low, method).toBeLessThan(1 - late / struck);
-      expect(kept.high, method).toBeGreaterThan(1 - late / struck);
+      const { kept } = runScenario(pool, { method, replications: 60 }).rto!;
+      expect(kept.low, method).toBeLessThan(1 - late / disruptions);
+      expect(kept.high, method).toBeGreaterThan(1 - late / disruptions);
       expect(kept.high - kept.low, method).toBeLessThan(0.03);
     }
   });
 
   it("a nightly backup misses an RPO of one hour, however rarely it is needed", () => {
     const rebuilt = (rpo: string) =>
-      ask(`architecture: backup-and-restore
+      runScenario(`architecture: backup-and-restore
 node: {failures: {board: {life: {exponential: 50y}, repair: {exponential: 1h}}}}
 backup: {every: 24h, takes: 1h}
 objectives: {rpo: ${rpo}}
@@ -103,22 +105,27 @@ objectives: {rpo: ${rpo}}
       "architecture: active-passive\nmaintenance: [{kind: patching, every: {exponential: 500h}, takes: {exponential: 1h}}]",
     ],
   ])("the Markov solver counts the same disruptions as a simulation: %s", (_, text) => {
-    const found = designOf(scenario(`${text}\nhorizon: 20y\n`));
-    if ("complaints" in found) throw new Error(JSON.stringify(found.complaints));
-    const { model } = found.design;
+    const resolved = buildDesignFromScenario(parseValidScenario(`${text}\nhorizon: 20y\n`));
+    if ("validationErrors" in resolved) throw new Error(JSON.stringify(resolved.validationErrors));
+    const { model } = resolved.design;
     const plan = { seed: "struck", replications: 40, precision: 1, maxEvents: Infinity, level: 0.9999 };
-    const seen = simulatedFigures(model, replicate(model, observationOf(found.scenario), plan), null, 0.9999);
-    const solved = exactFigures(model, 0, { insight: false, onlyMeans: true });
-    for (const of of DISRUPTION_CLASSES.filter((one) => solved.incidents(one).high > 0)) {
-      const [known, { low, high }] = [solved.incidents(of).mean!, seen.incidents(of)];
-      expect(known, of).toBeGreaterThan(0.98 * low);
-      expect(known, of).toBeLessThan(1.02 * high);
+    const simulated = computeMonteCarloMetrics(
+      model,
+      runMonteCarloReplications(model, buildObservationSpec(resolved.scenario), plan),
+      null,
+      0.9999,
+    );
+    const solved = computeExactMetrics(model, 0, { insight: false, onlyMeans: true });
+    for (const of of DISRUPTION_CLASSES.filter((kind) => solved.incidents(kind).high > 0)) {
+      const [exact, { low, high }] = [solved.incidents(of).mean!, simulated.incidents(of)];
+      expect(exact, of).toBeGreaterThan(0.98 * low);
+      expect(exact, of).toBeLessThan(1.02 * high);
     }
   });
 
   it("services hit by the same fault count as one observation", () => {
-    const alone = keptAfter({ incidents: 50, strikes: 50 }, 5, 0.95)!;
-    const together = keptAfter({ incidents: 50, strikes: 10 }, 5, 0.95)!;
+    const alone = onTimeRecoveryInterval({ incidents: 50, faults: 50 }, 5, 0.95)!;
+    const together = onTimeRecoveryInterval({ incidents: 50, faults: 10 }, 5, 0.95)!;
     // From Clopper and Pearson's tables: 45 of 50, and 9 of 10.
     expect([alone.low, alone.high].map((end) => Number(end.toFixed(4)))).toEqual([0.7819, 0.9667]);
     expect([together.low, together.high].map((end) => Number(end.toFixed(4)))).toEqual([0.555, 0.9975]);

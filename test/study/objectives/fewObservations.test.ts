@@ -1,15 +1,20 @@
 import { describe, expect, it } from "vitest";
-import { questionIn } from "../../../src/api/question.js";
+import { toDesignQuery } from "../../../src/api/question.js";
 import { plan } from "../../../src/index.js";
-import { briefPlan } from "../../../src/report/plan/planText.js";
-import type { Result } from "../../../src/results/result.js";
-import { answer } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { PLAIN, read } from "../../../src/web/engine/draft.js";
+import { formatPlanSummary } from "../../../src/report/plan/planText.js";
+import type { RunResult } from "../../../src/results/result.js";
+import { evaluateDesign } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
+import { PLAIN_TEXT_STYLE, parseScenarioOrThrow } from "../../../src/web/engine/draft.js";
 
-function run(yaml: string): Result {
-  const { scenario, design } = questionIn(read(yaml));
-  return answer(scenario, design, { ...DEFAULT_ASK, method: "crude", replications: 20, mttfEvents: 1_000 });
+function run(yaml: string): RunResult {
+  const { scenario, design } = toDesignQuery(parseScenarioOrThrow(yaml));
+  return evaluateDesign(scenario, design, {
+    ...DEFAULT_RUN_OPTIONS,
+    method: "crude",
+    replications: 20,
+    mttfEvents: 1_000,
+  });
 }
 
 const DRILLS = ["95min", "118min", "110min"];
@@ -55,7 +60,7 @@ describe("an RTO judged from drill results", () => {
       `${twoRegions(DRILLS).replace("fails: false", "life: 2y, repair: 8h")}needs: {constraints: ${constraints}}`,
     );
     expect(result.recommendation).toBeNull();
-    const text = briefPlan(result, PLAIN).replaceAll(/\s+/g, " ");
+    const text = formatPlanSummary(result, PLAIN_TEXT_STYLE).replaceAll(/\s+/g, " ");
     expect(text).toContain("from 3 drills; 29 would settle it");
     expect(text).not.toContain("--thorough");
   });

@@ -1,18 +1,24 @@
 import { describe, expect, it } from "vitest";
-import { questionIn, stackIn } from "../../../src/api/question.js";
-import { chooseAdvice } from "../../../src/planner/plan.js";
-import type { Estimate, Result } from "../../../src/results/result.js";
-import { answer } from "../../../src/study/answer.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { answerStack } from "../../../src/study/stack/stackAnswer.js";
-import { read } from "../../../src/web/engine/draft.js";
-import { catalogue } from "../../scenario/catalogue.js";
+import { toDesignQuery, toStackQuery } from "../../../src/api/question.js";
+import { chooseRecommendation } from "../../../src/planner/plan.js";
+import type { Estimate, RunResult } from "../../../src/results/result.js";
+import { evaluateDesign } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
+import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
+import { parseScenarioOrThrow } from "../../../src/web/engine/draft.js";
+import { shippedCatalog } from "../../scenario/catalogue.js";
 
-const ASK: Ask = { ...DEFAULT_ASK, method: "crude", replications: 40, mttfEvents: 1_000, level: 0.999 };
+const RUN_OPTIONS: SolverRunOptions = {
+  ...DEFAULT_RUN_OPTIONS,
+  method: "crude",
+  replications: 40,
+  mttfEvents: 1_000,
+  level: 0.999,
+};
 
-function run(yaml: string, options: Partial<Ask> = {}): Result {
-  const { scenario, design } = questionIn(read(yaml));
-  return answer(scenario, design, { ...ASK, ...options });
+function run(yaml: string, options: Partial<SolverRunOptions> = {}): RunResult {
+  const { scenario, design } = toDesignQuery(parseScenarioOrThrow(yaml));
+  return evaluateDesign(scenario, design, { ...RUN_OPTIONS, ...options });
 }
 
 function expectToContain({ low, high }: Estimate, expected: number, maxWidth = 0.08): void {
@@ -106,9 +112,9 @@ describe("the planner counts the same incidents", () => {
     const text = `${twoSites("region", `recovery: {${STEPS}}\nreplication: {mode: sync}`)}needs:
   objectives: {rto: {region: 2h}}
   constraints: {architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}`;
-    const choice = chooseAdvice({ text, fileName: "x.yaml", catalogue });
+    const choice = chooseRecommendation({ text, fileName: "x.yaml", catalog: shippedCatalog });
     if ("problems" in choice) throw new Error(JSON.stringify(choice.problems));
-    const candidates = choice.asTheyAre;
+    const candidates = choice.untuned;
     expect(choice.chosen).toBeNull();
     expect(candidates.length).toBeGreaterThan(0);
     expect(candidates.filter(({ feasible }) => feasible)).toEqual([]);
@@ -183,11 +189,13 @@ describe("either site fails over by the specified steps", () => {
 describe("a stack is judged by the incidents that test it", () => {
   const indent = (yaml: string) => yaml.trimEnd().replaceAll(/^/gm, "      ");
   const runStack = (database: string, other = "") =>
-    answerStack(
-      stackIn(
-        read(`stack:\n  services:\n    db:\n${indent(database)}\n${other}horizon: 100y\nobjectives: {rto: 60s}\n`),
+    evaluateStack(
+      toStackQuery(
+        parseScenarioOrThrow(
+          `stack:\n  services:\n    db:\n${indent(database)}\n${other}horizon: 100y\nobjectives: {rto: 60s}\n`,
+        ),
       )!,
-      ASK,
+      RUN_OPTIONS,
     ).rto!;
 
   it("not by outages of a soft dependency", () => {

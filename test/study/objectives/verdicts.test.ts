@@ -1,87 +1,95 @@
 import { describe, expect, it } from "vitest";
-import { exactly, UNKNOWN } from "../../../src/kernel/statistics/estimates.js";
-import { rpoResult } from "../../../src/objectives/loss/rpoResult.js";
-import type { Answer } from "../../../src/objectives/objective.js";
-import { rto } from "../../../src/objectives/rto.js";
+import { exactEstimate, UNKNOWN_ESTIMATE } from "../../../src/kernel/statistics/estimates.js";
+import { computeRpoResult } from "../../../src/objectives/loss/rpoResult.js";
+import type { MetricsWithRtoRpoResults } from "../../../src/objectives/objective.js";
+import { rtoObjective } from "../../../src/objectives/rto.js";
 import type { Estimate } from "../../../src/results/result.js";
 import type { Scenario } from "../../../src/scenario/scenario.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
-const asked = (rpo: string, more = ""): Scenario =>
-  scenario(`architecture: active-passive\nnodes: 2\nobjectives: {rpo: ${rpo}}\n${more}`);
+const pairWithRpo = (rpo: string, more = ""): Scenario =>
+  parseValidScenario(`architecture: active-passive\nnodes: 2\nobjectives: {rpo: ${rpo}}\n${more}`);
 /** Four disruptions a year. */
-const incidents = () => exactly(4);
-const never = { incidents, dataLosses: () => exactly(0), splits: UNKNOWN };
-const twiceAYear = { incidents, dataLosses: () => exactly(0), splits: { mean: 2, low: 1.5, high: 2.6, level: 0.95 } };
+const incidents = () => exactEstimate(4);
+const never = { incidents, dataLosses: () => exactEstimate(0), splitBrains: UNKNOWN_ESTIMATE };
+const twiceAYear = {
+  incidents,
+  dataLosses: () => exactEstimate(0),
+  splitBrains: { mean: 2, low: 1.5, high: 2.6, level: 0.95 },
+};
 
 describe("the RPO", () => {
   it("of zero on shared storage is violated by every split brain, leaving e⁻² of the years without one", () => {
-    const result = rpoResult(asked("0s"), "shared", twiceAYear, ["node"])!;
-    expect(result.violationsPerYear).toEqual(twiceAYear.splits);
+    const result = computeRpoResult(pairWithRpo("0s"), "shared", twiceAYear, ["node"])!;
+    expect(result.violationsPerYear).toEqual(twiceAYear.splitBrains);
     expect(result.yearWithout.mean).toBeCloseTo(0.1353352832, 9);
     expect(result.verdict).toBe("missed");
   });
 
   it("of a lagging replica is violated by both lag and split brains", () => {
-    const copy = asked("60s", "replication: {mode: async, lag: {exponential: 60s}}");
-    const both = rpoResult(copy, "copy", { ...twiceAYear, dataLosses: () => exactly(3) }, ["node"])!;
+    const copy = pairWithRpo("60s", "replication: {mode: async, lag: {exponential: 60s}}");
+    const both = computeRpoResult(copy, "copy", { ...twiceAYear, dataLosses: () => exactEstimate(3) }, ["node"])!;
     expect(both.violationsPerYear.mean).toBeCloseTo(3 * Math.exp(-1) + 2, 9);
     expect(both.violationsPerYear.low).toBeCloseTo(3 * Math.exp(-1) + 1.5, 9);
     expect(
-      rpoResult(copy, "copy", { ...never, dataLosses: () => exactly(3) }, ["node"])!.violationsPerYear.mean,
+      computeRpoResult(copy, "copy", { ...never, dataLosses: () => exactEstimate(3) }, ["node"])!.violationsPerYear
+        .mean,
     ).toBeCloseTo(3 * Math.exp(-1), 9);
   });
 
   it("that allows some loss treats split brains as an upper bound, so it cannot be called missed", () => {
-    const result = rpoResult(asked("1h"), "shared", twiceAYear, ["node"])!;
+    const result = computeRpoResult(pairWithRpo("1h"), "shared", twiceAYear, ["node"])!;
     expect(result.violationsPerYear).toMatchObject({ mean: null, low: 0, high: 2.6 });
     expect(result.yearWithout).toMatchObject({ mean: null, high: 1 });
     expect(result.verdict).toBe("undecided");
-    const seldom = { ...twiceAYear, splits: { mean: 0.01, low: 0.005, high: 0.02, level: 0.95 } };
-    expect(rpoResult(asked("1h"), "shared", seldom, ["node"])!.verdict).toBe("met");
+    const rare = { ...twiceAYear, splitBrains: { mean: 0.01, low: 0.005, high: 0.02, level: 0.95 } };
+    expect(computeRpoResult(pairWithRpo("1h"), "shared", rare, ["node"])!.verdict).toBe("met");
   });
 
   it("is met if a majority has every write, or if the nodes cannot be partitioned", () => {
     for (const result of [
-      rpoResult(asked("0s"), "replicas", twiceAYear, ["node"]),
-      rpoResult(asked("0s"), "shared", never, ["node"]),
+      computeRpoResult(pairWithRpo("0s"), "replicas", twiceAYear, ["node"]),
+      computeRpoResult(pairWithRpo("0s"), "shared", never, ["node"]),
     ]) {
-      expect(result).toMatchObject({ verdict: "met", violationsPerYear: exactly(0) });
+      expect(result).toMatchObject({ verdict: "met", violationsPerYear: exactEstimate(0) });
     }
   });
 
   it("of 14 h is missed half the time by a daily backup that takes 2 h", () => {
-    const daily = asked("14h", "backup: {every: 24h, takes: 2h}\n");
-    const result = rpoResult(daily, "backup", { ...never, dataLosses: () => exactly(3) }, ["node"])!;
+    const daily = pairWithRpo("14h", "backup: {every: 24h, takes: 2h}\n");
+    const result = computeRpoResult(daily, "backup", { ...never, dataLosses: () => exactEstimate(3) }, ["node"])!;
     expect(result.violationsPerYear.mean).toBeCloseTo(1.5, 12);
     expect(result.lossPerIncident!.mean.mean).toBe(14 * 3600);
   });
 
   it("is not judged if none is stated, but the backup age is still reported", () => {
-    const unasked = scenario("architecture: active-passive\nnodes: 2\n");
+    const withoutRpo = parseValidScenario("architecture: active-passive\nnodes: 2\n");
     for (const point of ["shared", "replicas", "none"] as const)
-      expect(rpoResult(unasked, point, never, ["node"])).toBeNull();
-    expect(rpoResult(unasked, "backup", never, ["node"])).toMatchObject({ objective: null, verdict: "undecided" });
-    expect(rpoResult(unasked, "backup", never, ["node"])!.lossPerIncident!.max).toBeGreaterThan(0);
+      expect(computeRpoResult(withoutRpo, point, never, ["node"])).toBeNull();
+    expect(computeRpoResult(withoutRpo, "backup", never, ["node"])).toMatchObject({
+      objective: null,
+      verdict: "undecided",
+    });
+    expect(computeRpoResult(withoutRpo, "backup", never, ["node"])!.lossPerIncident!.max).toBeGreaterThan(0);
   });
 
   it("does not apply to a stateless service", () => {
-    expect(rpoResult(asked("1h", "state: stateless\n"), "shared", twiceAYear, ["node"])).toBeNull();
+    expect(computeRpoResult(pairWithRpo("1h", "state: stateless\n"), "shared", twiceAYear, ["node"])).toBeNull();
   });
 });
 
 describe("compliance is never reported as exactly 100% or 0%", () => {
-  const { objectives } = asked("1h, compliance: {years: 90%}");
+  const { objectives } = pairWithRpo("1h, compliance: {years: 90%}");
   const got = (yearWithout: Estimate) => {
-    const result = { objective: 60, from: "disruption" as const, at: null, violationsPerYear: UNKNOWN };
-    const judged = { ...result, withinShare: null, kept: yearWithout, yearWithout, verdict: "undecided" as const };
-    return rto.held(60, { rto: judged } as Answer, objectives)[0]!.got;
+    const result = { objective: 60, from: "disruption" as const, at: null, violationsPerYear: UNKNOWN_ESTIMATE };
+    const outcome = { ...result, withinShare: null, kept: yearWithout, yearWithout, verdict: "undecided" as const };
+    return rtoObjective.rows(60, { rto: outcome } as MetricsWithRtoRpoResults, objectives)[0]!.got;
   };
   it.each([
     [{ mean: null, low: 0.9991, high: 1, level: 0.95 }, "at least 99.91% of years without a violation"],
     [{ mean: null, low: 0, high: 0.002, level: 0.95 }, "at most 0.2% of years without a violation"],
     [{ mean: 0.9, low: 0.85, high: 0.95, level: 0.95 }, "85% to 95% of years without a violation"],
-  ])("%j", (estimate, words) => expect(got(estimate)).toBe(words));
+  ])("%j", (estimate, text) => expect(got(estimate)).toBe(text));
   it("is reported as unknown if outages were not tracked", () => {
     expect(got({ mean: null, low: 0, high: 1, level: 1 })).toMatch(/^not known: simulate/);
   });

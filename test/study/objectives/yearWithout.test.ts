@@ -3,7 +3,7 @@ import { evaluateLongRun } from "../../scenario/answered.js";
 
 // While one node is in repair for weeks, each hang of the other is a violation, so violations come in clusters of two
 // or three.
-const BUNCHED = `architecture: n+1
+const CLUSTERED = `architecture: n+1
 nodes: 2
 state: stateless
 node:
@@ -17,16 +17,16 @@ objectives: {rto: 1h}
 horizon: 10y
 `;
 
-function answered(method: "crude" | "accelerated", replications: number) {
-  const { rto } = evaluateLongRun(BUNCHED, { method, replications });
+function simulateRto(method: "crude" | "accelerated", replications: number) {
+  const { rto } = evaluateLongRun(CLUSTERED, { method, replications });
   return rto!;
 }
 
 it("rare-event simulation and plain Monte Carlo agree on the probability of a violation-free year, even if violations cluster", {
   tags: "deep",
 }, () => {
-  const counted = answered("crude", 4000).yearWithout;
-  const { yearWithout, violationsPerYear } = answered("accelerated", 2000);
+  const counted = simulateRto("crude", 4000).yearWithout;
+  const { yearWithout, violationsPerYear } = simulateRto("accelerated", 2000);
   const error = Math.hypot(counted.high - counted.low, yearWithout.high - yearWithout.low) / (2 * 1.96);
   expect(Math.abs(yearWithout.mean! - counted.mean!)).toBeLessThan(3.3 * error);
   // The test is discriminating: assuming Poisson violations would be far off.
@@ -58,10 +58,10 @@ objectives: {rto: 1h, compliance: {years: 90%}}
 `;
     return evaluateLongRun(text, { method: "exact" }).rto!;
   };
-  const seldom = solved("100y");
-  expect(seldom.verdict).toBe("met");
+  const rare = solved("100y");
+  expect(rare.verdict).toBe("met");
   // One failure per hundred years: e^(−1/100) of the years have none, and the bound is 1/20000 below that.
-  expect(seldom.yearWithout.low).toBeLessThan(Math.exp(-0.01));
-  expect(seldom.yearWithout.low).toBeCloseTo(Math.exp(-0.01), 3);
+  expect(rare.yearWithout.low).toBeLessThan(Math.exp(-0.01));
+  expect(rare.yearWithout.low).toBeCloseTo(Math.exp(-0.01), 3);
   expect(solved("5y").verdict).toBe("undecided");
 });

@@ -69,10 +69,10 @@ describe("the two-state Markov model", () => {
     expect(method).toBe("simulated");
     expectNear(intervals.missProbability, expected, 0.02);
     expectNear(intervals.longOutageProbability, 1 - Math.exp(-(720 / 500.5) * Math.exp(-2)), 0.03);
-    const [most, least] = [intervals.promisable.low, intervals.promisable.high].map((up) => (1 - up) * WINDOW);
-    const margin = (most! - least!) / 2;
-    expect(twoStateTail(500 * HOUR, 30 * MINUTE, least! - margin)).toBeGreaterThan(0.05);
-    expect(twoStateTail(500 * HOUR, 30 * MINUTE, most! + margin)).toBeLessThan(0.05);
+    const [max, min] = [intervals.promisable.low, intervals.promisable.high].map((up) => (1 - up) * WINDOW);
+    const margin = (max! - min!) / 2;
+    expect(twoStateTail(500 * HOUR, 30 * MINUTE, min! - margin)).toBeGreaterThan(0.05);
+    expect(twoStateTail(500 * HOUR, 30 * MINUTE, max! + margin)).toBeLessThan(0.05);
   });
 
   test("an outage longer than the window counts in every window that it covers", () => {

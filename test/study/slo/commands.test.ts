@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { REPORTS } from "../../../src/cli/reports.js";
+import { CHART_AND_REPORT_BUILDERS } from "../../../src/cli/reports.js";
 import { simulate } from "../../../src/index.js";
-import { hasim, somewhere } from "../../cli/hasim.js";
-import { example } from "../../importers/read.js";
+import { createTempFolder, runHasim } from "../../cli/hasim.js";
+import { readExampleFile } from "../../importers/read.js";
 
 const QUICK = ["--max-events", "4000", "--precision", "30%"];
 const SERVER = `architecture: single
@@ -14,10 +14,10 @@ takeover: immediate
 coverage: 100%
 node: {failures: {hardware: {life: 60d, repair: {deterministic: 1h}}}}
 `;
-const files = { "s.yaml": SERVER, "sloth.yml": example("sloth.yml") };
+const files = { "s.yaml": SERVER, "sloth.yml": readExampleFile("sloth.yml") };
 
-async function json(words: readonly string[], given: Record<string, string> = files) {
-  const { stdout, code, stderr } = await hasim([...words, ...QUICK, "--json"], given);
+async function json(argv: readonly string[], given: Record<string, string> = files) {
+  const { stdout, code, stderr } = await runHasim([...argv, ...QUICK, "--json"], given);
   expect(code, stderr).toBeLessThan(2);
   return { ...JSON.parse(stdout), code };
 }
@@ -30,9 +30,9 @@ describe("run", () => {
   });
 
   test("the production metrics equal those of the same scenario with its environment named", async () => {
-    const words = ["run", "s.yaml", "--arch", "active-passive", "--slo", "99.9%", "--longer-than", "15min"];
-    const { inProduction, missProbability } = (await json(words)).slo;
-    const modeled = (await json([...words, "--environment", inProduction.environment])).slo;
+    const argv = ["run", "s.yaml", "--arch", "active-passive", "--slo", "99.9%", "--longer-than", "15min"];
+    const { inProduction, missProbability } = (await json(argv)).slo;
+    const modeled = (await json([...argv, "--environment", inProduction.environment])).slo;
     expect(modeled.inProduction).toBeUndefined();
     expect(inProduction.intervals).toEqual(modeled.intervals);
     expect(inProduction.missProbability).toBeGreaterThan(10 * missProbability);
@@ -46,7 +46,7 @@ describe("run", () => {
   });
 
   test("the text leads with the result in production, in 80 columns", async () => {
-    const { stdout } = await hasim(["run", "s.yaml", "--slo", "99.9%", "--longer-than", "15min", ...QUICK], files);
+    const { stdout } = await runHasim(["run", "s.yaml", "--slo", "99.9%", "--longer-than", "15min", ...QUICK], files);
     const section = stdout.slice(stdout.indexOf("SLO 99.9% per 30 days: error budget 43.2 min"));
     expect(section).toMatch(/Not safe to promise: in production it is missed in \d+% of windows/);
     expect(section).toMatch(/As modeled +In production \(datacenter\)\n +Chance of a miss/);
@@ -55,7 +55,7 @@ describe("run", () => {
 
   test("the report has the SLO result as its verdict, and the metrics", () => {
     const result = simulate(`${SERVER}environment: none\nslo: 99%`, {}, { maxEvents: 4000, mttfEvents: 1000 });
-    const { verdict, sections } = REPORTS.result.report(result);
+    const { verdict, sections } = CHART_AND_REPORT_BUILDERS.result.report(result);
     expect(verdict.text).toContain("error budget 7.2 h. Safe to promise");
     expect(JSON.stringify(sections.objectives)).toContain("Can promise");
   });
@@ -70,41 +70,41 @@ describe("run", () => {
     [["--slo", "s.yaml"], /is not a Sloth, Pyrra or OpenSLO file/],
     [["--slo-name", "a"], /--slo-name.*name the file with --slo/],
     [["--slo", "sloth.yml", "--slo-name", "checkout-under-300ms"], /about latency, not availability/],
-  ])("rejects %j", async (words, message) => {
-    const { code, stderr } = await hasim(["run", "s.yaml", ...words], files);
+  ])("rejects %j", async (argv, message) => {
+    const { code, stderr } = await runHasim(["run", "s.yaml", ...argv], files);
     expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);
   });
 });
 
 describe("an SLO file", () => {
-  const withConfig = { ...files, "patroni.yml": example("patroni.yml") };
+  const withConfig = { ...files, "patroni.yml": readExampleFile("patroni.yml") };
   test.each([
     [["run", "s.yaml", "--slo", "sloth.yml"]],
     [["run", "s.yaml", "sloth.yml"]],
     [["solve", "sloth.yml", "s.yaml"]],
     [["run", "sloth.yml", "--arch", "single", "--years", "1"]],
     [["run", "sloth.yml", "patroni.yml", "--method", "crude", "--years", "1"]],
-  ])("gives the target in %j", async (words) => {
-    const { slo } = await json([...words, "--environment", "none"], withConfig);
+  ])("gives the target in %j", async (argv) => {
+    const { slo } = await json([...argv, "--environment", "none"], withConfig);
     expect(slo).toMatchObject({ target: 0.999, errorBudget: 2592 });
   });
 
   test("is not a cluster by itself, but check accepts it", async () => {
-    expect(await hasim(["run", "sloth.yml"], files)).toMatchObject({
+    expect(await runHasim(["run", "sloth.yml"], files)).toMatchObject({
       code: 2,
       stderr: expect.stringContaining("--arch"),
     });
-    const checked = await hasim(["check", "s.yaml", "sloth.yml"], files);
+    const checked = await runHasim(["check", "s.yaml", "sloth.yml"], files);
     expect(checked).toMatchObject({ code: 0, stdout: expect.stringContaining("checkout-availability, 99.9%") });
   });
 
   test("is written into the scenario by import", async () => {
-    const { stdout } = await hasim(["import", "patroni.yml", "sloth.yml"], withConfig);
+    const { stdout } = await runHasim(["import", "patroni.yml", "sloth.yml"], withConfig);
     expect(stdout).toMatch(/^slo:\n {2}target: 99.9%/m);
   });
 
   test("is never overwritten", async () => {
-    const { code, stderr } = await hasim(["plan", "sloth.yml", "--out", "sloth.yml"], files);
+    const { code, stderr } = await runHasim(["plan", "sloth.yml", "--out", "sloth.yml"], files);
     expect([code, stderr]).toEqual([2, expect.stringContaining("sloth.yml")]);
   });
 });
@@ -119,10 +119,10 @@ test("a stack also has production metrics, in which its environment burns the bu
 });
 
 test("compare reports the SLO metrics of each design", async () => {
-  const words = ["compare", "s.yaml", "sloth.yml", "--arch", "single,active-passive", "--environment", "none"];
-  const [single, pair] = (await json(words)).results;
+  const argv = ["compare", "s.yaml", "sloth.yml", "--arch", "single,active-passive", "--environment", "none"];
+  const [single, pair] = (await json(argv)).results;
   expect(single.slo.promisable).toBeLessThan(pair.slo.promisable);
-  expect((await hasim([...words, ...QUICK], files)).stdout).toMatch(/Design +Miss +Promise\n +single +[\d.]+%/);
+  expect((await runHasim([...argv, ...QUICK], files)).stdout).toMatch(/Design +Miss +Promise\n +single +[\d.]+%/);
 });
 
 test("a sweep over deploys shows how often a team may release", async () => {
@@ -133,9 +133,9 @@ node: {failures: {hardware: {life: 1000y}}}
 changes: {failureRate: 1%, rollback: {deterministic: 1h}}
 slo: 99.9%
 `;
-  const folder = somewhere();
-  const words = ["sweep", "s.yaml", "--vary", "changes.deploys=8/month,1/month,4/month", "--csv", "s.csv"];
-  const { stdout, code } = await hasim([...words, "--max-events", "40000"], { "s.yaml": scenario }, folder);
+  const folder = createTempFolder();
+  const argv = ["sweep", "s.yaml", "--vary", "changes.deploys=8/month,1/month,4/month", "--csv", "s.csv"];
+  const { stdout, code } = await runHasim([...argv, "--max-events", "40000"], { "s.yaml": scenario }, folder);
   expect(code).toBe(0);
   expect(stdout.replace(/\s+/g, " ")).toMatch(
     /You can deploy up to 4\/month and keep 99.9% in 95% of windows; at 8\/month it is missed in [78](\.\d)?%\./,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { importFiles, importSlo, ScenarioError } from "../../../src/index.js";
-import { example, sample } from "../../importers/read.js";
+import { readExampleFile, testWithRealSample } from "../../importers/read.js";
 
 const pyrra = (name: string, target: string, indicator = "ratio", window = "4w") => `apiVersion: pyrra.dev/v1alpha1
 kind: ServiceLevelObjective
@@ -19,7 +19,7 @@ const read = (text: string, name?: string) => importSlo({ "slo.yaml": text }, na
 describe("targets and windows", () => {
   const calendar = "calendar: {startTime: 2026-01-01 00:00:00, timeZone: UTC}";
   test.each([
-    ["Sloth", example("sloth.yml"), { target: "99.9%" }],
+    ["Sloth", readExampleFile("sloth.yml"), { target: "99.9%" }],
     [
       "Sloth's Kubernetes resource",
       "apiVersion: sloth.slok.dev/v1\nkind: PrometheusServiceLevel\nspec: {service: a, slos: [{name: b, objective: 99.95}]}",
@@ -59,7 +59,7 @@ describe("targets and windows", () => {
     ],
   ])("%s", (_, text, slo) => expect(read(text).slo).toEqual(slo));
 
-  sample("slo/sloth-requests.yml", ({ text }) => expect(read(text).slo).toEqual({ target: "99.9%" }));
+  testWithRealSample("slo/sloth-requests.yml", ({ text }) => expect(read(text).slo).toEqual({ target: "99.9%" }));
 
   test("only a request-based SLO gets the note that it is treated as time-based", () => {
     expect(read(pyrra("api", "99")).notes.join(" ")).toContain("request-based SLO is treated as time-based");
@@ -111,7 +111,10 @@ describe("several SLOs", () => {
 });
 
 test("import writes the SLO of a file given with the config files", () => {
-  const { scenario, files } = importFiles({ "patroni.yml": example("patroni.yml"), "slo.yaml": pyrra("api", "99.5") });
+  const { scenario, files } = importFiles({
+    "patroni.yml": readExampleFile("patroni.yml"),
+    "slo.yaml": pyrra("api", "99.5"),
+  });
   expect(scenario).toMatch(/slo:\n {2}target: 99.5%.*slo.yaml:5.*\n {2}window: 4w/);
   expect(files.map(({ format }) => format)).toEqual(["Patroni", "Pyrra"]);
 });

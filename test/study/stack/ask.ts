@@ -1,10 +1,10 @@
-import { type StackQuestion, stackQuestionOf } from "../../../src/study/stack/stackQuestion.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../../src/study/stack/stackQuestion.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 /** Parses the text of a valid stack scenario into its query. */
-export function stackIn(text: string): StackQuestion {
-  const read = scenario(text);
-  const asked = stackQuestionOf(read, read.stack!);
-  if ("complaints" in asked) throw new Error(asked.complaints.map(({ message }) => message).join("\n"));
-  return asked;
+export function parseStackQuery(text: string): ServiceStackWithDesigns {
+  const parsed = parseValidScenario(text);
+  const query = buildStackClusterDesigns(parsed, parsed.stack!);
+  if ("validationErrors" in query) throw new Error(query.validationErrors.map(({ message }) => message).join("\n"));
+  return query;
 }

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { solve } from "../../../src/index.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { answerStack } from "../../../src/study/stack/stackAnswer.js";
-import { stackIn } from "./ask.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
+import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
+import { parseStackQuery } from "./ask.js";
 
 const COMMON = `
 node: {failures: {hardware: {life: {exponential: 100000000y}, repair: {exponential: 5h}}}}
@@ -18,7 +18,7 @@ const places = (inHosts: string) => `
       {name: host 2, kind: host, ${fails("2000h", "20h")}${inHosts}}]}`;
 
 /** Two services that each need one of the same two hosts, so either is up exactly when the other is. */
-const shared = stackIn(`${COMMON}
+const shared = parseStackQuery(`${COMMON}
 stack:
   sites: ${places("")}
   services:
@@ -34,7 +34,8 @@ it("shared hosts and their enclosing zone take all their services down at once",
   const exact = solve(alone).unavailability.mean!;
   // Host and zone losses are nearly independent, so about 10/4010 + (20/2020)².
   expect(exact / (10 / 4010 + (20 / 2020) ** 2)).toBeCloseTo(1, 1);
-  const found = (how: Partial<Ask>) => answerStack(shared, { ...DEFAULT_ASK, level: 0.999, ...how }).unavailability;
+  const found = (how: Partial<SolverRunOptions>) =>
+    evaluateStack(shared, { ...DEFAULT_RUN_OPTIONS, level: 0.999, ...how }).unavailability;
   expect(found({ method: "exact" }).mean! / exact).toBeCloseTo(1, 9);
   const { low, high } = found({ exact: { maxStates: 5 } });
   expect(low).toBeLessThan(exact);

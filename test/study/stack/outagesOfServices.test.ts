@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { answerStack } from "../../../src/study/stack/stackAnswer.js";
-import { stackIn } from "./ask.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
+import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
+import { parseStackQuery } from "./ask.js";
 
 /** A shop and its database, each on its own server in one room. */
-const room = stackIn(`
+const room = parseStackQuery(`
 node: {failures: {hardware: {life: {exponential: 2000h}, repair: {exponential: 5h}}}}
 crews: unlimited
 detection: immediate
@@ -20,13 +20,13 @@ describe("services that fail together", () => {
   // A service that is up goes down with the first of its memoryless failures: f = A Σλ.
   const perYear = (up: number, rates: readonly number[]) => up * 8766 * rates.reduce((sum, rate) => sum + rate);
 
-  const ways: [string, Partial<Ask>][] = [
+  const methods: [string, Partial<SolverRunOptions>][] = [
     ["solved in one", { method: "exact" }],
     ["simulated after strikes", { exact: { maxStates: 5 } }],
   ];
 
-  it.each(ways)("report how often each goes down, %s", (_, how) => {
-    const { services } = answerStack(room, { ...DEFAULT_ASK, level: 0.999, ...how });
+  it.each(methods)("report how often each goes down, %s", (_, how) => {
+    const { services } = evaluateStack(room, { ...DEFAULT_RUN_OPTIONS, level: 0.999, ...how });
     for (const [name, rates] of [
       ["shop", [1 / 2000, 1 / 2000, 1 / 4000]],
       ["database", [1 / 2000, 1 / 4000]],
@@ -41,14 +41,14 @@ describe("services that fail together", () => {
 });
 
 it("redundant services switch instantly, and a warning gives the cost of a one-minute switchover", () => {
-  const { warnings } = answerStack(
-    stackIn(`
+  const { warnings } = evaluateStack(
+    parseStackQuery(`
 stack:
   services:
     site: {dependsOn: [{anyOf: [east, west]}]}
     east: {availability: 99.9%, outage: 1h}
     west: {availability: 99.8%, outage: 2h}`),
-    { ...DEFAULT_ASK, method: "exact" },
+    { ...DEFAULT_RUN_OPTIONS, method: "exact" },
   );
   // Each is down 8.77 times a year by itself, and users are on one of the two.
   expect(warnings.map(({ text }) => text)).toContainEqual(

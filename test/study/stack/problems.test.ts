@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { problems } from "../../scenario/catalogue.js";
-import { stackIn } from "./ask.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
+import { parseStackQuery } from "./ask.js";
 
 const services = (...lines: string[]) => ["stack:", "  services:", ...lines.map((line) => `    ${line}`)].join("\n");
 const PAIR = "pair: {architecture: active-passive, nodes: 2}";
 
 /** Invalid stacks, each with all the messages that it must produce. */
-const wrong: Readonly<Record<string, readonly [text: string, said: readonly RegExp[]]>> = {
+const INVALID_STACKS: Readonly<Record<string, readonly [text: string, said: readonly RegExp[]]>> = {
   "a name nobody has": [
     services(PAIR, "web: {availability: 99%, dependsOn: [piar]}"),
     [/^x\.yaml:4:42 stack\.services\.web\.dependsOn\[0\]: no service is called "piar".*try "pair"$/],
@@ -63,10 +63,10 @@ const wrong: Readonly<Record<string, readonly [text: string, said: readonly RegE
 };
 
 describe("an invalid stack", () => {
-  it.each(Object.entries(wrong))("%s", (_, [text, said]) => {
-    const found = problems(text);
-    expect(found).toHaveLength(said.length);
-    for (const [i, what] of said.entries()) expect(found[i]).toMatch(what);
+  it.each(Object.entries(INVALID_STACKS))("%s", (_, [text, messages]) => {
+    const found = listScenarioProblems(text);
+    expect(found).toHaveLength(messages.length);
+    for (const [i, what] of messages.entries()) expect(found[i]).toMatch(what);
   });
 });
 
@@ -75,6 +75,6 @@ it("a service spread over sites gets the default node count of its architecture"
   sites: [{name: x, kind: zone}, {name: y, kind: zone}]
   services: {one: {architecture: single, in: [x]}, two: {architecture: active-passive, in: [x, y]}}`;
   expect(
-    stackIn(text).clusters.map((cluster) => cluster!.scenario.spec.sites!.map(({ first, end }) => end - first)),
+    parseStackQuery(text).clusters.map((cluster) => cluster!.scenario.spec.sites!.map(({ first, end }) => end - first)),
   ).toEqual([[1], [1, 1]]);
 });

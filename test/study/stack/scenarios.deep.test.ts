@@ -2,12 +2,12 @@
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { hasim } from "../../cli/hasim.js";
+import { runHasim } from "../../cli/hasim.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/stack/", import.meta.url));
 
 it.each(readdirSync(folder))("%s also passes with other seeds", async (name) => {
-  const { stdout, code } = await hasim(["verify", `${folder}${name}`, "--seeds", "1,2,3"]);
+  const { stdout, code } = await runHasim(["verify", `${folder}${name}`, "--seeds", "1,2,3"]);
   expect(stdout).toMatch(/^ok /);
   expect(code).toBe(0);
 });

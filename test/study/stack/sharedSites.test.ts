@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/time.js";
-import { stackChart } from "../../../src/report/charts/stack.js";
-import { type Ask, DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { answerStack } from "../../../src/study/stack/stackAnswer.js";
-import { stackIn } from "./ask.js";
+import { createDependencyChart } from "../../../src/report/charts/stack.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
+import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
+import { parseStackQuery } from "./ask.js";
 
 /** Servers that never fail, in rooms that do. A room is down for the share q of the time. */
-const question = stackIn(`
+const query = parseStackQuery(`
 node: {failures: {hardware: {life: {exponential: 100000000y}, repair: {exponential: 1h}}}}
 crews: unlimited
 detection: immediate
@@ -28,7 +28,7 @@ stack:
 const q = 20 / 1000;
 
 describe("services in the same site", () => {
-  const found = (how: Partial<Ask>) => answerStack(question, { ...DEFAULT_ASK, ...how });
+  const found = (how: Partial<SolverRunOptions>) => evaluateStack(query, { ...DEFAULT_RUN_OPTIONS, ...how });
 
   it("are not redundant: the site is reported as the single point of failure", () => {
     const result = found({ method: "exact" });
@@ -38,7 +38,7 @@ describe("services in the same site", () => {
       { service: "ledger", faults: ["hardware", "attic"] },
       { site: "cellar", services: ["old", "new"] },
     ]);
-    expect(JSON.stringify(stackChart(result).title)).toContain("cellar takes all down alone");
+    expect(JSON.stringify(createDependencyChart(result).title)).toContain("cellar takes all down alone");
   });
 
   it.each([
@@ -63,7 +63,7 @@ it("a service that is down ten hours a year with its room gets no warning about 
   tags: "deep",
 }, () => {
   const inRooms = (rooms: string, spread: string) =>
-    stackIn(`repair: {lognormal: {mean: 6h, sigma: 0.6}}
+    parseStackQuery(`repair: {lognormal: {mean: 6h, sigma: 0.6}}
 crews: 1
 stack:
   sites: [${rooms}]
@@ -71,12 +71,12 @@ stack:
     either: {dependsOn: [{anyOf: [old, new]}]}
     old: {architecture: active-active, nodes: 3, service: {need: 1}, in: [${spread}]}
     new: {architecture: active-active, nodes: 3, service: {need: 1}, in: [${spread}]}`);
-  const told = (question: ReturnType<typeof stackIn>) => {
-    const { method, warnings } = answerStack(question, { ...DEFAULT_ASK, precision: 0.3 });
+  const listWarnings = (query: ReturnType<typeof parseStackQuery>) => {
+    const { method, warnings } = evaluateStack(query, { ...DEFAULT_RUN_OPTIONS, precision: 0.3 });
     expect(method).toBe("combined");
     return warnings.filter(({ code }) => code === "no-common-cause").map(({ text }) => text);
   };
-  expect(told(inRooms("{name: a, kind: room}", "a"))).toEqual([]);
+  expect(listWarnings(inRooms("{name: a, kind: room}", "a"))).toEqual([]);
   const three = inRooms("{name: a, kind: room}, {name: b, kind: room}, {name: c, kind: room}", "a, b, c");
-  expect(told(three)).toEqual([expect.stringMatching(/^old, new: .*: a bad release or a person can take/)]);
+  expect(listWarnings(three)).toEqual([expect.stringMatching(/^old, new: .*: a bad release or a person can take/)]);
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { exactFigures } from "../../../src/metrics/exact.js";
-import { designOf } from "../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../src/study/method/ask.js";
-import { answerStack } from "../../../src/study/stack/stackAnswer.js";
-import { modelOf } from "../../../src/study/stack/stackQuestion.js";
-import { scenario } from "../../scenario/catalogue.js";
-import { stackIn } from "./ask.js";
+import { computeExactMetrics } from "../../../src/metrics/exact.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
+import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
+import { buildWholeStackModel } from "../../../src/study/stack/stackQuestion.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
+import { parseStackQuery } from "./ask.js";
 
 const SERVERS = [
   "node: {failures: {hardware: {life: 100h, repair: {exponential: 5h}}}}",
@@ -40,15 +40,15 @@ const stacks: Readonly<Record<string, string>> = {
 
 describe("combining services gives the same result as solving them as one chain", () => {
   it.each(Object.entries(stacks))("%s", (_, services) => {
-    const question = stackIn(`stack:\n  services:${services}\n${SERVERS}`);
-    const together = answerStack(question, { ...DEFAULT_ASK, method: "exact" });
-    const chain = exactFigures(modelOf(question, true), 0, { insight: false });
+    const query = parseStackQuery(`stack:\n  services:${services}\n${SERVERS}`);
+    const combined = evaluateStack(query, { ...DEFAULT_RUN_OPTIONS, method: "exact" });
+    const chain = computeExactMetrics(buildWholeStackModel(query, true), 0, { insight: false });
     const same = (got: { mean: number | null }, expected: { mean: number | null }) =>
       expect(got.mean! / expected.mean!).toBeCloseTo(1, 10);
-    same(together.unavailability, chain.unavailability);
-    same(together.outagesPerYear, chain.outagesPerYear);
-    if (chain.degraded.mean! > 0) same(together.degraded, chain.degraded);
-    for (const [s, { unavailability }] of Object.values(together.services).entries()) {
+    same(combined.unavailability, chain.unavailability);
+    same(combined.outagesPerYear, chain.outagesPerYear);
+    if (chain.degraded.mean! > 0) same(combined.degraded, chain.degraded);
+    for (const [s, { unavailability }] of Object.values(combined.services).entries()) {
       same(unavailability, chain.figures[`service:${s}`]!);
     }
   });
@@ -65,7 +65,7 @@ coverage: 100%
   const site = (nodes: string) =>
     `{name: room, life: 300h, repair: {exponential: 20h}, detection: immediate, restart: {exponential: 2h}${nodes}}`;
   const twoApart = (dependsOn: string) =>
-    stackIn(`${common}
+    parseStackQuery(`${common}
 stack:
   sites: [${site("")}]
   services:
@@ -73,7 +73,7 @@ stack:
     a: {architecture: single, nodes: 1, in: [room]}
     b: {architecture: single, nodes: 1, in: {room: 1}}`);
   const oneCluster = (need: number) =>
-    scenario(`${common}
+    parseValidScenario(`${common}
 architecture: active-active
 nodes: 2
 service: {need: ${need}}
@@ -83,12 +83,12 @@ sites: [${site(", nodes: 2")}]`);
     ["either of two", "[{anyOf: [a, b]}]", 1],
     ["both of two", "[a, b]", 2],
   ])("%s equals a two-node cluster in that site", (_, dependsOn, need) => {
-    const together = answerStack(twoApart(dependsOn), { ...DEFAULT_ASK, method: "exact" });
-    const fitted = designOf(oneCluster(need));
-    if (!("design" in fitted)) throw new Error("does not fit");
-    const one = exactFigures(fitted.design.model, 0, { insight: false });
-    expect(together.unavailability.mean! / one.unavailability.mean!).toBeCloseTo(1, 10);
-    expect(together.outagesPerYear.mean! / one.outagesPerYear.mean!).toBeCloseTo(1, 10);
-    expect(together.services.a!.unavailability.mean! / together.services.b!.unavailability.mean!).toBeCloseTo(1, 10);
+    const combined = evaluateStack(twoApart(dependsOn), { ...DEFAULT_RUN_OPTIONS, method: "exact" });
+    const resolved = buildDesignFromScenario(oneCluster(need));
+    if (!("design" in resolved)) throw new Error("does not fit");
+    const metrics = computeExactMetrics(resolved.design.model, 0, { insight: false });
+    expect(combined.unavailability.mean! / metrics.unavailability.mean!).toBeCloseTo(1, 10);
+    expect(combined.outagesPerYear.mean! / metrics.outagesPerYear.mean!).toBeCloseTo(1, 10);
+    expect(combined.services.a!.unavailability.mean! / combined.services.b!.unavailability.mean!).toBeCloseTo(1, 10);
   });
 });

@@ -1,20 +1,25 @@
 import { describe, expect, it } from "vitest";
-import { traceText } from "../../../src/report/drill/storyText.js";
-import { designOf } from "../../../src/study/answer.js";
-import { originsIn, type Trace, traceExperiment, traceOutage } from "../../../src/study/drill/trace.js";
-import { scenario } from "../../scenario/catalogue.js";
+import { formatSimulationTrace } from "../../../src/report/drill/storyText.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import {
+  listOutageOrigins,
+  type SimulationEventTrace,
+  traceExperimentTrial,
+  traceOutage,
+} from "../../../src/study/drill/trace.js";
+import { parseValidScenario } from "../../scenario/catalogue.js";
 
 /** Traces a scenario's experiment, or one of its outages. */
 function trace(
   text: string,
-  asked: { replication?: number; outage?: number | "longest"; origin?: string } = {},
-): Trace {
-  const read = scenario(text);
-  const fitted = designOf(read);
+  request: { replication?: number; outage?: number | "longest"; origin?: string } = {},
+): SimulationEventTrace {
+  const read = parseValidScenario(text);
+  const fitted = buildDesignFromScenario(read);
   if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-  const { scenario: inForce, design } = fitted;
-  if (read.experiment) return traceExperiment(inForce, design, read.experiment, asked.replication);
-  const found = traceOutage(inForce, design, { outage: 1, ...asked });
+  const { scenario: resolved, design } = fitted;
+  if (read.experiment) return traceExperimentTrial(resolved, design, read.experiment, request.replication);
+  const found = traceOutage(resolved, design, { outage: 1, ...request });
   if (!found) throw new Error("no such outage");
   return found;
 }
@@ -27,60 +32,60 @@ const hardware = "node: {failures: {hardware: {life: 5y, repair: 4min}}}\n";
 const steady = "node: {failures: {hardware: {life: 1000y, repair: 4h}}}\n";
 const kubernetes = (workload: string) =>
   `architecture: active-passive\nnodes: 3\ncoverage: 100%\nplatform: {name: kubernetes, settings: {workload: ${workload}}}\nnode: {failures: {hardware: {}}}\nrepair: {lognormal: {mean: 6h, sigma: 0.6}}\n`;
-const strike = (faults: string, more = "") => `experiment: {faults: [${faults}]${more}}\n`;
+const inject = (faults: string, more = "") => `experiment: {faults: [${faults}]${more}}\n`;
 
 /**
  * One situation each. The expected traces are in test/study/trace/stories; update them with
  * `npx vitest run test/study/trace/trace.test.ts -u`.
  */
 const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeof trace>[1]][] = [
-  ["the active node is lost", pair + strike("{at: 10s, kind: shutdown, target: primary, for: 1min}")],
-  ["the active process says farewell", pair + strike("{at: 10s, kind: stop, target: primary, for: 1min}")],
-  ["the active process is killed and restarted in place", pair + strike("{at: 10s, kind: kill, target: primary}")],
-  ["a freeze too short to be noticed", pair + strike("{at: 10s, kind: freeze, target: primary, for: 1500ms}")],
-  ["a freeze that is noticed", pair + strike("{at: 10s, kind: freeze, target: primary, for: 8s}")],
+  ["the active node is lost", pair + inject("{at: 10s, kind: shutdown, target: primary, for: 1min}")],
+  ["the active process says farewell", pair + inject("{at: 10s, kind: stop, target: primary, for: 1min}")],
+  ["the active process is killed and restarted in place", pair + inject("{at: 10s, kind: kill, target: primary}")],
+  ["a freeze too short to be noticed", pair + inject("{at: 10s, kind: freeze, target: primary, for: 1500ms}")],
+  ["a freeze that is noticed", pair + inject("{at: 10s, kind: freeze, target: primary, for: 8s}")],
   [
     "heartbeats of a living node are lost",
-    pair + strike("{at: 10s, kind: loss, target: primary, share: 100%, for: 5s}"),
+    pair + inject("{at: 10s, kind: loss, target: primary, share: 100%, for: 5s}"),
   ],
-  ["storage is gone for every node", pair + strike("{at: 10s, kind: storageDisconnect, target: all, for: 30s}")],
+  ["storage is gone for every node", pair + inject("{at: 10s, kind: storageDisconnect, target: all, for: 30s}")],
   [
     "a takeover that does not work",
     pair.replace("100%", "0%") +
       "manualRecovery: 20min\n" +
-      strike("{at: 10s, kind: shutdown, target: primary, for: 1min}"),
+      inject("{at: 10s, kind: shutdown, target: primary, for: 1min}"),
   ],
   [
     "the standby is lost first",
     pair +
-      strike(
+      inject(
         "{at: 10s, kind: shutdown, target: spare, for: 1min}, {at: 20s, kind: shutdown, target: primary, for: 2min}",
       ),
   ],
   [
     "the standby dies while it takes over",
     pair +
-      strike(
+      inject(
         "{at: 10s, kind: shutdown, target: node-1, for: 1min}, {at: 14s, kind: freeze, target: node-2, for: 1500ms}",
       ),
   ],
   [
     "two of four nodes are lost, one spare",
-    spares + strike("{at: 10s, kind: shutdown, target: [node-1, node-2], for: 1min}"),
+    spares + inject("{at: 10s, kind: shutdown, target: [node-1, node-2], for: 1min}"),
   ],
   [
     "two nodes wait for one crew",
-    `${spares}crews: 1\n${hardware}${strike("{at: 10s, kind: shutdown, target: [node-1, node-2]}")}`,
+    `${spares}crews: 1\n${hardware}${inject("{at: 10s, kind: shutdown, target: [node-1, node-2]}")}`,
   ],
-  ["one node of a pool is lost", pool + strike("{at: 10s, kind: shutdown, target: one, for: 1min}")],
+  ["one node of a pool is lost", pool + inject("{at: 10s, kind: shutdown, target: one, for: 1min}")],
   [
     "a zone is lost",
     pool +
-      strike('{at: 10s, kind: zoneDown, target: "zone:b", for: 1min}', ", zones: {a: [node-1], b: [node-2, node-3]}"),
+      inject('{at: 10s, kind: zoneDown, target: "zone:b", for: 1min}', ", zones: {a: [node-1], b: [node-2, node-3]}"),
   ],
   [
     "a spare that had failed unseen",
-    `${pair}standby: {latent: 100%, test: 30d}\n${hardware}${strike("{at: 10s, kind: freeze, target: spare}, {at: 1min, kind: shutdown, target: primary, for: 1min}")}`,
+    `${pair}standby: {latent: 100%, test: 30d}\n${hardware}${inject("{at: 10s, kind: freeze, target: spare}, {at: 1min, kind: shutdown, target: primary, for: 1min}")}`,
   ],
   [
     "both power supplies fail one after the other",
@@ -94,43 +99,43 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
   ],
   [
     "the active node is cut off and two others have quorum",
-    `${pair.replace("2", "3")}quorum: {policy: majority, stop: 1s}\n${strike("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
+    `${pair.replace("2", "3")}quorum: {policy: majority, stop: 1s}\n${inject("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
   ],
   [
     "two nodes are cut apart and nobody decides",
-    pair + strike("{at: 10s, kind: partition, target: primary, for: 1min}"),
+    pair + inject("{at: 10s, kind: partition, target: primary, for: 1min}"),
   ],
   [
     "two nodes are cut apart and fence",
-    `${pair}fencing: {action: 2s, success: 100%, delay: {uniform: [0s, 4s]}}\n${strike("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
+    `${pair}fencing: {action: 2s, success: 100%, delay: {uniform: [0s, 4s]}}\n${inject("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
   ],
   [
     "two nodes of corosync are cut apart and one of them is fenced",
-    `${pair}quorum: {policy: votequorum, twoNode: true}\nfencing: {action: 2s, success: 100%, delayIfServing: 5s, reboot: 2min}\n${strike("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
+    `${pair}quorum: {policy: votequorum, twoNode: true}\nfencing: {action: 2s, success: 100%, delayIfServing: 5s, reboot: 2min}\n${inject("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
   ],
   [
     "a node without quorum is reset by its watchdog",
-    `${pair.replace("2", "3")}quorum: {policy: votequorum, stop: 1min}\nfencing: {watchdog: 5s, reboot: 2min}\n${strike("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
+    `${pair.replace("2", "3")}quorum: {policy: votequorum, stop: 1min}\nfencing: {watchdog: 5s, reboot: 2min}\n${inject("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
   ],
   [
     "votes follow the members of a Windows cluster",
-    `${pair.replace("2", "4")}quorum: {policy: dynamic, stop: 1s}\n${strike("{at: 10s, kind: shutdown, target: node-4, for: 4min}, {at: 40s, kind: shutdown, target: node-3, for: 4min}, {at: 70s, kind: shutdown, target: node-2, for: 4min}")}`,
+    `${pair.replace("2", "4")}quorum: {policy: dynamic, stop: 1s}\n${inject("{at: 10s, kind: shutdown, target: node-4, for: 4min}, {at: 40s, kind: shutdown, target: node-3, for: 4min}, {at: 70s, kind: shutdown, target: node-2, for: 4min}")}`,
   ],
   [
     "after a power cut the first node of two waits for all",
-    `${pair}quorum: {policy: votequorum, twoNode: true, stop: 1s}\n${strike("{at: 10s, kind: shutdown, target: node-1, for: 3min}, {at: 10s, kind: shutdown, target: node-2, for: 1min}")}`,
+    `${pair}quorum: {policy: votequorum, twoNode: true, stop: 1s}\n${inject("{at: 10s, kind: shutdown, target: node-1, for: 3min}, {at: 10s, kind: shutdown, target: node-2, for: 1min}")}`,
   ],
   [
     "four nodes are lost one by one and the last man stands",
-    `${pair.replace("2", "4")}quorum: {policy: votequorum, stop: 1s, lastManStanding: true, autoTieBreaker: lowest}\n${strike("{at: 10s, kind: shutdown, target: node-4, for: 4min}, {at: 40s, kind: shutdown, target: node-3, for: 4min}, {at: 70s, kind: shutdown, target: node-2, for: 4min}")}`,
+    `${pair.replace("2", "4")}quorum: {policy: votequorum, stop: 1s, lastManStanding: true, autoTieBreaker: lowest}\n${inject("{at: 10s, kind: shutdown, target: node-4, for: 4min}, {at: 40s, kind: shutdown, target: node-3, for: 4min}, {at: 70s, kind: shutdown, target: node-2, for: 4min}")}`,
   ],
   [
     "a standby is cut off and nothing happens",
-    `${pair.replace("2", "3")}quorum: majority\n${strike("{at: 10s, kind: partition, target: node-3, for: 1min}")}`,
+    `${pair.replace("2", "3")}quorum: majority\n${inject("{at: 10s, kind: partition, target: node-3, for: 1min}")}`,
   ],
   [
     "five nodes on a ring, each with a majority",
-    `architecture: quorum\nnodes: 5\ncoverage: 100%\ntakeover: 2s\ndetection: 3s\n${strike("{at: 10s, kind: partition, target: majorities-ring, for: 1min}")}`,
+    `architecture: quorum\nnodes: 5\ncoverage: 100%\ntakeover: 2s\ndetection: 3s\n${inject("{at: 10s, kind: partition, target: majorities-ring, for: 1min}")}`,
   ],
   [
     "a firewall lets one direction through",
@@ -159,11 +164,11 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
   ],
   [
     "a node that hears and is not heard",
-    `${pair.replace("2", "3")}quorum: {policy: majority, stop: 1s}\n${strike("{at: 10s, kind: partition, shape: one-way, target: node-1, for: 1min}")}`,
+    `${pair.replace("2", "3")}quorum: {policy: majority, stop: 1s}\n${inject("{at: 10s, kind: partition, shape: one-way, target: node-1, for: 1min}")}`,
   ],
   [
     "a bridge between two halves, struck",
-    `architecture: quorum\nnodes: 5\ncoverage: 100%\ntakeover: 2s\ndetection: 3s\n${strike("{at: 10s, kind: partition, shape: bridge, target: node-3, for: 1min}")}`,
+    `architecture: quorum\nnodes: 5\ncoverage: 100%\ntakeover: 2s\ndetection: 3s\n${inject("{at: 10s, kind: partition, shape: bridge, target: node-3, for: 1min}")}`,
   ],
   [
     "a server is rebuilt from its backup",
@@ -188,14 +193,14 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
   ["the node of a StatefulSet is lost", `${kubernetes("statefulset")}`],
   [
     "most nodes of a Kubernetes cluster are lost and evictions stop",
-    `architecture: n+m\nnodes: 6\nservice: {spares: 2}\ncoverage: 100%\nplatform: {name: kubernetes}\n${steady}${strike("{at: 10s, kind: shutdown, target: [node-1, node-2, node-3, node-4], for: 1h}")}`,
+    `architecture: n+m\nnodes: 6\nservice: {spares: 2}\ncoverage: 100%\nplatform: {name: kubernetes}\n${steady}${inject("{at: 10s, kind: shutdown, target: [node-1, node-2, node-3, node-4], for: 1h}")}`,
   ],
 ];
 
 describe("traces", () => {
-  it.each(SITUATIONS)("%s", async (name, text, asked) => {
-    const told = traceText({ ...trace(text, asked), scenario: name }, { colour: false, width: 110 });
-    await expect(told).toMatchFileSnapshot(`stories/${name.replaceAll(/\W+/g, "-")}.txt`);
+  it.each(SITUATIONS)("%s", async (name, text, request) => {
+    const output = formatSimulationTrace({ ...trace(text, request), scenario: name }, { color: false, width: 110 });
+    await expect(output).toMatchFileSnapshot(`stories/${name.replaceAll(/\W+/g, "-")}.txt`);
   });
 
   it("are reproducible by seed, and run from one fully healthy state to the next", () => {
@@ -209,13 +214,13 @@ describe("traces", () => {
 
   it("find the same longest outage of a replication as an exhaustive search", () => {
     const text = `${spares}coverage: 90%\nhorizon: 2y\nseed: x\n`.replace("coverage: 100%\n", "");
-    const lasts = ({ story }: Trace) => {
+    const lasts = ({ story }: SimulationEventTrace) => {
       const turns = story.filter(({ what }) => what === "service");
       const down = turns.map(({ at, detail }, i) => (detail === "is down" ? turns[i + 1]!.at - at : 0));
       return Math.max(...down);
     };
     const longest = trace(text, { replication: 2, outage: "longest" });
-    const all: Trace[] = [];
+    const all: SimulationEventTrace[] = [];
     for (let outage = 1; ; outage++) {
       try {
         all.push(trace(text, { replication: 2, outage }));
@@ -236,9 +241,9 @@ sites: [{name: a, kind: zone, nodes: 2}, {name: b, kind: zone, nodes: 1}]
 disruptions: [{kind: release}]
 maintenance: [{kind: standstill}, {kind: patching}]
 `;
-    const fitted = designOf(scenario(text));
-    if (!("design" in fitted)) throw new Error(JSON.stringify(fitted));
-    const origins = originsIn(fitted.design.model);
+    const resolved = buildDesignFromScenario(parseValidScenario(text));
+    if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
+    const origins = listOutageOrigins(resolved.design.model);
     expect(origins).toEqual(expect.arrayContaining(["hardware", "patching", "standstill", "release", "zone"]));
     for (const origin of origins)
       expect(trace(text, { origin }).story.map(({ detail }) => detail)).toContain("is down");

@@ -1,16 +1,17 @@
 import { describe, expect, it } from "vitest";
-import type { Estimate, Result } from "../../../src/results/result.js";
-import { designOf } from "../../../src/study/answer.js";
-import { playExperiment } from "../../../src/study/drill/experiment.js";
+import type { Estimate, RunResult } from "../../../src/results/result.js";
+import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import { simulateChaosExperiment } from "../../../src/study/drill/experiment.js";
 import { traceOutage } from "../../../src/study/drill/trace.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems, scenario } from "../../scenario/catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;
 
-const ask = (text: string, how: Partial<Ask> = {}) => evaluateLongRun(text, { method: "crude", level: 0.999, ...how });
+const evaluate = (text: string, how: Partial<SolverRunOptions> = {}) =>
+  evaluateLongRun(text, { method: "crude", level: 0.999, ...how });
 
 function expectCovers({ low, high }: Estimate, value: number, width = 0.3): void {
   expect(low).toBeLessThanOrEqual(value);
@@ -19,7 +20,7 @@ function expectCovers({ low, high }: Estimate, value: number, width = 0.3): void
 }
 
 const BASE = "detection: immediate\ntakeover: immediate\ncoverage: 100%\ncrews: unlimited";
-const listed = (shares: readonly number[]) => `[${shares.map((share) => `${100 * share}%`).join(", ")}]`;
+const formatShares = (shares: readonly number[]) => `[${shares.map((share) => `${100 * share}%`).join(", ")}]`;
 
 /**
  * Builds a load-sharing pool whose nodes are each down for `repair` hours after `life` hours, with the probability that
@@ -43,7 +44,7 @@ describe("a pair in which one node is enough except for an hour a day", () => {
     1200,
     8,
     "demand: 160/s, capacityPerNode: 100/s, minimum: 90%",
-    `pattern: {hours: ${listed(hours)}}`,
+    `pattern: {hours: ${formatShares(hours)}}`,
   );
   const one = 2 * q * (1 - q);
   const down = one / 24 + q * q;
@@ -54,7 +55,7 @@ describe("a pair in which one node is enough except for an hour a day", () => {
   const served = 1 - (one / 24 + q * q * mean) / mean;
 
   it("is down when both have failed, or one has in that hour, in the exact solution", () => {
-    const solved = ask(text, { method: "exact" });
+    const solved = evaluate(text, { method: "exact" });
     expect(solved.unavailability.mean! / down).toBeCloseTo(1, 9);
     expect(solved.outagesPerYear.mean! / (outages * YEAR)).toBeCloseTo(1, 9);
     expect(solved.served.mean!).toBeCloseTo(served, 9);
@@ -64,14 +65,14 @@ describe("a pair in which one node is enough except for an hour a day", () => {
   });
 
   it.each(["crude", "accelerated"] as const)("has the same metrics in a simulation (%s)", (method) => {
-    const seen = ask(text, { method });
-    expectCovers(seen.unavailability, down);
-    expectCovers(seen.outagesPerYear, outages * YEAR);
-    expectCovers({ ...seen.served, low: 1 - seen.served.high, high: 1 - seen.served.low }, 1 - served);
+    const simulated = evaluate(text, { method });
+    expectCovers(simulated.unavailability, down);
+    expectCovers(simulated.outagesPerYear, outages * YEAR);
+    expectCovers({ ...simulated.served, low: 1 - simulated.served.high, high: 1 - simulated.served.low }, 1 - served);
   });
 
   it("recovers when the busy hour ends, long before the node is repaired", () => {
-    const { outageDuration } = ask(text.replace("exponential: 8h", "exponential: 80h"));
+    const { outageDuration } = evaluate(text.replace("exponential: 8h", "exponential: 80h"));
     expect(outageDuration!.p50.mean! / HOUR).toBeCloseTo(1, 2);
   });
 });
@@ -80,7 +81,7 @@ describe("a demand that changes by hour and month", () => {
   const hours = Array.from({ length: 24 }, (_, hour) => (hour < 7 ? 0.2 : hour < 18 ? 1 : 0.6));
   const months = Array.from({ length: 12 }, (_, month) => (month >= 10 ? 1 : month < 2 ? 0.5 : 0.7));
   const demands = hours.flatMap((hour) => months.map((month) => 390 * hour * month));
-  const pattern = `pattern: {hours: ${listed(hours)}, months: ${listed(months)}}`;
+  const pattern = `pattern: {hours: ${formatShares(hours)}, months: ${formatShares(months)}}`;
   const mean = demands.reduce((a, b) => a + b) / demands.length;
 
   /** Sums over each hour of each month and each number of working nodes. */
@@ -105,31 +106,31 @@ describe("a demand that changes by hour and month", () => {
   ])("%s: matches an hour-by-hour sum", (_, minimum, need) => {
     const four = pool(4, 500, 20, `demand: 390/s, capacityPerNode: 100/s, minimum: ${100 * minimum}%${need}`, pattern);
     const { down, degraded, served } = byHand(four, minimum, need ? 3 : 1);
-    const solved = ask(four.text, { method: "exact" });
+    const solved = evaluate(four.text, { method: "exact" });
     expect(solved.unavailability.mean! / down).toBeCloseTo(1, 9);
     expect(solved.degraded.mean!).toBeCloseTo(degraded, 9);
     expect(solved.served.mean!).toBeCloseTo(served, 9);
-    const seen = ask(four.text);
-    expectCovers(seen.unavailability, down);
-    expectCovers({ ...seen.served, low: 1 - seen.served.high, high: 1 - seen.served.low }, 1 - served);
+    const simulated = evaluate(four.text);
+    expectCovers(simulated.unavailability, down);
+    expectCovers({ ...simulated.served, low: 1 - simulated.served.high, high: 1 - simulated.served.low }, 1 - served);
   });
 
   it("degrades the service whenever it exceeds the capacity of all nodes, even without failures", () => {
     const never = pool(4, 1e9, 1, "demand: 780/s, capacityPerNode: 100/s, minimum: 50%", pattern);
     const above = demands.filter((demand) => 2 * demand > 400).length / demands.length;
-    expect(ask(never.text, { method: "exact" }).degraded.mean!).toBeCloseTo(above, 6);
+    expect(evaluate(never.text, { method: "exact" }).degraded.mean!).toBeCloseTo(above, 6);
   });
 
   it("gives the same result for pods as for nodes", () => {
     const four = pool(4, 500, 20, "demand: 390/s, capacityPerNode: 100/s", pattern);
     const pods = four.text.replace("active-active", "orchestrated\npods: {count: 4, perNode: 1, are: replicas}");
-    expect(ask(pods, { method: "exact" }).unavailability.mean! / byHand(four, 1).down).toBeCloseTo(1, 9);
+    expect(evaluate(pods, { method: "exact" }).unavailability.mean! / byHand(four, 1).down).toBeCloseTo(1, 9);
   });
 });
 
 describe("simulation and exact solution agree on an hourly demand", () => {
   const hours = Array.from({ length: 24 }, (_, hour) => (hour < 8 ? 0.3 : hour < 20 ? 1 : 0.65));
-  const laws = `pattern: {hours: ${listed(hours)}}
+  const distributions = `pattern: {hours: ${formatShares(hours)}}
 node: {failures: {hardware: {life: {exponential: 300h}, repair: {exponential: 20h}}}}
 detection: {exponential: 1h}
 takeover: {exponential: 30min}
@@ -149,32 +150,35 @@ crews: 1`;
     ["multi-site", `nodes: 4\nservice: {demand: 200/s, capacityPerNode: 100/s}\n${places("region")}`],
     ["hot-standby", `nodes: 4\nservice: {demand: 200/s, capacityPerNode: 100/s}\n${places("region")}`],
   ])("%s, %s", { tags: "deep" }, (architecture, service) => {
-    const text = `architecture: ${architecture}\n${service}\n${laws}`;
-    const [solved, seen] = (["exact", "crude"] as const).map((method) => ask(text, { method })) as [Result, Result];
+    const text = `architecture: ${architecture}\n${service}\n${distributions}`;
+    const [solved, simulated] = (["exact", "crude"] as const).map((method) => evaluate(text, { method })) as [
+      RunResult,
+      RunResult,
+    ];
     for (const figure of ["unavailability", "served", "degraded", "outagesPerYear"] as const) {
-      expect(seen[figure].low, figure).toBeLessThanOrEqual(solved[figure].mean!);
-      expect(seen[figure].high, figure).toBeGreaterThanOrEqual(solved[figure].mean!);
+      expect(simulated[figure].low, figure).toBeLessThanOrEqual(solved[figure].mean!);
+      expect(simulated[figure].high, figure).toBeGreaterThanOrEqual(solved[figure].mean!);
     }
   });
 });
 
 describe("a demand pattern that has no effect or is not fully modeled", () => {
-  const hours = `pattern: {hours: ${listed([...Array(12).fill(0.5), ...Array(12).fill(1)])}}`;
+  const hours = `pattern: {hours: ${formatShares([...Array(12).fill(0.5), ...Array(12).fill(1)])}}`;
 
   it("causes a warning or note", () => {
-    const codes = (text: string) => ask(text, { method: "exact" }).warnings.map(({ code }) => code);
+    const codes = (text: string) => evaluate(text, { method: "exact" }).warnings.map(({ code }) => code);
     const pair = `architecture: active-passive\nservice: {demand: 1/s, capacityPerNode: 1/s}\n${hours}`;
     expect(codes(pair)).toContain("pattern-without-shared-load");
-    const { notModelled } = ask(`${pair.replace("passive", "active\nnodes: 2")}\nworkingHours: {}`, {
+    const { notModelled } = evaluate(`${pair.replace("passive", "active\nnodes: 2")}\nworkingHours: {}`, {
       method: "exact",
     });
     expect(notModelled.join()).toContain("repairs and demand keep hours of their own");
   });
 
   it("is rejected if the demand is zero, too high or missing", () => {
-    const all = (text: string) => problems(`architecture: active-active\nnodes: 2\n${text}`).join("\n");
+    const all = (text: string) => listScenarioProblems(`architecture: active-active\nnodes: 2\n${text}`).join("\n");
     expect(
-      all(`service: {demand: 1/s, capacityPerNode: 1/s}\npattern: {months: ${listed(Array(12).fill(0))}}`),
+      all(`service: {demand: 1/s, capacityPerNode: 1/s}\npattern: {months: ${formatShares(Array(12).fill(0))}}`),
     ).toContain("leaves nothing to do at any time");
     expect(all(`service: {demand: 5/s, capacityPerNode: 1/s}\n${hours}`)).toContain("be down each busiest hour");
     expect(all(hours)).toContain("pattern: needs to know how much there is to do");
@@ -183,12 +187,18 @@ describe("a demand pattern that has no effect or is not fully modeled", () => {
 
 describe("a busy hour in other outputs", () => {
   const hours = [...Array(23).fill(0.1), 1];
-  const { text } = pool(2, 1200, 8, "demand: 160/s, capacityPerNode: 100/s", `pattern: {hours: ${listed(hours)}}`);
+  const { text } = pool(
+    2,
+    1200,
+    8,
+    "demand: 160/s, capacityPerNode: 100/s",
+    `pattern: {hours: ${formatShares(hours)}}`,
+  );
 
   it("appears in the trace of an outage that starts and ends with it", () => {
-    const asked = scenario(text.replace("{exponential: 8h}", "8h"));
-    const found = designOf(asked);
-    if ("complaints" in found) throw new Error("it fits");
+    const parsed = parseValidScenario(text.replace("{exponential: 8h}", "8h"));
+    const found = buildDesignFromScenario(parsed);
+    if ("validationErrors" in found) throw new Error("it fits");
     const { story } = traceOutage(found.scenario, found.design, { outage: 1 })!;
     const [before, begins, down, ends, up] = story
       .slice(1)
@@ -200,11 +210,13 @@ describe("a busy hour in other outputs", () => {
   });
 
   it("is when an experiment runs, as a note says", () => {
-    const found = designOf(
-      scenario(`${text}\nexperiment: {lasts: 1h, faults: [{at: 1min, kind: shutdown, target: one, for: 10min}]}`),
+    const found = buildDesignFromScenario(
+      parseValidScenario(
+        `${text}\nexperiment: {lasts: 1h, faults: [{at: 1min, kind: shutdown, target: one, for: 10min}]}`,
+      ),
     );
-    if ("complaints" in found) throw new Error("it fits");
-    const { notes, faults } = playExperiment(found.scenario, found.design, found.scenario.experiment!);
+    if ("validationErrors" in found) throw new Error("it fits");
+    const { notes, faults } = simulateChaosExperiment(found.scenario, found.design, found.scenario.experiment!);
     expect(notes.join()).toContain("at the busiest hour");
     expect(faults[0]!.recoveredAfter!).toBeCloseTo(600, 6);
   });

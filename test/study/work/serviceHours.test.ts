@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Ask } from "../../../src/study/method/ask.js";
-import { servedUntil } from "../../../src/study/work/serviceHours.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
+import { cumulativeServiceHourSeconds } from "../../../src/study/work/serviceHours.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems } from "../../scenario/catalogue.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
 
 const HOUR = 3600;
 
-const ask = (text: string, how: Partial<Ask> = {}) =>
+const evaluate = (text: string, how: Partial<SolverRunOptions> = {}) =>
   evaluateLongRun(`architecture: single\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n${text}`, {
     method: "crude",
     replications: 40,
@@ -29,15 +29,17 @@ describe("availability in service hours", () => {
         const [first, last] = [Math.min(a, b), Math.max(a, b)];
         let counted = 0;
         for (let at = first; at < last; at++) counted += isServed(at) ? 1 : 0;
-        const asked = { hours: { from: from * HOUR, to: to * HOUR }, days };
-        expect((servedUntil(asked, last * HOUR) - servedUntil(asked, first * HOUR)) / HOUR).toBe(counted);
+        const hours = { hours: { from: from * HOUR, to: to * HOUR }, days };
+        expect(
+          (cumulativeServiceHourSeconds(hours, last * HOUR) - cumulativeServiceHourSeconds(hours, first * HOUR)) / HOUR,
+        ).toBe(counted);
       }),
       { seed: 7, numRuns: 300 },
     );
   });
 
   it("equals the overall availability if failures and repairs are independent of the hour", () => {
-    const { figures, unavailability, objectives } = ask(
+    const { figures, unavailability, objectives } = evaluate(
       "node: {failures: {board: {life: {exponential: 990h}, repair: 10h}}}\nobjectives: {availability: 99.5%, hours: 08:00-20:00, days: 5}",
       { method: "exact" },
     );
@@ -48,7 +50,7 @@ describe("availability in service hours", () => {
   });
 
   it("loses just the working time of each repair if crews work the same hours", { tags: "deep" }, () => {
-    const { figures, outagesPerYear, downtimePerYear } = ask(`horizon: 100y
+    const { figures, outagesPerYear, downtimePerYear } = evaluate(`horizon: 100y
 node: {failures: {board: {life: {exponential: 1000h}, repair: 6h}}}
 workingHours: {days: 5, hours: 8h, holidays: 0}
 objectives: {availability: 99%, hours: 08:00-16:00, days: 5}`);
@@ -58,7 +60,7 @@ objectives: {availability: 99%, hours: 08:00-16:00, days: 5}`);
   });
 
   it("is unknown without a simulation if crews have working hours", { tags: "deep" }, () => {
-    const { figures, objectives } = ask(
+    const { figures, objectives } = evaluate(
       "workingHours: {}\nrepair: 6h\nobjectives: {availability: 99%, hours: 22:00-06:00}",
       { method: "exact" },
     );
@@ -67,7 +69,7 @@ objectives: {availability: 99%, hours: 08:00-16:00, days: 5}`);
   });
 
   it.each(["20 o'clock", "25:00-26:00", "08:00-08:00"])("rejects %s", (hours) => {
-    const found = problems(`architecture: single\nobjectives: {hours: "${hours}"}`);
+    const found = listScenarioProblems(`architecture: single\nobjectives: {hours: "${hours}"}`);
     expect(found).toEqual([expect.stringMatching(/objectives\.hours.*08:00-20:00/)]);
   });
 });

@@ -1,16 +1,17 @@
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../src/results/result.js";
-import type { Ask } from "../../../src/study/method/ask.js";
+import type { RunResult } from "../../../src/results/result.js";
+import type { SolverRunOptions } from "../../../src/study/method/ask.js";
 import { evaluateLongRun } from "../../scenario/answered.js";
-import { problems } from "../../scenario/catalogue.js";
+import { listScenarioProblems } from "../../scenario/catalogue.js";
 
 const MIN = 60;
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;
 
-const ask = (text: string, how: Partial<Ask> = {}) => evaluateLongRun(text, { method: "crude", level: 0.999, ...how });
+const evaluate = (text: string, how: Partial<SolverRunOptions> = {}) =>
+  evaluateLongRun(text, { method: "crude", level: 0.999, ...how });
 
-function expectCovers(result: Result, name: string, value: number, width = 0.2): void {
+function expectCovers(result: RunResult, name: string, value: number, width = 0.2): void {
   const { low, high } = result.figures[name]!;
   expect(low, `${name} is ${value}`).toBeLessThanOrEqual(value);
   expect(high, `${name} is ${value}`).toBeGreaterThanOrEqual(value);
@@ -33,7 +34,7 @@ describe("a stream with a backlog", () => {
     [500, 10],
     [900, 90],
   ])("at %d of 1000 a second catches up %d min after an outage of 10 min: d·ρ/(1 − ρ)", (demand, minutes) => {
-    const { figures } = ask(fraud(demand, "10min"));
+    const { figures } = evaluate(fraud(demand, "10min"));
     expect(figures.caughtUpAfterP95!.mean! / MIN).toBeCloseTo(minutes, 1);
     expect(figures.caughtUpAfter!.mean! / MIN / minutes).toBeGreaterThan(0.999);
     // Once in hundreds, an outage occurs during a catch-up and lengthens it.
@@ -41,7 +42,7 @@ describe("a stream with a backlog", () => {
   });
 
   it("is late as often as outages are longer than d·ρ/(1 − ρ) allows", () => {
-    const result = ask(fraud(500, "{exponential: 10min}", "{caughtUp: 20min}"));
+    const result = evaluate(fraud(500, "{exponential: 10min}", "{caughtUp: 20min}"));
     const late = (YEAR / (50 * 24 * HOUR + 10 * MIN)) * Math.exp(-2);
     expectCovers(result, "caughtUpLatePerYear", late, 0.5);
     expectCovers(result, "caughtUpYears", Math.exp(-late), 0.5);
@@ -50,13 +51,18 @@ describe("a stream with a backlog", () => {
 
   it("is tracked alongside a rare-event simulation, and unknown without any simulation", () => {
     const pair = fraud(500, "{exponential: 10min}").replace("single", "active-passive");
-    expect(ask(pair, { method: "accelerated" }).figures.behind!.high).toBeLessThan(0.001);
-    expect(ask(pair, { method: "exact" }).figures.behind).toEqual({ mean: null, low: 0, high: Infinity, level: 1 });
+    expect(evaluate(pair, { method: "accelerated" }).figures.behind!.high).toBeLessThan(0.001);
+    expect(evaluate(pair, { method: "exact" }).figures.behind).toEqual({
+      mean: null,
+      low: 0,
+      high: Infinity,
+      level: 1,
+    });
   });
 
   it("without spare capacity never catches up, and causes a warning", () => {
     for (const horizon of ["10y", "90d\nwarmup: 1y"]) {
-      const result = ask(fraud(1000, "10min", `{caughtUp: 1h}\nhorizon: ${horizon}`), { replications: 30 });
+      const result = evaluate(fraud(1000, "10min", `{caughtUp: 1h}\nhorizon: ${horizon}`), { replications: 30 });
       expect(result.warnings.map(({ code }) => code)).toContain("never-caught-up");
       expect(result.figures.behind!.mean).toBeGreaterThan(0.9);
       // Almost every year has work that waits longer than that.
@@ -73,7 +79,7 @@ describe("a batch deadline on a server that fails", () => {
 
   it("is missed when outages use up the slack: a compound Poisson sum", () => {
     const [life, repair, takes, slack] = [100, 2, 5, 3];
-    const result = ask(
+    const result = evaluate(
       server(
         `${life}h`,
         `{exponential: ${repair}h}`,
@@ -92,7 +98,7 @@ describe("a batch deadline on a server that fails", () => {
   it("is missed more often if an outage restarts the job, which must then fit after the last outage", () => {
     const [life, repair, takes, slack] = [100, 1, 5, 3];
     const batch = `batch: {takes: ${takes}h, deadline: ${takes + slack}h, startsOver: true}`;
-    const result = ask(server(`${life}h`, `${repair}h`, `${batch}\nhorizon: 5y`));
+    const result = evaluate(server(`${life}h`, `${repair}h`, `${batch}\nhorizon: 5y`));
     // The job is on time if n failures and their repairs fit into the slack and none follows while it runs.
     const inTime = (left: number) =>
       Array.from({ length: slack + 1 }, (_, n) => {
@@ -109,9 +115,9 @@ describe("a batch deadline on a server that fails", () => {
   });
 
   it("is always missed if the job cannot fit, and never if nothing fails", () => {
-    const always = ask(server("1000000000y", "{exponential: 1h}", "batch: {takes: 3h}"), { replications: 3 });
+    const always = evaluate(server("1000000000y", "{exponential: 1h}", "batch: {takes: 3h}"), { replications: 3 });
     expect(always.figures.deadlinesMissedPerYear!.mean).toBeNull();
-    const late = ask(server("10d", "4d", "batch: {takes: 23.99h}\nhorizon: 2y"), { replications: 30 });
+    const late = evaluate(server("10d", "4d", "batch: {takes: 23.99h}\nhorizon: 2y"), { replications: 30 });
     expect(late.figures.deadlineYears!.mean).toBeNull();
     expect(late.figures.deadlineYears!.high).toBeLessThan(0.2);
   });
@@ -128,7 +134,7 @@ coverage: 100%
 requests: {takes: 10ms${more}}`;
 
   /** Returns the p99 latency of individually simulated requests, each sent to the server that is free first. */
-  function played(servers: number, demand: number, takes: number): number {
+  function simulateP99(servers: number, demand: number, takes: number): number {
     let state = 12345;
     const exponential = (mean: number) => {
       state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -147,9 +153,9 @@ requests: {takes: 10ms${more}}`;
   it("match individually simulated requests with all nodes and with one lost; with two lost the queue is unstable", {
     tags: "deep",
   }, () => {
-    const { figures } = ask(pool(), { replications: 3 });
-    expect(figures.latencyP99!.mean! / played(4, 250, 0.01)).toBeCloseTo(1, 1);
-    expect(figures.latencyP99OneLost!.mean! / played(3, 250, 0.01)).toBeCloseTo(1, 1);
+    const { figures } = evaluate(pool(), { replications: 3 });
+    expect(figures.latencyP99!.mean! / simulateP99(4, 250, 0.01)).toBeCloseTo(1, 1);
+    expect(figures.latencyP99OneLost!.mean! / simulateP99(3, 250, 0.01)).toBeCloseTo(1, 1);
     expect(figures.latencyP99TwoLost!.mean).toBe(Infinity);
   });
 
@@ -159,7 +165,7 @@ requests: {takes: 10ms${more}}`;
       "architecture: orchestrated\npods: {count: 8, perNode: 2}",
     );
     const [alone, together] = [pool(), shared].map(
-      (text) => ask(text.replace("takes: 10ms", "takes: 100ms"), { replications: 3 }).figures,
+      (text) => evaluate(text.replace("takes: 10ms", "takes: 100ms"), { replications: 3 }).figures,
     );
     for (const name of ["latencyP99", "latencyP99OneLost", "latencyP99TwoLost"])
       expect(together![name]!.mean).toBeCloseTo(alone![name]!.mean!, 12);
@@ -167,7 +173,7 @@ requests: {takes: 10ms${more}}`;
 
   it("exceed the latency limit while too few nodes work", () => {
     // Four nodes meet 60 ms (52 ms) and three do not (86 ms). All four work (10/11)⁴ of the time.
-    expectCovers(ask(pool(", p99: 60ms"), { replications: 100 }), "timeAboveLatency", 1 - (10 / 11) ** 4);
+    expectCovers(evaluate(pool(", p99: 60ms"), { replications: 100 }), "timeAboveLatency", 1 - (10 / 11) ** 4);
   });
 });
 
@@ -188,12 +194,14 @@ requests: {takes: 10ms, p99: 100ms}`;
   it("are a quarter of all and miss the latency limit, in both the exact solution and the simulation", {
     tags: "deep",
   }, () => {
-    expect(ask(pool, { method: "exact" }).figures.timeAboveLatency!.mean! / slow).toBeCloseTo(1, 9);
-    expectCovers(ask(pool, { replications: 100 }), "timeAboveLatency", slow);
+    expect(evaluate(pool, { method: "exact" }).figures.timeAboveLatency!.mean! / slow).toBeCloseTo(1, 9);
+    expectCovers(evaluate(pool, { replications: 100 }), "timeAboveLatency", slow);
   });
 
   it("are noted next to the p99 latency, which is the same solved and simulated", () => {
-    const [solved, simulated] = (["exact", "crude"] as const).map((method) => ask(pool, { method, replications: 3 }));
+    const [solved, simulated] = (["exact", "crude"] as const).map((method) =>
+      evaluate(pool, { method, replications: 3 }),
+    );
     for (const name of ["latencyP99", "latencyP99OneLost", "latencyP99TwoLost"])
       expect(solved!.figures[name]).toEqual(simulated!.figures[name]);
     expect(solved!.figures.latencyP99!.mean).toBeGreaterThan(0.01);
@@ -217,11 +225,11 @@ describe("an invalid workload", () => {
     ["batch: {every: 0s, takes: 3h}", "must be more than nothing"],
     ["batch: {}", "batch.takes"],
   ])("%s: %s", (text, message) => {
-    expect(problems(`architecture: single\n${text}`).join("\n")).toContain(message);
+    expect(listScenarioProblems(`architecture: single\n${text}`).join("\n")).toContain(message);
   });
 
   it("on several services at once causes a warning", () => {
-    const { warnings, figures } = ask("architecture: n+1\nnodes: 4\nbatch: {takes: 3h}", { replications: 3 });
+    const { warnings, figures } = evaluate("architecture: n+1\nnodes: 4\nbatch: {takes: 3h}", { replications: 3 });
     expect(warnings.map(({ code }) => code)).toContain("several-services");
     expect(figures).not.toHaveProperty("deadlineYears");
   });
@@ -238,7 +246,7 @@ describe("a demand that changes over day and year", () => {
     );
 
   it("at 50% all day catches up like half the demand", () => {
-    const half = ask(fraud(1200, "10min", hours(every(() => 0.5)))).figures;
+    const half = evaluate(fraud(1200, "10min", hours(every(() => 0.5)))).figures;
     expect(half.caughtUpAfterP95!.mean! / MIN).toBeCloseTo(15, 1);
   });
 
@@ -246,7 +254,7 @@ describe("a demand that changes over day and year", () => {
     // From 10:00 to 14:00 the input is 1200 a second, otherwise 600, and the capacity is 1000. A backlog of 4 h · 200
     // takes 4 h · 200/400 = 2 h.
     const noon = fraud(1200, "10min", hours(every((h) => (h >= 10 && h < 14 ? 1 : 0.5)))).replace("50d", "1000000000y");
-    const { behind, caughtUpAfter } = ask(noon, { replications: 3 }).figures;
+    const { behind, caughtUpAfter } = evaluate(noon, { replications: 3 }).figures;
     expect(behind!.mean).toBeCloseTo(6 / 24, 3);
     expect(caughtUpAfter!.mean! / HOUR).toBeCloseTo(6, 6);
   });
@@ -258,18 +266,18 @@ describe("a demand that changes over day and year", () => {
     const noon = fraud(1200, "10min", hours(every((h) => (h >= 10 && h < 14 ? 1 : 0.5)))).replace("50d", "1000000000y");
     const months = `months: [${Array.from({ length: 12 }, (_, month) => (month < 10 ? "50%" : "100%")).join(", ")}]`;
     const busy = (text: string) => text.replace("stream: {}", "stream: {caughtUp: 1h}\nhorizon: 1000y");
-    const all = ask(busy(noon), { replications: 20 }).figures;
+    const all = evaluate(busy(noon), { replications: 20 }).figures;
     expect(all.behind!.mean).toBeCloseTo(6 / 24, 5);
     expect(all.caughtUpLatePerYear!.mean! / 365.25).toBeCloseTo(1, 5);
     expect(all.caughtUpYears!.mean).toBeNull();
-    const season = ask(busy(noon.replace("pattern: {", `pattern: {${months}, `)), { replications: 20 }).figures;
+    const season = evaluate(busy(noon.replace("pattern: {", `pattern: {${months}, `)), { replications: 20 }).figures;
     expect(season.behind!.mean).toBeCloseTo(6 / 24 / 6, 4);
     expect(season.caughtUpLatePerYear!.mean! / 365.25).toBeCloseTo(1 / 6, 3);
   });
 
   it("reports how long the nodes suffice", () => {
     const grows = fraud(500, "10min", "pattern: {growth: 100%}").replace("single", "active-active\nnodes: 4");
-    const { enoughFor, enoughForOneLost } = ask(grows, { replications: 3 }).figures;
+    const { enoughFor, enoughForOneLost } = evaluate(grows, { replications: 3 }).figures;
     expect(enoughFor!.mean! / YEAR).toBeCloseTo(3, 9);
     expect(enoughForOneLost!.mean! / YEAR).toBeCloseTo(Math.log2(6), 9);
   });
@@ -287,6 +295,10 @@ ${hours(every((h) => (h < 6 ? 1 : 0.4)))}`;
     // At night the input is 100 a second, which two nodes answer in 57 ms and one cannot.
     const up = 10 / 11;
     const atLeast2 = 1 - (1 - up) ** 4 - 4 * up * (1 - up) ** 3;
-    expectCovers(ask(pool, { replications: 100 }), "timeAboveLatency", 0.25 * (1 - up ** 4) + 0.75 * (1 - atLeast2));
+    expectCovers(
+      evaluate(pool, { replications: 100 }),
+      "timeAboveLatency",
+      0.25 * (1 - up ** 4) + 0.75 * (1 - atLeast2),
+    );
   });
 });

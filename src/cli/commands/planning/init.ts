@@ -1,13 +1,13 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import type { Argv } from "yargs";
-import { inputProblem } from "../../../api/inputProblems.js";
-import { fileToWrite } from "../../outputs/fileToWrite.js";
-import { writeWhole } from "../../outputs/write.js";
-import { Exit } from "../../terminal/exit.js";
+import { createInputError } from "../../../api/inputProblems.js";
+import { validateOutputPathFlag } from "../../outputs/fileToWrite.js";
+import { writeFileAtomically } from "../../outputs/write.js";
+import { ExitCode } from "../../terminal/exit.js";
 
 export const command = "init [scenario]";
-export const about: null = null;
+export const scope: null = null;
 export const describe = "ask for what is needed, step by step, write a scenario and answer it";
 
 export const builder = (yargs: Argv): Argv =>
@@ -19,21 +19,21 @@ export const builder = (yargs: Argv): Argv =>
  * Interviews the user, writes the scenario, then runs the matching command on it and returns that command's exit code.
  */
 export async function handler(flags: Record<string, unknown>): Promise<number> {
-  const file = newFile(flags);
+  const file = requireNewFile(flags);
   requireTerminal();
-  const { terminalAsker } = await import("../../init/terminalAsker.js");
-  const { interview } = await import("../../init/interview.js");
-  const { aim, text } = await interview(terminalAsker);
-  keepAnswers(file, text);
-  process.stderr.write(`\nwritten to ${file}; it is answered by:\n\n  hasim ${aim} ${file}\n\n`);
-  const { status } = spawnSync(process.execPath, [process.argv[1]!, aim, file], { stdio: "inherit" });
-  return status ?? Exit.INTERRUPTED;
+  const { terminalPrompter } = await import("../../init/terminalAsker.js");
+  const { runScenarioWizard } = await import("../../init/interview.js");
+  const { aim: goal, text } = await runScenarioWizard(terminalPrompter);
+  saveScenario(file, text);
+  process.stderr.write(`\nwritten to ${file}; it is answered by:\n\n  hasim ${goal} ${file}\n\n`);
+  const { status } = spawnSync(process.execPath, [process.argv[1]!, goal, file], { stdio: "inherit" });
+  return status ?? ExitCode.INTERRUPTED;
 }
 
 /** Writes the scenario. If that fails, as on a full disk, it is printed so that the answers are not lost. */
-function keepAnswers(file: string, text: string): void {
+function saveScenario(file: string, text: string): void {
   try {
-    writeWhole(file, text);
+    writeFileAtomically(file, text);
   } catch (error) {
     process.stdout.write(text);
     throw error;
@@ -44,10 +44,10 @@ function keepAnswers(file: string, text: string): void {
  * Returns the file to write.
  * @throws InputError if it already exists.
  */
-function newFile(flags: Record<string, unknown>): string {
-  const file = fileToWrite(flags, "scenario", [".yaml", ".yml"])!;
+function requireNewFile(flags: Record<string, unknown>): string {
+  const file = validateOutputPathFlag(flags, "scenario", [".yaml", ".yml"])!;
   if (existsSync(file))
-    throw inputProblem(file, "is there already, and is not written over", "hasim init another.yaml");
+    throw createInputError(file, "is there already, and is not written over", "hasim init another.yaml");
   return file;
 }
 
@@ -57,7 +57,7 @@ function newFile(flags: Record<string, unknown>): string {
  */
 function requireTerminal(): void {
   if (process.stdin.isTTY && process.stdout.isTTY) return;
-  throw inputProblem(
+  throw createInputError(
     "hasim init",
     "asks its questions on a terminal, and there is none; without one, say it in flags or write the scenario by hand (hasim schema)",
     "hasim plan --rto 15min --downtime-cost '$500/h'",

@@ -1,20 +1,20 @@
-import type { Choice } from "../../../kernel/assembly/part.js";
-import type { ClusterPart } from "../../clusterPart.js";
-import { drawSides, isDrawn, type Sides } from "../../network/partitions.js";
-import { type GroupsBench, withGroups } from "../groupsBench.js";
-import { startRepair } from "./faultDuration.js";
+import type { WeightedBranchChooser } from "../../../kernel/assembly/part.js";
+import type { ClusterMechanism } from "../../clusterPart.js";
+import { type PartitionSides, partitionHasRandomSides, samplePartitionSides } from "../../network/partitions.js";
+import { createMembershipContext, type MembershipMechanismContext } from "../groupsBench.js";
+import { startNetworkRepair } from "./faultDuration.js";
 
 /** Mechanism for network partitions that occur while all links work, either at random or injected by an experiment. */
-export const partitions: ClusterPart = {
+export const partitionMechanism: ClusterMechanism = {
   name: "partitions",
   origins: ({ membership }) =>
-    membership?.struck?.length || membership?.network.partitions?.length
+    membership?.injected?.length || membership?.network.partitions?.length
       ? [{ name: "partition", disruption: "node" }]
       : [],
   build({ membership, nodes }) {
     if (!membership) return undefined;
-    const { partitions: kinds, plan, struck, partitionOrigin } = membership;
-    const lawful = plan.network.partitions ?? [];
+    const { partitions: kinds, plan, struck: injectedCount, partitionOrigin } = membership;
+    const random = plan.network.partitions ?? [];
     const sides = nodes * kinds.length;
     return {
       groups: [
@@ -28,8 +28,8 @@ export const partitions: ClusterPart = {
           fields: { of: "value", seen: "value" },
         },
       ],
-      fails: lawful.map(({ kind }, p) => {
-        return { name: lawful.length > 1 ? `${kind} ${p + 1}` : kind, fault: "partition", count: 1 };
+      components: random.map(({ kind }, p) => {
+        return { name: random.length > 1 ? `${kind} ${p + 1}` : kind, fault: "partition", count: 1 };
       }),
       activities: { divide: { of: "partition", clock: true }, heal: { of: "partition" } },
       choices: {
@@ -38,36 +38,41 @@ export const partitions: ClusterPart = {
         /** Whether the partition outlasts the platform's timeouts. */
         partitionOutcome: { of: "partition" },
       },
-      bind(clusterBench) {
-        const bench = withGroups(clusterBench);
-        const divide = bench.activity("divide");
-        const heal = bench.activity("heal");
-        const side = bench.choice("side");
-        const outcome = bench.choice("partitionOutcome");
+      bind(clusterContext) {
+        const context = createMembershipContext(clusterContext);
+        const divide = context.activity("divide");
+        const heal = context.activity("heal");
+        const side = context.choice("side");
+        const outcome = context.choice("partitionOutcome");
         return {
-          hears: {
+          onSignal: {
             begin() {
-              for (const [p, { life }] of lawful.entries()) divide.start(struck + p, life);
-              placeSides(bench);
+              for (const [p, { life }] of random.entries()) divide.start(injectedCount + p, life);
+              initFixedSides(context);
             },
-            divides(partition, sides) {
-              bench.state.partitionOn[partition] = sides ? 1 : 0;
-              putApart(bench, partition, sides ?? []);
+            partitionChanged(partition, sides) {
+              context.state.partitionOn[partition] = sides ? 1 : 0;
+              setSides(context, partition, sides ?? []);
             },
           },
-          ends: {
+          onComplete: {
             divide(partition) {
-              divided(bench, side, partition, startRepair(heal, outcome, partition, lawful[partition - struck]!));
+              onPartitionStart(
+                context,
+                side,
+                partition,
+                startNetworkRepair(heal, outcome, partition, random[partition - injectedCount]!),
+              );
             },
             heal(partition) {
-              divide.start(partition, lawful[partition - struck]!.life);
-              healed(bench, partition);
+              divide.start(partition, random[partition - injectedCount]!.life);
+              onPartitionHeal(context, partition);
             },
           },
           countFailed(counts, from) {
-            for (const p of lawful.keys()) counts[from + p]! += bench.state.partitionOn[struck + p]!;
+            for (const p of random.keys()) counts[from + p]! += context.state.partitionOn[injectedCount + p]!;
           },
-          blames: { divide: () => partitionOrigin, heal: () => partitionOrigin },
+          origins: { divide: () => partitionOrigin, heal: () => partitionOrigin },
         };
       },
     };
@@ -75,38 +80,47 @@ export const partitions: ClusterPart = {
 };
 
 /** Starts a partition, with its fixed sides or with newly drawn ones. */
-function divided(bench: GroupsBench, side: Choice, partition: number, timelines: number | undefined): void {
-  const { cluster, membership, state, signals } = bench;
+function onPartitionStart(
+  context: MembershipMechanismContext,
+  side: WeightedBranchChooser,
+  partition: number,
+  timelines: number | undefined,
+): void {
+  const { cluster, membership, state, signals } = context;
   const kind = membership.partitions[partition]!;
-  if (isDrawn(kind)) {
-    putApart(
-      bench,
+  if (partitionHasRandomSides(kind)) {
+    setSides(
+      context,
       partition,
-      drawSides(kind, cluster.nodes, (weights) => side(partition, weights)),
+      samplePartitionSides(kind, cluster.nodes, (weights) => side(partition, weights)),
     );
   }
   state.partitionOn[partition] = 1;
-  signals.contactTurned(timelines);
+  signals.connectivityChanged(timelines);
 }
 
 /** Ends a partition. Drawn sides are cleared, so that equivalent states are identical. */
-function healed(bench: GroupsBench, partition: number): void {
-  bench.state.partitionOn[partition] = 0;
-  if (isDrawn(bench.membership.partitions[partition]!)) putApart(bench, partition, []);
-  bench.signals.contactTurned();
+function onPartitionHeal(context: MembershipMechanismContext, partition: number): void {
+  context.state.partitionOn[partition] = 0;
+  if (partitionHasRandomSides(context.membership.partitions[partition]!)) setSides(context, partition, []);
+  context.signals.connectivityChanged();
 }
 
 /** Writes each node's side of a partition. Nodes missing from `sides` are unaffected. */
-function putApart({ cluster, membership, state }: GroupsBench, partition: number, sides: Sides): void {
+function setSides(
+  { cluster, membership, state }: MembershipMechanismContext,
+  partition: number,
+  sides: PartitionSides,
+): void {
   const { length } = membership.partitions;
   for (let node = 0; node < cluster.nodes; node++) state.sides[node * length + partition] = sides[node] ?? 0;
 }
 
 /** Initializes the sides of the partitions that have fixed sides, and makes them known to the nodes. */
-function placeSides(bench: GroupsBench): void {
-  const { plan, struck } = bench.membership;
+function initFixedSides(context: MembershipMechanismContext): void {
+  const { plan, struck: injectedCount } = context.membership;
   for (const [p, { sides }] of (plan.network.partitions ?? []).entries()) {
-    if (sides) putApart(bench, struck + p, sides);
+    if (sides) setSides(context, injectedCount + p, sides);
   }
-  bench.state.sidesSeen.set(bench.state.sides);
+  context.state.knownSides.set(context.state.sides);
 }

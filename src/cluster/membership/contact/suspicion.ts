@@ -1,32 +1,34 @@
-import type { Activity } from "../../../kernel/assembly/part.js";
-import type { ClusterPart } from "../../clusterPart.js";
+import type { ActivityHandle } from "../../../kernel/assembly/part.js";
+import type { ClusterMechanism } from "../../clusterPart.js";
 import type { NodeId } from "../../ids.js";
-import { SUSPECTED } from "../../network/groups.js";
-import type { SuspicionSpec } from "../../network/networkSpec.js";
-import { noteTurned } from "../../node/turned.js";
-import { Mark, Role } from "../../vocabulary.js";
-import { type GroupsBench, withGroups } from "../groupsBench.js";
+import { NODE_SUSPECTED } from "../../network/groups.js";
+import type { FalseSuspicionSpec } from "../../network/networkSpec.js";
+import { recordNodeRoleChange } from "../../node/turned.js";
+import { NodeRole, ObserverEventKind } from "../../vocabulary.js";
+import { createMembershipContext, type MembershipMechanismContext } from "../groupsBench.js";
 
 /** Monitoring states of a node: it is down, or its heartbeats are monitored. */
 const DOWN = 0;
-const WATCHED = 1;
+const MONITORED = 1;
 
-interface Suspicion extends GroupsBench {
-  readonly suspect: Activity;
-  readonly hear: Activity;
+interface SuspicionContext extends MembershipMechanismContext {
+  readonly suspect: ActivityHandle;
+  readonly hear: ActivityHandle;
   /** Undefined if heartbeats are simulated individually. */
-  readonly laws: SuspicionSpec | undefined;
+  readonly distributions: FalseSuspicionSpec | undefined;
 }
 
 /** Mechanism for false suspicion: live nodes are declared dead because their heartbeats are lost. */
-export const suspicion: ClusterPart = {
+export const falseSuspicionMechanism: ClusterMechanism = {
   name: "suspicion",
   origins: ({ membership }) =>
-    membership?.beats || membership?.network.suspicion ? [{ name: "falseSuspicion", disruption: "node" }] : [],
+    membership?.simulatesHeartbeats || membership?.network.suspicion
+      ? [{ name: "falseSuspicion", disruption: "node" }]
+      : [],
   build({ membership, nodes }) {
     if (!membership) return undefined;
-    const { network, beats } = membership.plan;
-    const watched = beats || network.suspicion ? nodes : 0;
+    const { network, simulatesHeartbeats } = membership.plan;
+    const watched = simulatesHeartbeats || network.suspicion ? nodes : 0;
     return {
       groups: [
         {
@@ -43,21 +45,24 @@ export const suspicion: ClusterPart = {
         suspect: { of: "watch", clock: true },
         hear: { of: "watch" },
       },
-      bind(clusterBench) {
-        const own: Suspicion = {
-          ...withGroups(clusterBench),
-          suspect: clusterBench.activity("suspect"),
-          hear: clusterBench.activity("hear"),
-          laws: beats ? undefined : network.suspicion,
+      bind(clusterContext) {
+        const context: SuspicionContext = {
+          ...createMembershipContext(clusterContext),
+          suspect: clusterContext.activity("suspect"),
+          hear: clusterContext.activity("hear"),
+          distributions: simulatesHeartbeats ? undefined : network.suspicion,
         };
         return {
-          ends: { suspect: (node) => suspected(own, node), hear: (node) => beginWatch(own, node, "again") },
-          blames: { suspect: () => membership.suspicionOrigin, hear: () => membership.suspicionOrigin },
-          answers: { isSuspected: (node) => own.state.watch[node] === SUSPECTED },
-          hears: {
-            suspected: (node) => suspected(own, node),
-            heardAgain: (node) => beginWatch(own, node, "again"),
-            nodeTurned: (node) => watched > 0 && watchNode(own, node),
+          onComplete: {
+            suspect: (node) => onSuspected(context, node),
+            hear: (node) => startMonitoring(context, node, "again"),
+          },
+          origins: { suspect: () => membership.suspicionOrigin, hear: () => membership.suspicionOrigin },
+          onGate: { isSuspected: (node) => context.state.watch[node] === NODE_SUSPECTED },
+          onSignal: {
+            nodeSuspected: (node) => onSuspected(context, node),
+            suspicionCleared: (node) => startMonitoring(context, node, "again"),
+            nodeStateChanged: (node) => watched > 0 && updateMonitoring(context, node),
           },
         };
       },
@@ -69,41 +74,41 @@ export const suspicion: ClusterPart = {
  * Starts monitoring a node that has come up, and stops monitoring one that has gone down. Under heartbeat loss, a live
  * node is suspected after a random time. If heartbeats are simulated individually, they determine when.
  */
-function watchNode(own: Suspicion, node: NodeId): void {
-  const watched = own.state.watch[node]!;
-  const works = own.nodes.role[node]! < Role.LOST;
-  if (works && watched === DOWN) beginWatch(own, node, "first");
-  else if (staysDead(own, node)) own.hear.cancel(node);
+function updateMonitoring(context: SuspicionContext, node: NodeId): void {
+  const watched = context.state.watch[node]!;
+  const works = context.nodes.role[node]! < NodeRole.LOST;
+  if (works && watched === DOWN) startMonitoring(context, node, "first");
+  else if (staysSuspected(context, node)) context.hear.cancel(node);
   else if (!works && watched !== DOWN) {
-    turn(own, node, DOWN);
-    own.suspect.cancel(node);
-    own.hear.cancel(node);
+    setStatus(context, node, DOWN);
+    context.suspect.cancel(node);
+    context.hear.cancel(node);
   }
 }
 
 /** Sets a node's monitoring state and marks the node for reevaluation. */
-function turn({ state, nodes }: Suspicion, node: NodeId, to: number): void {
+function setStatus({ state, nodes }: SuspicionContext, node: NodeId, to: number): void {
   const { watch, suspects } = state;
-  suspects[0]! += +(to === SUSPECTED) - +(watch[node] === SUSPECTED);
+  suspects[0]! += +(to === NODE_SUSPECTED) - +(watch[node] === NODE_SUSPECTED);
   watch[node] = to;
-  noteTurned(nodes.turned, node);
+  recordNodeRoleChange(nodes.turned, node);
 }
 
 /** Returns whether a node failed while suspected. It stays suspected until the others have handled its failure. */
-const staysDead = ({ state, nodes }: Suspicion, node: NodeId): boolean =>
-  state.watch[node] === SUSPECTED && nodes.role[node] === Role.LOST;
+const staysSuspected = ({ state, nodes }: SuspicionContext, node: NodeId): boolean =>
+  state.watch[node] === NODE_SUSPECTED && nodes.role[node] === NodeRole.LOST;
 
 /** Suspects a live node after too many consecutive lost heartbeats, which puts it in a group of its own. */
-function suspected(own: Suspicion, node: NodeId): void {
-  const { laws, hear, mark } = own;
-  turn(own, node, SUSPECTED);
-  mark(Mark.REGROUPED, 0);
-  if (laws) hear.start(node, laws.heard);
+function onSuspected(context: SuspicionContext, node: NodeId): void {
+  const { distributions, hear, mark } = context;
+  setStatus(context, node, NODE_SUSPECTED);
+  mark(ObserverEventKind.REGROUPED, 0);
+  if (distributions) hear.start(node, distributions.heard);
 }
 
 /** Starts monitoring a node's heartbeats, for the first time or after a false suspicion has cleared. */
-function beginWatch(own: Suspicion, node: NodeId, which: "first" | "again"): void {
-  const { laws, suspect } = own;
-  turn(own, node, WATCHED);
-  if (laws) suspect.start(node, laws[which]);
+function startMonitoring(context: SuspicionContext, node: NodeId, which: "first" | "again"): void {
+  const { distributions, suspect } = context;
+  setStatus(context, node, MONITORED);
+  if (distributions) suspect.start(node, distributions[which]);
 }

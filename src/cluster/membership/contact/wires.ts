@@ -1,21 +1,21 @@
-import type { ClusterPart, Origin } from "../../clusterPart.js";
+import type { ClusterMechanism, DowntimeOrigin } from "../../clusterPart.js";
 import type { NetworkSpec } from "../../network/networkSpec.js";
-import { Mark } from "../../vocabulary.js";
-import { type GroupsBench, withGroups } from "../groupsBench.js";
-import type { Membership } from "../membership.js";
-import { startRepair } from "./faultDuration.js";
+import { ObserverEventKind } from "../../vocabulary.js";
+import { createMembershipContext, type MembershipMechanismContext } from "../groupsBench.js";
+import type { CompiledMembership } from "../membership.js";
+import { startNetworkRepair } from "./faultDuration.js";
 
 /** Mechanism for the failure and repair of links, switches and node ports. */
-export const wires: ClusterPart = {
+export const networkHardwareMechanism: ClusterMechanism = {
   name: "wires",
-  origins: ({ membership }) => (membership ? originsOf(membership.network) : []),
+  origins: ({ membership }) => (membership ? listOrigins(membership.network) : []),
   build({ membership }) {
     if (!membership) return undefined;
     const { topology, plan, wireOrigin, portOrigin } = membership;
     const { wires: all, wireClass, rings, nodes } = topology;
     const { nic } = plan.network;
     const ports = topology.ports ? nodes * rings : 0;
-    const named = wiresByName(membership);
+    const named = groupWiresByName(membership);
     return {
       groups: [
         { name: "wire", size: all.length, classes: wireClass, fields: { down: "value", seen: "value" } },
@@ -28,7 +28,7 @@ export const wires: ClusterPart = {
           fields: { down: "value", seen: "value" },
         },
       ],
-      fails: [
+      components: [
         ...named.map(({ name, fault, wires }) => ({ name, fault, count: wires.length })),
         ...(ports > 0 ? [{ name: "network card", fault: "nic", count: ports }] : []),
       ],
@@ -42,32 +42,33 @@ export const wires: ClusterPart = {
       },
       /** Whether the fault outlasts the platform's timeouts. */
       choices: { wireOutcome: { of: "wire" }, portOutcome: { of: "port" } },
-      bind(clusterBench) {
-        const bench = withGroups(clusterBench);
-        const { wireDown, portDown } = bench.state;
-        const cut = bench.activity("cut");
-        const mend = bench.activity("mend");
-        const unplug = bench.activity("unplug");
-        const plug = bench.activity("plug");
-        const wireOutcome = bench.choice("wireOutcome");
-        const portOutcome = bench.choice("portOutcome");
+      bind(clusterContext) {
+        const context = createMembershipContext(clusterContext);
+        const { wireDown, portDown } = context.state;
+        const cut = context.activity("cut");
+        const repair = context.activity("mend");
+        const unplug = context.activity("unplug");
+        const plug = context.activity("plug");
+        const wireOutcome = context.choice("wireOutcome");
+        const portOutcome = context.choice("portOutcome");
         return {
-          hears: {
+          onSignal: {
             begin() {
               for (const [wire, { spec }] of all.entries()) cut.start(wire, spec.life);
               if (nic) for (const port of portDown.keys()) unplug.start(port, nic.life);
             },
           },
-          ends: {
-            cut: (wire) => turn(bench, wireDown, wire, 1, startRepair(mend, wireOutcome, wire, all[wire]!.spec)),
+          onComplete: {
+            cut: (wire) =>
+              setDown(context, wireDown, wire, 1, startNetworkRepair(repair, wireOutcome, wire, all[wire]!.spec)),
             mend(wire) {
               cut.start(wire, all[wire]!.spec.life);
-              turn(bench, wireDown, wire, 0);
+              setDown(context, wireDown, wire, 0);
             },
-            unplug: (port) => turn(bench, portDown, port, 1, startRepair(plug, portOutcome, port, nic!)),
+            unplug: (port) => setDown(context, portDown, port, 1, startNetworkRepair(plug, portOutcome, port, nic!)),
             plug(port) {
               unplug.start(port, nic!.life);
-              turn(bench, portDown, port, 0);
+              setDown(context, portDown, port, 0);
             },
           },
           countFailed(counts, from) {
@@ -75,7 +76,7 @@ export const wires: ClusterPart = {
               for (const wire of wires) counts[from + j]! += wireDown[wire]!;
             for (const down of portDown) counts[from + named.length]! += down;
           },
-          blames: {
+          origins: {
             cut: (wire) => wireOrigin[wire]!,
             mend: (wire) => wireOrigin[wire]!,
             unplug: () => portOrigin,
@@ -88,7 +89,7 @@ export const wires: ClusterPart = {
 };
 
 /** Returns the downtime origins of a network. Its faults are in the same disruption class as node failures. */
-const originsOf = ({ links, switch: hasSwitches, nic }: NetworkSpec): Origin[] =>
+const listOrigins = ({ links, switch: hasSwitches, nic }: NetworkSpec): DowntimeOrigin[] =>
   [...(links.length > 0 ? ["link"] : []), ...(hasSwitches ? ["switch"] : []), ...(nic ? ["nic"] : [])].map((name) => ({
     name,
     disruption: "node",
@@ -98,25 +99,25 @@ const originsOf = ({ links, switch: hasSwitches, nic }: NetworkSpec): Origin[] =
  * Marks a link, switch or port as down or up, which may change connectivity. The loss of a redundant path goes
  * unnoticed.
  */
-function turn(
-  { mark, signals }: GroupsBench,
+function setDown(
+  { mark, signals }: MembershipMechanismContext,
   down: Int32Array,
   subject: number,
   value: 0 | 1,
   timelines?: number,
 ): void {
   down[subject] = value;
-  mark(Mark.WIRE_TURNED, subject);
-  signals.contactTurned(timelines);
+  mark(ObserverEventKind.LINK_CHANGED, subject);
+  signals.connectivityChanged(timelines);
 }
 
 /** Returns the indexes of identical links and switches, grouped under a name made from their racks. */
-function wiresByName({ topology, plan }: Membership): { name: string; fault: string; wires: number[] }[] {
-  const rack = (place: number) => plan.network.racks[place % topology.racks]!.name;
-  const nameOf = topology.wires.map(({ kind, from, to }) =>
+function groupWiresByName({ topology, plan }: CompiledMembership): { name: string; fault: string; wires: number[] }[] {
+  const rack = (index: number) => plan.network.racks[index % topology.racks]!.name;
+  const names = topology.wires.map(({ kind, from, to }) =>
     kind === "link" ? `link ${rack(from)}–${rack(to)}` : `switch ${rack(from)}`,
   );
-  const named = new Map(nameOf.map((name) => [name, [] as number[]]));
-  for (const [wire, name] of nameOf.entries()) named.get(name)!.push(wire);
+  const named = new Map(names.map((name) => [name, [] as number[]]));
+  for (const [wire, name] of names.entries()) named.get(name)!.push(wire);
   return [...named].map(([name, wires]) => ({ name, fault: topology.wires[wires[0]!]!.kind, wires }));
 }

@@ -1,23 +1,23 @@
-import type { Activity, Choice } from "../../../kernel/assembly/part.js";
-import type { ClusterPart } from "../../clusterPart.js";
+import type { ActivityHandle, WeightedBranchChooser } from "../../../kernel/assembly/part.js";
+import type { ClusterMechanism } from "../../clusterPart.js";
 import type { FencingSpec } from "../../fencing/fencingSpec.js";
-import { Shot } from "../../fencing/fencingSpec.js";
-import type { NodeId, OriginId } from "../../ids.js";
-import { become } from "../../node/nodes.js";
-import { Mark, Role } from "../../vocabulary.js";
-import { Few } from "../few.js";
-import { type GroupsBench, withGroups } from "../groupsBench.js";
+import { FencingStage } from "../../fencing/fencingSpec.js";
+import type { DowntimeOriginId, NodeId } from "../../ids.js";
+import { setNodeRole } from "../../node/nodes.js";
+import { NodeRole, ObserverEventKind } from "../../vocabulary.js";
+import { SparseSetCache } from "../few.js";
+import { createMembershipContext, type MembershipMechanismContext } from "../groupsBench.js";
 
-const { LOST, BROKEN } = Role;
+const { LOST, BROKEN } = NodeRole;
 
-interface Fencing extends GroupsBench {
+interface FencingContext extends MembershipMechanismContext {
   /** The nodes for which fencing is pending or in progress. */
-  readonly targets: Few;
+  readonly targets: SparseSetCache;
   readonly spec: FencingSpec;
-  readonly aim: Activity;
-  readonly fence: Activity;
-  readonly confirm: Activity;
-  readonly attempt: Choice;
+  readonly aim: ActivityHandle;
+  readonly fence: ActivityHandle;
+  readonly confirm: ActivityHandle;
+  readonly attempt: WeightedBranchChooser;
   /**
    * Per node: its `FencingStage`, the number of failed attempts, and 0 or 1 + the origin of the fault that caused the
    * fencing.
@@ -26,15 +26,15 @@ interface Fencing extends GroupsBench {
   readonly tries: Int32Array;
   readonly blame: Int32Array;
   /** One cell: the number of nodes being fenced. */
-  readonly open: Int32Array;
+  readonly inProgress: Int32Array;
   /** Probabilities that an attempt succeeds and that it fails. */
-  readonly odds: readonly number[];
+  readonly weights: readonly number[];
 }
 
 /**
  * Mechanism for fencing (STONITH): a group makes sure that a lost node is off before it takes over that node's work.
  */
-export const fencing: ClusterPart = {
+export const fencingMechanism: ClusterMechanism = {
   name: "fencing",
   /** The fault of being fenced, after which the node reboots automatically. */
   faults({ membership }) {
@@ -54,30 +54,34 @@ export const fencing: ClusterPart = {
       },
       /** Whether a fence action succeeds: 0 = yes, 1 = no. */
       choices: { fencing: { of: "node" } },
-      bind(bench) {
-        const shot = bench.view("node", "shot");
-        const own: Fencing = {
+      bind(base) {
+        const shot = base.view("node", "shot");
+        const context: FencingContext = {
           spec,
-          aim: bench.activity("aim"),
-          fence: bench.activity("fence"),
-          confirm: bench.activity("confirm"),
-          attempt: bench.choice("fencing"),
+          aim: base.activity("aim"),
+          fence: base.activity("fence"),
+          confirm: base.activity("confirm"),
+          attempt: base.choice("fencing"),
           shot,
-          targets: new Few(shot.length, (node) => shot[node] !== Shot.NONE),
-          tries: bench.view("node", "tries"),
-          blame: bench.view("node", "blame"),
-          open: bench.view("whole", "shots"),
-          odds: [spec.success, 1 - spec.success],
-          ...withGroups(bench),
+          targets: new SparseSetCache(shot.length, (node) => shot[node] !== FencingStage.NONE),
+          tries: base.view("node", "tries"),
+          blame: base.view("node", "blame"),
+          inProgress: base.view("whole", "shots"),
+          weights: [spec.success, 1 - spec.success],
+          ...createMembershipContext(base),
         };
         return {
-          ends: {
-            aim: (node) => (spec.watchdog ? relyOnWatchdog(own, node) : fire(own, node)),
-            fence: (node) => fenceEnded(own, node),
-            confirm: (node) => switchedOff(own, node),
+          onComplete: {
+            aim: (node) => (spec.watchdog ? onWatchdogWaitEnd(context, node) : startAttempt(context, node)),
+            fence: (node) => onAttemptEnd(context, node),
+            confirm: (node) => confirmFenced(context, node),
           },
-          hears: { wantedOff: (wanted, origin) => aimAt(own, wanted, origin) },
-          answers: { canFence: () => true, fencedNow: () => own.open[0]!, shotAt: (node) => own.shot[node]! },
+          onSignal: { fencingRequested: (wanted, origin) => setTargets(context, wanted, origin) },
+          onGate: {
+            canFence: () => true,
+            countBeingFenced: () => context.inProgress[0]!,
+            fencingStage: (node) => context.shot[node]!,
+          },
         };
       },
     };
@@ -85,41 +89,45 @@ export const fencing: ClusterPart = {
 };
 
 /** Starts fencing the nodes that the groups want off, and cancels it for nodes that no remaining group wants off. */
-function aimAt(own: Fencing, wanted: ReadonlySet<NodeId>, origin: OriginId): void {
-  const { shot, targets, open } = own;
-  for (const node of targets.all(open[0]!)) if (!wanted.has(node)) callOff(own, node);
+function setTargets(context: FencingContext, wanted: ReadonlySet<NodeId>, origin: DowntimeOriginId): void {
+  const { shot, targets, inProgress } = context;
+  for (const node of targets.list(inProgress[0]!)) if (!wanted.has(node)) cancelFencing(context, node);
   if (wanted.size === 0) return;
-  for (const node of [...wanted].filter((one) => shot[one] === Shot.NONE).sort((a, b) => a - b)) {
-    takeAim(own, node, origin);
-    targets.note(node);
+  for (const node of [...wanted].filter((node) => shot[node] === FencingStage.NONE).sort((a, b) => a - b)) {
+    startDelay(context, node, origin);
+    targets.track(node);
   }
 }
 
-function takeAim({ spec, nodes, aim, shot, blame, open }: Fencing, node: NodeId, origin: OriginId): void {
+function startDelay(
+  { spec, nodes, aim, shot, blame, inProgress }: FencingContext,
+  node: NodeId,
+  origin: DowntimeOriginId,
+): void {
   const delay = nodes.slotOf[node]! >= 0 ? spec.delayIfServing : spec.delay;
-  open[0]!++;
-  shot[node] = Shot.AIMED;
+  inProgress[0]!++;
+  shot[node] = FencingStage.PENDING;
   blame[node] = 1 + origin;
   aim.start(node, spec.watchdog?.wait ?? delay);
 }
 
 /** Cancels fencing, unless the fence action has already been issued. */
-function callOff(own: Fencing, node: NodeId): void {
-  if (own.shot[node] === Shot.FIRED) return;
-  own.aim.cancel(node);
-  own.confirm.cancel(node);
-  settled(own, node);
+function cancelFencing(context: FencingContext, node: NodeId): void {
+  if (context.shot[node] === FencingStage.IN_PROGRESS) return;
+  context.aim.cancel(node);
+  context.confirm.cancel(node);
+  clearFencing(context, node);
 }
 
-function settled({ shot, tries, blame, open }: Fencing, node: NodeId): void {
-  open[0]!--;
-  shot[node] = Shot.NONE;
+function clearFencing({ shot, tries, blame, inProgress }: FencingContext, node: NodeId): void {
+  inProgress[0]!--;
+  shot[node] = FencingStage.NONE;
   tries[node] = 0;
   blame[node] = 0;
 }
 
-function fire({ spec, shot, fence }: Fencing, node: NodeId): void {
-  shot[node] = Shot.FIRED;
+function startAttempt({ spec, shot, fence }: FencingContext, node: NodeId): void {
+  shot[node] = FencingStage.IN_PROGRESS;
   fence.start(node, spec.action);
 }
 
@@ -127,46 +135,46 @@ function fire({ spec, shot, fence }: Fencing, node: NodeId): void {
  * Handles the end of a fence action: the node is off, the action is retried, or after the last attempt an operator is
  * called.
  */
-function fenceEnded(own: Fencing, node: NodeId): void {
-  const { spec, nodes, membership, attempt, odds, tries } = own;
+function onAttemptEnd(context: FencingContext, node: NodeId): void {
+  const { spec, nodes, membership, attempt, weights, tries } = context;
   const fault = nodes.fault[node]!;
-  const isDead = fault >= 0 && membership.sharesPower[fault]!;
-  if (!isDead && attempt(node, odds) === 0) return switchedOff(own, node);
-  own.mark(Mark.FENCE_FAILED, node);
+  const isDeviceDown = fault >= 0 && membership.sharesPower[fault]!;
+  if (!isDeviceDown && attempt(node, weights) === 0) return confirmFenced(context, node);
+  context.mark(ObserverEventKind.FENCE_FAILED, node);
   tries[node]!++;
-  if (tries[node]! < spec.attempts) return fire(own, node);
-  askPerson(own, node);
+  if (tries[node]! < spec.attempts) return startAttempt(context, node);
+  escalateToOperator(context, node);
 }
 
 /**
  * Handles the end of the wait for a node's watchdog. A dead or inquorate node is off by now. A node that also has
  * quorum does not self-fence, so an operator is called.
  */
-function relyOnWatchdog(own: Fencing, node: NodeId): void {
-  if (own.nodes.role[node]! >= LOST || own.state.may[node] === 0) return switchedOff(own, node);
-  own.mark(Mark.FENCE_FAILED, node);
-  askPerson(own, node);
+function onWatchdogWaitEnd(context: FencingContext, node: NodeId): void {
+  if (context.nodes.role[node]! >= LOST || context.state.may[node] === 0) return confirmFenced(context, node);
+  context.mark(ObserverEventKind.FENCE_FAILED, node);
+  escalateToOperator(context, node);
 }
 
-function askPerson({ spec, shot, confirm }: Fencing, node: NodeId): void {
-  shot[node] = Shot.ASKED;
+function escalateToOperator({ spec, shot, confirm }: FencingContext, node: NodeId): void {
+  shot[node] = FencingStage.MANUAL;
   confirm.start(node, spec.confirm);
 }
 
 /** Records that a node is off and that all groups know it. It reboots if it had not failed. */
-function switchedOff(own: Fencing, node: NodeId): void {
-  const { nodes, work, signals, membership } = own;
-  const origin = own.blame[node]! - 1;
-  settled(own, node);
-  own.mark(Mark.FENCED, node);
+function confirmFenced(context: FencingContext, node: NodeId): void {
+  const { nodes, work, signals, membership } = context;
+  const origin = context.blame[node]! - 1;
+  clearFencing(context, node);
+  context.mark(ObserverEventKind.FENCED, node);
   if (nodes.role[node]! < LOST) {
-    signals.workLeft(node, origin);
-    nodes.fault[node] = membership.fenced;
+    signals.workAbandoned(node, origin);
+    nodes.fault[node] = membership.fencedFault;
     work.unfinished[node] = 0;
   }
-  signals.nodeOff(node);
+  signals.nodeConfirmedOff(node);
   if (nodes.role[node]! > LOST) return;
-  signals.detectionOff(node);
-  become(nodes, node, BROKEN);
-  signals.toRepair(node);
+  signals.detectionCanceled(node);
+  setNodeRole(nodes, node, BROKEN);
+  signals.repairRequested(node);
 }

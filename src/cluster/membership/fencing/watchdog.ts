@@ -1,21 +1,21 @@
-import type { Activity } from "../../../kernel/assembly/part.js";
-import type { ClusterBench, ClusterPart } from "../../clusterPart.js";
+import type { ActivityHandle } from "../../../kernel/assembly/part.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../../clusterPart.js";
 import type { WatchdogSpec } from "../../fencing/fencingSpec.js";
-import type { FaultId, NodeId, OriginId } from "../../ids.js";
-import { become } from "../../node/nodes.js";
-import { Role } from "../../vocabulary.js";
+import type { DowntimeOriginId, NodeFaultId, NodeId } from "../../ids.js";
+import { setNodeRole } from "../../node/nodes.js";
+import { NodeRole } from "../../vocabulary.js";
 
-interface Watchdog extends ClusterBench {
+interface WatchdogContext extends ClusterMechanismContext {
   readonly spec: WatchdogSpec;
-  readonly timer: Activity;
+  readonly timer: ActivityHandle;
   /** Index of the fault of a fenced node. */
-  readonly fenced: FaultId;
+  readonly fencedFault: NodeFaultId;
   /** Per node: 0, or 1 + the origin of the fault for which its watchdog timer is running. */
   readonly runs: Int32Array;
 }
 
 /** Mechanism for self-fencing: a serving node that loses quorum is reset by its watchdog, as with diskless SBD. */
-export const watchdog: ClusterPart = {
+export const watchdogMechanism: ClusterMechanism = {
   name: "watchdog",
   build({ membership, nodes }) {
     const spec = membership?.plan.fencing?.watchdog;
@@ -31,17 +31,19 @@ export const watchdog: ClusterPart = {
         },
       ],
       activities: { watchdog: { of: "node", reaction: true } },
-      bind(bench) {
-        const own: Watchdog = {
+      bind(base) {
+        const context: WatchdogContext = {
           spec,
-          timer: bench.activity("watchdog"),
-          fenced: membership.fenced,
-          runs: bench.view("watchdog", "runs"),
-          ...bench,
+          timer: base.activity("watchdog"),
+          fencedFault: membership.fencedFault,
+          runs: base.view("watchdog", "runs"),
+          ...base,
         };
         return {
-          ends: { watchdog: (node) => resets(own, node) },
-          hears: { judged: (node, may, works, origin) => watch(own, node, may, works, origin) },
+          onComplete: { watchdog: (node) => resetNode(context, node) },
+          onSignal: {
+            nodeEvaluated: (node, hasQuorum, works, origin) => updateTimer(context, node, hasQuorum, works, origin),
+          },
         };
       },
     };
@@ -52,22 +54,28 @@ export const watchdog: ClusterPart = {
  * Starts the watchdog timer of a node that is working without quorum. It keeps running even if the node stops its
  * service in time. Regaining quorum cancels it.
  */
-function watch({ spec, nodes, timer, runs }: Watchdog, node: NodeId, may: boolean, works: boolean, origin: OriginId) {
-  if (runs[node]! > 0 && (may || nodes.role[node]! >= Role.LOST)) {
+function updateTimer(
+  { spec, nodes, timer, runs }: WatchdogContext,
+  node: NodeId,
+  hasQuorum: boolean,
+  works: boolean,
+  origin: DowntimeOriginId,
+) {
+  if (runs[node]! > 0 && (hasQuorum || nodes.role[node]! >= NodeRole.LOST)) {
     runs[node] = 0;
     timer.cancel(node);
-  } else if (runs[node] === 0 && works && !may) {
+  } else if (runs[node] === 0 && works && !hasQuorum) {
     runs[node] = 1 + origin;
     timer.start(node, spec.timeout);
   }
 }
 
 /** Resets a node, which reboots at once. The others are not told, and assume that it is off after their wait. */
-function resets({ nodes, work, signals, fenced, runs }: Watchdog, node: NodeId): void {
-  signals.workLeft(node, runs[node]! - 1);
+function resetNode({ nodes, work, signals, fencedFault, runs }: WatchdogContext, node: NodeId): void {
+  signals.workAbandoned(node, runs[node]! - 1);
   runs[node] = 0;
-  nodes.fault[node] = fenced;
+  nodes.fault[node] = fencedFault;
   work.unfinished[node] = 0;
-  become(nodes, node, Role.BROKEN);
-  signals.toRepair(node);
+  setNodeRole(nodes, node, NodeRole.BROKEN);
+  signals.repairRequested(node);
 }

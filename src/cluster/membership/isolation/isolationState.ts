@@ -1,8 +1,8 @@
-import type { Activity, Choice, Owned } from "../../../kernel/assembly/part.js";
-import type { CutTimeline, PartitionHandling } from "./partitionHandling.js";
+import type { ActivityHandle, MechanismDeclarations, WeightedBranchChooser } from "../../../kernel/assembly/part.js";
+import type { PartitionFailoverTiming, PlatformPartitionBehavior } from "./partitionHandling.js";
 
 /** Whether clients, and any arbiter outside the cluster, can reach a node. */
-export const Reach = {
+export const ClientReachability = {
   REACHABLE: 0,
   /** On the losing side of a partition. Other hosts on that side can still reach it. */
   CUT_OFF: 1,
@@ -14,7 +14,7 @@ export const Reach = {
  * Why a node that was serving holds its slot without serving it, which determines what happens when it is reachable
  * again.
  */
-export const Interruption = {
+export const IsolatedNodePauseState = {
   NONE: 0,
   /** The platform has not detected the cut. The node can resume where it stopped. */
   UNDETECTED: 1,
@@ -29,7 +29,7 @@ export const Interruption = {
 } as const;
 
 /** How far the platform has progressed in handling the current network cut (see `PartitionFailoverTiming`). */
-export const Stage = {
+export const PartitionHandlingStage = {
   /** No cut is waiting for the platform to act. */
   NONE: 0,
   UNDETECTED: 1,
@@ -40,7 +40,7 @@ export const Stage = {
 } as const;
 
 /** The additional state, activities and choices of a cluster whose network faults are handled by a platform. */
-export const ISOLATION = {
+export const PARTITION_STATE_DECLARATIONS = {
   groups: [
     { name: "cut", size: 1, fields: { stage: "value", timeline: "value", total: "value", undetected: "label" } },
   ],
@@ -53,10 +53,10 @@ export const ISOLATION = {
   },
   /** Which class of timelines this cut follows. */
   choices: { cutTimeline: { of: "whole" } },
-} as const satisfies Omit<Owned, "name"> & { nodeFields: unknown };
+} as const satisfies Omit<MechanismDeclarations, "name"> & { nodeFields: unknown };
 
 /** Views of the cells that `PARTITION_STATE_DECLARATIONS` declares. */
-export interface IsolationState {
+export interface PlatformPartitionState {
   /** Per node: its `ClientReachability` now, and as of the platform's last decision. */
   readonly reach: Int32Array;
   readonly knownReach: Int32Array;
@@ -76,21 +76,23 @@ export interface IsolationState {
 }
 
 /** A platform's handling of network faults, bound to a world. */
-export interface Isolation extends IsolationState {
-  readonly handling: PartitionHandling;
-  readonly advance: Activity;
-  readonly resume: Activity;
-  readonly chooseTimeline: Choice;
+export interface PlatformPartitionContext extends PlatformPartitionState {
+  readonly handling: PlatformPartitionBehavior;
+  readonly advance: ActivityHandle;
+  readonly resume: ActivityHandle;
+  readonly chooseTimeline: WeightedBranchChooser;
   /** All timelines in one list, and for each set its offset in that list and its probabilities. */
-  readonly timelines: readonly CutTimeline[];
+  readonly timelines: readonly PartitionFailoverTiming[];
   readonly sets: readonly { readonly offset: number; readonly shares: readonly number[] }[];
 }
 
 /** Returns whether the platform has detected all current cuts. */
-export const isDetected = ({ stage }: IsolationState): boolean =>
-  stage[0] === Stage.NONE || stage[0] === Stage.DETECTED;
+export const isPartitionDetected = ({ stage }: PlatformPartitionState): boolean =>
+  stage[0] === PartitionHandlingStage.NONE || stage[0] === PartitionHandlingStage.DETECTED;
 
-export function viewIsolation(view: (group: string, field: string) => Int32Array): IsolationState {
+export function createPlatformPartitionState(
+  view: (group: string, field: string) => Int32Array,
+): PlatformPartitionState {
   return {
     reach: view("node", "reach"),
     knownReach: view("node", "knownReach"),

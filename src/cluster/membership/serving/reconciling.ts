@@ -1,31 +1,31 @@
-import type { ClusterPart } from "../../clusterPart.js";
-import { become } from "../../node/nodes.js";
-import { Role } from "../../vocabulary.js";
-import { serve, slotLost } from "../../work/work.js";
+import type { ClusterMechanism } from "../../clusterPart.js";
+import { setNodeRole } from "../../node/nodes.js";
+import { NodeRole } from "../../vocabulary.js";
+import { recordSlotLoss, serveSlot } from "../../work/work.js";
 
 /**
  * Mechanism for recovery from a split-brain: when two writers reconnect, the service is down until their data is
  * reconciled.
  */
-export const reconciling: ClusterPart = {
+export const splitBrainRecoveryMechanism: ClusterMechanism = {
   name: "reconciling",
   build({ membership }) {
     if (!membership) return undefined;
-    const { resync: law } = membership.plan.network;
+    const { resync: distribution } = membership.plan.network;
     return {
       activities: { resync: { of: "node" } },
-      bind(bench) {
-        const { nodes } = bench;
-        const resync = bench.activity("resync");
+      bind(context) {
+        const { nodes } = context;
+        const resync = context.activity("resync");
         return {
-          ends: { resync: (node) => serve(bench, node) },
-          hears: {
-            writersMet(node, origin) {
-              slotLost(bench, nodes.slotOf[node]!, origin);
-              become(nodes, node, Role.RECONCILING);
-              resync.start(node, law);
+          onComplete: { resync: (node) => serveSlot(context, node) },
+          onSignal: {
+            writersReconnected(node, origin) {
+              recordSlotLoss(context, nodes.slotOf[node]!, origin);
+              setNodeRole(nodes, node, NodeRole.RECONCILING);
+              resync.start(node, distribution);
             },
-            reconcilingOff: (node) => resync.cancel(node),
+            reconcileCanceled: (node) => resync.cancel(node),
           },
         };
       },

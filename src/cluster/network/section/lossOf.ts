@@ -1,17 +1,21 @@
-import { lawOf } from "../../../input/distributions/law.js";
-import type { LawNotation } from "../../../input/distributions/lawNotation.js";
-import { shifted } from "../../../kernel/distributions/composite/shifted.js";
-import { sumOf } from "../../../kernel/distributions/composite/sum.js";
-import type { Law } from "../../../kernel/distributions/law.js";
+import { buildDistribution } from "../../../input/distributions/law.js";
+import type { DistributionNotation } from "../../../input/distributions/lawNotation.js";
+import { shiftDistribution } from "../../../kernel/distributions/composite/shifted.js";
+import { convolve } from "../../../kernel/distributions/composite/sum.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
-import { wholePower } from "../../detectors/falseSuspicion.js";
-import { burstsOf, type GilbertElliott } from "../../detectors/gilbertElliott.js";
-import { burstyCycle, independentCycle, type Watching } from "../../detectors/suspicionCycle.js";
-import type { SuspicionSpec } from "../networkSpec.js";
-import type { WrittenNetwork } from "./networkSchema.js";
+import { integerPower } from "../../detectors/falseSuspicion.js";
+import { createBurstyLink, type GilbertElliottLink } from "../../detectors/gilbertElliott.js";
+import {
+  burstyLossSuspicionCycle,
+  type HeartbeatConfig,
+  independentLossSuspicionCycle,
+} from "../../detectors/suspicionCycle.js";
+import type { FalseSuspicionSpec } from "../networkSpec.js";
+import type { RawNetwork } from "./networkSchema.js";
 
 /** Returns the heartbeat settings of a detection time, or undefined if it is not specified by heartbeats. */
-export function heartbeatsOf(detection: LawNotation): Watching | undefined {
+export function getHeartbeatConfig(detection: DistributionNotation): HeartbeatConfig | undefined {
   return typeof detection === "object" ? detection.heartbeat : undefined;
 }
 
@@ -19,45 +23,58 @@ export function heartbeatsOf(detection: LawNotation): Watching | undefined {
  * Returns the distribution of the time from a failure to its detection, accounting for heartbeats lost before the
  * failure and for latency.
  */
-export function detectionLaw(notation: LawNotation, network: WrittenNetwork | undefined): Law {
-  const watching = heartbeatsOf(notation);
-  if (watching === undefined || network === undefined) return lawOf(notation);
-  const link = linkOf(network);
-  return later(link === undefined ? lawOf(notation) : cycleOf(link, watching).crash, network);
+export function buildDetectionDistribution(
+  notation: DistributionNotation,
+  network: RawNetwork | undefined,
+): Distribution {
+  const heartbeat = getHeartbeatConfig(notation);
+  if (heartbeat === undefined || network === undefined) return buildDistribution(notation);
+  const link = buildLossModel(network);
+  return addLatency(
+    link === undefined ? buildDistribution(notation) : buildSuspicionCycle(link, heartbeat).crash,
+    network,
+  );
 }
 
 /** Returns how live nodes are falsely suspected on a network that loses heartbeats, or undefined if they never are. */
-export function suspicionOf(network: WrittenNetwork, watching: Watching): SuspicionSpec | undefined {
-  const link = linkOf(network);
+export function buildFalseSuspicionSpec(
+  network: RawNetwork,
+  heartbeat: HeartbeatConfig,
+): FalseSuspicionSpec | undefined {
+  const link = buildLossModel(network);
   if (link === undefined) return undefined;
-  const { first, again, heard } = cycleOf(link, watching);
+  const { first, again, heard } = buildSuspicionCycle(link, heartbeat);
   return first.mean < Number.POSITIVE_INFINITY ? { first, again, heard, link } : undefined;
 }
 
 /** Returns the model of a node's heartbeats being lost on all rings at once, or undefined if none is lost. */
-function linkOf({ loss, rings = 1 }: WrittenNetwork): GilbertElliott | undefined {
+function buildLossModel({ loss, rings = 1 }: RawNetwork): GilbertElliottLink | undefined {
   if (loss === undefined) return undefined;
   if (typeof loss === "number") {
-    const seen = wholePower(loss, rings);
-    return seen > 0 ? { lossGood: seen, lossBad: seen, toBad: 0.5, toGood: 0.5 } : undefined;
+    const combined = integerPower(loss, rings);
+    return combined > 0 ? { lossGood: combined, lossBad: combined, toBad: 0.5, toGood: 0.5 } : undefined;
   }
-  if ("share" in loss) return loss.share > 0 ? burstsOf(loss.share, loss.burst) : undefined;
+  if ("share" in loss) return loss.share > 0 ? createBurstyLink(loss.share, loss.burst) : undefined;
   return { lossGood: loss.good, lossBad: loss.bad, toBad: loss.toBad, toGood: loss.toGood };
 }
 
-const cycleOf = (link: GilbertElliott, watching: Watching) =>
-  link.lossGood === link.lossBad ? independentCycle(link.lossGood, watching) : burstyCycle(link, watching);
+const buildSuspicionCycle = (link: GilbertElliottLink, heartbeat: HeartbeatConfig) =>
+  link.lossGood === link.lossBad
+    ? independentLossSuspicionCycle(link.lossGood, heartbeat)
+    : burstyLossSuspicionCycle(link, heartbeat);
 
 /** Returns the one-way heartbeat latency, or undefined if it is zero. */
-export function latencyOf({ latency, jitter = 0 }: WrittenNetwork): Law | undefined {
+export function buildHeartbeatLatency({ latency, jitter = 0 }: RawNetwork): Distribution | undefined {
   if (latency === undefined || latency === "immediate" || latency === 0) return undefined;
   if (typeof latency === "number" && jitter > 0) return uniform({ from: latency - jitter, to: latency + jitter });
-  return lawOf(latency);
+  return buildDistribution(latency);
 }
 
 /** Adds the network's latency to a detection time. */
-function later(detection: Law, network: WrittenNetwork): Law {
-  const latency = latencyOf(network);
+function addLatency(detection: Distribution, network: RawNetwork): Distribution {
+  const latency = buildHeartbeatLatency(network);
   if (latency === undefined) return detection;
-  return latency.kind === "deterministic" ? shifted({ by: latency.mean, law: detection }) : sumOf(detection, latency);
+  return latency.kind === "deterministic"
+    ? shiftDistribution({ by: latency.mean, distribution: detection })
+    : convolve(detection, latency);
 }

@@ -1,48 +1,56 @@
 import { z } from "zod";
-import { law, life } from "../../../input/distributions/lawNotation.js";
-import { block, count, duration, share } from "../../../input/document/fields.js";
-import { name } from "../../../input/document/name.js";
-import { PARTITIONS } from "../partitions.js";
+import { distributionSchema, timeToFailureSchema } from "../../../input/distributions/lawNotation.js";
+import {
+  durationSchema,
+  fractionSchema,
+  positiveIntegerSchema,
+  strictObjectSchema,
+} from "../../../input/document/fields.js";
+import { nameSchema } from "../../../input/document/name.js";
+import { PARTITION_KINDS } from "../partitions.js";
 
 /** Schema fields for the failure and repair times of a network element or a witness. */
-export const wire = {
-  life: life.optional().describe("Time until it fails."),
-  repair: law.optional().describe("Until it works again."),
+export const networkFailureSchemaFields = {
+  life: timeToFailureSchema.optional().describe("Time until it fails."),
+  repair: distributionSchema.optional().describe("Until it works again."),
 };
 
-const rack = block({
-  name: name.describe("What links and votes call it."),
+const rack = strictObjectSchema({
+  name: nameSchema.describe("What links and votes call it."),
   nodes: z
     .int()
     .min(0)
     .max(10_000)
     .describe("Nodes in it, in order of their numbers; 0 = a switch that only joins others."),
-  crews: count.max(100_000).optional().describe("Repair crews that work in this rack alone."),
+  crews: positiveIntegerSchema.max(100_000).optional().describe("Repair crews that work in this rack alone."),
   votes: z.int().min(0).max(100).optional().describe("Votes of each of its nodes; 1 unless told."),
 });
 
-const link = block({
-  between: z.array(name).length(2, "names two racks").describe("The two racks it joins."),
-  paths: count.max(64).optional().describe("Lines side by side, each with a life of its own; 1 unless told."),
-  ...wire,
+const link = strictObjectSchema({
+  between: z.array(nameSchema).length(2, "names two racks").describe("The two racks it joins."),
+  paths: positiveIntegerSchema
+    .max(64)
+    .optional()
+    .describe("Lines side by side, each with a life of its own; 1 unless told."),
+  ...networkFailureSchemaFields,
 });
 
 const loss = z
   .union([
-    share,
-    block({
-      share: share.describe("Share of all heartbeats lost."),
+    fractionSchema,
+    strictObjectSchema({
+      share: fractionSchema.describe("Share of all heartbeats lost."),
       burst: z
         .number()
         .min(1)
         .max(1e6)
         .describe("Heartbeats lost in a row, on average: a burst loses all of them, and between bursts none is lost."),
     }),
-    block({
-      good: share.describe("Share lost while the line is good."),
-      bad: share.describe("Share lost while it is bad."),
-      toBad: share.describe("Chance that it turns bad, from one heartbeat to the next."),
-      toGood: share.describe("Chance that it turns good again."),
+    strictObjectSchema({
+      good: fractionSchema.describe("Share lost while the line is good."),
+      bad: fractionSchema.describe("Share lost while it is bad."),
+      toBad: fractionSchema.describe("Chance that it turns bad, from one heartbeat to the next."),
+      toGood: fractionSchema.describe("Chance that it turns good again."),
     }),
   ])
   .describe(
@@ -52,23 +60,23 @@ const loss = z
   );
 
 const nodeName = z.string().regex(/^node-[1-9]\d{0,4}$/, "a node is named node-1, node-2…");
-const partition = block({
+const partition = strictObjectSchema({
   kind: z
-    .enum(PARTITIONS)
+    .enum(PARTITION_KINDS)
     .describe(
       "split: two sides hear nothing of one another; one-way: the second does not hear the first; bridge: two halves, and " +
         "nodes that both reach; ring: each node reaches a majority, no two the same; one: any one node alone; majority: any " +
         "bare majority and the others.",
     ),
   between: z
-    .array(name)
+    .array(nameSchema)
     .length(2, "names two racks")
     .optional()
     .describe(
       "split, one-way: these two racks, while all others reach both. One-way: the second does not hear the first.",
     ),
   racks: z
-    .array(name)
+    .array(nameSchema)
     .min(1)
     .max(1000)
     .optional()
@@ -79,12 +87,12 @@ const partition = block({
     .max(1000)
     .optional()
     .describe("The same by node: [node-1, node-2]. Of a bridge unless told: the node in the middle."),
-  life: life.optional().describe("From its end, or the start, until it comes."),
-  repair: law.optional().describe("How long it lasts."),
+  life: timeToFailureSchema.optional().describe("From its end, or the start, until it comes."),
+  repair: distributionSchema.optional().describe("How long it lasts."),
 });
 
 /** Schema of the `network:` section: the topology and how it fails. */
-export const network = block({
+export const networkSchema = strictObjectSchema({
   racks: z
     .array(rack)
     .min(1)
@@ -92,28 +100,34 @@ export const network = block({
     .optional()
     .describe("Racks, rooms or sites, each with a switch; one with all nodes unless told."),
   links: z.array(link).max(5000).optional().describe("Links between racks; one between every two unless told."),
-  link: block(wire).optional().describe("How links fail where they do not say it themselves."),
-  rings: count
+  link: strictObjectSchema(networkFailureSchemaFields)
+    .optional()
+    .describe("How links fail where they do not say it themselves."),
+  rings: positiveIntegerSchema
     .max(4)
     .optional()
     .describe("Networks apart from one another, for redundant heartbeat paths; 1 unless told."),
-  switch: block(wire)
+  switch: strictObjectSchema(networkFailureSchemaFields)
     .optional()
     .describe("The switch of each rack on each ring fails too; without this it never does."),
-  nic: block(wire).optional().describe("The port of each node on each ring fails too; without this it never does."),
-  detection: law
+  nic: strictObjectSchema(networkFailureSchemaFields)
+    .optional()
+    .describe("The port of each node on each ring fails too; without this it never does."),
+  detection: distributionSchema
     .optional()
     .describe(
       "Time until the nodes act on a network fault. Default: detection. A platform uses its own settings instead.",
     ),
   loss: loss.optional(),
-  latency: law
+  latency: distributionSchema
     .optional()
     .describe(
       "What a heartbeat takes from node to node, 5ms or a law; it adds to every detection by heartbeats, and to nothing else: " +
         "requests, takeovers and platforms have times of their own. Detection is (misses − losses in a row)·every − U(0, every) + latency.",
     ),
-  jitter: duration.optional().describe("Beside latency: it is anything from latency − jitter to latency + jitter."),
+  jitter: durationSchema
+    .optional()
+    .describe("Beside latency: it is anything from latency − jitter to latency + jitter."),
   partitions: z
     .array(partition)
     .max(32)
@@ -122,16 +136,16 @@ export const network = block({
       "Faults that cut pairs of nodes though every wire works, as firmware, firewalls and routing do. Nodes that do not hear one " +
         "another both ways are not in one group.",
     ),
-  resync: law
+  resync: distributionSchema
     .optional()
     .describe("After two writers met again, the service stands still this long; manualRecovery unless told."),
 }).describe("Racks and links: which nodes reach one another.");
 
-export type WrittenNetwork = z.output<typeof network>;
+export type RawNetwork = z.output<typeof networkSchema>;
 
 /** The fields of a scenario that the network checks read. */
 export interface NetworkDocument {
-  readonly network?: WrittenNetwork | undefined;
+  readonly network?: RawNetwork | undefined;
   readonly detection?: unknown;
   readonly platform?: unknown;
 }

@@ -1,33 +1,33 @@
-import type { Finding } from "../../../input/diagnostics/problem.js";
-import { type About, section, type Warning } from "../../section.js";
-import type { NetworkSpec, WireSpec } from "../networkSpec.js";
-import { lossFindings } from "./lossChecks.js";
-import { linkFindings, rackFindings } from "./networkChecks.js";
-import { networkOf } from "./networkOf.js";
-import { type NetworkDocument, network as schema } from "./networkSchema.js";
-import { partitionFindings } from "./partitionChecks.js";
+import type { ValidationFinding } from "../../../input/diagnostics/problem.js";
+import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../../section.js";
+import type { NetworkElementFailureSpec, NetworkSpec } from "../networkSpec.js";
+import { validateHeartbeatLoss } from "./lossChecks.js";
+import { validateInterRackLinks, validateRacks } from "./networkChecks.js";
+import { buildNetworkSpec } from "./networkOf.js";
+import { type NetworkDocument, networkSchema as schema } from "./networkSchema.js";
+import { validatePartitions } from "./partitionChecks.js";
 
-type Whole = {
+type SpecFields = {
   readonly nodes: number;
   readonly network?: NetworkSpec | undefined;
   readonly quorum?: object | undefined;
   readonly fencing?: object | undefined;
-  readonly partitionHandling?: { readonly warnings: readonly Warning[] } | undefined;
+  readonly partitionHandling?: { readonly warnings: readonly ScenarioWarning[] } | undefined;
 };
 
 /** The `network:` section of a scenario: racks, links and their failures. */
-export const network = section({
+export const networkSection = defineScenarioSection({
   schema,
   reads: ["nodes", "nodeClasses", "architecture"],
-  spec: ({ network: written }: NetworkDocument, ground) => networkOf(written, ground),
-  findings: (document: NetworkDocument, { nodes }: About): Finding[] => [
-    ...rackFindings(document, nodes),
-    ...linkFindings(document),
-    ...partitionFindings(document, nodes),
-    ...lossFindings(document, nodes),
+  spec: ({ network: raw }: NetworkDocument, context) => buildNetworkSpec(raw, context),
+  findings: (document: NetworkDocument, { nodes }: SectionValidationContext): ValidationFinding[] => [
+    ...validateRacks(document, nodes),
+    ...validateInterRackLinks(document),
+    ...validatePartitions(document, nodes),
+    ...validateHeartbeatLoss(document, nodes),
   ],
   /** Warns about a failover pair whose scenario does not say how it prevents split-brain. */
-  warnings({ nodes, network, quorum, fencing, partitionHandling }: Whole, { design, state, onPlatform }) {
+  warnings({ nodes, network, quorum, fencing, partitionHandling }: SpecFields, { design, state, onPlatform }) {
     if (partitionHandling) return [...partitionHandling.warnings];
     const isFailoverPair = nodes === 2 && design.failsOver && state !== "stateless";
     if (!isFailoverPair || network || quorum || fencing || onPlatform) return [];
@@ -35,9 +35,10 @@ export const network = section({
       "two nodes, no witness, no fencing: that they lose sight of each other is not in these figures (network:)";
     return [{ code: "pair-partition-not-modelled", text }];
   },
-  delays: ({ network }: Whole) => (network ? [...wiresOf(network).map(({ repair }) => repair), network.resync] : []),
-  lives: ({ network }: Whole) => (network ? wiresOf(network).map(({ life }) => life) : []),
-  leavesOut({ network, quorum, fencing, partitionHandling }: Whole) {
+  delays: ({ network }: SpecFields) =>
+    network ? [...listElements(network).map(({ repair }) => repair), network.resync] : [],
+  lifetimes: ({ network }: SpecFields) => (network ? listElements(network).map(({ life }) => life) : []),
+  omissions({ network, quorum, fencing, partitionHandling }: SpecFields) {
     if (partitionHandling) return ["latency and loss in the network; clients on the smaller side of a partition"];
     if (network) return ["latency and loss in the network; clients that reach only some racks"];
     return [quorum || fencing ? "network partitions (network:)" : "network partitions, quorum and split-brain"];
@@ -45,9 +46,14 @@ export const network = section({
 });
 
 /** Returns every element of a network that can fail. */
-const wiresOf = ({ links, partitions = [], switch: box, nic }: NetworkSpec): WireSpec[] => [
+const listElements = ({
+  links,
+  partitions = [],
+  switch: switchSpec,
+  nic,
+}: NetworkSpec): NetworkElementFailureSpec[] => [
   ...links,
   ...partitions,
-  ...(box ? [box] : []),
+  ...(switchSpec ? [switchSpec] : []),
   ...(nic ? [nic] : []),
 ];

@@ -1,8 +1,8 @@
 /** Input to Autopilot. Per server: whether it is present, whether it votes (1 or 0), and its zone index from 0. */
-export interface Servers {
-  readonly there: readonly boolean[];
+export interface AutopilotServers {
+  readonly present: readonly boolean[];
   readonly votes: ArrayLike<number>;
-  readonly zoneOf: ArrayLike<number>;
+  readonly zones: ArrayLike<number>;
 }
 
 /**
@@ -11,33 +11,37 @@ export interface Servers {
  * server from the zone with the most non-voters substitutes.
  * Source: HashiCorp, documentation of Consul's Autopilot (dead server cleanup, redundancy zones).
  */
-export function votersOf({ there, votes, zoneOf }: Servers, redundancyZones: boolean): Int32Array {
-  if (!redundancyZones) return Int32Array.from(there, (is) => (is ? 1 : 0));
-  const voters = new Int32Array(there.length);
-  const zones = zonesIn(zoneOf);
-  const first = new Int32Array(zones).fill(NOBODY);
+export function selectAutopilotVoters(
+  { present, votes, zones: zoneOf }: AutopilotServers,
+  redundancyZones: boolean,
+): Int32Array {
+  if (!redundancyZones) return Int32Array.from(present, (flag) => (flag ? 1 : 0));
+  const voters = new Int32Array(present.length);
+  const zones = countZones(zoneOf);
+  const first = new Int32Array(zones).fill(NONE);
   /** Per zone: the number of present servers that are not voters. */
-  const left = new Int32Array(zones);
-  for (let server = 0; server < there.length; server++) {
-    if (!there[server]) continue;
+  const spares = new Int32Array(zones);
+  for (let server = 0; server < present.length; server++) {
+    if (!present[server]) continue;
     const zone = zoneOf[server]!;
-    left[zone]!++;
-    if (first[zone] === NOBODY || votes[server]! > votes[first[zone]!]!) first[zone] = server;
+    spares[zone]!++;
+    if (first[zone] === NONE || votes[server]! > votes[first[zone]!]!) first[zone] = server;
   }
   let empty = 0;
-  const seat = (server: number) => {
-    if (server === NOBODY) return empty++;
+  const promote = (server: number) => {
+    if (server === NONE) return empty++;
     voters[server] = 1;
-    return left[zoneOf[server]!]!--;
+    return spares[zoneOf[server]!]!--;
   };
-  for (const server of first) seat(server);
-  for (let seats = empty; seats > 0; seats--) seat(standIn({ there, votes, zoneOf }, voters, left));
+  for (const server of first) promote(server);
+  for (let vacancies = empty; vacancies > 0; vacancies--)
+    promote(pickSubstitute({ present, votes, zones: zoneOf }, voters, spares));
   return voters;
 }
 
-const NOBODY = -1;
+const NONE = -1;
 
-function zonesIn(zoneOf: ArrayLike<number>): number {
+function countZones(zoneOf: ArrayLike<number>): number {
   let last = 0;
   for (let server = 0; server < zoneOf.length; server++) last = Math.max(last, zoneOf[server]!);
   return last + 1;
@@ -46,12 +50,12 @@ function zonesIn(zoneOf: ArrayLike<number>): number {
 /**
  * Returns a server to vote for a lost zone: a current substitute, or else one from the zone with the most non-voters.
  */
-function standIn({ there, votes, zoneOf }: Servers, voters: Int32Array, left: Int32Array): number {
-  const worth = (server: number) => votes[server]! * 1e6 + left[zoneOf[server]!]!;
-  let best = NOBODY;
-  for (let server = 0; server < there.length; server++) {
-    if (!there[server] || voters[server] === 1) continue;
-    if (best === NOBODY || worth(server) > worth(best)) best = server;
+function pickSubstitute({ present, votes, zones }: AutopilotServers, voters: Int32Array, spares: Int32Array): number {
+  const priority = (server: number) => votes[server]! * 1e6 + spares[zones[server]!]!;
+  let best = NONE;
+  for (let server = 0; server < present.length; server++) {
+    if (!present[server] || voters[server] === 1) continue;
+    if (best === NONE || priority(server) > priority(best)) best = server;
   }
   return best;
 }

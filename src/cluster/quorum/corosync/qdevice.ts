@@ -1,5 +1,5 @@
 import type { QdeviceSettings } from "./votequorumRules.js";
-import { Told } from "./votequorumWorld.js";
+import { QnetdReply } from "./votequorumWorld.js";
 
 /** What the qnetd daemon sees: the partition that each node reports (−1 = not running), and which nodes reach it. */
 export interface QnetdView {
@@ -20,11 +20,15 @@ interface Side {
  * the tie-breaker's, and a newly connected node gets nothing while another partition has the vote.
  * Source: corosync-qdevice, qnetd-algo-ffsplit.c and qnetd-algo-lms.c (heuristics off, active partition not kept).
  */
-export function askQnetd(device: QdeviceSettings, { partition, reaches }: QnetdView, told: Int32Array): void {
-  const inContact = (node: number): boolean => partition[node]! >= 0 && reaches[node] === 1;
-  const nodes = [...told.keys()];
-  for (const node of nodes) if (!inContact(node)) told[node] = Told.NOTHING;
-  const clients = nodes.filter(inContact);
+export function assignQnetdVotes(
+  device: QdeviceSettings,
+  { partition, reaches }: QnetdView,
+  replies: Int32Array,
+): void {
+  const isConnected = (node: number): boolean => partition[node]! >= 0 && reaches[node] === 1;
+  const nodes = [...replies.keys()];
+  for (const node of nodes) if (!isConnected(node)) replies[node] = QnetdReply.NONE;
+  const clients = nodes.filter(isConnected);
   const sides = [...new Set(clients.map((node) => partition[node]!))].map(
     (p): Side => ({
       partition: p,
@@ -33,23 +37,26 @@ export function askQnetd(device: QdeviceSettings, { partition, reaches }: QnetdV
     }),
   );
   const winner =
-    device.algorithm === "ffsplit" ? halfOf(device, sides, nodes, partition) : mostOf(device, sides, clients);
-  const established = (node: number): boolean => told[node] !== Told.NOTHING;
-  const inTurn = [...clients.filter(established), ...clients.filter((node) => !established(node))];
-  for (const node of inTurn) {
-    const elsewhere = (other: number): boolean => partition[other] !== partition[node] && told[other] === Told.YES;
+    device.algorithm === "ffsplit"
+      ? pickFfsplitWinner(device, sides, nodes, partition)
+      : pickLmsWinner(device, sides, clients);
+  const established = (node: number): boolean => replies[node] !== QnetdReply.NONE;
+  const ordered = [...clients.filter(established), ...clients.filter((node) => !established(node))];
+  for (const node of ordered) {
+    const elsewhere = (other: number): boolean =>
+      partition[other] !== partition[node] && replies[other] === QnetdReply.YES;
     if (device.algorithm === "lms" && !established(node) && clients.some(elsewhere)) continue;
-    told[node] = partition[node] === winner?.partition ? Told.YES : Told.NO;
+    replies[node] = partition[node] === winner?.partition ? QnetdReply.YES : QnetdReply.NO;
   }
 }
 
-function halfOf(
+function pickFfsplitWinner(
   device: QdeviceSettings,
   sides: readonly Side[],
   nodes: readonly number[],
   partition: ArrayLike<number>,
 ): Side | undefined {
-  const preferred = tieBreakerAmong(device, nodes);
+  const preferred = resolveTieBreaker(device, nodes);
   const better = (a: Side, b: Side): number =>
     b.clients.length - a.clients.length ||
     Number(partition[preferred] === b.partition) - Number(partition[preferred] === a.partition);
@@ -57,15 +64,15 @@ function halfOf(
   return larger ?? sides.filter(({ size }) => 2 * size === nodes.length).sort(better)[0];
 }
 
-function mostOf(device: QdeviceSettings, sides: readonly Side[], clients: readonly number[]): Side | undefined {
-  const most = Math.max(0, ...sides.map((side) => side.clients.length));
-  const leaders = sides.filter((side) => side.clients.length === most);
-  const preferred = tieBreakerAmong(device, clients);
+function pickLmsWinner(device: QdeviceSettings, sides: readonly Side[], clients: readonly number[]): Side | undefined {
+  const max = Math.max(0, ...sides.map((side) => side.clients.length));
+  const leaders = sides.filter((side) => side.clients.length === max);
+  const preferred = resolveTieBreaker(device, clients);
   return leaders.length === 1 ? leaders[0] : sides.find((side) => side.clients.includes(preferred));
 }
 
 /** Returns the tie-breaker node. `lowest` and `highest` refer to `nodes`, which must be in ascending order. */
-function tieBreakerAmong({ tieBreaker }: QdeviceSettings, nodes: readonly number[]): number {
+function resolveTieBreaker({ tieBreaker }: QdeviceSettings, nodes: readonly number[]): number {
   if (tieBreaker === "lowest") return nodes[0] ?? -1;
   return tieBreaker === "highest" ? (nodes[nodes.length - 1] ?? -1) : tieBreaker;
 }

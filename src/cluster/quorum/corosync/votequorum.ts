@@ -1,6 +1,6 @@
-import { majority } from "../majority.js";
-import type { VotequorumRules } from "./votequorumRules.js";
-import { Standing, type VotequorumWorld } from "./votequorumWorld.js";
+import { majoritySize } from "../majority.js";
+import type { EffectiveVotequorumSettings } from "./votequorumRules.js";
+import { CorosyncNodeState, type VotequorumWorld } from "./votequorumWorld.js";
 
 /**
  * How one Corosync node evaluates the quorum of its own partition. It knows only what members have sent it: their
@@ -11,7 +11,7 @@ import { Standing, type VotequorumWorld } from "./votequorumWorld.js";
  */
 
 /** The nodeinfo message in which a Corosync node sends its state to the members of its partition. */
-export interface Nodeinfo {
+export interface NodeinfoMessage {
   readonly sender: number;
   readonly expected: number;
   readonly quorate: boolean;
@@ -19,7 +19,12 @@ export interface Nodeinfo {
   readonly leaving: boolean;
 }
 
-export function nodeinfoOf(rules: VotequorumRules, world: VotequorumWorld, sender: number, leaving = false): Nodeinfo {
+export function createNodeinfoMessage(
+  rules: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  sender: number,
+  leaving = false,
+): NodeinfoMessage {
   return {
     sender,
     expected: world.expected[sender * rules.nodes + sender]!,
@@ -33,13 +38,18 @@ export function nodeinfoOf(rules: VotequorumRules, world: VotequorumWorld, sende
  * Handles a nodeinfo message from a member or from `node` itself. It adopts expected votes only from a quorate sender,
  * and recalculates quorum on its own message or on new information.
  */
-export function hear(rules: VotequorumRules, world: VotequorumWorld, node: number, info: Nodeinfo): void {
+export function receiveNodeinfo(
+  rules: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  node: number,
+  info: NodeinfoMessage,
+): void {
   const own = node * rules.nodes + node;
   const pair = node * rules.nodes + info.sender;
-  const converted = world.quorate[node] === 0 && info.quorate;
-  if (converted) world.expected[own] = info.expected;
-  const news = notes(rules, world, pair, info, world.expected[own]!);
-  if (news || pair === own) recalculate(rules, world, node, converted || info.leaving, info.leaving);
+  const adopts = world.quorate[node] === 0 && info.quorate;
+  if (adopts) world.expected[own] = info.expected;
+  const changed = storeNodeinfo(rules, world, pair, info, world.expected[own]!);
+  if (changed || pair === own) recalculateQuorum(rules, world, node, adopts || info.leaving, info.leaving);
   if (rules.waitForAll && info.quorate && !info.waiting) world.waiting[node] = 0;
 }
 
@@ -47,14 +57,20 @@ export function hear(rules: VotequorumRules, world: VotequorumWorld, node: numbe
  * Stores a member's nodeinfo and returns whether anything changed. For an inquorate sender, the receiver substitutes
  * its own expected votes.
  */
-function notes(rules: VotequorumRules, world: VotequorumWorld, pair: number, info: Nodeinfo, own: number): boolean {
-  const standing = info.leaving ? Standing.LEAVING : Standing.MEMBER;
+function storeNodeinfo(
+  rules: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  pair: number,
+  info: NodeinfoMessage,
+  own: number,
+): boolean {
+  const standing = info.leaving ? CorosyncNodeState.LEAVING : CorosyncNodeState.MEMBER;
   const expected = info.quorate || rules.allowDownscale ? info.expected : own;
-  const told = 1 + Number(info.quorate) + 2 * Number(info.waiting);
-  const known = world.standing[pair] === standing && world.expected[pair] === expected && world.heard[pair] === told;
+  const flags = 1 + Number(info.quorate) + 2 * Number(info.waiting);
+  const known = world.standing[pair] === standing && world.expected[pair] === expected && world.heard[pair] === flags;
   world.standing[pair] = standing;
   world.expected[pair] = expected;
-  world.heard[pair] = told;
+  world.heard[pair] = flags;
   return !known;
 }
 
@@ -62,17 +78,21 @@ function notes(rules: VotequorumRules, world: VotequorumWorld, pair: number, inf
  * Handles the expiry of a node's last_man_standing window: a quorate partition lowers its expected votes to the
  * remaining members.
  */
-export function windowEnds(rules: VotequorumRules, world: VotequorumWorld, node: number): void {
+export function onLastManStandingExpiry(
+  rules: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  node: number,
+): void {
   world.window[node] = 0;
-  if (world.quorate[node] === 1) recalculate(rules, world, node, true, true);
+  if (world.quorate[node] === 1) recalculateQuorum(rules, world, node, true, true);
 }
 
 /**
  * Counts votes, recalculates the quorum and updates whether the node is quorate. The quorum decreases only if
  * `mayDecrease` is set. `byMembers` sets the expected votes to the number of members.
  */
-export function recalculate(
-  rules: VotequorumRules,
+export function recalculateQuorum(
+  rules: EffectiveVotequorumSettings,
   world: VotequorumWorld,
   node: number,
   mayDecrease: boolean,
@@ -85,52 +105,56 @@ export function recalculate(
   let members = 0;
   let present = 0;
   for (let member = 0; member < nodes; member++) {
-    if (standing[row + member] !== Standing.MEMBER) continue;
+    if (standing[row + member] !== CorosyncNodeState.MEMBER) continue;
     members++;
     present += votes[member]!;
   }
   expected[row + node] = Math.max(expected[row + node]!, present + (device?.votes ?? 0));
   let highest = 0;
   for (let member = 0; member < nodes; member++) {
-    const isMember = standing[row + member] === Standing.MEMBER;
+    const isMember = standing[row + member] === CorosyncNodeState.MEMBER;
     if (isMember && expected[row + member]! > highest) highest = expected[row + member]!;
   }
   const total = present + (world.hasDevice[node] === 1 && device ? device.votes : 0);
   const shrunk = rules.allowDownscale ? Math.max(rules.expected, members) : members;
-  const needed = Math.max(majority(byMembers ? shrunk : highest), majority(total));
+  const needed = Math.max(majoritySize(byMembers ? shrunk : highest), majoritySize(total));
   world.quorum[node] = mayDecrease ? needed : Math.max(needed, world.quorum[node]!);
   if (rules.twoNode && members <= 2) world.quorum[node] = 1;
   if (byMembers) {
     for (let member = 0; member < nodes; member++) {
-      if (standing[row + member] === Standing.MEMBER) expected[row + member] = members;
+      if (standing[row + member] === CorosyncNodeState.MEMBER) expected[row + member] = members;
     }
   }
-  judge(rules, world, node, total);
+  updateQuorate(rules, world, node, total);
 }
 
 /**
  * Returns the votes that a node counts: those of the members it has heard from, plus the quorum device's if qnetd
  * granted them.
  */
-export function votesSeen({ nodes, votes, device }: VotequorumRules, world: VotequorumWorld, node: number): number {
+export function countVotesSeenByNode(
+  { nodes, votes, device }: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  node: number,
+): number {
   const standings = world.standing.subarray(node * nodes, (node + 1) * nodes);
-  const present = votes.reduce((sum, v, member) => sum + (standings[member] === Standing.MEMBER ? v : 0), 0);
+  const present = votes.reduce((sum, v, member) => sum + (standings[member] === CorosyncNodeState.MEMBER ? v : 0), 0);
   return present + (world.hasDevice[node] === 1 && device ? device.votes : 0);
 }
 
-function judge(rules: VotequorumRules, world: VotequorumWorld, node: number, total: number): void {
+function updateQuorate(rules: EffectiveVotequorumSettings, world: VotequorumWorld, node: number, total: number): void {
   const expected = world.expected[node * rules.nodes + node]!;
   if (rules.waitForAll && world.waiting[node] === 1 && total !== expected) {
     world.quorate[node] = 0;
     return;
   }
-  const enough = total >= world.quorum[node]!;
-  if (enough) {
+  const hasVotes = total >= world.quorum[node]!;
+  if (hasVotes) {
     const standings = world.standing.subarray(node * rules.nodes, (node + 1) * rules.nodes);
-    world.lowest[node] = standings.indexOf(Standing.MEMBER);
-    world.highest[node] = standings.lastIndexOf(Standing.MEMBER);
+    world.lowest[node] = standings.indexOf(CorosyncNodeState.MEMBER);
+    world.highest[node] = standings.lastIndexOf(CorosyncNodeState.MEMBER);
   }
-  const quorate = enough || (total === Math.floor(expected / 2) && tieGoesTo(rules, world, node));
+  const quorate = hasVotes || (total === Math.floor(expected / 2) && winsTieBreak(rules, world, node));
   world.quorate[node] = quorate ? 1 : 0;
   if (rules.waitForAll) world.waiting[node] = quorate ? 0 : 1;
 }
@@ -139,7 +163,7 @@ function judge(rules: VotequorumRules, world: VotequorumWorld, node: number, tot
  * Returns whether this half wins an even split under auto_tie_breaker. It does not if the missing nodes could be
  * quorate themselves.
  */
-function tieGoesTo(rules: VotequorumRules, world: VotequorumWorld, node: number): boolean {
+function winsTieBreak(rules: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): boolean {
   const { nodes, tieBreaker } = rules;
   if (tieBreaker === "none") return false;
   const row = (field: Int32Array): Int32Array => field.subarray(node * nodes, (node + 1) * nodes);
@@ -147,13 +171,18 @@ function tieGoesTo(rules: VotequorumRules, world: VotequorumWorld, node: number)
   const before = row(world.before);
   const missing = before.reduce((sum, m) => sum + m, 0) - now.reduce((sum, m) => sum + m, 0);
   if (missing >= world.quorum[node]!) return false;
-  if (tieBreaker === "lowest") return isMember(rules, world, node, world.lowest[node]!);
-  if (tieBreaker === "highest") return isMember(rules, world, node, world.highest[node]!);
+  if (tieBreaker === "lowest") return isCorosyncMemberSeenByNode(rules, world, node, world.lowest[node]!);
+  if (tieBreaker === "highest") return isCorosyncMemberSeenByNode(rules, world, node, world.highest[node]!);
   const first = tieBreaker.findIndex((listed) => now[listed] === 1);
   return first >= 0 && tieBreaker.slice(0, first).every((listed) => before[listed] === 0);
 }
 
 /** Returns whether `node` considers `other` a member. False if `other` is negative. */
-export function isMember({ nodes }: VotequorumRules, world: VotequorumWorld, node: number, other: number): boolean {
-  return other >= 0 && world.standing[node * nodes + other] === Standing.MEMBER;
+export function isCorosyncMemberSeenByNode(
+  { nodes }: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  node: number,
+  other: number,
+): boolean {
+  return other >= 0 && world.standing[node * nodes + other] === CorosyncNodeState.MEMBER;
 }

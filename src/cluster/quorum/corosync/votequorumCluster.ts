@@ -1,7 +1,7 @@
-import { askQnetd, type QnetdView } from "./qdevice.js";
-import { hear, isMember, nodeinfoOf, recalculate } from "./votequorum.js";
-import type { VotequorumRules } from "./votequorumRules.js";
-import { Standing, Told, type VotequorumWorld } from "./votequorumWorld.js";
+import { assignQnetdVotes, type QnetdView } from "./qdevice.js";
+import { createNodeinfoMessage, isCorosyncMemberSeenByNode, recalculateQuorum, receiveNodeinfo } from "./votequorum.js";
+import type { EffectiveVotequorumSettings } from "./votequorumRules.js";
+import { CorosyncNodeState, QnetdReply, type VotequorumWorld } from "./votequorumWorld.js";
 
 /**
  * Events of a Corosync cluster: daemons start and stop, and the network partitions and heals. Call
@@ -11,30 +11,31 @@ import { Standing, Told, type VotequorumWorld } from "./votequorumWorld.js";
  */
 
 /** Starts a node's daemon, which knows only its configuration and forms a membership of its own. */
-export function start(rules: VotequorumRules, world: VotequorumWorld, node: number): void {
-  forget(rules, world, node);
+export function startCorosyncDaemon(rules: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): void {
+  clearState(rules, world, node);
   const own = node * rules.nodes + node;
   world.running[node] = 1;
   world.waiting[node] = rules.waitForAll ? 1 : 0;
-  world.standing[own] = Standing.MEMBER;
+  world.standing[own] = CorosyncNodeState.MEMBER;
   world.expected[own] = rules.expected;
-  recalculate(rules, world, node, false, false);
-  enter(rules, world, node, [node]);
-  exchange(rules, world, [node]);
+  recalculateQuorum(rules, world, node, false, false);
+  enterMembership(rules, world, node, [node]);
+  exchangeNodeinfo(rules, world, [node]);
 }
 
 /** Kills a node's daemon without notice. The others find out at the next `formCorosyncMemberships`. */
-export function kill(rules: VotequorumRules, world: VotequorumWorld, node: number): void {
-  forget(rules, world, node);
+export function killCorosyncDaemon(rules: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): void {
+  clearState(rules, world, node);
 }
 
 /** Stops a node's daemon gracefully. It notifies the members only with allow_downscale. */
-export function leave(rules: VotequorumRules, world: VotequorumWorld, node: number): void {
+export function stopCorosyncDaemon(rules: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): void {
   if (rules.allowDownscale) {
-    const goodbye = nodeinfoOf(rules, world, node, true);
-    for (const member of membership(rules, world, node)) if (member !== node) hear(rules, world, member, goodbye);
+    const goodbye = createNodeinfoMessage(rules, world, node, true);
+    for (const member of listMembers(rules, world, node))
+      if (member !== node) receiveNodeinfo(rules, world, member, goodbye);
   }
-  forget(rules, world, node);
+  clearState(rules, world, node);
 }
 
 /**
@@ -42,35 +43,45 @@ export function leave(rules: VotequorumRules, world: VotequorumWorld, node: numb
  * node reaches qnetd (see `QnetdView`). A group whose membership is unchanged does nothing, unless `force` makes every
  * ring re-form, as after a lost token.
  */
-export function regroup(rules: VotequorumRules, world: VotequorumWorld, view: QnetdView, force = false): void {
+export function formCorosyncMemberships(
+  rules: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  view: QnetdView,
+  force = false,
+): void {
   const running = [...world.running.keys()].filter((node) => world.running[node] === 1);
-  const groups = [...new Set(running.map((node) => view.partition[node]!))].map((part) =>
-    running.filter((node) => view.partition[node] === part),
+  const groups = [...new Set(running.map((node) => view.partition[node]!))].map((id) =>
+    running.filter((node) => view.partition[node] === id),
   );
-  const changed = groups.filter((group) => force || group.some((node) => !sameMembers(rules, world, node, group)));
-  for (const group of changed) for (const node of group) enter(rules, world, node, group);
-  const turned = deviceTurned(rules, world, {
+  const changed = groups.filter((group) => force || group.some((node) => !hasSameMembers(rules, world, node, group)));
+  for (const group of changed) for (const node of group) enterMembership(rules, world, node, group);
+  const deviceChanged = updateDeviceVotes(rules, world, {
     ...view,
     partition: world.running.map((on, i) => (on ? view.partition[i]! : -1)),
   });
-  for (const group of changed) exchange(rules, world, group);
+  for (const group of changed) exchangeNodeinfo(rules, world, group);
   for (const group of groups) {
     if (!changed.includes(group))
-      for (const node of group) if (turned.includes(node)) announce(rules, world, node, group);
+      for (const node of group) if (deviceChanged.includes(node)) broadcastNodeinfo(rules, world, node, group);
   }
 }
 
 /** Updates the quorum device's votes, and returns the nodes that gained or lost them. */
-function deviceTurned({ device }: VotequorumRules, world: VotequorumWorld, view: QnetdView): number[] {
+function updateDeviceVotes({ device }: EffectiveVotequorumSettings, world: VotequorumWorld, view: QnetdView): number[] {
   if (!device) return [];
-  askQnetd(device, view, world.told);
+  assignQnetdVotes(device, view, world.told);
   const had = world.hasDevice.slice();
-  for (const node of had.keys()) world.hasDevice[node] = world.told[node] === Told.YES ? 1 : 0;
+  for (const node of had.keys()) world.hasDevice[node] = world.told[node] === QnetdReply.YES ? 1 : 0;
   return [...had.keys()].filter((node) => had[node] !== world.hasDevice[node]);
 }
 
 /** Moves `node` into a new membership. Missing nodes are marked gone, and the last_man_standing window may start. */
-function enter(rules: VotequorumRules, world: VotequorumWorld, node: number, group: readonly number[]): void {
+function enterMembership(
+  rules: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  node: number,
+  group: readonly number[],
+): void {
   const { nodes } = rules;
   const row = node * nodes;
   let lost = 0;
@@ -81,20 +92,20 @@ function enter(rules: VotequorumRules, world: VotequorumWorld, node: number, gro
     world.member[row + other] = isMember;
     if (wasMember <= isMember) continue;
     lost++;
-    world.standing[row + other] = Standing.GONE;
+    world.standing[row + other] = CorosyncNodeState.GONE;
     // A returning node sends its expected votes and flags again.
     world.expected[row + other] = 0;
     world.heard[row + other] = 0;
   }
-  if (rules.lastManStanding && windowBegins(rules, world, node, group.length, lost)) world.window[node] = 1;
+  if (rules.lastManStanding && startsWindow(rules, world, node, group.length, lost)) world.window[node] = 1;
 }
 
 /**
  * Returns whether the last_man_standing window starts. As in Corosync, the tie-breaker that starts it in a small
  * partition is always the lowest node.
  */
-function windowBegins(
-  rules: VotequorumRules,
+function startsWindow(
+  rules: EffectiveVotequorumSettings,
   world: VotequorumWorld,
   node: number,
   size: number,
@@ -102,29 +113,43 @@ function windowBegins(
 ): boolean {
   const quorum = world.quorum[node]!;
   if (size >= quorum && lost > 0) return true;
-  return size <= quorum && rules.tieBreaker !== "none" && isMember(rules, world, node, world.lowest[node]!);
+  return (
+    size <= quorum && rules.tieBreaker !== "none" && isCorosyncMemberSeenByNode(rules, world, node, world.lowest[node]!)
+  );
 }
 
 /**
  * Exchanges nodeinfo messages, lowest node first. All are built before any is delivered, because those of a new
  * membership are in flight at the same time. Each node then recalculates once more.
  */
-function exchange(rules: VotequorumRules, world: VotequorumWorld, group: readonly number[]): void {
-  const infos = group.map((sender) => nodeinfoOf(rules, world, sender));
-  for (const info of infos) for (const node of group) hear(rules, world, node, info);
-  for (const node of group) recalculate(rules, world, node, false, false);
+function exchangeNodeinfo(rules: EffectiveVotequorumSettings, world: VotequorumWorld, group: readonly number[]): void {
+  const infos = group.map((sender) => createNodeinfoMessage(rules, world, sender));
+  for (const info of infos) for (const node of group) receiveNodeinfo(rules, world, node, info);
+  for (const node of group) recalculateQuorum(rules, world, node, false, false);
 }
 
-function announce(rules: VotequorumRules, world: VotequorumWorld, sender: number, group: readonly number[]): void {
-  const info = nodeinfoOf(rules, world, sender);
-  for (const node of group) hear(rules, world, node, info);
+function broadcastNodeinfo(
+  rules: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  sender: number,
+  group: readonly number[],
+): void {
+  const info = createNodeinfoMessage(rules, world, sender);
+  for (const node of group) receiveNodeinfo(rules, world, node, info);
 }
 
-function membership({ nodes }: VotequorumRules, world: VotequorumWorld, node: number): number[] {
-  return [...world.member.subarray(node * nodes, (node + 1) * nodes)].flatMap((is, other) => (is === 1 ? [other] : []));
+function listMembers({ nodes }: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): number[] {
+  return [...world.member.subarray(node * nodes, (node + 1) * nodes)].flatMap((flag, other) =>
+    flag === 1 ? [other] : [],
+  );
 }
 
-function sameMembers(rules: VotequorumRules, world: VotequorumWorld, node: number, group: readonly number[]): boolean {
+function hasSameMembers(
+  rules: EffectiveVotequorumSettings,
+  world: VotequorumWorld,
+  node: number,
+  group: readonly number[],
+): boolean {
   const row = node * rules.nodes;
   let members = 0;
   for (let other = 0; other < rules.nodes; other++) members += world.member[row + other]!;
@@ -132,7 +157,7 @@ function sameMembers(rules: VotequorumRules, world: VotequorumWorld, node: numbe
 }
 
 /** Clears a node's state, none of which survives its daemon. */
-function forget({ nodes }: VotequorumRules, world: VotequorumWorld, node: number): void {
+function clearState({ nodes }: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): void {
   for (const field of [world.running, world.quorate, world.quorum, world.waiting, world.window]) field[node] = 0;
   for (const field of [world.hasDevice, world.told]) field[node] = 0;
   world.lowest[node] = -1;

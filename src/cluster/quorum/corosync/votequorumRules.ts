@@ -2,7 +2,7 @@
  * The `quorum` section of corosync.conf, in the terms of votequorum(5). Nodes are numbered from 0 in the order of their
  * ids.
  */
-export interface VotequorumSettings {
+export interface CorosyncConfQuorumSettings {
   /** Votes of each node in the nodelist (`quorum_votes`, default 1). The length is the number of nodes. */
   readonly votes: readonly number[];
   /** two_node: either node stays quorate alone, and fencing must decide. Implies `waitForAll` unless that is set. */
@@ -37,7 +37,7 @@ export interface QdeviceSettings {
 }
 
 /** The votequorum settings as the daemon applies them, with defaults filled in and conflicting options disabled. */
-export interface VotequorumRules {
+export interface EffectiveVotequorumSettings {
   readonly nodes: number;
   readonly votes: readonly number[];
   /** The expected votes when a node starts. */
@@ -57,37 +57,37 @@ export interface VotequorumRules {
  * @throws RangeError for what Corosync rejects: a device combined with two_node, last_man_standing, a tie-breaker or
  * allow_downscale, and a tie-breaker with last_man_standing on an odd number of votes without wait_for_all.
  */
-export function votequorumRules(settings: VotequorumSettings): VotequorumRules {
+export function resolveVotequorumSettings(settings: CorosyncConfQuorumSettings): EffectiveVotequorumSettings {
   const { votes, device = null, lastManStanding = false, allowDownscale = false } = settings;
   if (votes.length === 0 || votes.some((v) => !Number.isInteger(v) || v < 0)) {
     throw new RangeError("votequorum: every node needs a whole number of votes, zero or more");
   }
   const expected = votes.reduce((sum, v) => sum + v, 0);
-  const asked = settings.autoTieBreaker ?? "none";
-  const twoNodeAsked = settings.twoNode ?? false;
-  const waitForAll = settings.waitForAll ?? twoNodeAsked;
-  const oddAlone = asked !== "none" && expected % 2 === 1 && !waitForAll;
-  if (oddAlone && lastManStanding) {
+  const requested = settings.autoTieBreaker ?? "none";
+  const twoNodeSet = settings.twoNode ?? false;
+  const waitForAll = settings.waitForAll ?? twoNodeSet;
+  const isTieBreakerIgnored = requested !== "none" && expected % 2 === 1 && !waitForAll;
+  if (isTieBreakerIgnored && lastManStanding) {
     throw new RangeError(
       "votequorum: a tie-breaker with last_man_standing on an odd number of votes needs wait_for_all",
     );
   }
-  if (device) refuseWithDevice({ two_node: twoNodeAsked, last_man_standing: lastManStanding });
-  if (device) refuseWithDevice({ auto_tie_breaker: asked !== "none", allow_downscale: allowDownscale });
+  if (device) rejectWithDevice({ two_node: twoNodeSet, last_man_standing: lastManStanding });
+  if (device) rejectWithDevice({ auto_tie_breaker: requested !== "none", allow_downscale: allowDownscale });
   return {
     nodes: votes.length,
     votes,
     expected,
-    twoNode: twoNodeAsked && asked === "none",
+    twoNode: twoNodeSet && requested === "none",
     waitForAll,
-    tieBreaker: oddAlone ? "none" : asked,
+    tieBreaker: isTieBreakerIgnored ? "none" : requested,
     lastManStanding: lastManStanding && votes.every((v) => v <= 1),
     allowDownscale,
     device,
   };
 }
 
-function refuseWithDevice(options: Readonly<Record<string, boolean>>): void {
+function rejectWithDevice(options: Readonly<Record<string, boolean>>): void {
   for (const [name, on] of Object.entries(options)) {
     if (on) throw new RangeError(`votequorum: a quorum device and ${name} exclude each other`);
   }

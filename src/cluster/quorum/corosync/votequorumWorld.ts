@@ -1,20 +1,26 @@
-import { fieldView, type GroupPlan, type Layout, layOut, type World } from "../../../kernel/world.js";
-import type { VotequorumRules } from "./votequorumRules.js";
+import {
+  createWorldStateLayout,
+  getStateFieldView,
+  type StateVariableGroupSpec,
+  type WorldState,
+  type WorldStateLayout,
+} from "../../../kernel/world.js";
+import type { EffectiveVotequorumSettings } from "./votequorumRules.js";
 
 /**
  * The state that a Corosync node records for another node or itself: never seen or lost, a member, or leaving
  * gracefully.
  */
-export const Standing = { GONE: 0, MEMBER: 1, LEAVING: 2 } as const;
+export const CorosyncNodeState = { GONE: 0, MEMBER: 1, LEAVING: 2 } as const;
 
 /** The last reply that qnetd sent to a node: none yet, vote denied, or vote granted. */
-export const Told = { NOTHING: 0, NO: 1, YES: 2 } as const;
+export const QnetdReply = { NONE: 0, NO: 1, YES: 2 } as const;
 
 /**
  * What each node of a Corosync cluster has seen and concluded, as views into a world. None of it is global knowledge.
  * Per-pair fields hold node i's view of node j at index i·nodes + j.
  */
-export class VotequorumWorld implements World {
+export class VotequorumWorld implements WorldState {
   readonly cells: Int32Array;
   /**
    * Per node: 1 if the daemon runs, 1 if it considers itself quorate, the votes it needs, and 1 while it is in
@@ -44,9 +50,9 @@ export class VotequorumWorld implements World {
   readonly before: Int32Array;
 
   /** Creates views into cells whose layout includes the groups of `listVotequorumStateGroups`. */
-  constructor(layout: Layout, cells: Int32Array) {
-    const voter = (field: string) => fieldView(layout, cells, "voter", field);
-    const pair = (field: string) => fieldView(layout, cells, "acquaintance", field);
+  constructor(layout: WorldStateLayout, cells: Int32Array) {
+    const voter = (field: string) => getStateFieldView(layout, cells, "voter", field);
+    const pair = (field: string) => getStateFieldView(layout, cells, "acquaintance", field);
     this.cells = cells;
     this.running = voter("running");
     this.quorate = voter("quorate");
@@ -66,11 +72,11 @@ export class VotequorumWorld implements World {
 }
 
 /** Creates a standalone world of Corosync daemons, none of which is running yet. */
-export function newVotequorumWorld(rules: VotequorumRules): VotequorumWorld {
-  const layout = layOut([
+export function createVotequorumWorld(rules: EffectiveVotequorumSettings): VotequorumWorld {
+  const layout = createWorldStateLayout([
     { name: "whole", size: 1, fields: {} },
     { name: "node", size: rules.nodes, fields: {} },
-    ...votequorumGroups(rules),
+    ...listVotequorumStateGroups(rules),
   ]);
   return new VotequorumWorld(layout, new Int32Array(layout.size));
 }
@@ -79,7 +85,12 @@ export function newVotequorumWorld(rules: VotequorumRules): VotequorumWorld {
  * Returns whether node identities matter. Ids decide ties and a device's vote, and lowered expected votes spread from
  * node to node. Without these options, a node only tracks whether it is still in wait_for_all.
  */
-export function goesByNames({ tieBreaker, lastManStanding, allowDownscale, device }: VotequorumRules): boolean {
+export function votequorumDependsOnNodeIds({
+  tieBreaker,
+  lastManStanding,
+  allowDownscale,
+  device,
+}: EffectiveVotequorumSettings): boolean {
   return tieBreaker !== "none" || lastManStanding || allowDownscale || device !== null;
 }
 
@@ -87,23 +98,23 @@ export function goesByNames({ tieBreaker, lastManStanding, allowDownscale, devic
  * Returns the state groups that votequorum adds to a world of nodes. A field that the options never read, or that
  * follows from the groups, is a label, so that states differing only in it are merged.
  */
-export function votequorumGroups(rules: VotequorumRules): GroupPlan[] {
+export function listVotequorumStateGroups(rules: EffectiveVotequorumSettings): StateVariableGroupSpec[] {
   const { nodes, tieBreaker, lastManStanding, allowDownscale, waitForAll, device } = rules;
   const order = Array.from({ length: nodes }, (_, node) => node);
-  const named = goesByNames(rules);
-  const onlyIf = (looksAtIt: boolean) => (looksAtIt ? "value" : "label");
-  const ofNames = onlyIf(named);
+  const usesIds = votequorumDependsOnNodeIds(rules);
+  const onlyIf = (isUsed: boolean) => (isUsed ? "value" : "label");
+  const ifIds = onlyIf(usesIds);
   return [
     {
       name: "voter",
       size: nodes,
       within: "node",
       parent: order,
-      classes: named ? order : undefined,
+      classes: usesIds ? order : undefined,
       fields: {
         running: "label",
-        quorate: onlyIf(named || waitForAll),
-        quorum: ofNames,
+        quorate: onlyIf(usesIds || waitForAll),
+        quorum: ifIds,
         waiting: onlyIf(waitForAll),
         lowest: onlyIf(tieBreaker !== "none"),
         highest: onlyIf(tieBreaker === "highest"),
@@ -120,10 +131,10 @@ export function votequorumGroups(rules: VotequorumRules): GroupPlan[] {
       classes: order.flatMap(() => order),
       fields: {
         standing: "label",
-        expected: ofNames,
+        expected: ifIds,
         // A message with no new information is ignored, which matters only if the quorum can decrease.
         heard: onlyIf(lastManStanding || allowDownscale),
-        member: ofNames,
+        member: ifIds,
         before: onlyIf(tieBreaker !== "none"),
       },
     },

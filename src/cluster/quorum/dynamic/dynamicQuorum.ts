@@ -1,4 +1,4 @@
-import { majority } from "../majority.js";
+import { majoritySize } from "../majority.js";
 
 /**
  * Dynamic quorum of a Windows failover cluster, in which votes follow the membership. The cluster database records who
@@ -16,7 +16,7 @@ export interface DynamicQuorum {
 }
 
 /** Creates a cluster of `nodes` members. Call `balanceDynamicVotes` before evaluating quorum. */
-export function newDynamicQuorum(nodes: number, witness: boolean): DynamicQuorum {
+export function createDynamicQuorum(nodes: number, witness: boolean): DynamicQuorum {
   return {
     member: new Int32Array(nodes).fill(1),
     vote: new Int32Array(nodes).fill(1),
@@ -29,12 +29,12 @@ export function newDynamicQuorum(nodes: number, witness: boolean): DynamicQuorum
  * Returns whether the survivors hold more than half of the last assigned votes. `alive[node]` is 1 for the members of
  * one partition, and `withWitness` is whether that partition holds the witness.
  */
-export function survives(quorum: DynamicQuorum, alive: ArrayLike<number>, withWitness: boolean): boolean {
+export function keepsDynamicQuorum(quorum: DynamicQuorum, alive: ArrayLike<number>, withWitness: boolean): boolean {
   const { vote, witnessVote } = quorum;
   const witness = witnessVote[0]!;
   const total = vote.reduce((sum, v) => sum + v, witness);
   const held = vote.reduce((sum, v, node) => sum + (alive[node] === 1 ? v : 0), withWitness ? witness : 0);
-  return held >= majority(total);
+  return held >= majoritySize(total);
 }
 
 /**
@@ -42,7 +42,7 @@ export function survives(quorum: DynamicQuorum, alive: ArrayLike<number>, withWi
  * members is even.
  * @returns true if the total is still even, so that one member must lose its vote.
  */
-export function recount(quorum: DynamicQuorum, alive: ArrayLike<number>): boolean {
+export function reassignDynamicVotes(quorum: DynamicQuorum, alive: ArrayLike<number>): boolean {
   const { member, vote, witnessUp, witnessVote } = quorum;
   let members = 0;
   for (let node = 0; node < member.length; node++) {
@@ -59,12 +59,12 @@ export function recount(quorum: DynamicQuorum, alive: ArrayLike<number>): boolea
  * Reassigns the votes. With an even number of members and no witness, the member that `pickNonVoter` returns loses its
  * vote.
  */
-export function balanceVotes(
+export function balanceDynamicVotes(
   quorum: DynamicQuorum,
   alive: ArrayLike<number>,
-  without: (candidates: readonly number[]) => number,
+  pickNonVoter: (candidates: readonly number[]) => number,
 ): void {
-  if (!recount(quorum, alive)) return;
+  if (!reassignDynamicVotes(quorum, alive)) return;
   const { member, vote } = quorum;
-  vote[without([...member.keys()].filter((node) => member[node] === 1))] = 0;
+  vote[pickNonVoter([...member.keys()].filter((node) => member[node] === 1))] = 0;
 }

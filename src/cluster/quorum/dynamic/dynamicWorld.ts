@@ -1,15 +1,15 @@
-import { fieldView, type GroupPlan, type Layout } from "../../../kernel/world.js";
+import { getStateFieldView, type StateVariableGroupSpec, type WorldStateLayout } from "../../../kernel/world.js";
 import type { DynamicQuorum } from "./dynamicQuorum.js";
 
 /** Dynamic quorum state, as views into a world. */
-export interface DynamicVotes extends DynamicQuorum {
+export interface DynamicQuorumState extends DynamicQuorum {
   /** One cell: 1 if one of an even number of members must lose its vote, and which one has not been drawn yet. */
   readonly owed: Int32Array;
 }
 
-export function dynamicVotesOf(layout: Layout, cells: Int32Array): DynamicVotes {
-  const seat = (field: string) => fieldView(layout, cells, "seat", field);
-  const ballot = (field: string) => fieldView(layout, cells, "ballot", field);
+export function createDynamicQuorumState(layout: WorldStateLayout, cells: Int32Array): DynamicQuorumState {
+  const seat = (field: string) => getStateFieldView(layout, cells, "seat", field);
+  const ballot = (field: string) => getStateFieldView(layout, cells, "ballot", field);
   return {
     member: seat("member"),
     vote: seat("vote"),
@@ -20,7 +20,7 @@ export function dynamicVotesOf(layout: Layout, cells: Int32Array): DynamicVotes 
 }
 
 /** Returns the state groups of the cluster database that all members share: who is a member and who has a vote. */
-export function dynamicGroups(nodes: number): GroupPlan[] {
+export function listDynamicQuorumStateGroups(nodes: number): StateVariableGroupSpec[] {
   const parent = Array.from({ length: nodes }, (_, node) => node);
   return [
     { name: "seat", size: nodes, within: "node", parent, fields: { member: "value", vote: "value" } },

@@ -1,111 +1,117 @@
-import { lawOf } from "../../../input/distributions/law.js";
-import type { Defaults } from "../../../input/presets/defaults.js";
+import { buildDistribution } from "../../../input/distributions/law.js";
+import type { PresetDefaultsTracker } from "../../../input/presets/defaults.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import { racksOf } from "../../network/section/networkChecks.js";
-import { wireOf } from "../../network/section/networkOf.js";
-import type { WrittenNetwork } from "../../network/section/networkSchema.js";
-import type { Ground } from "../../section.js";
-import { domainNames } from "../../site/sitesSection.js";
+import { listRackNames } from "../../network/section/networkChecks.js";
+import { buildNetworkElementSpec } from "../../network/section/networkOf.js";
+import type { RawNetwork } from "../../network/section/networkSchema.js";
+import type { ScenarioSectionDefaultsContext } from "../../section.js";
+import { listFailureDomainNames } from "../../site/sitesSection.js";
 import type { QuorumSpec, VotequorumSpec, WitnessSpec } from "../quorumSpec.js";
-import type { QuorumDocument } from "./quorumChecks.js";
-import type { QuorumBlock } from "./quorumSchema.js";
+import type { QuorumValidationInput } from "./quorumChecks.js";
+import type { RawQuorumBlock } from "./quorumSchema.js";
 
 /** Builds the quorum spec of a validated scenario, or returns undefined if it specifies neither quorum nor votes. */
-export function quorumOf(
-  { quorum, network, sites }: QuorumDocument,
-  { nodes, defaults }: Ground,
+export function buildQuorumSpec(
+  { quorum, network, sites }: QuorumValidationInput,
+  { nodes, defaults }: ScenarioSectionDefaultsContext,
 ): QuorumSpec | undefined {
-  const votes = votesOf(network);
+  const votes = listVotes(network);
   if (quorum === undefined && votes === undefined) return undefined;
-  const written: QuorumBlock = typeof quorum === "string" ? { policy: quorum } : (quorum ?? {});
-  const names = racksOf({ network });
-  const policy = written.policy ?? "majority";
-  const whenLost = written.noQuorumPolicy ?? (policy === "none" ? "ignore" : lostWord(defaults));
+  const raw: RawQuorumBlock = typeof quorum === "string" ? { policy: quorum } : (quorum ?? {});
+  const names = listRackNames({ network });
+  const policy = raw.policy ?? "majority";
+  const whenLost = raw.noQuorumPolicy ?? (policy === "none" ? "ignore" : defaultNoQuorumPolicy(defaults));
   const stops = policy !== "none" && whenLost === "stop";
   return {
     policy,
     commits: false,
     whenLost,
-    stop: lawOf(written.stop ?? (stops ? defaults.law("quorum.stop") : "immediate")),
+    stop: buildDistribution(raw.stop ?? (stops ? defaults.law("quorum.stop") : "immediate")),
     votes,
-    tieBreaker: written.tieBreaker === undefined ? undefined : names.indexOf(written.tieBreaker),
-    witness: witnessOf(written.witness ?? deviceWitness(written.device, nodes), names, domainNames(sites), defaults),
+    tieBreaker: raw.tieBreaker === undefined ? undefined : names.indexOf(raw.tieBreaker),
+    witness: buildWitness(
+      raw.witness ?? deviceAsWitness(raw.device, nodes),
+      names,
+      listFailureDomainNames(sites),
+      defaults,
+    ),
     ...(policy === "autopilot" && {
       autopilot: {
-        stable: lawOf(written.stabilization ?? defaults.law("quorum.stabilization")),
-        redundancyZones: written.redundancyZones ?? false,
+        stable: buildDistribution(raw.stabilization ?? defaults.law("quorum.stabilization")),
+        redundancyZones: raw.redundancyZones ?? false,
       },
     }),
-    ...(policy === "votequorum" && { votequorum: votequorumOf(written, defaults) }),
+    ...(policy === "votequorum" && { votequorum: buildVotequorum(raw, defaults) }),
   };
 }
 
-function lostWord(defaults: Defaults): "stop" | "freeze" | "ignore" {
-  const word = defaults.word("quorum.noQuorumPolicy");
-  return word === "freeze" || word === "ignore" ? word : "stop";
+function defaultNoQuorumPolicy(defaults: PresetDefaultsTracker): "stop" | "freeze" | "ignore" {
+  const policy = defaults.word("quorum.noQuorumPolicy");
+  return policy === "freeze" || policy === "ignore" ? policy : "stop";
 }
 
-function votesOf(network: WrittenNetwork | undefined): number[] | undefined {
+function listVotes(network: RawNetwork | undefined): number[] | undefined {
   const racks = network?.racks ?? [];
   if (racks.every(({ votes }) => votes === undefined)) return undefined;
   return racks.flatMap(({ nodes, votes }) => new Array<number>(nodes).fill(votes ?? 1));
 }
 
-function witnessOf(
-  written: QuorumBlock["witness"],
+function buildWitness(
+  raw: RawQuorumBlock["witness"],
   racks: readonly string[],
   domains: readonly string[],
-  defaults: Defaults,
+  defaults: PresetDefaultsTracker,
 ): WitnessSpec | undefined {
-  if (written === undefined) return undefined;
-  const given = typeof written === "string" ? { kind: written } : written;
+  if (raw === undefined) return undefined;
+  const fields = typeof raw === "string" ? { kind: raw } : raw;
   return {
-    ...wireOf(given, given.kind ?? "node", defaults, "witness"),
-    votes: given.votes ?? 1,
-    rack: given.rack === undefined ? undefined : racks.indexOf(given.rack),
-    domain: given.in === undefined ? undefined : domains.indexOf(given.in),
-    grants: given.grants ?? "largest",
+    ...buildNetworkElementSpec(fields, fields.kind ?? "node", defaults, "witness"),
+    votes: fields.votes ?? 1,
+    rack: fields.rack === undefined ? undefined : racks.indexOf(fields.rack),
+    domain: fields.in === undefined ? undefined : domains.indexOf(fields.in),
+    grants: fields.grants ?? "largest",
   };
 }
 
-type WrittenDevice = QuorumBlock["device"];
+type RawDevice = RawQuorumBlock["device"];
 
 /** Builds Corosync's votequorum options from a validated scenario. */
-function votequorumOf(written: QuorumBlock, defaults: Defaults): VotequorumSpec {
-  const { twoNode, waitForAll, autoTieBreaker, lastManStanding, lastManStandingWindow, allowDownscale } = written;
+function buildVotequorum(raw: RawQuorumBlock, defaults: PresetDefaultsTracker): VotequorumSpec {
+  const { twoNode, waitForAll, autoTieBreaker, lastManStanding, lastManStandingWindow, allowDownscale } = raw;
   const window = (): NonNullable<typeof lastManStandingWindow> =>
     lastManStandingWindow ?? defaults.law("quorum.lastManStandingWindow");
-  const device = blockOf(written.device);
+  const device = toDeviceBlock(raw.device);
   return {
     ...(twoNode !== undefined && { twoNode }),
     ...(waitForAll !== undefined && { waitForAll }),
     ...(autoTieBreaker !== undefined && {
-      autoTieBreaker: typeof autoTieBreaker === "string" ? tieOf(autoTieBreaker) : autoTieBreaker.map(nodeNamed),
+      autoTieBreaker:
+        typeof autoTieBreaker === "string" ? parseAutoTieBreaker(autoTieBreaker) : autoTieBreaker.map(parseNodeName),
     }),
     ...(lastManStanding !== undefined && { lastManStanding }),
     ...(allowDownscale !== undefined && { allowDownscale }),
-    window: lastManStanding ? lawOf(window()) : immediate(),
-    device: device && { algorithm: device.algorithm, tieBreaker: tieBreakerOf(device.tieBreaker ?? "lowest") },
+    window: lastManStanding ? buildDistribution(window()) : immediate(),
+    device: device && { algorithm: device.algorithm, tieBreaker: parseTieBreaker(device.tieBreaker ?? "lowest") },
   };
 }
 
 /** Converts a quorum device to a witness, with its failure behavior, location and votes. */
-function deviceWitness(written: WrittenDevice, nodes: number) {
-  const device = blockOf(written);
+function deviceAsWitness(raw: RawDevice, nodes: number) {
+  const device = toDeviceBlock(raw);
   if (device === undefined) return undefined;
   const { algorithm, kind, life, repair, rack } = device;
   return { kind, life, repair, rack, votes: algorithm === "ffsplit" ? 1 : Math.max(1, nodes - 1) };
 }
 
-const blockOf = (written: WrittenDevice) => (typeof written === "string" ? { algorithm: written } : written);
+const toDeviceBlock = (raw: RawDevice) => (typeof raw === "string" ? { algorithm: raw } : raw);
 
 /** Converts a node name to its index: node-1 is node 0. */
-const nodeNamed = (name: string): number => Number(name.slice("node-".length)) - 1;
+const parseNodeName = (name: string): number => Number(name.slice("node-".length)) - 1;
 
-function tieOf(written: string): "lowest" | "highest" | readonly number[] {
-  const tie = tieBreakerOf(written);
+function parseAutoTieBreaker(raw: string): "lowest" | "highest" | readonly number[] {
+  const tie = parseTieBreaker(raw);
   return typeof tie === "number" ? [tie] : tie;
 }
 
-const tieBreakerOf = (written: string): "lowest" | "highest" | number =>
-  written === "lowest" || written === "highest" ? written : nodeNamed(written);
+const parseTieBreaker = (raw: string): "lowest" | "highest" | number =>
+  raw === "lowest" || raw === "highest" ? raw : parseNodeName(raw);

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { law } from "../../../input/distributions/lawNotation.js";
-import { block, count } from "../../../input/document/fields.js";
-import { name } from "../../../input/document/name.js";
-import { wire } from "../../network/section/networkSchema.js";
+import { distributionSchema } from "../../../input/distributions/lawNotation.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../../../input/document/fields.js";
+import { nameSchema } from "../../../input/document/name.js";
+import { networkFailureSchemaFields } from "../../network/section/networkSchema.js";
 
 const node = z.string().regex(/^node-[1-9]\d{0,5}$/, "a node is called node-1, node-2…");
 const lowestOrHighest = z.enum(["lowest", "highest"]);
@@ -13,14 +13,14 @@ const algorithm = z
 const device = z
   .union([
     algorithm,
-    block({
+    strictObjectSchema({
       algorithm,
       tieBreaker: z
         .union([lowestOrHighest, node])
         .optional()
         .describe("Whose group wins between equals: the lowest node's unless told."),
       kind: z.enum(["node", "disk", "cloud"]).optional().describe("What it runs on; decides how it fails unless told."),
-      ...wire,
+      ...networkFailureSchemaFields,
       rack: z.string().optional().describe("The rack it stands in; without it, a place of its own that all reach."),
     }),
   ])
@@ -49,7 +49,9 @@ const votequorumFields = {
     .boolean()
     .optional()
     .describe("votequorum: after a loss, and the window, only the votes of those who are left are expected."),
-  lastManStandingWindow: law.optional().describe("From a loss until the expected votes are counted anew."),
+  lastManStandingWindow: distributionSchema
+    .optional()
+    .describe("From a loss until the expected votes are counted anew."),
   allowDownscale: z
     .boolean()
     .optional()
@@ -62,17 +64,17 @@ const votequorumFields = {
 const policy = z.enum(["majority", "votequorum", "dynamic", "autopilot", "none"]);
 
 /** Schema of the `quorum:` section, which is a policy name or a block. */
-export const quorum = z
+export const quorumSchema = z
   .union([
     policy,
-    block({
+    strictObjectSchema({
       policy: policy
         .optional()
         .describe(
           "majority of all votes; votequorum: as corosync counts, with the options below; dynamic: as a Windows failover cluster does, in which votes follow the membership; autopilot: as Consul's servers do, which remove the dead; or none: each group goes on. majority unless told.",
         ),
       ...votequorumFields,
-      stabilization: law
+      stabilization: distributionSchema
         .optional()
         .describe("autopilot: how long a change lasts before votes follow it; 10s unless told."),
       redundancyZones: z
@@ -83,21 +85,23 @@ export const quorum = z
         .enum(["stop", "freeze", "ignore"])
         .optional()
         .describe("What a group without quorum does with its work: stops it, keeps it but starts nothing, or goes on."),
-      stop: law.optional().describe("From the loss of quorum being seen to the work being stopped."),
-      tieBreaker: name
+      stop: distributionSchema.optional().describe("From the loss of quorum being seen to the work being stopped."),
+      tieBreaker: nameSchema
         .optional()
         .describe("Of two halves the one with more than half of this rack's nodes goes on (policy: majority)."),
       witness: z
         .union([
           z.enum(["node", "disk", "cloud"]),
-          block({
+          strictObjectSchema({
             kind: z
               .enum(["node", "disk", "cloud"])
               .optional()
               .describe("What it is; decides how it fails unless told."),
-            ...wire,
-            votes: count.max(100).optional().describe("1 unless told."),
-            rack: name.optional().describe("The rack it stands in; without it, a place of its own that all reach."),
+            ...networkFailureSchemaFields,
+            votes: positiveIntegerSchema.max(100).optional().describe("1 unless told."),
+            rack: nameSchema
+              .optional()
+              .describe("The rack it stands in; without it, a place of its own that all reach."),
             in: z.string().optional().describe("The failure domain (sites:) that it stands in, and is lost with."),
             grants: z
               .enum(["largest", "first"])
@@ -113,5 +117,5 @@ export const quorum = z
   ])
   .describe("Which group of nodes may go on when they do not all reach one another.");
 
-export type WrittenQuorum = z.output<typeof quorum>;
-export type QuorumBlock = Exclude<WrittenQuorum, string>;
+export type RawQuorum = z.output<typeof quorumSchema>;
+export type RawQuorumBlock = Exclude<RawQuorum, string>;

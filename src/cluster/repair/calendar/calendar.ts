@@ -1,39 +1,39 @@
 import { DAY } from "../../../input/units/time.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { Law } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
-import type { Cluster } from "../../cluster.js";
-import type { ClusterPart } from "../../clusterPart.js";
-import { listWeeklySpans } from "../../demands/priceProfile.js";
-import { keepsHours } from "../../node/fault.js";
-import { Role } from "../../vocabulary.js";
-import type { CalendarSpec } from "./calendarSection.js";
+import type { CompiledCluster } from "../../cluster.js";
+import type { ClusterMechanism } from "../../clusterPart.js";
+import { listCostWindowWeeklySpans } from "../../demands/priceProfile.js";
+import { repairWaitsForWorkingHours } from "../../node/fault.js";
+import { NodeRole } from "../../vocabulary.js";
+import type { CrewCalendarSpec } from "./calendarSection.js";
 
 /**
  * The seconds by which crews stay late, so that a repair that takes exactly the rest of the day finishes that day
  * despite rounding.
  */
-const LAST_MOMENT = 0.01;
+const END_OF_DAY_GRACE = 0.01;
 
 /** Returns whether any repair in the cluster waits for working hours. */
-export const usesCalendar = ({ plant, faults }: Cluster): boolean =>
-  plant.workingHours !== undefined && faults.some(keepsHours);
+export const usesCrewCalendar = ({ config, faults }: CompiledCluster): boolean =>
+  config.workingHours !== undefined && faults.some(repairWaitsForWorkingHours);
 
 /**
  * The working week of the repair crews. It runs only while something needs repair: a failure is equally likely at any
  * time of the week, and from then on all repairs share the same nights and weekends. If a repaired component may fail
  * again soon, it runs for another week.
  */
-export const calendar: ClusterPart = {
+export const crewCalendarMechanism: ClusterMechanism = {
   name: "calendar",
   build(cluster) {
-    const { plant, parts } = cluster;
-    const { workingHours: spec } = plant;
-    if (!spec || !usesCalendar(cluster)) return undefined;
-    const phases = listWeekPhases(spec);
-    const turns = turnsOf(phases);
-    const runsOn = parts.some(({ mode }) => mode.repeats) ? spec.days : 0;
+    const { config, components } = cluster;
+    const { workingHours: spec } = config;
+    if (!spec || !usesCrewCalendar(cluster)) return undefined;
+    const phases = listCrewWorkweekPhases(spec);
+    const times = buildPhaseTimes(phases);
+    const extraDays = components.some(({ mode }) => mode.repeats) ? spec.days : 0;
     return {
       /**
        * "turn" is 0 while the calendar is stopped, otherwise 1 + the phase of the week. "more" is how many working days
@@ -42,50 +42,51 @@ export const calendar: ClusterPart = {
       groups: [{ name: "week", size: 1, fields: { turn: "value", more: "value" } }],
       activities: { weekTurns: { of: "week" } },
       choices: { weekday: { of: "week" }, holiday: { of: "week" } },
-      bind(bench) {
-        const now = bench.view("week", "turn");
-        const more = bench.view("week", "more");
-        const busy = bench.view("pool", "busy");
-        const clock = bench.activity("weekTurns");
-        const weekday = bench.choice("weekday");
-        const holiday = bench.choice("holiday");
-        const pace = () => (now[0] === 0 || phases[now[0]! - 1]!.isWorking ? 1 : 0);
+      bind(context) {
+        const now = context.view("week", "turn");
+        const daysLeft = context.view("week", "more");
+        const busy = context.view("pool", "busy");
+        const clock = context.activity("weekTurns");
+        const weekday = context.choice("weekday");
+        const holiday = context.choice("holiday");
+        const crewSpeed = () => (now[0] === 0 || phases[now[0]! - 1]!.isWorking ? 1 : 0);
         // The hour still matters while an outage goes on after its repair, if its price depends on the hour.
         const isPricedOutage = () =>
-          spec.prices !== undefined && (bench.nodes.slotsIn[Role.ACTIVE]! < plant.slots || bench.work.halted[0]! > 0);
-        const turnTo = (turn: number, law: Law) => {
-          const before = pace();
-          now[0] = 1 + turn;
-          clock.start(0, law);
-          if (pace() !== before) bench.signals.paceTurned(pace());
+          spec.prices !== undefined &&
+          (context.nodes.slotsByRole[NodeRole.ACTIVE]! < config.slots || context.work.halted[0]! > 0);
+        const enterPhase = (phase: number, distribution: Distribution) => {
+          const before = crewSpeed();
+          now[0] = 1 + phase;
+          clock.start(0, distribution);
+          if (crewSpeed() !== before) context.signals.crewSpeedChanged(crewSpeed());
         };
         return {
-          answers: { pace },
-          hears: {
+          onGate: { crewSpeed },
+          onSignal: {
             begin() {
-              if (spec.runsAlways) turnTo(0, turns.whole[0]!);
+              if (spec.runsAlways) enterPhase(0, times.full[0]!);
             },
             settled() {
               if (spec.runsAlways) return;
-              const isWanted = busy.some((crews) => crews > 0) || (now[0]! > 0 && isPricedOutage());
-              if (isWanted) more[0] = runsOn;
-              if ((isWanted || more[0]! > 0) === now[0]! > 0) return;
-              if (!isWanted) {
+              const isNeeded = busy.some((crews) => crews > 0) || (now[0]! > 0 && isPricedOutage());
+              if (isNeeded) daysLeft[0] = extraDays;
+              if ((isNeeded || daysLeft[0]! > 0) === now[0]! > 0) return;
+              if (!isNeeded) {
                 clock.cancel(0);
                 now[0] = 0;
                 return;
               }
-              const turn = weekday(0, turns.weights);
-              turnTo(turn, turns.rest[turn]!);
+              const phase = weekday(0, times.weights);
+              enterPhase(phase, times.residual[phase]!);
             },
           },
-          ends: {
+          onComplete: {
             weekTurns() {
               const { next: choices } = phases[now[0]! - 1]!;
               const isNewDay = choices.length > 1;
-              if (isNewDay && more[0]! > 0) more[0]!--;
+              if (isNewDay && daysLeft[0]! > 0) daysLeft[0]!--;
               const next = choices[isNewDay ? holiday(0, [1 - spec.holiday, spec.holiday]) : 0]!;
-              turnTo(next, turns.whole[next]!);
+              enterPhase(next, times.full[next]!);
             },
           },
         };
@@ -110,15 +111,15 @@ interface WeekPhase {
 const SAME_MOMENT = 1;
 
 /** Lists for each working day its working hours, the holiday that may replace them, and the time until the next working day. */
-export function listWeekPhases({ days, hours, holiday, prices }: CalendarSpec): WeekPhase[] {
-  const changes = [...new Set(prices?.windows.flatMap(listWeeklySpans).flat())].sort((a, b) => a - b);
+export function listCrewWorkweekPhases({ days, hours, holiday, prices }: CrewCalendarSpec): WeekPhase[] {
+  const changes = [...new Set(prices?.windows.flatMap(listCostWindowWeeklySpans).flat())].sort((a, b) => a - b);
   const split = (from: number, length: number) => {
     const inside = changes.map((at) => at - from).filter((at) => at > SAME_MOMENT && at < length - SAME_MOMENT);
     return [0, ...inside].map((at, i) => ({ from: from + at, length: (inside[i] ?? length) - at }));
   };
   const spans = Array.from({ length: days }, (_, day) => {
     const between = DAY - hours + (day === days - 1 ? (7 - days) * DAY : 0);
-    const later = Math.min(LAST_MOMENT, between / 2);
+    const later = Math.min(END_OF_DAY_GRACE, between / 2);
     const open = split(day * DAY, hours + later);
     return [open, open, split(day * DAY + hours + later, between - later)];
   }).flat();
@@ -140,10 +141,10 @@ export function listWeekPhases({ days, hours, holiday, prices }: CalendarSpec): 
  * Returns for each phase of the week the probability that a random moment falls in it, its full duration, and its
  * remaining duration from such a moment.
  */
-function turnsOf(phases: readonly WeekPhase[]) {
+function buildPhaseTimes(phases: readonly WeekPhase[]) {
   return {
     weights: phases.map(({ length, probability }) => (length * probability) / (7 * DAY)),
-    whole: phases.map(({ length }) => (length > 0 ? deterministic({ value: length }) : immediate())),
-    rest: phases.map(({ length }) => (length > 0 ? uniform({ from: 0, to: length }) : immediate())),
+    full: phases.map(({ length }) => (length > 0 ? deterministic({ value: length }) : immediate())),
+    residual: phases.map(({ length }) => (length > 0 ? uniform({ from: 0, to: length }) : immediate())),
   };
 }

@@ -1,52 +1,53 @@
 import { z } from "zod";
-import { lawOf } from "../../../input/distributions/law.js";
-import { lasting } from "../../../input/distributions/lawNotation.js";
-import { block } from "../../../input/document/fields.js";
-import type { Law } from "../../../kernel/distributions/law.js";
-import { section } from "../../section.js";
-import { type CrewWork, needlessFor } from "../crewWork.js";
+import { buildDistribution } from "../../../input/distributions/law.js";
+import { positiveDistributionSchema } from "../../../input/distributions/lawNotation.js";
+import { strictObjectSchema } from "../../../input/document/fields.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import { defineScenarioSection } from "../../section.js";
+import { type CrewRepairSpecFields, warnIfNoCrewNeeded } from "../crewWork.js";
 
 /** A stock of spare parts. */
-export interface StockSpec {
+export interface SparePartsSpec {
   /** The number of parts in stock when nothing has failed. */
   readonly parts: number;
   /** The lead time from ordering a part to its arrival. */
-  readonly reorder: Law;
+  readonly reorder: Distribution;
 }
 
-const schema = block({
+const schema = strictObjectSchema({
   stock: z.int().min(0).max(100).optional().describe("Parts on the shelf when nothing is broken; 1 unless told."),
-  reorder: lasting
+  reorder: positiveDistributionSchema
     .optional()
     .describe("From the order of a part to its being there; one is ordered for each that is needed."),
 }).describe("Spare parts: a repair by a crew takes one, and waits when there is none.");
 
 type Document = { readonly spareParts?: z.output<typeof schema> | undefined };
-type Whole = { readonly spareParts?: StockSpec | undefined };
+type SpecFields = { readonly spareParts?: SparePartsSpec | undefined };
 
 /** The fields of a specification that show whether nodes have redundant components. */
-interface Redundant {
+interface ComponentCounts {
   readonly classes: readonly { readonly modes: readonly { readonly parts: { count: number; need: number } }[] }[];
 }
 
-const SWAPS =
+const SWAPS_OMISSION =
   "what the replacement of a redundant part waits for: crews, their working hours, a part on the shelf (parts.swap is all it takes)";
 
 /** The `spareParts:` section of a scenario. */
-export const spareParts = section({
+export const sparePartsSection = defineScenarioSection({
   schema,
-  spec({ spareParts: written }: Document, { defaults }): StockSpec | undefined {
+  spec({ spareParts: raw }: Document, { defaults }): SparePartsSpec | undefined {
     return (
-      written && {
-        parts: written.stock ?? defaults.count("spareParts.stock"),
-        reorder: lawOf(written.reorder ?? defaults.law("spareParts.reorder")),
+      raw && {
+        parts: raw.stock ?? defaults.count("spareParts.stock"),
+        reorder: buildDistribution(raw.reorder ?? defaults.law("spareParts.reorder")),
       }
     );
   },
-  warnings: (spec: Whole & CrewWork) => (spec.spareParts ? needlessFor(spec, "spare parts") : []),
-  delays: ({ spareParts: asked }: Whole) => (asked ? [asked.reorder] : []),
-  leavesOut: ({ spareParts: asked, classes }: Whole & Redundant) => [
-    ...(asked ? [] : ["spare parts that have run out"]),
-    ...(classes.some(({ modes }) => modes.some(({ parts }) => parts.count > parts.need)) ? [SWAPS] : []),
+  warnings: (spec: SpecFields & CrewRepairSpecFields) =>
+    spec.spareParts ? warnIfNoCrewNeeded(spec, "spare parts") : [],
+  delays: ({ spareParts: stock }: SpecFields) => (stock ? [stock.reorder] : []),
+  omissions: ({ spareParts: stock, classes }: SpecFields & ComponentCounts) => [
+    ...(stock ? [] : ["spare parts that have run out"]),
+    ...(classes.some(({ modes }) => modes.some(({ parts }) => parts.count > parts.need)) ? [SWAPS_OMISSION] : []),
   ],
 });

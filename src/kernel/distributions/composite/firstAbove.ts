@@ -4,19 +4,19 @@
  * evaluations: slow but reliable, for distributions without a closed-form inverse. f must be ≤ target near 0 and >
  * target for large x.
  */
-export function firstAbove(f: (x: number) => number, target: number, near: number): number {
+export function invertMonotone(f: (x: number) => number, target: number, near: number): number {
   let low = near;
   while (low > 0 && f(low) > target) low /= 16;
   let high = low > 0 ? low * 16 : Number.MIN_VALUE;
   while (f(high) <= target) high *= 16;
-  return firstAboveBetween(f, target, low, high);
+  return invertMonotoneBetween(f, target, low, high);
 }
 
 /**
  * Returns the smallest float x with f(x) > target for a non-decreasing f, by bisection within the bracket f(low) ≤
  * target < f(high). Returns `low` if f(low) > target already.
  */
-export function firstAboveBetween(f: (x: number) => number, target: number, low: number, high: number): number {
+export function invertMonotoneBetween(f: (x: number) => number, target: number, low: number, high: number): number {
   if (f(low) > target) return low;
   let below = low;
   let above = high;

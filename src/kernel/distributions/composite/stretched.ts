@@ -1,19 +1,22 @@
-import { withRecipe } from "../../tasks/recipes.js";
+import { defineReplayableFactory } from "../../tasks/recipes.js";
 import { exponential } from "../exponential.js";
-import type { Law } from "../law.js";
+import type { Distribution } from "../law.js";
 
 /** Multiplies a duration by `factor` > 0: H(a) = H₀(a/factor). */
-export const stretched = withRecipe("stretched", (law: Law, factor: number): Law => {
-  if (law.kind === "immediate" || law.mean === Number.POSITIVE_INFINITY) return law;
-  if (law.kind === "exponential") return exponential({ mean: law.mean * factor });
-  return {
-    kind: "stretched",
-    mean: law.mean * factor,
-    variance: law.variance * factor * factor,
-    sample: (stream) => factor * law.sample(stream),
-    cumulativeHazard: (age) => law.cumulativeHazard(age / factor),
-    inverseHazard: (hazard) => factor * law.inverseHazard(hazard),
-    residual: (age, stream) => factor * law.residual(age / factor, stream),
-    ...(law.lattice !== undefined && { lattice: law.lattice * factor }),
-  };
-});
+export const scaleDistribution = defineReplayableFactory(
+  "stretched",
+  (distribution: Distribution, factor: number): Distribution => {
+    if (distribution.kind === "immediate" || distribution.mean === Number.POSITIVE_INFINITY) return distribution;
+    if (distribution.kind === "exponential") return exponential({ mean: distribution.mean * factor });
+    return {
+      kind: "stretched",
+      mean: distribution.mean * factor,
+      variance: distribution.variance * factor * factor,
+      sample: (stream) => factor * distribution.sample(stream),
+      cumulativeHazard: (age) => distribution.cumulativeHazard(age / factor),
+      inverseHazard: (hazard) => factor * distribution.inverseHazard(hazard),
+      residual: (age, stream) => factor * distribution.residual(age / factor, stream),
+      ...(distribution.lattice !== undefined && { lattice: distribution.lattice * factor }),
+    };
+  },
+);

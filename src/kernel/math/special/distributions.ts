@@ -1,5 +1,5 @@
 import { BoundedCache, getOrCompute } from "../../remembered.js";
-import { exp, expm1, log, log1p, polynomial } from "../maths.js";
+import { evaluatePolynomial, exp, expm1, log, log1p } from "../maths.js";
 import { erfc, erfcScaled } from "./erf.js";
 import { lnGamma } from "./lnGamma.js";
 
@@ -21,11 +21,11 @@ export function normalCdf(z: number): number {
   return z <= -1.8 ? (z < -40 ? 0 : normalTail(-z)) : 0.5 * erfc(-z * Math.SQRT1_2);
 }
 
-const CENTRE_P = [
+const CENTER_P = [
   3.387132872796366608, 1.3314166789178437745e2, 1.9715909503065514427e3, 1.3731693765509461125e4,
   4.5921953931549871457e4, 6.7265770927008700853e4, 3.3430575583588128105e4, 2.5090809287301226727e3,
 ];
-const CENTRE_Q = [
+const CENTER_Q = [
   1, 4.2313330701600911252e1, 6.871870074920579083e2, 5.3941960214247511077e3, 2.1213794301586595867e4,
   3.930789580009271061e4, 2.8729085735721942674e4, 5.226495278852854561e3,
 ];
@@ -49,13 +49,13 @@ const FAR_Q = [
 /** The z with 1 - Φ(z) = exp(-h), for h >= -ln 0.075. */
 function normalTailQuantile(h: number): number {
   const r = Math.sqrt(h);
-  if (r <= 5) return polynomial(MIDDLE_P, r - 1.6) / polynomial(MIDDLE_Q, r - 1.6);
-  if (r <= 27) return polynomial(FAR_P, r - 5) / polynomial(FAR_Q, r - 5);
+  if (r <= 5) return evaluatePolynomial(MIDDLE_P, r - 1.6) / evaluatePolynomial(MIDDLE_Q, r - 1.6);
+  if (r <= 27) return evaluatePolynomial(FAR_P, r - 5) / evaluatePolynomial(FAR_Q, r - 5);
   if (h === Infinity) return h;
   let z = Math.sqrt(2 * h - log(4 * Math.PI * h));
   for (let i = 0; i < 4; i++) {
     const hazard = 2 / (SQRT_2_PI * erfcScaled(z * Math.SQRT1_2));
-    z += (h + logNormalSurvivalTail(z)) / hazard;
+    z += (h + lnNormalSurvival(z)) / hazard;
   }
   return z;
 }
@@ -68,19 +68,19 @@ export function normalQuantile(p: number): number {
   const q = p - 0.5;
   if (Math.abs(q) <= 0.425) {
     const r = 0.180625 - q * q;
-    return (q * polynomial(CENTRE_P, r)) / polynomial(CENTRE_Q, r);
+    return (q * evaluatePolynomial(CENTER_P, r)) / evaluatePolynomial(CENTER_Q, r);
   }
   return q < 0 ? -normalTailQuantile(-log(p)) : normalTailQuantile(-log(1 - p));
 }
 
 /** Returns ln(1 - Φ(z)), accurate for every z, even where 1 - Φ(z) underflows or rounds to 1. */
-export function logNormalSurvivalTail(z: number): number {
+export function lnNormalSurvival(z: number): number {
   if (z >= 1.8) return log(0.5 * erfcScaled(z * Math.SQRT1_2)) - 0.5 * z * z;
   return z < -0.5 ? log1p(-normalCdf(z)) : log(0.5 * erfc(z * Math.SQRT1_2));
 }
 
 /** Returns the z with ln(1 - Φ(z)) = v, for v <= 0 (0 gives -Infinity); NaN for v > 0. */
-export function inverseLogNormalSurvivalTail(v: number): number {
+export function inverseLnNormalSurvival(v: number): number {
   if (v < -2.6) return normalTailQuantile(-v);
   return v > -0.5 ? normalQuantile(-expm1(v)) : -normalQuantile(exp(v));
 }
@@ -147,12 +147,12 @@ export function tailFraction(a: number, x: number): number {
 }
 
 /** Returns P(a, x), the regularized lower incomplete gamma function, for a > 0 and x >= 0. */
-export function gammaP(a: number, x: number): number {
+export function regularizedGammaP(a: number, x: number): number {
   return a > 0 && x >= 0 ? gammaTails(a, x).p : NaN;
 }
 
 /** Q(a, x) = 1 - P(a, x), accurate also when tiny; a > 0, x >= 0. */
-export function gammaQ(a: number, x: number): number {
+export function regularizedGammaQ(a: number, x: number): number {
   return a > 0 && x >= 0 ? gammaTails(a, x).q : NaN;
 }
 
@@ -161,7 +161,7 @@ export function gammaQ(a: number, x: number): number {
  * safeguarded by a bracket, on the logarithm of the smaller tail against ln x. That is concave for gamma and beta
  * distributions, so steps rarely overshoot.
  */
-function quantile(p: number, q: number, start: number, high: number, tails: (x: number) => Tails): number {
+function solveQuantile(p: number, q: number, start: number, high: number, tails: (x: number) => Tails): number {
   const lower = p < q;
   const target = log(lower ? p : q);
   let x = start;
@@ -193,7 +193,7 @@ export function gammaQuantile(p: number, a: number): number {
   const root = 1 - 1 / (9 * a) + normalQuantile(p) / (3 * Math.sqrt(a));
   const wilsonHilferty = a * root * root * root;
   const small = exp((log(p) + lnGamma(a + 1)) / a);
-  return quantile(p, 1 - p, a > 0.5 && root > 0.2 ? wilsonHilferty : small, Infinity, (x) => gammaTails(a, x));
+  return solveQuantile(p, 1 - p, a > 0.5 && root > 0.2 ? wilsonHilferty : small, Infinity, (x) => gammaTails(a, x));
 }
 
 /** Returns the p-quantile of the chi-square distribution with df > 0 degrees of freedom, which may be fractional. */
@@ -242,37 +242,37 @@ function betaTails(x: number, y: number, a: number, b: number): Tails {
 }
 
 /** Returns I_x(a, b), the regularized incomplete beta function, for 0 <= x <= 1, a > 0 and b > 0. */
-export function betaI(x: number, a: number, b: number): number {
+export function regularizedBeta(x: number, a: number, b: number): number {
   return x >= 0 && x <= 1 && a > 0 && b > 0 ? betaTails(x, 1 - x, a, b).p : NaN;
 }
 
 /** Returns the beta quantile with lower tail p and upper tail q, provided it is not much above 1/2. */
-function betaLesser(p: number, q: number, a: number, b: number): number {
+function betaLowQuantile(p: number, q: number, a: number, b: number): number {
   const lnBeta = lnGamma(a) + lnGamma(b) - lnGamma(a + b);
   const small = exp((log(p) + log(a) + lnBeta) / a);
   const mean = a / (a + b);
   const start = small < 0.1 * mean ? small : Math.min(0.5, mean);
-  return quantile(p, q, start, 1, (x) => betaTails(x, 1 - x, a, b));
+  return solveQuantile(p, q, start, 1, (x) => betaTails(x, 1 - x, a, b));
 }
 
 /**
  * Returns the beta quantile with lower tail p and upper tail q as the pair (x, 1 - x), computing the smaller without
  * cancellation.
  */
-function betaSplit(p: number, q: number, a: number, b: number): { x: number; y: number } {
+function betaQuantilePair(p: number, q: number, a: number, b: number): { x: number; y: number } {
   const half = betaTails(0.5, 0.5, a, b);
   if (p < q ? p <= half.p : q >= half.q) {
-    const x = betaLesser(p, q, a, b);
+    const x = betaLowQuantile(p, q, a, b);
     return { x, y: 1 - x };
   }
-  const y = betaLesser(q, p, b, a);
+  const y = betaLowQuantile(q, p, b, a);
   return { x: 1 - y, y };
 }
 
 /** Returns the p-quantile of the beta distribution: the x with I_x(a, b) = p, for 0 <= p <= 1, a > 0 and b > 0. */
 export function betaQuantile(p: number, a: number, b: number): number {
   if (!(p >= 0 && p <= 1 && a > 0 && b > 0)) return NaN;
-  return p === 0 || p === 1 ? p : betaSplit(p, 1 - p, a, b).x;
+  return p === 0 || p === 1 ? p : betaQuantilePair(p, 1 - p, a, b).x;
 }
 
 /** Returns the p-quantile of Student's t distribution with df > 0 degrees of freedom, which may be fractional. */
@@ -286,12 +286,12 @@ export function studentTQuantile(p: number, df: number): number {
     const square = z * z;
     return z + (z * (square + 1) + (z * ((5 * square + 16) * square + 3)) / (24 * df)) / (4 * df);
   }
-  return getOrCompute(studentTs, JSON.stringify([p, df]), () => {
-    const { x, y } = betaSplit(2 * Math.min(p, 1 - p), Math.abs(2 * p - 1), df / 2, 0.5);
+  return getOrCompute(cachedStudentT, JSON.stringify([p, df]), () => {
+    const { x, y } = betaQuantilePair(2 * Math.min(p, 1 - p), Math.abs(2 * p - 1), df / 2, 0.5);
     const t = Math.sqrt((df * y) / x);
     return p < 0.5 ? -t : t;
   });
 }
 
 /** Cached because every metric of a sample needs the same quantile. */
-const studentTs = new BoundedCache<number>();
+const cachedStudentT = new BoundedCache<number>();

@@ -1,5 +1,5 @@
 import { upperHalf } from "../../portable.js";
-import { exp, polynomial } from "../maths.js";
+import { evaluatePolynomial, exp } from "../maths.js";
 
 // The error function, built only from +, -, *, / and deterministicMath.ts so that every engine returns identical bits.
 // Methods and coefficients follow fdlibm.
@@ -41,20 +41,20 @@ const ERFC_FAR_S = [
 /** erf(x)/x - 1 for |x| < 0.84375. */
 function erfSmall(x: number): number {
   const z = x * x;
-  return polynomial(ERF_SMALL_P, z) / polynomial(ERF_SMALL_Q, z);
+  return evaluatePolynomial(ERF_SMALL_P, z) / evaluatePolynomial(ERF_SMALL_Q, z);
 }
 
 /** erf(x) - ERF_AT_1 for 0.84375 <= x < 1.25. */
 function erfNearOne(x: number): number {
-  return polynomial(ERF_ONE_P, x - 1) / polynomial(ERF_ONE_Q, x - 1);
+  return evaluatePolynomial(ERF_ONE_P, x - 1) / evaluatePolynomial(ERF_ONE_Q, x - 1);
 }
 
 /** ln(erfc(x)·x·exp(x²)) + 0.5625 for x >= 1.25. */
 function erfcExponent(x: number): number {
   const s = 1 / (x * x);
   return x < 2.857142857142857
-    ? polynomial(ERFC_MID_R, s) / polynomial(ERFC_MID_S, s)
-    : polynomial(ERFC_FAR_R, s) / polynomial(ERFC_FAR_S, s);
+    ? evaluatePolynomial(ERFC_MID_R, s) / evaluatePolynomial(ERFC_MID_S, s)
+    : evaluatePolynomial(ERFC_FAR_R, s) / evaluatePolynomial(ERFC_FAR_S, s);
 }
 
 /** Returns erfc(x) for x >= 1.25. exp(-x²) is split into two exact parts to keep precision in the far tail. */

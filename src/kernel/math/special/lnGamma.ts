@@ -1,4 +1,4 @@
-import { log, polynomial } from "../maths.js";
+import { evaluatePolynomial, log } from "../maths.js";
 
 // The log-gamma function, built only from +, -, *, / and deterministicMath.ts so that every engine returns identical
 // bits. Methods and coefficients follow fdlibm.
@@ -49,23 +49,23 @@ export function lnGamma(x: number): number {
     const shifted = x + down;
     if (shifted >= 1.7316) {
       const y = down === 1 ? 1 - x : 2 - x;
-      return base + (y * polynomial(GAMMA_TWO, y) - 0.5 * y);
+      return base + (y * evaluatePolynomial(GAMMA_TWO, y) - 0.5 * y);
     }
     if (shifted >= 1.2316) {
       const y = x - (GAMMA_MINIMUM_AT - down);
-      return base + (GAMMA_MINIMUM + (y * y * polynomial(GAMMA_MIDDLE, y) - GAMMA_MINIMUM_LOW));
+      return base + (GAMMA_MINIMUM + (y * y * evaluatePolynomial(GAMMA_MIDDLE, y) - GAMMA_MINIMUM_LOW));
     }
     const y = down === 1 ? x : x - 1;
-    return base + (-0.5 * y + (y * polynomial(GAMMA_ONE_U, y)) / polynomial(GAMMA_ONE_V, y));
+    return base + (-0.5 * y + (y * evaluatePolynomial(GAMMA_ONE_U, y)) / evaluatePolynomial(GAMMA_ONE_V, y));
   }
   if (x < 8) {
     const whole = Math.floor(x);
     const y = x - whole;
     let product = 1;
     for (let i = 2; i < whole; i++) product *= y + i;
-    return 0.5 * y + (y * polynomial(GAMMA_ABOVE_S, y)) / polynomial(GAMMA_ABOVE_R, y) + log(product);
+    return 0.5 * y + (y * evaluatePolynomial(GAMMA_ABOVE_S, y)) / evaluatePolynomial(GAMMA_ABOVE_R, y) + log(product);
   }
   if (x > 2.9e17) return x * (log(x) - 1);
   const z = 1 / x;
-  return (x - 0.5) * (log(x) - 1) + (4.18938533204672725052e-1 + z * polynomial(GAMMA_STIRLING, z * z));
+  return (x - 0.5) * (log(x) - 1) + (4.18938533204672725052e-1 + z * evaluatePolynomial(GAMMA_STIRLING, z * z));
 }

@@ -1,6 +1,14 @@
-import type { Interval } from "../interval.js";
-import { AT_LEAST, BINS, Bins, GREATEST, LEAST, PACKED, WIDTH } from "./bins.js";
-import { quantileRank, quantileRanks } from "./quantileRanks.js";
+import type { ConfidenceInterval } from "../interval.js";
+import {
+  BIN_COUNT_AT_MIN_OFFSET,
+  BIN_MAX_FIELD_OFFSET,
+  BIN_MIN_FIELD_OFFSET,
+  BINS_PER_OCTAVE,
+  HISTOGRAM_BIN_STRIDE,
+  LogLinearHistogramBins,
+  PACKED_BIN_STRIDE,
+} from "./bins.js";
+import { quantileConfidenceRanks, quantileRank } from "./quantileRanks.js";
 
 /** One occupied bin of a `DurationHistogram`. */
 export interface DurationBin {
@@ -9,15 +17,15 @@ export interface DurationBin {
   readonly min: number;
   readonly max: number;
   /** Number of durations equal to the bin's minimum. It is large where a duration is constant. */
-  readonly atLeast: number;
+  readonly minCount: number;
 }
 
 const binAt = (packed: Float64Array, at: number): DurationBin => ({
   key: packed[at],
   count: packed[at + 1],
-  min: packed[at + 1 + LEAST],
-  max: packed[at + 1 + GREATEST],
-  atLeast: packed[at + 1 + AT_LEAST],
+  min: packed[at + 1 + BIN_MIN_FIELD_OFFSET],
+  max: packed[at + 1 + BIN_MAX_FIELD_OFFSET],
+  minCount: packed[at + 1 + BIN_COUNT_AT_MIN_OFFSET],
 });
 
 /**
@@ -27,11 +35,11 @@ const binAt = (packed: Float64Array, at: number): DurationBin => ({
  * Results never depend on the order of additions or merges. For that reason there is no mean: a floating-point sum
  * depends on its order.
  */
-export class Durations extends Bins {
+export class DurationHistogram extends LogLinearHistogramBins {
   private total = 0;
 
-  protected override addBin(key: number, count: number, min: number, max: number, atLeast: number): void {
-    super.addBin(key, count, min, max, atLeast);
+  protected override addBin(key: number, count: number, min: number, max: number, minCount: number): void {
+    super.addBin(key, count, min, max, minCount);
     this.total += count;
   }
 
@@ -60,9 +68,9 @@ export class Durations extends Bins {
    * few values for a bound, `low` is 0 or `high` is +Infinity ("more than max").
    * @throws RangeError unless q and level are in (0, 1).
    */
-  quantileInterval(q: number, level: number): Interval {
+  quantileInterval(q: number, level: number): ConfidenceInterval {
     if (this.total === 0) return { mean: null, low: 0, high: Number.POSITIVE_INFINITY, level };
-    const { rank, low, high } = quantileRanks(this.total, q, level);
+    const { rank, low, high } = quantileConfidenceRanks(this.total, q, level);
     return {
       mean: this.atRank(rank),
       low: low < 1 ? 0 : this.atRank(low),
@@ -73,29 +81,29 @@ export class Durations extends Bins {
 
   /** The occupied bins, shortest first. */
   bins(): DurationBin[] {
-    const packed = this.packed();
-    const found: DurationBin[] = [];
-    for (let at = 0; at < packed.length; at += PACKED) found.push(binAt(packed, at));
-    return found;
+    const packed = this.serialize();
+    const bins: DurationBin[] = [];
+    for (let at = 0; at < packed.length; at += PACKED_BIN_STRIDE) bins.push(binAt(packed, at));
+    return bins;
   }
 
   /** Returns the occupied bins as a flat array, for caching or for sending to another thread. */
-  packed(): Float64Array {
-    const packed = new Float64Array(PACKED * BINS * this.opened.length);
+  serialize(): Float64Array {
+    const packed = new Float64Array(PACKED_BIN_STRIDE * BINS_PER_OCTAVE * this.exponents.length);
     let end = 0;
-    for (const exponent of this.opened) end = this.pack(exponent, packed, end);
+    for (const exponent of this.exponents) end = this.pack(exponent, packed, end);
     return packed.slice(0, end);
   }
 
   /** Merges in the output of another histogram's `serialize`. */
-  addPacked(packed: Float64Array): void {
-    for (let at = 0; at < packed.length; at += PACKED)
+  addSerialized(packed: Float64Array): void {
+    for (let at = 0; at < packed.length; at += PACKED_BIN_STRIDE)
       this.addBin(
         packed[at],
         packed[at + 1],
-        packed[at + 1 + LEAST],
-        packed[at + 1 + GREATEST],
-        packed[at + 1 + AT_LEAST],
+        packed[at + 1 + BIN_MIN_FIELD_OFFSET],
+        packed[at + 1 + BIN_MAX_FIELD_OFFSET],
+        packed[at + 1 + BIN_COUNT_AT_MIN_OFFSET],
       );
   }
 
@@ -105,17 +113,21 @@ export class Durations extends Bins {
    */
   private atRank(rank: number): number {
     let left = rank;
-    for (const exponent of this.opened) {
+    for (const exponent of this.exponents) {
       const octave = this.octaves[exponent]!;
-      for (let at = 0; at < octave.length; at += WIDTH) {
+      for (let at = 0; at < octave.length; at += HISTOGRAM_BIN_STRIDE) {
         const count = octave[at];
         if (count === 0 || left > count) {
           left -= count;
           continue;
         }
-        const [min, max, atLeast] = [octave[at + LEAST], octave[at + GREATEST], octave[at + AT_LEAST]];
+        const [min, max, minCount] = [
+          octave[at + BIN_MIN_FIELD_OFFSET],
+          octave[at + BIN_MAX_FIELD_OFFSET],
+          octave[at + BIN_COUNT_AT_MIN_OFFSET],
+        ];
         if (left === count) return max;
-        return left <= atLeast ? min : min + ((max - min) * (left - atLeast)) / (count - atLeast);
+        return left <= minCount ? min : min + ((max - min) * (left - minCount)) / (count - minCount);
       }
     }
     return Number.POSITIVE_INFINITY;

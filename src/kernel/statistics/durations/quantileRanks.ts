@@ -1,9 +1,9 @@
 import { findFirstInteger } from "../../math/bisection.js";
-import { betaI } from "../../math/special/distributions.js";
-import { requireLevel } from "../interval.js";
+import { regularizedBeta } from "../../math/special/distributions.js";
+import { requireConfidenceLevel } from "../interval.js";
 
 /** Ranks among n sorted values, starting at 1. Ranks 0 and n + 1 mean that the sample has no such value. */
-export interface QuantileRanks {
+export interface QuantileConfidenceRanks {
   readonly rank: number;
   readonly low: number;
   readonly high: number;
@@ -16,8 +16,8 @@ export interface QuantileRanks {
  * David & H. N. Nagaraja, Order Statistics, 2003, sec. 7.1.
  * @throws RangeError unless n is an integer ≥ 1 and q and level are in (0, 1).
  */
-export function quantileRanks(n: number, q: number, level: number): QuantileRanks {
-  requireLevel(level);
+export function quantileConfidenceRanks(n: number, q: number, level: number): QuantileConfidenceRanks {
+  requireConfidenceLevel(level);
   if (!(q > 0 && q < 1)) throw new RangeError(`a quantile lies between 0 and 1, not ${q}`);
   if (!Number.isInteger(n) || n < 1) throw new RangeError(`a quantile needs at least one value, not ${n}`);
   const tail = (1 - level) / 2;
@@ -35,5 +35,5 @@ export function quantileRank(n: number, q: number): number {
 
 /** Returns the smallest k with P(Binomial(n, p) ≤ k) ≥ probability. */
 function binomialQuantile(probability: number, n: number, p: number): number {
-  return findFirstInteger(-1, n, (k) => betaI(1 - p, n - k, k + 1) >= probability);
+  return findFirstInteger(-1, n, (k) => regularizedBeta(1 - p, n - k, k + 1) >= probability);
 }

@@ -1,7 +1,7 @@
 import { log } from "../../math/maths.js";
 
 /** The sample size at which the confidence sequence is tightest. At other sizes it is slightly wider than necessary. */
-const SHARPEST = 60;
+const TUNED_SAMPLE_SIZE = 60;
 
 /**
  * Returns the half-width of an anytime-valid confidence sequence for the mean of independent values. Asymptotically it
@@ -10,9 +10,9 @@ const SHARPEST = 60;
  * tightest. Source: Waudby-Smith, Arbour, Sinha, Kennedy and Ramdas, Time-uniform central limit theory and asymptotic
  * confidence sequences, arXiv 2103.06476. test/planner/selection/race.test.ts measures its coverage.
  */
-export function anytimeMargin(n: number, deviation: number, alpha: number): number {
-  const far = -2 * log(alpha);
-  const squared = (far + log(far + 1)) / SHARPEST;
-  const spread = n * squared + 1;
-  return deviation * Math.sqrt(((2 * spread) / (n * n * squared)) * log(Math.sqrt(spread) / alpha));
+export function confidenceSequenceMargin(n: number, deviation: number, alpha: number): number {
+  const logTerm = -2 * log(alpha);
+  const rhoSquared = (logTerm + log(logTerm + 1)) / TUNED_SAMPLE_SIZE;
+  const spread = n * rhoSquared + 1;
+  return deviation * Math.sqrt(((2 * spread) / (n * n * rhoSquared)) * log(Math.sqrt(spread) / alpha));
 }

@@ -1,6 +1,6 @@
 import { studentTQuantile } from "../../math/special/distributions.js";
-import { type Interval, requireLevel } from "../interval.js";
-import { compensatedSum, squaresAbout } from "../sum.js";
+import { type ConfidenceInterval, requireConfidenceLevel } from "../interval.js";
+import { compensatedSum, sumSquaredDeviations } from "../sum.js";
 
 /**
  * Returns the two-sided Student's t interval for the mean of independent replications, x̄ ± t(n−1)·s/√n. With no values
@@ -8,8 +8,8 @@ import { compensatedSum, squaresAbout } from "../sum.js";
  * skewed events use `compoundPoissonInterval`. Source: A. M. Law, Simulation Modeling and Analysis, ch. 4.
  * @throws RangeError if level is not in (0, 1).
  */
-export function meanInterval(values: ArrayLike<number>, level: number): Interval {
-  requireLevel(level);
+export function meanConfidenceInterval(values: ArrayLike<number>, level: number): ConfidenceInterval {
+  requireConfidenceLevel(level);
   const n = values.length;
   if (n === 0) return { mean: null, low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY, level };
   const mean = compensatedSum(values) / n;
@@ -23,10 +23,14 @@ export function meanInterval(values: ArrayLike<number>, level: number): Interval
  * Returns the paired t interval for the mean difference aᵢ − bᵢ of replications that used common random numbers.
  * @throws RangeError if the lengths differ or level is not in (0, 1).
  */
-export function pairedDifference(a: ArrayLike<number>, b: ArrayLike<number>, level: number): Interval {
+export function pairedDifferenceInterval(
+  a: ArrayLike<number>,
+  b: ArrayLike<number>,
+  level: number,
+): ConfidenceInterval {
   if (a.length !== b.length)
     throw new RangeError(`pairs need as many of the one (${a.length}) as of the other (${b.length})`);
-  return meanInterval(
+  return meanConfidenceInterval(
     Float64Array.from(a, (value, i) => value - b[i]),
     level,
   );
@@ -34,7 +38,7 @@ export function pairedDifference(a: ArrayLike<number>, b: ArrayLike<number>, lev
 
 /** Returns s/√n about the given mean. Requires at least two values. */
 function standardError(values: ArrayLike<number>, mean: number): number {
-  return Math.sqrt(squaresAbout(mean, values) / (values.length - 1) / values.length);
+  return Math.sqrt(sumSquaredDeviations(mean, values) / (values.length - 1) / values.length);
 }
 
 /** Returns the range of the values, used when the interval is narrower than floating-point resolution. */

@@ -1,6 +1,6 @@
 import { log1p } from "../../math/maths.js";
 import { chiSquareQuantile } from "../../math/special/distributions.js";
-import { type Interval, requireLevel } from "../interval.js";
+import { type ConfidenceInterval, requireConfidenceLevel } from "../interval.js";
 
 /**
  * Returns Garwood's exact two-sided interval χ²(2N, α/2)/2T … χ²(2N + 2, 1 − α/2)/2T for the rate of a Poisson process
@@ -9,11 +9,11 @@ import { type Interval, requireLevel } from "../interval.js";
  * Lippman-Hand, JAMA 249, 1983.
  * @throws RangeError if count is not an integer ≥ 0, exposure is not positive, or level is not in (0, 1).
  */
-export function poissonRateInterval(count: number, exposure: number, level: number): Interval {
-  requireLevel(level);
+export function poissonRateInterval(count: number, exposure: number, level: number): ConfidenceInterval {
+  requireConfidenceLevel(level);
   if (!Number.isInteger(count) || count < 0) throw new RangeError(`a count of events is a whole number, not ${count}`);
   if (!(exposure > 0)) throw new RangeError(`exposure must be above zero, not ${exposure}`);
-  if (count === 0) return { mean: null, low: 0, high: noneSeenRate(exposure, level), level };
+  if (count === 0) return { mean: null, low: 0, high: zeroEventRateBound(exposure, level), level };
   const tail = (1 - level) / 2;
   return {
     mean: count / exposure,
@@ -27,6 +27,6 @@ export function poissonRateInterval(count: number, exposure: number, level: numb
  * Returns the upper confidence bound on a rate when no event was observed in `exposure`: the rate at which that has
  * probability 1 − level (the rule of three at 95%).
  */
-export function noneSeenRate(exposure: number, level: number): number {
+export function zeroEventRateBound(exposure: number, level: number): number {
   return -log1p(-level) / exposure;
 }

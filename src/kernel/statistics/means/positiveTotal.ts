@@ -1,19 +1,19 @@
 import { exp, log } from "../../math/maths.js";
 import { studentTQuantile } from "../../math/special/distributions.js";
-import { type Events, effectiveEvents } from "../events.js";
-import type { Interval } from "../interval.js";
+import { type EventSizeStats, effectiveEventCount } from "../events.js";
+import type { ConfidenceInterval } from "../interval.js";
 import { compensatedSum } from "../sum.js";
-import { meanInterval } from "./mean.js";
-import { noneSeenRate, poissonRateInterval } from "./poissonRate.js";
+import { meanConfidenceInterval } from "./mean.js";
+import { poissonRateInterval, zeroEventRateBound } from "./poissonRate.js";
 
 /** The largest factor by which the true mean event size may exceed the observed or assumed one. */
-const LARGER = 10;
+const MAX_SIZE_FACTOR = 10;
 /** From this many effective events, total downtime is close enough to normal for Student's t over replications. */
 const MANY_EVENTS = 300;
 const MANY_REPLICATIONS = 30;
 /** With at least this many replications Student's t also applies, if each has enough events to be close to normal. */
-const LEAST_REPLICATIONS = 5;
-const MANY_IN_EACH = 30;
+const MIN_REPLICATIONS = 5;
+const MIN_EVENTS_PER_REPLICATION = 30;
 
 /**
  * Returns a confidence interval for a non-negative rate made up of few events of unequal size, such as downtime per
@@ -53,26 +53,28 @@ const MANY_IN_EACH = 30;
  * @param max the largest possible rate; 1 for a fraction of time.
  * @throws RangeError if there are no replications, exposure is not positive, or level is not in (0, 1).
  */
-export function positiveTotalInterval(
+export function compoundPoissonInterval(
   totals: ArrayLike<number>,
   exposure: number,
-  events: Events,
+  events: EventSizeStats,
   level: number,
   unseenSize: number,
-  most = Number.POSITIVE_INFINITY,
-): Interval {
+  max = Number.POSITIVE_INFINITY,
+): ConfidenceInterval {
   const time = totals.length * exposure;
   if (!(time > 0)) throw new RangeError(`exposure must be above zero, not ${time}`);
   const total = compensatedSum(totals);
-  if (!(total > 0)) return { mean: null, low: 0, high: Math.min(most, noneSeenRate(time, level) * unseenSize), level };
-  if (isNormal(totals.length, effectiveEvents(events))) return perUnit(meanInterval(totals, level), exposure, most);
-  const seen = events.count > 0 && events.sum > 0 ? events : { count: 1, sum: total, sumOfSquares: total * total };
-  const { below, above } = factors(seen, level);
-  const mean = Math.min(most, total / time);
-  const timesOdds = (factor: number) => Math.min(most, (mean * factor) / (1 + (mean * (factor - 1)) / most));
-  const size = LARGER * Math.max(unseenSize, seen.sum / seen.count);
-  const possible = size * poissonRateInterval(seen.count, time, level).high;
-  return { mean, low: timesOdds(below), high: Math.min(timesOdds(above), possible), level };
+  if (!(total > 0))
+    return { mean: null, low: 0, high: Math.min(max, zeroEventRateBound(time, level) * unseenSize), level };
+  if (isApproximatelyNormal(totals.length, effectiveEventCount(events)))
+    return perUnit(meanConfidenceInterval(totals, level), exposure, max);
+  const observed = events.count > 0 && events.sum > 0 ? events : { count: 1, sum: total, sumOfSquares: total * total };
+  const { below, above } = boundFactors(observed, level);
+  const mean = Math.min(max, total / time);
+  const timesOdds = (factor: number) => Math.min(max, (mean * factor) / (1 + (mean * (factor - 1)) / max));
+  const size = MAX_SIZE_FACTOR * Math.max(unseenSize, observed.sum / observed.count);
+  const ceiling = size * poissonRateInterval(observed.count, time, level).high;
+  return { mean, low: timesOdds(below), high: Math.min(timesOdds(above), ceiling), level };
 }
 
 /**
@@ -83,50 +85,50 @@ export function positiveTotalInterval(
  * @param longest the largest mean outage duration over all causes.
  * @throws RangeError as `compoundPoissonInterval` does.
  */
-export function downtimeInterval(
+export function downtimeConfidenceInterval(
   totals: ArrayLike<number>,
   exposure: number,
-  events: Events,
+  events: EventSizeStats,
   level: number,
   longest: number,
-  most = Number.POSITIVE_INFINITY,
-): Interval {
-  const { mean, low, high } = positiveTotalInterval(totals, exposure, events, level, longest, most);
+  max = Number.POSITIVE_INFINITY,
+): ConfidenceInterval {
+  const { mean, low, high } = compoundPoissonInterval(totals, exposure, events, level, longest, max);
   if (mean === null) return { mean, low, high, level };
-  const unseen = noneSeenRate(totals.length * exposure, level) * longest;
-  return { mean, low, high: Math.min(most, mean + Math.sqrt((high - mean) * (high - mean) + unseen * unseen)), level };
+  const unseen = zeroEventRateBound(totals.length * exposure, level) * longest;
+  return { mean, low, high: Math.min(max, mean + Math.sqrt((high - mean) * (high - mean) + unseen * unseen)), level };
 }
 
-function isNormal(replications: number, effective: number): boolean {
+function isApproximatelyNormal(replications: number, effective: number): boolean {
   if (effective < MANY_EVENTS) return false;
   return (
     replications >= MANY_REPLICATIONS ||
-    (replications >= LEAST_REPLICATIONS && effective >= MANY_IN_EACH * replications)
+    (replications >= MIN_REPLICATIONS && effective >= MIN_EVENTS_PER_REPLICATION * replications)
   );
 }
 
-function perUnit({ mean, low, high, level }: Interval, exposure: number, most: number): Interval {
-  const per = (x: number) => Math.min(most, Math.max(0, x / exposure));
+function perUnit({ mean, low, high, level }: ConfidenceInterval, exposure: number, max: number): ConfidenceInterval {
+  const per = (x: number) => Math.min(max, Math.max(0, x / exposure));
   return { mean: per(mean ?? 0), low: per(low), high: per(high), level };
 }
 
 /** Returns the interval's bounds as multiples of the mean. */
-function factors(events: Events, level: number): { below: number; above: number } {
+function boundFactors(events: EventSizeStats, level: number): { below: number; above: number } {
   const n = events.count;
-  const counted = poissonRateInterval(n, n, level);
-  const effective = effectiveEvents(events);
+  const countInterval = poissonRateInterval(n, n, level);
+  const effective = effectiveEventCount(events);
   const cv = Math.max(Math.sqrt(Math.max(0, n / effective - 1)), Math.min(1, 3 / n));
-  const sized = (studentTQuantile((1 + level) / 2, Math.max(2, effective)) * cv) / Math.sqrt(n);
-  const fewer = log(counted.low);
-  const more = log(counted.high);
+  const sizeMargin = (studentTQuantile((1 + level) / 2, Math.max(2, effective)) * cv) / Math.sqrt(n);
+  const fewer = log(countInterval.low);
+  const more = log(countInterval.high);
   return {
-    below: exp(-Math.sqrt(fewer * fewer + sized * sized)),
-    above: exp(Math.sqrt(more * more + sized * sized)),
+    below: exp(-Math.sqrt(fewer * fewer + sizeMargin * sizeMargin)),
+    above: exp(Math.sqrt(more * more + sizeMargin * sizeMargin)),
   };
 }
 
 /** The rate of events per second, from their count in each replication of `exposure` seconds. */
-export function estimateEventRate(counts: Float64Array, exposure: number, level: number): Interval {
+export function estimateEventRate(counts: Float64Array, exposure: number, level: number): ConfidenceInterval {
   const count = compensatedSum(counts);
-  return positiveTotalInterval(counts, exposure, { count, sum: count, sumOfSquares: count }, level, 1);
+  return compoundPoissonInterval(counts, exposure, { count, sum: count, sumOfSquares: count }, level, 1);
 }

@@ -1,5 +1,5 @@
 import { studentTQuantile } from "../../math/special/distributions.js";
-import { type Interval, requireLevel } from "../interval.js";
+import { type ConfidenceInterval, requireConfidenceLevel } from "../interval.js";
 import { compensatedSum } from "../sum.js";
 
 /**
@@ -8,20 +8,24 @@ import { compensatedSum } from "../sum.js";
  * had an event. With fewer than two of those there is no upper bound. Source: W. G. Cochran, Sampling Techniques, 1977,
  * sec. 6.4.
  */
-export function ratioInterval(sums: ArrayLike<number>, counts: ArrayLike<number>, level: number): Interval {
-  requireLevel(level);
+export function ratioEstimatorInterval(
+  sums: ArrayLike<number>,
+  counts: ArrayLike<number>,
+  level: number,
+): ConfidenceInterval {
+  requireConfidenceLevel(level);
   const count = compensatedSum(counts);
   if (count === 0) return { mean: null, low: 0, high: Number.POSITIVE_INFINITY, level };
   const mean = compensatedSum(sums) / count;
   const squares = new Float64Array(sums.length);
-  let bunches = 0;
+  let clusters = 0;
   for (let r = 0; r < sums.length; r++) {
-    const beyond = sums[r] - mean * counts[r];
-    squares[r] = beyond * beyond;
-    if (counts[r] > 0) bunches++;
+    const residual = sums[r] - mean * counts[r];
+    squares[r] = residual * residual;
+    if (counts[r] > 0) clusters++;
   }
-  if (bunches < 2) return { mean, low: 0, high: Number.POSITIVE_INFINITY, level };
-  const error = Math.sqrt((compensatedSum(squares) * bunches) / (bunches - 1)) / count;
-  const half = studentTQuantile((1 + level) / 2, bunches - 1) * error;
+  if (clusters < 2) return { mean, low: 0, high: Number.POSITIVE_INFINITY, level };
+  const error = Math.sqrt((compensatedSum(squares) * clusters) / (clusters - 1)) / count;
+  const half = studentTQuantile((1 + level) / 2, clusters - 1) * error;
   return { mean, low: Math.max(0, mean - half), high: mean + half, level };
 }

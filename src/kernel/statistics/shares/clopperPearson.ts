@@ -1,5 +1,5 @@
 import { betaQuantile } from "../../math/special/distributions.js";
-import { type Interval, requireLevel } from "../interval.js";
+import { type ConfidenceInterval, requireConfidenceLevel } from "../interval.js";
 
 /**
  * Returns the Clopper–Pearson interval for a proportion of `successes` in `n` trials. Its coverage is never below the
@@ -7,8 +7,8 @@ import { type Interval, requireLevel } from "../interval.js";
  * 100%. Source: C. J. Clopper & E. S. Pearson, Biometrika 26, 1934.
  * @throws RangeError unless 0 ≤ successes ≤ n are integers and level is in (0, 1).
  */
-export function clopperPearson(successes: number, n: number, level: number): Interval {
-  requireLevel(level);
+export function clopperPearsonInterval(successes: number, n: number, level: number): ConfidenceInterval {
+  requireConfidenceLevel(level);
   if (!Number.isInteger(successes) || !Number.isInteger(n) || successes < 0 || successes > n)
     throw new RangeError(`successes among trials are whole numbers, 0 ≤ ${successes} ≤ ${n} does not hold`);
   const tail = (1 - level) / 2;

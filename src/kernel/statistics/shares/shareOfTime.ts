@@ -1,6 +1,6 @@
-import { bunched } from "../bunched.js";
-import type { Interval } from "../interval.js";
-import { positiveTotalInterval } from "../means/positiveTotal.js";
+import { inferEventStatsFromTotals } from "../bunched.js";
+import type { ConfidenceInterval } from "../interval.js";
+import { compoundPoissonInterval } from "../means/positiveTotal.js";
 
 /**
  * Estimates the fraction of time (0 to 1) for which a condition holds, from its seconds in each replication of length
@@ -8,6 +8,11 @@ import { positiveTotalInterval } from "../means/positiveTotal.js";
  * @param unseen the duration to assume if the condition was never observed; defaults to a whole replication.
  * @throws RangeError as `compoundPoissonInterval` does.
  */
-export function shareOfTime(seconds: Float64Array, horizon: number, level: number, unseen = horizon): Interval {
-  return positiveTotalInterval(seconds, horizon, bunched(seconds, horizon), level, unseen, 1);
+export function timeFractionConfidenceInterval(
+  seconds: Float64Array,
+  horizon: number,
+  level: number,
+  unseen = horizon,
+): ConfidenceInterval {
+  return compoundPoissonInterval(seconds, horizon, inferEventStatsFromTotals(seconds, horizon), level, unseen, 1);
 }

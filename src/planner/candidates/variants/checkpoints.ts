@@ -1,30 +1,33 @@
 import { formatDuration } from "../../../input/units/duration.js";
-import { timesIn } from "../../../objectives/byClass.js";
-import { designOf } from "../../../study/answer.js";
-import { checkpointsOf } from "../../../study/work/checkpoints/interrupted.js";
-import type { Document } from "../../document.js";
-import { type Asked, scenarioWith } from "../../question.js";
-import type { Varied, Way } from "./way.js";
+import { listRtoRpoTargets } from "../../../objectives/byClass.js";
+import { buildDesignFromScenario } from "../../../study/answer.js";
+import { resolveJobCheckpointsForModel } from "../../../study/work/checkpoints/interrupted.js";
+import type { RawScenarioFields } from "../../document.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../../question.js";
+import type { DesignChoice, DesignVariableDocRow } from "./way.js";
 
-export const howOftenSaved: Varied = {
+export const CHECKPOINT_CHOICE_DOC_ROW: DesignVariableDocRow = {
   varies: "how often a job saves its work",
   costs: "nothing; the job stands still meanwhile",
-  keptBy: "`objectives.rpo`",
+  fixedBy: "`objectives.rpo`",
 };
 
 /**
  * Lists a job's checkpoint intervals to consider: the scenario's, and either the optimal one or a shorter one that the
  * RPO requires.
  */
-export function checkpoints(asked: Asked, job: Document): readonly Way[] {
-  const written = (asked.document.checkpoints ?? {}) as Document;
-  const { every = "optimal" } = written;
-  const own = { words: every === "never" ? "no checkpoints" : `a checkpoint every ${every}`, changes: {} };
-  const best = { words: null, changes: { checkpoints: { ...written, every: "optimal" } } };
-  const within = longestWithin(asked, { ...job, ...best.changes });
+export function listCheckpointIntervalChoices(
+  context: ParsedPlanRequest,
+  job: RawScenarioFields,
+): readonly DesignChoice[] {
+  const raw = (context.document.checkpoints ?? {}) as RawScenarioFields;
+  const { every = "optimal" } = raw;
+  const own = { label: every === "never" ? "no checkpoints" : `a checkpoint every ${every}`, changes: {} };
+  const best = { label: null, changes: { checkpoints: { ...raw, every: "optimal" } } };
+  const within = findMaxIntervalForRpo(context, { ...job, ...best.changes });
   const short = within !== undefined && {
-    words: `a checkpoint every ${formatDuration(within)}`,
-    changes: { checkpoints: { ...written, every: `${within}s` } },
+    label: `a checkpoint every ${formatDuration(within)}`,
+    changes: { checkpoints: { ...raw, every: `${within}s` } },
   };
   return [...(every === "optimal" ? [] : [own]), short || best];
 }
@@ -33,14 +36,17 @@ export function checkpoints(asked: Asked, job: Document): readonly Way[] {
  * Returns the longest interval, in whole seconds, at which no interruption loses more work than the RPO allows.
  * Undefined if the optimal interval is shorter still, or if none is short enough.
  */
-function longestWithin(asked: Asked, best: Document): number | undefined {
-  const lasting = timesIn(asked.base.objectives.rpo).filter(({ of }) => of !== "corruption");
-  const rpo = Math.min(...lasting.map(({ seconds }) => seconds));
-  const read = rpo < Number.POSITIVE_INFINITY ? scenarioWith(asked, best) : null;
-  if (!read || "problems" in read) return undefined;
-  const fitted = designOf(read);
-  if ("complaints" in fitted) return undefined;
-  const { every, stall, lag } = checkpointsOf(fitted.scenario.spec.checkpoints!, fitted.design.model);
+function findMaxIntervalForRpo(context: ParsedPlanRequest, best: RawScenarioFields): number | undefined {
+  const targets = listRtoRpoTargets(context.base.objectives.rpo).filter(({ of }) => of !== "corruption");
+  const rpo = Math.min(...targets.map(({ seconds }) => seconds));
+  const derived = rpo < Number.POSITIVE_INFINITY ? deriveCandidateScenario(context, best) : null;
+  if (!derived || "problems" in derived) return undefined;
+  const resolved = buildDesignFromScenario(derived);
+  if ("validationErrors" in resolved) return undefined;
+  const { every, stall, lag } = resolveJobCheckpointsForModel(
+    resolved.scenario.spec.checkpoints!,
+    resolved.design.model,
+  );
   const longest = Math.floor(rpo - stall - lag);
   return longest < every && longest > 0 && longest >= lag ? longest : undefined;
 }

@@ -1,48 +1,51 @@
 import type { ClusterSpec, FailureModeSpec } from "../../../cluster/spec.js";
-import type { Traits } from "../../../cluster/traits.js";
-import type { Document } from "../../document.js";
-import type { Asked } from "../../question.js";
-import { AS_IT_IS, type Varied, type Way } from "./way.js";
+import type { ArchitectureTraits } from "../../../cluster/traits.js";
+import type { RawScenarioFields } from "../../document.js";
+import type { ParsedPlanRequest } from "../../question.js";
+import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./way.js";
 
-export const whatIsRestarted: Varied = {
+export const RESTART_CHOICE_DOC_ROW: DesignVariableDocRow = {
   varies: "what is restarted where it is before its work moves elsewhere",
   costs: "nothing",
-  keptBy: "`constraints.platforms`",
+  fixedBy: "`constraints.platforms`",
 };
 
 /**
  * Offers restarting in place instead of failing over, for self-healing failure modes whose mean restart time is shorter
  * than the mean failover time, failed failovers included.
  */
-export function restarts({ document, base, needs }: Asked, design: Traits): readonly Way[] {
+export function listRestartInPlaceChoices(
+  { document, base, needs }: ParsedPlanRequest,
+  design: ArchitectureTraits,
+): readonly DesignChoice[] {
   const [only, ...others] = base.spec.classes;
-  if (!only || others.length > 0 || document.nodeClasses) return [AS_IT_IS];
-  if (base.platform || needs.constraints?.platforms) return [AS_IT_IS];
+  if (!only || others.length > 0 || document.nodeClasses) return [NO_CHANGE_DESIGN_CHOICE];
+  if (base.platform || needs.constraints?.platforms) return [NO_CHANGE_DESIGN_CHOICE];
   // The choice applies only where a service has its own node, which it either leaves or waits for.
-  if (!design.failsOver && design.strategy !== "none") return [AS_IT_IS];
-  const quicker = quickerInPlace(base.spec);
-  if (quicker.length === 0) return [AS_IT_IS];
-  const node = (document.node ?? {}) as Document;
-  const written = (node.failures ?? {}) as Document;
+  if (!design.failsOver && design.strategy !== "none") return [NO_CHANGE_DESIGN_CHOICE];
+  const quicker = listFailuresFasterToRestart(base.spec);
+  if (quicker.length === 0) return [NO_CHANGE_DESIGN_CHOICE];
+  const node = (document.node ?? {}) as RawScenarioFields;
+  const raw = (node.failures ?? {}) as RawScenarioFields;
   const failures = Object.fromEntries(
     only.modes.map((mode) => [
       mode.name,
-      { ...(written[mode.name] as object), ...(quicker.includes(mode) && { recovery: "in-place" }) },
+      { ...(raw[mode.name] as object), ...(quicker.includes(mode) && { recovery: "in-place" }) },
     ]),
   );
-  const words = `${quicker.map(({ name }) => name).join(" and ")} restarted in place`;
-  return [AS_IT_IS, { words, changes: { node: { ...node, failures } } }];
+  const label = `${quicker.map(({ name }) => name).join(" and ")} restarted in place`;
+  return [NO_CHANGE_DESIGN_CHOICE, { label, changes: { node: { ...node, failures } } }];
 }
 
 /** Lists the failure modes that fail over now but would on average recover sooner by restarting in place. */
-export function quickerInPlace({ classes, takeover }: ClusterSpec): readonly FailureModeSpec[] {
-  const { law, coverage, manual, waitsForPerson } = takeover;
-  const untilOver = ({ repair }: FailureModeSpec) =>
-    waitsForPerson ? manual.mean : Math.min(manual.mean, repair.mean + law.mean);
+export function listFailuresFasterToRestart({ classes, takeover }: ClusterSpec): readonly FailureModeSpec[] {
+  const { law: distribution, coverage, manual, waitsForPerson } = takeover;
+  const manualDelay = ({ repair }: FailureModeSpec) =>
+    waitsForPerson ? manual.mean : Math.min(manual.mean, repair.mean + distribution.mean);
   return (classes[0]?.modes ?? []).filter(
-    (mode) => couldStay(mode) && mode.repair.mean < law.mean + (1 - coverage) * untilOver(mode),
+    (mode) => canRestartInPlace(mode) && mode.repair.mean < distribution.mean + (1 - coverage) * manualDelay(mode),
   );
 }
 
-const couldStay = ({ recovery, needsCrew, restarts }: FailureModeSpec): boolean =>
+const canRestartInPlace = ({ recovery, needsCrew, restarts }: FailureModeSpec): boolean =>
   recovery === "failover" && !needsCrew && !restarts;

@@ -1,10 +1,10 @@
-import type { Document } from "../../document.js";
+import type { RawScenarioFields } from "../../document.js";
 
 /** One value of a design variable: its label, and the scenario fields that it changes (undefined removes a field). */
-export interface Way {
+export interface DesignChoice {
   /** Null for the default. */
-  readonly words: string | null;
-  readonly changes: Document;
+  readonly label: string | null;
+  readonly changes: RawScenarioFields;
   /**
    * The round trip to another failure domain that each write waits for, in seconds, if the scenario has no replication
    * to specify it.
@@ -13,25 +13,27 @@ export interface Way {
 }
 
 /** A row in the docs: something that a plan varies, the prices that it involves, and the need that fixes it. */
-export interface Varied {
+export interface DesignVariableDocRow {
   readonly varies: string;
   readonly costs: string;
-  readonly keptBy: string;
+  readonly fixedBy: string;
 }
 
 /** The design choice that leaves the scenario unchanged. */
-export const AS_IT_IS: Way = { words: null, changes: {} };
+export const NO_CHANGE_DESIGN_CHOICE: DesignChoice = { label: null, changes: {} };
 
 /** Returns the Cartesian product of two lists of design choices. */
-export const crossed = (these: readonly Way[], those: readonly Way[]): Way[] =>
-  these.flatMap((one) => those.map((other) => both(one, other)));
+export const crossProductOfDesignChoices = (
+  first: readonly DesignChoice[],
+  second: readonly DesignChoice[],
+): DesignChoice[] => first.flatMap((choice) => second.map((other) => mergeDesignChoices(choice, other)));
 
 /** Combines two design choices into one. */
-export function both(one: Way, other: Way): Way {
-  const words = [one.words, other.words].filter((text) => text !== null);
+export function mergeDesignChoices(choice: DesignChoice, other: DesignChoice): DesignChoice {
+  const labels = [choice.label, other.label].filter((text) => text !== null);
   return {
-    words: words.length === 0 ? null : words.join(", "),
-    changes: { ...one.changes, ...other.changes },
-    roundTrip: one.roundTrip ?? other.roundTrip,
+    label: labels.length === 0 ? null : labels.join(", "),
+    changes: { ...choice.changes, ...other.changes },
+    roundTrip: choice.roundTrip ?? other.roundTrip,
   };
 }

@@ -1,14 +1,14 @@
-import { Mark } from "../../../cluster/vocabulary.js";
-import type { Law } from "../../../kernel/distributions/law.js";
-import type { Declare } from "../../../kernel/model.js";
-import { fieldView, type Layout } from "../../../kernel/world.js";
-import { waitAfter } from "./backoff.js";
-import type { ClientsWay } from "./clientsWay.js";
+import { ObserverEventKind } from "../../../cluster/vocabulary.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import type { ActivityScheduler } from "../../../kernel/model.js";
+import { getStateFieldView, type WorldStateLayout } from "../../../kernel/world.js";
+import { getBackoffDelay } from "./backoff.js";
+import type { ClientRecoverySpec } from "./clientsWay.js";
 
 const FIELDS = ["told", "learnt", "held", "wasHeld", "attempts", "resends", "reached"] as const;
 
 /** The state of one client of the service. */
-export interface Client {
+export interface ClientReconnectState {
   /** 1 once the service's new location can be discovered. */
   readonly told: Int32Array;
   /** Number of discovery steps completed. After the last one, a lookup returns the new location. */
@@ -22,116 +22,118 @@ export interface Client {
 }
 
 /** Declaration of the client's state group in a world layout. */
-export const CLIENT = {
+export const CLIENT_STATE_LAYOUT_GROUP = {
   name: "client",
   size: 1,
   fields: Object.fromEntries(FIELDS.map((field) => [field, "value" as const])),
 };
 
-export function clientIn(layout: Layout, cells: Int32Array): Client {
-  const views = FIELDS.map((field) => [field, fieldView(layout, cells, CLIENT.name, field)] as const);
-  return Object.fromEntries(views) as unknown as Client;
+export function createClientReconnectState(layout: WorldStateLayout, cells: Int32Array): ClientReconnectState {
+  const views = FIELDS.map(
+    (field) => [field, getStateFieldView(layout, cells, CLIENT_STATE_LAYOUT_GROUP.name, field)] as const,
+  );
+  return Object.fromEntries(views) as unknown as ClientReconnectState;
 }
 
-export const ACTIVITIES = ["learn", "give up", "resend", "attempt"] as const;
+export const CLIENT_RECONNECT_ACTIVITIES = ["learn", "give up", "resend", "attempt"] as const;
 const Activity = { LEARN: 0, GIVE_UP: 1, RESEND: 2, ATTEMPT: 3 } as const;
 
 /**
  * Activity handlers for a client, from the fault until it is served again. Its activities are numbered from `first`,
  * and its one choice is `choice`.
  */
-export class ClientHandlers {
-  private readonly way: ClientsWay;
+export class ClientReconnectHandlers {
+  private readonly recovery: ClientRecoverySpec;
   private readonly first: number;
   private readonly choice: number;
 
-  constructor(way: ClientsWay, first: number, choice: number) {
-    this.way = way;
+  constructor(recovery: ClientRecoverySpec, first: number, choice: number) {
+    this.recovery = recovery;
     this.first = first;
     this.choice = choice;
   }
 
   /** Starts the client, whose request is either refused or left waiting for a reply. */
-  begin(client: Client, declare: Declare): void {
-    const { held, retry } = this.way;
-    const waits = held !== undefined && declare.choose(this.choice, 0, [held.share, 1 - held.share]) === 0;
+  begin(client: ClientReconnectState, scheduler: ActivityScheduler): void {
+    const { held, retry } = this.recovery;
+    const waits = held !== undefined && scheduler.choose(this.choice, 0, [held.share, 1 - held.share]) === 0;
     client.held[0] = client.wasHeld[0] = waits ? 1 : 0;
-    if (!waits && retry) this.start(declare, Activity.ATTEMPT, retry.phase);
-    if (waits && held.silence) this.start(declare, Activity.GIVE_UP, held.silence);
-    if (waits && held.resend) this.start(declare, Activity.RESEND, waitAfter(held.resend, 0));
+    if (!waits && retry) this.start(scheduler, Activity.ATTEMPT, retry.phase);
+    if (waits && held.silence) this.start(scheduler, Activity.GIVE_UP, held.silence);
+    if (waits && held.resend) this.start(scheduler, Activity.RESEND, getBackoffDelay(held.resend, 0));
   }
 
   /** Starts discovery when the servers first signal that the new location is available. */
-  told(client: Client, declare: Declare): void {
+  told(client: ClientReconnectState, scheduler: ActivityScheduler): void {
     if (client.told[0] === 1) return;
     client.told[0] = 1;
-    this.learnNext(client, declare);
+    this.learnNext(client, scheduler);
   }
 
   /**
    * Handles recovery on the same node. A client that is still waiting needs no discovery, and gets its reply as soon as
    * its request arrives.
    */
-  kept(client: Client, declare: Declare): void {
-    if (client.held[0] === 0) return this.told(client, declare);
+  onRestoredInPlace(client: ClientReconnectState, scheduler: ActivityScheduler): void {
+    if (client.held[0] === 0) return this.told(client, scheduler);
     client.told[0] = 1;
-    client.learnt[0] = this.way.learn.length;
-    if (!this.way.held?.resend) reach(client, declare);
+    client.learnt[0] = this.recovery.learn.length;
+    if (!this.recovery.held?.resend) markRecovered(client, scheduler);
   }
 
   /** Cancels all attempts, for when the service will never be restored. */
-  despair(declare: Declare): void {
-    for (const activity of Object.values(Activity)) declare.cancel(this.first + activity, 0);
+  cancelAll(scheduler: ActivityScheduler): void {
+    for (const activity of Object.values(Activity)) scheduler.cancel(this.first + activity, 0);
   }
 
-  fire(activity: number, client: Client, declare: Declare): void {
+  fire(activity: number, client: ClientReconnectState, scheduler: ActivityScheduler): void {
     switch (activity) {
       case Activity.LEARN:
         client.learnt[0]!++;
-        return this.learnNext(client, declare);
+        return this.learnNext(client, scheduler);
       case Activity.GIVE_UP:
         client.held[0] = 0;
-        declare.cancel(this.first + Activity.RESEND, 0);
-        return this.attempt(client, declare);
+        scheduler.cancel(this.first + Activity.RESEND, 0);
+        return this.attempt(client, scheduler);
       case Activity.RESEND:
-        return this.resent(client, declare);
+        return this.retransmit(client, scheduler);
       case Activity.ATTEMPT:
-        return this.attempt(client, declare);
+        return this.attempt(client, scheduler);
     }
   }
 
-  private start(declare: Declare, activity: number, law: Law): void {
-    declare.start(this.first + activity, 0, law);
+  private start(scheduler: ActivityScheduler, activity: number, distribution: Distribution): void {
+    scheduler.start(this.first + activity, 0, distribution);
   }
 
-  private retryOf(client: Client) {
-    return client.wasHeld[0] === 1 ? this.way.held?.retry : this.way.retry;
+  private getRetry(client: ClientReconnectState) {
+    return client.wasHeld[0] === 1 ? this.recovery.held?.retry : this.recovery.retry;
   }
 
-  private learnNext(client: Client, declare: Declare): void {
-    const step = this.way.learn[client.learnt[0]!];
-    if (step) this.start(declare, Activity.LEARN, step.law);
-    else if (client.held[0] === 0 && !this.retryOf(client)) reach(client, declare);
+  private learnNext(client: ClientReconnectState, scheduler: ActivityScheduler): void {
+    const step = this.recovery.learn[client.learnt[0]!];
+    if (step) this.start(scheduler, Activity.LEARN, step.law);
+    else if (client.held[0] === 0 && !this.getRetry(client)) markRecovered(client, scheduler);
   }
 
-  private attempt(client: Client, declare: Declare): void {
-    const retry = this.retryOf(client);
-    if (this.knows(client)) reach(client, declare);
-    else if (retry) this.start(declare, Activity.ATTEMPT, waitAfter(retry, client.attempts[0]!++));
+  private attempt(client: ClientReconnectState, scheduler: ActivityScheduler): void {
+    const retry = this.getRetry(client);
+    if (this.knowsAddress(client)) markRecovered(client, scheduler);
+    else if (retry) this.start(scheduler, Activity.ATTEMPT, getBackoffDelay(retry, client.attempts[0]!++));
   }
 
-  private resent(client: Client, declare: Declare): void {
-    const resend = this.way.held?.resend;
-    if (this.knows(client)) reach(client, declare);
-    else if (resend) this.start(declare, Activity.RESEND, waitAfter(resend, ++client.resends[0]!));
+  private retransmit(client: ClientReconnectState, scheduler: ActivityScheduler): void {
+    const resend = this.recovery.held?.resend;
+    if (this.knowsAddress(client)) markRecovered(client, scheduler);
+    else if (resend) this.start(scheduler, Activity.RESEND, getBackoffDelay(resend, ++client.resends[0]!));
   }
 
-  private knows({ told, learnt }: Client): boolean {
-    return told[0] === 1 && learnt[0] === this.way.learn.length;
+  private knowsAddress({ told, learnt }: ClientReconnectState): boolean {
+    return told[0] === 1 && learnt[0] === this.recovery.learn.length;
   }
 }
 
-function reach(client: Client, declare: Declare): void {
+function markRecovered(client: ClientReconnectState, scheduler: ActivityScheduler): void {
   client.reached[0] = 1;
-  declare.mark(Mark.REACHED, 0);
+  scheduler.mark(ObserverEventKind.CLIENTS_RECOVERED, 0);
 }

@@ -1,8 +1,8 @@
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
-import type { DiskReactions } from "../incident/disk.js";
+import type { ReactionsByDiskFault } from "../incident/disk.js";
 
 /** How a MySQL or MariaDB server reacts to disk faults, in any kind of cluster. */
-export const INNODB_DISK: DiskReactions<"kill"> = {
+export const INNODB_DISK_FAULT_REACTIONS: ReactionsByDiskFault<"kill"> = {
   diskFull: {
     does: "the server waits for room for its binary log, and stays a member",
     source: "MySQL bug 102515, MDEV-27803",

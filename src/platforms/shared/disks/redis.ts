@@ -1,8 +1,8 @@
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
-import type { DiskReaction } from "../incident/disk.js";
+import type { DiskFaultReaction } from "../incident/disk.js";
 
 /** How a Redis server reacts to a hung disk, under Sentinel or in a cluster. */
-export const SLOW_APPEND: DiskReaction<"freeze"> = {
+export const REDIS_SLOW_DISK_REACTION: DiskFaultReaction<"freeze"> = {
   as: "freeze",
   after: deterministic({ value: 2 }),
   does: "with appendonly the master puts its writes off for 2 s, and then stands still in one",

@@ -1,9 +1,9 @@
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
-import type { Law } from "../../../kernel/distributions/law.js";
-import type { Declare } from "../../../kernel/model.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import type { ActivityScheduler } from "../../../kernel/model.js";
 
 /** An outage of another member during an incident: it is killed and restarted, or frozen and resumed. */
-export interface Absence {
+export interface OtherMemberOutage {
   /** The member's index in `PlatformFailoverModel.members`. */
   readonly member: number;
   readonly kind: "kill" | "freeze";
@@ -16,48 +16,48 @@ export interface Absence {
 }
 
 /** How a protocol reacts when a member goes down and when it returns. */
-interface Handlers {
-  goes(absence: Absence, declare: Declare): void;
-  comes(absence: Absence, declare: Declare): void;
+interface AbsenceHandlers {
+  onDown(absence: OtherMemberOutage, scheduler: ActivityScheduler): void;
+  onUp(absence: OtherMemberOutage, scheduler: ActivityScheduler): void;
 }
 
-const GOES = 0;
-const COMES = 1;
+const DOWN = 0;
+const UP = 1;
 
 /** Schedules members going down and returning, as two activities in a state group with one entry per absence. */
-export class Absences {
+export class MemberOutageScheduler {
   readonly activities: readonly { readonly name: string; readonly group: number }[];
   private readonly first: number;
-  private readonly all: readonly Absence[];
+  private readonly absences: readonly OtherMemberOutage[];
 
   /**
    * @param first the index of the first of the two activities.
    * @param group the state group that has one entry per absence.
    */
-  constructor(first: number, group: number, all: readonly Absence[]) {
+  constructor(first: number, group: number, absences: readonly OtherMemberOutage[]) {
     this.first = first;
-    this.all = all;
+    this.absences = absences;
     this.activities = ["member goes", "member comes"].map((name) => ({ name, group }));
   }
 
   /** Schedules the absences, and starts those that begin with the fault. */
-  begin(declare: Declare, handlers: Handlers): void {
-    for (const [i, { at }] of this.all.entries()) {
-      if (at > 0) declare.start(this.first + GOES, i, after(at));
-      else this.goes(i, declare, handlers);
+  begin(scheduler: ActivityScheduler, handlers: AbsenceHandlers): void {
+    for (const [i, { at }] of this.absences.entries()) {
+      if (at > 0) scheduler.start(this.first + DOWN, i, fixedDelay(at));
+      else this.onDown(i, scheduler, handlers);
     }
   }
 
-  fire(activity: number, i: number, declare: Declare, handlers: Handlers): void {
-    if (activity - this.first === COMES) handlers.comes(this.all[i]!, declare);
-    else this.goes(i, declare, handlers);
+  fire(activity: number, i: number, scheduler: ActivityScheduler, handlers: AbsenceHandlers): void {
+    if (activity - this.first === UP) handlers.onUp(this.absences[i]!, scheduler);
+    else this.onDown(i, scheduler, handlers);
   }
 
-  private goes(i: number, declare: Declare, handlers: Handlers): void {
-    const absence = this.all[i]!;
-    if (absence.lasts !== undefined) declare.start(this.first + COMES, i, after(absence.lasts));
-    handlers.goes(absence, declare);
+  private onDown(i: number, scheduler: ActivityScheduler, handlers: AbsenceHandlers): void {
+    const absence = this.absences[i]!;
+    if (absence.lasts !== undefined) scheduler.start(this.first + UP, i, fixedDelay(absence.lasts));
+    handlers.onDown(absence, scheduler);
   }
 }
 
-const after = (value: number): Law => deterministic({ value });
+const fixedDelay = (value: number): Distribution => deterministic({ value });

@@ -1,11 +1,11 @@
-import { Mark } from "../../../cluster/vocabulary.js";
+import { ObserverEventKind } from "../../../cluster/vocabulary.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { Law } from "../../../kernel/distributions/law.js";
-import type { Declare, Model } from "../../../kernel/model.js";
-import { fieldView, type World, withGroup } from "../../../kernel/world.js";
-import type { Absence } from "./absences.js";
-import type { StepsModel } from "./steps.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import type { ActivityScheduler, Model } from "../../../kernel/model.js";
+import { appendGroupToStateLayout, getStateFieldView, type WorldState } from "../../../kernel/world.js";
+import type { OtherMemberOutage } from "./absences.js";
+import type { SequentialFailoverModel } from "./steps.js";
 
 /** The member that decides on a failover without serving clients itself: an operator, a monitor, a controller. */
 interface Coordinator {
@@ -15,12 +15,12 @@ interface Coordinator {
    * Returns the time from the coordinator's loss until another instance replaces it, or undefined if only its return
    * ends the absence.
    */
-  replacement(absence: Absence): Law | undefined;
+  replacement(absence: OtherMemberOutage): Distribution | undefined;
   /** Time from then until it can decide, for example a timeout that it counts from zero again. */
-  readonly warmUp?: Law;
+  readonly warmUp?: Distribution;
 }
 
-interface CoordinatedWorld extends World {
+interface CoordinatedWorld extends WorldState {
   /** Number of absences that have begun and whose warm-up has not ended. */
   readonly away: Int32Array;
   /** 1 while the decision is due and waits for the coordinator. */
@@ -35,35 +35,39 @@ const ACTIVITIES = ["coordinator lost", "coordinator returns", "coordinator repl
  * continue, and an absence that begins after the decision has no effect. Without absences, the incident is returned
  * unchanged.
  */
-export function requireCoordinator(
+export function withCoordinatorOutages(
   incident: Model,
-  absences: readonly Absence[] = [],
+  absences: readonly OtherMemberOutage[] = [],
   { decides, replacement, warmUp = immediate() }: Coordinator,
 ): Model {
   if (absences.length === 0) return incident;
   // The wrapped incident is no longer a plain sequence of steps.
-  const { steps: _, ...inner } = incident as Model & Partial<StepsModel>;
-  const layout = withGroup(withGroup(inner.layout, STATE), { name: "absence", size: absences.length, fields: {} });
+  const { steps: _, ...inner } = incident as Model & Partial<SequentialFailoverModel>;
+  const layout = appendGroupToStateLayout(appendGroupToStateLayout(inner.layout, STATE), {
+    name: "absence",
+    size: absences.length,
+    fields: {},
+  });
   const group = layout.groups.length - 1;
   const DECISION = inner.activities.findIndex(({ name }) => name === decides);
   const LOST = inner.activities.length;
   const [RETURNS, REPLACED, READY] = [LOST + 1, LOST + 2, LOST + 3];
   const replacements = absences.map(replacement);
 
-  function lose(absence: number, world: CoordinatedWorld, declare: Declare): void {
+  function lose(absence: number, world: CoordinatedWorld, scheduler: ActivityScheduler): void {
     const { member, lasts } = absences[absence]!;
     const replaced = replacements[absence];
     world.away[0]!++;
-    declare.mark(Mark.MEMBER_GONE, member);
-    if (lasts !== undefined) declare.start(RETURNS, absence, deterministic({ value: lasts }));
-    if (replaced) declare.start(REPLACED, absence, replaced);
+    scheduler.mark(ObserverEventKind.MEMBER_DOWN, member);
+    if (lasts !== undefined) scheduler.start(RETURNS, absence, deterministic({ value: lasts }));
+    if (replaced) scheduler.start(REPLACED, absence, replaced);
   }
 
-  function resume(absence: number, declare: Declare): void {
-    declare.cancel(RETURNS, absence);
-    declare.cancel(REPLACED, absence);
-    declare.mark(Mark.MEMBER_BACK, absences[absence]!.member);
-    declare.start(READY, absence, warmUp);
+  function resume(absence: number, scheduler: ActivityScheduler): void {
+    scheduler.cancel(RETURNS, absence);
+    scheduler.cancel(REPLACED, absence);
+    scheduler.mark(ObserverEventKind.MEMBER_UP, absences[absence]!.member);
+    scheduler.start(READY, absence, warmUp);
   }
 
   const model: Model<CoordinatedWorld> = {
@@ -72,26 +76,26 @@ export function requireCoordinator(
     activities: [...inner.activities, ...ACTIVITIES.map((name) => ({ name, group }))],
     newWorld: (cells = new Int32Array(layout.size)) => ({
       ...inner.newWorld(cells),
-      away: fieldView(layout, cells, STATE.name, "away"),
-      waiting: fieldView(layout, cells, STATE.name, "waiting"),
+      away: getStateFieldView(layout, cells, STATE.name, "away"),
+      waiting: getStateFieldView(layout, cells, STATE.name, "waiting"),
     }),
-    begin(world, declare) {
+    begin(world, scheduler) {
       for (const [absence, { at }] of absences.entries()) {
-        if (at > 0) declare.start(LOST, absence, deterministic({ value: at }));
-        else lose(absence, world, declare);
+        if (at > 0) scheduler.start(LOST, absence, deterministic({ value: at }));
+        else lose(absence, world, scheduler);
       }
-      inner.begin(world, declare);
+      inner.begin(world, scheduler);
     },
-    fire(activity, subject, world, declare) {
-      if (activity === LOST) lose(subject, world, declare);
-      else if (activity === RETURNS || activity === REPLACED) resume(subject, declare);
+    fire(activity, subject, world, scheduler) {
+      if (activity === LOST) lose(subject, world, scheduler);
+      else if (activity === RETURNS || activity === REPLACED) resume(subject, scheduler);
       else if (activity === READY) {
         if (--world.away[0]! > 0 || world.waiting[0] === 0) return;
         world.waiting[0] = 0;
-        declare.cancel(DECISION, 0);
-        declare.start(DECISION, 0, immediate());
+        scheduler.cancel(DECISION, 0);
+        scheduler.start(DECISION, 0, immediate());
       } else if (activity === DECISION && world.away[0]! > 0) world.waiting[0] = 1;
-      else inner.fire(activity, subject, world, declare);
+      else inner.fire(activity, subject, world, scheduler);
     },
   };
   return model;

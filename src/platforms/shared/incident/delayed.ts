@@ -1,8 +1,8 @@
-import type { Law } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 import type { Model } from "../../../kernel/model.js";
-import { fieldView, type World, withGroup } from "../../../kernel/world.js";
+import { appendGroupToStateLayout, getStateFieldView, type WorldState } from "../../../kernel/world.js";
 
-export interface DelayedWorld extends World {
+export interface InitialDelayModelState extends WorldState {
   /** 1 once the wait is over. */
   readonly begun: Int32Array;
 }
@@ -10,8 +10,8 @@ export interface DelayedWorld extends World {
 const DELAY = { name: "delay", size: 1, fields: { begun: "value" } } as const;
 
 /** Wraps an incident so that it starts only after a wait, during which the service is already down. */
-export function delayed(wait: Law, incident: Model): Model<DelayedWorld> {
-  const layout = withGroup(incident.layout, DELAY);
+export function withDelayedFailoverStart(wait: Distribution, incident: Model): Model<InitialDelayModelState> {
+  const layout = appendGroupToStateLayout(incident.layout, DELAY);
   const WAIT = incident.activities.length;
   return {
     layout,
@@ -21,13 +21,13 @@ export function delayed(wait: Law, incident: Model): Model<DelayedWorld> {
     services: incident.services,
     causes: incident.causes,
     newWorld(cells = new Int32Array(layout.size)) {
-      return { ...incident.newWorld(cells), begun: fieldView(layout, cells, DELAY.name, "begun") };
+      return { ...incident.newWorld(cells), begun: getStateFieldView(layout, cells, DELAY.name, "begun") };
     },
-    begin: (_, declare) => declare.start(WAIT, 0, wait),
-    fire(activity, subject, world, declare) {
-      if (activity < WAIT) return incident.fire(activity, subject, world, declare);
+    begin: (_, scheduler) => scheduler.start(WAIT, 0, wait),
+    fire(activity, subject, world, scheduler) {
+      if (activity < WAIT) return incident.fire(activity, subject, world, scheduler);
       world.begun[0] = 1;
-      incident.begin(world, declare);
+      incident.begin(world, scheduler);
     },
     measure: (world, levels) => incident.measure(world, levels),
     attribute: (world, seconds, sums, from) => incident.attribute(world, seconds, sums, from),

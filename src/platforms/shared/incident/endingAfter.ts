@@ -1,12 +1,12 @@
-import { Mark } from "../../../cluster/vocabulary.js";
+import { ObserverEventKind } from "../../../cluster/vocabulary.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { Law } from "../../../kernel/distributions/law.js";
-import type { Declare, Model } from "../../../kernel/model.js";
-import { fieldView, type World, withGroup } from "../../../kernel/world.js";
-import { type Step, stepsOf } from "./steps.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import type { ActivityScheduler, Model } from "../../../kernel/model.js";
+import { appendGroupToStateLayout, getStateFieldView, type WorldState } from "../../../kernel/world.js";
+import { type FailoverPhase, getFailoverPhases } from "./steps.js";
 
-interface EndingWorld extends World {
+interface TransientFaultWorld extends WorldState {
   /** 1 once the fault is over. */
   readonly over: Int32Array;
   /** 1 once the cluster has declared the target failed. */
@@ -28,22 +28,24 @@ const ENDING = {
  * too late and the failover continues. `detected` is whether the cluster has declared it failed or an election has
  * started.
  */
-export type Returns<World> = (noticed: boolean, world: World) => Law | undefined;
+export type NodeReturnPolicy<World> = (detected: boolean, world: World) => Distribution | undefined;
 
 /**
  * The default return policy: a node that comes back before the cluster has decided resumes at once, and a later one is
  * replaced.
  */
-export const inTime: Returns<World> = (noticed) => (noticed ? undefined : immediate());
+export const resumeIfUndetected: NodeReturnPolicy<WorldState> = (detected) => (detected ? undefined : immediate());
 
 /**
  * Returns the index of the step after which a returning node is too late: the one marked `decides`, else the one that
  * releases the node's work, else the one that detects the fault. Returns undefined if there is no failover.
  */
-function decisiveStep(steps: readonly Step[]): number | undefined {
-  const ending = (...ways: Step["ends"][]) => steps.findIndex(({ ends }) => ways.includes(ends));
-  if (ending("restored", "both") < 0) return undefined;
-  return [steps.findIndex(({ decides }) => decides), ending("letGo"), ending("detected", "both")].find((i) => i >= 0);
+function findDecisiveStep(steps: readonly FailoverPhase[]): number | undefined {
+  const findEnding = (...endings: FailoverPhase["ends"][]) => steps.findIndex(({ ends }) => endings.includes(ends));
+  if (findEnding("restored", "both") < 0) return undefined;
+  return [steps.findIndex(({ decides }) => decides), findEnding("letGo"), findEnding("detected", "both")].find(
+    (i) => i >= 0,
+  );
 }
 
 /**
@@ -51,55 +53,55 @@ function decisiveStep(steps: readonly Step[]): number | undefined {
  * recovers in place as `returns` specifies. The failover proceeds normally until then.
  * @param decidedAt the marks that signal the cluster's decision. Ignored for a step model.
  */
-export function endingAfter<Lost extends World>(
-  lasts: number,
-  incident: Model<Lost>,
-  returns: Returns<Lost>,
-  decidedAt: readonly number[] = [Mark.DETECTED, Mark.CAMPAIGN],
-): Model<Lost & EndingWorld> {
-  const steps = stepsOf(incident);
-  const decisive = steps && decisiveStep(steps);
+export function withTransientFault<Inner extends WorldState>(
+  faultDuration: number,
+  incident: Model<Inner>,
+  returns: NodeReturnPolicy<Inner>,
+  decidedAt: readonly number[] = [ObserverEventKind.DETECTED, ObserverEventKind.CAMPAIGN],
+): Model<Inner & TransientFaultWorld> {
+  const steps = getFailoverPhases(incident);
+  const decisive = steps && findDecisiveStep(steps);
   const decisions = steps ? [] : decidedAt;
-  const layout = withGroup(incident.layout, ENDING);
+  const layout = appendGroupToStateLayout(incident.layout, ENDING);
   const group = layout.groups.length - 1;
   const OVER = incident.activities.length;
   const BACK = OVER + 1;
 
-  function comeBack(world: Lost & EndingWorld, declare: Declare): void {
-    declare.cancel(BACK, 0);
+  function scheduleReturn(world: Inner & TransientFaultWorld, scheduler: ActivityScheduler): void {
+    scheduler.cancel(BACK, 0);
     const back = returns(world.noticed[0] === 1, world);
-    if (back) declare.start(BACK, 0, back);
+    if (back) scheduler.start(BACK, 0, back);
   }
 
-  function decided(world: Lost & EndingWorld, declare: Declare): void {
+  function onDecision(world: Inner & TransientFaultWorld, scheduler: ActivityScheduler): void {
     if (world.noticed[0] === 1) return;
     world.noticed[0] = 1;
-    if (world.over[0] === 1) comeBack(world, declare);
+    if (world.over[0] === 1) scheduleReturn(world, scheduler);
   }
 
   /** Wraps a scheduler to observe the incident's marks. */
-  const heard = (world: Lost & EndingWorld, declare: Declare): Declare => ({
-    start: (...args) => declare.start(...args),
-    cancel: (...args) => declare.cancel(...args),
-    scale: (...args) => declare.scale(...args),
-    choose: (...args) => declare.choose(...args),
+  const intercept = (world: Inner & TransientFaultWorld, scheduler: ActivityScheduler): ActivityScheduler => ({
+    start: (...args) => scheduler.start(...args),
+    cancel: (...args) => scheduler.cancel(...args),
+    scale: (...args) => scheduler.scale(...args),
+    choose: (...args) => scheduler.choose(...args),
     mark(mark, subject) {
-      declare.mark(mark, subject);
-      if (decisions.includes(mark)) decided(world, declare);
-      if (mark === Mark.RESTORED) {
+      scheduler.mark(mark, subject);
+      if (decisions.includes(mark)) onDecision(world, scheduler);
+      if (mark === ObserverEventKind.RESTORED) {
         world.restored[0] = 1;
-        for (const own of [OVER, BACK]) declare.cancel(own, 0);
+        for (const own of [OVER, BACK]) scheduler.cancel(own, 0);
       }
     },
   });
 
   /** Cancels the failover and restores the service on the original node. */
-  function keep(world: EndingWorld, declare: Declare): void {
+  function restoreInPlace(world: TransientFaultWorld, scheduler: ActivityScheduler): void {
     for (const [activity, { group: of }] of incident.activities.entries())
-      for (let subject = 0; subject < layout.groups[of]!.size; subject++) declare.cancel(activity, subject);
+      for (let subject = 0; subject < layout.groups[of]!.size; subject++) scheduler.cancel(activity, subject);
     world.kept[0] = 1;
-    declare.mark(Mark.KEPT, 0);
-    declare.mark(Mark.RESTORED, 0);
+    scheduler.mark(ObserverEventKind.RESTORED_IN_PLACE, 0);
+    scheduler.mark(ObserverEventKind.RESTORED, 0);
   }
 
   return {
@@ -110,20 +112,20 @@ export function endingAfter<Lost extends World>(
     services: incident.services,
     causes: incident.causes,
     newWorld(cells = new Int32Array(layout.size)) {
-      const of = (field: string) => fieldView(layout, cells, ENDING.name, field);
+      const of = (field: string) => getStateFieldView(layout, cells, ENDING.name, field);
       const own = { over: of("over"), noticed: of("noticed"), restored: of("restored"), kept: of("kept") };
       return { ...incident.newWorld(cells), ...own };
     },
-    begin(world, declare) {
-      declare.start(OVER, 0, lasts > 0 ? deterministic({ value: lasts }) : immediate());
-      incident.begin(world, heard(world, declare));
+    begin(world, scheduler) {
+      scheduler.start(OVER, 0, faultDuration > 0 ? deterministic({ value: faultDuration }) : immediate());
+      incident.begin(world, intercept(world, scheduler));
     },
-    fire(activity, subject, world, declare) {
-      if (activity === decisive) decided(world, declare);
-      if (activity < OVER) return incident.fire(activity, subject, world, heard(world, declare));
-      if (activity === BACK) return keep(world, declare);
+    fire(activity, subject, world, scheduler) {
+      if (activity === decisive) onDecision(world, scheduler);
+      if (activity < OVER) return incident.fire(activity, subject, world, intercept(world, scheduler));
+      if (activity === BACK) return restoreInPlace(world, scheduler);
       world.over[0] = 1;
-      return comeBack(world, declare);
+      return scheduleReturn(world, scheduler);
     },
     measure(world, levels) {
       if (world.kept[0] === 1) levels.fill(0);

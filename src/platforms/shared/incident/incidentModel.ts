@@ -1,5 +1,5 @@
 import type { Model } from "../../../kernel/model.js";
-import type { Layout, World } from "../../../kernel/world.js";
+import type { WorldState, WorldStateLayout } from "../../../kernel/world.js";
 
 type RequiredMembers = "layout" | "activities" | "begin" | "fire" | "measure";
 
@@ -7,7 +7,7 @@ type RequiredMembers = "layout" | "activities" | "begin" | "fire" | "measure";
  * Completes the model of one incident: it has a single service and does not attribute downtime to causes.
  * By default it has no choices, only the two standard reward variables, and the world that `createIncidentWorld` returns.
  */
-export function createIncidentModel<W extends World>(
+export function createIncidentModel<W extends WorldState>(
   members: Pick<Model<W>, RequiredMembers> & Partial<Model<W>>,
 ): Model<W> {
   return {
@@ -25,8 +25,8 @@ export function createIncidentModel<W extends World>(
  * Creates a world with a view of each field of `layout`, under the field's name.
  * The names must be unique across groups, and must be the properties that `W` declares.
  */
-export function createIncidentWorld<W extends World>(
-  layout: Layout,
+export function createIncidentWorld<W extends WorldState>(
+  layout: WorldStateLayout,
   cells: Int32Array = new Int32Array(layout.size),
 ): W {
   const views: [string, Int32Array][] = [["cells", cells]];

@@ -1,11 +1,11 @@
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
-import type { Law } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
-import { nodeSessionsEnd } from "../../consul.js";
+import { consulSessionInvalidationTime } from "../../consul.js";
 import type { FaultKind } from "../../protocol.js";
 
 /** A lock that its holder keeps by renewing it, with the parameters requested from the store. Times are in seconds. */
-export type Lock = { readonly ttl: number } & (
+export type DistributedLockSpec = { readonly ttl: number } & (
   | { readonly store: "etcd" }
   /**
    * With `serfHealth`, the session ends when its node fails. Nobody can acquire the lock for `lockDelay` after the
@@ -13,47 +13,50 @@ export type Lock = { readonly ttl: number } & (
    */
   | { readonly store: "consul"; readonly serfHealth: boolean; readonly lockDelay: number }
   /** `pollInterval` is the time between two checks by a node that waits for the lock. */
-  | { readonly store: "kubernetes"; readonly looks: number }
+  | { readonly store: "kubernetes"; readonly pollInterval: number }
   /** `pingInterval` is the time between the client library's pings, which keep the session alive. */
-  | { readonly store: "zookeeper"; readonly pings: number }
+  | { readonly store: "zookeeper"; readonly pingInterval: number }
 );
 
 /** When the lock of a failed holder becomes free: at the end of its lease or of its session, whichever comes first. */
-export interface Lease {
+export interface LeaseExpiry {
   /** Seconds for which the lease lasts after its last renewal. */
-  readonly lives: number;
+  readonly lifetime: number;
   /** Time from expiry until another node can acquire the lock. Absent if the holder does not renew a lease itself. */
-  readonly overdue?: Law;
+  readonly releaseDelay?: Distribution;
   /**
    * Time from the fault until another node can acquire the lock, regardless of the remaining TTL. Absent if there is no
    * such session.
    */
-  readonly sessionEnds?: Law | undefined;
+  readonly sessionEnds?: Distribution | undefined;
 }
 
 /** The etcd lessor scans for expired leases every 500 ms (etcd lease/lessor.go). */
-export const LEASE_SCAN = uniform({ from: 0, to: 0.5 });
+export const ETCD_LEASE_SCAN_DELAY = uniform({ from: 0, to: 0.5 });
 /** ZooKeeper's tickTime in seconds. Sessions expire at the next tick. */
-const ZOO_TICK = 2;
+const ZOOKEEPER_TICK = 2;
 
 /**
  * Returns when a lock expires under the rules of its store. Consul waits twice the TTL. The Kubernetes API expires
  * nothing itself: a waiting node counts the TTL from the last renewal it observed.
  */
-export function leaseOf(lock: Lock, fault: FaultKind): Lease {
+export function computeLeaseExpiry(lock: DistributedLockSpec, fault: FaultKind): LeaseExpiry {
   const { ttl } = lock;
   switch (lock.store) {
     case "etcd":
-      return { lives: ttl, overdue: LEASE_SCAN };
+      return { lifetime: ttl, releaseDelay: ETCD_LEASE_SCAN_DELAY };
     case "consul":
       return {
-        lives: 2 * ttl,
-        overdue: deterministic({ value: lock.lockDelay }),
-        sessionEnds: lock.serfHealth ? nodeSessionsEnd(fault, lock.lockDelay) : undefined,
+        lifetime: 2 * ttl,
+        releaseDelay: deterministic({ value: lock.lockDelay }),
+        sessionEnds: lock.serfHealth ? consulSessionInvalidationTime(fault, lock.lockDelay) : undefined,
       };
     case "kubernetes":
-      return { lives: ttl, overdue: deterministic({ value: lock.looks * (Math.floor(ttl / lock.looks) + 1) - ttl }) };
+      return {
+        lifetime: ttl,
+        releaseDelay: deterministic({ value: lock.pollInterval * (Math.floor(ttl / lock.pollInterval) + 1) - ttl }),
+      };
     case "zookeeper":
-      return { lives: ttl, sessionEnds: uniform({ from: ttl - lock.pings, to: ttl + ZOO_TICK }) };
+      return { lifetime: ttl, sessionEnds: uniform({ from: ttl - lock.pingInterval, to: ttl + ZOOKEEPER_TICK }) };
   }
 }

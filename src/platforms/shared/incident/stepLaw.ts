@@ -1,42 +1,43 @@
 import { mixture } from "../../../kernel/distributions/composite/mixture.js";
-import { shifted } from "../../../kernel/distributions/composite/shifted.js";
-import { type Deterministic, deterministic } from "../../../kernel/distributions/deterministic.js";
+import { shiftDistribution } from "../../../kernel/distributions/composite/shifted.js";
+import { type DeterministicDistribution, deterministic } from "../../../kernel/distributions/deterministic.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { Law } from "../../../kernel/distributions/law.js";
-import type { Step } from "./steps.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import type { FailoverPhase } from "./steps.js";
 
 /** One combination of taken and skipped steps: its probability, its fixed seconds and its random part. */
-interface Way {
+interface Branch {
   readonly weight: number;
-  readonly certain: number;
-  readonly random?: Law;
+  readonly fixed: number;
+  readonly random?: Distribution;
 }
 
 /**
  * Returns the distribution of the total duration of the steps, or undefined if two random steps can both be taken,
  * because their sum has no closed form here.
  */
-export function lawOfSteps(steps: readonly Step[]): Law | undefined {
-  let ways: Way[] = [{ weight: 1, certain: 0 }];
-  for (const { law, chance = 1 } of steps) {
-    const taken = chance === 0 ? [] : ways.map((way) => then(way, law, chance));
+export function sumStepDurationDistributions(steps: readonly FailoverPhase[]): Distribution | undefined {
+  let branches: Branch[] = [{ weight: 1, fixed: 0 }];
+  for (const { law: distribution, chance = 1 } of steps) {
+    const taken = chance === 0 ? [] : branches.map((branch) => extendBranch(branch, distribution, chance));
     if (taken.includes(undefined)) return undefined;
-    const passed = chance === 1 ? [] : ways.map((way) => ({ ...way, weight: way.weight * (1 - chance) }));
-    ways = [...(taken as Way[]), ...passed];
+    const skipped = chance === 1 ? [] : branches.map((branch) => ({ ...branch, weight: branch.weight * (1 - chance) }));
+    branches = [...(taken as Branch[]), ...skipped];
   }
-  return ways.length === 1
-    ? lawOfWay(ways[0]!)
-    : mixture({ parts: ways.map((way) => ({ ...way, law: lawOfWay(way) })) });
+  return branches.length === 1
+    ? branchDistribution(branches[0]!)
+    : mixture({ parts: branches.map((branch) => ({ ...branch, distribution: branchDistribution(branch) })) });
 }
 
-function then(way: Way, law: Law, chance: number): Way | undefined {
-  const weight = way.weight * chance;
-  if (law.kind === "immediate") return { ...way, weight };
-  if (law.kind === "deterministic") return { ...way, weight, certain: way.certain + (law as Deterministic).value };
-  return way.random ? undefined : { ...way, weight, random: law };
+function extendBranch(branch: Branch, distribution: Distribution, chance: number): Branch | undefined {
+  const weight = branch.weight * chance;
+  if (distribution.kind === "immediate") return { ...branch, weight };
+  if (distribution.kind === "deterministic")
+    return { ...branch, weight, fixed: branch.fixed + (distribution as DeterministicDistribution).value };
+  return branch.random ? undefined : { ...branch, weight, random: distribution };
 }
 
-function lawOfWay({ certain, random }: Way): Law {
-  if (!random) return certain === 0 ? immediate() : deterministic({ value: certain });
-  return certain === 0 ? random : shifted({ by: certain, law: random });
+function branchDistribution({ fixed, random }: Branch): Distribution {
+  if (!random) return fixed === 0 ? immediate() : deterministic({ value: fixed });
+  return fixed === 0 ? random : shiftDistribution({ by: fixed, distribution: random });
 }

@@ -1,15 +1,15 @@
-import { Mark } from "../../../cluster/vocabulary.js";
-import type { Law } from "../../../kernel/distributions/law.js";
+import { ObserverEventKind } from "../../../cluster/vocabulary.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
-import type { Declare, Model } from "../../../kernel/model.js";
-import { layOut, type World } from "../../../kernel/world.js";
+import type { ActivityScheduler, Model } from "../../../kernel/model.js";
+import { createWorldStateLayout, type WorldState } from "../../../kernel/world.js";
 import { createIncidentModel } from "./incidentModel.js";
 
 /** One phase of an incident, which starts when the previous one ends. */
-export interface Step {
+export interface FailoverPhase {
   readonly name: string;
   /** Distribution of the step's duration, in seconds. */
-  readonly law: Law;
+  readonly law: Distribution;
   /** Probability that the step is taken rather than skipped. Default: 1. */
   readonly chance?: number;
   /**
@@ -23,44 +23,44 @@ export interface Step {
   readonly keeps?: true;
 }
 
-interface StepsWorld extends World {
+interface StepsWorld extends WorldState {
   readonly served: Int32Array;
 }
 
 /** An incident model that exposes its steps, so that its times need not be sampled. */
-export interface StepsModel extends Model<StepsWorld> {
-  readonly steps: readonly Step[];
+export interface SequentialFailoverModel extends Model<StepsWorld> {
+  readonly steps: readonly FailoverPhase[];
 }
 
 /** Returns the steps of an incident, or undefined if it is not a step model. */
-export const stepsOf = (incident: object): readonly Step[] | undefined =>
-  "steps" in incident ? (incident as StepsModel).steps : undefined;
+export const getFailoverPhases = (incident: object): readonly FailoverPhase[] | undefined =>
+  "steps" in incident ? (incident as SequentialFailoverModel).steps : undefined;
 
-const WHOLE = 0;
+const SERVICE = 0;
 
 /**
  * Builds the model of an incident that runs the steps in order, once each. With no steps, the fault is never detected.
  * Step names must be unique.
  */
-export function inSteps(steps: readonly Step[]): StepsModel {
-  const layout = layOut([{ name: "service", size: 1, fields: { served: "value" } }]);
-  const kinds = steps.map(({ name }) => ({ name, group: WHOLE }));
+export function createSequentialFailoverModel(steps: readonly FailoverPhase[]): SequentialFailoverModel {
+  const layout = createWorldStateLayout([{ name: "service", size: 1, fields: { served: "value" } }]);
+  const kinds = steps.map(({ name }) => ({ name, group: SERVICE }));
   const model = createIncidentModel<StepsWorld>({
     layout,
     activities: kinds,
     choices: kinds,
-    begin: (_, declare) => takeNext(steps, 0, declare),
-    fire(step, _, world, declare) {
+    begin: (_, scheduler) => startNextStep(steps, 0, scheduler),
+    fire(step, _, world, scheduler) {
       const { ends, keeps } = steps[step];
-      if (keeps) declare.mark(Mark.KEPT, 0);
-      if (ends === "detected" || ends === "both") declare.mark(Mark.DETECTED, 0);
-      if (ends === "letGo") declare.mark(Mark.LET_GO, 0);
+      if (keeps) scheduler.mark(ObserverEventKind.RESTORED_IN_PLACE, 0);
+      if (ends === "detected" || ends === "both") scheduler.mark(ObserverEventKind.DETECTED, 0);
+      if (ends === "letGo") scheduler.mark(ObserverEventKind.SLOTS_RELEASED, 0);
       if (ends === "restored" || ends === "both") {
         world.served[0] = 1;
-        declare.mark(Mark.RESTORED, 0);
+        scheduler.mark(ObserverEventKind.RESTORED, 0);
       }
-      if (ends === "reached") declare.mark(Mark.REACHED, 0);
-      takeNext(steps, step + 1, declare);
+      if (ends === "reached") scheduler.mark(ObserverEventKind.CLIENTS_RECOVERED, 0);
+      startNextStep(steps, step + 1, scheduler);
     },
     measure(world, levels) {
       levels.fill(1 - world.served[0]);
@@ -70,10 +70,11 @@ export function inSteps(steps: readonly Step[]): StepsModel {
 }
 
 /** Starts the first step at or after `from` that is not skipped. */
-function takeNext(steps: readonly Step[], from: number, declare: Declare): void {
+function startNextStep(steps: readonly FailoverPhase[], from: number, scheduler: ActivityScheduler): void {
   for (let step = from; step < steps.length; step++) {
-    const { law, chance = 1 } = steps[step];
-    if (declare.choose(step, WHOLE, [chance, 1 - chance]) === 0) return declare.start(step, WHOLE, law);
+    const { law: distribution, chance = 1 } = steps[step];
+    if (scheduler.choose(step, SERVICE, [chance, 1 - chance]) === 0)
+      return scheduler.start(step, SERVICE, distribution);
   }
 }
 
@@ -81,10 +82,10 @@ function takeNext(steps: readonly Step[], from: number, declare: Declare): void 
  * Returns the steps from a fault to the first check after `timeout` seconds without a heartbeat. Heartbeats come every
  * `heartbeat` seconds and checks every `checkInterval` seconds, both at a random phase.
  */
-export function silence(timeout: number, heartbeat: number, look: number): Step[] {
-  const settled = Math.max(0, timeout - heartbeat);
+export function heartbeatTimeoutSteps(timeout: number, heartbeat: number, checkInterval: number): FailoverPhase[] {
+  const earliest = Math.max(0, timeout - heartbeat);
   return [
-    { name: "heartbeat", law: uniform({ from: settled, to: timeout }) },
-    { name: "look", law: uniform({ from: 0, to: look }) },
+    { name: "heartbeat", law: uniform({ from: earliest, to: timeout }) },
+    { name: "look", law: uniform({ from: 0, to: checkInterval }) },
   ];
 }

@@ -1,17 +1,17 @@
 import { z } from "zod";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { Law } from "../../../kernel/distributions/law.js";
-import type { Step } from "./steps.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import type { FailoverPhase } from "./steps.js";
 
 /**
  * Returns the schema of the `switchover` setting, for a platform whose primary can be told to hand over before it
  * stops. `command` names how that is done.
  */
-export const switchoverSetting = (how: string): z.ZodOptional<z.ZodBoolean> =>
-  z.boolean().describe(`A stop begins with ${how}. Default: for planned work, but not in a drill.`).optional();
+export const createSwitchoverSettingSchema = (command: string): z.ZodOptional<z.ZodBoolean> =>
+  z.boolean().describe(`A stop begins with ${command}. Default: for planned work, but not in a drill.`).optional();
 
 /** Returns the steps of a requested failover: there is nothing to detect, and the service is down for `duration`. */
-export const orderedFailover = (duration: Law): Step[] => [
+export const switchoverSteps = (duration: Distribution): FailoverPhase[] => [
   { name: "ordered", law: immediate(), ends: "detected" },
   { name: "switchover", law: duration, ends: "restored" },
 ];

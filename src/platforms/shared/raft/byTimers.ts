@@ -1,44 +1,55 @@
-import type { Law } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 import { exp } from "../../../kernel/math/maths.js";
-import { createFixedTimings, electorate } from "./leaderLost.js";
-import type { RaftRules, TickLaw } from "./raftElection.js";
-import { ticksOf } from "./tickLaws.js";
+import { countRaftFollowersAndMajority, createFixedTimings } from "./leaderLost.js";
+import type { RaftElectionParams, TickCountDistribution } from "./raftElection.js";
+import { discretizeToTicks } from "./tickLaws.js";
 
-interface Timers {
+interface RaftTimers {
   readonly members: number;
   readonly preVote: boolean;
   /** Time from the fault until a follower campaigns, and from one campaign to the next. Both must be bounded. */
-  readonly first: Law;
-  readonly again: Law;
+  readonly first: Distribution;
+  readonly again: Distribution;
   readonly roundTrip: number;
 }
 
 /** The model divides a follower's mean wait into this many ticks, which is fine enough to tell candidates apart. */
-const TICKS = 100;
+const TICKS_PER_WAIT = 100;
 
 /**
  * Returns the parameters of a Raft implementation whose followers use timers instead of ticks, and vote for the first
  * candidate that asks.
  */
-export function byTimers({ members, preVote, first, again, roundTrip }: Timers): RaftRules {
+export function buildTimerBasedRaftParams({
+  members,
+  preVote,
+  first,
+  again,
+  roundTrip,
+}: RaftTimers): RaftElectionParams {
   if (!(roundTrip < again.mean / 2))
     throw new RangeError(`roundTrip (${roundTrip} s) must be less than ${again.mean / 2} s, or votes come too late`);
-  const tick = first.mean / TICKS;
-  const campaigns = inTicks(again, tick);
+  const tick = first.mean / TICKS_PER_WAIT;
+  const campaigns = toTicks(again, tick);
   return {
-    ...electorate(members),
+    ...countRaftFollowersAndMajority(members),
     preVote,
     lease: "none",
     leaseTicks: 0,
     ...createFixedTimings(tick, roundTrip),
-    first: inTicks(first, tick),
-    again: campaigns,
-    stepsDown: campaigns,
+    firstTimeout: toTicks(first, tick),
+    retryTimeout: campaigns,
+    stepDownTimeout: campaigns,
   };
 }
 
-function inTicks(law: Law, tick: number): TickLaw {
-  const outlasts = (time: number) => exp(-law.cumulativeHazard(time));
-  const endsAround = (time: number) => outlasts(time - tick / 2) - outlasts(time + tick / 2);
-  return ticksOf(endsAround, law.inverseHazard(0), law.inverseHazard(Number.POSITIVE_INFINITY), tick);
+function toTicks(distribution: Distribution, tick: number): TickCountDistribution {
+  const survival = (time: number) => exp(-distribution.cumulativeHazard(time));
+  const mass = (time: number) => survival(time - tick / 2) - survival(time + tick / 2);
+  return discretizeToTicks(
+    mass,
+    distribution.inverseHazard(0),
+    distribution.inverseHazard(Number.POSITIVE_INFINITY),
+    tick,
+  );
 }

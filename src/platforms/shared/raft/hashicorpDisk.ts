@@ -1,8 +1,8 @@
-import { anyDisk, type DiskReactions } from "../incident/disk.js";
+import { type ReactionsByDiskFault, sameReactionToAllDiskFaults } from "../incident/disk.js";
 
 /** How a hashicorp/raft leader reacts to disk faults, on any platform that embeds it. */
-export const HASHICORP_DISK: DiskReactions<"kill"> = {
-  ...anyDisk({
+export const HASHICORP_DISK_FAULT_REACTIONS: ReactionsByDiskFault<"kill"> = {
+  ...sameReactionToAllDiskFaults({
     as: "kill",
     does: "the leader cannot store its log, and steps down without a word",
     source: "hashicorp/raft raft.go, dispatchLogs",

@@ -1,21 +1,21 @@
-import { Mark } from "../../../cluster/vocabulary.js";
+import { ObserverEventKind } from "../../../cluster/vocabulary.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
-import type { Declare, Model } from "../../../kernel/model.js";
-import { type Absence, Absences } from "../incident/absences.js";
+import type { ActivityScheduler, Model } from "../../../kernel/model.js";
+import { MemberOutageScheduler, type OtherMemberOutage } from "../incident/absences.js";
 import { createIncidentModel } from "../incident/incidentModel.js";
 import {
-  answered,
-  asked,
-  cameBack,
-  drawTimeout,
-  RaftActivity,
-  RaftChoice,
-  type RaftRules,
-  ticked,
-  unanswered,
-  went,
+  drawElectionTimeout,
+  onLostMemberRequestTimeout,
+  onRaftFollowerDown,
+  onRaftFollowerUp,
+  onRaftTick,
+  onVoteGranted,
+  onVoteRequest,
+  type RaftElectionParams,
+  RaftEventKind,
+  RaftRandomChoiceId,
 } from "./raftElection.js";
-import { NOBODY, RaftGroup, type RaftWorld, raftLayout } from "./raftWorld.js";
+import { createRaftStateLayout, RAFT_NOT_VOTED, type RaftModelState, RaftStateGroupIndex } from "./raftWorld.js";
 
 /**
  * Builds the model of a Raft election after the loss of the leader.
@@ -23,56 +23,63 @@ import { NOBODY, RaftGroup, type RaftWorld, raftLayout } from "./raftWorld.js";
  * while.
  * @param absences followers that are down during the incident.
  */
-export function raftIncident(rules: RaftRules, cutOff: boolean, absences: readonly Absence[] = []): Model<RaftWorld> {
-  const layout = raftLayout(rules.followers, absences.length);
-  const awayers = new Absences(OWN, RaftGroup.ABSENCE, absences);
-  const comings = (world: RaftWorld) => ({
-    goes: ({ member }: Absence, declare: Declare) => went(rules, world, declare, member),
-    comes: ({ member }: Absence, declare: Declare) => cameBack(rules, world, declare, member, phase),
+export function createRaftElectionModel(
+  rules: RaftElectionParams,
+  cutOff: boolean,
+  absences: readonly OtherMemberOutage[] = [],
+): Model<RaftModelState> {
+  const layout = createRaftStateLayout(rules.followers, absences.length);
+  const schedule = new MemberOutageScheduler(RAFT_ACTIVITY_COUNT, RaftStateGroupIndex.ABSENCE, absences);
+  const absenceHandlers = (world: RaftModelState) => ({
+    onDown: ({ member }: OtherMemberOutage, scheduler: ActivityScheduler) =>
+      onRaftFollowerDown(rules, world, scheduler, member),
+    onUp: ({ member }: OtherMemberOutage, scheduler: ActivityScheduler) =>
+      onRaftFollowerUp(rules, world, scheduler, member, phase),
   });
   const phase = uniform({ from: 0, to: rules.tick.value });
   // Unless a lease counts them, merge the ticks before the earliest possible timeout into one wait. There can be up to
   // a thousand.
-  const idle = rules.lease === "recent" || absences.length > 0 ? 0 : Math.max(0, rules.first.least - 1);
+  const idle = rules.lease === "recent" || absences.length > 0 ? 0 : Math.max(0, rules.firstTimeout.min - 1);
   const firstTick = uniform({ from: idle * rules.tick.value, to: (idle + 1) * rules.tick.value });
   return createIncidentModel({
     layout,
     activities: [
-      { name: "tick", group: RaftGroup.FOLLOWER },
-      { name: "ask", group: RaftGroup.LINK },
-      { name: "answer", group: RaftGroup.LINK },
-      { name: "commit", group: RaftGroup.WHOLE },
-      { name: "oldTick", group: RaftGroup.WHOLE },
-      { name: "unanswered", group: RaftGroup.WHOLE },
-      ...(absences.length > 0 ? awayers.activities : []),
+      { name: "tick", group: RaftStateGroupIndex.FOLLOWER },
+      { name: "ask", group: RaftStateGroupIndex.LINK },
+      { name: "answer", group: RaftStateGroupIndex.LINK },
+      { name: "commit", group: RaftStateGroupIndex.CLUSTER },
+      { name: "oldTick", group: RaftStateGroupIndex.CLUSTER },
+      { name: "unanswered", group: RaftStateGroupIndex.CLUSTER },
+      ...(absences.length > 0 ? schedule.activities : []),
     ],
     choices: [
-      { name: "timeout", group: RaftGroup.FOLLOWER },
-      { name: "oldTicks", group: RaftGroup.WHOLE },
+      { name: "timeout", group: RaftStateGroupIndex.FOLLOWER },
+      { name: "oldTicks", group: RaftStateGroupIndex.CLUSTER },
     ],
     levels: ["down", "serviceDown", "twoLeaders"],
-    begin(world, declare) {
-      world.vote.fill(NOBODY);
+    begin(world, scheduler) {
+      world.vote.fill(RAFT_NOT_VOTED);
       world.follows.fill(1);
       for (let node = 0; node < rules.followers; node++) {
-        drawTimeout(rules.first, world, declare, node);
+        drawElectionTimeout(rules.firstTimeout, world, scheduler, node);
         world.elapsed[node] = idle;
-        declare.start(RaftActivity.TICK, node, firstTick);
+        scheduler.start(RaftEventKind.TICK, node, firstTick);
       }
       world.expected[0] = absences.filter(({ lasts }) => lasts !== undefined).length;
-      awayers.begin(declare, comings(world));
+      schedule.begin(scheduler, absenceHandlers(world));
       if (rules.awaits) {
         world.unanswered[0] = 1;
-        declare.start(RaftActivity.UNANSWERED, 0, rules.awaits.underWay);
+        scheduler.start(RaftEventKind.UNANSWERED, 0, rules.awaits.inFlight);
       }
       if (!cutOff) return;
       world.oldLeads[0] = 1;
-      world.oldTicks[0] = rules.stepsDown.least + declare.choose(RaftChoice.OLD_TICKS, 0, rules.stepsDown.weights);
-      declare.start(RaftActivity.OLD_TICK, 0, phase);
+      world.oldTicks[0] =
+        rules.stepDownTimeout.min + scheduler.choose(RaftRandomChoiceId.OLD_TICKS, 0, rules.stepDownTimeout.weights);
+      scheduler.start(RaftEventKind.OLD_TICK, 0, phase);
     },
-    fire(activity, subject, world, declare) {
-      if (activity < OWN) react(rules, activity, subject, world, declare);
-      else awayers.fire(activity, subject, declare, comings(world));
+    fire(activity, subject, world, scheduler) {
+      if (activity < RAFT_ACTIVITY_COUNT) handleActivity(rules, activity, subject, world, scheduler);
+      else schedule.fire(activity, subject, scheduler, absenceHandlers(world));
     },
     measure(world, levels) {
       levels[0] = world.newLeader[0] === 2 ? 0 : 1;
@@ -82,28 +89,34 @@ export function raftIncident(rules: RaftRules, cutOff: boolean, absences: readon
   });
 }
 
-const OWN = Object.keys(RaftActivity).length;
+const RAFT_ACTIVITY_COUNT = Object.keys(RaftEventKind).length;
 
-function react(rules: RaftRules, activity: number, subject: number, world: RaftWorld, declare: Declare): void {
+function handleActivity(
+  rules: RaftElectionParams,
+  activity: number,
+  subject: number,
+  world: RaftModelState,
+  scheduler: ActivityScheduler,
+): void {
   switch (activity) {
-    case RaftActivity.TICK:
-      return ticked(rules, world, declare, subject);
-    case RaftActivity.ASK:
-      return asked(rules, world, declare, subject);
-    case RaftActivity.ANSWER:
-      return answered(rules, world, declare, subject);
-    case RaftActivity.COMMIT:
+    case RaftEventKind.TICK:
+      return onRaftTick(rules, world, scheduler, subject);
+    case RaftEventKind.ASK:
+      return onVoteRequest(rules, world, scheduler, subject);
+    case RaftEventKind.ANSWER:
+      return onVoteGranted(rules, world, scheduler, subject);
+    case RaftEventKind.COMMIT:
       world.newLeader[0] = 2;
-      return declare.mark(Mark.RESTORED, 0);
-    case RaftActivity.OLD_TICK:
-      return oldLeaderTicked(rules, world, declare);
-    case RaftActivity.UNANSWERED:
-      return unanswered(rules, world, declare);
+      return scheduler.mark(ObserverEventKind.RESTORED, 0);
+    case RaftEventKind.OLD_TICK:
+      return onOldLeaderTick(rules, world, scheduler);
+    case RaftEventKind.UNANSWERED:
+      return onLostMemberRequestTimeout(rules, world, scheduler);
   }
 }
 
 /** Handles a tick of the partitioned leader, which steps down after `stepDownTimeout` ticks without a majority. */
-function oldLeaderTicked(rules: RaftRules, world: RaftWorld, declare: Declare): void {
+function onOldLeaderTick(rules: RaftElectionParams, world: RaftModelState, scheduler: ActivityScheduler): void {
   if (--world.oldTicks[0] <= 0) world.oldLeads[0] = 0;
-  else declare.start(RaftActivity.OLD_TICK, 0, rules.tick);
+  else scheduler.start(RaftEventKind.OLD_TICK, 0, rules.tick);
 }

@@ -1,21 +1,21 @@
-import { type Layout, layOut, type World } from "../../../kernel/world.js";
+import { createWorldStateLayout, type WorldState, type WorldStateLayout } from "../../../kernel/world.js";
 
 export const RaftRole = { FOLLOWER: 0, PRE_CANDIDATE: 1, CANDIDATE: 2 } as const;
 
 /** The vote of a follower that has not voted in its current term. */
-export const NOBODY = -1;
+export const RAFT_NOT_VOTED = -1;
 
 /**
  * The state groups of the Raft model. A link carries vote requests between two surviving followers: link = candidate ×
  * followers + voter.
  */
-export const RaftGroup = { WHOLE: 0, FOLLOWER: 1, LINK: 2, ABSENCE: 3 } as const;
+export const RaftStateGroupIndex = { CLUSTER: 0, FOLLOWER: 1, LINK: 2, ABSENCE: 3 } as const;
 
 /**
  * State of a Raft cluster that has lost its leader: each follower's election timer in ticks, its term and vote, and the
  * requests in flight.
  */
-export interface RaftWorld extends World {
+export interface RaftModelState extends WorldState {
   /** 0 = no new leader yet, 1 = elected, 2 = it has committed and serves. */
   readonly newLeader: Int32Array;
   /** 1 while a request to the lost member may still be answered. */
@@ -44,9 +44,9 @@ export interface RaftWorld extends World {
 }
 
 /** Returns the state layout of a Raft cluster that has lost its leader, with room for the given number of absences. */
-export function raftLayout(followers: number, absences: number): Layout {
+export function createRaftStateLayout(followers: number, absences: number): WorldStateLayout {
   const value = "value" as const;
-  return layOut([
+  return createWorldStateLayout([
     {
       name: "cluster",
       size: 1,

@@ -1,39 +1,45 @@
 import type { z } from "zod";
-import { findings } from "../../../input/diagnostics/findings.js";
-import type { Assumption } from "../../../input/presets/assumption.js";
-import { type Catalogue, type Preset, presetText } from "../../../input/presets/presets.js";
+import { zodIssuesToFindings } from "../../../input/diagnostics/findings.js";
+import type { AssumedDefault } from "../../../input/presets/assumption.js";
+import { formatPresetValue, type Preset, type PresetCatalog } from "../../../input/presets/presets.js";
 import { isObject } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/remembered.js";
-import { type PLATFORMS, type Platform, platformNamed } from "../../registry.js";
-import { clientsSettings, type HasClients } from "../clients/clientsSettings.js";
-import { type SettingsInForce, settingsInForce, valueAt, withValue } from "./settingsInForce.js";
+import { getPlatform, type PLATFORM_REGISTRY, type PlatformName } from "../../registry.js";
+import { clientSettingsSchema, type WithClientSettings } from "../clients/clientsSettings.js";
+import { applySettingRules, type EffectivePlatformSettings, getSettingAt, withSettingAt } from "./settingsInForce.js";
 
 type Tree = Readonly<Record<string, unknown>>;
 
 /** All settings of a platform, including its client settings. */
-export type SettingsOf<Name extends Platform> = z.output<(typeof PLATFORMS)[Name]["settings"]> & HasClients;
+export type PlatformSettings<Name extends PlatformName> = z.output<(typeof PLATFORM_REGISTRY)[Name]["settings"]> &
+  WithClientSettings;
 
-const read = new WeakMap<Catalogue, Map<Platform, object>>();
+const cache = new WeakMap<PresetCatalog, Map<PlatformName, object>>();
 
 /**
  * Returns the default settings of a platform, from its presets.
  * @throws Error listing the presets that are missing or invalid.
  */
-export function defaultsOf<Name extends Platform>(name: Name, catalogue: Catalogue): SettingsOf<Name> {
-  const known = getOrCompute(read, catalogue, () => new Map<Platform, object>());
-  return getOrCompute(known, name, () => presetSettings(name, catalogue)) as SettingsOf<Name>;
+export function getPlatformDefaults<Name extends PlatformName>(
+  name: Name,
+  catalog: PresetCatalog,
+): PlatformSettings<Name> {
+  const byName = getOrCompute(cache, catalog, () => new Map<PlatformName, object>());
+  return getOrCompute(byName, name, () => parsePresetSettings(name, catalog)) as PlatformSettings<Name>;
 }
 
-function presetSettings(name: Platform, catalogue: Catalogue): object {
-  const presets = presetsOf(name, catalogue);
+function parsePresetSettings(name: PlatformName, catalog: PresetCatalog): object {
+  const presets = listPresets(name, catalog);
   /** Builds the settings in the order of the presets, which is the order in which results print them. */
-  const settingsWith = (value: (path: string, preset: Preset) => unknown) =>
-    presets.reduce((all, [path, preset]) => withValue(all, path.split("."), value(path, preset)), {});
-  const known = platformNamed(name).settings.extend({ clients: clientsSettings.optional() });
-  const { data, error } = known.safeParse(settingsWith((_, { value }) => value));
-  if (data) return settingsWith((path) => valueAt(data, path));
-  const wrong = findings(error.issues, ["platforms", name]).map(({ path, message }) => `${path.join(".")} ${message}`);
-  throw new Error(`models/platforms/${name}.yaml: ${wrong.join("; ")}`);
+  const buildSettings = (value: (path: string, preset: Preset) => unknown) =>
+    presets.reduce((all, [path, preset]) => withSettingAt(all, path.split("."), value(path, preset)), {});
+  const schema = getPlatform(name).settings.extend({ clients: clientSettingsSchema.optional() });
+  const { data, error } = schema.safeParse(buildSettings((_, { value }) => value));
+  if (data) return buildSettings((path) => getSettingAt(data, path));
+  const errors = zodIssuesToFindings(error.issues, ["platforms", name]).map(
+    ({ path, message }) => `${path.join(".")} ${message}`,
+  );
+  throw new Error(`models/platforms/${name}.yaml: ${errors.join("; ")}`);
 }
 
 /**
@@ -43,38 +49,50 @@ function presetSettings(name: Platform, catalogue: Catalogue): object {
 const RELEASE = "release";
 
 /** Returns a platform's presets with the paths of their settings, in file order. */
-function presetsOf(name: Platform, { presets }: Catalogue): [path: string, preset: Preset][] {
-  const above = `platforms.${name}.`;
+function listPresets(name: PlatformName, { presets }: PresetCatalog): [path: string, preset: Preset][] {
+  const prefix = `platforms.${name}.`;
   return [...presets.values()].flatMap((preset) =>
-    preset.id.startsWith(above) && preset.id !== `${above}${RELEASE}` ? [[preset.id.slice(above.length), preset]] : [],
+    preset.id.startsWith(prefix) && preset.id !== `${prefix}${RELEASE}`
+      ? [[preset.id.slice(prefix.length), preset]]
+      : [],
   );
 }
 
 /** Returns a platform's effective settings: the given ones merged with the defaults, after its rules are applied. */
-export const settingsOf = (name: Platform, given: object, catalogue: Catalogue): SettingsInForce<object> =>
-  settingsInForce(platformNamed(name).rules, withDefaults<object>(defaultsOf(name, catalogue), given));
+export const resolvePlatformSettings = (
+  name: PlatformName,
+  given: object,
+  catalog: PresetCatalog,
+): EffectivePlatformSettings<object> =>
+  applySettingRules(getPlatform(name).rules, mergeSettingDefaults<object>(getPlatformDefaults(name, catalog), given));
 
 /** Deep-merges the given settings over the defaults. */
-export function withDefaults<S extends object>(defaults: S, given: object): S {
+export function mergeSettingDefaults<S extends object>(defaults: S, given: object): S {
   const filled: Record<string, unknown> = { ...(defaults as Tree) };
   for (const [name, value] of Object.entries(given)) {
-    const below = (defaults as Tree)[name];
-    filled[name] = isObject(value) && isObject(below) ? withDefaults(below, value) : value;
+    const fallback = (defaults as Tree)[name];
+    filled[name] = isObject(value) && isObject(fallback) ? mergeSettingDefaults(fallback, value) : value;
   }
   return filled as S;
 }
 
 /** Returns the dotted path of every setting that has a value, such as `ring.token`. */
-export function settingPaths(of: object, above = ""): string[] {
-  return Object.entries(of).flatMap(([name, value]) =>
-    isObject(value) ? settingPaths(value, `${above}${name}.`) : [`${above}${name}`],
+export function listSettingPaths(settings: object, prefix = ""): string[] {
+  return Object.entries(settings).flatMap(([name, value]) =>
+    isObject(value) ? listSettingPaths(value, `${prefix}${name}.`) : [`${prefix}${name}`],
   );
 }
 
 /** Returns the settings that were left at their defaults, with their sources. */
-export function settingAssumptions(name: Platform, given: object, catalogue: Catalogue): Assumption[] {
-  const said = new Set(settingPaths(given));
-  return presetsOf(name, catalogue).flatMap(([path, { value, grade, source, id }]): Assumption[] =>
-    said.has(path) || grade === "given" ? [] : [{ what: path, value: presetText(value), grade, source, preset: id }],
+export function listDefaultedPlatformSettings(
+  name: PlatformName,
+  given: object,
+  catalog: PresetCatalog,
+): AssumedDefault[] {
+  const specified = new Set(listSettingPaths(given));
+  return listPresets(name, catalog).flatMap(([path, { value, grade, source, id }]): AssumedDefault[] =>
+    specified.has(path) || grade === "given"
+      ? []
+      : [{ what: path, value: formatPresetValue(value), grade, source, preset: id }],
   );
 }

@@ -1,25 +1,25 @@
-import type { Finding, PathPart } from "../../../input/diagnostics/problem.js";
-import type { Catalogue } from "../../../input/presets/presets.js";
-import { writtenDuration } from "../../../input/units/duration.js";
+import type { FieldPathSegment, ValidationFinding } from "../../../input/diagnostics/problem.js";
+import type { PresetCatalog } from "../../../input/presets/presets.js";
+import { serializeDuration } from "../../../input/units/duration.js";
 import type { FaultKind } from "../../protocol.js";
-import { type Platform, platformNamed } from "../../registry.js";
-import { clientsIncident } from "../clients/withClients.js";
-import { settingPaths, settingsOf } from "./defaults.js";
+import { getPlatform, type PlatformName } from "../../registry.js";
+import { createFailoverModelWithClients } from "../clients/withClients.js";
+import { listSettingPaths, resolvePlatformSettings } from "./defaults.js";
 import type { SettingUnit } from "./settingRule.js";
-import type { SettingChange, SettingRefusal } from "./settingsInForce.js";
+import type { PlatformAdjustedSetting, PlatformRejectedSetting } from "./settingsInForce.js";
 
 /** Formats a setting's value as a user would write it: `250ms`, `40.95s`, `5`. */
-const settingText = (value: number, unit: SettingUnit): string =>
-  unit === "s" ? writtenDuration(value) : String(value);
+const formatSetting = (value: number, unit: SettingUnit): string =>
+  unit === "s" ? serializeDuration(value) : String(value);
 
 /** Formats an adjusted setting, such as "ttl 1s is used as 20s: ttl cannot be less than 20 s (Patroni 3.2 …)". */
-export function settingChangeText({ name, given, used, unit, why, source }: SettingChange): string {
-  return `${name} ${settingText(given, unit)} is used as ${settingText(used, unit)}: ${why} (${source})`;
+export function formatAdjustedSetting({ name, given, used, unit, why, source }: PlatformAdjustedSetting): string {
+  return `${name} ${formatSetting(given, unit)} is used as ${formatSetting(used, unit)}: ${why} (${source})`;
 }
 
 /** A platform and the settings that the user specified for it. */
-interface Asked {
-  readonly name: Platform;
+interface PlatformInput {
+  readonly name: PlatformName;
   readonly settings?: object | undefined;
 }
 
@@ -27,17 +27,17 @@ interface Asked {
  * Returns findings for settings that are well formed but cannot be simulated, because the platform rejects them or they
  * contradict each other.
  */
-export function settingFindings(
-  { name: platform, settings: given = {} }: Asked,
+export function validatePlatformSettings(
+  { name: platform, settings: given = {} }: PlatformInput,
   fault: FaultKind,
-  path: PathPart[],
-  catalogue: Catalogue,
-): Finding[] {
-  const { settings, refusals } = settingsOf(platform, given, catalogue);
-  const said = new Set(settingPaths(given));
-  if (refusals.length > 0) return refusals.map((one) => refusalFinding(one, said.has(one.name), path));
+  path: FieldPathSegment[],
+  catalog: PresetCatalog,
+): ValidationFinding[] {
+  const { settings, refusals } = resolvePlatformSettings(platform, given, catalog);
+  const specified = new Set(listSettingPaths(given));
+  if (refusals.length > 0) return refusals.map((refusal) => toFinding(refusal, specified.has(refusal.name), path));
   try {
-    clientsIncident(platformNamed(platform), settings, fault);
+    createFailoverModelWithClients(getPlatform(platform), settings, fault);
     return [];
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
@@ -49,9 +49,9 @@ export function settingFindings(
  * Converts a rejected setting to a finding. A default that conflicts with the user's settings has no line of its own,
  * so it is reported at the enclosing block.
  */
-function refusalFinding(refusal: SettingRefusal, wasGiven: boolean, path: PathPart[]): Finding {
+function toFinding(refusal: PlatformRejectedSetting, wasGiven: boolean, path: FieldPathSegment[]): ValidationFinding {
   const { name, given, accepted, unit, why, source } = refusal;
-  const [refused, instead] = [settingText(given, unit), settingText(accepted, unit)];
+  const [refused, instead] = [formatSetting(given, unit), formatSetting(accepted, unit)];
   const because = `is refused: ${why} (${source})`;
   return wasGiven
     ? { path: [...path, ...name.split(".")], message: `${refused} ${because}`, suggestion: instead }

@@ -5,7 +5,7 @@ export type SettingUnit = "s" | "";
  * How a platform adjusts or rejects one of its settings before using it. Rules are data: a setting, a function that
  * returns a valid value, and what happens to an invalid one.
  */
-export interface SettingRule<Settings> {
+export interface PlatformSettingConstraint<Settings> {
   /**
    * Dotted path of the setting, such as "ttl" or "ring.token". The rule is skipped if the setting is unset or not a
    * number.
@@ -23,13 +23,17 @@ export interface SettingRule<Settings> {
 }
 
 /** Returns a valid value for a setting. `settings` already reflects the earlier rules. */
-export type Fit<Settings> = (value: number, settings: Settings) => number;
+export type SettingCorrectionFn<Settings> = (value: number, settings: Settings) => number;
 
 /** Returns builders for setting rules that all cite the same source. */
-export function rulesFrom<Settings>(source: string) {
+export function createSettingRuleBuilders<Settings>(source: string) {
   const rule =
     (otherwise: "used" | "refused", unit: SettingUnit) =>
-    (setting: keyof Settings & string, fit: Fit<Settings>, why: string): SettingRule<Settings> => ({
+    (
+      setting: keyof Settings & string,
+      fit: SettingCorrectionFn<Settings>,
+      why: string,
+    ): PlatformSettingConstraint<Settings> => ({
       setting,
       unit,
       otherwise,
@@ -39,20 +43,20 @@ export function rulesFrom<Settings>(source: string) {
     });
   return {
     /** Builds a rule by which the platform uses a different duration than the one given. */
-    usesTime: rule("used", "s"),
-    usesNumber: rule("used", ""),
+    adjustTime: rule("used", "s"),
+    adjustNumber: rule("used", ""),
     /** Builds a rule by which the platform rejects an invalid duration. */
-    refusesTime: rule("refused", "s"),
-    refusesNumber: rule("refused", ""),
+    rejectTime: rule("refused", "s"),
+    rejectNumber: rule("refused", ""),
   };
 }
 
 /** Adapts the rules of a settings block for use when it is nested in another block. */
-export function within<Outer, Inner>(
+export function nestSettingRules<Outer, Inner>(
   block: string,
   inner: (settings: Outer) => Inner,
-  rules: readonly SettingRule<Inner>[],
-): SettingRule<Outer>[] {
+  rules: readonly PlatformSettingConstraint<Inner>[],
+): PlatformSettingConstraint<Outer>[] {
   return rules.map((rule) => ({
     ...rule,
     setting: `${block}.${rule.setting}`,
@@ -60,26 +64,27 @@ export function within<Outer, Inner>(
   }));
 }
 
-export const atLeast = (least: number) => (value: number) => Math.max(least, value);
-export const atMost = (most: number) => (value: number) => Math.min(most, value);
-export const between = (least: number, most: number) => (value: number) => Math.min(most, Math.max(least, value));
+export const clampToMin = (min: number) => (value: number) => Math.max(min, value);
+export const clampToMax = (max: number) => (value: number) => Math.min(max, value);
+export const clampToRange = (min: number, max: number) => (value: number) => Math.min(max, Math.max(min, value));
 /** Returns an adjustment that replaces any value with a constant that is hard-coded in the platform. */
-export const only = (constant: number) => () => constant;
+export const replaceWithConstant = (constant: number) => () => constant;
 
 /**
  * Adjustments that round a duration down, to the nearest or up to a multiple of 1/`perSecond` seconds (1000 for
  * milliseconds).
  */
-export const cut = (perSecond: number) => whole(perSecond, Math.floor);
-export const rounded = (perSecond: number) => whole(perSecond, (parts) => Math.floor(parts + 0.5));
-export const takenUp = (perSecond: number) => whole(perSecond, Math.ceil);
+export const createRoundDownAdjustment = (perSecond: number) => quantize(perSecond, Math.floor);
+export const createRoundNearestAdjustment = (perSecond: number) =>
+  quantize(perSecond, (units) => Math.floor(units + 0.5));
+export const createRoundUpAdjustment = (perSecond: number) => quantize(perSecond, Math.ceil);
 
 /** Differences below a millionth of a unit are treated as floating-point error. */
 const GRAIN = 1e6;
 
-function whole(perSecond: number, how: (parts: number) => number) {
+function quantize(perSecond: number, round: (units: number) => number) {
   return (value: number): number => {
-    const parts = Math.round(value * perSecond * GRAIN) / GRAIN;
-    return Number.isInteger(parts) ? value : how(parts) / perSecond;
+    const units = Math.round(value * perSecond * GRAIN) / GRAIN;
+    return Number.isInteger(units) ? value : round(units) / perSecond;
   };
 }

@@ -1,35 +1,40 @@
-import type { Warning } from "../../../cluster/section.js";
-import { type FaultKind, isSilent } from "../../protocol.js";
-import { type Platform, platformNamed } from "../../registry.js";
-import type { ClientsSettings, HasClients } from "../clients/clientsSettings.js";
-import { AT_ONCE, type ClientsWay } from "../clients/clientsWay.js";
-import { selectClientsWay } from "../clients/withClients.js";
-import { isOfDisk } from "../incident/disk.js";
+import type { ScenarioWarning } from "../../../cluster/section.js";
+import { type FaultKind, isUnresponsiveFault } from "../../protocol.js";
+import { getPlatform, type PlatformName } from "../../registry.js";
+import type { ClientSettings, WithClientSettings } from "../clients/clientsSettings.js";
+import { type ClientRecoverySpec, INSTANT_CLIENT_RECOVERY } from "../clients/clientsWay.js";
+import { selectClientRecovery } from "../clients/withClients.js";
+import { isDiskFault } from "../incident/disk.js";
 
 /** A platform with its complete settings, and the dotted paths of those that the user gave. */
-interface Configured {
-  readonly name: Platform;
+interface ConfiguredPlatform {
+  readonly name: PlatformName;
   readonly settings: object;
   readonly given: readonly string[];
 }
 
 /** Code of the warning that a specified setting does not change the result. */
-export const WITHOUT_EFFECT = "setting-without-effect";
+export const NO_EFFECT_WARNING_CODE = "setting-without-effect";
 
 /** Returns a warning for each client setting that the user specified and that has no effect on any of `faults`. */
 export function warnOfUnusedClientSettings(
-  { name, settings, given }: Configured,
+  { name, settings, given }: ConfiguredPlatform,
   faults: readonly FaultKind[],
-): Warning[] {
-  const { clients = {} } = settings as HasClients;
-  return (Object.keys(clients) as (keyof ClientsSettings)[]).flatMap((setting) => {
+): ScenarioWarning[] {
+  const { clients = {} } = settings as WithClientSettings;
+  return (Object.keys(clients) as (keyof ClientSettings)[]).flatMap((setting) => {
     if (!given.includes(`clients.${setting}`)) return [];
     const reasons = faults.map((fault) =>
-      explainUnusedSetting(setting, clients, selectClientsWay(platformNamed(name), settings, fault), isSilent(fault)),
+      explainUnusedClientSetting(
+        setting,
+        clients,
+        selectClientRecovery(getPlatform(name), settings, fault),
+        isUnresponsiveFault(fault),
+      ),
     );
     if (reasons.length === 0 || reasons.includes(undefined)) return [];
     const text = `clients.${setting} has no effect on ${faults.join(" or ")}: ${reasons.at(-1)}`;
-    return [{ code: WITHOUT_EFFECT, text }];
+    return [{ code: NO_EFFECT_WARNING_CODE, text }];
   });
 }
 
@@ -37,9 +42,13 @@ export function warnOfUnusedClientSettings(
  * Returns the defaults of the client settings that the user changed and that apply to `fault`. The value is undefined
  * if there is no default.
  */
-export function listClientDefaults(configured: Configured, defaults: HasClients, fault: FaultKind): ClientDefault[] {
-  const { clients = {} } = configured.settings as HasClients;
-  return (Object.keys(clients) as (keyof ClientsSettings)[])
+export function listOverriddenClientDefaults(
+  configured: ConfiguredPlatform,
+  defaults: WithClientSettings,
+  fault: FaultKind,
+): ClientSettingDefault[] {
+  const { clients = {} } = configured.settings as WithClientSettings;
+  return (Object.keys(clients) as (keyof ClientSettings)[])
     .map((name) => ({ name, value: defaults.clients?.[name] }))
     .filter(({ name, value = 0 }) => value !== clients[name])
     .filter(
@@ -48,7 +57,7 @@ export function listClientDefaults(configured: Configured, defaults: HasClients,
 }
 
 /** A client setting with its default value. */
-export interface ClientDefault {
+export interface ClientSettingDefault {
   readonly name: string;
   readonly value: number | undefined;
 }
@@ -57,12 +66,15 @@ export interface ClientDefault {
  * Returns a warning for each specified client setting that cannot change a long-run result, in which both process kills
  * and host losses occur.
  */
-export function warnOfClientSettingsInRun(configured: Configured, rtoAt: string | undefined): Warning[] {
+export function warnOfClientSettingsUnusedInRun(
+  configured: ConfiguredPlatform,
+  rtoAt: string | undefined,
+): ScenarioWarning[] {
   if (rtoAt !== "server") return warnOfUnusedClientSettings(configured, ["kill", "hostLoss"]);
   return configured.given
     .filter((path) => path.startsWith("clients."))
     .map((path) => ({
-      code: WITHOUT_EFFECT,
+      code: NO_EFFECT_WARNING_CODE,
       text: `${path} has no effect: with rtoAt: server an outage ends before clients reconnect`,
     }));
 }
@@ -85,7 +97,7 @@ const plainStop = (what: string): Prerequisite => ({
 });
 const STOPPED_LIKE_A_CRASH = plainStop("the primary is simply shut down, which is detected like a crash");
 
-const PREREQUISITES: Readonly<Partial<Record<Platform, readonly Prerequisite[]>>> = {
+const PREREQUISITES: Readonly<Partial<Record<PlatformName, readonly Prerequisite[]>>> = {
   akka: [
     {
       setting: "splitBrainResolver",
@@ -156,8 +168,11 @@ const PREREQUISITES: Readonly<Partial<Record<Platform, readonly Prerequisite[]>>
 };
 
 /** Returns a warning for each piece of non-default configuration that the result of a fault assumes. */
-export function warnOfAssumedConfiguration({ name, settings, given }: Configured, fault: FaultKind): Warning[] {
-  const effective = (isOfDisk(fault) && platformNamed(name).disk?.(settings)[fault].as) || fault;
+export function warnOfAssumedConfiguration(
+  { name, settings, given }: ConfiguredPlatform,
+  fault: FaultKind,
+): ScenarioWarning[] {
+  const effective = (isDiskFault(fault) && getPlatform(name).disk?.(settings)[fault].as) || fault;
   return (PREREQUISITES[name] ?? [])
     .filter(({ setting = "", faults = [effective] }) => !given.includes(setting) && faults.includes(effective))
     .map(({ text }) => ({ code: "assumed-configuration", text: `assumes ${text}` }));
@@ -167,24 +182,24 @@ export function warnOfAssumedConfiguration({ name, settings, given }: Configured
  * Explains why a client setting cannot change the outcome of a fault, or returns undefined if it can. `recovery` is
  * what the platform built from `settings` for that fault, and `isSilent` is whether the failed node stops responding.
  */
-function explainUnusedSetting(
-  name: keyof ClientsSettings,
-  settings: ClientsSettings,
-  way: ClientsWay,
+function explainUnusedClientSetting(
+  name: keyof ClientSettings,
+  settings: ClientSettings,
+  recovery: ClientRecoverySpec,
   isSilent: boolean,
 ): string | undefined {
   const { retry = 0, checkEvery = 0 } = settings;
-  if (way === AT_ONCE) return "no client is connected to the node that fails";
+  if (recovery === INSTANT_CLIENT_RECOVERY) return "no client is connected to the node that fails";
   if (name === "ttl" || name === "refresh" || name === "checkEvery") return undefined;
   if (name === "checksPassed")
     return checkEvery > 0 ? undefined : "there are no checks to pass; set clients.checkEvery";
   const isRetry = name === "retry" || name === "retryMost" || name === "jitter";
   if (!isRetry && !isSilent) return "requests fail at once, so no client waits for a timeout";
   if (name === "attached" || name === "connect") {
-    if (!way.held) return "clients give up a silent node at once; set clients.silenceTo";
+    if (!recovery.held) return "clients give up a silent node at once; set clients.silenceTo";
   }
   if (!isRetry && name !== "connect") return undefined;
   if (name !== "retry" && retry === 0) return "clients do not retry; set clients.retry";
-  const waitsForever = way.held && !way.held.silence && (name === "connect" || way.held.share === 1);
+  const waitsForever = recovery.held && !recovery.held.silence && (name === "connect" || recovery.held.share === 1);
   return waitsForever ? "clients never give up their connection; set clients.silenceTo" : undefined;
 }

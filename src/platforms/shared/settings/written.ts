@@ -1,33 +1,37 @@
 import { z } from "zod";
-import { block } from "../../../input/document/fields.js";
-import { remembered } from "../../../kernel/remembered.js";
-import { PLATFORMS, type Platform } from "../../registry.js";
-import { clientsSettings } from "../clients/clientsSettings.js";
+import { strictObjectSchema } from "../../../input/document/fields.js";
+import { memoize } from "../../../kernel/remembered.js";
+import { PLATFORM_REGISTRY, type PlatformName } from "../../registry.js";
+import { clientSettingsSchema } from "../clients/clientsSettings.js";
 
 /**
  * Input schema of each platform's settings, including its client settings. Omitted settings default to the presets,
  * which the descriptions reference by name.
  */
-export const SETTINGS = {} as Readonly<Record<Platform, z.ZodObject>>;
+export const PLATFORM_SETTING_SCHEMAS = {} as Readonly<Record<PlatformName, z.ZodObject>>;
 
 // Builds a platform's schema on first use, because building all of them would slow down startup.
-const schemaOf = remembered((name: Platform) =>
-  block({ ...anyOf(PLATFORMS[name].settings, `platforms.${name}`), clients: clientsSettings.optional() }),
+const getSchema = memoize((name: PlatformName) =>
+  strictObjectSchema({
+    ...makeFieldsOptional(PLATFORM_REGISTRY[name].settings, `platforms.${name}`),
+    clients: clientSettingsSchema.optional(),
+  }),
 );
-for (const { name } of Object.values(PLATFORMS)) {
-  Object.defineProperty(SETTINGS, name, { enumerable: true, get: () => schemaOf(name) });
+for (const { name } of Object.values(PLATFORM_REGISTRY)) {
+  Object.defineProperty(PLATFORM_SETTING_SCHEMAS, name, { enumerable: true, get: () => getSchema(name) });
 }
 
 /** Returns the fields of a block, all made optional. */
-function anyOf({ shape }: z.ZodObject, above: string): Record<string, z.ZodType> {
+function makeFieldsOptional({ shape }: z.ZodObject, prefix: string): Record<string, z.ZodType> {
   return Object.fromEntries(
-    Object.entries(shape).map(([name, field]) => [name, anyField(field as z.ZodType, `${above}.${name}`)]),
+    Object.entries(shape).map(([name, field]) => [name, makeOptional(field as z.ZodType, `${prefix}.${name}`)]),
   );
 }
 
-function anyField(field: z.ZodType, preset: string): z.ZodType {
+function makeOptional(field: z.ZodType, preset: string): z.ZodType {
   if (field instanceof z.ZodOptional) return field;
-  const meaning = field.description ?? "";
-  if (field instanceof z.ZodObject) return block(anyOf(field, preset)).describe(meaning).optional();
-  return field.describe(meaning.replace("{default}", `{${preset}}`)).optional();
+  const description = field.description ?? "";
+  if (field instanceof z.ZodObject)
+    return strictObjectSchema(makeFieldsOptional(field, preset)).describe(description).optional();
+  return field.describe(description.replace("{default}", `{${preset}}`)).optional();
 }

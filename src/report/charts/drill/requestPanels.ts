@@ -1,9 +1,15 @@
-import type { RequestsSpan } from "../../../results/drill.js";
-import { encodeCategory, layer } from "../chart.js";
-import { COLOURS } from "../style/theme.js";
-import { ALARM, RIVALS, rivalry, timeOf, type Window } from "./window.js";
+import type { ConstantRequestRateInterval } from "../../../results/drill.js";
+import { createVegaLiteLayer, encodeCategory } from "../chart.js";
+import { CHART_COLORS } from "../style/theme.js";
+import {
+  createSplitBrainMarkers,
+  createTimelineAxis,
+  SPLIT_BRAIN_COLOR,
+  SPLIT_BRAIN_STATE_LABEL,
+  type TimelinePanelLayout,
+} from "./window.js";
 
-const HEIGHT = 110;
+const PANEL_HEIGHT = 110;
 
 const FAILED = "failed";
 
@@ -11,20 +17,29 @@ const FAILED = "failed";
  * Creates the drill chart's panel of served and failed requests, as fractions of the offered load. Requests served
  * during split brain are marked, because their writes cannot all be kept.
  */
-export function requestsPanel(requests: readonly RequestsSpan[], window: Window, isLast: boolean) {
+export function createRequestOutcomePanel(
+  requests: readonly ConstantRequestRateInterval[],
+  window: TimelinePanelLayout,
+  isLast: boolean,
+) {
   const pixel = (window.to - window.from) / window.width;
   // Brief failures are drawn at least one pixel wide.
-  const seen = (one: Fate) => (one.fate === FAILED ? { ...one, to: Math.max(one.to, one.from + pixel) } : one);
-  const values = joined(fatesOf(requests, window)).map((one) => inUnit(seen(one), window));
-  const colours = { served: COLOURS[0], [`served by ${RIVALS}`]: ALARM, [FAILED]: COLOURS[1] };
-  const occurring = Object.entries(colours).filter(([fate]) => values.some((value) => value.fate === fate));
-  const x = timeOf(window, isLast);
-  const scale = { domain: occurring.map(([fate]) => fate), range: occurring.map(([, colour]) => colour) };
+  const widen = (span: OutcomeBand) =>
+    span.fate === FAILED ? { ...span, to: Math.max(span.to, span.from + pixel) } : span;
+  const values = mergeBands(listOutcomeBands(requests, window)).map((span) => toAxisUnit(widen(span), window));
+  const colors = {
+    served: CHART_COLORS[0],
+    [`served by ${SPLIT_BRAIN_STATE_LABEL}`]: SPLIT_BRAIN_COLOR,
+    [FAILED]: CHART_COLORS[1],
+  };
+  const occurring = Object.entries(colors).filter(([fate]) => values.some((value) => value.fate === fate));
+  const x = createTimelineAxis(window, isLast);
+  const scale = { domain: occurring.map(([fate]) => fate), range: occurring.map(([, color]) => color) };
   return {
     width: window.width,
-    height: HEIGHT,
+    height: PANEL_HEIGHT,
     layer: [
-      layer(values, "rect", {
+      createVegaLiteLayer(values, "rect", {
         x: { ...x, field: "from" },
         x2: { field: "to" },
         y: {
@@ -32,17 +47,17 @@ export function requestsPanel(requests: readonly RequestsSpan[], window: Window,
           type: "quantitative",
           title: "share of requests",
           scale: { domain: [0, 1] },
-          axis: SHARES,
+          axis: PERCENT_AXIS,
         },
         y2: { field: "high" },
         color: { field: "fate", type: "nominal", title: null, scale },
       }),
-      ...rivalry(window, x),
+      ...createSplitBrainMarkers(window, x),
     ],
   };
 }
 
-interface Fate {
+interface OutcomeBand {
   readonly from: number;
   readonly to: number;
   readonly low: number;
@@ -50,19 +65,22 @@ interface Fate {
   readonly fate: string;
 }
 
-function fatesOf(requests: readonly RequestsSpan[], window: Window): Fate[] {
-  const isRival = (at: number) => window.rivals.some(({ from, to }) => at >= from && at < to);
-  const served = within(requests, window).map(
-    ({ from, to, offered, served }): Fate => ({
+function listOutcomeBands(
+  requests: readonly ConstantRequestRateInterval[],
+  window: TimelinePanelLayout,
+): OutcomeBand[] {
+  const isSplitBrain = (at: number) => window.splitBrains.some(({ from, to }) => at >= from && at < to);
+  const served = clipToWindow(requests, window).map(
+    ({ from, to, offered, served }): OutcomeBand => ({
       from,
       to,
       low: 0,
       high: served / offered,
-      fate: isRival(from) ? `served by ${RIVALS}` : "served",
+      fate: isSplitBrain(from) ? `served by ${SPLIT_BRAIN_STATE_LABEL}` : "served",
     }),
   );
-  const failed = within(requests, window).map(
-    ({ from, to, offered, served, failed }): Fate => ({
+  const failed = clipToWindow(requests, window).map(
+    ({ from, to, offered, served, failed }): OutcomeBand => ({
       from,
       to,
       low: served / offered,
@@ -74,28 +92,28 @@ function fatesOf(requests: readonly RequestsSpan[], window: Window): Fate[] {
 }
 
 /** Merges consecutive bands whose difference would not be visible. */
-function joined(fates: readonly Fate[]): Fate[] {
-  const all: Fate[] = [];
-  for (const next of fates) {
-    const last = all.at(-1);
+function mergeBands(bands: readonly OutcomeBand[]): OutcomeBand[] {
+  const merged: OutcomeBand[] = [];
+  for (const next of bands) {
+    const last = merged.at(-1);
     const isSame =
       last?.to === next.from &&
       last.fate === next.fate &&
-      Math.abs(last.low - next.low) + Math.abs(last.high - next.high) < 0.5 / HEIGHT;
-    if (isSame) all[all.length - 1] = { ...last, to: next.to };
-    else all.push(next);
+      Math.abs(last.low - next.low) + Math.abs(last.high - next.high) < 0.5 / PANEL_HEIGHT;
+    if (isSame) merged[merged.length - 1] = { ...last, to: next.to };
+    else merged.push(next);
   }
-  return all;
+  return merged;
 }
 
 const SOLID = [1, 0];
 const DASHED = [4, 2];
-const SHARES = { format: "~%", values: [0, 0.5, 1] };
+const PERCENT_AXIS = { format: "~%", values: [0, 0.5, 1] };
 
 /** Creates the drill chart's panel of mean and p99 request latency. */
-export function latencyPanel(requests: readonly RequestsSpan[], window: Window) {
+export function createLatencyPanel(requests: readonly ConstantRequestRateInterval[], window: TimelinePanelLayout) {
   const kinds = ["mean", "99 % within"];
-  const spans = within(requests, window).map((one) => inUnit(one, window));
+  const spans = clipToWindow(requests, window).map((span) => toAxisUnit(span, window));
   const values = spans.flatMap(({ from, to, latency }) =>
     latency
       ? [
@@ -104,35 +122,35 @@ export function latencyPanel(requests: readonly RequestsSpan[], window: Window) 
         ]
       : [],
   );
-  const x = timeOf(window, true);
+  const x = createTimelineAxis(window, true);
   const took = { field: "took", type: "quantitative", title: "latency, seconds", scale: { type: "log" } };
   return {
     width: window.width,
-    height: HEIGHT,
+    height: PANEL_HEIGHT,
     layer: [
-      layer(
+      createVegaLiteLayer(
         values,
         { type: "rule", strokeWidth: 3 },
         {
           x: { ...x, field: "from" },
           x2: { field: "to" },
           y: { ...took, axis: { grid: true, format: "~g", tickCount: 3 } },
-          color: encodeCategory("what", kinds, COLOURS.slice(0, 2)),
+          color: encodeCategory("what", kinds, CHART_COLORS.slice(0, 2)),
           strokeDash: encodeCategory("what", kinds, [SOLID, DASHED]),
         },
       ),
-      ...rivalry(window, x),
+      ...createSplitBrainMarkers(window, x),
     ],
   };
 }
 
 /** Clips request spans to the time window that is drawn. */
-const within = (requests: readonly RequestsSpan[], { from, to }: Window) =>
+const clipToWindow = (requests: readonly ConstantRequestRateInterval[], { from, to }: TimelinePanelLayout) =>
   requests
     .filter((span) => span.to > from && span.from < to)
     .map((span) => ({ ...span, from: Math.max(from, span.from), to: Math.min(to, span.to) }));
 
-const inUnit = <T extends { from: number; to: number }>(span: T, { unit }: Window): T => ({
+const toAxisUnit = <T extends { from: number; to: number }>(span: T, { unit }: TimelinePanelLayout): T => ({
   ...span,
   from: span.from / unit.seconds,
   to: span.to / unit.seconds,

@@ -1,78 +1,107 @@
-import type { LaneState } from "../../../cluster/trace/lanes.js";
+import type { TimelineState } from "../../../cluster/trace/lanes.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import type { ExperimentResult, Lane } from "../../../results/drill.js";
-import { type Chart, encodeCategory, type Piece, pieces, roomFor, rows, SMALL, titled, WIDTH } from "../chart.js";
-import { shortened } from "../style/textWidth.js";
-import { COLOURS } from "../style/theme.js";
-import { timeUnitFor } from "../style/time.js";
-import { latencyPanel, requestsPanel } from "./requestPanels.js";
-import { ALARM, RIVALS, rivalry, rivalryTold, timeOf, type Window } from "./window.js";
+import type { ChaosExperimentResult, ComponentStateTimeline } from "../../../results/drill.js";
+import {
+  type Chart,
+  createCategoryAxisEncoding,
+  createChartTitle,
+  createStackedBarLayers,
+  encodeCategory,
+  MAX_CHART_WIDTH,
+  measureWidestLabel,
+  SMALL_FONT_SIZE,
+  type StackedBarSegment,
+} from "../chart.js";
+import { truncateToPixels } from "../style/textWidth.js";
+import { CHART_COLORS } from "../style/theme.js";
+import { chooseAxisTimeUnit } from "../style/time.js";
+import { createLatencyPanel, createRequestOutcomePanel } from "./requestPanels.js";
+import {
+  createSplitBrainDurationLabel,
+  createSplitBrainMarkers,
+  createTimelineAxis,
+  SPLIT_BRAIN_COLOR,
+  SPLIT_BRAIN_STATE_LABEL,
+  type TimelinePanelLayout,
+} from "./window.js";
 
 /** The maximum number of timeline rows. If there are more, only those whose state changes are drawn. */
-const MOST_ROWS = 24;
-const WIDEST = 170;
+const MAX_ROWS = 24;
+const MAX_LABEL_WIDTH = 170;
 
 /** States that need no attention are gray, so that color marks what is happening. */
-const QUIET: readonly string[] = ["stands by", "whole", "held", "one at most"] satisfies LaneState[];
-const LOUD: Readonly<Record<string, string>> = {
-  serves: COLOURS[0],
-  "takes over": COLOURS[4],
-  recovering: COLOURS[4],
-  "not noticed": COLOURS[1],
-  "failed, unseen": COLOURS[1],
-  failed: COLOURS[6],
-  restarts: COLOURS[9],
-  suspected: COLOURS[7],
-  "to be fenced": COLOURS[7],
-  "may not serve": COLOURS[5],
-  divided: COLOURS[5],
-  lost: COLOURS[5],
-  reconciles: COLOURS[3],
-  [RIVALS]: ALARM,
-  "two at once": ALARM,
+const NORMAL_STATES: readonly string[] = ["stands by", "whole", "held", "one at most"] satisfies TimelineState[];
+const STATE_COLORS: Readonly<Record<string, string>> = {
+  serves: CHART_COLORS[0],
+  "takes over": CHART_COLORS[4],
+  recovering: CHART_COLORS[4],
+  "not noticed": CHART_COLORS[1],
+  "failed, unseen": CHART_COLORS[1],
+  failed: CHART_COLORS[6],
+  restarts: CHART_COLORS[9],
+  suspected: CHART_COLORS[7],
+  "to be fenced": CHART_COLORS[7],
+  "may not serve": CHART_COLORS[5],
+  divided: CHART_COLORS[5],
+  lost: CHART_COLORS[5],
+  reconciles: CHART_COLORS[3],
+  [SPLIT_BRAIN_STATE_LABEL]: SPLIT_BRAIN_COLOR,
+  "two at once": SPLIT_BRAIN_COLOR,
 };
 
 /**
  * Creates the timeline of a drill's first trial: the injected faults, the state of each node, the network and the
  * quorum, and the effect on requests. Split brain is marked across all panels.
  */
-export function timelineChart(result: ExperimentResult): Chart {
+export function createDrillTimelineChart(result: ChaosExperimentResult): Chart {
   const { scenario, experiment, requests } = result;
-  const [from, to] = span(result);
-  const rivals = result.lanes.flatMap(({ spans }) => spans.filter(({ state }) => state === "two at once"));
-  const lanes = [...faultLanes(result, to), ...mostTelling(result.lanes)].map(({ name, spans }) => ({
-    name: shortened(name, WIDEST, SMALL),
-    spans: spans.map((one) => ({ ...one, from: Math.max(from, one.from), to: Math.min(to, one.to) })),
+  const [from, to] = chooseTimeRange(result);
+  const splitBrains = result.lanes.flatMap(({ spans }) => spans.filter(({ state }) => state === "two at once"));
+  const lanes = [...faultLanes(result, to), ...selectLanes(result.lanes)].map(({ name, spans }) => ({
+    name: truncateToPixels(name, MAX_LABEL_WIDTH, SMALL_FONT_SIZE),
+    spans: spans.map((period) => ({ ...period, from: Math.max(from, period.from), to: Math.min(to, period.to) })),
   }));
-  const names = Math.max(60, roomFor(lanes.map(({ name }) => name)));
-  const window = { from, to, names, width: WIDTH - names - 30, unit: timeUnitFor(to), rivals };
+  const labelWidth = Math.max(60, measureWidestLabel(lanes.map(({ name }) => name)));
+  const window = {
+    from,
+    to,
+    labelWidth,
+    width: MAX_CHART_WIDTH - labelWidth - 30,
+    unit: chooseAxisTimeUnit(to),
+    splitBrains,
+  };
   const hasLatency = requests.some(({ latency }) => latency !== null);
   const panels = [
     lanesPanel(lanes, window),
-    requestsPanel(requests, window, !hasLatency),
-    ...(hasLatency ? [latencyPanel(requests, window)] : []),
+    createRequestOutcomePanel(requests, window, !hasLatency),
+    ...(hasLatency ? [createLatencyPanel(requests, window)] : []),
   ];
-  const subtitle = `${experiment.architecture}: ${experiment.understood}; ${toldOf(experiment.faults)}`;
+  const subtitle = `${experiment.architecture}: ${experiment.understood}; ${describeFaults(experiment.faults)}`;
   const resolve = { scale: { color: "independent", strokeDash: "independent" } };
-  return { title: titled(scenario, subtitle), spacing: 12, vconcat: panels, resolve };
+  return { title: createChartTitle(scenario, subtitle), spacing: 12, vconcat: panels, resolve };
 }
 
 /** The maximum number of faults that are listed individually. */
-const MOST_FAULTS = 6;
+const MAX_FAULTS = 6;
 
-function toldOf(faults: ExperimentResult["experiment"]["faults"]): string {
-  const more = faults.length - MOST_FAULTS;
-  return [...faults.slice(0, MOST_FAULTS).map(told), ...(more > 0 ? [`and ${more} more`] : [])].join(", ");
+function describeFaults(faults: ChaosExperimentResult["experiment"]["faults"]): string {
+  const more = faults.length - MAX_FAULTS;
+  return [...faults.slice(0, MAX_FAULTS).map(describeFault), ...(more > 0 ? [`and ${more} more`] : [])].join(", ");
 }
 
-const told = ({ at, kind, target, told: more }: ExperimentResult["experiment"]["faults"][number]): string =>
-  [kind, target, "at", formatDuration(at), more].filter((part) => part !== "").join(" ");
+const describeFault = ({
+  at,
+  kind,
+  target,
+  told: detail,
+}: ChaosExperimentResult["experiment"]["faults"][number]): string =>
+  [kind, target, "at", formatDuration(at), detail].filter((part) => part !== "").join(" ");
 
 /**
  * Chooses the time range from shortly before the first fault to shortly after the last change. Drawing all of a long
  * experiment would hide the events.
  */
-function span({ faults, lanes, requests, experiment: { lasts } }: ExperimentResult): [number, number] {
+function chooseTimeRange({ faults, lanes, requests, experiment: { lasts } }: ChaosExperimentResult): [number, number] {
   const first = Math.min(lasts, ...faults.map(({ at }) => at));
   const changes = [...lanes.flatMap(({ spans }) => spans.slice(1)), ...requests.slice(1)].map(({ from }) => from);
   const last = Math.max(first, ...changes.filter((at) => at < lasts));
@@ -80,63 +109,72 @@ function span({ faults, lanes, requests, experiment: { lasts } }: ExperimentResu
   return faults.length === 0 ? [0, lasts] : [Math.max(0, first - margin), Math.min(lasts, last + margin)];
 }
 
-interface Row {
+interface TimelineRow {
   readonly name: string;
   readonly spans: readonly { readonly from: number; readonly to: number; readonly state: string }[];
 }
 
 /** Builds the timeline rows for injected faults: from injection to detection, and from detection to full service. */
-function faultLanes({ faults }: ExperimentResult, end: number): Row[] {
+function faultLanes({ faults }: ChaosExperimentResult, end: number): TimelineRow[] {
   const ownName = ({ kind, target }: (typeof faults)[number]) => `${kind} ${target}`;
-  const isCrowded = new Set(faults.map(ownName)).size > MOST_FAULTS;
-  const nameOf = isCrowded ? () => "faults" : ownName;
-  return [...new Set(faults.map(nameOf))].map((name) => ({
+  const isCrowded = new Set(faults.map(ownName)).size > MAX_FAULTS;
+  const laneName = isCrowded ? () => "faults" : ownName;
+  return [...new Set(faults.map(laneName))].map((name) => ({
     name,
     spans: faults
-      .filter((fault) => nameOf(fault) === name)
+      .filter((fault) => laneName(fault) === name)
       .flatMap(({ at, detectedAfter, recoveredAfter }) => {
-        const over = recoveredAfter === null ? end : at + recoveredAfter;
-        const noticed = detectedAfter === null ? over : at + detectedAfter;
-        const unseen = { from: at, to: noticed, state: "not noticed" };
-        return over > noticed ? [unseen, { from: noticed, to: over, state: "recovering" }] : [unseen];
+        const recovered = recoveredAfter === null ? end : at + recoveredAfter;
+        const detected = detectedAfter === null ? recovered : at + detectedAfter;
+        const undetected = { from: at, to: detected, state: "not noticed" };
+        return recovered > detected
+          ? [undetected, { from: detected, to: recovered, state: "recovering" }]
+          : [undetected];
       }),
   }));
 }
 
-function mostTelling(lanes: readonly Lane[]): readonly Lane[] {
-  if (lanes.length <= MOST_ROWS) return lanes;
-  const changing = lanes.filter(({ spans }) => spans.length > 1).slice(0, MOST_ROWS);
+function selectLanes(lanes: readonly ComponentStateTimeline[]): readonly ComponentStateTimeline[] {
+  if (lanes.length <= MAX_ROWS) return lanes;
+  const changing = lanes.filter(({ spans }) => spans.length > 1).slice(0, MAX_ROWS);
   return lanes.filter((lane) => changing.includes(lane));
 }
 
-function lanesPanel(lanes: readonly Row[], window: Window) {
-  const { from, to, width, names, unit } = window;
+function lanesPanel(lanes: readonly TimelineRow[], window: TimelinePanelLayout) {
+  const { from, to, width, labelWidth, unit } = window;
   const order = lanes.map(({ name }) => name);
-  const drawn = lanes.flatMap(({ name: row, spans }) =>
+  const segments = lanes.flatMap(({ name: row, spans }) =>
     spans
-      .filter((one) => one.to > one.from)
-      .map((one): Piece => ({ row, name: one.state, from: one.from / unit.seconds, to: one.to / unit.seconds })),
+      .filter((period) => period.to > period.from)
+      .map(
+        (period): StackedBarSegment => ({
+          row,
+          name: period.state,
+          from: period.from / unit.seconds,
+          to: period.to / unit.seconds,
+        }),
+      ),
   );
-  const y = { ...rows(order), axis: { minExtent: names + 8 } };
-  const x = timeOf(window, false);
+  const y = { ...createCategoryAxisEncoding(order), axis: { minExtent: labelWidth + 8 } };
+  const x = createTimelineAxis(window, false);
   const scale = (width * unit.seconds) / (to - from);
-  const happening = drawn.filter(({ name }) => name in LOUD);
-  const states = Object.keys(LOUD).filter((state) => happening.some(({ name }) => name === state));
-  const range = states.map((state) => LOUD[state as keyof typeof LOUD]);
-  const colour = encodeCategory("name", states, range);
+  const colored = segments.filter(({ name }) => name in STATE_COLORS);
+  const states = Object.keys(STATE_COLORS).filter((state) => colored.some(({ name }) => name === state));
+  const range = states.map((state) => STATE_COLORS[state as keyof typeof STATE_COLORS]);
+  const color = encodeCategory("name", states, range);
   return {
     width,
     height: { step: 24 },
     layer: [
-      ...pieces(
-        drawn.filter(({ name }) => QUIET.includes(name)),
+      ...createStackedBarLayers(
+        segments.filter(({ name }) => NORMAL_STATES.includes(name)),
         y,
         x,
         scale,
       ),
-      ...pieces(happening, y, x, scale, colour),
-      ...rivalry(window, x),
-      ...rivalryTold(window, x),
+      ...createStackedBarLayers(colored, y, x, scale, color),
+      ...createSplitBrainMarkers(window, x),
+      ...createSplitBrainDurationLabel(window, x),
     ],
   };
 }

@@ -10,35 +10,35 @@ const ADVANCES = [
   337, 636, 838,
 ];
 /** The advance width assumed for any other character. Few letters are wider. */
-const OTHER = 838;
+const DEFAULT_ADVANCE = 838;
 /** The average ratio of bold to regular character width. */
-const BOLD = 1.13;
+const BOLD_FACTOR = 1.13;
 
 /**
  * Estimates the width of `text` in the chart font, in pixels. It uses a table of character widths, because no font is
  * available to measure.
  */
-export function textWidth(text: string, size: number, isBold = false): number {
+export function estimateTextWidth(text: string, size: number, isBold = false): number {
   let width = 0;
-  for (const sign of text) width += ADVANCES[sign.codePointAt(0)! - 32] ?? OTHER;
-  return (width * size * (isBold ? BOLD : 1)) / 1000;
+  for (const char of text) width += ADVANCES[char.codePointAt(0)! - 32] ?? DEFAULT_ADVANCE;
+  return (width * size * (isBold ? BOLD_FACTOR : 1)) / 1000;
 }
 
 /** Wraps `text` at spaces into lines at most `width` pixels wide. */
-export function linesWithin(text: string, width: number, size: number, isBold = false): string[] {
+export function wrapToPixels(text: string, width: number, size: number, isBold = false): string[] {
   const lines: string[] = [];
   for (const word of text.split(/\s+/).filter((part) => part !== "")) {
     const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && textWidth(longer, size, isBold) <= width) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && estimateTextWidth(longer, size, isBold) <= width) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;
 }
 
 /** Truncates `text` with an ellipsis so that it is at most `width` pixels wide. */
-export function shortened(text: string, width: number, size: number, isBold = false): string {
-  if (textWidth(text, size, isBold) <= width) return text;
+export function truncateToPixels(text: string, width: number, size: number, isBold = false): string {
+  if (estimateTextWidth(text, size, isBold) <= width) return text;
   let end = text.length - 1;
-  while (end > 0 && textWidth(`${text.slice(0, end)}…`, size, isBold) > width) end--;
+  while (end > 0 && estimateTextWidth(`${text.slice(0, end)}…`, size, isBold) > width) end--;
   return `${text.slice(0, end).trimEnd()}…`;
 }

@@ -1,12 +1,12 @@
 import type { TopLevelSpec } from "vega-lite";
-import { PHASES } from "../../../cluster/vocabulary.js";
-import { phrase } from "../../../input/format/said.js";
-import { type Chart, LARGE, SMALL } from "../chart.js";
+import { DOWNTIME_PHASES } from "../../../cluster/vocabulary.js";
+import { camelCaseToWords } from "../../../input/format/said.js";
+import { type Chart, LARGE_FONT_SIZE, SMALL_FONT_SIZE } from "../chart.js";
 
 /** The color scheme of a chart, for a light or a dark page. */
-export type Theme = "light" | "dark";
+export type ChartTheme = "light" | "dark";
 
-interface Colours {
+interface Palette {
   readonly page: string;
   readonly ink: string;
   readonly soft: string;
@@ -14,7 +14,7 @@ interface Colours {
   readonly alarm: string;
 }
 
-const THEMES: Readonly<Record<Theme, Colours>> = {
+const THEMES: Readonly<Record<ChartTheme, Palette>> = {
   light: { page: "#ffffff", ink: "#1f2328", soft: "#59636e", line: "#dfe3e8", alarm: "#c1121f" },
   dark: { page: "#1b1e23", ink: "#e6e8eb", soft: "#a3abb5", line: "#3b424c", alarm: "#ff5c5c" },
 };
@@ -23,11 +23,11 @@ const THEMES: Readonly<Record<Theme, Colours>> = {
 const FONT = "DejaVu Sans, Verdana, Arial, sans-serif";
 
 /** Adds a theme's styling to a chart, producing a complete Vega-Lite specification that other programs can render. */
-export function themed(chart: Chart, theme: Theme): TopLevelSpec {
+export function applyChartTheme(chart: Chart, theme: ChartTheme): TopLevelSpec {
   const { page, ink, soft, line, alarm } = THEMES[theme];
-  const letters = {
-    labelFontSize: SMALL,
-    titleFontSize: SMALL,
+  const fonts = {
+    labelFontSize: SMALL_FONT_SIZE,
+    titleFontSize: SMALL_FONT_SIZE,
     titleFontWeight: "normal",
     labelLimit: 0,
     titleLimit: 0,
@@ -44,15 +44,15 @@ export function themed(chart: Chart, theme: Theme): TopLevelSpec {
         anchor: "start",
         frame: "bounds",
         limit: 0,
-        fontSize: LARGE,
+        fontSize: LARGE_FONT_SIZE,
         color: ink,
-        subtitleFontSize: SMALL,
+        subtitleFontSize: SMALL_FONT_SIZE,
         subtitleColor: soft,
         subtitlePadding: 6,
         offset: 14,
       },
       axis: {
-        ...letters,
+        ...fonts,
         ...labels,
         titlePadding: 8,
         tickCount: 5,
@@ -64,10 +64,10 @@ export function themed(chart: Chart, theme: Theme): TopLevelSpec {
         labelFlush: false,
       },
       axisY: { grid: false, domain: false, ticks: false, labelPadding: 8 },
-      legend: { ...letters, ...labels, orient: "bottom", direction: "horizontal", columns: 4, symbolLimit: 0 },
-      header: { ...letters, ...labels },
+      legend: { ...fonts, ...labels, orient: "bottom", direction: "horizontal", columns: 4, symbolLimit: 0 },
+      header: { ...fonts, ...labels },
       view: { stroke: null },
-      text: { color: ink, fontSize: SMALL },
+      text: { color: ink, fontSize: SMALL_FONT_SIZE },
       style: {
         ink: { color: ink },
         soft: { color: soft },
@@ -84,7 +84,7 @@ export function themed(chart: Chart, theme: Theme): TopLevelSpec {
 }
 
 /** Ten colors that stand out on both light and dark pages, and on which dark text is readable. */
-export const COLOURS = [
+export const CHART_COLORS = [
   "#5b8fc7",
   "#de7a1d",
   "#e45756",
@@ -98,14 +98,17 @@ export const COLOURS = [
 ] as const;
 
 /** The color of single-series charts. */
-export const BLUE = COLOURS[0];
+export const PRIMARY_CHART_COLOR = CHART_COLORS[0];
 
 /**
  * Creates the color scale for the downtime phases that occur, in their standard order. Each phase has the same color in
  * every chart.
  */
-export function phaseColours(occurring: readonly string[]): { domain: string[]; range: string[] } {
-  const known = PHASES.map((phase, i) => ({ name: phrase(phase), colour: COLOURS[i % COLOURS.length]! }));
-  const drawn = known.filter(({ name }) => occurring.includes(name));
-  return { domain: drawn.map(({ name }) => name), range: drawn.map(({ colour }) => colour) };
+export function createDowntimePhaseColorScale(occurring: readonly string[]): { domain: string[]; range: string[] } {
+  const known = DOWNTIME_PHASES.map((phase, i) => ({
+    name: camelCaseToWords(phase),
+    color: CHART_COLORS[i % CHART_COLORS.length]!,
+  }));
+  const used = known.filter(({ name }) => occurring.includes(name));
+  return { domain: used.map(({ name }) => name), range: used.map(({ color }) => color) };
 }

@@ -1,10 +1,10 @@
-import type { Law } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 
 /**
  * The transition rates per second of a Markov chain, in compressed sparse row form. The edges of state s are
  * `firstEdge[s]` … `firstEdge[s + 1] − 1`. There are no self-loops.
  */
-export interface Transitions {
+export interface SparseRateMatrix {
   readonly states: number;
   readonly firstEdge: Int32Array;
   readonly target: Int32Array;
@@ -12,7 +12,7 @@ export interface Transitions {
 }
 
 /** A continuous-time Markov chain with its rewards. State 0 is the world in which everything is new. */
-export interface Chain extends Transitions {
+export interface MarkovChain extends SparseRateMatrix {
   /** Rewards, causes and counts of failed components. Value l of state s is at `s · levelNames.length + l`. */
   readonly levels: Float64Array;
   readonly levelNames: readonly string[];
@@ -21,26 +21,26 @@ export interface Chain extends Transitions {
   readonly marks: readonly (Float64Array | undefined)[];
   /** The kind of each edge, as an index into `steps`. */
   readonly stepOf: Int32Array;
-  readonly steps: readonly Step[];
+  readonly steps: readonly MarkovTransitionKind[];
   /** The distributions that were approximated by a phase-type or exponential distribution. */
-  readonly approximated: readonly Approximation[];
+  readonly approximated: readonly PhaseTypeApproximationRecord[];
 }
 
 /**
  * A kind of edge: an activity with a given distribution completes or enters its next phase, and the resulting choices
  * have given outcomes.
  */
-export interface Step {
+export interface MarkovTransitionKind {
   readonly activity: string;
-  readonly law: Law;
+  readonly law: Distribution;
   /** `clock` is true for a failure clock; `reaction` for an automatic response to a fault. */
   readonly clock: boolean;
   readonly reaction: boolean;
   /** The outcome and probability of each choice that had more than one possible outcome. */
-  readonly choices: readonly Taken[];
+  readonly choices: readonly ChoiceOutcome[];
 }
 
-interface Taken {
+interface ChoiceOutcome {
   readonly choice: string;
   readonly taken: number;
   readonly weight: number;
@@ -48,7 +48,7 @@ interface Taken {
   readonly failed: boolean;
 }
 
-export interface Approximation {
+export interface PhaseTypeApproximationRecord {
   /** The activity whose distribution is approximated. */
   readonly activity: string;
   /** The kind of the original distribution. */
@@ -63,33 +63,36 @@ export interface Approximation {
 }
 
 /** Returns the name of the reward that counts the failed units of a component. */
-export const componentLevel = (component: number): string => `failed:${component}`;
+export const failedUnitsRewardName = (component: number): string => `failed:${component}`;
 
 /** Builds a vector with a value for each state. `Float64Array.from` is several times slower. */
-function overStates(states: number, of: (state: number) => number): Float64Array {
+function mapStates(states: number, valueAt: (state: number) => number): Float64Array {
   const values = new Float64Array(states);
-  for (let s = 0; s < states; s++) values[s] = of(s);
+  for (let s = 0; s < states; s++) values[s] = valueAt(s);
   return values;
 }
 
 /** Returns one reward variable as a vector over the states. */
-export function levelVector(chain: Chain, level: number): Float64Array {
+export function getRewardVector(chain: MarkovChain, reward: number): Float64Array {
   const width = chain.levelNames.length;
-  return overStates(chain.states, (s) => chain.levels[s * width + level]!);
+  return mapStates(chain.states, (s) => chain.levels[s * width + reward]!);
 }
 
 /** Applies a function to the rewards of each state, and returns the results as a vector. */
-export function worthOf({ levels, levelNames, states }: Chain, worth: (levels: Float64Array) => number): Float64Array {
+export function mapRewardsToStateVector(
+  { levels: rewards, levelNames, states }: MarkovChain,
+  evaluate: (rewards: Float64Array) => number,
+): Float64Array {
   const width = levelNames.length;
-  return overStates(states, (s) => worth(levels.subarray(s * width, (s + 1) * width)));
+  return mapStates(states, (s) => evaluate(rewards.subarray(s * width, (s + 1) * width)));
 }
 
 /** Returns for each state the rate at which a reward jumps upward on leaving it: Σ rate · max(0, after − before). */
-export function riseRates(chain: Chain, level: Float64Array): Float64Array {
-  return overStates(chain.states, (s) => {
+export function rewardIncreaseRates(chain: MarkovChain, reward: Float64Array): Float64Array {
+  return mapStates(chain.states, (s) => {
     let sum = 0;
     for (let e = chain.firstEdge[s]!; e < chain.firstEdge[s + 1]!; e++) {
-      const rise = level[chain.target[e]!]! - level[s]!;
+      const rise = reward[chain.target[e]!]! - reward[s]!;
       if (rise > 0) sum += chain.rate[e]! * rise;
     }
     return sum;
@@ -97,8 +100,8 @@ export function riseRates(chain: Chain, level: Float64Array): Float64Array {
 }
 
 /** Returns the total rate out of each state. */
-export function leavingRates({ states, firstEdge, rate }: Transitions): Float64Array {
-  return overStates(states, (s) => {
+export function exitRates({ states, firstEdge, rate }: SparseRateMatrix): Float64Array {
+  return mapStates(states, (s) => {
     let sum = 0;
     for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) sum += rate[e]!;
     return sum;
@@ -106,17 +109,17 @@ export function leavingRates({ states, firstEdge, rate }: Transitions): Float64A
 }
 
 /** Returns the subchain on the given states, renumbered in that order. Transitions out of the subset are dropped. */
-export function within(chain: Transitions, kept: readonly number[]): Transitions {
-  const place = new Int32Array(chain.states).fill(-1);
-  for (const [i, state] of kept.entries()) place[state] = i;
+export function restrictChainToStates(chain: SparseRateMatrix, kept: readonly number[]): SparseRateMatrix {
+  const position = new Int32Array(chain.states).fill(-1);
+  for (const [i, state] of kept.entries()) position[state] = i;
   const firstEdge = new Int32Array(kept.length + 1);
   const target = new Int32Array(chain.target.length);
   const rate = new Float64Array(chain.target.length);
   let edges = 0;
   for (const [i, state] of kept.entries()) {
     for (let e = chain.firstEdge[state]!; e < chain.firstEdge[state + 1]!; e++) {
-      if (place[chain.target[e]!]! < 0) continue;
-      target[edges] = place[chain.target[e]!]!;
+      if (position[chain.target[e]!]! < 0) continue;
+      target[edges] = position[chain.target[e]!]!;
       rate[edges++] = chain.rate[e]!;
     }
     firstEdge[i + 1] = edges;
@@ -125,7 +128,10 @@ export function within(chain: Transitions, kept: readonly number[]): Transitions
 }
 
 /** Returns a chain with the same states and only the transitions that pass `isKept`. */
-export function only(chain: Transitions, isKept: (from: number, to: number) => boolean): Transitions {
+export function filterTransitions(
+  chain: SparseRateMatrix,
+  isKept: (from: number, to: number) => boolean,
+): SparseRateMatrix {
   const firstEdge = new Int32Array(chain.states + 1);
   const kept: number[] = [];
   for (let s = 0; s < chain.states; s++) {
@@ -141,16 +147,16 @@ export function only(chain: Transitions, isKept: (from: number, to: number) => b
 }
 
 /** Returns the transposed matrix: transitions are listed by destination, and `target` holds their source. */
-export function reversed({ states, firstEdge, target, rate }: Transitions): Transitions {
+export function transposeRateMatrix({ states, firstEdge, target, rate }: SparseRateMatrix): SparseRateMatrix {
   const first = new Int32Array(states + 1);
   for (const to of target) first[to + 1]!++;
   for (let s = 0; s < states; s++) first[s + 1]! += first[s]!;
-  const place = first.slice();
+  const position = first.slice();
   const source = new Int32Array(target.length);
   const reverse = new Float64Array(target.length);
   for (let s = 0; s < states; s++) {
     for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) {
-      const at = place[target[e]!]!++;
+      const at = position[target[e]!]!++;
       source[at] = s;
       reverse[at] = rate[e]!;
     }
@@ -159,14 +165,14 @@ export function reversed({ states, firstEdge, target, rate }: Transitions): Tran
 }
 
 /** For each state in `from`, the total rate of its transitions into states where `level` is positive. */
-export function rateOut(
-  { firstEdge, target, rate }: Transitions,
+export function absorptionRates(
+  { firstEdge, target, rate }: SparseRateMatrix,
   from: readonly number[],
-  level: Float64Array,
+  reward: Float64Array,
 ): Float64Array {
   return Float64Array.from(from, (s) => {
     let sum = 0;
-    for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) if (level[target[e]!]! > 0) sum += rate[e]!;
+    for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) if (reward[target[e]!]! > 0) sum += rate[e]!;
     return sum;
   });
 }

@@ -1,51 +1,51 @@
 import type { Model } from "../../../kernel/model.js";
-import { Words } from "../../../kernel/words.js";
-import type { Step } from "./chain.js";
-import type { Clocks } from "./clocks.js";
+import { IntSequenceInterner } from "../../../kernel/words.js";
+import type { MarkovTransitionKind } from "./chain.js";
+import type { ActivityPhaseInterner } from "./clocks.js";
 
 /** Interns the kinds of edges of a chain, by the distribution that ends and the outcomes of the choices. */
-export class Steps {
-  readonly list: Step[] = [];
-  private readonly words = new Words();
+export class TransitionKindInterner {
+  readonly list: MarkovTransitionKind[] = [];
+  private readonly interner = new IntSequenceInterner();
   private readonly weights: number[] = [];
-  private word = new Int32Array(16);
+  private key = new Int32Array(16);
   /** For each entry, the cached kind that involves no choice, which is the common case. */
-  private readonly plain: (number | undefined)[] = [];
+  private readonly withoutChoices: (number | undefined)[] = [];
 
   constructor(
     private readonly model: Model,
-    private readonly clocks: Clocks,
+    private readonly clocks: ActivityPhaseInterner,
   ) {}
 
   /** @param choices a flat list of triples: choice index, branch taken, and its weight. */
-  numberOf(entry: number, choices: readonly number[]): number {
+  intern(entry: number, choices: readonly number[]): number {
     if (choices.length > 0) return this.find(entry, choices);
-    this.plain[entry] ??= this.find(entry, choices);
-    return this.plain[entry];
+    this.withoutChoices[entry] ??= this.find(entry, choices);
+    return this.withoutChoices[entry];
   }
 
   private find(entry: number, choices: readonly number[]): number {
-    if (this.word.length <= choices.length) this.word = new Int32Array(2 * choices.length);
-    this.word[0] = entry;
-    for (const [i, part] of choices.entries()) this.word[i + 1] = i % 3 === 2 ? this.weightIndex(part) : part;
-    const step = this.words.numberOf(this.word, 0, choices.length + 1);
-    if (step === this.list.length) this.list.push(this.step(entry, choices));
+    if (this.key.length <= choices.length) this.key = new Int32Array(2 * choices.length);
+    this.key[0] = entry;
+    for (const [i, value] of choices.entries()) this.key[i + 1] = i % 3 === 2 ? this.weightIndex(value) : value;
+    const step = this.interner.intern(this.key, 0, choices.length + 1);
+    if (step === this.list.length) this.list.push(this.describe(entry, choices));
     return step;
   }
 
-  private step(entry: number, choices: readonly number[]): Step {
-    const { activity, law } = this.clocks.entries[entry]!;
+  private describe(entry: number, choices: readonly number[]): MarkovTransitionKind {
+    const { activity, law: distribution } = this.clocks.entries[entry]!;
     const { name, clock = false, reaction = false } = this.model.activities[activity]!;
-    const met = Array.from({ length: choices.length / 3 }, (_, i) => {
+    const outcomes = Array.from({ length: choices.length / 3 }, (_, i) => {
       const { name: choice, mayFail = false } = this.model.choices[choices[3 * i]!]!;
       const taken = choices[3 * i + 1]!;
       return { choice, taken, weight: choices[3 * i + 2]!, failed: mayFail && taken > 0 };
     });
-    return { activity: name, law, clock, reaction, choices: met };
+    return { activity: name, law: distribution, clock, reaction, choices: outcomes };
   }
 
   private weightIndex(weight: number): number {
-    const known = this.weights.indexOf(weight);
-    return known >= 0 ? known : this.weights.push(weight) - 1;
+    const index = this.weights.indexOf(weight);
+    return index >= 0 ? index : this.weights.push(weight) - 1;
   }
 }

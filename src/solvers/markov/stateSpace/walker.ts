@@ -1,25 +1,25 @@
-import { Mark } from "../../../cluster/vocabulary.js";
-import type { Law } from "../../../kernel/distributions/law.js";
-import type { Declare, Model } from "../../../kernel/model.js";
-import type { World } from "../../../kernel/world.js";
-import type { Canon } from "./canon.js";
-import { type Clocks, STILL } from "./clocks.js";
+import { ObserverEventKind } from "../../../cluster/vocabulary.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import type { ActivityScheduler, Model } from "../../../kernel/model.js";
+import type { WorldState } from "../../../kernel/world.js";
+import type { StateCanonicalizer } from "./canon.js";
+import { ACTIVITY_NOT_PENDING, type ActivityPhaseInterner } from "./clocks.js";
 
 const IMMEDIATE_LIMIT = 100_000;
 
 /** States stored consecutively, each as its cells followed by its clocks. */
-export type Stored = Int16Array | Int32Array;
+export type PackedMarkovStates = Int16Array | Int32Array;
 
 /**
  * Assigns an id to every activity instance of a model. Those of one kind are consecutive, one per member of its group.
  */
-export interface Numbering {
+export interface ActivityIdTable {
   readonly firstOf: Int32Array;
   readonly kindOf: Int32Array;
   readonly subjectOf: Int32Array;
 }
 
-export function numbering({ activities, layout }: Model): Numbering {
+export function buildActivityIdTable({ activities, layout }: Model): ActivityIdTable {
   const sizes = activities.map((kind) => layout.groups[kind.group]!.size);
   return {
     firstOf: Int32Array.from(sizes, (_, k) => sizes.slice(0, k).reduce((a, b) => a + b, 0)),
@@ -33,13 +33,13 @@ export function numbering({ activities, layout }: Model): Numbering {
  * resulting state is in `world` and `clocks`, and the emitted marks in `marks`. A script lists the branches to take in
  * one execution.
  */
-export class Walker<W extends World> implements Declare {
+export class SuccessorStateGenerator<W extends WorldState> implements ActivityScheduler {
   readonly world: W;
   /** The pending clock of each activity, or `ACTIVITY_NOT_PENDING`. */
   readonly clocks: Int32Array;
   /** The marks emitted in this execution and their subjects. A loss that is restored at the same instant is omitted. */
   readonly marks: number[] = [];
-  private readonly marked: number[] = [];
+  private readonly markSubjects: number[] = [];
   /**
    * The choices of this execution that had alternatives, as a flat list of triples: choice index, branch taken, and its
    * weight.
@@ -49,41 +49,41 @@ export class Walker<W extends World> implements Declare {
   private script: readonly number[] = [];
   private step = 0;
   private probability = 1;
-  private readonly others: (readonly number[])[] = [];
+  private readonly pendingScripts: (readonly number[])[] = [];
 
   constructor(
     private readonly model: Model<W>,
-    private readonly numbers: Numbering,
-    private readonly known: Clocks,
-    private readonly canon: Canon,
-    private readonly arrive: (probability: number) => void,
+    private readonly ids: ActivityIdTable,
+    private readonly clockTable: ActivityPhaseInterner,
+    private readonly canonicalizer: StateCanonicalizer,
+    private readonly onOutcome: (probability: number) => void,
   ) {
     this.world = model.newWorld();
-    this.clocks = new Int32Array(numbers.kindOf.length).fill(STILL);
+    this.clocks = new Int32Array(ids.kindOf.length).fill(ACTIVITY_NOT_PENDING);
   }
 
   /** Enumerates the possible initial states of a new world. */
   begin(): void {
     const { cells } = this.world;
-    const before = new Int16Array(cells.length + this.clocks.length);
-    before.set(cells);
-    before.set(this.clocks, cells.length);
-    this.walk(before, 0, () => this.model.begin(this.world, this));
+    const initial = new Int16Array(cells.length + this.clocks.length);
+    initial.set(cells);
+    initial.set(this.clocks, cells.length);
+    this.enumerateOutcomes(initial, 0, () => this.model.begin(this.world, this));
   }
 
   /**
    * Enumerates the outcomes when activity `id` of the state at `states[at]` advances to clock `next`, or completes if
    * that is `ACTIVITY_NOT_PENDING`.
    */
-  leave(states: Stored, at: number, id: number, next: number): void {
-    this.walk(states, at, () => {
-      if (next === STILL) this.fire(id);
+  expand(states: PackedMarkovStates, at: number, id: number, next: number): void {
+    this.enumerateOutcomes(states, at, () => {
+      if (next === ACTIVITY_NOT_PENDING) this.fire(id);
       else this.clocks[id] = next;
     });
   }
 
   /** Loads a stored state: its cells, then its clocks. */
-  load(states: Stored, at: number): void {
+  load(states: PackedMarkovStates, at: number): void {
     const { cells } = this.world;
     const { clocks } = this;
     for (let i = 0; i < cells.length; i++) cells[i] = states[at + i]!;
@@ -91,29 +91,33 @@ export class Walker<W extends World> implements Declare {
     for (let i = 0; i < clocks.length; i++) clocks[i] = states[from + i]!;
   }
 
-  start(activity: number, subject: number, law: Law, speed = 1): void {
-    const id = this.numbers.firstOf[activity]! + subject;
-    if (law.kind === "immediate") {
+  start(activity: number, subject: number, distribution: Distribution, speed = 1): void {
+    const id = this.ids.firstOf[activity]! + subject;
+    if (distribution.kind === "immediate") {
       this.immediates.push(id);
       return;
     }
-    if (law.mean === Number.POSITIVE_INFINITY) {
-      this.clocks[id] = STILL;
+    if (distribution.mean === Number.POSITIVE_INFINITY) {
+      this.clocks[id] = ACTIVITY_NOT_PENDING;
       return;
     }
-    const entry = this.known.entry(activity, law);
-    this.clocks[id] = this.known.clock(entry, this.branch(this.known.entries[entry]!.standIn.phases.start), speed);
+    const entry = this.clockTable.entry(activity, distribution);
+    this.clocks[id] = this.clockTable.clock(
+      entry,
+      this.branch(this.clockTable.entries[entry]!.substitute.phases.start),
+      speed,
+    );
   }
 
   cancel(activity: number, subject: number): void {
-    const id = this.numbers.firstOf[activity]! + subject;
-    this.clocks[id] = STILL;
+    const id = this.ids.firstOf[activity]! + subject;
+    this.clocks[id] = ACTIVITY_NOT_PENDING;
     for (let i = this.immediates.length - 1; i >= 0; i--) if (this.immediates[i] === id) this.immediates.splice(i, 1);
   }
 
   scale(activity: number, subject: number, speed: number): void {
-    const id = this.numbers.firstOf[activity]! + subject;
-    if (this.clocks[id] !== STILL) this.clocks[id] = this.known.atSpeed(this.clocks[id]!, speed);
+    const id = this.ids.firstOf[activity]! + subject;
+    if (this.clocks[id] !== ACTIVITY_NOT_PENDING) this.clocks[id] = this.clockTable.atSpeed(this.clocks[id]!, speed);
   }
 
   choose(choice: number, _subject: number, weights: readonly number[]): number {
@@ -125,50 +129,54 @@ export class Walker<W extends World> implements Declare {
   /** Among equivalent members only the number selected matters, so n members give n + 1 outcomes instead of 2ⁿ. */
   draw(choice: number, subjects: readonly number[], probability: number): readonly number[] {
     const { group } = this.model.choices[choice]!;
-    this.canon.lookAt(this.world.cells, this.clocks);
-    const alike: number[][] = [];
+    this.canonicalizer.updateRecords(this.world.cells, this.clocks);
+    const classes: number[][] = [];
     for (const subject of subjects) {
-      const others = alike.find(([first]) => this.canon.areAlike(group, first!, subject));
-      if (others) others.push(subject);
-      else alike.push([subject]);
+      const peers = classes.find(([first]) => this.canonicalizer.areEquivalent(group, first!, subject));
+      if (peers) peers.push(subject);
+      else classes.push([subject]);
     }
-    const drawn = new Set(alike.flatMap((some) => some.slice(0, this.branch(binomial(some.length, probability)))));
+    const drawn = new Set(
+      classes.flatMap((members) => members.slice(0, this.branch(binomialWeights(members.length, probability)))),
+    );
     return subjects.filter((subject) => drawn.has(subject));
   }
 
   mark(mark: number, subject: number): void {
     const lost =
-      mark === Mark.RESTORED ? this.marks.findIndex((one, i) => one === Mark.LOST && this.marked[i] === subject) : -1;
+      mark === ObserverEventKind.RESTORED
+        ? this.marks.findIndex((other, i) => other === ObserverEventKind.LOST && this.markSubjects[i] === subject)
+        : -1;
     if (lost >= 0) {
       this.marks.splice(lost, 1);
-      this.marked.splice(lost, 1);
+      this.markSubjects.splice(lost, 1);
       return;
     }
     this.marks.push(mark);
-    this.marked.push(subject);
+    this.markSubjects.push(subject);
   }
 
-  private walk(states: Stored, at: number, move: () => void): void {
+  private enumerateOutcomes(states: PackedMarkovStates, at: number, move: () => void): void {
     this.script = [];
     for (let more = true; more; more = this.nextScript()) {
       this.load(states, at);
-      if (this.marks.length > 0) this.marks.length = this.marked.length = 0;
+      if (this.marks.length > 0) this.marks.length = this.markSubjects.length = 0;
       if (this.choices.length > 0) this.choices.length = 0;
       this.step = 0;
       this.probability = 1;
       move();
-      this.settle();
-      this.arrive(this.probability);
+      this.fireImmediates();
+      this.onOutcome(this.probability);
     }
   }
 
   private nextScript(): boolean {
-    const next = this.others.pop();
+    const next = this.pendingScripts.pop();
     if (next) this.script = next;
     return next !== undefined;
   }
 
-  private settle(): void {
+  private fireImmediates(): void {
     for (let fired = 0; this.immediates.length > 0; fired++) {
       if (fired > IMMEDIATE_LIMIT) throw new Error("a loop of immediate activities: time cannot move on");
       this.fire(this.immediates.shift()!);
@@ -176,8 +184,8 @@ export class Walker<W extends World> implements Declare {
   }
 
   private fire(id: number): void {
-    this.clocks[id] = STILL;
-    this.model.fire(this.numbers.kindOf[id]!, this.numbers.subjectOf[id]!, this.world, this);
+    this.clocks[id] = ACTIVITY_NOT_PENDING;
+    this.model.fire(this.ids.kindOf[id]!, this.ids.subjectOf[id]!, this.world, this);
   }
 
   /**
@@ -188,7 +196,7 @@ export class Walker<W extends World> implements Declare {
     if (weights[first] === 1) return first;
     if (this.step === this.script.length) {
       for (let other = first + 1; other < weights.length; other++)
-        if (weights[other]! > 0) this.others.push([...this.script, other]);
+        if (weights[other]! > 0) this.pendingScripts.push([...this.script, other]);
       this.script = [...this.script, first];
     }
     const taken = this.script[this.step++]!;
@@ -198,7 +206,7 @@ export class Walker<W extends World> implements Declare {
 }
 
 /** Returns the binomial probabilities of 0, 1 … `count` successes. */
-function binomial(count: number, probability: number): number[] {
+function binomialWeights(count: number, probability: number): number[] {
   let weights = [1];
   for (let trial = 0; trial < count; trial++)
     weights = [...weights, 0].map((weight, k) => weight * (1 - probability) + (weights[k - 1] ?? 0) * probability);

@@ -1,13 +1,15 @@
-import type { Law } from "../../../kernel/distributions/law.js";
-import { DOWN } from "../../../kernel/model.js";
-import { type Chain, levelVector, type Step } from "../stateSpace/chain.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/model.js";
+import { getRewardVector, type MarkovChain, type MarkovTransitionKind } from "../stateSpace/chain.js";
 
 /** A basic event of a cut set: a failure clock that fires, or a choice in which something fails to work. */
-export type Fault = { readonly activity: string; readonly law: Law } | { readonly choice: string };
+export type CutSetBasicEvent =
+  | { readonly activity: string; readonly distribution: Distribution }
+  | { readonly choice: string };
 
 /** A set of faults that together take the service down. */
 export interface CutSet {
-  readonly faults: readonly Fault[];
+  readonly faults: readonly CutSetBasicEvent[];
   /**
    * `lasting`: still down after all automatic reactions, until a repair or an operator action. `gap`: down only until
    * the reaction to the fault (detection, failover) completes.
@@ -21,41 +23,41 @@ export interface CutSet {
  * meanwhile, and the second fault may occur at any time after the first. A reaction that fails, such as a failover,
  * counts as a fault of its own. Faults of identical members share a name, so a pair may contain one name twice.
  */
-export function cutSets(chain: Chain): CutSet[] {
-  const faults = faultsOf(chain.steps);
-  const singles = follow(chain, faults, 1);
-  const lasts = new Set(singles.filter(({ outage }) => outage === "lasting").map(({ set }) => set[0]!));
-  const pairs = follow(chain, faults, 2).filter(
-    ({ set, outage }) => set.length === 2 && outage === "lasting" && !set.some((fault) => lasts.has(fault)),
+export function findMinimalCutSets(chain: MarkovChain): CutSet[] {
+  const faultIndex = indexFaults(chain.steps);
+  const singles = searchCutSets(chain, faultIndex, 1);
+  const lasting = new Set(singles.filter(({ outage }) => outage === "lasting").map(({ set }) => set[0]!));
+  const pairs = searchCutSets(chain, faultIndex, 2).filter(
+    ({ set, outage }) => set.length === 2 && outage === "lasting" && !set.some((fault) => lasting.has(fault)),
   );
-  return [...singles, ...pairs].map(({ set, outage }) => ({ faults: set.map((f) => faults.all[f]!), outage }));
+  return [...singles, ...pairs].map(({ set, outage }) => ({ faults: set.map((f) => faultIndex.all[f]!), outage }));
 }
 
-interface Faults {
-  readonly all: readonly Fault[];
+interface FaultIndex {
+  readonly all: readonly CutSetBasicEvent[];
   /** For each kind of transition, the indices of the faults it involves; empty if nothing fails. */
-  readonly ofStep: readonly (readonly number[])[];
+  readonly byStep: readonly (readonly number[])[];
 }
 
-function faultsOf(steps: readonly Step[]): Faults {
-  const all: Fault[] = [];
-  const numberOf = (fault: Fault): number => {
-    const known = all.findIndex((other) => isSame(other, fault));
-    return known >= 0 ? known : all.push(fault) - 1;
+function indexFaults(steps: readonly MarkovTransitionKind[]): FaultIndex {
+  const all: CutSetBasicEvent[] = [];
+  const intern = (fault: CutSetBasicEvent): number => {
+    const existing = all.findIndex((other) => isSameFault(other, fault));
+    return existing >= 0 ? existing : all.push(fault) - 1;
   };
-  const ofStep = steps.map(({ clock, activity, law, choices }) => [
-    ...(clock ? [numberOf({ activity, law })] : []),
-    ...choices.filter(({ failed }) => failed).map(({ choice }) => numberOf({ choice })),
+  const byStep = steps.map(({ clock, activity, law: distribution, choices }) => [
+    ...(clock ? [intern({ activity, distribution })] : []),
+    ...choices.filter(({ failed }) => failed).map(({ choice }) => intern({ choice })),
   ]);
-  return { all, ofStep };
+  return { all, byStep };
 }
 
-function isSame(a: Fault, b: Fault): boolean {
+function isSameFault(a: CutSetBasicEvent, b: CutSetBasicEvent): boolean {
   if ("choice" in a || "choice" in b) return "choice" in a && "choice" in b && a.choice === b.choice;
-  return a.activity === b.activity && a.law === b.law;
+  return a.activity === b.activity && a.distribution === b.distribution;
 }
 
-interface Found {
+interface IndexedCutSet {
   readonly set: readonly number[];
   outage: CutSet["outage"];
 }
@@ -64,25 +66,25 @@ interface Found {
  * Follows up to `max` faults and the reactions to them through the chain, and returns the sets that take the service
  * down.
  */
-function follow(chain: Chain, { ofStep }: Faults, most: number): Found[] {
-  const down = levelVector(chain, DOWN);
-  const found = new Map<string, Found>();
+function searchCutSets(chain: MarkovChain, { byStep }: FaultIndex, max: number): IndexedCutSet[] {
+  const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
+  const found = new Map<string, IndexedCutSet>();
   const seen = new Set<string>(["0 "]);
-  const left: { state: number; set: readonly number[] }[] = [{ state: 0, set: [] }];
-  for (let here = left.pop(); here; here = left.pop()) {
-    const { state, set } = here;
+  const stack: { state: number; set: readonly number[] }[] = [{ state: 0, set: [] }];
+  for (let item = stack.pop(); item; item = stack.pop()) {
+    const { state, set } = item;
     let reacts = false;
     for (let e = chain.firstEdge[state]!; e < chain.firstEdge[state + 1]!; e++) {
       const step = chain.steps[chain.stepOf[e]!]!;
       if (!step.clock && !step.reaction) continue;
       reacts ||= step.reaction;
-      const next = { state: chain.target[e]!, set: [...set, ...ofStep[chain.stepOf[e]!]!].sort((a, b) => a - b) };
+      const next = { state: chain.target[e]!, set: [...set, ...byStep[chain.stepOf[e]!]!].sort((a, b) => a - b) };
       const name = `${next.state} ${next.set}`;
-      if (next.set.length > most || seen.has(name)) continue;
+      if (next.set.length > max || seen.has(name)) continue;
       seen.add(name);
-      left.push(next);
+      stack.push(next);
     }
-    if (set.length > 0 && down[state]! > 0) note(found, set, reacts ? "gap" : "lasting");
+    if (set.length > 0 && down[state]! > 0) recordCutSet(found, set, reacts ? "gap" : "lasting");
   }
   return [...found.values()].sort(
     (a, b) => a.set.length - b.set.length || a.set[0]! - b.set[0]! || a.set[1]! - b.set[1]!,
@@ -90,8 +92,8 @@ function follow(chain: Chain, { ofStep }: Faults, most: number): Found[] {
 }
 
 /** Records a cut set. One that can lead to either kind of outage is classified as the worse. */
-function note(found: Map<string, Found>, set: readonly number[], outage: CutSet["outage"]): void {
-  const known = found.get(String(set));
-  if (!known) found.set(String(set), { set, outage });
-  else if (outage === "lasting") known.outage = outage;
+function recordCutSet(found: Map<string, IndexedCutSet>, set: readonly number[], outage: CutSet["outage"]): void {
+  const existing = found.get(String(set));
+  if (!existing) found.set(String(set), { set, outage });
+  else if (outage === "lasting") existing.outage = outage;
 }

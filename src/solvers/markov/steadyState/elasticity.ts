@@ -1,15 +1,19 @@
-import type { Law } from "../../../kernel/distributions/law.js";
-import { type Chain, type Step, within } from "../stateSpace/chain.js";
-import { recurrentStates } from "./recurrent.js";
-import { longRunMean } from "./steadyState.js";
-import { untilReturn } from "./untilReturn.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import { type MarkovChain, type MarkovTransitionKind, restrictChainToStates } from "../stateSpace/chain.js";
+import { findRecurrentStates } from "./recurrent.js";
+import { steadyStateMean } from "./steadyState.js";
+import { expectedRewardUntilReturn } from "./untilReturn.js";
 
 /**
  * The percentage change of a steady-state mean per one percent increase of each parameter: d ln mean / d ln parameter.
  */
-export interface Elasticities {
+export interface ParameterElasticities {
   /** Elasticity with respect to the mean of each activity's distribution, with all its phases scaled equally. */
-  readonly laws: readonly { readonly activity: string; readonly law: Law; readonly elasticity: number }[];
+  readonly distributions: readonly {
+    readonly activity: string;
+    readonly distribution: Distribution;
+    readonly elasticity: number;
+  }[];
   /**
    * Elasticity with respect to the probability that a choice fails, for choices where it is the same in every state.
    */
@@ -23,63 +27,76 @@ export interface Elasticities {
  * Appl. Prob., 1968). Each value needs one subtraction, of numbers that differ widely when U is small, so no precision
  * is lost. Returns null if the mean is 0 or the iteration does not converge.
  */
-export function elasticities(chain: Chain, pi: Float64Array, level: Float64Array): Elasticities | null {
-  const mean = longRunMean(pi, level);
-  const excess = mean > 0 ? excessOf(chain, level, mean) : null;
+export function computeElasticities(
+  chain: MarkovChain,
+  pi: Float64Array,
+  reward: Float64Array,
+): ParameterElasticities | null {
+  const mean = steadyStateMean(pi, reward);
+  const excess = mean > 0 ? computeMarkovBiasVector(chain, reward, mean) : null;
   if (!excess) return null;
-  const worth = new Float64Array(chain.steps.length);
+  const contribution = new Float64Array(chain.steps.length);
   for (let s = 0; s < chain.states; s++) {
     if (pi[s] === 0) continue;
     for (let e = chain.firstEdge[s]!; e < chain.firstEdge[s + 1]!; e++)
-      worth[chain.stepOf[e]!]! += (pi[s]! * chain.rate[e]! * (excess[chain.target[e]!]! - excess[s]!)) / mean;
+      contribution[chain.stepOf[e]!]! += (pi[s]! * chain.rate[e]! * (excess[chain.target[e]!]! - excess[s]!)) / mean;
   }
-  return { laws: lawElasticities(chain.steps, worth), choices: choiceElasticities(chain.steps, worth) };
+  return {
+    distributions: distributionElasticities(chain.steps, contribution),
+    choices: choiceElasticities(chain.steps, contribution),
+  };
 }
 
 /**
  * Returns the relative value hₛ of each recurrent state: the reward it accumulates in excess of the steady-state mean
  * until the chain returns to its first state.
  */
-export function excessOf(chain: Chain, level: Float64Array, mean: number): Float64Array | null {
-  const kept = recurrentStates(chain);
-  const lasting = within(chain, kept);
-  const earned = untilReturn(
-    lasting,
-    Float64Array.from(kept, (s) => level[s]!),
+export function computeMarkovBiasVector(chain: MarkovChain, reward: Float64Array, mean: number): Float64Array | null {
+  const recurrent = findRecurrentStates(chain);
+  const subchain = restrictChainToStates(chain, recurrent);
+  const earned = expectedRewardUntilReturn(
+    subchain,
+    Float64Array.from(recurrent, (s) => reward[s]!),
   );
-  const lasted = untilReturn(lasting, new Float64Array(kept.length).fill(1));
-  if (!earned || !lasted) return null;
-  const all = new Float64Array(chain.states);
-  for (const [i, s] of kept.entries()) all[s] = earned[i]! - mean * lasted[i]!;
-  return all;
+  const elapsed = expectedRewardUntilReturn(subchain, new Float64Array(recurrent.length).fill(1));
+  if (!earned || !elapsed) return null;
+  const values = new Float64Array(chain.states);
+  for (const [i, s] of recurrent.entries()) values[s] = earned[i]! - mean * elapsed[i]!;
+  return values;
 }
 
 /** Scaling a distribution's mean slows all of its edges in proportion. */
-function lawElasticities(steps: readonly Step[], worth: Float64Array): Elasticities["laws"] {
-  const found: { activity: string; law: Law; elasticity: number }[] = [];
-  for (const [i, { activity, law }] of steps.entries()) {
-    const known = found.find((one) => one.activity === activity && one.law === law);
-    if (known) known.elasticity -= worth[i]!;
-    else found.push({ activity, law, elasticity: -worth[i]! });
+function distributionElasticities(
+  steps: readonly MarkovTransitionKind[],
+  contribution: Float64Array,
+): ParameterElasticities["distributions"] {
+  const entries: { activity: string; distribution: Distribution; elasticity: number }[] = [];
+  for (const [i, { activity, law: distribution }] of steps.entries()) {
+    const existing = entries.find((entry) => entry.activity === activity && entry.distribution === distribution);
+    if (existing) existing.elasticity -= contribution[i]!;
+    else entries.push({ activity, distribution, elasticity: -contribution[i]! });
   }
-  return found;
+  return entries;
 }
 
 /**
  * For failure probability p, the edges of the failing branch grow by dp/p and those of the other shrink by dp/(1 − p).
  */
-function choiceElasticities(steps: readonly Step[], worth: Float64Array): Elasticities["choices"] {
+function choiceElasticities(
+  steps: readonly MarkovTransitionKind[],
+  contribution: Float64Array,
+): ParameterElasticities["choices"] {
   const names = new Set(steps.flatMap(({ choices }) => choices.map(({ choice }) => choice)));
   return [...names].flatMap((choice) => {
-    const met = steps.flatMap(({ choices }, i) =>
-      choices.filter((one) => one.choice === choice).map((one) => ({ ...one, worth: worth[i]! })),
+    const outcomes = steps.flatMap(({ choices }, i) =>
+      choices.filter((entry) => entry.choice === choice).map((entry) => ({ ...entry, contribution: contribution[i]! })),
     );
-    const ways = new Set(met.map(({ taken, weight }) => `${taken} ${weight}`));
-    const wrong = met.find(({ failed }) => failed);
-    if (ways.size !== 2 || !wrong) return [];
-    const probability = wrong.weight;
+    const variants = new Set(outcomes.map(({ taken, weight }) => `${taken} ${weight}`));
+    const failure = outcomes.find(({ failed }) => failed);
+    if (variants.size !== 2 || !failure) return [];
+    const probability = failure.weight;
     const share = (failed: boolean) => (failed ? 1 : -probability / (1 - probability));
-    const elasticity = met.reduce((sum, one) => sum + one.worth * share(one.failed), 0);
+    const elasticity = outcomes.reduce((sum, entry) => sum + entry.contribution * share(entry.failed), 0);
     return [{ choice, probability, elasticity }];
   });
 }

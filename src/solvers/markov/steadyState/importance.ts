@@ -1,8 +1,8 @@
 import type { Model } from "../../../kernel/model.js";
-import { type Chain, componentLevel, levelVector } from "../stateSpace/chain.js";
+import { failedUnitsRewardName, getRewardVector, type MarkovChain } from "../stateSpace/chain.js";
 
 /** The contribution of one component to steady-state unavailability. */
-export interface Importance {
+export interface ComponentImportance {
   readonly component: string;
   /** The failure mode; null for all modes together. */
   readonly fault: string | null;
@@ -21,28 +21,36 @@ export interface Importance {
  * service is down while the unit is failed than while it works. Components are dependent here (through crews and
  * failovers), so both are conditional fractions of time. Components that never fail or never work are omitted.
  */
-export function importances(chain: Chain, pi: Float64Array, model: Model, down: Float64Array): Importance[] {
+export function computeBirnbaumImportance(
+  chain: MarkovChain,
+  pi: Float64Array,
+  model: Model,
+  down: Float64Array,
+): ComponentImportance[] {
   const components = model.components ?? [];
-  const failedBy = components.map((_, c) => levelVector(chain, chain.levelNames.indexOf(componentLevel(c))));
+  const failedBy = components.map((_, c) => getRewardVector(chain, chain.levelNames.indexOf(failedUnitsRewardName(c))));
   const names = [...new Set(components.map(({ name }) => name))];
   return names.flatMap((name) => {
-    const own = components.flatMap((component, c) =>
+    const modes = components.flatMap((component, c) =>
       component.name === name ? [{ ...component, failed: failedBy[c]! }] : [],
     );
-    const whole = { fault: null, count: own[0]!.count, failed: sumOf(own.map(({ failed }) => failed)) };
-    const kinds = own.length === 1 ? [whole] : [whole, ...own];
+    const anyMode = { fault: null, count: modes[0]!.count, failed: sumVectors(modes.map(({ failed }) => failed)) };
+    const kinds = modes.length === 1 ? [anyMode] : [anyMode, ...modes];
     return kinds.flatMap(({ fault, count, failed }) => {
-      const [bad, good] = [totals(pi, down, failed, count), totals(pi, down, works(whole.failed, count), count)];
-      if (!(bad.time > 0 && good.time > 0)) return [];
-      const birnbaum = bad.down / bad.time - good.down / good.time;
-      return [{ component: name, fault, count, failed: bad.time, birnbaum }];
+      const [whenFailed, whenWorking] = [
+        sumConditional(pi, down, failed, count),
+        sumConditional(pi, down, countWorking(anyMode.failed, count), count),
+      ];
+      if (!(whenFailed.time > 0 && whenWorking.time > 0)) return [];
+      const birnbaum = whenFailed.down / whenFailed.time - whenWorking.down / whenWorking.time;
+      return [{ component: name, fault, count, failed: whenFailed.time, birnbaum }];
     });
   });
 }
 
-const works = (failed: Float64Array, count: number): Float64Array => failed.map((number) => count - number);
+const countWorking = (failed: Float64Array, count: number): Float64Array => failed.map((number) => count - number);
 
-function sumOf(vectors: readonly Float64Array[]): Float64Array {
+function sumVectors(vectors: readonly Float64Array[]): Float64Array {
   return vectors[0]!.map((_, s) => vectors.reduce((sum, vector) => sum + vector[s]!, 0));
 }
 
@@ -50,12 +58,12 @@ function sumOf(vectors: readonly Float64Array[]): Float64Array {
  * Returns the fraction of time that a given one of `count` units is among those counted, and the same fraction weighted
  * by the reward.
  */
-function totals(pi: Float64Array, level: Float64Array, counted: Float64Array, count: number) {
+function sumConditional(pi: Float64Array, reward: Float64Array, counted: Float64Array, count: number) {
   let [time, down] = [0, 0];
   for (let s = 0; s < pi.length; s++) {
     const share = (pi[s]! * counted[s]!) / count;
     time += share;
-    down += share * level[s]!;
+    down += share * reward[s]!;
   }
   return { time, down };
 }

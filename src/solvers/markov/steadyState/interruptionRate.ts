@@ -1,5 +1,5 @@
-import type { Law } from "../../../kernel/distributions/law.js";
-import { type Declare, DOWN, type Model } from "../../../kernel/model.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
+import { type ActivityScheduler, type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/model.js";
 
 interface Clock {
   readonly activity: number;
@@ -8,7 +8,7 @@ interface Clock {
 }
 
 /** A scheduler that ignores all declarations and takes the most likely branch of each choice. */
-const DEAF: Declare = {
+const NULL_SCHEDULER: ActivityScheduler = {
   start() {},
   cancel() {},
   scale() {},
@@ -20,27 +20,33 @@ const DEAF: Declare = {
  * Returns the rate per second at which a single event takes down an as-new model: the sum of 1/mean over all running
  * clocks whose expiry causes an outage, directly or through an activity it starts. It fires each clock once and checks.
  */
-export function interruptionRate(model: Model): number {
+export function singleFaultOutageRate(model: Model): number {
   const world = model.newWorld();
   const clocks: Clock[] = [];
-  const start = (activity: number, subject: number, { mean }: Law, speed = 1) => {
+  const start = (activity: number, subject: number, { mean }: Distribution, speed = 1) => {
     if (mean > 0 && speed > 0) clocks.push({ activity, subject, perSecond: speed / mean });
   };
-  model.begin(world, { ...DEAF, start });
-  const begun = world.cells.slice();
-  const levels = new Float64Array(model.levels.length);
+  model.begin(world, { ...NULL_SCHEDULER, start });
+  const initial = world.cells.slice();
+  const rewards = new Float64Array(model.levels.length);
   let rate = 0;
-  const isDownAfter = (activity: number, subject: number, declare: Declare): boolean => {
-    model.fire(activity, subject, world, declare);
-    model.measure(world, levels);
-    return levels[DOWN]! > 0;
+  const isDownAfter = (activity: number, subject: number, scheduler: ActivityScheduler): boolean => {
+    model.fire(activity, subject, world, scheduler);
+    model.measure(world, rewards);
+    return rewards[SYSTEM_DOWN_REWARD_INDEX]! > 0;
   };
   for (const { activity, subject, perSecond } of clocks) {
-    const setOff: [number, number][] = [];
-    const noting = { ...DEAF, start: (what: number, whose: number) => void setOff.push([what, whose]) };
-    if (isDownAfter(activity, subject, noting) || setOff.some(([what, whose]) => isDownAfter(what, whose, DEAF)))
+    const triggered: [number, number][] = [];
+    const recorder = {
+      ...NULL_SCHEDULER,
+      start: (kind: number, member: number) => void triggered.push([kind, member]),
+    };
+    if (
+      isDownAfter(activity, subject, recorder) ||
+      triggered.some(([kind, member]) => isDownAfter(kind, member, NULL_SCHEDULER))
+    )
       rate += perSecond;
-    world.cells.set(begun);
+    world.cells.set(initial);
   }
   return rate;
 }

@@ -1,13 +1,13 @@
 import { getOrCompute } from "../../../kernel/remembered.js";
-import type { Transitions } from "../stateSpace/chain.js";
+import type { SparseRateMatrix } from "../stateSpace/chain.js";
 
 /**
  * Returns, in order, the recurrent states of a chain that starts in state 0: the closed communicating class that it
  * ends up in.
  * @throws Error if there are several such classes, since the steady state then depends on chance.
  */
-export function recurrentStates(chain: Transitions): number[] {
-  const component = components(chain);
+export function findRecurrentStates(chain: SparseRateMatrix): number[] {
+  const component = findStrongComponents(chain);
   const closed = new Map<number, number[]>();
   for (let s = 0; s < chain.states; s++) {
     if (component[s]! < 0) continue;
@@ -28,7 +28,7 @@ export function recurrentStates(chain: Transitions): number[] {
  * Returns the strongly connected component of each state reachable from state 0, and −1 for the others, by an iterative
  * form of Tarjan's algorithm (SIAM J. Comput. 1(2), 1972). Edges between components lead to lower numbers.
  */
-export function components(chain: Transitions): Int32Array {
+export function findStrongComponents(chain: SparseRateMatrix): Int32Array {
   const component = new Int32Array(chain.states).fill(-1);
   const index = new Int32Array(chain.states).fill(-1);
   const low = new Int32Array(chain.states);
@@ -53,12 +53,12 @@ export function components(chain: Transitions): Int32Array {
     path.pop();
     const parent = path[path.length - 1];
     if (parent !== undefined) low[parent] = Math.min(low[parent]!, low[s]!);
-    if (low[s] === index[s]) count = close(s, stack, component, count);
+    if (low[s] === index[s]) count = popComponent(s, stack, component, count);
   }
   return component;
 }
 
-function close(s: number, stack: number[], component: Int32Array, count: number): number {
+function popComponent(s: number, stack: number[], component: Int32Array, count: number): number {
   for (let t = stack.pop()!; ; t = stack.pop()!) {
     component[t] = count;
     if (t === s) return count + 1;

@@ -1,14 +1,14 @@
-import { type Transitions, within } from "../stateSpace/chain.js";
-import { byElimination } from "./elimination.js";
-import { recurrentStates } from "./recurrent.js";
-import { bySweeps } from "./sweeps.js";
+import { restrictChainToStates, type SparseRateMatrix } from "../stateSpace/chain.js";
+import { solveByGthElimination } from "./elimination.js";
+import { findRecurrentStates } from "./recurrent.js";
+import { solveByGaussSeidel } from "./sweeps.js";
 
 /**
  * Up to this many states, GTH elimination is as fast as Gauss–Seidel. Up to `MAX_GTH_STATES` it is an affordable
  * fallback.
  */
-const ELIMINATED = 400;
-export const ELIMINATED_IF_NEED_BE = 4_000;
+const PREFER_GTH_STATES = 400;
+export const MAX_GTH_STATES = 4_000;
 
 /**
  * Returns the steady-state probability of each state, with full relative accuracy however small: by GTH elimination for
@@ -16,18 +16,18 @@ export const ELIMINATED_IF_NEED_BE = 4_000;
  * @throws RangeError if the chain is large and the iteration does not converge, because the chain is nearly
  * decomposable.
  */
-export function steadyState(chain: Transitions): Float64Array {
-  const kept = recurrentStates(chain);
-  const pi = balanced(within(chain, kept));
+export function solveSteadyState(chain: SparseRateMatrix): Float64Array {
+  const recurrent = findRecurrentStates(chain);
+  const pi = solveIrreducible(restrictChainToStates(chain, recurrent));
   const all = new Float64Array(chain.states);
-  for (const [i, state] of kept.entries()) all[state] = pi[i]!;
+  for (const [i, state] of recurrent.entries()) all[state] = pi[i]!;
   return all;
 }
 
-function balanced(chain: Transitions): Float64Array {
-  const pi = (chain.states > ELIMINATED && bySweeps(chain)) || null;
+function solveIrreducible(chain: SparseRateMatrix): Float64Array {
+  const pi = (chain.states > PREFER_GTH_STATES && solveByGaussSeidel(chain)) || null;
   if (pi) return pi;
-  if (chain.states <= ELIMINATED_IF_NEED_BE) return byElimination(chain);
+  if (chain.states <= MAX_GTH_STATES) return solveByGthElimination(chain);
   throw new RangeError(`the long run of ${chain.states} states could not be found: they hardly mix; simulate instead`);
 }
 
@@ -35,19 +35,19 @@ function balanced(chain: Transitions): Float64Array {
  * Returns the steady-state mean of a reward or rate, clamped to the range of its values because the rounded
  * probabilities do not sum to exactly 1.
  */
-export function longRunMean(pi: Float64Array, values: Float64Array): number {
-  let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+export function steadyStateMean(pi: Float64Array, values: Float64Array): number {
+  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (let s = 0; s < values.length; s++) {
     const value = values[s]!;
-    if (value < least) least = value;
-    if (value > most) most = value;
+    if (value < min) min = value;
+    if (value > max) max = value;
   }
-  return Math.min(Math.max(weighted(pi, values), least), most);
+  return Math.min(Math.max(weightedStateSum(pi, values), min), max);
 }
 
 /** Returns the sum of the states' values times their weights, which need not sum to 1. */
-export function weighted(shares: Float64Array, values: Float64Array): number {
+export function weightedStateSum(weights: Float64Array, values: Float64Array): number {
   let sum = 0;
-  for (let s = 0; s < shares.length; s++) sum += shares[s]! * values[s]!;
+  for (let s = 0; s < weights.length; s++) sum += weights[s]! * values[s]!;
   return sum;
 }

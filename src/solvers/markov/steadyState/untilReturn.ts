@@ -1,7 +1,7 @@
-import { leavingRates, type Transitions } from "../stateSpace/chain.js";
-import { Shrinking } from "./sweeps.js";
+import { exitRates, type SparseRateMatrix } from "../stateSpace/chain.js";
+import { ConvergenceMonitor } from "./sweeps.js";
 
-const MOST_SWEEPS = 20_000;
+const MAX_SWEEPS = 20_000;
 
 /**
  * Returns the expected reward accumulated from each state until the chain next enters state 0, where each state earns
@@ -9,22 +9,22 @@ const MOST_SWEEPS = 20_000;
  * numbers. For a subchain that can be exited, pass the full exit rates qₛ. Returns null if the iteration does not
  * converge.
  */
-export function untilReturn(
-  chain: Transitions,
+export function expectedRewardUntilReturn(
+  chain: SparseRateMatrix,
   reward: Float64Array,
-  leaving = leavingRates(chain),
+  leaving = exitRates(chain),
 ): Float64Array | null {
   const gained = new Float64Array(chain.states);
-  const shrinking = new Shrinking();
-  for (let sweeps = 0; sweeps < MOST_SWEEPS; sweeps++) {
-    if (shrinking.isOverAfter(sweep(chain, leaving, reward, gained))) return gained;
+  const convergence = new ConvergenceMonitor();
+  for (let sweeps = 0; sweeps < MAX_SWEEPS; sweeps++) {
+    if (convergence.hasConverged(sweep(chain, leaving, reward, gained))) return gained;
   }
   return null;
 }
 
 /** Makes one pass in reverse order of discovery, since most successors of a state were discovered after it. */
 function sweep(
-  { states, firstEdge, target, rate }: Transitions,
+  { states, firstEdge, target, rate }: SparseRateMatrix,
   leaving: Float64Array,
   reward: Float64Array,
   gained: Float64Array,
@@ -33,10 +33,10 @@ function sweep(
   for (let s = states - 1; s > 0; s--) {
     let sum = reward[s]!;
     for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) sum += rate[e]! * gained[target[e]!]!;
-    const now = sum / leaving[s]!;
-    const change = Math.abs(now - gained[s]!);
-    if (change > largest * now) largest = change / now;
-    gained[s] = now;
+    const updated = sum / leaving[s]!;
+    const change = Math.abs(updated - gained[s]!);
+    if (change > largest * updated) largest = change / updated;
+    gained[s] = updated;
   }
   return largest;
 }

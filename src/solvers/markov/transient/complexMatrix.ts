@@ -1,14 +1,17 @@
 /** An array of complex numbers, with real and imaginary parts stored separately. */
-export interface Complex {
+export interface ComplexArray {
   readonly re: Float64Array;
   readonly im: Float64Array;
 }
 
-export const zeros = (length: number): Complex => ({ re: new Float64Array(length), im: new Float64Array(length) });
+export const complexZeros = (length: number): ComplexArray => ({
+  re: new Float64Array(length),
+  im: new Float64Array(length),
+});
 
 /** Multiplies a row-major n × n matrix by a matrix of n rows and `columns` columns (1 for a vector). */
-export function product(a: Complex, b: Complex, n: number, columns: number): Complex {
-  const c = zeros(n * columns);
+export function multiplyComplexMatrices(a: ComplexArray, b: ComplexArray, n: number, columns: number): ComplexArray {
+  const c = complexZeros(n * columns);
   const { re: bRe, im: bIm } = b;
   const { re: cRe, im: cIm } = c;
   for (let i = 0; i < n; i++) {
@@ -26,7 +29,7 @@ export function product(a: Complex, b: Complex, n: number, columns: number): Com
 }
 
 /** Adds `factor` times `from` to `to`, in place. */
-export function add(to: Complex, from: Complex, factor: number): void {
+export function addScaledComplex(to: ComplexArray, from: ComplexArray, factor: number): void {
   for (let i = 0; i < to.re.length; i++) {
     to.re[i]! += factor * from.re[i]!;
     to.im[i]! += factor * from.im[i]!;

@@ -1,11 +1,11 @@
 import { exp } from "../../../kernel/math/maths.js";
-import { leavingRates, type Transitions } from "../stateSpace/chain.js";
+import { exitRates, type SparseRateMatrix } from "../stateSpace/chain.js";
 
 /**
  * A chain that jumps at the same rate in every state, with some jumps being self-loops, so that the number of jumps in
  * an interval is Poisson distributed (uniformization: A. Jensen, Skandinavisk Aktuarietidskrift 36, 1953).
  */
-export interface Jumps {
+export interface UniformizedChain {
   /** Jumps per second. */
   readonly rate: number;
   /**
@@ -17,17 +17,17 @@ export interface Jumps {
   readonly taking: Float64Array;
 }
 
-export function jumpsOf(chain: Transitions): Jumps {
-  const leaving = leavingRates(chain);
-  const rate = jumpRate(leaving);
-  return { rate, staying: leaving.map((one) => 1 - one / rate), taking: chain.rate.map((one) => one / rate) };
+export function uniformize(chain: SparseRateMatrix): UniformizedChain {
+  const leaving = exitRates(chain);
+  const rate = uniformizationRate(leaving);
+  return { rate, staying: leaving.map((value) => 1 - value / rate), taking: chain.rate.map((value) => value / rate) };
 }
 
 /**
  * Returns the distribution after one jump. The chain must be transposed, with the `taking` probabilities as its rates.
  */
-export function jump(
-  { firstEdge, target: source, rate: taking }: Transitions,
+export function applyUniformizedJump(
+  { firstEdge, target: source, rate: taking }: SparseRateMatrix,
   staying: Float64Array,
   from: Float64Array,
 ): Float64Array {
@@ -42,24 +42,25 @@ export function jump(
 }
 
 /** Returns a rate slightly above the largest exit rate. */
-export const jumpRate = (leaving: Float64Array): number => 1.02 * leaving.reduce((most, one) => Math.max(most, one), 0);
+export const uniformizationRate = (leaving: Float64Array): number =>
+  1.02 * leaving.reduce((max, value) => Math.max(max, value), 0);
 
 /**
  * Returns the non-negligible Poisson probabilities for a mean q ≤ 600, and for each k the probability of more than k.
  * At least 60 terms beyond the mean are included, so that states dozens of jumps away get their share however short the
  * time.
  */
-export function poisson(q: number): { at: number[]; above: number[] } {
-  const at: number[] = [exp(-q)];
-  for (let k = 1; k < q + 60 || at[k - 1]! > 1e-40; k++) at.push((at[k - 1]! * q) / k);
-  const above = new Array<number>(at.length).fill(0);
-  for (let k = at.length - 2; k >= 0; k--) above[k] = above[k + 1]! + at[k + 1]!;
-  return { at, above };
+export function poissonWeights(q: number): { pmf: number[]; tail: number[] } {
+  const pmf: number[] = [exp(-q)];
+  for (let k = 1; k < q + 60 || pmf[k - 1]! > 1e-40; k++) pmf.push((pmf[k - 1]! * q) / k);
+  const tail = new Array<number>(pmf.length).fill(0);
+  for (let k = pmf.length - 2; k >= 0; k--) tail[k] = tail[k + 1]! + pmf[k + 1]!;
+  return { pmf, tail };
 }
 
 /** Rescales probabilities to sum to 1. */
-export function normalised(chances: Float64Array): Float64Array {
+export function normalizeProbabilities(probabilities: Float64Array): Float64Array {
   let sum = 0;
-  for (const x of chances) sum += x;
-  return chances.map((x) => x / sum);
+  for (const x of probabilities) sum += x;
+  return probabilities.map((x) => x / sum);
 }

@@ -1,10 +1,16 @@
 import { exp } from "../../../kernel/math/maths.js";
-import { DOWN } from "../../../kernel/model.js";
-import { type Chain, leavingRates, levelVector, type Transitions, within } from "../stateSpace/chain.js";
-import { weighted } from "../steadyState/steadyState.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/model.js";
+import {
+  exitRates,
+  getRewardVector,
+  type MarkovChain,
+  restrictChainToStates,
+  type SparseRateMatrix,
+} from "../stateSpace/chain.js";
+import { weightedStateSum } from "../steadyState/steadyState.js";
 
 /** Outages of one length, in seconds, and how many of them begin per second. */
-export interface OutageRate {
+export interface OutageLengthFrequency {
   readonly seconds: number;
   readonly rate: number;
 }
@@ -19,8 +25,12 @@ const MAX_WORK = 2e8;
  * Computes the distribution of outage lengths of a Markov chain in its steady state `pi`: in bins up to `span` seconds, each at its mean
  * length, and one more entry for all longer outages. Returns null if the chain is too stiff to follow for that long.
  */
-export function computeOutageRates(chain: Chain, pi: Float64Array, span: number): OutageRate[] | null {
-  const isDown = levelVector(chain, DOWN);
+export function computeOutageRatesByLength(
+  chain: MarkovChain,
+  pi: Float64Array,
+  span: number,
+): OutageLengthFrequency[] | null {
+  const isDown = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
   const downStates = [...isDown.keys()].filter((state) => isDown[state]! > 0);
   if (downStates.length === 0) return [];
   const inflow = new Float64Array(chain.states);
@@ -29,20 +39,20 @@ export function computeOutageRates(chain: Chain, pi: Float64Array, span: number)
       inflow[chain.target[edge]!]! += pi[from]! * chain.rate[edge]!;
   }
   const restrict = (values: Float64Array) => Float64Array.from(downStates, (state) => values[state]!);
-  const [entering, present, leaving] = [restrict(inflow), restrict(pi), restrict(leavingRates(chain))];
-  const inside = within(chain, downStates);
+  const [entering, present, leaving] = [restrict(inflow), restrict(pi), restrict(exitRates(chain))];
+  const inside = restrictChainToStates(chain, downStates);
   const width = span / BINS;
-  const fastest = leaving.reduce((most, rate) => Math.max(most, rate), 1 / span);
+  const fastest = leaving.reduce((max, rate) => Math.max(max, rate), 1 / span);
   const steps = Math.ceil((fastest * width) / JUMPS);
   const jumps = (fastest * width) / steps;
   if (BINS * steps * countTerms(jumps) * (inside.target.length + inside.states) > MAX_WORK) return null;
   // By state: the probability of still being down after the time so far.
   let survival: Float64Array = new Float64Array(inside.states).fill(1);
-  let [longer, timeBeyond] = [weighted(entering, survival), weighted(present, survival)];
-  const rates: OutageRate[] = [];
+  let [longer, timeBeyond] = [weightedStateSum(entering, survival), weightedStateSum(present, survival)];
+  const rates: OutageLengthFrequency[] = [];
   for (let bin = 0; bin < BINS; bin++) {
     for (let i = 0; i < steps; i++) survival = advance(inside, leaving, fastest, jumps, survival);
-    const [nextLonger, nextBeyond] = [weighted(entering, survival), weighted(present, survival)];
+    const [nextLonger, nextBeyond] = [weightedStateSum(entering, survival), weightedStateSum(present, survival)];
     const rate = longer - nextLonger;
     const offset = (timeBeyond - nextBeyond - width * nextLonger) / rate;
     if (rate > 0) rates.push({ seconds: bin * width + Math.min(width, Math.max(0, offset)), rate });
@@ -56,7 +66,7 @@ const countTerms = (jumps: number): number => Math.ceil(jumps + 7 * Math.sqrt(ju
 
 /** One backward step by uniformization at the rate `fastest`, long enough for `jumps` expected jumps. */
 function advance(
-  { states, firstEdge, target, rate }: Transitions,
+  { states, firstEdge, target, rate }: SparseRateMatrix,
   leaving: Float64Array,
   fastest: number,
   jumps: number,

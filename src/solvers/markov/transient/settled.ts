@@ -1,34 +1,40 @@
 import { expm1, log1p } from "../../../kernel/math/maths.js";
-import { leavingRates, only, rateOut, type Transitions, within } from "../stateSpace/chain.js";
-import { components } from "../steadyState/recurrent.js";
-import { longRunMean } from "../steadyState/steadyState.js";
-import { untilReturn } from "../steadyState/untilReturn.js";
-import { ImplicitEuler } from "./implicitEuler.js";
-import { lastingShares } from "./lasting.js";
+import {
+  absorptionRates,
+  exitRates,
+  filterTransitions,
+  restrictChainToStates,
+  type SparseRateMatrix,
+} from "../stateSpace/chain.js";
+import { findStrongComponents } from "../steadyState/recurrent.js";
+import { steadyStateMean } from "../steadyState/steadyState.js";
+import { expectedRewardUntilReturn } from "../steadyState/untilReturn.js";
+import { ImplicitEulerStepper } from "./implicitEuler.js";
+import { solveQuasiStationary } from "./lasting.js";
 
 /**
  * Returns each reward accumulated from state 0 over a time far longer than the chain's mixing time: the steady-state
  * mean times the time, plus the relative value of state 0 against the average state. The neglected transient is below
  * nine digits. Returns null if the time is too short or some state is transient.
  */
-export function gainsOnceSettled(
-  chain: Transitions,
+export function asymptoticAccumulatedReward(
+  chain: SparseRateMatrix,
   pi: Float64Array,
   time: number,
   rewards: readonly Float64Array[],
 ): number[] | null {
-  if (!pi.every((share) => share > 0) || !isForgotten(chain, pi, time)) return null;
-  const lasted = untilReturn(chain, new Float64Array(chain.states).fill(1));
-  const earned = rewards.map((reward) => untilReturn(chain, reward));
-  if (!lasted || earned.includes(null)) return null;
+  if (!pi.every((share) => share > 0) || !reachesSteadyStateWithin(chain, pi, time)) return null;
+  const elapsed = expectedRewardUntilReturn(chain, new Float64Array(chain.states).fill(1));
+  const earned = rewards.map((reward) => expectedRewardUntilReturn(chain, reward));
+  if (!elapsed || earned.includes(null)) return null;
   return rewards.map((reward, r) => {
-    const mean = longRunMean(pi, reward);
-    return mean * (time + longRunMean(pi, lasted)) - longRunMean(pi, earned[r]!);
+    const mean = steadyStateMean(pi, reward);
+    return mean * (time + steadyStateMean(pi, elapsed)) - steadyStateMean(pi, earned[r]!);
   });
 }
 
 /** After this many mean hitting times, the hitting probability is 1 to machine precision. */
-const CERTAIN = 60;
+const CERTAIN_MULTIPLE = 60;
 
 /**
  * Returns the probability that a chain starting in state 0 reaches a state with nonzero reward, within a time far
@@ -37,33 +43,33 @@ const CERTAIN = 60;
  * absorbed first), and τ is the time to return to state 0. The correction is a difference of two sums of positive
  * numbers and is small compared with γt. Returns null if the time is too short or an iteration does not converge.
  */
-export function chanceOnceSettled(chain: Transitions, level: Float64Array, time: number): number | null {
-  const stopped = only(chain, (from) => level[from] === 0);
-  const reached = components(stopped);
-  const kept = [...level.keys()].filter((s) => reached[s]! >= 0 && level[s] === 0);
-  const among = within(stopped, kept);
-  const all = leavingRates(chain);
-  const leaving = Float64Array.from(kept, (s) => all[s]!);
-  const out = rateOut(stopped, kept, level);
-  const lasting = lastingShares(among, leaving, out);
-  if (!lasting) return null;
-  const { shares, ending } = lasting;
-  if (ending * time > CERTAIN) return 1;
+export function asymptoticHitProbability(chain: SparseRateMatrix, reward: Float64Array, time: number): number | null {
+  const absorbing = filterTransitions(chain, (from) => reward[from] === 0);
+  const reached = findStrongComponents(absorbing);
+  const kept = [...reward.keys()].filter((s) => reached[s]! >= 0 && reward[s] === 0);
+  const subchain = restrictChainToStates(absorbing, kept);
+  const exits = exitRates(chain);
+  const leaving = Float64Array.from(kept, (s) => exits[s]!);
+  const out = absorptionRates(absorbing, kept, reward);
+  const quasi = solveQuasiStationary(subchain, leaving, out);
+  if (!quasi) return null;
+  const { shares, decayRate } = quasi;
+  if (decayRate * time > CERTAIN_MULTIPLE) return 1;
   const limit = new Float64Array(chain.states);
   for (const [i, s] of kept.entries()) limit[s] = shares[i]!;
-  if (!isForgotten(stopped, limit, time)) return null;
-  const slower = leaving.map((rate) => rate - ending);
-  const met = untilReturn(among, out, slower);
-  const lasted = untilReturn(among, new Float64Array(kept.length).fill(1), slower);
-  if (!met || !lasted) return null;
-  return -expm1(-ending * time - log1p(ending * longRunMean(shares, lasted) - longRunMean(shares, met)));
+  if (!reachesSteadyStateWithin(absorbing, limit, time)) return null;
+  const slower = leaving.map((rate) => rate - decayRate);
+  const hit = expectedRewardUntilReturn(subchain, out, slower);
+  const elapsed = expectedRewardUntilReturn(subchain, new Float64Array(kept.length).fill(1), slower);
+  if (!hit || !elapsed) return null;
+  return -expm1(-decayRate * time - log1p(decayRate * steadyStateMean(shares, elapsed) - steadyStateMean(shares, hit)));
 }
 
 /** The time is divided into this many steps, of which only the first `STEPS` are taken. */
-const PARTS = 8;
+const TIME_DIVISIONS = 8;
 const STEPS = 3;
 /** After this many time constants, the influence of the initial state is far below nine digits. */
-const FORGOTTEN = 40;
+const MIN_TIME_CONSTANTS = 40;
 /** Deviations below this are rounding error. */
 const ROUNDING = 1e-11;
 
@@ -73,33 +79,33 @@ const ROUNDING = 1e-11;
  * slowest state gives the rate, and a weighted mean over all states tells decay from oscillation, which occurs with
  * equal phases in series.
  */
-function isForgotten(chain: Transitions, limit: Float64Array, time: number): boolean {
-  const euler = new ImplicitEuler(chain);
-  const chances = new Float64Array(chain.states);
-  chances[0] = 1;
-  let before = differences(chances, limit);
+function reachesSteadyStateWithin(chain: SparseRateMatrix, limit: Float64Array, time: number): boolean {
+  const stepper = new ImplicitEulerStepper(chain);
+  const probabilities = new Float64Array(chain.states);
+  probabilities[0] = 1;
+  let before = relativeDeviations(probabilities, limit);
   for (let step = 1; step <= STEPS; step++) {
-    if (!euler.advance(chances, time / PARTS)) return false;
-    const now = differences(chances, limit);
-    const [was, is] = [largest(before), largest(now)];
-    if (is < ROUNDING) return true;
-    const shrinks = Math.min(was / is, product(limit, before, now) / product(limit, now, now));
-    if (step > 1 && PARTS * (shrinks - 1) > FORGOTTEN) return true;
+    if (!stepper.advance(probabilities, time / TIME_DIVISIONS)) return false;
+    const now = relativeDeviations(probabilities, limit);
+    const [oldMax, newMax] = [maxAbs(before), maxAbs(now)];
+    if (newMax < ROUNDING) return true;
+    const contraction = Math.min(oldMax / newMax, weightedDot(limit, before, now) / weightedDot(limit, now, now));
+    if (step > 1 && TIME_DIVISIONS * (contraction - 1) > MIN_TIME_CONSTANTS) return true;
     before = now;
   }
   return false;
 }
 
 /** Returns each probability's relative deviation from the limit, after renormalizing for absorbed mass. */
-function differences(chances: Float64Array, limit: Float64Array): Float64Array {
-  let left = 0;
-  for (let s = 0; s < limit.length; s++) if (limit[s]! > 0) left += chances[s]!;
-  return limit.map((share, s) => (share > 0 ? chances[s]! / (left * share) - 1 : 0));
+function relativeDeviations(probabilities: Float64Array, limit: Float64Array): Float64Array {
+  let mass = 0;
+  for (let s = 0; s < limit.length; s++) if (limit[s]! > 0) mass += probabilities[s]!;
+  return limit.map((share, s) => (share > 0 ? probabilities[s]! / (mass * share) - 1 : 0));
 }
 
-const largest = (values: Float64Array): number => values.reduce((most, x) => Math.max(most, Math.abs(x)), 0);
+const maxAbs = (values: Float64Array): number => values.reduce((max, x) => Math.max(max, Math.abs(x)), 0);
 
-function product(weights: Float64Array, a: Float64Array, b: Float64Array): number {
+function weightedDot(weights: Float64Array, a: Float64Array, b: Float64Array): number {
   let sum = 0;
   for (let s = 0; s < weights.length; s++) sum += weights[s]! * a[s]! * b[s]!;
   return sum;

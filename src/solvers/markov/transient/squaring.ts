@@ -1,60 +1,72 @@
-import { reversed, type Transitions } from "../stateSpace/chain.js";
+import { type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/chain.js";
 import { denseRates } from "../steadyState/elimination.js";
-import { weighted } from "../steadyState/steadyState.js";
-import type { Elapsed } from "./elapsed.js";
-import { type Jumps, jump, jumpsOf, normalised, poisson } from "./jumps.js";
+import { weightedStateSum } from "../steadyState/steadyState.js";
+import type { TransientSolution } from "./elapsed.js";
+import {
+  applyUniformizedJump,
+  normalizeProbabilities,
+  poissonWeights,
+  type UniformizedChain,
+  uniformize,
+} from "./jumps.js";
 
 /**
  * Solves a chain by scaling and squaring: it forms the transition matrix of a step with at most one expected jump, and
  * squares it until the step is the whole time, renormalizing the rows each time. Nothing is subtracted, so small values
  * keep their precision however stiff the chain is. Time is cubic in the number of states.
  */
-export function bySquaring(chain: Transitions, time: number, rewards: readonly Float64Array[]): Elapsed {
-  const jumps = jumpsOf(chain);
-  const doublings = doublingsTo(jumps.rate * time);
-  let { matrix, gained } = oneStep(chain, jumps, halved(time, doublings), rewards);
-  let chances = matrix[0]!;
+export function solveByMatrixSquaring(
+  chain: SparseRateMatrix,
+  time: number,
+  rewards: readonly Float64Array[],
+): TransientSolution {
+  const jumps = uniformize(chain);
+  const doublings = ceilLog2(jumps.rate * time);
+  let { matrix, accumulated } = oneStep(chain, jumps, halve(time, doublings), rewards);
+  let probabilities = matrix[0]!;
   for (let left = doublings; left > 0; left--) {
-    gained = gained.map((sofar) => Float64Array.from(sofar, (x, s) => x + weighted(matrix[s]!, sofar)));
-    if (left > 1) matrix = matrix.map((row) => normalised(product(row, matrix)));
-    else chances = normalised(product(matrix[0]!, matrix));
+    accumulated = accumulated.map((partial) =>
+      Float64Array.from(partial, (x, s) => x + weightedStateSum(matrix[s]!, partial)),
+    );
+    if (left > 1) matrix = matrix.map((row) => normalizeProbabilities(multiplyRow(row, matrix)));
+    else probabilities = normalizeProbabilities(multiplyRow(matrix[0]!, matrix));
   }
-  return { gained: gained.map((g) => g[0]!), chances };
+  return { accumulated: accumulated.map((g) => g[0]!), probabilities };
 }
 
 /** Returns the smallest m ≥ 0 with 2ᵐ ≥ x. */
-export function doublingsTo(x: number): number {
+export function ceilLog2(x: number): number {
   let m = 0;
   for (let power = 1; power < x; power *= 2) m++;
   return m;
 }
 
-function halved(x: number, times: number): number {
-  return times === 0 ? x : halved(x / 2, times - 1);
+function halve(x: number, times: number): number {
+  return times === 0 ? x : halve(x / 2, times - 1);
 }
 
 /** Returns the transition matrix for a short time, and each reward accumulated over it from each state. */
-function oneStep(chain: Transitions, jumps: Jumps, time: number, rewards: readonly Float64Array[]) {
+function oneStep(chain: SparseRateMatrix, jumps: UniformizedChain, time: number, rewards: readonly Float64Array[]) {
   const n = chain.states;
-  const { at, above } = poisson(jumps.rate * time);
+  const { pmf, tail } = poissonWeights(jumps.rate * time);
   const once = jumpMatrix(chain, jumps);
-  const into = reversed({ ...chain, rate: jumps.taking });
+  const target = transposeRateMatrix({ ...chain, rate: jumps.taking });
   const matrix = zeros(n);
   let power = identity(n);
-  const gained = rewards.map(() => new Float64Array(n));
-  const seen: Float64Array[] = rewards.map((reward) => reward.slice());
-  for (let k = 0; k < at.length && (at[k]! > 1e-40 || k < 4); k++) {
-    addScaled(matrix, power, at[k]!);
-    for (const [r, gain] of gained.entries()) {
-      for (let s = 0; s < n; s++) gain[s]! += (above[k]! / jumps.rate) * seen[r]![s]!;
-      seen[r] = Float64Array.from(once, (row) => weighted(row, seen[r]!));
+  const accumulated = rewards.map(() => new Float64Array(n));
+  const propagated: Float64Array[] = rewards.map((reward) => reward.slice());
+  for (let k = 0; k < pmf.length && (pmf[k]! > 1e-40 || k < 4); k++) {
+    addScaled(matrix, power, pmf[k]!);
+    for (const [r, gain] of accumulated.entries()) {
+      for (let s = 0; s < n; s++) gain[s]! += (tail[k]! / jumps.rate) * propagated[r]![s]!;
+      propagated[r] = Float64Array.from(once, (row) => weightedStateSum(row, propagated[r]!));
     }
-    power = power.map((row) => jump(into, jumps.staying, row));
+    power = power.map((row) => applyUniformizedJump(target, jumps.staying, row));
   }
-  return { matrix, gained };
+  return { matrix, accumulated };
 }
 
-function jumpMatrix(chain: Transitions, { staying, taking }: Jumps): Float64Array[] {
+function jumpMatrix(chain: SparseRateMatrix, { staying, taking }: UniformizedChain): Float64Array[] {
   const rows = denseRates({ ...chain, rate: taking });
   for (const [s, row] of rows.entries()) row[s]! += staying[s]!;
   return rows;
@@ -68,9 +80,9 @@ function identity(n: number): Float64Array[] {
   return rows;
 }
 
-function addScaled(into: Float64Array[], rows: Float64Array[], factor: number): void {
+function addScaled(target: Float64Array[], rows: Float64Array[], factor: number): void {
   for (const [s, row] of rows.entries()) {
-    const sum = into[s]!;
+    const sum = target[s]!;
     for (let t = 0; t < row.length; t++) sum[t]! += factor * row[t]!;
   }
 }
@@ -79,7 +91,7 @@ function addScaled(into: Float64Array[], rows: Float64Array[], factor: number): 
  * Multiplies a row vector by a matrix, four matrix rows at a time, because loading and storing the sums costs more than
  * adding.
  */
-function product(row: Float64Array, matrix: readonly Float64Array[]): Float64Array {
+function multiplyRow(row: Float64Array, matrix: readonly Float64Array[]): Float64Array {
   const out = new Float64Array(row.length);
   for (let k = 0; k < row.length; k += 4) {
     const [w = 0, x = 0, y = 0, z = 0] = row.subarray(k, k + 4);

@@ -1,44 +1,44 @@
 /** A logged event and its time. */
-export interface Entry<T> {
+export interface EventLogEntry<T> {
   readonly at: number;
-  readonly told: T;
+  readonly event: T;
 }
 
 /**
  * Records events as they happen. Of a very frequent kind (`common`), it keeps for each subject only the last before and
  * the first after its opposite (`rare`): the received heartbeats around missed ones.
  */
-export class Chronicle<T extends { readonly what: string; readonly subject: string }> {
-  private readonly entries: Entry<T>[] = [];
+export class CompactEventLog<T extends { readonly what: string; readonly subject: string }> {
+  private readonly entries: EventLogEntry<T>[] = [];
   private readonly common: string;
   private readonly rare: string;
-  private readonly pending = new Map<string, Entry<T>>();
-  private readonly stirred = new Set<string>();
+  private readonly pending = new Map<string, EventLogEntry<T>>();
+  private readonly sawRare = new Set<string>();
 
   constructor(common: string, rare: string) {
     this.common = common;
     this.rare = rare;
   }
 
-  write(at: number, told: T): void {
-    const { subject, what } = told;
-    const entry = { at, told };
+  write(at: number, event: T): void {
+    const { subject, what } = event;
+    const entry = { at, event };
     if (what === this.common) {
-      if (this.stirred.delete(subject)) this.entries.push(entry);
+      if (this.sawRare.delete(subject)) this.entries.push(entry);
       else this.pending.set(subject, entry);
       return;
     }
     if (what === this.rare) {
       const last = this.pending.get(subject);
-      if (last && !this.stirred.has(subject)) this.entries.push(last);
+      if (last && !this.sawRare.has(subject)) this.entries.push(last);
       this.pending.delete(subject);
-      this.stirred.add(subject);
+      this.sawRare.add(subject);
     }
     this.entries.push(entry);
   }
 
   /** Returns the entries in time order. Simultaneous ones keep the order in which they were written. */
-  inOrder(): Entry<T>[] {
+  sortedEntries(): EventLogEntry<T>[] {
     return [...this.entries].sort((a, b) => a.at - b.at);
   }
 }

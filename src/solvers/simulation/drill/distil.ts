@@ -1,42 +1,42 @@
-import type { IncidentClass } from "../../../cluster/spec.js";
-import { Mark } from "../../../cluster/vocabulary.js";
+import type { FailoverTimingVariant } from "../../../cluster/spec.js";
+import { ObserverEventKind } from "../../../cluster/vocabulary.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { empirical } from "../../../kernel/distributions/empirical.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { Law } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 import type { Model } from "../../../kernel/model.js";
-import { masterKey } from "../../../kernel/random/streams.js";
-import { lawOfSteps } from "../../../platforms/shared/incident/stepLaw.js";
-import { type Step, stepsOf } from "../../../platforms/shared/incident/steps.js";
-import { Simulation } from "../simulation.js";
-import { type IncidentEnd, playIncident } from "./incident.js";
+import { deriveRngKeyFromSeed } from "../../../kernel/random/streams.js";
+import { sumStepDurationDistributions } from "../../../platforms/shared/incident/stepLaw.js";
+import { type FailoverPhase, getFailoverPhases } from "../../../platforms/shared/incident/steps.js";
+import { StepwiseSimulation } from "../simulation.js";
+import { type IncidentEndCriterion, simulateFailoverIncident } from "./incident.js";
 
 /**
  * A failover protocol reduced to what a multi-year simulation needs: the distributions of the time until a fault is
  * detected and until the incident ends. It ends when the service is restored or, in a model with clients, when they are
  * served again.
  */
-export interface Distilled {
+export interface FailoverTiming {
   /** Time from the fault to its detection, regardless of what follows. */
-  readonly detection: Law;
+  readonly detection: Distribution;
   /**
    * Detection and recovery times, in classes within which the two are independent. Empty if the incident never ends by
    * itself.
    */
-  readonly classes: readonly IncidentClass[];
+  readonly classes: readonly FailoverTimingVariant[];
   /** Number of incidents simulated; 0 if the distributions are exact. */
   readonly sampled: number;
 }
 
 /** The result for a fault that is never detected. */
-export type Unseen = "never detected";
+export type FaultNeverDetected = "never detected";
 
-export const INCIDENTS = 4096;
+export const FAILOVER_TIMING_SAMPLE_SIZE = 4096;
 /** Number of equally likely classes by detection time, used if recovery depends on it. */
 const CLASSES = 16;
 const SEED = "distil";
 /** A microsecond does not matter in a failover, so a distribution narrower than this becomes a constant. */
-const NARROW = 1e-6;
+const MIN_SPREAD = 1e-6;
 
 interface Times {
   readonly detection: number;
@@ -51,62 +51,69 @@ interface Times {
  * is the empirical distribution of a fixed-seed sample. If the two times are correlated, incidents are divided into
  * classes by detection time.
  */
-export function distil(model: Model, end: IncidentEnd = "restored"): Distilled | Unseen {
-  const steps = stepsOf(model);
-  return (steps && exactly(steps, end)) ?? sampled(model, end);
+export function deriveFailoverTiming(
+  model: Model,
+  end: IncidentEndCriterion = "restored",
+): FailoverTiming | FaultNeverDetected {
+  const steps = getFailoverPhases(model);
+  return (steps && deriveExactly(steps, end)) ?? deriveBySampling(model, end);
 }
 
-function exactly(steps: readonly Step[], end: IncidentEnd): Distilled | undefined {
+function deriveExactly(steps: readonly FailoverPhase[], end: IncidentEndCriterion): FailoverTiming | undefined {
   const declared = steps.findIndex(({ ends }) => ends === "detected" || ends === "both");
-  const over = steps.findIndex(({ ends }) => ends === end || (end === "restored" && ends === "both"));
-  if (declared < 0 || (over >= 0 && over < declared)) return undefined;
+  const ended = steps.findIndex(({ ends }) => ends === end || (end === "restored" && ends === "both"));
+  if (declared < 0 || (ended >= 0 && ended < declared)) return undefined;
   if (steps.some(({ ends, chance = 1 }) => ends !== undefined && chance < 1)) return undefined;
-  const detection = lawOfSteps(steps.slice(0, declared + 1));
-  if (detection && over < 0) return { detection, classes: [], sampled: 0 };
-  const letGo = steps.findIndex(({ ends }) => ends === "letGo");
-  const held = letGo < 0 ? undefined : lawOfSteps(steps.slice(declared + 1, letGo + 1));
-  const recovery = lawOfSteps(steps.slice(Math.max(declared, letGo) + 1, over + 1));
-  if (!detection || !recovery || (letGo >= 0 && !held)) return undefined;
+  const detection = sumStepDurationDistributions(steps.slice(0, declared + 1));
+  if (detection && ended < 0) return { detection, classes: [], sampled: 0 };
+  const released = steps.findIndex(({ ends }) => ends === "letGo");
+  const held = released < 0 ? undefined : sumStepDurationDistributions(steps.slice(declared + 1, released + 1));
+  const recovery = sumStepDurationDistributions(steps.slice(Math.max(declared, released) + 1, ended + 1));
+  if (!detection || !recovery || (released >= 0 && !held)) return undefined;
   return { detection, classes: [{ share: 1, detection, held, recovery }], sampled: 0 };
 }
 
-function sampled(model: Model, end: IncidentEnd): Distilled | Unseen {
-  const simulation = new Simulation(model, masterKey(SEED));
-  const played: Times[] = [];
-  for (let replication = 0; replication < INCIDENTS; replication++) {
-    let letGo = Number.NaN;
-    const { detected, [end]: over } = playIncident(simulation, replication, end, (mark, _, at) => {
-      if (mark === Mark.LET_GO) letGo = at;
+function deriveBySampling(model: Model, end: IncidentEndCriterion): FailoverTiming | FaultNeverDetected {
+  const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed(SEED));
+  const sample: Times[] = [];
+  for (let replication = 0; replication < FAILOVER_TIMING_SAMPLE_SIZE; replication++) {
+    let released = Number.NaN;
+    const { detected, [end]: ended } = simulateFailoverIncident(simulation, replication, end, (mark, _, at) => {
+      if (mark === ObserverEventKind.SLOTS_RELEASED) released = at;
     });
     if (Number.isNaN(detected)) return "never detected";
-    const from = Number.isNaN(letGo) ? detected : letGo;
-    played.push({ detection: detected, held: letGo - detected, recovery: Math.max(0, over - from) });
+    const from = Number.isNaN(released) ? detected : released;
+    sample.push({ detection: detected, held: released - detected, recovery: Math.max(0, ended - from) });
   }
-  const detection = lawOf(played.map((times) => times.detection));
-  if (played.some(({ recovery }) => Number.isNaN(recovery))) return { detection, classes: [], sampled: INCIDENTS };
-  played.sort((a, b) => a.detection - b.detection);
-  const count = areCorrelated(played) ? CLASSES : 1;
+  const detection = distributionFromSample(sample.map((times) => times.detection));
+  if (sample.some(({ recovery }) => Number.isNaN(recovery)))
+    return { detection, classes: [], sampled: FAILOVER_TIMING_SAMPLE_SIZE };
+  sample.sort((a, b) => a.detection - b.detection);
+  const count = recoveryCorrelatesWithDetection(sample) ? CLASSES : 1;
   const classes = Array.from({ length: count }, (_, i) =>
-    classOf(played.slice((i * INCIDENTS) / count, ((i + 1) * INCIDENTS) / count), 1 / count),
+    summarizeClass(
+      sample.slice((i * FAILOVER_TIMING_SAMPLE_SIZE) / count, ((i + 1) * FAILOVER_TIMING_SAMPLE_SIZE) / count),
+      1 / count,
+    ),
   );
-  return { detection, classes, sampled: INCIDENTS };
+  return { detection, classes, sampled: FAILOVER_TIMING_SAMPLE_SIZE };
 }
 
-function classOf(played: readonly Times[], share: number): IncidentClass {
-  const isHeld = !played.some(({ held }) => Number.isNaN(held));
+function summarizeClass(sample: readonly Times[], share: number): FailoverTimingVariant {
+  const isHeld = !sample.some(({ held }) => Number.isNaN(held));
   return {
     share,
-    detection: lawOf(played.map(({ detection }) => detection)),
-    held: isHeld ? lawOf(played.map(({ held }) => held)) : undefined,
-    recovery: lawOf(played.map(({ recovery }) => recovery)),
+    detection: distributionFromSample(sample.map(({ detection }) => detection)),
+    held: isHeld ? distributionFromSample(sample.map(({ held }) => held)) : undefined,
+    recovery: distributionFromSample(sample.map(({ recovery }) => recovery)),
   };
 }
 
 /** Returns the empirical distribution of a sample of times, or a constant if they hardly vary. */
-export function lawOf(values: readonly number[]): Law {
-  const law = empirical({ values });
-  if (law.values[law.values.length - 1]! - law.values[0]! >= NARROW) return law;
-  return law.mean < NARROW ? immediate() : deterministic({ value: law.mean });
+export function distributionFromSample(values: readonly number[]): Distribution {
+  const distribution = empirical({ values });
+  if (distribution.values[distribution.values.length - 1]! - distribution.values[0]! >= MIN_SPREAD) return distribution;
+  return distribution.mean < MIN_SPREAD ? immediate() : deterministic({ value: distribution.mean });
 }
 
 type Pair = Pick<Times, "detection" | "recovery">;
@@ -115,16 +122,17 @@ type Pair = Pick<Times, "detection" | "recovery">;
  * Returns whether recovery time depends on detection time: their correlation exceeds four standard errors of
  * independent samples.
  */
-export const areCorrelated = (played: readonly Pair[]): boolean =>
-  Math.abs(correlation(played)) > 4 / Math.sqrt(played.length);
+export const recoveryCorrelatesWithDetection = (sample: readonly Pair[]): boolean =>
+  Math.abs(correlation(sample)) > 4 / Math.sqrt(sample.length);
 
 /** Returns Pearson's correlation coefficient, or 0 if either time does not vary. */
-function correlation(played: readonly Pair[]): number {
-  const mean = (of: (times: Pair) => number) => played.reduce((sum, times) => sum + of(times), 0) / played.length;
+function correlation(sample: readonly Pair[]): number {
+  const mean = (select: (times: Pair) => number) =>
+    sample.reduce((sum, times) => sum + select(times), 0) / sample.length;
   const meanDetection = mean(({ detection }) => detection);
   const meanRecovery = mean(({ recovery }) => recovery);
-  const moment = (of: (x: number, y: number) => number) =>
-    mean(({ detection, recovery }) => of(detection - meanDetection, recovery - meanRecovery));
+  const moment = (select: (x: number, y: number) => number) =>
+    mean(({ detection, recovery }) => select(detection - meanDetection, recovery - meanRecovery));
   const spread = Math.sqrt(moment((x) => x * x) * moment((_, y) => y * y));
-  return spread < NARROW * NARROW ? 0 : moment((x, y) => x * y) / spread;
+  return spread < MIN_SPREAD * MIN_SPREAD ? 0 : moment((x, y) => x * y) / spread;
 }

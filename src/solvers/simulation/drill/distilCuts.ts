@@ -1,29 +1,32 @@
-import type { CutTimeline, PartitionHandling } from "../../../cluster/membership/isolation/partitionHandling.js";
+import type {
+  PartitionFailoverTiming,
+  PlatformPartitionBehavior,
+} from "../../../cluster/membership/isolation/partitionHandling.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { Law } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 import { findFirstInteger } from "../../../kernel/math/bisection.js";
 import { exp, expm1, log1p } from "../../../kernel/math/maths.js";
 import type { Model } from "../../../kernel/model.js";
-import { masterKey } from "../../../kernel/random/streams.js";
-import { remembered } from "../../../kernel/remembered.js";
-import { Simulation } from "../simulation.js";
-import { areCorrelated, INCIDENTS, lawOf } from "./distil.js";
-import { type IncidentEnd, playIncident } from "./incident.js";
+import { deriveRngKeyFromSeed } from "../../../kernel/random/streams.js";
+import { memoize } from "../../../kernel/remembered.js";
+import { StepwiseSimulation } from "../simulation.js";
+import { distributionFromSample, FAILOVER_TIMING_SAMPLE_SIZE, recoveryCorrelatesWithDetection } from "./distil.js";
+import { type IncidentEndCriterion, simulateFailoverIncident } from "./incident.js";
 
 /** A platform's incident model for one kind of network cut. Without a duration the cut never ends. */
-export interface CutModels {
+export interface PartitionIncidentModels {
   /** The servers alone. */
   servers(lasts?: number): Model;
   /** The servers, and the clients too if the outage lasts until they are back. */
   whole(lasts?: number): Model;
-  readonly end: IncidentEnd;
+  readonly end: IncidentEndCriterion;
 }
 
 /** What a platform does about one kind of network cut. */
-export interface CutTiming extends Pick<PartitionHandling, "failsOver" | "recovery"> {
+export interface PartitionResponseTiming extends Pick<PlatformPartitionBehavior, "failsOver" | "recovery"> {
   /** The sample. Without a failover, detection stands for the point of no return. Empty if the cut is never detected. */
   readonly trials: readonly Trial[];
-  readonly timelines: readonly CutTimeline[];
+  readonly timelines: readonly PartitionFailoverTiming[];
   /** No cut that lasts longer than this many seconds needs to be tried to see the service come back without a failover. */
   readonly longestHarmless: number;
 }
@@ -32,7 +35,7 @@ export interface CutTiming extends Pick<PartitionHandling, "failsOver" | "recove
 interface Trial {
   readonly detected: number;
   readonly noReturn: number;
-  readonly over: number;
+  readonly ended: number;
 }
 
 const TRIALS = 1024;
@@ -43,40 +46,44 @@ const CLASSES = 8;
 /** If there is never a failover, cuts longer than this many seconds are assumed to end the same way. */
 const LONG_CUT = 600;
 
-const simulate = (model: Model): Simulation => new Simulation(model, masterKey("cuts"));
+const simulate = (model: Model): StepwiseSimulation => new StepwiseSimulation(model, deriveRngKeyFromSeed("cuts"));
 
 /**
  * Samples the timing of a cut from a platform's incident model, with a fixed seed. The model is treated as a black box: each trial is
  * replayed with common random numbers under cuts of different durations, to find the shortest that still causes a failover.
  */
-export function distilCut({ servers, whole, end }: CutModels): CutTiming {
+export function derivePartitionResponseTiming({
+  servers,
+  whole,
+  end,
+}: PartitionIncidentModels): PartitionResponseTiming {
   const endless = simulate(whole());
-  const incidents = Array.from({ length: TRIALS }, (_, trial) => playIncident(endless, trial, end));
+  const incidents = Array.from({ length: TRIALS }, (_, trial) => simulateFailoverIncident(endless, trial, end));
   const detections = incidents.map(({ detected }) => detected).filter((time) => !Number.isNaN(time));
   const failovers = [...incidents.entries()].filter(([, incident]) => !Number.isNaN(incident[end]));
   if (2 * failovers.length < TRIALS) {
     const trials =
-      2 * detections.length < TRIALS ? [] : detections.map((time) => ({ detected: time, noReturn: time, over: time }));
+      2 * detections.length < TRIALS ? [] : detections.map((time) => ({ detected: time, noReturn: time, ended: time }));
     const longestHarmless = Math.max(LONG_CUT, 2 * Math.max(0, ...detections));
     return { failsOver: false, recovery: immediate(), longestHarmless, trials, timelines: buildTimelines(trials) };
   }
 
   const step = Math.max(...failovers.map(([, { restored }]) => restored)) / GRID;
-  const lasting = remembered((cut: number) => simulate(servers(cut * step)));
+  const lasting = memoize((cut: number) => simulate(servers(cut * step)));
   let [steps, lag] = [0, 0];
   const trials = failovers.map(([trial, incident]): Trial => {
-    const { detected, [end]: over } = incident;
-    const failsOver = (cut: number) => !playIncident(lasting(cut), trial).kept;
+    const { detected, [end]: ended } = incident;
+    const failsOver = (cut: number) => !simulateFailoverIncident(lasting(cut), trial).kept;
     const detectedStep = Math.ceil(detected / step);
     // The point of no return usually follows detection by the same lag as in the previous trial, or comes at the same
     // time as there.
     steps = findFirst(failsOver, [detectedStep + lag, steps]);
     lag = steps - detectedStep;
-    return { detected, noReturn: lag === 0 ? detected : Math.min(over, (steps - 0.5) * step), over };
+    return { detected, noReturn: lag === 0 ? detected : Math.min(ended, (steps - 0.5) * step), ended };
   });
   return {
     failsOver: true,
-    recovery: lawOf(trials.map(recoveryIn)),
+    recovery: distributionFromSample(trials.map(recoveryTime)),
     longestHarmless: Math.max(...trials.map(({ noReturn }) => noReturn)),
     trials,
     timelines: buildTimelines(trials),
@@ -95,44 +102,44 @@ function findFirst(holds: (steps: number) => boolean, guesses: readonly number[]
   return findFirstInteger(below, first, holds);
 }
 
-const decisionIn = ({ detected, noReturn }: Trial): number => Math.max(detected, noReturn);
-const recoveryIn = (trial: Trial): number => Math.max(0, trial.over - decisionIn(trial));
+const decisionTime = ({ detected, noReturn }: Trial): number => Math.max(detected, noReturn);
+const recoveryTime = (trial: Trial): number => Math.max(0, trial.ended - decisionTime(trial));
 
-const UNDETECTED: CutTimeline = { share: 1, commitsFirst: false, recovery: immediate() };
+const UNDETECTED: PartitionFailoverTiming = { share: 1, commitsFirst: false, recovery: immediate() };
 
-function buildTimelines(trials: readonly Trial[]): CutTimeline[] {
+function buildTimelines(trials: readonly Trial[]): PartitionFailoverTiming[] {
   if (trials.length === 0) return [UNDETECTED];
   const commitsFirst = ({ noReturn, detected }: Trial) => noReturn < detected;
   return [trials.filter((trial) => !commitsFirst(trial)), trials.filter(commitsFirst)]
     .flatMap(splitIfCorrelated)
-    .map((some) => summarize(some, some.length / trials.length, commitsFirst(some[0]!)));
+    .map((group) => summarize(group, group.length / trials.length, commitsFirst(group[0]!)));
 }
 
 function splitIfCorrelated(trials: readonly Trial[]): Trial[][] {
   if (trials.length === 0) return [];
-  const sorted = trials.toSorted((a, b) => decisionIn(a) - decisionIn(b));
-  const pairs = sorted.map((trial) => ({ detection: decisionIn(trial), recovery: recoveryIn(trial) }));
-  const count = areCorrelated(pairs) ? CLASSES : 1;
+  const sorted = trials.toSorted((a, b) => decisionTime(a) - decisionTime(b));
+  const pairs = sorted.map((trial) => ({ detection: decisionTime(trial), recovery: recoveryTime(trial) }));
+  const count = recoveryCorrelatesWithDetection(pairs) ? CLASSES : 1;
   const border = (i: number) => Math.floor((i * sorted.length) / count);
   return Array.from({ length: count }, (_, i) => sorted.slice(border(i), border(i + 1)));
 }
 
-function summarize(trials: readonly Trial[], share: number, commitsFirst: boolean): CutTimeline {
-  const second = lawOf(trials.map(({ detected, noReturn }) => Math.abs(detected - noReturn)));
+function summarize(trials: readonly Trial[], share: number, commitsFirst: boolean): PartitionFailoverTiming {
+  const second = distributionFromSample(trials.map(({ detected, noReturn }) => Math.abs(detected - noReturn)));
   return {
     share,
-    first: lawOf(trials.map(({ detected, noReturn }) => Math.min(detected, noReturn))),
+    first: distributionFromSample(trials.map(({ detected, noReturn }) => Math.min(detected, noReturn))),
     second: second.kind === "immediate" ? undefined : second,
     commitsFirst,
-    recovery: lawOf(trials.map(recoveryIn)),
+    recovery: distributionFromSample(trials.map(recoveryTime)),
   };
 }
 
 /** Faults with one outcome: their share, their duration, and the timelines that they follow. */
-export interface SampledOutcome {
+export interface PartitionOutcomeShare {
   readonly share: number;
-  readonly repair: Law;
-  readonly timelines: readonly CutTimeline[];
+  readonly repair: Distribution;
+  readonly timelines: readonly PartitionFailoverTiming[];
 }
 
 /**
@@ -146,31 +153,34 @@ const NEGLIGIBLE = 1e-9;
  * Divides the faults of a given duration into those that end before the point of no return and those that do not, with the conditional
  * distributions of both. Returns undefined if the race is not close, or if the platform never acts.
  */
-export function splitByOutcome({ trials }: CutTiming, duration: Law): SampledOutcome[] | undefined {
-  const deadline = trials.length > 0 ? lawOf(trials.map(({ noReturn }) => noReturn)) : undefined;
+export function splitPartitionsByFailover(
+  { trials }: PartitionResponseTiming,
+  duration: Distribution,
+): PartitionOutcomeShare[] | undefined {
+  const deadline = trials.length > 0 ? distributionFromSample(trials.map(({ noReturn }) => noReturn)) : undefined;
   if (!deadline || duration.mean > FAR_LONGER * deadline.mean) return undefined;
   const outlasts = (time: number) => exp(-duration.cumulativeHazard(time));
   const share = trials.reduce((sum, { noReturn }) => sum + outlasts(noReturn), 0) / trials.length;
-  const durations = listQuantiles(duration, 1, INCIDENTS);
+  const durations = listQuantiles(duration, 1, FAILOVER_TIMING_SAMPLE_SIZE);
   const isBrief = (time: number) => exp(-deadline.cumulativeHazard(time));
-  const given = (own: number, weight: (time: number) => number): Law => {
+  const conditional = (own: number, weight: (time: number) => number): Distribution => {
     const sample = own < 1 ? resample(durations, weight) : [];
-    return sample.length > 0 ? lawOf(sample) : duration;
+    return sample.length > 0 ? distributionFromSample(sample) : duration;
   };
-  const brief = (): SampledOutcome => {
+  const brief = (): PartitionOutcomeShare => {
     const isEverDetected = trials.some(({ detected, noReturn }) => detected < noReturn && outlasts(detected) > 0);
-    const first = isEverDetected ? lawOf(trials.map(({ detected }) => detected)) : undefined;
+    const first = isEverDetected ? distributionFromSample(trials.map(({ detected }) => detected)) : undefined;
     return {
       share: 1 - share,
-      repair: given(1 - share, isBrief),
+      repair: conditional(1 - share, isBrief),
       timelines: [{ ...UNDETECTED, first, outcome: "brief" }],
     };
   };
-  const lasting = (): SampledOutcome => ({
+  const lasting = (): PartitionOutcomeShare => ({
     share,
-    repair: given(share, (time) => 1 - isBrief(time)),
-    timelines: buildTimelines(resample(trials, ({ noReturn }) => outlasts(noReturn))).map((one) => ({
-      ...one,
+    repair: conditional(share, (time) => 1 - isBrief(time)),
+    timelines: buildTimelines(resample(trials, ({ noReturn }) => outlasts(noReturn))).map((timeline) => ({
+      ...timeline,
       outcome: "lasting",
     })),
   });
@@ -202,31 +212,32 @@ const TRIALS_EACH = 32;
  * Samples the time from the end of a cut that caused no failover until the service is back. That depends on how long the cut was, as
  * clients back off, so it is sampled under the durations that the scenario's cuts have.
  */
-export function distilResumption(
-  { whole, end }: CutModels,
-  { longestHarmless, failsOver }: CutTiming,
-  durations: readonly Law[],
-): PartitionHandling["resumption"] {
+export function derivePostPartitionResumeTime(
+  { whole, end }: PartitionIncidentModels,
+  { longestHarmless, failsOver }: PartitionResponseTiming,
+  durations: readonly Distribution[],
+): PlatformPartitionBehavior["resumption"] {
   const undetected: number[] = [];
   const detected: number[] = [];
-  const lasting = remembered((lasts: number) => simulate(whole(lasts)));
+  const lasting = memoize((lasts: number) => simulate(whole(lasts)));
   const tried = durations.flatMap((duration) =>
     listQuantiles(duration, failsOver ? -expm1(-duration.cumulativeHazard(longestHarmless)) : 1, QUANTILES),
   );
   for (const [i, duration] of tried.entries()) {
     const lasts = Math.min(duration, longestHarmless);
     for (let trial = 0; trial < TRIALS_EACH; trial++) {
-      const incident = playIncident(lasting(lasts), i * TRIALS_EACH + trial, end);
+      const incident = simulateFailoverIncident(lasting(lasts), i * TRIALS_EACH + trial, end);
       if (!incident.kept || Number.isNaN(incident[end])) continue;
       (incident.detected < lasts ? detected : undetected).push(Math.max(0, incident[end] - lasts));
     }
   }
-  const orElse = (own: number[], other: number[]): Law => lawOf(own.length > 0 ? own : other.length > 0 ? other : [0]);
+  const orElse = (own: number[], other: number[]): Distribution =>
+    distributionFromSample(own.length > 0 ? own : other.length > 0 ? other : [0]);
   return { undetected: orElse(undetected, detected), detected: orElse(detected, undetected) };
 }
 
 /** Evenly spaced quantiles of the lower part of a distribution, which has the given probability; none if that is zero. */
-function listQuantiles(distribution: Law, part: number, count: number): number[] {
+function listQuantiles(distribution: Distribution, part: number, count: number): number[] {
   if (part === 0) return [];
   return Array.from({ length: count }, (_, i) => distribution.inverseHazard(-log1p((-part * (i + 0.5)) / count)));
 }

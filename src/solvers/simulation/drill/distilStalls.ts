@@ -1,23 +1,28 @@
-import type { Law } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/law.js";
 import { exp } from "../../../kernel/math/maths.js";
 import type { Model } from "../../../kernel/model.js";
-import { masterKey } from "../../../kernel/random/streams.js";
-import { Simulation } from "../simulation.js";
-import { INCIDENTS, lawOf } from "./distil.js";
-import { type IncidentEnd, playIncident } from "./incident.js";
+import { deriveRngKeyFromSeed } from "../../../kernel/random/streams.js";
+import { StepwiseSimulation } from "../simulation.js";
+import { distributionFromSample, FAILOVER_TIMING_SAMPLE_SIZE } from "./distil.js";
+import { type IncidentEndCriterion, simulateFailoverIncident } from "./incident.js";
 
 /** The two ways in which a transient fault can end, each with its probability; absent if it never occurred. */
-export interface DistilledStalls {
-  readonly riddenOut?: { readonly share: number; readonly outage: Law };
+export interface TransientFaultOutcomes {
+  readonly riddenOut?: { readonly share: number; readonly outage: Distribution };
   /** The cluster reacted. `recovery` and `left` (the fault's remaining duration) are measured from detection. */
-  readonly actedOn?: { readonly share: number; readonly detection: Law; readonly recovery: Law; readonly left: Law };
+  readonly actedOn?: {
+    readonly share: number;
+    readonly detection: Distribution;
+    readonly recovery: Distribution;
+    readonly left: Distribution;
+  };
 }
 
-interface Played {
+interface StallTrial {
   readonly weight: number;
-  readonly lasts: number;
+  readonly duration: number;
   readonly detected: number;
-  readonly over: number;
+  readonly ended: number;
 }
 
 /**
@@ -31,60 +36,66 @@ const HAZARD_STEP = 0.04;
  * Simulates transient faults whose durations follow a distribution, with a fixed seed, and splits them by whether the
  * cluster reacted.
  */
-export function distilStalls(lengths: Law, incidentOf: (lasts: number) => Model, end: IncidentEnd): DistilledStalls {
-  const kept: Played[] = [];
-  const lost: Played[] = [];
-  const shares = sharesOf(lengths);
-  const each = Math.ceil(INCIDENTS / shares.size);
-  for (const [lasts, share] of shares) {
-    const simulation = new Simulation(incidentOf(lasts), masterKey("stalls"));
-    for (let i = 0; i < each; i++) {
-      const incident = playIncident(simulation, kept.length + lost.length, end);
+export function simulateTransientFaultOutcomes(
+  lengths: Distribution,
+  createIncident: (duration: number) => Model,
+  end: IncidentEndCriterion,
+): TransientFaultOutcomes {
+  const kept: StallTrial[] = [];
+  const lost: StallTrial[] = [];
+  const shares = discretize(lengths);
+  const trialsEach = Math.ceil(FAILOVER_TIMING_SAMPLE_SIZE / shares.size);
+  for (const [duration, share] of shares) {
+    const simulation = new StepwiseSimulation(createIncident(duration), deriveRngKeyFromSeed("stalls"));
+    for (let i = 0; i < trialsEach; i++) {
+      const incident = simulateFailoverIncident(simulation, kept.length + lost.length, end);
       // If no node can take over, the service returns when its node does.
       const isStuck = Number.isNaN(incident[end]);
-      const played = {
-        weight: share / each,
-        lasts,
+      const trial = {
+        weight: share / trialsEach,
+        duration,
         detected: incident.detected,
-        over: isStuck ? lasts : incident[end],
+        ended: isStuck ? duration : incident[end],
       };
-      (incident.kept || isStuck ? kept : lost).push(played);
+      (incident.kept || isStuck ? kept : lost).push(trial);
     }
   }
   return {
-    ...(kept.length > 0 && { riddenOut: { share: weightOf(kept), outage: weighted(kept, ({ over }) => over) } }),
+    ...(kept.length > 0 && {
+      riddenOut: { share: totalWeight(kept), outage: weightedDistribution(kept, ({ ended }) => ended) },
+    }),
     ...(lost.length > 0 && {
       actedOn: {
-        share: weightOf(lost),
-        detection: weighted(lost, ({ detected }) => detected),
-        recovery: weighted(lost, ({ detected, over }) => Math.max(0, over - detected)),
-        left: weighted(lost, ({ detected, lasts }) => Math.max(0, lasts - detected)),
+        share: totalWeight(lost),
+        detection: weightedDistribution(lost, ({ detected }) => detected),
+        recovery: weightedDistribution(lost, ({ detected, ended }) => Math.max(0, ended - detected)),
+        left: weightedDistribution(lost, ({ detected, duration }) => Math.max(0, duration - detected)),
       },
     }),
   };
 }
 
 /** Returns representative durations and the probability that each stands for. */
-function sharesOf(lengths: Law): Map<number, number> {
-  const beyond = (step: number) => (step < LENGTHS ? exp(-step * HAZARD_STEP) : 0);
+function discretize(lengths: Distribution): Map<number, number> {
+  const tail = (step: number) => (step < LENGTHS ? exp(-step * HAZARD_STEP) : 0);
   const shares = new Map<number, number>();
   for (let step = 0; step < LENGTHS; step++) {
-    const lasts = lengths.inverseHazard((step + 0.5) * HAZARD_STEP);
-    shares.set(lasts, (shares.get(lasts) ?? 0) + beyond(step) - beyond(step + 1));
+    const duration = lengths.inverseHazard((step + 0.5) * HAZARD_STEP);
+    shares.set(duration, (shares.get(duration) ?? 0) + tail(step) - tail(step + 1));
   }
   return shares;
 }
 
-const weightOf = (played: readonly Played[]): number => played.reduce((sum, { weight }) => sum + weight, 0);
+const totalWeight = (trials: readonly StallTrial[]): number => trials.reduce((sum, { weight }) => sum + weight, 0);
 
 /** Returns the empirical distribution of a time, with each trial repeated in proportion to its weight. */
-function weighted(played: readonly Played[], timeOf: (one: Played) => number): Law {
-  const whole = weightOf(played);
+function weightedDistribution(trials: readonly StallTrial[], getTime: (trial: StallTrial) => number): Distribution {
+  const total = totalWeight(trials);
   const times: number[] = [];
   let below = 0;
-  for (const one of played.toSorted((a, b) => timeOf(a) - timeOf(b))) {
-    below += one.weight / whole;
-    while (times.length + 0.5 < below * INCIDENTS) times.push(timeOf(one));
+  for (const trial of trials.toSorted((a, b) => getTime(a) - getTime(b))) {
+    below += trial.weight / total;
+    while (times.length + 0.5 < below * FAILOVER_TIMING_SAMPLE_SIZE) times.push(getTime(trial));
   }
-  return lawOf(times);
+  return distributionFromSample(times);
 }

@@ -1,17 +1,17 @@
-import { Mark } from "../../../cluster/vocabulary.js";
+import { ObserverEventKind } from "../../../cluster/vocabulary.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { haveEqualElements } from "../../../kernel/collections.js";
 import type { Model } from "../../../kernel/model.js";
-import { TooMuch } from "../../../kernel/tooMuch.js";
-import type { World } from "../../../kernel/world.js";
-import { Simulation } from "../simulation.js";
-import { type Ear, overheard } from "./overheard.js";
-import { type Appointment, scheduled, withoutClocks } from "./schedule.js";
+import { ComputationTooLargeError } from "../../../kernel/tooMuch.js";
+import type { WorldState } from "../../../kernel/world.js";
+import { StepwiseSimulation } from "../simulation.js";
+import { type ActivityListener, withActivityListener } from "./overheard.js";
+import { type ScheduledActivity, withoutRandomFailures, withScheduledActivities } from "./schedule.js";
 
 /** What happened to one injected fault of an experiment. Times are in seconds from the start; +Infinity means never. */
-export interface FaultPlayed {
+export interface InjectedFaultResult {
   /** Index of the fault injection. */
-  readonly strike: number;
+  readonly injection: number;
   readonly at: number;
   /** The members that were hit, and how many of them it took down. */
   readonly hit: readonly number[];
@@ -29,7 +29,7 @@ export interface FaultPlayed {
 }
 
 /** The rewards of a model over time: `rows[i]` holds from `times[i]` until `times[i + 1]`. */
-export interface Trajectory {
+export interface RewardTrajectory {
   readonly times: readonly number[];
   readonly rows: readonly Float64Array[];
   /** The time at which the last row ends. */
@@ -37,35 +37,35 @@ export interface Trajectory {
 }
 
 /** The outcome of one simulated trial of a fault-injection experiment. */
-export interface Playing {
-  readonly faults: readonly FaultPlayed[];
-  readonly trajectory: Trajectory;
+export interface FaultInjectionTrialResult {
+  readonly faults: readonly InjectedFaultResult[];
+  readonly trajectory: RewardTrajectory;
   /** The times at which data was lost during the experiment. */
   readonly dataLosses: readonly number[];
   /** False if a recovery was still outstanding when the trial hit the event limit. */
-  readonly over: boolean;
+  readonly isComplete: boolean;
 }
 
 /** A fault-injection experiment on a model, which need not be a cluster. */
-export interface DrillPlan<W extends World> {
+export interface FaultInjectionSpec<W extends WorldState> {
   readonly model: Model<W>;
   /** The activity whose subjects are the fault injections. */
-  readonly strike: number;
+  readonly injection: number;
   /** Index of the reward that measures how much load the service carries. */
   readonly carried: number;
-  readonly appointments: readonly Appointment[];
+  readonly appointments: readonly ScheduledActivity[];
   /** Length of the experiment in seconds. Recoveries that finish later are still followed to their end. */
-  readonly lasts: number;
+  readonly duration: number;
   /** Whether random failure clocks also run. */
   readonly background: boolean;
 }
 
 interface OpenFault {
-  readonly strike: number;
+  readonly injection: number;
   readonly at: number;
   readonly hit: number[];
   /** Members that are down and not yet detected. */
-  readonly unseen: Set<number>;
+  readonly undetected: Set<number>;
   readonly before: number;
   downed: number;
   detected: number;
@@ -75,64 +75,68 @@ interface OpenFault {
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
-const MOST_EVENTS = 1_000_000;
+const MAX_EVENTS = 1_000_000;
 
 /**
  * Simulates trials of a model under a schedule of injected faults, optionally with a listener for tracing. It knows
  * only marks and rewards, nothing about clusters.
  */
-export class DrillReading<W extends World> {
-  readonly simulation: Simulation<W>;
-  private readonly plan: DrillPlan<W>;
+export class FaultInjectionSimulator<W extends WorldState> {
+  readonly simulation: StepwiseSimulation<W>;
+  private readonly setup: FaultInjectionSpec<W>;
   private readonly row: Float64Array;
   private faults: OpenFault[] = [];
   private dataLosses: number[] = [];
   private times: number[] = [];
   private rows: Float64Array[] = [];
   /** The fault whose handler is running. */
-  private striking: OpenFault | undefined;
-  private teller: Ear<W> = {};
+  private injecting: OpenFault | undefined;
+  private listener: ActivityListener<W> = {};
   /** Whether the current step changed anything. Most heartbeats do not. */
-  private stirred = false;
+  private hasChanged = false;
 
-  constructor(plan: DrillPlan<W>, master: Int32Array) {
-    this.plan = plan;
-    this.row = new Float64Array(plan.model.levels.length);
-    const model = overheard(plan.background ? plan.model : withoutClocks(plan.model), {
+  constructor(setup: FaultInjectionSpec<W>, master: Int32Array) {
+    this.setup = setup;
+    this.row = new Float64Array(setup.model.levels.length);
+    const model = withActivityListener(setup.background ? setup.model : withoutRandomFailures(setup.model), {
       before: (activity, subject, world) => {
-        if (activity === plan.strike) this.begin(subject);
-        this.teller.before?.(activity, subject, world);
+        if (activity === setup.injection) this.begin(subject);
+        this.listener.before?.(activity, subject, world);
       },
-      after: (activity, subject, world, stirs) => {
-        this.striking = undefined;
-        this.stirred ||= stirs;
-        this.teller.after?.(activity, subject, world, stirs);
+      after: (activity, subject, world, changed) => {
+        this.injecting = undefined;
+        this.hasChanged ||= changed;
+        this.listener.after?.(activity, subject, world, changed);
       },
     });
-    this.simulation = new Simulation(scheduled(model, plan.appointments), master);
-    this.simulation.listener = { heard: (mark, subject) => this.heard(mark, subject) };
+    this.simulation = new StepwiseSimulation(withScheduledActivities(model, setup.appointments), master);
+    this.simulation.listener = { onMark: (mark, subject) => this.onMark(mark, subject) };
   }
 
   /** Runs one trial. `onSettled` is called before time advances after any observable change. */
-  play(replication: number, teller: Ear<W> = {}, settled: () => void = () => {}): Playing {
-    const { simulation, plan } = this;
+  runTrial(
+    replication: number,
+    listener: ActivityListener<W> = {},
+    onSettled: () => void = () => {},
+  ): FaultInjectionTrialResult {
+    const { simulation, setup } = this;
     this.faults = [];
     this.dataLosses = [];
     this.times = [];
     this.rows = [];
-    this.teller = teller;
+    this.listener = listener;
     simulation.reset(replication);
-    this.look();
-    settled();
-    while (simulation.due < plan.lasts && simulation.events < MOST_EVENTS) {
+    this.recordRewards();
+    onSettled();
+    while (simulation.due < setup.duration && simulation.events < MAX_EVENTS) {
       if (!this.step()) continue;
-      this.look();
-      settled();
+      this.recordRewards();
+      onSettled();
     }
-    if (simulation.due < plan.lasts) this.requireSettled();
-    const trajectory = { times: this.times, rows: this.rows, end: plan.lasts };
-    this.follow(settled);
-    return { faults: this.faults, trajectory, dataLosses: this.dataLosses, over: this.isOver() };
+    if (simulation.due < setup.duration) this.requireSettled();
+    const trajectory = { times: this.times, rows: this.rows, end: setup.duration };
+    this.followRecoveries(onSettled);
+    return { faults: this.faults, trajectory, dataLosses: this.dataLosses, isComplete: this.isOver() };
   }
 
   /**
@@ -142,77 +146,77 @@ export class DrillReading<W extends World> {
    * @throws TooLargeError
    */
   private requireSettled(): void {
-    const { appointments, background, lasts } = this.plan;
+    const { appointments, background, duration } = this.setup;
     const { now } = this.simulation;
     const isDue = appointments.some(({ at, every }) => every !== undefined || at > now);
     if (!isDue && !background && this.times.at(-1)! <= now / 2) return;
-    throw new TooMuch(
-      `the experiment reaches the limit of ${MOST_EVENTS} events after ${formatDuration(Number(now.toPrecision(2)))} of ` +
-        `${formatDuration(lasts)}; shorten experiment.lasts, or repeat faults and heartbeats less often`,
+    throw new ComputationTooLargeError(
+      `the experiment reaches the limit of ${MAX_EVENTS} events after ${formatDuration(Number(now.toPrecision(2)))} of ` +
+        `${formatDuration(duration)}; shorten experiment.lasts, or repeat faults and heartbeats less often`,
     );
   }
 
   /** Continues after the end of the experiment, when new faults no longer count but earlier ones may still recover. */
-  private follow(settled: () => void): void {
+  private followRecoveries(onSettled: () => void): void {
     const { simulation } = this;
-    while (!this.isOver() && simulation.events < MOST_EVENTS) {
+    while (!this.isOver() && simulation.events < MAX_EVENTS) {
       if (!this.step()) continue;
-      this.recoveries();
-      settled();
+      this.checkRecoveries();
+      onSettled();
     }
   }
 
   /** Fires the next activities. Returns false if nothing changed. */
   private step(): boolean {
-    this.stirred = false;
+    this.hasChanged = false;
     this.simulation.step();
-    return this.stirred;
+    return this.hasChanged;
   }
 
   private isOver(): boolean {
     return this.simulation.due === NEVER || this.faults.every((fault) => fault.recovered < NEVER);
   }
 
-  private begin(strike: number): void {
+  private begin(injection: number): void {
     const { now } = this.simulation;
-    const before = this.row[this.plan.carried]!;
-    this.striking = {
-      strike,
+    const before = this.row[this.setup.carried]!;
+    this.injecting = {
+      injection,
       at: now,
       hit: [],
-      unseen: new Set(),
+      undetected: new Set(),
       before,
       downed: 0,
       detected: NEVER,
       recovered: NEVER,
       late: false,
     };
-    if (now < this.plan.lasts) this.faults.push(this.striking);
+    if (now < this.setup.duration) this.faults.push(this.injecting);
   }
 
-  private heard(mark: number, subject: number): void {
+  private onMark(mark: number, subject: number): void {
     const { now } = this.simulation;
-    if (mark === Mark.STRUCK) this.striking?.hit.push(subject);
-    else if (mark === Mark.FAULT) this.tookDown(subject);
-    else if (mark === Mark.REGROUPED) this.regrouped();
-    else if (mark >= Mark.DATA_LOST && now < this.plan.lasts) this.dataLosses.push(now);
-    else if (mark === Mark.DETECTED) for (const fault of this.faults) declared(fault, subject, now);
+    if (mark === ObserverEventKind.FAULT_INJECTED) this.injecting?.hit.push(subject);
+    else if (mark === ObserverEventKind.FAULT) this.onMemberDown(subject);
+    else if (mark === ObserverEventKind.REGROUPED) this.onRegrouped();
+    else if (mark >= ObserverEventKind.DATA_LOST && now < this.setup.duration) this.dataLosses.push(now);
+    else if (mark === ObserverEventKind.DETECTED) for (const fault of this.faults) noteDetection(fault, subject, now);
   }
 
-  private regrouped(): void {
+  private onRegrouped(): void {
     const latest = this.faults.at(-1);
     if (latest && latest.downed === 0 && latest.detected === NEVER) latest.detected = this.simulation.now;
   }
 
-  private tookDown(member: number): void {
-    if (!this.striking) return;
-    this.striking.downed++;
-    this.striking.unseen.add(member);
+  private onMemberDown(member: number): void {
+    if (!this.injecting) return;
+    this.injecting.downed++;
+    this.injecting.undetected.add(member);
   }
 
   /** Records the rewards after all events of one instant. */
-  private look(): void {
-    this.recoveries();
+  private recordRewards(): void {
+    this.checkRecoveries();
     const { row, times, rows, simulation } = this;
     if (rows.length > 0 && haveEqualElements(row, rows[rows.length - 1]!)) return;
     if (times.at(-1) === simulation.now) {
@@ -223,10 +227,10 @@ export class DrillReading<W extends World> {
     rows.push(row.slice());
   }
 
-  private recoveries(): void {
-    const { simulation, row, plan } = this;
+  private checkRecoveries(): void {
+    const { simulation, row, setup } = this;
     simulation.model.measure(simulation.world, row);
-    const carried = row[plan.carried]!;
+    const carried = row[setup.carried]!;
     const latest = this.faults.at(-1);
     if (latest && carried < latest.before && latest.recovered === latest.at && !latest.late) {
       latest.late = true;
@@ -238,6 +242,6 @@ export class DrillReading<W extends World> {
   }
 }
 
-function declared(fault: OpenFault, subject: number, now: number): void {
-  if (fault.unseen.delete(subject) && fault.unseen.size === 0) fault.detected = now;
+function noteDetection(fault: OpenFault, subject: number, now: number): void {
+  if (fault.undetected.delete(subject) && fault.undetected.size === 0) fault.detected = now;
 }

@@ -1,9 +1,9 @@
-import { Mark } from "../../../cluster/vocabulary.js";
-import { DOWN } from "../../../kernel/model.js";
-import type { Simulation } from "../simulation.js";
+import { ObserverEventKind } from "../../../cluster/vocabulary.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/model.js";
+import type { StepwiseSimulation } from "../simulation.js";
 
 /** The timeline of one simulated incident, in seconds from the fault; NaN for what did not happen. */
-export interface Incident {
+export interface FailoverMilestoneTimes {
   readonly detected: number;
   /** When the service was restored; 0 if it was never down. */
   readonly restored: number;
@@ -16,38 +16,39 @@ export interface Incident {
 }
 
 /** When an incident counts as over: when the service is restored, or when its clients are served again. */
-export type IncidentEnd = "restored" | "reached";
+export type IncidentEndCriterion = "restored" | "reached";
 
-const MOST_EVENTS = 1_000_000;
+const MAX_EVENTS = 1_000_000;
 
 /**
  * Simulates one incident of a failover protocol to its end. `onMark` receives every mark with the seconds since the
  * fault.
  */
-export function playIncident(
-  simulation: Simulation,
+export function simulateFailoverIncident(
+  simulation: StepwiseSimulation,
   replication: number,
-  end: IncidentEnd = "restored",
-  hear: (mark: number, subject: number, at: number) => void = () => {},
-): Incident {
+  end: IncidentEndCriterion = "restored",
+  onMark: (mark: number, subject: number, at: number) => void = () => {},
+): FailoverMilestoneTimes {
   const { model } = simulation;
-  const levels = new Float64Array(model.levels.length);
+  const rewards = new Float64Array(model.levels.length);
   const at = { detected: Number.NaN, restored: Number.NaN, reached: Number.NaN };
   let down = 0;
   let kept = false;
   simulation.listener = {
-    heard(mark, subject) {
-      hear(mark, subject, simulation.now);
-      kept ||= mark === Mark.KEPT;
-      const what = WHEN[mark];
-      if (what && Number.isNaN(at[what])) at[what] = simulation.now;
+    onMark(mark, subject) {
+      onMark(mark, subject, simulation.now);
+      kept ||= mark === ObserverEventKind.RESTORED_IN_PLACE;
+      const field = FIELD_BY_MARK[mark];
+      if (field && Number.isNaN(at[field])) at[field] = simulation.now;
     },
   };
   simulation.reset(replication);
-  while (Number.isNaN(at[end]) && simulation.events < MOST_EVENTS) {
-    model.measure(simulation.world, levels);
+  while (Number.isNaN(at[end]) && simulation.events < MAX_EVENTS) {
+    model.measure(simulation.world, rewards);
     // If nothing is due any more, the current state lasts forever.
-    if (levels[DOWN]! > 0) down += levels[DOWN]! * (simulation.due - simulation.now);
+    if (rewards[SYSTEM_DOWN_REWARD_INDEX]! > 0)
+      down += rewards[SYSTEM_DOWN_REWARD_INDEX]! * (simulation.due - simulation.now);
     if (simulation.due === Number.POSITIVE_INFINITY) break;
     simulation.step();
   }
@@ -55,8 +56,8 @@ export function playIncident(
   return unharmed ? { ...at, restored: 0, reached: 0, down, kept } : { ...at, down, kept };
 }
 
-const WHEN: Readonly<Record<number, "detected" | "restored" | "reached">> = {
-  [Mark.DETECTED]: "detected",
-  [Mark.RESTORED]: "restored",
-  [Mark.REACHED]: "reached",
+const FIELD_BY_MARK: Readonly<Record<number, "detected" | "restored" | "reached">> = {
+  [ObserverEventKind.DETECTED]: "detected",
+  [ObserverEventKind.RESTORED]: "restored",
+  [ObserverEventKind.CLIENTS_RECOVERED]: "reached",
 };

@@ -2,4 +2,4 @@
  * `entry.ts` and its imports compiled to a WebAssembly module, in base64. The build fills it in, except for the web
  * page.
  */
-export const COMPILED: string = "";
+export const ENGINE_WASM_BASE64: string = "";

@@ -1,38 +1,38 @@
-import type { Bill } from "../observers/paths.js";
-import { COMPILED } from "./compiled.js";
+import type { OutageBilling } from "../observers/paths.js";
+import { ENGINE_WASM_BASE64 } from "./compiled.js";
 import * as entry from "./entry.js";
-import type { Host } from "./runner.js";
-import type { Accounts } from "./sums.js";
+import type { EngineHost } from "./runner.js";
+import type { WorkloadTrackerHooks } from "./sums.js";
 
 /** Returns an array of the engine. Call it at each use, because WebAssembly memory moves when it grows. */
-export type Shared<Numbers> = () => Numbers;
+export type EngineMemoryViewGetter<Numbers> = () => Numbers;
 
 /** The functions of `entry.ts`, running as WebAssembly or as JavaScript. Both give identical results. */
-export interface Engine {
+export interface SimulationEngine {
   readonly calls: typeof entry;
-  ints(array: Int32Array): Shared<Int32Array>;
-  floats(array: Float64Array): Shared<Float64Array>;
+  ints(array: Int32Array): EngineMemoryViewGetter<Int32Array>;
+  floats(array: Float64Array): EngineMemoryViewGetter<Float64Array>;
   /** Sets the objects that subsequent engine calls call back into. */
-  serve(host: Host, books: Bill & Accounts): void;
+  setCallbacks(host: EngineHost, accounting: OutageBilling & WorkloadTrackerHooks): void;
   /** Returns the value that represents a callback object in an engine call. */
-  handle<One extends object>(one: One): One;
+  handle<One extends object>(target: One): One;
 }
 
-export const scripted: Engine = {
+export const javaScriptEngine: SimulationEngine = {
   calls: entry,
   ints: (array) => () => array,
   floats: (array) => () => array,
-  serve() {},
-  handle: (one) => one,
+  setCallbacks() {},
+  handle: (target) => target,
 };
 
 /**
  * Memory in an instance is freed only with the whole instance, so it takes no more models once it holds this many
  * bytes.
  */
-const FULL = 4 << 20;
+const MAX_INSTANCE_BYTES = 4 << 20;
 /** The most bytes that a model may need initially, since addresses have 31 bits. */
-const MOST_BYTES = 256 << 20;
+const MAX_BYTES = 256 << 20;
 
 /** The parts of the WebAssembly API used here. Its types ship only with the DOM library. */
 declare const WebAssembly: {
@@ -46,49 +46,51 @@ interface Exports {
   used(): number;
 }
 
-class Compiled implements Engine {
+class WasmEngine implements SimulationEngine {
   readonly calls: typeof entry & Exports;
-  private host!: Host;
-  private books!: Bill & Accounts;
+  private host!: EngineHost;
+  private accounting!: OutageBilling & WorkloadTrackerHooks;
 
   constructor(module: object) {
     const imports = {
-      "Host#fire": (_: 1, activity: number, state: number, events: number) => this.host.fire(activity, state, events),
-      "Host#measure": (_: 1, state: number) => this.host.measure(state),
-      "Host#sample": (_: 1, law: number) => this.host.sample(law),
-      "Host#isClock": (_: 1, activity: number) => this.host.isClock(activity),
-      "Bill#wasDown": (_: 1, service: number, from: number, until: number) => this.books.wasDown(service, from, until),
-      "Bill#dearerBy": (_: 1, seconds: number) => this.books.dearerBy(seconds),
-      "Accounts#pass": (_: 1, from: number, to: number) => this.books.pass(from, to),
-      "Accounts#areOpen": () => this.books.areOpen(),
+      "EngineHost#fire": (_: 1, activity: number, state: number, events: number) =>
+        this.host.fire(activity, state, events),
+      "EngineHost#measure": (_: 1, state: number) => this.host.measure(state),
+      "EngineHost#sample": (_: 1, distribution: number) => this.host.sample(distribution),
+      "EngineHost#isClock": (_: 1, activity: number) => this.host.isClock(activity),
+      "OutageBilling#wasDown": (_: 1, service: number, from: number, until: number) =>
+        this.accounting.wasDown(service, from, until),
+      "OutageBilling#surcharge": (_: 1, seconds: number) => this.accounting.surcharge(seconds),
+      "WorkloadTrackerHooks#pass": (_: 1, from: number, to: number) => this.accounting.pass(from, to),
+      "WorkloadTrackerHooks#areOpen": () => this.accounting.areOpen(),
       abort: (message: number) => this.abort(message),
     };
     // AssemblyScript groups imports by the file that declares them. Offer all of them under any file name.
     const files = new Proxy({}, { get: () => imports });
-    this.calls = new WebAssembly.Instance(module, files).exports as Compiled["calls"];
+    this.calls = new WebAssembly.Instance(module, files).exports as WasmEngine["calls"];
   }
 
-  ints(array: Int32Array): Shared<Int32Array> {
-    return this.shared(Int32Array, Number(array));
+  ints(array: Int32Array): EngineMemoryViewGetter<Int32Array> {
+    return this.createView(Int32Array, Number(array));
   }
 
-  floats(array: Float64Array): Shared<Float64Array> {
-    return this.shared(Float64Array, Number(array));
+  floats(array: Float64Array): EngineMemoryViewGetter<Float64Array> {
+    return this.createView(Float64Array, Number(array));
   }
 
-  serve(host: Host, books: Bill & Accounts): void {
+  setCallbacks(host: EngineHost, accounting: OutageBilling & WorkloadTrackerHooks): void {
     this.host = host;
-    this.books = books;
+    this.accounting = accounting;
   }
 
   handle<One>(): One {
     return 1 as One;
   }
 
-  private shared<View extends Int32Array | Float64Array>(
+  private createView<View extends Int32Array | Float64Array>(
     Kind: new (buffer: ArrayBuffer, at?: number, length?: number) => View,
     address: number,
-  ): Shared<View> {
+  ): EngineMemoryViewGetter<View> {
     const { memory } = this.calls;
     const length = this.lengthAt(address);
     // A view becomes empty when the memory moves. A zero-length array keeps this initial view, which never moves.
@@ -111,30 +113,30 @@ class Compiled implements Engine {
   }
 }
 
-function bytesOf(letters: string): Uint8Array {
-  const bytes = new Uint8Array(letters.length);
-  for (let i = 0; i < letters.length; i++) bytes[i] = letters.charCodeAt(i);
+function toBytes(binary: string): Uint8Array {
+  const bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < binary.length; i++) bytes[i] = binary.charCodeAt(i);
   return bytes;
 }
 
 let module: object | undefined;
-let newest: Compiled | undefined;
-let isRefused = COMPILED === "";
+let newest: WasmEngine | undefined;
+let isUnavailable = ENGINE_WASM_BASE64 === "";
 
 /**
  * Returns an engine for a model that needs about `bytes` bytes. Falls back to JavaScript if WebAssembly is unavailable:
  * a system may forbid it, or the 10 GB of address space that it reserves (`ulimit -v`).
  */
-export function engineFor(bytes: number): Engine {
-  if (isRefused || !(bytes <= MOST_BYTES)) return scripted;
+export function selectWasmOrJsEngine(bytes: number): SimulationEngine {
+  if (isUnavailable || !(bytes <= MAX_BYTES)) return javaScriptEngine;
   try {
-    module ??= new WebAssembly.Module(bytesOf(atob(COMPILED)));
-    if (!newest || newest.calls.used() > FULL) newest = new Compiled(module);
+    module ??= new WebAssembly.Module(toBytes(atob(ENGINE_WASM_BASE64)));
+    if (!newest || newest.calls.used() > MAX_INSTANCE_BYTES) newest = new WasmEngine(module);
     return newest;
   } catch (error) {
     // A missing import is a bug in this file, which falling back to JavaScript would hide.
     if (error instanceof Error && error.name === "LinkError") throw error;
-    isRefused = true;
-    return scripted;
+    isUnavailable = true;
+    return javaScriptEngine;
   }
 }

@@ -2,51 +2,58 @@
 // whichever object `selectWasmOrJsEngine.ts` has registered.
 
 import type { int } from "../../../kernel/portable.js";
-import { BINS, PACKED } from "../../../kernel/statistics/durations/bins.js";
-import { type Bill, Paths } from "../observers/paths.js";
-import type { Batch } from "./batch.js";
-import { type Host, Runner } from "./runner.js";
-import { type Accounts, Sums } from "./sums.js";
+import { BINS_PER_OCTAVE, PACKED_BIN_STRIDE } from "../../../kernel/statistics/durations/bins.js";
+import { type OutageBilling, OutageTracker } from "../observers/paths.js";
+import type { HistogramInsertBuffer } from "./batch.js";
+import { type EngineHost, SimulationEventLoop } from "./runner.js";
+import { RewardIntegrator, type WorkloadTrackerHooks } from "./sums.js";
 
-export function newRunner(host: Host, activities: int, streams: int, levels: int, causes: int, members: int): Runner {
-  return new Runner(host, activities, streams, levels, causes, members);
+export function createSimulationEventLoop(
+  host: EngineHost,
+  activities: int,
+  streams: int,
+  rewards: int,
+  causes: int,
+  members: int,
+): SimulationEventLoop {
+  return new SimulationEventLoop(host, activities, streams, rewards, causes, members);
 }
 
-export function keep(runner: Runner): void {
-  runner.draft.keep();
+export function startRecordingHandlerScript(loop: SimulationEventLoop): void {
+  loop.recorder.startScript();
 }
 
-export function declared(
-  runner: Runner,
-  verb: int,
-  what: int,
+export function declareHandlerAction(
+  loop: SimulationEventLoop,
+  opcode: int,
+  target: int,
   subject: int,
   speed: number,
   first: number,
   second: number,
 ): void {
-  runner.declared(verb, what, subject, speed, first, second);
+  loop.declareAction(opcode, target, subject, speed, first, second);
 }
 
-export function weigh(runner: Runner, weight: number): void {
-  runner.weigh(weight);
+export function addRandomBranchWeight(loop: SimulationEventLoop, weight: number): void {
+  loop.addWeight(weight);
 }
 
-export function choose(runner: Runner, stream: int, subject: int, isRenumbered: boolean): int {
-  return runner.choose(stream, subject, isRenumbered);
+export function drawRandomBranch(loop: SimulationEventLoop, stream: int, subject: int, isRenumbered: boolean): int {
+  return loop.choose(stream, subject, isRenumbered);
 }
 
-export function now(runner: Runner): number {
-  return runner.now;
+export function getSimulatedTime(loop: SimulationEventLoop): number {
+  return loop.now;
 }
 
-export function events(runner: Runner): int {
-  return runner.events;
+export function getSimulatedEventCount(loop: SimulationEventLoop): int {
+  return loop.events;
 }
 
 /** The parameters after the row width are those of `OutageTrackerArgs`. */
-export function newSums(
-  runner: Runner,
+export function createRewardIntegrator(
+  loop: SimulationEventLoop,
   width: int,
   services: int,
   marked: boolean,
@@ -54,85 +61,98 @@ export function newSums(
   horizon: number,
   years: int,
   fromDisruption: boolean,
-): Sums {
+): RewardIntegrator {
   const row = new Float64Array(width);
-  const paths = new Paths<Batch>(row, services, marked, members, horizon, years, fromDisruption);
-  return new Sums(runner, paths, row, horizon, years);
+  const tracker = new OutageTracker<HistogramInsertBuffer>(
+    row,
+    services,
+    marked,
+    members,
+    horizon,
+    years,
+    fromDisruption,
+  );
+  return new RewardIntegrator(loop, tracker, row, horizon, years);
 }
 
-export function collect(sums: Sums): void {
-  sums.collect();
+export function enableDurationHistograms(integrator: RewardIntegrator): void {
+  integrator.enableHistograms();
 }
 
-export function bill(sums: Sums, by: Bill): void {
-  sums.paths.bill = by;
+export function setOutagePricingHooks(integrator: RewardIntegrator, by: OutageBilling): void {
+  integrator.tracker.billing = by;
 }
 
-export function account(sums: Sums, by: Accounts): void {
-  sums.accounts = by;
+export function setWorkloadTrackerHooks(integrator: RewardIntegrator, by: WorkloadTrackerHooks): void {
+  integrator.accounts = by;
 }
 
-export function begin(sums: Sums, replication: number, from: number, ofAllAges: boolean): void {
-  sums.begin(replication, from, ofAllAges);
+export function beginMonteCarloReplication(
+  integrator: RewardIntegrator,
+  replication: number,
+  from: number,
+  randomAges: boolean,
+): void {
+  integrator.begin(replication, from, randomAges);
 }
 
 /** Advances the replication. Returns true if it has finished and its sums are ready. */
-export function follow(sums: Sums, most: int): boolean {
-  if (!sums.follow(most)) return false;
-  sums.finish();
+export function advanceMonteCarloReplication(integrator: RewardIntegrator, max: int): boolean {
+  if (!integrator.advance(max)) return false;
+  integrator.finish();
   return true;
 }
 
-const OCTAVE = new Float64Array(BINS * PACKED);
+const OCTAVE_BUFFER = new Float64Array(BINS_PER_OCTAVE * PACKED_BIN_STRIDE);
 
 /**
  * Removes the n-th octave from a duration histogram and packs it into `getHistogramOctaveBuffer()`.
  * @returns the end index in that buffer; −1 if there are no more octaves.
  */
-export function drain(sums: Sums, which: int, n: int): int {
-  const bins = sums.paths.durations[which].counted();
-  if (n >= bins.opened.length) return -1;
-  const end = bins.pack(bins.opened[n], OCTAVE, 0);
-  if (end > 0) bins.empty(bins.opened[n]);
+export function drainHistogramOctave(integrator: RewardIntegrator, kind: int, n: int): int {
+  const bins = integrator.tracker.durations[kind].flush();
+  if (n >= bins.exponents.length) return -1;
+  const end = bins.pack(bins.exponents[n], OCTAVE_BUFFER, 0);
+  if (end > 0) bins.clearOctave(bins.exponents[n]);
   return end;
 }
 
-export function octave(): Float64Array {
-  return OCTAVE;
+export function getHistogramOctaveBuffer(): Float64Array {
+  return OCTAVE_BUFFER;
 }
 
-export function master(runner: Runner): Int32Array {
-  return runner.streams.master;
+export function getRngMasterKeyBuffer(loop: SimulationEventLoop): Int32Array {
+  return loop.streams.master;
 }
 
-export function hashes(runner: Runner): Int32Array {
-  return runner.streams.hashes;
+export function getRngStreamHashBuffer(loop: SimulationEventLoop): Int32Array {
+  return loop.streams.hashes;
 }
 
-export function position(runner: Runner): Int32Array {
-  return runner.position;
+export function getRngStreamStateBuffer(loop: SimulationEventLoop): Int32Array {
+  return loop.streamState;
 }
 
-export function levels(runner: Runner): Float64Array {
-  return runner.worths.levels;
+export function getRewardBuffer(loop: SimulationEventLoop): Float64Array {
+  return loop.rewards.buffer;
 }
 
-export function row(sums: Sums): Float64Array {
-  return sums.row;
+export function getReplicationResultRow(integrator: RewardIntegrator): Float64Array {
+  return integrator.row;
 }
 
-export function rto(sums: Sums): Float64Array {
-  return sums.paths.rto;
+export function getRtoBuffer(integrator: RewardIntegrator): Float64Array {
+  return integrator.tracker.rto;
 }
 
-export function yearDown(sums: Sums): Float64Array {
-  return sums.yearDown;
+export function getYearlyDowntime(integrator: RewardIntegrator): Float64Array {
+  return integrator.yearDown;
 }
 
-export function worstOfYears(sums: Sums): Float64Array {
-  return sums.paths.worstOfYears;
+export function getYearlyWorstRecovery(integrator: RewardIntegrator): Float64Array {
+  return integrator.tracker.yearlyWorst;
 }
 
-export function dearerOfYears(sums: Sums): Float64Array {
-  return sums.paths.dearerOfYears;
+export function getYearlyOutageSurcharges(integrator: RewardIntegrator): Float64Array {
+  return integrator.tracker.yearlySurcharges;
 }

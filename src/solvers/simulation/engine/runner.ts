@@ -1,26 +1,26 @@
 import { exp } from "../../../kernel/math/maths.js";
 import { type int, truncated } from "../../../kernel/portable.js";
-import { KeyedStreams } from "../../../kernel/random/keyedStreams.js";
-import { branchAt } from "../branchAt.js";
-import type { Paths } from "../observers/paths.js";
-import { Timer, Timers } from "../timers.js";
-import type { Batch } from "./batch.js";
-import { Draft } from "./draft.js";
-import { type Choice, type Deed, State } from "./scripts.js";
-import { NEW, UNKNOWN, Verb } from "./terms.js";
-import { type Worth, Worths } from "./worth.js";
+import { KeyedRandomStreams } from "../../../kernel/random/keyedStreams.js";
+import { pickWeightedBranch } from "../branchAt.js";
+import type { OutageTracker } from "../observers/paths.js";
+import { ActivityTimer, ActivityTimerSet } from "../timers.js";
+import type { HistogramInsertBuffer } from "./batch.js";
+import { HandlerScriptRecorder } from "./draft.js";
+import { MemoizedWorldState, type RecordedHandlerAction, type RecordedRandomChoice } from "./scripts.js";
+import { HandlerActionOpcode, INITIAL_STATE_ID, UNCACHED_STATE_ID } from "./terms.js";
+import { RewardVectorCache, type SparseRewardVector } from "./worth.js";
 
-const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL } = Verb;
-const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE } = Verb;
+const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, START_LOGNORMAL } = HandlerActionOpcode;
+const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE } = HandlerActionOpcode;
 
 /** In the state `INITIAL_STATE_ID`, this timer stands for the start of the replication. */
-const BEGINNING = new Timer(0);
+const START_TIMER = new ActivityTimer(0);
 
 /**
  * The callbacks into JavaScript, for everything that needs the model. The host assigns state ids, starting at
  * `INITIAL_STATE_ID`.
  */
-export interface Host {
+export interface EngineHost {
   /**
    * Runs an activity's handler in a state, or on the cells as they are, and passes its declarations to the event loop.
    * @param events the number of events so far, over all replications.
@@ -33,7 +33,7 @@ export interface Host {
    */
   measure(state: int): void;
   /** Samples a distribution, using and updating the stream state in the event loop's `streamState`. */
-  sample(law: int): number;
+  sample(distribution: int): number;
   isClock(activity: int): boolean;
 }
 
@@ -42,124 +42,124 @@ export interface Host {
  * recorded as a script. A handler depends only on the world's cells and the branches drawn, so when a state recurs its
  * script is replayed instead. Delays and branches are always drawn afresh, so no result depends on what is cached.
  */
-export class Runner extends Timers {
-  readonly streams: KeyedStreams;
-  readonly worths: Worths;
-  readonly draft: Draft = new Draft();
-  readonly position: Int32Array = new Int32Array(4);
+export class SimulationEventLoop extends ActivityTimerSet {
+  readonly streams: KeyedRandomStreams;
+  readonly rewards: RewardVectorCache;
+  readonly recorder: HandlerScriptRecorder = new HandlerScriptRecorder();
+  readonly streamState: Int32Array = new Int32Array(4);
 
-  private paths: Paths<Batch> | null = null;
+  private tracker: OutageTracker<HistogramInsertBuffer> | null = null;
   /** Whether failure clocks that start now get a random age. */
-  private ofAllAges: boolean = false;
+  private randomAges: boolean = false;
   /** Number of events in earlier replications. */
-  private earlier: number = 0;
+  private earlierEvents: number = 0;
   /** The original index of each renumbered member. */
-  private readonly names: Int32Array;
+  private readonly originalIds: Int32Array;
   /** Cached states, by id. */
-  private readonly states: State[] = [];
+  private readonly states: MemoizedWorldState[] = [];
   /** The current state; null while it is `UNCACHED_STATE_ID`. */
-  private state: State | null = null;
+  private state: MemoizedWorldState | null = null;
 
   /**
    * The branches drawn for the current activity, and how many of them its handler has yet to reach. Up to that point
    * its script has already been replayed.
    */
   private readonly drawn: int[] = [];
-  private behind: int = 0;
+  private branchesToReplay: int = 0;
 
   /** All parameters but `host` are counts from the model; `members` is the number of renumbered members. */
   constructor(
-    private readonly host: Host,
+    private readonly host: EngineHost,
     private readonly activities: int,
     streams: int,
-    levels: int,
+    rewards: int,
     causes: int,
     members: int,
   ) {
     super(activities);
-    this.streams = new KeyedStreams(new Int32Array(4), new Int32Array(2 * streams));
-    this.worths = new Worths(levels, causes);
-    this.names = new Int32Array(members);
-    this.states.push(new State(NEW, 1));
+    this.streams = new KeyedRandomStreams(new Int32Array(4), new Int32Array(2 * streams));
+    this.rewards = new RewardVectorCache(rewards, causes);
+    this.originalIds = new Int32Array(members);
+    this.states.push(new MemoizedWorldState(INITIAL_STATE_ID, 1));
   }
 
   /**
    * Makes the next step start a replication, with everything new or with failure clocks of random ages. That step is
    * not counted as an event.
    */
-  reset(replication: number, ofAllAges: boolean, paths: Paths<Batch>): void {
-    this.earlier += this.events;
+  reset(replication: number, randomAges: boolean, tracker: OutageTracker<HistogramInsertBuffer>): void {
+    this.earlierEvents += this.events;
     this.clear();
-    this.streams.replication(replication);
-    for (let member = 0; member < this.names.length; member++) this.names[member] = member;
-    this.paths = paths;
-    this.state = this.states[NEW];
-    this.ofAllAges = ofAllAges;
-    this.next = BEGINNING;
+    this.streams.startReplication(replication);
+    for (let member = 0; member < this.originalIds.length; member++) this.originalIds[member] = member;
+    this.tracker = tracker;
+    this.state = this.states[INITIAL_STATE_ID];
+    this.randomAges = randomAges;
+    this.next = START_TIMER;
     this.due = 0;
     this.events = -1;
   }
 
   /** Fires the activity that is due, and then all resulting immediate activities. */
   step(): void {
-    this.paths!.now = this.due;
+    this.tracker!.now = this.due;
     for (let activity = this.endDue(), before = 0; ; activity = this.endImmediate(before++)) {
-      this.happen(activity);
+      this.execute(activity);
       if (this.immediates.length === 0) break;
     }
-    this.ofAllAges = false;
-    this.lookAhead();
+    this.randomAges = false;
+    this.findNext();
   }
 
   /** Returns the world's rewards, which hold until the next step. */
-  worth(): Worth {
+  currentRewards(): SparseRewardVector {
     const { state } = this;
-    if (state) if (state.worth) return state.worth!;
-    return this.measured();
+    if (state) if (state.rewards) return state.rewards!;
+    return this.measureRewards();
   }
 
   /** Called by the host when a handler declares an action. */
-  declared(verb: int, what: int, subject: int, speed: number, first: number, second: number): void {
-    if (this.behind > 0) return;
-    const told = this.draft.deed();
-    told.verb = verb;
-    told.what = what;
-    told.subject = subject;
-    if (verb < MARK) told.timer = this.timerOf(what);
-    told.speed = speed;
-    told.first = first;
-    told.second = second;
-    this.perform(told);
+  declareAction(verb: int, target: int, subject: int, speed: number, first: number, second: number): void {
+    if (this.branchesToReplay > 0) return;
+    const action = this.recorder.nextAction();
+    action.opcode = verb;
+    action.target = target;
+    action.subject = subject;
+    if (verb < MARK) action.timer = this.getTimer(target);
+    action.speed = speed;
+    action.first = first;
+    action.second = second;
+    this.perform(action);
   }
 
   /** Called by the host with the weight of the next branch of a choice. */
-  weigh(weight: number): void {
-    if (this.behind === 0) this.draft.choice.weights.push(weight);
+  addWeight(weight: number): void {
+    if (this.branchesToReplay === 0) this.recorder.choice.weights.push(weight);
   }
 
   /** Called by the host when a handler chooses among the branches just added. */
   choose(stream: int, subject: int, isRenumbered: boolean): int {
-    const { drawn, draft } = this;
-    const { choice } = draft;
-    if (this.behind > 0) return drawn[drawn.length - this.behind--];
+    const { drawn, recorder } = this;
+    const { choice } = recorder;
+    if (this.branchesToReplay > 0) return drawn[drawn.length - this.branchesToReplay--];
     choice.stream = stream;
     choice.subject = subject;
     choice.isRenumbered = isRenumbered;
-    const branch = this.branchOf(choice);
-    draft.chosen(branch);
+    const branch = this.drawBranch(choice);
+    recorder.onBranch(branch);
     return branch;
   }
 
   /** Replays an activity's script, choice by choice, as far as it is recorded. */
-  private happen(activity: int): void {
+  private execute(activity: int): void {
     const { state, drawn } = this;
-    let choice: Choice | null = null;
-    let script = state ? state.scriptOf(activity) : null;
+    let choice: RecordedRandomChoice | null = null;
+    let script = state ? state.getScript(activity) : null;
     while (script) {
-      let deed = script.deeds;
-      while (deed) {
-        this.perform(deed);
-        deed = deed.next;
+      let action = script.actions;
+      while (action) {
+        this.perform(action);
+        action = action.next;
       }
       if (script.state) {
         this.state = script.state;
@@ -167,77 +167,81 @@ export class Runner extends Timers {
       }
       if (choice === null) drawn.length = 0;
       choice = script.choice!;
-      drawn.push(this.branchOf(choice));
+      drawn.push(this.drawBranch(choice));
       script = choice.scripts[drawn[drawn.length - 1]];
     }
-    this.learn(activity, choice);
+    this.runHandler(activity, choice);
   }
 
   /** Runs the handler for the unrecorded part: all of it, or what follows the last branch drawn. */
-  private learn(activity: int, choice: Choice | null): void {
+  private runHandler(activity: int, choice: RecordedRandomChoice | null): void {
     const { state, states, drawn } = this;
-    this.draft.begin(state, choice, choice ? drawn[drawn.length - 1] : activity);
-    this.behind = choice ? drawn.length : 0;
-    const reached = this.host.fire(activity, state ? state.number : UNKNOWN, this.earlier + this.events);
+    this.recorder.begin(state, choice, choice ? drawn[drawn.length - 1] : activity);
+    this.branchesToReplay = choice ? drawn.length : 0;
+    const reached = this.host.fire(activity, state ? state.id : UNCACHED_STATE_ID, this.earlierEvents + this.events);
     this.state = null;
-    if (reached === UNKNOWN) return;
-    while (states.length <= reached) states.push(new State(states.length, this.activities));
+    if (reached === UNCACHED_STATE_ID) return;
+    while (states.length <= reached) states.push(new MemoizedWorldState(states.length, this.activities));
     this.state = states[reached];
-    this.draft.end(states[reached]);
+    this.recorder.end(states[reached]);
   }
 
-  private measured(): Worth {
+  private measureRewards(): SparseRewardVector {
     const { state } = this;
-    this.host.measure(state ? state.number : UNKNOWN);
-    if (!state) return this.worths.measured();
-    state.worth = this.worths.kept();
-    return state.worth!;
+    this.host.measure(state ? state.id : UNCACHED_STATE_ID);
+    if (!state) return this.rewards.readTemporary();
+    state.rewards = this.rewards.readPermanent();
+    return state.rewards!;
   }
 
-  private perform(deed: Deed): void {
-    const { verb } = deed;
-    if (verb >= MARK) {
-      if (verb === EXCHANGE) this.exchange(deed.what, deed.subject);
-      else this.paths!.heard(deed.what, verb === MARK_RENUMBERED ? this.names[deed.subject] : deed.subject);
-    } else if (verb >= CANCEL) {
-      if (verb === SCALE) this.scaleTimer(deed.timer, deed.speed);
-      else this.cancelTimer(deed.timer);
-    } else if (verb === START_IMMEDIATE) this.startImmediate(deed.timer, deed.speed);
-    else this.startTimed(deed.timer, this.life(deed), deed.speed);
+  private perform(action: RecordedHandlerAction): void {
+    const { opcode } = action;
+    if (opcode >= MARK) {
+      if (opcode === EXCHANGE) this.exchange(action.target, action.subject);
+      else
+        this.tracker!.onMark(
+          action.target,
+          opcode === MARK_RENUMBERED ? this.originalIds[action.subject] : action.subject,
+        );
+    } else if (opcode >= CANCEL) {
+      if (opcode === SCALE) this.scaleTimer(action.timer, action.speed);
+      else this.cancelTimer(action.timer);
+    } else if (opcode === START_IMMEDIATE) this.startImmediate(action.timer, action.speed);
+    else this.startTimed(action.timer, this.drawDelay(action), action.speed);
   }
 
   /** Draws a delay exactly as the distribution's own `sample` would. */
-  private life(deed: Deed): number {
-    const { verb } = deed;
-    if (verb === START_EXPONENTIAL) return this.streams.of(deed.what).exponential() * deed.first;
-    let life = deed.first;
-    if (verb === START_UNIFORM) life += (deed.second - life) * this.streams.of(deed.what).uniform();
-    else if (verb === START_LOGNORMAL) life *= exp(this.streams.of(deed.what).normal() * deed.second);
-    else if (verb !== START_DETERMINISTIC) life = this.sampled(deed);
-    return this.ofAllAges ? this.aged(deed.what, life) : life;
+  private drawDelay(action: RecordedHandlerAction): number {
+    const { opcode } = action;
+    if (opcode === START_EXPONENTIAL) return this.streams.stream(action.target).exponential() * action.first;
+    let life = action.first;
+    if (opcode === START_UNIFORM) life += (action.second - life) * this.streams.stream(action.target).uniform();
+    else if (opcode === START_LOGNORMAL) life *= exp(this.streams.stream(action.target).normal() * action.second);
+    else if (opcode !== START_DETERMINISTIC) life = this.drawByHost(action);
+    return this.randomAges ? this.applyRandomAge(action.target, life) : life;
   }
 
-  private sampled(deed: Deed): number {
-    const stream = this.streams.of(deed.what);
-    stream.save(this.position, 0);
-    const life = this.host.sample(truncated(deed.first));
-    stream.load(this.position, 0);
+  private drawByHost(action: RecordedHandlerAction): number {
+    const stream = this.streams.stream(action.target);
+    stream.save(this.streamState, 0);
+    const life = this.host.sample(truncated(action.first));
+    stream.load(this.streamState, 0);
     return life;
   }
 
-  private aged(activity: int, life: number): number {
-    return this.host.isClock(activity) ? life * this.streams.of(activity).uniform() : life;
+  private applyRandomAge(activity: int, life: number): number {
+    return this.host.isClock(activity) ? life * this.streams.stream(activity).uniform() : life;
   }
 
-  private branchOf(choice: Choice): int {
-    const subject = choice.isRenumbered ? this.names[choice.subject] : choice.subject;
-    return branchAt(this.streams.of(choice.stream + subject).uniform(), choice.weights);
+  private drawBranch(choice: RecordedRandomChoice): int {
+    const subject = choice.isRenumbered ? this.originalIds[choice.subject] : choice.subject;
+    return pickWeightedBranch(this.streams.stream(choice.stream + subject).uniform(), choice.weights);
   }
 
-  private exchange(one: int, other: int): void {
-    const { names } = this;
-    const name = names[one];
-    names[one] = names[other];
-    names[other] = name;
+  private exchange(member: int, other: int): void {
+    const { originalIds } = this;
+    const name = originalIds[member];
+    originalIds[member] = originalIds[other];
+    originalIds[other] = name;
   }
 }

@@ -1,64 +1,64 @@
 import type { int } from "../../../kernel/portable.js";
-import { Timer } from "../timers.js";
-import type { Worth } from "./worth.js";
+import { ActivityTimer } from "../timers.js";
+import type { SparseRewardVector } from "./worth.js";
 
-const NO_TIMER = new Timer(-1);
+const NO_TIMER = new ActivityTimer(-1);
 
 /** One recorded declaration of a handler. `HandlerActionOpcode` lists the kinds. */
-export class Deed {
-  verb: int = 0;
-  next: Deed | null = null;
-  what: int = 0;
+export class RecordedHandlerAction {
+  opcode: int = 0;
+  next: RecordedHandlerAction | null = null;
+  target: int = 0;
   subject: int = 0;
-  timer: Timer = NO_TIMER;
+  timer: ActivityTimer = NO_TIMER;
   speed: number = 0;
   first: number = 0;
   second: number = 0;
 }
 
 /** A handler's recorded declarations, up to the resulting state or up to a choice. */
-export class Script {
-  deeds: Deed | null = null;
-  state: State | null = null;
-  choice: Choice | null = null;
+export class MemoizedHandlerScript {
+  actions: RecordedHandlerAction | null = null;
+  state: MemoizedWorldState | null = null;
+  choice: RecordedRandomChoice | null = null;
 }
 
 /** A point in a script where the handler draws one of several branches. */
-export class Choice {
+export class RecordedRandomChoice {
   /** The first random stream of this kind of choice, and the subject, which may be renumbered. */
   stream: int = 0;
   subject: int = 0;
   isRenumbered: boolean = false;
   readonly weights: number[] = [];
   /** The script that follows each branch; null until that branch is first taken. */
-  readonly scripts: (Script | null)[] = [];
+  readonly scripts: (MemoizedHandlerScript | null)[] = [];
 }
 
 /** A world that has been encountered, with the id that the host gave it. */
-export class State {
+export class MemoizedWorldState {
   /** The state's rewards; null until they are measured. */
-  worth: Worth | null = null;
+  rewards: SparseRewardVector | null = null;
   /** Most states are nearly always left by the same activity, so the first one seen is stored inline. */
-  private usual: int = -1;
-  private usualScript: Script | null = null;
+  private firstActivity: int = -1;
+  private firstScript: MemoizedHandlerScript | null = null;
   /** The scripts of the other activities, by id; empty while there are none. */
-  private readonly scripts: (Script | null)[] = [];
+  private readonly scripts: (MemoizedHandlerScript | null)[] = [];
 
   constructor(
-    readonly number: int,
+    readonly id: int,
     private readonly activities: int,
   ) {}
 
   /** Returns an activity's script in this state, or null if it is not recorded. */
-  scriptOf(activity: int): Script | null {
-    if (activity === this.usual) return this.usualScript;
+  getScript(activity: int): MemoizedHandlerScript | null {
+    if (activity === this.firstActivity) return this.firstScript;
     return this.scripts.length === 0 ? null : this.scripts[activity];
   }
 
-  keep(activity: int, script: Script): void {
-    if (this.usual < 0) {
-      this.usual = activity;
-      this.usualScript = script;
+  setScript(activity: int, script: MemoizedHandlerScript): void {
+    if (this.firstActivity < 0) {
+      this.firstActivity = activity;
+      this.firstScript = script;
     } else {
       this.scripts.length = this.activities;
       this.scripts[activity] = script;

@@ -1,15 +1,15 @@
 import { YEAR } from "../../../input/units/time.js";
 import type { int } from "../../../kernel/portable.js";
-import { Collected, Column } from "../observers/observation.js";
-import type { Paths } from "../observers/paths.js";
-import { Batch } from "./batch.js";
-import type { Runner } from "./runner.js";
-import type { Worth } from "./worth.js";
+import { DurationHistogramIndex, ReplicationResultColumn } from "../observers/observation.js";
+import type { OutageTracker } from "../observers/paths.js";
+import { HistogramInsertBuffer } from "./batch.js";
+import type { SimulationEventLoop } from "./runner.js";
+import type { SparseRewardVector } from "./worth.js";
 
 // Module constants rather than fields of an imported object, so that the JIT compiler can inline their values in hot
 // paths.
 const {
-  LEVELS,
+  REWARDS,
   EVENTS,
   MISSION_DOWN,
   FIRST_HALF_DOWN,
@@ -19,14 +19,14 @@ const {
   OUTAGES,
   OUTAGE_SECONDS,
   OUTAGE_SQUARES,
-} = Column;
-const { YEARLY } = Collected;
+} = ReplicationResultColumn;
+const { YEARLY } = DurationHistogramIndex;
 
 /** Number of events beyond the horizon after which an unending outage is abandoned. */
-const FOLLOW_LIMIT = 1_000_000;
+const MAX_OVERRUN_EVENTS = 1_000_000;
 
 /** Callbacks to the accounts, which track quantities that are not time averages of a reward. */
-export interface Accounts {
+export interface WorkloadTrackerHooks {
   /** Reports an interval during which the world had the rewards in the buffer of `RewardVectorCache`. */
   pass(from: number, to: number): void;
   /** Returns whether something that counts is still in progress. */
@@ -34,9 +34,9 @@ export interface Accounts {
 }
 
 /** Runs replications and integrates the rewards of each over time into a row of sums. */
-export class Sums {
+export class RewardIntegrator {
   /** Null if there are no accounts. */
-  accounts: Accounts | null = null;
+  accounts: WorkloadTrackerHooks | null = null;
   /** Downtime in each whole year of the observation period, followed by that of the remainder. */
   readonly yearDown: Float64Array;
 
@@ -50,11 +50,11 @@ export class Sums {
   private down: int = 0;
   private downSince: number = 0;
   /** Number of events fired beyond the end of the period. */
-  private followed: int = 0;
+  private overrunEvents: int = 0;
 
   constructor(
-    readonly runner: Runner,
-    readonly paths: Paths<Batch>,
+    readonly loop: SimulationEventLoop,
+    readonly tracker: OutageTracker<HistogramInsertBuffer>,
     readonly row: Float64Array,
     private readonly horizon: number,
     private readonly years: int,
@@ -63,38 +63,38 @@ export class Sums {
   }
 
   /** Starts collecting durations in histograms. */
-  collect(): void {
-    for (let which = 0; which <= YEARLY; which++) this.paths.durations.push(new Batch());
+  enableHistograms(): void {
+    for (let kind = 0; kind <= YEARLY; kind++) this.tracker.durations.push(new HistogramInsertBuffer());
   }
 
   /** Starts a replication whose observation period begins at `from`. */
-  begin(replication: number, from: number, ofAllAges: boolean): void {
+  begin(replication: number, from: number, randomAges: boolean): void {
     this.from = from;
     this.end = from + this.horizon;
     this.middle = from + this.horizon / 2;
     this.row.fill(0);
     this.row[FIRST_OUTAGE] = Number.POSITIVE_INFINITY;
     this.yearDown.fill(0);
-    this.paths.begin(from);
+    this.tracker.begin(from);
     this.down = 0;
     this.year = 0;
     this.yearEnd = this.endOfYear();
-    this.followed = 0;
-    this.runner.reset(replication, ofAllAges, this.paths);
-    this.follow(-1);
+    this.overrunEvents = 0;
+    this.loop.reset(replication, randomAges, this.tracker);
+    this.advance(-1);
   }
 
   /** Runs until more than `max` events have fired or the replication is over. Returns true if it is over. */
-  follow(most: int): boolean {
-    const { runner } = this;
+  advance(max: int): boolean {
+    const { loop } = this;
     for (;;) {
-      const isBeyond = runner.due >= this.end;
-      if (isBeyond) if (!this.goesOn()) break;
-      runner.step();
-      const worth = this.look();
+      const isBeyond = loop.due >= this.end;
+      if (isBeyond) if (!this.shouldOverrun()) break;
+      loop.step();
+      const vector = this.observe();
       if (isBeyond) continue;
-      this.pass(worth);
-      if (runner.events > most) return false;
+      this.pass(vector);
+      if (loop.events > max) return false;
     }
     return true;
   }
@@ -103,39 +103,39 @@ export class Sums {
    * Returns whether to continue beyond the end, which is needed while counted outages are in progress. A replication of
    * zero length is still started.
    */
-  private goesOn(): boolean {
-    const { runner, accounts } = this;
-    if (runner.events < 0) return true;
-    if (runner.due === Number.POSITIVE_INFINITY || this.followed++ >= FOLLOW_LIMIT) return false;
-    if (this.paths.open > 0 || (this.down === 1 && this.counts(this.downSince))) return true;
+  private shouldOverrun(): boolean {
+    const { loop, accounts } = this;
+    if (loop.events < 0) return true;
+    if (loop.due === Number.POSITIVE_INFINITY || this.overrunEvents++ >= MAX_OVERRUN_EVENTS) return false;
+    if (this.tracker.openOutages > 0 || (this.down === 1 && this.isObserved(this.downSince))) return true;
     return accounts ? accounts.areOpen() : false;
   }
 
   finish(): void {
-    const { durations } = this.paths;
-    this.row[EVENTS] = this.runner.events;
+    const { durations } = this.tracker;
+    this.row[EVENTS] = this.loop.events;
     for (let year = 0; year < this.years && durations.length > 0; year++) durations[YEARLY].add(this.yearDown[year]);
-    this.paths.finish();
+    this.tracker.finish();
   }
 
   /** Observes the world after an activity and all resulting immediate ones. */
-  private look(): Worth {
-    const worth = this.runner.worth();
-    if (worth.down !== this.down) this.turned(worth.down);
-    if (this.accounts) this.account(worth);
-    return worth;
+  private observe(): SparseRewardVector {
+    const vector = this.loop.currentRewards();
+    if (vector.down !== this.down) this.onDownChanged(vector.down);
+    if (this.accounts) this.notifyAccounts(vector);
+    return vector;
   }
 
-  private account(worth: Worth): void {
-    const { worths, now, due } = this.runner;
-    worth.write(worths.levels);
+  private notifyAccounts(vector: SparseRewardVector): void {
+    const { rewards, now, due } = this.loop;
+    vector.write(rewards.buffer);
     this.accounts!.pass(now, due);
   }
 
   /** Accumulates the rewards until the next event. */
-  private pass(worth: Worth): void {
+  private pass(vector: SparseRewardVector): void {
     const { row, horizon, middle } = this;
-    const { now, due } = this.runner;
+    const { now, due } = this.loop;
     const to = due < this.end ? due : this.end;
     const begin = now > this.from ? now : this.from;
     if (this.down === 1) {
@@ -144,8 +144,8 @@ export class Sums {
     }
     if (to <= begin) return;
     const seconds = to - begin;
-    const { values, places, count, share } = worth;
-    for (let i = 0; i < count; i++) row[LEVELS + places[i]] += values[i] * seconds;
+    const { values, indices, count, share } = vector;
+    for (let i = 0; i < count; i++) row[REWARDS + indices[i]] += values[i] * seconds;
     if (share > 0) {
       if (to > this.yearEnd) this.chargeYears(begin, to, share);
       else this.yearDown[this.year] += seconds * share;
@@ -170,19 +170,19 @@ export class Sums {
     return this.year < this.years ? this.from + (this.year + 1) * YEAR : Number.POSITIVE_INFINITY;
   }
 
-  private turned(down: int): void {
+  private onDownChanged(down: int): void {
     this.down = down;
     if (down) this.outageBegan();
-    else if (this.counts(this.downSince)) this.outageEnded();
-    this.paths.wholeTurned(down === 1);
+    else if (this.isObserved(this.downSince)) this.outageEnded();
+    this.tracker.onSystemDownChanged(down === 1);
   }
 
-  private counts(time: number): boolean {
+  private isObserved(time: number): boolean {
     return time >= this.from && time < this.end;
   }
 
   private outageBegan(): void {
-    const { now } = this.runner;
+    const { now } = this.loop;
     this.downSince = now;
     if (now < this.row[FIRST_OUTAGE]) this.row[FIRST_OUTAGE] = now;
     if (now > this.horizon) return;
@@ -191,7 +191,7 @@ export class Sums {
   }
 
   private outageEnded(): void {
-    const seconds = this.runner.now - this.downSince;
+    const seconds = this.loop.now - this.downSince;
     this.row[OUTAGES]++;
     this.row[OUTAGE_SECONDS] += seconds;
     this.row[OUTAGE_SQUARES] += seconds * seconds;

@@ -1,12 +1,12 @@
 // Constants shared by the engine and its callers.
 
 /** The id of a state that is not cached and exists only in the world's cells. */
-export const UNKNOWN = -1;
+export const UNCACHED_STATE_ID = -1;
 /** The id of the state before a replication starts. Any activity in it stands for the start. */
-export const NEW = 0;
+export const INITIAL_STATE_ID = 0;
 
 /** The kinds of `RecordedHandlerAction`, and how each uses its fields. */
-export const Verb = {
+export const HandlerActionOpcode = {
   /** Starts the activity `target` at `speed`, with zero duration. */
   START_IMMEDIATE: 0,
   /** Starts the activity with an exponential distribution of mean `first`. */

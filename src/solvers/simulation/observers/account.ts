@@ -1,15 +1,15 @@
-import type { Interval } from "../../../kernel/statistics/interval.js";
+import type { ConfidenceInterval } from "../../../kernel/statistics/interval.js";
 
 /**
  * Tracks a quantity that is not a time average of a reward, such as saved or queued work, through each replication. It
  * writes sums to a few columns at the end of the replication's row. Its state follows from the rewards over time, so
  * handlers know nothing of it.
  */
-export interface Account {
+export interface WorkloadTracker {
   /** Number of columns it writes. */
   readonly width: number;
   /** True while something that counts is in progress. The replication continues beyond its end until that is over. */
-  readonly open: boolean;
+  readonly isOpen: boolean;
   /**
    * Starts a replication with all sums 0. The account's columns are `row[at]` … `row[at + width − 1]`, and the
    * observation period is `from` to `end`.
@@ -19,24 +19,26 @@ export interface Account {
    * Reports that the world had these rewards from `from` to `to`, in seconds since the start and possibly beyond the
    * end.
    */
-  pass(levels: Float64Array, from: number, to: number): void;
+  advance(rewards: Float64Array, from: number, to: number): void;
   /** The account's metrics by name: a function of all replications' sums, or a value if it needs none. */
-  readonly figures: Readonly<Record<string, Interval | ((sums: Sums) => Interval)>>;
+  readonly metrics: Readonly<
+    Record<string, ConfidenceInterval | ((columns: WorkloadTrackerSums) => ConfidenceInterval)>
+  >;
   /** Returns those of the simulated metrics that also follow from a solved Markov chain. */
-  solved?(chain: Solved): Readonly<Record<string, Interval>>;
+  fromSteadyState?(chain: MarkovSteadyStateView): Readonly<Record<string, ConfidenceInterval>>;
 }
 
 /** The steady state of a Markov chain, as an account sees it. */
-export interface Solved {
+export interface MarkovSteadyStateView {
   /** The fraction of time up, and the outages per second. */
   readonly up: number;
   readonly outages: number;
   /** Returns the steady-state mean of a function of the rewards. */
-  mean(worth: (levels: Float64Array) => number): number;
+  mean(evaluate: (rewards: Float64Array) => number): number;
 }
 
 /** An account's sums over all replications. */
-export interface Sums {
+export interface WorkloadTrackerSums {
   /** Length of each replication's observation period, in seconds. */
   readonly horizon: number;
   /** The confidence level for intervals. */

@@ -1,13 +1,13 @@
-import { LOSS_KINDS, lossKinds } from "../../../cluster/disruption/dataLoss.js";
-import { classNumber, DISRUPTION_CLASSES } from "../../../cluster/disruption/disruptionClass.js";
-import { COUNTED_IMPACTS } from "../../../cluster/disruption/impact.js";
-import type { Account } from "./account.js";
+import { DATA_LOSS_KIND_COUNT, listDataLossKindIndices } from "../../../cluster/disruption/dataLoss.js";
+import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../../cluster/disruption/disruptionClass.js";
+import { INCIDENT_IMPACT_BUCKET_COUNT } from "../../../cluster/disruption/impact.js";
+import type { WorkloadTracker } from "./account.js";
 
 /** The duration in seconds assumed for an outage that was never observed, if nothing is known about repairs. */
-export const UNSEEN_OUTAGE = 3600;
+export const UNOBSERVED_OUTAGE_SECONDS = 3600;
 
 /** What a replication should observe and measure. Times are in seconds. */
-export interface Observation {
+export interface SimulationMeasurementSpec {
   /** The time discarded before the steady-state observation period begins. */
   readonly warmup: number;
   /** The longest period of any recurring event (see `getMeasurementStartTime`); absent if there is none. */
@@ -16,7 +16,7 @@ export interface Observation {
    * True if components that start new together would age together for longer than any warm-up. The steady-state run
    * then starts with random ages, and the mission is simulated separately.
    */
-  readonly ofAllAges?: boolean;
+  readonly randomAges?: boolean;
   /** Length of the observation period, and of the mission that starts with everything new. */
   readonly horizon: number;
   /**
@@ -25,57 +25,60 @@ export interface Observation {
    */
   readonly unseenOutage?: number;
   /** True if such an outage affects one service, as a node failure does; otherwise it may affect all. */
-  readonly unseenAlone?: boolean;
+  readonly unseenHitsOneService?: boolean;
   /** The recovery time objective, either one value or one per disruption class; +Infinity if there is none. */
   readonly rto: number | readonly number[];
   readonly rtoFrom: "disruption" | "declaration";
   /** The fraction of disruptions for which the RTO must be met; absent if there is no such target. */
-  readonly rtoKept?: number | undefined;
+  readonly rtoTargetShare?: number | undefined;
   /** Additional accounts to track; none by default. */
-  readonly accounts?: readonly Account[];
+  readonly accounts?: readonly WorkloadTracker[];
   /** The cost of outages; absent if costs are not needed. */
-  readonly charges?: Charges | undefined;
+  readonly charges?: OutageCostModel | undefined;
 }
 
 /** 1 / golden ratio. The fractional parts of its multiples are evenly spread over (0, 1), however many are taken. */
-const EVENLY = 0.6180339887498949;
+const GOLDEN_RATIO_STEP = 0.6180339887498949;
 
 /**
  * Returns when a replication's observation period begins. An event that recurs every eight years occurs once or twice
  * in ten, and equally often in all replications if they start at the same phase. So each starts at a different phase of
  * the cycle, which gives the correct average of 1.25.
  */
-export const longRunFrom = ({ warmup, cycle = 0 }: Observation, replication: number): number =>
-  warmup + cycle * ((replication * EVENLY) % 1);
+export const getMeasurementStartTime = (
+  { warmup, cycle = 0 }: SimulationMeasurementSpec,
+  replication: number,
+): number => warmup + cycle * ((replication * GOLDEN_RATIO_STEP) % 1);
 
 /** The monetary cost of outages. One of five services being down costs a fifth of it. */
-export interface Charges {
+export interface OutageCostModel {
   readonly perSecond: number;
   /** Returns what an outage of this length costs on top of the per-second price (≥ 0). */
-  dearerBy(seconds: number): number;
+  surcharge(seconds: number): number;
   /**
    * Service credits: the amount paid per service for each period of `period` seconds, given its downtime in that
    * period; absent if there are none.
    */
-  readonly credits?: { readonly period: number; priceOf(seconds: number): number } | undefined;
+  readonly credits?: { readonly period: number; amount(seconds: number): number } | undefined;
 }
 
-export const CLASSES = DISRUPTION_CLASSES.length;
+export const DISRUPTION_CLASS_COUNT = DISRUPTION_CLASSES.length;
 /** The number of incident kinds that are counted: each disruption class with each impact. */
-const INCIDENT_KINDS = COUNTED_IMPACTS * CLASSES;
+const INCIDENT_KINDS = INCIDENT_IMPACT_BUCKET_COUNT * DISRUPTION_CLASS_COUNT;
 /** The disruption class assumed for a model that does not mark any. */
-export const NODE = classNumber("node");
+export const NODE_DISRUPTION_CLASS = disruptionClassIndex("node");
 /** By kind of data loss: 1 if the data is lost together with its storage. */
-export const IS_WITH_WHAT_KEPT_IT = new Int32Array(LOSS_KINDS);
-for (const kind of [...lossKinds("storage"), ...lossKinds("everything")]) IS_WITH_WHAT_KEPT_IT[kind] = 1;
+export const STORAGE_LOSS_FLAG_BY_KIND = new Int32Array(DATA_LOSS_KIND_COUNT);
+for (const kind of [...listDataLossKindIndices("storage"), ...listDataLossKindIndices("everything")])
+  STORAGE_LOSS_FLAG_BY_KIND[kind] = 1;
 
 /** The indices of the duration histograms that are collected over replications. */
-export const Collected = {
+export const DurationHistogramIndex = {
   DETECTION: 0,
   RECOVERY: 1,
   OUTAGE: 2,
   /** The first of the histograms, one per incident kind, of recovery time as the RTO counts it. */
-  RECOVERY_OF: 3,
+  RECOVERY_BY_KIND: 3,
   /** Downtime in each whole year of the observation period, averaged over the services. */
   YEARLY: 3 + INCIDENT_KINDS,
   /** The cost of the outages in each whole year; empty if no costs are given. */
@@ -85,11 +88,11 @@ export const Collected = {
 /** The first of the columns by disruption class. */
 const BY_CLASS = 24;
 /** The first of the columns by incident kind, and the first column after them. */
-const BY_KIND = BY_CLASS + 4 * CLASSES;
+const BY_KIND = BY_CLASS + 4 * DISRUPTION_CLASS_COUNT;
 const AFTER_KINDS = BY_KIND + 3 * INCIDENT_KINDS;
 
 /** The columns of a replication's row of sums. Values are in seconds unless they are counts. */
-export const Column = {
+export const ReplicationResultColumn = {
   EVENTS: 0,
   /**
    * Outages of the whole system that began in the observation period: their count, total length and sum of squared
@@ -115,7 +118,7 @@ export const Column = {
    */
   VIOLATION_AHEAD: 13,
   /** Number of split-brain events in the observation period: a second node began to write the same data as another. */
-  SPLITS: 14,
+  SPLIT_BRAINS: 14,
   /** Downtime in the first half of the observation period. It is half of the total if the warm-up was long enough. */
   FIRST_HALF_DOWN: 15,
   MISSION_DOWN: 16,
@@ -130,22 +133,22 @@ export const Column = {
   /** 1 if data was lost together with its storage during the mission. */
   MISSION_DATA_LOST: 23,
   /** The first of the columns, one per disruption class, that break down the outages and violations. */
-  OUTAGES_OF: BY_CLASS,
-  VIOLATIONS_OF: BY_CLASS + CLASSES,
-  YEARS_VIOLATED_OF: BY_CLASS + 2 * CLASSES,
-  VIOLATION_AHEAD_OF: BY_CLASS + 3 * CLASSES,
+  OUTAGES_BY_CLASS: BY_CLASS,
+  VIOLATIONS_BY_CLASS: BY_CLASS + DISRUPTION_CLASS_COUNT,
+  YEARS_VIOLATED_BY_CLASS: BY_CLASS + 2 * DISRUPTION_CLASS_COUNT,
+  VIOLATION_AHEAD_BY_CLASS: BY_CLASS + 3 * DISRUPTION_CLASS_COUNT,
   /** Incidents that hit a service, by incident kind (`impactAndDisruptionIndex`). */
-  INCIDENTS_OF: BY_KIND,
+  INCIDENTS_BY_KIND: BY_KIND,
   /** The distinct moments at which incidents occurred, by kind. One fault may hit several services at once. */
-  STRIKES_OF: BY_KIND + INCIDENT_KINDS,
+  FAULTS_BY_KIND: BY_KIND + INCIDENT_KINDS,
   /** Incidents after which the service was down for longer than the RTO, by incident kind. */
-  LATE_OF: BY_KIND + 2 * INCIDENT_KINDS,
+  LATE_BY_KIND: BY_KIND + 2 * INCIDENT_KINDS,
   /** The first of the columns, one per kind of loss, that count incidents with data loss. */
   DATA_LOSSES: AFTER_KINDS,
   /** The cost of service outages on top of the per-second price. */
-  DEARER: AFTER_KINDS + LOSS_KINDS,
+  SURCHARGES: AFTER_KINDS + DATA_LOSS_KIND_COUNT,
   /** Service credits paid for whole periods, based on their downtime. */
-  CREDITS: AFTER_KINDS + LOSS_KINDS + 1,
+  CREDITS: AFTER_KINDS + DATA_LOSS_KIND_COUNT + 1,
   /** The first of the columns with the time integral of each reward and cause over the observation period. */
-  LEVELS: AFTER_KINDS + LOSS_KINDS + 2,
+  REWARDS: AFTER_KINDS + DATA_LOSS_KIND_COUNT + 2,
 } as const;

@@ -1,8 +1,8 @@
 import { YEAR } from "../../../input/units/time.js";
-import type { Charges } from "./observation.js";
+import type { OutageCostModel } from "./observation.js";
 
 /** Tracks each service's downtime in each whole billing period (a month or a year), to compute service credits. */
-export class Periods {
+export class SlaCreditLedger {
   /** Number of whole periods in the observation period. */
   private readonly count: number;
   private readonly length: number;
@@ -14,7 +14,7 @@ export class Periods {
   /** @param horizon the length of the observation period, in seconds. */
   constructor(
     private readonly services: number,
-    private readonly credits: NonNullable<Charges["credits"]>,
+    private readonly credits: NonNullable<OutageCostModel["credits"]>,
     horizon: number,
   ) {
     this.length = credits.period;
@@ -41,7 +41,7 @@ export class Periods {
   charge(years: Float64Array): number {
     let total = 0;
     for (const [i, seconds] of this.down.entries()) {
-      const price = seconds > 0 ? this.credits.priceOf(seconds) : 0;
+      const price = seconds > 0 ? this.credits.amount(seconds) : 0;
       if (price === 0) continue;
       total += price;
       const year = Math.floor((((i % this.count) + 0.5) * this.length) / YEAR);

@@ -1,12 +1,12 @@
-import { PRICED_DOWN } from "../../../cluster/demands/priceProfile.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../../cluster/demands/priceProfile.js";
 import { YEAR } from "../../../input/units/time.js";
-import { type Model, SERVICE_DOWN } from "../../../kernel/model.js";
-import { shareOfTime } from "../../../kernel/statistics/shares/shareOfTime.js";
-import type { Account } from "./account.js";
-import type { Charges } from "./observation.js";
+import { type Model, SERVICE_DOWN_REWARD_INDEX } from "../../../kernel/model.js";
+import { timeFractionConfidenceInterval } from "../../../kernel/statistics/shares/shareOfTime.js";
+import type { WorkloadTracker } from "./account.js";
+import type { OutageCostModel } from "./observation.js";
 
 /** How the price of downtime varies with the hour. */
-export interface HourlyPrice {
+export interface TimeOfDayDowntimeCost {
   /** The peak price as a multiple of the average price. */
   readonly peakFactor: number;
   /** Seconds into an outage from which another price replaces the hourly one; infinite if none does. */
@@ -14,8 +14,8 @@ export interface HourlyPrice {
 }
 
 /** Outage costs that may depend on the time of day. `perSecond` is then the average price. */
-export interface HourlyCharges extends Charges {
-  readonly hourly?: HourlyPrice | undefined;
+export interface TimeOfDayOutageCostModel extends OutageCostModel {
+  readonly hourly?: TimeOfDayDowntimeCost | undefined;
 }
 
 /**
@@ -23,14 +23,15 @@ export interface HourlyCharges extends Charges {
  * price has replaced the hourly one, a second counts at the average price, because `OutageCostModel.surcharge` adds the
  * difference from that.
  */
-export class PricedDowntime implements Account {
+export class CostWeightedDowntimeTracker implements WorkloadTracker {
   readonly width = 1;
-  readonly open = false;
-  readonly figures: Account["figures"] = {
-    [PRICED_DOWN]: ({ column, horizon, level }) => shareOfTime(column(0), horizon, level),
+  readonly isOpen = false;
+  readonly metrics: WorkloadTracker["metrics"] = {
+    [COST_WEIGHTED_DOWNTIME_REWARD]: ({ column, horizon, level }) =>
+      timeFractionConfidenceInterval(column(0), horizon, level),
   };
   readonly years: Float64Array;
-  private readonly level: number;
+  private readonly rewardIndex: number;
   private row: Float64Array = new Float64Array(1);
   private at = 0;
   private start = 0;
@@ -39,10 +40,10 @@ export class PricedDowntime implements Account {
 
   constructor(
     model: Model,
-    private readonly price: HourlyPrice,
+    private readonly price: TimeOfDayDowntimeCost,
     years = 0,
   ) {
-    this.level = model.levels.indexOf(PRICED_DOWN);
+    this.rewardIndex = model.levels.indexOf(COST_WEIGHTED_DOWNTIME_REWARD);
     this.years = new Float64Array(years);
   }
 
@@ -51,14 +52,14 @@ export class PricedDowntime implements Account {
     this.years.fill(0);
   }
 
-  pass(levels: Float64Array, from: number, to: number): void {
-    const down = levels[SERVICE_DOWN]!;
+  advance(rewards: Float64Array, from: number, to: number): void {
+    const down = rewards[SERVICE_DOWN_REWARD_INDEX]!;
     if (down === 0) {
       this.downSince = to;
       return;
     }
     const replaced = Math.min(to, Math.max(from, this.downSince + this.price.replacedAfter));
-    this.add(from, replaced, levels[this.level]!);
+    this.add(from, replaced, rewards[this.rewardIndex]!);
     this.add(replaced, to, down / this.price.peakFactor);
   }
 

@@ -1,11 +1,11 @@
 import type { Model } from "../../../kernel/model.js";
-import { CLASSES, type Observation } from "./observation.js";
+import { DISRUPTION_CLASS_COUNT, type SimulationMeasurementSpec } from "./observation.js";
 
 /**
  * The constructor arguments of `OutageTracker` that come from the model and the observation, as plain numbers that
  * WebAssembly accepts.
  */
-export type Sight = readonly [
+export type OutageTrackerArgs = readonly [
   services: number,
   /** Whether handlers mark the loss and restoration of each service. */
   marked: boolean,
@@ -18,7 +18,11 @@ export type Sight = readonly [
   fromDisruption: boolean,
 ];
 
-export const sightOf = ({ services, layout }: Model, { horizon, rtoFrom }: Observation, years: number): Sight => [
+export const getOutageTrackerArgs = (
+  { services, layout }: Model,
+  { horizon, rtoFrom }: SimulationMeasurementSpec,
+  years: number,
+): OutageTrackerArgs => [
   services.count,
   services.marked,
   Math.max(...layout.groups.map(({ size }) => size)),
@@ -28,5 +32,5 @@ export const sightOf = ({ services, layout }: Model, { horizon, rtoFrom }: Obser
 ];
 
 /** Returns the recovery time objective of each disruption class. */
-export const rtoOf = ({ rto }: Observation): readonly number[] =>
-  typeof rto === "number" ? new Array(CLASSES).fill(rto) : rto;
+export const getRtoByDisruptionClass = ({ rto }: SimulationMeasurementSpec): readonly number[] =>
+  typeof rto === "number" ? new Array(DISRUPTION_CLASS_COUNT).fill(rto) : rto;

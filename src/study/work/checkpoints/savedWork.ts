@@ -1,14 +1,22 @@
-import type { CheckpointsSpec } from "../../../cluster/training/checkpointsSection.js";
+import type { JobCheckpointSpec } from "../../../cluster/training/checkpointsSection.js";
 import { DAY } from "../../../input/units/time.js";
-import { DOWN, type Model } from "../../../kernel/model.js";
-import { complement, exactly, times } from "../../../kernel/statistics/estimates.js";
-import type { Interval } from "../../../kernel/statistics/interval.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/model.js";
+import { complementEstimate, exactEstimate, scaleEstimate } from "../../../kernel/statistics/estimates.js";
+import type { ConfidenceInterval } from "../../../kernel/statistics/interval.js";
 import { estimateEventRate } from "../../../kernel/statistics/means/positiveTotal.js";
-import { ratioInterval } from "../../../kernel/statistics/means/ratio.js";
-import { shareOfTime } from "../../../kernel/statistics/shares/shareOfTime.js";
-import { interruptionRate } from "../../../solvers/markov/steadyState/interruptionRate.js";
-import type { Account, Sums } from "../../../solvers/simulation/observers/account.js";
-import { type Checkpoints, checkpointsIn, daly, optimum, savedPerRun, workIn, young } from "./checkpoints.js";
+import { ratioEstimatorInterval } from "../../../kernel/statistics/means/ratio.js";
+import { timeFractionConfidenceInterval } from "../../../kernel/statistics/shares/shareOfTime.js";
+import { singleFaultOutageRate } from "../../../solvers/markov/steadyState/interruptionRate.js";
+import type { WorkloadTracker, WorkloadTrackerSums } from "../../../solvers/simulation/observers/account.js";
+import {
+  computeTimeExcludingCheckpoints,
+  countValidCheckpoints,
+  dalyCheckpointInterval,
+  type JobCheckpointSchedule,
+  meanWorkSavedPerInterruption,
+  optimalCheckpointInterval,
+  youngCheckpointInterval,
+} from "./checkpoints.js";
 
 /**
  * The account's columns: seconds running, pausing for valid checkpoints, and doing work that is lost; and the number of
@@ -26,9 +34,9 @@ const SLOW = 4;
  * number is computed from the running time and they need no activities. All time is useful work, checkpoints, lost work
  * (including unfinished checkpoints), or downtime.
  */
-export function savedWork(spec: CheckpointsSpec, model: Model): Account {
-  const between = 1 / interruptionRate(model);
-  const plan = planOf(spec, between);
+export function createCheckpointedWorkTracker(spec: JobCheckpointSpec, model: Model): WorkloadTracker {
+  const mtbf = 1 / singleFaultOutageRate(model);
+  const schedule = resolveCheckpointSchedule(spec, mtbf);
   let row: Float64Array = new Float64Array(0);
   let first = 0;
   let start = 0;
@@ -43,20 +51,20 @@ export function savedWork(spec: CheckpointsSpec, model: Model): Account {
    */
   let slowSince = 0;
   const speed = model.levels.indexOf("jobSpeed");
-  const within = (time: number) => Math.min(end, Math.max(start, time));
+  const clamp = (time: number) => Math.min(end, Math.max(start, time));
   const add = (column: number, amount: number) => {
     row[first + column]! += amount;
   };
-  const interrupted = (now: number) => {
+  const recordInterruption = (now: number) => {
     if (now < start || now >= end) return;
-    const saved = checkpointsIn({ ...plan, lag: Math.max(0, plan.lag - hung) }, now - since);
-    add(LOST, now - since - (saved === 0 ? 0 : saved * (plan.every + plan.stall)));
+    const saved = countValidCheckpoints({ ...schedule, lag: Math.max(0, schedule.lag - hung) }, now - since);
+    add(LOST, now - since - (saved === 0 ? 0 : saved * (schedule.every + schedule.stall)));
     add(INTERRUPTIONS, 1);
     add(SLOW, -slowSince);
   };
   return {
     width: 5,
-    open: false,
+    isOpen: false,
     begin(into, at, from, to) {
       row = into;
       first = at;
@@ -65,9 +73,9 @@ export function savedWork(spec: CheckpointsSpec, model: Model): Account {
       [since, slowSince, hung] = [0, 0, 0];
       runs = true;
     },
-    pass(levels, from, to) {
-      if (levels[DOWN]! > 0) {
-        if (runs) interrupted(from);
+    advance(levels, from, to) {
+      if (levels[SYSTEM_DOWN_REWARD_INDEX]! > 0) {
+        if (runs) recordInterruption(from);
         runs = false;
         return;
       }
@@ -76,111 +84,126 @@ export function savedWork(spec: CheckpointsSpec, model: Model): Account {
       const hangs = speed >= 0 && levels[speed] === 0;
       hung = hangs ? hung + to - from : 0;
       if (hangs) since += to - from;
-      const [a, b] = [within(from), within(to)];
+      const [a, b] = [clamp(from), clamp(to)];
       if (b <= a) return;
       add(RUNNING, b - a);
       if (hangs) return add(SLOW, b - a);
-      const before = checkpointsIn(plan, a - since);
-      const after = checkpointsIn(plan, b - since);
-      add(WRITING, plan.stall * (after - before));
+      const before = countValidCheckpoints(schedule, a - since);
+      const after = countValidCheckpoints(schedule, b - since);
+      add(WRITING, schedule.stall * (after - before));
       const wasted = speed < 0 ? 0 : 1 - levels[speed]!;
-      const slowFrom = (time: number) => wasted * (workIn(plan, b - since) - workIn(plan, time - since));
+      const slowFrom = (time: number) =>
+        wasted *
+        (computeTimeExcludingCheckpoints(schedule, b - since) -
+          computeTimeExcludingCheckpoints(schedule, time - since));
       add(SLOW, slowFrom(a));
-      const last = after > before ? since + after * (plan.every + plan.stall) : a;
+      const last = after > before ? since + after * (schedule.every + schedule.stall) : a;
       slowSince = (after > before ? 0 : slowSince) + slowFrom(last);
     },
-    solved({ up, outages }) {
-      const isMemoryless = speed < 0 && Math.abs(up / between / outages - 1) < 1e-9;
-      return isMemoryless ? renewed(spec, plan, between, outages) : {};
+    fromSteadyState({ up, outages }) {
+      const isMemoryless = speed < 0 && Math.abs(up / mtbf / outages - 1) < 1e-9;
+      return isMemoryless ? solveByRenewal(spec, schedule, mtbf, outages) : {};
     },
-    figures: {
-      ...spent,
-      ...(speed < 0 ? {} : { slowTime: waited }),
-      ...compared(plan, spec, between),
-      ...(spec.work === undefined ? {} : { jobTakes: took(spec.work) }),
+    metrics: {
+      ...TIME_METRICS,
+      ...(speed < 0 ? {} : { slowTime: estimateSlowTime }),
+      ...compareIntervals(schedule, spec, mtbf),
+      ...(spec.work === undefined ? {} : { jobTakes: estimateJobDuration(spec.work) }),
     },
   };
 }
 
 /** Computes a job's metrics by the renewal-reward formula, for memoryless interruptions at `outages` per second. */
-function renewed(
-  { work }: CheckpointsSpec,
-  plan: Checkpoints,
-  between: number,
+function solveByRenewal(
+  { work }: JobCheckpointSpec,
+  schedule: JobCheckpointSchedule,
+  mtbf: number,
   outages: number,
-): Record<string, Interval> {
-  const effective = outages * savedPerRun(plan, between);
+): Record<string, ConfidenceInterval> {
+  const effective = outages * meanWorkSavedPerInterruption(schedule, mtbf);
   return {
-    effectiveTime: exactly(effective),
-    interruptionsPerDay: exactly(outages * DAY),
-    betweenInterruptions: exactly(between),
-    ...(work !== undefined && { jobTakes: exactly(work / effective) }),
+    effectiveTime: exactEstimate(effective),
+    interruptionsPerDay: exactEstimate(outages * DAY),
+    betweenInterruptions: exactEstimate(mtbf),
+    ...(work !== undefined && { jobTakes: exactEstimate(work / effective) }),
   };
 }
 
 /**
  * Resolves a checkpoint schedule: the interval given, or the optimal one, which is a day if nothing interrupts the job.
  */
-export function planOf({ every, stall, lag, work = DAY }: CheckpointsSpec, between: number): Checkpoints {
+export function resolveCheckpointSchedule(
+  { every, stall, lag, work = DAY }: JobCheckpointSpec,
+  mtbf: number,
+): JobCheckpointSchedule {
   if (every === "never") return { every: work, stall: 0, lag: 0 };
   if (every !== "optimal") return { every, stall, lag };
-  return between === Number.POSITIVE_INFINITY ? { every: DAY, stall, lag } : bestOf(stall, lag, between);
+  return mtbf === Number.POSITIVE_INFINITY
+    ? { every: DAY, stall, lag }
+    : buildOptimalCheckpointSchedule(stall, lag, mtbf);
 }
 
 /** Builds the optimal checkpoint schedule. No checkpoint starts before the previous one is complete. */
-export const bestOf = (stall: number, lag: number, between: number): Checkpoints => ({
-  every: Math.max(stall > 0 ? optimum(stall, between) : 0, lag),
+export const buildOptimalCheckpointSchedule = (stall: number, lag: number, mtbf: number): JobCheckpointSchedule => ({
+  every: Math.max(stall > 0 ? optimalCheckpointInterval(stall, mtbf) : 0, lag),
   stall,
   lag,
 });
 
-const share = (totals: Float64Array, { horizon, level }: Sums): Interval => shareOfTime(totals, horizon, level);
+const share = (totals: Float64Array, { horizon, level }: WorkloadTrackerSums): ConfidenceInterval =>
+  timeFractionConfidenceInterval(totals, horizon, level);
 
-function effective(sums: Sums): Interval {
-  const [running, writing, lost, slow] = [RUNNING, WRITING, LOST, SLOW].map((column) => sums.column(column));
-  const without = running!.map((x, r) => Math.max(0, sums.horizon - x + writing![r]! + lost![r]! + slow![r]!));
-  return complement(share(without, sums));
+function estimateEffectiveTime(columns: WorkloadTrackerSums): ConfidenceInterval {
+  const [running, writing, lost, slow] = [RUNNING, WRITING, LOST, SLOW].map((column) => columns.column(column));
+  const wasted = running!.map((x, r) => Math.max(0, columns.horizon - x + writing![r]! + lost![r]! + slow![r]!));
+  return complementEstimate(share(wasted, columns));
 }
 
 /** Creates the estimator of how long a job with this much work takes. */
-function took(work: number) {
-  return (sums: Sums): Interval => {
-    const { mean, low, high, level } = effective(sums);
+function estimateJobDuration(work: number) {
+  return (columns: WorkloadTrackerSums): ConfidenceInterval => {
+    const { mean, low, high, level } = estimateEffectiveTime(columns);
     return { mean: mean === null || mean === 0 ? null : work / mean, low: work / high, high: work / low, level };
   };
 }
 
 /** Estimates the share of time that slow nodes cost the job. */
-const waited = (sums: Sums): Interval =>
+const estimateSlowTime = (columns: WorkloadTrackerSums): ConfidenceInterval =>
   share(
-    sums.column(SLOW).map((x) => Math.max(0, x)),
-    sums,
+    columns.column(SLOW).map((x) => Math.max(0, x)),
+    columns,
   );
 
 /** The metrics that break down a job's time. */
-const spent: Account["figures"] = {
-  effectiveTime: effective,
-  checkpointTime: (sums) => share(sums.column(WRITING), sums),
-  lostTime: (sums) => share(sums.column(LOST), sums),
+const TIME_METRICS: WorkloadTracker["metrics"] = {
+  effectiveTime: estimateEffectiveTime,
+  checkpointTime: (columns) => share(columns.column(WRITING), columns),
+  lostTime: (columns) => share(columns.column(LOST), columns),
   interruptionsPerDay: ({ column, horizon, level }) =>
-    times(estimateEventRate(column(INTERRUPTIONS), horizon, level), DAY),
-  betweenInterruptions: (sums) => ratioInterval(sums.column(RUNNING), sums.column(INTERRUPTIONS), sums.level),
-  lostPerInterruption: (sums) => ratioInterval(sums.column(LOST), sums.column(INTERRUPTIONS), sums.level),
+    scaleEstimate(estimateEventRate(column(INTERRUPTIONS), horizon, level), DAY),
+  betweenInterruptions: (columns) =>
+    ratioEstimatorInterval(columns.column(RUNNING), columns.column(INTERRUPTIONS), columns.level),
+  lostPerInterruption: (columns) =>
+    ratioEstimatorInterval(columns.column(LOST), columns.column(INTERRUPTIONS), columns.level),
 };
 
 /**
  * Compares the interval with the optimal, Young and Daly intervals for Poisson interruptions, and gives its saved work
  * relative to the optimum.
  */
-function compared(plan: Checkpoints, { every, stall, lag }: CheckpointsSpec, between: number): Account["figures"] {
-  const best = bestOf(stall, lag, between);
+function compareIntervals(
+  schedule: JobCheckpointSchedule,
+  { every, stall, lag }: JobCheckpointSpec,
+  mtbf: number,
+): WorkloadTracker["metrics"] {
+  const best = buildOptimalCheckpointSchedule(stall, lag, mtbf);
   const intervals = {
-    checkpointEvery: every === "never" ? 0 : plan.every,
+    checkpointEvery: every === "never" ? 0 : schedule.every,
     optimalEvery: best.every,
-    youngEvery: young(stall, between),
-    dalyEvery: stall > 0 ? daly(stall, between) : 0,
-    ofOptimum: savedPerRun(plan, between) / savedPerRun(best, between),
+    youngEvery: youngCheckpointInterval(stall, mtbf),
+    dalyEvery: stall > 0 ? dalyCheckpointInterval(stall, mtbf) : 0,
+    ofOptimum: meanWorkSavedPerInterruption(schedule, mtbf) / meanWorkSavedPerInterruption(best, mtbf),
   };
   const known = Object.entries(intervals).filter(([, value]) => value > 0 && Number.isFinite(value));
-  return Object.fromEntries(known.map(([name, value]) => [name, exactly(value)]));
+  return Object.fromEntries(known.map(([name, value]) => [name, exactEstimate(value)]));
 }

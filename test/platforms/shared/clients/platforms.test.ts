@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../../src/api/platforms.js";
 import type { FaultKind } from "../../../../src/platforms/protocol.js";
-import type { Platform } from "../../../../src/platforms/registry.js";
-import { protocolOf } from "../../protocolOf.js";
-import { mean, platformIncidents } from "./play.js";
+import type { PlatformName } from "../../../../src/platforms/registry.js";
+import { getProtocol } from "../../protocolOf.js";
+import { mean, simulatePlatformClients } from "./play.js";
 
 const COUNT = 2000;
 
@@ -12,7 +12,7 @@ const COUNT = 2000;
  * mean.
  */
 interface Bounds {
-  readonly platform: Platform;
+  readonly platform: PlatformName;
   readonly fault: FaultKind;
   readonly settings?: object;
   readonly later: readonly [least: number, most: number];
@@ -20,16 +20,16 @@ interface Bounds {
   readonly average?: number;
 }
 
-const second = { fault: "kill", later: [0, 1] } as const;
-const byHand: readonly Bounds[] = [
-  { platform: "keepalived", ...second },
-  { platform: "repmgr", ...second },
-  { platform: "pacemaker", ...second, settings: { ring: { nodes: 3 } } },
-  { platform: "windows", ...second },
-  { platform: "vsphere", ...second, settings: { monitoring: true } },
-  { platform: "serf", ...second },
+const withinSecond = { fault: "kill", later: [0, 1] } as const;
+const expectedBounds: readonly Bounds[] = [
+  { platform: "keepalived", ...withinSecond },
+  { platform: "repmgr", ...withinSecond },
+  { platform: "pacemaker", ...withinSecond, settings: { ring: { nodes: 3 } } },
+  { platform: "windows", ...withinSecond },
+  { platform: "vsphere", ...withinSecond, settings: { monitoring: true } },
+  { platform: "serf", ...withinSecond },
   // A refresh every second.
-  { platform: "akka", ...second },
+  { platform: "akka", ...withinSecond },
   // The routing rules follow the endpoints within a second, and clients retry every second.
   { platform: "kubernetes", fault: "hostLoss", later: [0, 2] },
   // Two passed checks 3 s apart, and a retry every second.
@@ -59,62 +59,65 @@ const byHand: readonly Bounds[] = [
 ];
 
 describe("client recovery after the service is restored", () => {
-  it.each(byHand.map((row) => [`${row.platform} ${row.fault} ${JSON.stringify(row.settings ?? {})}`, row] as const))(
-    "%s",
-    (_, { platform, fault, settings, later: [least, most], average = (least + most) / 2 }) => {
-      const later = platformIncidents(platform, fault, settings, COUNT).map((one) => one.reached - one.restored);
-      expect(Math.min(...later)).toBeGreaterThanOrEqual(least - 1e-9);
-      expect(Math.max(...later)).toBeLessThanOrEqual(most + 1e-9);
-      // The standard deviation is at most half the distance between the bounds.
-      expect(Math.abs(mean(later) - average)).toBeLessThanOrEqual((2.5 * (most - least)) / Math.sqrt(COUNT) + 1e-9);
-    },
-  );
+  it.each(
+    expectedBounds.map((row) => [`${row.platform} ${row.fault} ${JSON.stringify(row.settings ?? {})}`, row] as const),
+  )("%s", (_, { platform, fault, settings, later: [min, max], average = (min + max) / 2 }) => {
+    const later = simulatePlatformClients(platform, fault, settings, COUNT).map(
+      (incident) => incident.reached - incident.restored,
+    );
+    expect(Math.min(...later)).toBeGreaterThanOrEqual(min - 1e-9);
+    expect(Math.max(...later)).toBeLessThanOrEqual(max + 1e-9);
+    // The standard deviation is at most half the distance between the bounds.
+    expect(Math.abs(mean(later) - average)).toBeLessThanOrEqual((2.5 * (max - min)) / Math.sqrt(COUNT) + 1e-9);
+  });
 
   it("has presets on every platform", () => {
-    for (const platform of Object.keys(PLATFORMS) as Platform[]) {
-      expect(Object.keys(protocolOf(platform).defaults.clients ?? {}), platform).not.toHaveLength(0);
+    for (const platform of Object.keys(PLATFORMS) as PlatformName[]) {
+      expect(Object.keys(getProtocol(platform).defaults.clients ?? {}), platform).not.toHaveLength(0);
     }
   });
 });
 
 describe("an unresponsive node blocks", () => {
-  const seenOf = (platform: Platform, fault: FaultKind, settings: object = {}) =>
-    platformIncidents(platform, fault, settings, COUNT);
+  const simulate = (platform: PlatformName, fault: FaultKind, settings: object = {}) =>
+    simulatePlatformClients(platform, fault, settings, COUNT);
 
   it("Kafka's clients for request.timeout.ms, however soon its partitions get new leaders", () => {
-    for (const { restored, reached } of seenOf("kafka", "hostLoss")) {
+    for (const { restored, reached } of simulate("kafka", "hostLoss")) {
       expect(restored).toBeLessThanOrEqual(9 * 1.125);
       expect(reached).toBe(30);
     }
-    for (const { reached } of seenOf("kafka", "hostLoss", { clients: { silenceTo: 5 } })) {
+    for (const { reached } of simulate("kafka", "hostLoss", { clients: { silenceTo: 5 } })) {
       expect(reached).toBeLessThanOrEqual(9 * 1.125 + 1.2);
     }
   });
 
   it("no Kafka client if it is the controller", { tags: "deep" }, () => {
-    for (const { restored, reached } of seenOf("kafka", "hostLoss", { struck: "controller" }))
+    for (const { restored, reached } of simulate("kafka", "hostLoss", { struck: "controller" }))
       expect(reached).toBe(restored);
   });
 
   it("MongoDB's clients until the driver's monitor times out, after 10 to 20 s", { tags: "deep" }, () => {
-    const seen = seenOf("mongodb", "hostLoss");
-    for (const { restored, reached } of seen) {
+    const results = simulate("mongodb", "hostLoss");
+    for (const { restored, reached } of results) {
       expect(reached).toBeGreaterThanOrEqual(Math.max(restored, 10));
       expect(reached).toBeLessThanOrEqual(Math.max(restored, 20));
     }
-    expect(Math.max(...seen.map(({ reached }) => reached))).toBeGreaterThan(19.9);
+    expect(Math.max(...results.map(({ reached }) => reached))).toBeGreaterThan(19.9);
   });
 
   it("one in n clients of an etcd cluster with n members", () => {
     for (const members of [3, 5]) {
-      const held = seenOf("etcd", "partition", { members }).filter(({ restored, reached }) => reached > restored + 0.1);
+      const held = simulate("etcd", "partition", { members }).filter(
+        ({ restored, reached }) => reached > restored + 0.1,
+      );
       const share = 1 / members;
       expect(Math.abs(held.length / COUNT - share)).toBeLessThan(4 * Math.sqrt((share * (1 - share)) / COUNT));
     }
   });
 
   it("keepalived's clients until the next TCP retransmission: at 3 or 6.2 s, for an address that moves at 2.6 to 3.6 s", () => {
-    const seen = new Set(seenOf("keepalived", "hostLoss").map(({ reached }) => reached.toFixed(6)));
-    expect(seen).toEqual(new Set(["3.000000", "6.200000"]));
+    const results = new Set(simulate("keepalived", "hostLoss").map(({ reached }) => reached.toFixed(6)));
+    expect(results).toEqual(new Set(["3.000000", "6.200000"]));
   });
 });

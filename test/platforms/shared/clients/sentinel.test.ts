@@ -1,18 +1,21 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../../src/api/platforms.js";
-import { quantileRank, quantileRanks } from "../../../../src/kernel/statistics/durations/quantileRanks.js";
+import { quantileConfidenceRanks, quantileRank } from "../../../../src/kernel/statistics/durations/quantileRanks.js";
 import type { FaultKind } from "../../../../src/platforms/protocol.js";
-import { sideBySide } from "../../../../src/platforms/shared/clients/withClients.js";
-import { incidents, mean, platformIncidents } from "./play.js";
+import { composeServerAndClientModel } from "../../../../src/platforms/shared/clients/withClients.js";
+import { mean, simulateClientIncidents, simulatePlatformClients } from "./play.js";
 
 const COUNT = 4000;
 
 /** Samples when the new master first serves, and when the sentinels announce it to clients. */
-function announced(fault: FaultKind, settings: object) {
+function sampleSwitchMaster(fault: FaultKind, settings: object) {
   const model = PLATFORMS.sentinel.incident({ ...PLATFORMS.sentinel.defaults, ...settings }, fault);
-  const told = sideBySide(model, { told: "announced", learn: [] });
-  return incidents(told, COUNT).map(({ restored, reached }) => ({ ttr: restored, switchMaster: reached }));
+  const withClient = composeServerAndClientModel(model, { told: "announced", learn: [] });
+  return simulateClientIncidents(withClient, COUNT).map(({ restored, reached }) => ({
+    ttr: restored,
+    switchMaster: reached,
+  }));
 }
 
 /**
@@ -23,7 +26,7 @@ function expectWithin(predicted: readonly number[], measured: readonly number[],
   const [ours, theirs] = [predicted, measured].map((times) => [...times].sort((a, b) => a - b)) as [number[], number[]];
   for (const q of [0.05, 0.5, 0.95]) {
     const value = ours[quantileRank(ours.length, q) - 1]!;
-    const { low, high } = quantileRanks(theirs.length, q, 0.99);
+    const { low, high } = quantileConfidenceRanks(theirs.length, q, 0.99);
     expect(value, `p${100 * q}`).toBeGreaterThanOrEqual((theirs[low - 1] ?? 0) - slack);
     expect(value, `p${100 * q}`).toBeLessThanOrEqual((theirs[high - 1] ?? Number.POSITIVE_INFINITY) + slack);
   }
@@ -41,19 +44,19 @@ describe("+switch-master of Redis Sentinel 7.0.15", () => {
     ["partition_master", "partition", 40],
   ] as const)(
     "%s: comes as late as measured, both after the fault and after the new master serves",
-    (named, fault, trials) => {
-      const seen = measured.filter((row) => row.fault === named);
-      expect(seen).toHaveLength(trials);
+    (name, fault, trials) => {
+      const rows = measured.filter((row) => row.fault === name);
+      expect(rows).toHaveLength(trials);
       // Measured on fresh clusters, whose last INFO was never within the second before ODOWN.
-      const predicted = announced(fault, { downAfter: 1, infoPeriod: 1e6 });
+      const predicted = sampleSwitchMaster(fault, { downAfter: 1, infoPeriod: 1e6 });
       // The measurements have a resolution of 50 ms.
       expectWithin(
-        predicted.map((one) => one.switchMaster),
-        seen.map((one) => one.switchMaster),
+        predicted.map((row) => row.switchMaster),
+        rows.map((row) => row.switchMaster),
         0.1,
       );
-      const gap = (one: { ttr: number; switchMaster: number }) => one.switchMaster - one.ttr;
-      expectWithin(predicted.map(gap), seen.map(gap), 0.05);
+      const gap = (row: { ttr: number; switchMaster: number }) => row.switchMaster - row.ttr;
+      expectWithin(predicted.map(gap), rows.map(gap), 0.05);
     },
   );
 
@@ -61,8 +64,8 @@ describe("+switch-master of Redis Sentinel 7.0.15", () => {
     tags: "deep",
   }, () => {
     const gap = (downAfter: number) => {
-      const seen = announced("kill", { downAfter }).map(({ ttr, switchMaster }) => switchMaster - ttr);
-      return { mean: mean(seen), least: Math.min(...seen), most: Math.max(...seen) };
+      const rows = sampleSwitchMaster("kill", { downAfter }).map(({ ttr, switchMaster }) => switchMaster - ttr);
+      return { mean: mean(rows), least: Math.min(...rows), most: Math.max(...rows) };
     };
     // A second after the replica's link goes down, every sentinel sends INFO once a second. The wait is a random part
     // of that, plus a tick.
@@ -81,12 +84,12 @@ describe("production reports of clients that use Sentinel", () => {
   ])(
     "down-after %s s: clients recover after %s s, when the new master has served for a second",
     (downAfter, reported) => {
-      const seen = platformIncidents("sentinel", "kill", { downAfter }, COUNT);
-      const back = seen.map(({ reached }) => reached).sort((a, b) => a - b);
+      const rows = simulatePlatformClients("sentinel", "kill", { downAfter }, COUNT);
+      const back = rows.map(({ reached }) => reached).sort((a, b) => a - b);
       // The reports are rounded to a tenth of a second.
       expect(back[quantileRank(COUNT, 0.05) - 1]).toBeLessThanOrEqual(reported + 0.05);
       expect(back[quantileRank(COUNT, 0.95) - 1]).toBeGreaterThanOrEqual(reported - 0.05);
-      expect(mean(back) - mean(seen.map(({ restored }) => restored))).toBeGreaterThan(0.8);
+      expect(mean(back) - mean(rows.map(({ restored }) => restored))).toBeGreaterThan(0.8);
     },
   );
 });

@@ -1,10 +1,10 @@
-import type { Stream } from "../../../../src/kernel/random/stream.js";
+import type { RandomStream } from "../../../../src/kernel/random/stream.js";
 
 /**
  * Simulates a Raft election tick by tick, as a simple reference for the model: no pre-vote and no message delay.
  * Returns its duration in ticks.
  */
-export function electionByHand(stream: Stream, members: number, ticks: number): number {
+export function simulateReferenceElection(stream: RandomStream, members: number, ticks: number): number {
   const followers = Array.from({ length: members - 1 }, () => ({
     nextTick: stream.uniform(),
     elapsed: 0,
@@ -13,7 +13,7 @@ export function electionByHand(stream: Stream, members: number, ticks: number): 
     vote: -1,
     follows: true,
   }));
-  const enter = (node: (typeof followers)[number], term: number): void => {
+  const startTerm = (node: (typeof followers)[number], term: number): void => {
     Object.assign(node, { term, vote: -1, follows: false, elapsed: 0 });
     node.timeout = ticks + Math.floor(stream.uniform() * ticks);
   };
@@ -23,13 +23,13 @@ export function electionByHand(stream: Stream, members: number, ticks: number): 
     me.nextTick += 1;
     me.elapsed += 1;
     if (me.elapsed < me.timeout) continue;
-    enter(me, me.term + 1);
+    startTerm(me, me.term + 1);
     const name = followers.indexOf(me);
     me.vote = name;
     const voters = followers.filter((voter) => {
       if (voter === me) return true;
       if (voter.follows && voter.elapsed < ticks) return false;
-      if (voter.term < me.term) enter(voter, me.term);
+      if (voter.term < me.term) startTerm(voter, me.term);
       if (voter.term > me.term || voter.vote !== -1) return false;
       voter.vote = name;
       voter.elapsed = 0;

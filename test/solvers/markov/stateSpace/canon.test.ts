@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Model } from "../../../../src/kernel/model.js";
-import { fieldView, layOut } from "../../../../src/kernel/world.js";
-import { Canon } from "../../../../src/solvers/markov/stateSpace/canon.js";
+import { createWorldStateLayout, getStateFieldView } from "../../../../src/kernel/world.js";
+import { StateCanonicalizer } from "../../../../src/solvers/markov/stateSpace/canon.js";
 
 /** Three nodes that can queue, with two components each, and two slots that can be on a node. */
 const NODES = [0, 1, 2];
-const layout = layOut([
+const layout = createWorldStateLayout([
   { name: "whole", size: 1, fields: { busy: "value", tickets: "label" } },
   { name: "node", size: 3, fields: { role: "value", turn: "rank", name: "label" } },
   { name: "part", size: 6, within: "node", parent: [0, 0, 1, 1, 2, 2], fields: { failed: "value" } },
@@ -32,23 +32,24 @@ const state = fc.record({
 });
 type State = typeof state extends fc.Arbitrary<infer S> ? S : never;
 
-function numberOf(canon: Canon, { busy, failing, repairing, ...fields }: State): number {
+function stateId(canonicalizer: StateCanonicalizer, { busy, failing, repairing, ...fields }: State): number {
   const cells = new Int32Array(layout.size);
-  fieldView(layout, cells, "whole", "busy")[0] = busy;
-  for (const name of ["role", "turn", "name"] as const) fieldView(layout, cells, "node", name).set(fields[name]);
-  fieldView(layout, cells, "part", "failed").set(fields.failed);
-  fieldView(layout, cells, "slot", "on").set(fields.on);
-  return canon.numberOf(cells, Int32Array.from([...failing, ...repairing]));
+  getStateFieldView(layout, cells, "whole", "busy")[0] = busy;
+  for (const name of ["role", "turn", "name"] as const)
+    getStateFieldView(layout, cells, "node", name).set(fields[name]);
+  getStateFieldView(layout, cells, "part", "failed").set(fields.failed);
+  getStateFieldView(layout, cells, "slot", "on").set(fields.on);
+  return canonicalizer.stateId(cells, Int32Array.from([...failing, ...repairing]));
 }
 
 /**
  * An independent canonical form: describes a state as sorted text that does not distinguish interchangeable members.
  */
-function said({ busy, role, turn, failed, on, failing, repairing }: State): string {
+function canonicalText({ busy, role, turn, failed, on, failing, repairing }: State): string {
   const node = (n: number) => {
     const parts = [2 * n, 2 * n + 1].map((p) => `${failed[p]}${failing[p]}`).sort();
-    const place = turn[n] > 0 ? turn.filter((ticket) => ticket > 0 && ticket <= turn[n]).length : 0;
-    return `(${role[n]} ${place} ${repairing[n]} ${parts})`;
+    const rank = turn[n] > 0 ? turn.filter((ticket) => ticket > 0 && ticket <= turn[n]).length : 0;
+    return `(${role[n]} ${rank} ${repairing[n]} ${parts})`;
   };
   const free = NODES.filter((n) => !on.includes(n)).map(node);
   return `${busy} ${free.sort()} | ${on.map((n) => (n < 0 ? "none" : node(n))).sort()}`;
@@ -57,7 +58,7 @@ function said({ busy, role, turn, failed, on, failing, repairing }: State): stri
 it("successive states get the same id exactly when they differ only by a permutation of members", () => {
   fc.assert(
     fc.property(fc.array(state, { minLength: 2, maxLength: 40 }), fc.infiniteStream(fc.nat(7)), (states, picks) => {
-      const canon = new Canon(model, Int32Array.from([0, 6]));
+      const canonicalizer = new StateCanonicalizer(model, Int32Array.from([0, 6]));
       const numbers = new Map<string, number>();
       let now = states[0];
       for (const other of states) {
@@ -65,10 +66,10 @@ it("successive states get the same id exactly when they differ only by a permuta
         const keys = Object.keys(other) as (keyof State)[];
         const key = keys[picks.next().value as number];
         now = picks.next().value === 0 ? other : { ...now, [key]: other[key] };
-        const number = numberOf(canon, now);
-        const words = said(now);
-        expect(number).toBe(numbers.get(words) ?? numbers.size);
-        numbers.set(words, number);
+        const number = stateId(canonicalizer, now);
+        const text = canonicalText(now);
+        expect(number).toBe(numbers.get(text) ?? numbers.size);
+        numbers.set(text, number);
       }
     }),
     { seed: 24, numRuns: 300 },

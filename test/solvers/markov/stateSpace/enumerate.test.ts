@@ -1,31 +1,35 @@
 import { describe, expect, it } from "vitest";
-import { type ClusterModel, clusterModel } from "../../../../src/cluster/model.js";
-import type { Plant } from "../../../../src/cluster/plant.js";
+import { buildClusterModel, type ClusterModel } from "../../../../src/cluster/model.js";
+import type { ClusterConfig } from "../../../../src/cluster/plant.js";
 import type { FailureModeSpec } from "../../../../src/cluster/spec.js";
 import { deterministic } from "../../../../src/kernel/distributions/deterministic.js";
 import { exponential } from "../../../../src/kernel/distributions/exponential.js";
 import { erlang } from "../../../../src/kernel/distributions/gamma.js";
 import { hyperexponential } from "../../../../src/kernel/distributions/hyperexponential.js";
 import { immediate } from "../../../../src/kernel/distributions/immediate.js";
-import type { Law } from "../../../../src/kernel/distributions/law.js";
+import type { Distribution } from "../../../../src/kernel/distributions/law.js";
 import { lognormal } from "../../../../src/kernel/distributions/lognormal.js";
-import { DOWN } from "../../../../src/kernel/model.js";
-import { simulatedFigures } from "../../../../src/metrics/simulated.js";
-import { type Chain, levelVector, riseRates } from "../../../../src/solvers/markov/stateSpace/chain.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/model.js";
+import { computeMonteCarloMetrics } from "../../../../src/metrics/simulated.js";
 import {
-  type EnumerateOptions,
-  enumerate,
-  TooManyStates,
+  getRewardVector,
+  type MarkovChain,
+  rewardIncreaseRates,
+} from "../../../../src/solvers/markov/stateSpace/chain.js";
+import {
+  generateMarkovChain,
+  type MarkovChainGenerationOptions,
+  TooManyStatesError,
 } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
-import type { PhaseChoice } from "../../../../src/solvers/markov/stateSpace/standIns.js";
-import { recurrentStates } from "../../../../src/solvers/markov/steadyState/recurrent.js";
-import { longRunMean, steadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
+import type { ErlangPhaseCountByActivity } from "../../../../src/solvers/markov/stateSpace/standIns.js";
+import { findRecurrentStates } from "../../../../src/solvers/markov/steadyState/recurrent.js";
+import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
 import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
-import { mission } from "../../../../src/solvers/markov/transient/mission.js";
-import { replicate } from "../../../../src/study/method/replications.js";
+import { solveMissionReliability } from "../../../../src/solvers/markov/transient/mission.js";
+import { runMonteCarloReplications } from "../../../../src/study/method/replications.js";
 
 const HOUR = 3600;
-const hours = (mean: number): Law => exponential({ mean: mean * HOUR });
+const hours = (mean: number): Distribution => exponential({ mean: mean * HOUR });
 const never = exponential({ mean: Number.POSITIVE_INFINITY });
 
 const hardware: FailureModeSpec = {
@@ -38,7 +42,7 @@ const hardware: FailureModeSpec = {
   parts: { count: 1, need: 1, swap: immediate() },
 };
 
-interface Told extends Partial<Omit<Plant, "classes" | "standby">> {
+interface Overrides extends Partial<Omit<ClusterConfig, "classes" | "standby">> {
   readonly nodes: number;
   readonly modes?: readonly FailureModeSpec[];
   readonly factor?: number;
@@ -47,7 +51,7 @@ interface Told extends Partial<Omit<Plant, "classes" | "standby">> {
 /**
  * Builds a cluster with one node class and, by default, one slot. Everything except lifetime and repair is immediate.
  */
-function plant({ nodes, modes = [hardware], factor = 1, ...rest }: Told): Plant {
+function buildConfig({ nodes, modes = [hardware], factor = 1, ...rest }: Overrides): ClusterConfig {
   return {
     classes: [{ name: "node", count: nodes, modes }],
     slots: 1,
@@ -61,14 +65,15 @@ function plant({ nodes, modes = [hardware], factor = 1, ...rest }: Told): Plant 
   };
 }
 
-const chainOf = (told: Told, options: EnumerateOptions = {}): Chain => enumerate(clusterModel(plant(told)), options);
+const buildChain = (overrides: Overrides, options: MarkovChainGenerationOptions = {}): MarkovChain =>
+  generateMarkovChain(buildClusterModel(buildConfig(overrides)), options);
 
-function unavailability(told: Told, options: EnumerateOptions = {}): number {
-  const chain = chainOf(told, options);
-  return longRunMean(steadyState(chain), levelVector(chain, DOWN));
+function unavailability(overrides: Overrides, options: MarkovChainGenerationOptions = {}): number {
+  const chain = buildChain(overrides, options);
+  return steadyStateMean(solveSteadyState(chain), getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX));
 }
 
-function thrownBy(work: () => unknown): unknown {
+function catchError(work: () => unknown): unknown {
   try {
     return work();
   } catch (error) {
@@ -79,11 +84,12 @@ function thrownBy(work: () => unknown): unknown {
 const relativeError = (value: number, known: number): number => Math.abs(value / known - 1);
 
 /** Returns the 99.9% confidence interval of unavailability from a simulation with the true distributions. */
-function simulated(told: Told) {
-  const model = clusterModel(plant(told));
+function simulated(overrides: Overrides) {
+  const model = buildClusterModel(buildConfig(overrides));
   const observation = { warmup: 2000 * HOUR, horizon: 50_000 * HOUR, rto: HOUR, rtoFrom: "disruption" } as const;
-  const asked = { seed: "enumerate", replications: 60, precision: 1, maxEvents: Infinity, level: 0.999 };
-  return simulatedFigures(model, replicate(model, observation, asked), null, 0.999).unavailability;
+  const options = { seed: "enumerate", replications: 60, precision: 1, maxEvents: Infinity, level: 0.999 };
+  return computeMonteCarloMetrics(model, runMonteCarloReplications(model, observation, options), null, 0.999)
+    .unavailability;
 }
 
 /** Repair distributions with a mean of 10 h, and their Laplace transforms g(s) = E[e^(−sR)]. */
@@ -92,7 +98,10 @@ const branches = [
   { weight: 0.9, mean: 5 * HOUR },
   { weight: 0.1, mean: 55 * HOUR },
 ];
-const repairs: Record<string, { law: Law; phases: PhaseChoice; transform: (s: number) => number }> = {
+const repairs: Record<
+  string,
+  { law: Distribution; phases: ErlangPhaseCountByActivity; transform: (s: number) => number }
+> = {
   exponential: { law: hours(10), phases: {}, transform: (s) => 1 / (1 + s * MEAN) },
   "Erlang-4": {
     law: erlang({ mean: MEAN, stages: 4 }),
@@ -121,14 +130,14 @@ describe("a pair with one crew and any repair distribution", () => {
     expect(relativeError(unavailability({ nodes: 2, factor: 1 }), 0.01639344262295)).toBeLessThan(1e-12);
   });
 
-  for (const [name, { law, phases, transform }] of Object.entries(repairs)) {
-    const modes = [{ ...hardware, repair: law }];
+  for (const [name, { law: distribution, phases, transform }] of Object.entries(repairs)) {
+    const modes = [{ ...hardware, repair: distribution }];
     const g = transform(lambda);
 
     it(`is solved exactly with ${name} repair and reports no approximation`, () => {
       expect(relativeError(unavailability({ nodes: 2, factor: 0, modes }, { phases }), cold(g))).toBeLessThan(1e-12);
       expect(relativeError(unavailability({ nodes: 2, factor: 1, modes }, { phases }), hot(g))).toBeLessThan(1e-12);
-      expect(chainOf({ nodes: 2, modes }, { phases }).approximated).toEqual([]);
+      expect(buildChain({ nodes: 2, modes }, { phases }).approximated).toEqual([]);
     });
   }
 
@@ -138,7 +147,7 @@ describe("a pair with one crew and any repair distribution", () => {
       relativeError(unavailability({ nodes: 2, factor: 0, modes }, { phases: { repair } }), 0.004814130076301);
     expect(error(10)).toBeLessThan(0.2);
     expect(error(100)).toBeLessThan(error(10) / 9);
-    expect(chainOf({ nodes: 2, modes }, { phases: { repair: 10 } }).approximated).toEqual([
+    expect(buildChain({ nodes: 2, modes }, { phases: { repair: 10 } }).approximated).toEqual([
       { activity: "repair", kind: "deterministic", by: expect.stringContaining("10 phases"), ageless: 0 },
     ]);
   });
@@ -168,22 +177,26 @@ describe("a non-exponential detection time", () => {
     const down = detection + ((lambda / (lambda + mu)) * g) / mu;
     return down / (down + 1 / lambda);
   };
-  const told = (law: Law): Told => ({ nodes: 2, factor: 0, modes: [{ ...hardware, detection: law }] });
+  const overrides = (distribution: Distribution): Overrides => ({
+    nodes: 2,
+    factor: 0,
+    modes: [{ ...hardware, detection: distribution }],
+  });
 
   it.each([1, 2, 10])("is exact for Erlang-%i", (k) => {
-    const law = erlang({ mean: detection, stages: k });
-    const value = unavailability(told(law), { phases: { detect: k } });
+    const distribution = erlang({ mean: detection, stages: k });
+    const value = unavailability(overrides(distribution), { phases: { detect: k } });
     expect(relativeError(value, known((1 + (mu * detection) / k) ** -k))).toBeLessThan(1e-12);
   });
 
   it("approximates a fixed delay with ten phases, within the expected error", () => {
-    const value = unavailability(told(deterministic({ value: detection })), { phases: { detect: 10 } });
+    const value = unavailability(overrides(deterministic({ value: detection })), { phases: { detect: 10 } });
     expect(relativeError(value, known((1 + (mu * detection) / 10) ** -10))).toBeLessThan(1e-12);
     expect(relativeError(value, known(Math.exp(-mu * detection)))).toBeLessThan(1e-3);
   });
 
   it("is simulated as a true fixed delay", () => {
-    const { low, high } = simulated(told(deterministic({ value: detection })));
+    const { low, high } = simulated(overrides(deterministic({ value: detection })));
     expect(low).toBeLessThan(known(Math.exp(-mu * detection)));
     expect(high).toBeGreaterThan(known(Math.exp(-mu * detection)));
   });
@@ -204,7 +217,7 @@ function independent(n: number, k: number, q: number): number {
 }
 
 describe("k of n with a crew for each node", () => {
-  const told = (n: number, k: number, modes: readonly FailureModeSpec[] = [hardware]): Told => ({
+  const overrides = (n: number, k: number, modes: readonly FailureModeSpec[] = [hardware]): Overrides => ({
     nodes: n,
     slots: n,
     need: k,
@@ -217,13 +230,13 @@ describe("k of n with a crew for each node", () => {
   it.each(["match", 3, undefined] as const)("depends only on the mean of a lognormal repair (phases: %s)", (choice) => {
     const modes = [{ ...hardware, repair: lognormal({ mean: MEAN, sigma: 0.75 }) }];
     const phases = choice === undefined ? {} : { repair: choice };
-    expect(relativeError(unavailability(told(4, 2, modes), { phases }), independent(4, 2, q))).toBeLessThan(1e-9);
+    expect(relativeError(unavailability(overrides(4, 2, modes), { phases }), independent(4, 2, q))).toBeLessThan(1e-9);
   });
 
   it("depends only on the mean lifetime, also with Erlang phases", () => {
     const modes = [{ ...hardware, life: erlang({ mean: 100 * HOUR, stages: 3 }) }];
     expect(
-      relativeError(unavailability(told(3, 2, modes), { phases: { fail: 3 } }), independent(3, 2, q)),
+      relativeError(unavailability(overrides(3, 2, modes), { phases: { fail: 3 } }), independent(3, 2, q)),
     ).toBeLessThan(1e-9);
   });
 
@@ -231,20 +244,20 @@ describe("k of n with a crew for each node", () => {
     const modes = [{ ...hardware, life: hours(8760), repair: hours(0.1) }];
     const known = independent(7, 4, 0.1 / 8760.1);
     expect(known).toBeCloseTo(5.943e-19, 21);
-    expect(relativeError(unavailability(told(7, 4, modes)), known)).toBeLessThan(1e-12);
+    expect(relativeError(unavailability(overrides(7, 4, modes)), known)).toBeLessThan(1e-12);
   });
 
   it("lumps identical nodes into n + 1 states instead of 2^n", () => {
-    expect(chainOf(told(7, 4)).states).toBe(8);
+    expect(buildChain(overrides(7, 4)).states).toBe(8);
   });
 
   it("lumps nodes with two failure modes by the count in each mode", () => {
     const software = { ...hardware, name: "software", life: hours(50), repair: hours(1) };
-    const one: Told = { nodes: 3, crews: Number.POSITIVE_INFINITY, modes: [hardware, software] };
+    const overrides: Overrides = { nodes: 3, crews: Number.POSITIVE_INFINITY, modes: [hardware, software] };
     // Up to two in repair: 1 + 2 + 3 states. All three: 4 states, two of which split by the mode that lost the slot.
-    expect(chainOf(one).states).toBe(12);
+    expect(buildChain(overrides).states).toBe(12);
     const rho = 10 / 100 + 1 / 50;
-    expect(relativeError(unavailability(one), (rho / (1 + rho)) ** 3)).toBeLessThan(1e-12);
+    expect(relativeError(unavailability(overrides), (rho / (1 + rho)) ** 3)).toBeLessThan(1e-12);
   });
 });
 
@@ -254,7 +267,7 @@ describe("redundant components within a node", () => {
 
   it("lumps dual power supplies into four states: both working, one being replaced, and the node in repair with one or none working", () => {
     // A replacement in progress continues while the node is in repair, which is the fourth state.
-    expect(chainOf({ nodes: 1, modes }).states).toBe(4);
+    expect(buildChain({ nodes: 1, modes }).states).toBe(4);
   });
 
   it("matches the solution by hand", () => {
@@ -281,7 +294,7 @@ describe("a chain with identical nodes lumped", () => {
   const supplies = { ...hardware, name: "power", parts: { count: 2, need: 1, swap: hours(5) } };
   const takeover = { law: hours(0.1), coverage: 0.9, manual: hours(1) };
 
-  it.each<[string, Told]>([
+  it.each<[string, Overrides]>([
     ["a pair with parts", { nodes: 2, modes: [supplies], takeover }],
     [
       "three slots on four nodes",
@@ -309,71 +322,73 @@ describe("a chain with identical nodes lumped", () => {
     ],
     ["failures that nodes share", { nodes: 3, slots: 2, need: 2, factor: 0.5, modes: [{ ...hardware, beta: 0.2 }] }],
     ["parts that fail at once", { nodes: 2, modes: [{ ...supplies, beta: 0.1 }], takeover }],
-  ])("has the same steady state and time to first outage as the unlumped chain: %s", (_, told) => {
-    const model = clusterModel(plant(told));
-    const [merged, whole] = [enumerate(model), enumerate(allDifferent(model))];
+  ])("has the same steady state and time to first outage as the unlumped chain: %s", (_, overrides) => {
+    const model = buildClusterModel(buildConfig(overrides));
+    const [merged, whole] = [generateMarkovChain(model), generateMarkovChain(allDifferent(model))];
     expect(whole.states).toBeGreaterThan(1.5 * merged.states);
-    const figures = (chain: Chain) => {
-      const pi = steadyState(chain);
-      const levels = chain.levelNames.map((_, level) => longRunMean(pi, levelVector(chain, level)));
-      const outages = longRunMean(pi, riseRates(chain, levelVector(chain, DOWN)));
-      return [...levels, outages, meanTimeToFirstOutage(chain)];
+    const metrics = (chain: MarkovChain) => {
+      const pi = solveSteadyState(chain);
+      const rewards = chain.levelNames.map((_, reward) => steadyStateMean(pi, getRewardVector(chain, reward)));
+      const outages = steadyStateMean(pi, rewardIncreaseRates(chain, getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX)));
+      return [...rewards, outages, meanTimeToFirstOutage(chain)];
     };
-    const known = figures(whole);
-    for (const [i, figure] of figures(merged).entries()) {
-      if (known[i] === 0) expect(figure).toBe(0);
-      else expect(relativeError(figure, known[i]!)).toBeLessThan(1e-11);
+    const known = metrics(whole);
+    for (const [i, metric] of metrics(merged).entries()) {
+      if (known[i] === 0) expect(metric).toBe(0);
+      else expect(relativeError(metric, known[i]!)).toBeLessThan(1e-11);
     }
   });
 });
 
 describe("the size of a chain", () => {
-  const many: Told = { nodes: 6, slots: 5, need: 5, modes: [{ ...hardware, detection: hours(0.1) }] };
+  const many: Overrides = { nodes: 6, slots: 5, need: 5, modes: [{ ...hardware, detection: hours(0.1) }] };
 
   it("is limited, with an error message that says what to do", () => {
-    expect(() => chainOf(many, { maxStates: 20 })).toThrow(TooManyStates);
-    expect(() => chainOf(many, { maxStates: 20 })).toThrow(/more than 20 states.*simulate/);
+    expect(() => buildChain(many, { maxStates: 20 })).toThrow(TooManyStatesError);
+    expect(() => buildChain(many, { maxStates: 20 })).toThrow(/more than 20 states.*simulate/);
   });
 
   it("is also limited for tens of thousands of nodes", { tags: "deep" }, () => {
-    expect(() => chainOf({ nodes: 50_000 }, { maxStates: 1 })).toThrow(TooManyStates);
+    expect(() => buildChain({ nodes: 50_000 }, { maxStates: 1 })).toThrow(TooManyStatesError);
   });
 
   it("is refused early when many pods each may or may not recover, instead of enumerating 2¹⁰⁰ outcomes", {
     tags: "deep",
   }, () => {
     const takeover = { law: hours(0.1), coverage: 0.9, manual: hours(1) };
-    const pods: Told = { nodes: 3, slots: 200, room: 100, hosting: "shared", takeover };
-    expect(() => chainOf(pods, { maxStates: 50 })).toThrow(/too many ways.*simulate/);
+    const pods: Overrides = { nodes: 3, slots: 200, room: 100, hosting: "shared", takeover };
+    expect(() => buildChain(pods, { maxStates: 50 })).toThrow(/too many ways.*simulate/);
   });
 
   it("is forecast before phases multiply it", () => {
     const phases = { detect: 100, repair: 100 } as const;
     const modes = [{ ...hardware, detection: deterministic({ value: HOUR }), repair: deterministic({ value: HOUR }) }];
-    expect(() => chainOf({ ...many, modes, crews: 3 }, { phases })).toThrow(/about \d{5,} states/);
+    expect(() => buildChain({ ...many, modes, crews: 3 }, { phases })).toThrow(/about \d{5,} states/);
   });
 
   it("is forecast accurately, taking the lumping of nodes in phases into account", () => {
     const modes = [{ ...hardware, detection: deterministic({ value: HOUR }) }];
-    const told: Told = { nodes: 5, slots: 4, need: 4, crews: 2, modes };
+    const overrides: Overrides = { nodes: 5, slots: 4, need: 4, crews: 2, modes };
     const phases = { detect: 6 };
-    const { states } = chainOf(told, { phases });
-    const said = /about (\d+) states/.exec(String(thrownBy(() => chainOf(told, { phases, maxStates: 200 }))));
-    expect(Number(said?.[1]) / states).toBeGreaterThan(0.95);
-    expect(Number(said?.[1]) / states).toBeLessThan(1.1);
+    const { states } = buildChain(overrides, { phases });
+    const match = /about (\d+) states/.exec(
+      String(catchError(() => buildChain(overrides, { phases, maxStates: 200 }))),
+    );
+    expect(Number(match?.[1]) / states).toBeGreaterThan(0.95);
+    expect(Number(match?.[1]) / states).toBeLessThan(1.1);
   });
 
   it("is reported through the progress callback", () => {
     const seen: [number, number][] = [];
-    chainOf({ ...many, slots: 5 }, { progress: (done, known) => seen.push([done, known]) });
+    buildChain({ ...many, slots: 5 }, { progress: (done, known) => seen.push([done, known]) });
     expect(seen.length).toBeGreaterThan(0);
     expect(seen.every(([done, known]) => done < known)).toBe(true);
   });
 
   it("never exceeds the forecast bound", () => {
     const modes = [{ ...hardware, detection: deterministic({ value: HOUR }) }];
-    const plain = chainOf({ nodes: 3, modes }).states;
-    const phased = chainOf({ nodes: 3, modes }, { phases: { detect: 3 } }).states;
+    const plain = buildChain({ nodes: 3, modes }).states;
+    const phased = buildChain({ nodes: 3, modes }, { phases: { detect: 3 } }).states;
     expect(phased).toBeGreaterThan(plain);
     expect(phased).toBeLessThanOrEqual(plain * 3 ** 3);
   });
@@ -382,7 +397,7 @@ describe("the size of a chain", () => {
 describe("a hyperexponential distribution", () => {
   it("starts in each branch with that branch's weight", () => {
     const modes = [{ ...hardware, life: hyperexponential({ branches }) }];
-    const chain = chainOf({ nodes: 1, modes }, { phases: { fail: "match" } });
+    const chain = buildChain({ nodes: 1, modes }, { phases: { fail: "match" } });
     // The states are working in either branch, and in repair. For one unit, A = MTTF/(MTTF + MTTR).
     expect(chain.states).toBe(3);
     expect(relativeError(unavailability({ nodes: 1, modes }, { phases: { fail: "match" } }), 0.5)).toBeLessThan(1e-12);
@@ -392,28 +407,28 @@ describe("a hyperexponential distribution", () => {
 describe("transient and absorbing states", () => {
   it("transient states have no steady-state probability", () => {
     // A pair whose nodes cannot be repaired ends with both failed.
-    const chain = chainOf({ nodes: 2, modes: [{ ...hardware, repair: never }] });
-    expect(recurrentStates(chain)).toHaveLength(1);
-    expect(longRunMean(steadyState(chain), levelVector(chain, DOWN))).toBe(1);
+    const chain = buildChain({ nodes: 2, modes: [{ ...hardware, repair: never }] });
+    expect(findRecurrentStates(chain)).toHaveLength(1);
+    expect(steadyStateMean(solveSteadyState(chain), getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX))).toBe(1);
     expect(relativeError(meanTimeToFirstOutage(chain), 150 * HOUR)).toBeLessThan(1e-12);
   });
 
   it("a system that never fails has no first outage", () => {
-    const chain = chainOf({ nodes: 2, modes: [{ ...hardware, life: never }] });
+    const chain = buildChain({ nodes: 2, modes: [{ ...hardware, life: never }] });
     expect(chain.states).toBe(1);
     expect(meanTimeToFirstOutage(chain)).toBe(Number.POSITIVE_INFINITY);
-    expect(mission(chain, HOUR)).toMatchObject({ downtime: 0, outages: 0, unreliability: 0 });
+    expect(solveMissionReliability(chain, HOUR)).toMatchObject({ downtime: 0, outages: 0, unreliability: 0 });
   });
 
   it("a chain with two closed classes has no steady state", () => {
-    const fork: Chain = {
-      ...chainOf({ nodes: 1 }),
+    const fork: MarkovChain = {
+      ...buildChain({ nodes: 1 }),
       states: 3,
       firstEdge: Int32Array.of(0, 2, 2, 2),
       target: Int32Array.of(1, 2),
       rate: Float64Array.of(1, 1),
     };
-    expect(() => steadyState(fork)).toThrow(/2 different sets/);
+    expect(() => solveSteadyState(fork)).toThrow(/2 different sets/);
   });
 });
 
@@ -434,18 +449,21 @@ describe("a mission", () => {
     ["by squaring: 10⁹ jumps", 8760, 1e-5, 10_000],
     ["by squaring: stiff and rare", 1e6, 1e-3, 1e5],
   ])("of one unit matches the closed form, %s", (_, life, repair, t) => {
-    const chain = chainOf({ nodes: 1, modes: [{ ...hardware, life: hours(life), repair: hours(repair) }] });
-    const over = mission(chain, t * HOUR);
+    const chain = buildChain({ nodes: 1, modes: [{ ...hardware, life: hours(life), repair: hours(repair) }] });
+    const mission = solveMissionReliability(chain, t * HOUR);
     const known = single(life * HOUR, repair * HOUR, t * HOUR);
-    expect(relativeError(over?.downtime ?? 0, known.downtime)).toBeLessThan(1e-9);
-    expect(relativeError(over?.outages ?? 0, known.outages)).toBeLessThan(1e-9);
-    expect(relativeError(over?.unreliability ?? 0, known.unreliability)).toBeLessThan(1e-9);
+    expect(relativeError(mission?.downtime ?? 0, known.downtime)).toBeLessThan(1e-9);
+    expect(relativeError(mission?.outages ?? 0, known.outages)).toBeLessThan(1e-9);
+    expect(relativeError(mission?.unreliability ?? 0, known.unreliability)).toBeLessThan(1e-9);
   });
 
   it("has the steady-state outage rate if it is long", () => {
-    const chain = chainOf({ nodes: 2 });
-    const rate = longRunMean(steadyState(chain), riseRates(chain, levelVector(chain, DOWN)));
+    const chain = buildChain({ nodes: 2 });
+    const rate = steadyStateMean(
+      solveSteadyState(chain),
+      rewardIncreaseRates(chain, getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX)),
+    );
     const t = 1e9 * HOUR;
-    expect(relativeError((mission(chain, t)?.outages ?? 0) / t, rate)).toBeLessThan(1e-6);
+    expect(relativeError((solveMissionReliability(chain, t)?.outages ?? 0) / t, rate)).toBeLessThan(1e-6);
   });
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { enumerate, TooManyStates } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
-import { isSurelyLarger } from "../../../../src/solvers/markov/stateSpace/stroll.js";
-import { modelOf as modelIn } from "../../../cluster/membership/designed.js";
+import { generateMarkovChain, TooManyStatesError } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
+import { exceedsStateLimit } from "../../../../src/solvers/markov/stateSpace/stroll.js";
+import { buildModel as modelIn } from "../../../cluster/membership/designed.js";
 
-const modelOf = (architecture, nodes) => modelIn(`architecture: ${architecture}\nnodes: ${nodes}`);
+const buildModel = (architecture, nodes) => modelIn(`architecture: ${architecture}\nnodes: ${nodes}`);
 
 describe("the early check for a chain that is too large", () => {
   it.each([
@@ -13,17 +13,17 @@ describe("the early check for a chain that is too large", () => {
     ["orchestrated", 3],
     ["training", 3],
   ])("has no false positive, and detects a limit of a tenth of the size: %s of %d", (architecture, nodes) => {
-    const model = modelOf(architecture, nodes);
-    const { states } = enumerate(model);
-    expect(isSurelyLarger(model, {}, states)).toBe(false);
-    expect(isSurelyLarger(model, {}, Math.floor(states / 10))).toBe(true);
+    const model = buildModel(architecture, nodes);
+    const { states } = generateMarkovChain(model);
+    expect(exceedsStateLimit(model, {}, states)).toBe(false);
+    expect(exceedsStateLimit(model, {}, Math.floor(states / 10))).toBe(true);
   });
 
   it("succeeds long before visiting as many states as the limit", () => {
-    const model = modelOf("active-active", 8);
-    let asked = 0;
-    const goOn = () => ++asked * 500 < 100_000;
-    expect(isSurelyLarger(model, { goOn }, 300_000)).toBe(true);
+    const model = buildModel("active-active", 8);
+    let polls = 0;
+    const goOn = () => ++polls * 500 < 100_000;
+    expect(exceedsStateLimit(model, { goOn }, 300_000)).toBe(true);
   });
 
   it("stops generation long before the limit is reached", () => {
@@ -31,7 +31,9 @@ describe("the early check for a chain that is too large", () => {
     const progress = (done) => {
       followed = done;
     };
-    expect(() => enumerate(modelOf("n+1", 12), { progress, maxStates: 100_000 })).toThrow(TooManyStates);
+    expect(() => generateMarkovChain(buildModel("n+1", 12), { progress, maxStates: 100_000 })).toThrow(
+      TooManyStatesError,
+    );
     expect(followed).toBeLessThan(5_000);
   });
 });

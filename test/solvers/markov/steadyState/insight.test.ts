@@ -1,23 +1,23 @@
 import { describe, expect, it } from "vitest";
-import { questionOf } from "../../../../src/cli/question.js";
-import { clusterModel } from "../../../../src/cluster/model.js";
-import type { Plant } from "../../../../src/cluster/plant.js";
+import { loadScenarioAndDesign } from "../../../../src/cli/question.js";
+import { buildClusterModel } from "../../../../src/cluster/model.js";
+import type { ClusterConfig } from "../../../../src/cluster/plant.js";
 import type { FailureModeSpec } from "../../../../src/cluster/spec.js";
 import { exponential } from "../../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../../src/kernel/distributions/immediate.js";
 import { lognormal } from "../../../../src/kernel/distributions/lognormal.js";
-import { SERVICE_DOWN } from "../../../../src/kernel/model.js";
-import { insightOf, solvedInsight } from "../../../../src/metrics/insight.js";
-import type { Insight } from "../../../../src/results/result.js";
-import { levelVector } from "../../../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
-import type { PhaseChoice } from "../../../../src/solvers/markov/stateSpace/standIns.js";
-import { longRunMean, steadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
+import { SERVICE_DOWN_REWARD_INDEX } from "../../../../src/kernel/model.js";
+import { analyzeDowntimeSensitivity, solveAndAnalyzeSensitivity } from "../../../../src/metrics/insight.js";
+import type { MarkovSensitivityAnalysis } from "../../../../src/results/result.js";
+import { getRewardVector } from "../../../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
+import type { ErlangPhaseCountByActivity } from "../../../../src/solvers/markov/stateSpace/standIns.js";
+import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
 
 const HOUR = 3600;
 const hours = (mean: number) => exponential({ mean: mean * HOUR });
 
-interface Told {
+interface Overrides {
   nodes: number;
   slots?: number;
   need?: number;
@@ -32,7 +32,7 @@ interface Told {
   crews?: number;
 }
 
-function mode(name: string, { life = 100, repair = 10, detection = 0 }: Partial<Told>): FailureModeSpec {
+function mode(name: string, { life = 100, repair = 10, detection = 0 }: Partial<Overrides>): FailureModeSpec {
   return {
     name,
     life: hours(life),
@@ -44,14 +44,14 @@ function mode(name: string, { life = 100, repair = 10, detection = 0 }: Partial<
   };
 }
 
-function plant(told: Told, modes = [mode("hardware", told)]): Plant {
-  const { nodes, slots = nodes, need = slots, takeover = 0, manual = 0, fails = 0, unseen = 0 } = told;
+function buildConfig(overrides: Overrides, modes = [mode("hardware", overrides)]): ClusterConfig {
+  const { nodes, slots = nodes, need = slots, takeover = 0, manual = 0, fails = 0, unseen = 0 } = overrides;
   return {
     classes: [{ name: "node", count: nodes, modes }],
     slots,
     need,
-    hosting: told.hosting ?? "shared",
-    crews: told.crews ?? Number.POSITIVE_INFINITY,
+    hosting: overrides.hosting ?? "shared",
+    crews: overrides.crews ?? Number.POSITIVE_INFINITY,
     takeover: {
       law: takeover > 0 ? hours(takeover) : immediate(),
       coverage: 1 - fails,
@@ -62,21 +62,27 @@ function plant(told: Told, modes = [mode("hardware", told)]): Plant {
   };
 }
 
-function solved(of: Plant, phases: PhaseChoice = {}): { unavailability: number; insight: Insight } {
-  const model = clusterModel(of);
-  const chain = enumerate(model, { phases });
-  const pi = steadyState(chain);
-  return { unavailability: longRunMean(pi, levelVector(chain, SERVICE_DOWN)), insight: insightOf(model, chain, pi) };
+function solved(
+  config: ClusterConfig,
+  phases: ErlangPhaseCountByActivity = {},
+): { unavailability: number; insight: MarkovSensitivityAnalysis } {
+  const model = buildClusterModel(config);
+  const chain = generateMarkovChain(model, { phases });
+  const pi = solveSteadyState(chain);
+  return {
+    unavailability: steadyStateMean(pi, getRewardVector(chain, SERVICE_DOWN_REWARD_INDEX)),
+    insight: analyzeDowntimeSensitivity(model, chain, pi),
+  };
 }
 
-const elasticityOf = ({ insight }: { insight: Insight }, parameter: string) =>
+const getElasticity = ({ insight }: { insight: MarkovSensitivityAnalysis }, parameter: string) =>
   insight.sensitivity.find((one) => one.parameter === parameter)?.elasticity ?? 0;
 
 describe("elasticities", () => {
   it("of one unit are 1 − U for its repair time and −(1 − U) for its lifetime", () => {
-    const found = solved(plant({ nodes: 1 }));
-    expect(elasticityOf(found, "repair of hardware")).toBeCloseTo(1 - 10 / 110, 12);
-    expect(elasticityOf(found, "life of hardware")).toBeCloseTo(-(1 - 10 / 110), 12);
+    const found = solved(buildConfig({ nodes: 1 }));
+    expect(getElasticity(found, "repair of hardware")).toBeCloseTo(1 - 10 / 110, 12);
+    expect(getElasticity(found, "life of hardware")).toBeCloseTo(-(1 - 10 / 110), 12);
   });
 
   /*
@@ -95,15 +101,15 @@ describe("elasticities", () => {
     let known = 0;
     for (let j = n - k + 1; j <= n; j++) known += choose(n, j) * q ** j * (1 - q) ** (n - j);
     const slope = n * choose(n - 1, k - 1) * q ** (n - k) * (1 - q) ** (k - 1);
-    const found = solved(plant({ nodes: n, need: k, life, repair }));
+    const found = solved(buildConfig({ nodes: n, need: k, life, repair }));
     expect(found.unavailability / known).toBeCloseTo(1, 9);
     const elasticity = (slope * q * (1 - q)) / known;
     expect(Math.round(elasticity)).toBe(about);
-    expect(elasticityOf(found, "repair of hardware") / elasticity).toBeCloseTo(1, 9);
-    expect(elasticityOf(found, "life of hardware") / -elasticity).toBeCloseTo(1, 9);
+    expect(getElasticity(found, "repair of hardware") / elasticity).toBeCloseTo(1, 9);
+    expect(getElasticity(found, "life of hardware") / -elasticity).toBeCloseTo(1, 9);
   });
 
-  const pair: Told = {
+  const pair: Overrides = {
     nodes: 3,
     slots: 2,
     life: 1000,
@@ -116,7 +122,7 @@ describe("elasticities", () => {
     hosting: "each",
     crews: 1,
   };
-  const parameters: [string, keyof Told][] = [
+  const parameters: [string, keyof Overrides][] = [
     ["life of hardware", "life"],
     ["repair of hardware", "repair"],
     ["detection of hardware", "detection"],
@@ -129,15 +135,16 @@ describe("elasticities", () => {
   it.each(parameters)("match a finite difference for %s", (name, parameter) => {
     const value = pair[parameter] as number;
     const step = 1e-4;
-    const at = (factor: number) => Math.log(solved(plant({ ...pair, [parameter]: value * factor })).unavailability);
+    const at = (factor: number) =>
+      Math.log(solved(buildConfig({ ...pair, [parameter]: value * factor })).unavailability);
     const slope = (at(1 + step) - at(1 - step)) / (Math.log1p(step) - Math.log1p(-step));
     expect(Math.abs(slope)).toBeGreaterThan(1e-4);
-    expect(elasticityOf(solved(plant(pair)), name)).toBeCloseTo(slope, 6);
+    expect(getElasticity(solved(buildConfig(pair)), name)).toBeCloseTo(slope, 6);
   });
 
   it("of all durations sum to zero, since a fraction of time does not depend on the time scale", () => {
     for (const phases of [{}, { repair: 3, detect: 2 }]) {
-      const found = solved(plant(pair), phases);
+      const found = solved(buildConfig(pair), phases);
       const durations = found.insight.sensitivity.filter(({ parameter }) => !parameter.startsWith("share"));
       expect(durations.length).toBe(6);
       expect(Math.abs(durations.reduce((sum, { elasticity }) => sum + elasticity, 0))).toBeLessThan(1e-9);
@@ -149,16 +156,18 @@ describe("elasticities", () => {
       ...mode("hardware", { life: 100 }),
       repair: lognormal({ mean: 10 * HOUR * factor, sigma: 0.8 }),
     });
-    const told: Told = { nodes: 2, slots: 1, crews: 1 };
-    const at = (factor: number) => solved(plant(told, [slow(factor)]), { repair: "match" });
+    const overrides: Overrides = { nodes: 2, slots: 1, crews: 1 };
+    const at = (factor: number) => solved(buildConfig(overrides, [slow(factor)]), { repair: "match" });
     const slope =
       Math.log(at(1.0001).unavailability / at(0.9999).unavailability) / (Math.log1p(1e-4) - Math.log1p(-1e-4));
-    expect(elasticityOf(at(1), "repair of hardware")).toBeCloseTo(slope, 6);
+    expect(getElasticity(at(1), "repair of hardware")).toBeCloseTo(slope, 6);
   });
 
   it("name a parameter shared by several faults once, after all of them", () => {
     const [hardware, software] = [mode("hardware", {}), mode("software", { life: 50 })];
-    const names = solved(plant({ nodes: 2, slots: 1 }, [hardware, { ...software, repair: hardware.repair }])).insight;
+    const names = solved(
+      buildConfig({ nodes: 2, slots: 1 }, [hardware, { ...software, repair: hardware.repair }]),
+    ).insight;
     expect(names.sensitivity.map(({ parameter }) => parameter).toSorted()).toEqual([
       "life of hardware",
       "life of software",
@@ -170,7 +179,7 @@ describe("elasticities", () => {
 describe("Birnbaum importance", () => {
   it("of a node in 2 of 3 is 2q(1 − q)", () => {
     const q = 10 / 110;
-    const [node] = solved(plant({ nodes: 3, need: 2 })).insight.importance;
+    const [node] = solved(buildConfig({ nodes: 3, need: 2 })).insight.importance;
     expect(node).toMatchObject({ component: "node", fault: null, count: 3 });
     expect(node!.failed).toBeCloseTo(q, 12);
     expect(node!.birnbaum).toBeCloseTo(2 * q * (1 - q), 12);
@@ -189,7 +198,7 @@ describe("Birnbaum importance", () => {
     };
     const quorum = { policy: "majority", commits: true, whenLost: "stop", stop: immediate() } as const;
     const pair = {
-      ...plant({ nodes: 2, slots: 1, hosting: "each" }),
+      ...buildConfig({ nodes: 2, slots: 1, hosting: "each" }),
       membership: { network, quorum, fencing: undefined },
     };
     const { insight, unavailability } = solved(pair);
@@ -204,7 +213,7 @@ describe("Birnbaum importance", () => {
 
   it("is reported per failure mode, and is equal for all modes of two nodes in series", () => {
     const modes = [mode("hardware", {}), mode("software", { life: 50, repair: 1 })];
-    const { unavailability, insight } = solved(plant({ nodes: 2, need: 2 }, modes));
+    const { unavailability, insight } = solved(buildConfig({ nodes: 2, need: 2 }, modes));
     const q = 1 / (1 + 1 / (10 / 100 + 1 / 50));
     expect(insight.importance.map(({ fault }) => fault)).toEqual([null, "hardware", "software"]);
     for (const { birnbaum } of insight.importance) expect(birnbaum).toBeCloseTo(1 - q, 12);
@@ -213,23 +222,23 @@ describe("Birnbaum importance", () => {
 });
 
 describe("cut sets", () => {
-  const found = (of: Plant) =>
-    solved(of).insight.cutSets.map(({ faults, outage }) => `${faults.join(" + ")}: ${outage}`);
+  const found = (config: ClusterConfig) =>
+    solved(config).insight.cutSets.map(({ faults, outage }) => `${faults.join(" + ")}: ${outage}`);
 
   it("of a single server are any one failure", () => {
-    expect(found(plant({ nodes: 1 }))).toEqual(["hardware: lasting"]);
+    expect(found(buildConfig({ nodes: 1 }))).toEqual(["hardware: lasting"]);
   });
 
   it("of 2 of 3 are any two faults and no single one", () => {
-    expect(found(plant({ nodes: 3, need: 2 }))).toEqual(["hardware + hardware: lasting"]);
+    expect(found(buildConfig({ nodes: 3, need: 2 }))).toEqual(["hardware + hardware: lasting"]);
   });
 
   it("of 3 of 5 have no order below three", () => {
-    expect(found(plant({ nodes: 5, need: 3 }))).toEqual([]);
+    expect(found(buildConfig({ nodes: 5, need: 3 }))).toEqual([]);
   });
 
   it("of a failover pair are a gap for one fault, and a lasting outage for two or a failed failover", () => {
-    const pair = plant({ nodes: 2, slots: 1, detection: 0.1, takeover: 0.1, manual: 1, fails: 0.1 });
+    const pair = buildConfig({ nodes: 2, slots: 1, detection: 0.1, takeover: 0.1, manual: 1, fails: 0.1 });
     expect(found(pair)).toEqual([
       "hardware: gap",
       "hardware + hardware: lasting",
@@ -238,7 +247,7 @@ describe("cut sets", () => {
   });
 
   it("of a pair with instant failover have no gap", () => {
-    expect(found(plant({ nodes: 2, slots: 1 }))).toEqual(["hardware + hardware: lasting"]);
+    expect(found(buildConfig({ nodes: 2, slots: 1 }))).toEqual(["hardware + hardware: lasting"]);
   });
 
   it("list a common cause as a single point of failure, and distinguish node classes", () => {
@@ -248,7 +257,7 @@ describe("cut sets", () => {
       { name: "young", count: 1, modes: [young] },
     ];
     const commonCause = { every: hours(1e4), detection: immediate(), repair: hours(5), needsCrew: true };
-    expect(found({ ...plant({ nodes: 2, slots: 1 }), classes, commonCause })).toEqual([
+    expect(found({ ...buildConfig({ nodes: 2, slots: 1 }), classes, commonCause })).toEqual([
       "common cause: lasting",
       "hardware (old) + hardware (young): lasting",
     ]);
@@ -256,15 +265,15 @@ describe("cut sets", () => {
 
   it("list a fault that is repaired in place as a lasting outage", () => {
     const inPlace = { ...mode("application", {}), recovery: "in-place" as const, needsCrew: false };
-    expect(found(plant({ nodes: 2, slots: 1 }, [inPlace]))).toContain("application: lasting");
+    expect(found(buildConfig({ nodes: 2, slots: 1 }, [inPlace]))).toContain("application: lasting");
   });
 });
 
 describe("a cluster with network partitions", () => {
   const insightFor = (file: string) => {
-    const { design } = questionOf(`scenarios/reference/${file}`, {});
-    const chain = enumerate(design.model);
-    return insightOf(design.model, chain, steadyState(chain));
+    const { design } = loadScenarioAndDesign(`scenarios/reference/${file}`, {});
+    const chain = generateMarkovChain(design.model);
+    return analyzeDowntimeSensitivity(design.model, chain, solveSteadyState(chain));
   };
 
   it("with votes split 2:1, fails on any two votes, or on a link and a vote of the larger side", () => {
@@ -296,11 +305,13 @@ describe("the labels of an analysis", () => {
     "shared-storage-single-point-of-failure",
     "the-way-back-is-a-second-outage",
   ])("are readable text rather than identifiers: %s", (name) => {
-    const { model } = questionOf(`scenarios/essay/${name}.yaml`, {}).design;
-    const { sensitivity, cutSets } = solvedInsight(model, { maxStates: 20_000 });
-    const told = [...sensitivity.map(({ parameter }) => parameter), ...cutSets.flatMap(({ faults }) => faults)];
-    expect(told.length).toBeGreaterThan(0);
-    const ofCode = [...model.activities, ...model.choices].map((one) => one.name).filter((one) => /[A-Z]/.test(one));
-    expect(told.filter((words) => ofCode.includes(words))).toEqual([]);
+    const { model } = loadScenarioAndDesign(`scenarios/essay/${name}.yaml`, {}).design;
+    const { sensitivity, cutSets } = solveAndAnalyzeSensitivity(model, { maxStates: 20_000 });
+    const overrides = [...sensitivity.map(({ parameter }) => parameter), ...cutSets.flatMap(({ faults }) => faults)];
+    expect(overrides.length).toBeGreaterThan(0);
+    const identifiers = [...model.activities, ...model.choices]
+      .map((kind) => kind.name)
+      .filter((one) => /[A-Z]/.test(one));
+    expect(overrides.filter((label) => identifiers.includes(label))).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 /** A Markov chain as a list of transitions; it starts in state 0. */
-export interface Chain {
+export interface ReferenceChain {
   readonly states: number;
   readonly edges: readonly { readonly from: number; readonly to: number; readonly rate: number }[];
 }
@@ -9,18 +9,18 @@ export interface Chain {
  * length. Every other state is eliminated in turn, passing its reward and time to its predecessors in proportion, so
  * nothing is subtracted. State 0 must be recurrent.
  */
-export function longRunMean(chain: Chain, reward: Float64Array): number {
-  const time = new Float64Array(chain.states).fill(1);
+export function referenceSteadyStateMean(reference: ReferenceChain, reward: Float64Array): number {
+  const time = new Float64Array(reference.states).fill(1);
   const earned = reward.slice();
-  takeOut(chain, [time, earned], new Uint8Array(chain.states));
+  eliminateStates(reference, [time, earned], new Uint8Array(reference.states));
   return earned[0] / time[0];
 }
 
 /** Returns the expected reward accumulated until a set of states is reached, by state elimination. */
-export function untilReached(chain: Chain, goal: Uint8Array, reward: Float64Array): number {
+export function referenceRewardUntil(reference: ReferenceChain, goal: Uint8Array, reward: Float64Array): number {
   if (goal[0] === 1) return 0;
   const earned = reward.slice();
-  const left = takeOut(chain, [earned], goal);
+  const left = eliminateStates(reference, [earned], goal);
   return earned[0] / left;
 }
 
@@ -28,7 +28,11 @@ export function untilReached(chain: Chain, goal: Uint8Array, reward: Float64Arra
  * Eliminates every state except 0 and those in `kept`, fewest neighbors first. Each reward rate ends up aggregated in
  * state 0. Returns the rate from state 0 to the kept states.
  */
-function takeOut({ states, edges }: Chain, rewards: readonly Float64Array[], kept: Uint8Array): number {
+function eliminateStates(
+  { states, edges }: ReferenceChain,
+  rewards: readonly Float64Array[],
+  kept: Uint8Array,
+): number {
   const out = Array.from({ length: states }, () => new Map<number, number>());
   const into = Array.from({ length: states }, () => new Set<number>());
   const add = (from: number, to: number, rate: number) => {
@@ -67,41 +71,41 @@ function takeOut({ states, edges }: Chain, rewards: readonly Float64Array[], kep
  * Returns the expected reward accumulated in `time` hours from state 0. It computes a short step by the uniformization
  * series, then doubles it until it is the whole time.
  */
-export function expectedOver(chain: Chain, reward: Float64Array, time: number): number {
-  const n = chain.states;
+export function referenceAccumulatedReward(reference: ReferenceChain, reward: Float64Array, time: number): number {
+  const n = reference.states;
   const leaving = new Float64Array(n);
-  for (const { from, rate } of chain.edges) leaving[from] += rate;
+  for (const { from, rate } of reference.edges) leaving[from] += rate;
   const q = Math.max(...leaving, 1 / time);
   const doublings = Math.ceil(Math.log2(q * time)) + 3;
   const step = time / 2 ** doublings;
   const jump = Array.from({ length: n }, (_, s) =>
     Float64Array.from({ length: n }, (_, t) => (s === t ? 1 - leaving[s] / q : 0)),
   );
-  for (const { from, to, rate } of chain.edges) jump[from][to] += rate / q;
+  for (const { from, to, rate } of reference.edges) jump[from][to] += rate / q;
   let power: Float64Array[] = identity(n);
   let move: Float64Array[] = Array.from({ length: n }, () => new Float64Array(n));
   let earned: Float64Array = new Float64Array(n);
   const mean = q * step;
   for (let k = 0, weight = Math.exp(-mean), more = -Math.expm1(-mean); k < 12; k++) {
-    const worth = times(power, reward);
+    const propagated = times(power, reward);
     for (let s = 0; s < n; s++) {
-      earned[s] += (more / q) * worth[s];
+      earned[s] += (more / q) * propagated[s];
       for (let t = 0; t < n; t++) move[s][t] += weight * power[s][t];
     }
     weight *= mean / (k + 1);
-    more = tail(mean, k + 2);
+    more = poissonTail(mean, k + 2);
     power = product(power, jump);
   }
   for (let i = 0; i < doublings; i++) {
     const later = times(move, earned);
     earned = earned.map((now, s) => now + later[s]);
-    move = product(move, move).map(normal);
+    move = product(move, move).map(normalize);
   }
   return earned[0];
 }
 
 /** Returns P(Poisson(mean) ≥ k) for a mean below 1, by summing the upper terms. */
-function tail(mean: number, k: number): number {
+function poissonTail(mean: number, k: number): number {
   let term = Math.exp(-mean);
   for (let i = 1; i <= k; i++) term *= mean / i;
   let sum = 0;
@@ -131,7 +135,7 @@ function product(a: readonly Float64Array[], b: readonly Float64Array[]): Float6
   });
 }
 
-function normal(row: Float64Array): Float64Array {
+function normalize(row: Float64Array): Float64Array {
   const whole = row.reduce((sum, x) => sum + x, 0);
   return row.map((x) => x / whole);
 }

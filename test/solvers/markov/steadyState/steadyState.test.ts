@@ -1,28 +1,28 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { questionFrom } from "../../../../src/api/given.js";
-import { questionOf } from "../../../../src/cli/question.js";
-import type { Transitions } from "../../../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
-import { byElimination } from "../../../../src/solvers/markov/steadyState/elimination.js";
-import { recurrentStates } from "../../../../src/solvers/markov/steadyState/recurrent.js";
+import { parseDesignScenario } from "../../../../src/api/given.js";
+import { loadScenarioAndDesign } from "../../../../src/cli/question.js";
+import type { SparseRateMatrix } from "../../../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveByGthElimination } from "../../../../src/solvers/markov/steadyState/elimination.js";
+import { findRecurrentStates } from "../../../../src/solvers/markov/steadyState/recurrent.js";
 import {
-  ELIMINATED_IF_NEED_BE,
-  longRunMean,
-  steadyState,
+  MAX_GTH_STATES,
+  solveSteadyState,
+  steadyStateMean,
 } from "../../../../src/solvers/markov/steadyState/steadyState.js";
-import { bySweeps } from "../../../../src/solvers/markov/steadyState/sweeps.js";
+import { solveByGaussSeidel } from "../../../../src/solvers/markov/steadyState/sweeps.js";
 import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
-import { chainOf, type Edge, transitions } from "../../transitions.js";
-import { type Chain as PlainChain, longRunMean as plainMean } from "./plainSolver.js";
+import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../transitions.js";
+import { type ReferenceChain as PlainChain, referenceSteadyStateMean as plainMean } from "./plainSolver.js";
 
 /** Independent units that fail at rate a and are repaired at rate m. The state is the number of failed units. */
-function kOfN(n: number, a: number, m: number): Transitions {
+function kOfN(n: number, a: number, m: number): SparseRateMatrix {
   const edges = Array.from({ length: n }, (_, k): Edge[] => [
     [k, k + 1, (n - k) * a],
     [k + 1, k, (k + 1) * m],
   ]);
-  return transitions(n + 1, edges.flat());
+  return buildRateMatrix(n + 1, edges.flat());
 }
 
 /** Returns P(k of n units failed) for each k, if each is down a fraction q of the time: C(n, k) qᵏ (1 − q)ⁿ⁻ᵏ. */
@@ -40,8 +40,8 @@ function largestError(values: ArrayLike<number>, known: ArrayLike<number>): numb
 
 it("a steady-state mean stays within its values even if the probabilities do not sum to exactly 1", () => {
   const pi = Float64Array.of(0.7, 0.3 + 4e-15);
-  expect(longRunMean(pi, Float64Array.of(1, 1))).toBe(1);
-  expect(longRunMean(pi, Float64Array.of(1, 0.5))).toBeCloseTo(0.85, 12);
+  expect(steadyStateMean(pi, Float64Array.of(1, 1))).toBe(1);
+  expect(steadyStateMean(pi, Float64Array.of(1, 0.5))).toBeCloseTo(0.85, 12);
 });
 
 describe("Gauss–Seidel and GTH elimination", () => {
@@ -53,8 +53,8 @@ describe("Gauss–Seidel and GTH elimination", () => {
   ])("give the product form for %i units, lifetime %d h and repair %d h, each term to 1e-12", (n, life, repair) => {
     const chain = kOfN(n, 1 / life, 1 / repair);
     const known = binomial(n, repair / (life + repair));
-    expect(largestError(bySweeps(chain)!, known)).toBeLessThan(1e-12);
-    expect(largestError(byElimination(chain), known)).toBeLessThan(1e-12);
+    expect(largestError(solveByGaussSeidel(chain)!, known)).toBeLessThan(1e-12);
+    expect(largestError(solveByGthElimination(chain), known)).toBeLessThan(1e-12);
   });
 
   it("stay accurate below 1e-18: 4 of 7 with 8760 h and 0.1 h", () => {
@@ -65,8 +65,8 @@ describe("Gauss–Seidel and GTH elimination", () => {
     expect(known).toBeGreaterThan(5e-19);
     expect(known).toBeLessThan(7e-19);
     const chain = kOfN(7, 1 / 8760, 10);
-    expect(Math.abs(down(bySweeps(chain)!) / known - 1)).toBeLessThan(1e-13);
-    expect(Math.abs(down(byElimination(chain)) / known - 1)).toBeLessThan(1e-13);
+    expect(Math.abs(down(solveByGaussSeidel(chain)!) / known - 1)).toBeLessThan(1e-13);
+    expect(Math.abs(down(solveByGthElimination(chain)) / known - 1)).toBeLessThan(1e-13);
   });
 
   it("agree with each other and the reference solver to 1e-9, on random chains with rates over twelve decades", () => {
@@ -83,9 +83,9 @@ describe("Gauss–Seidel and GTH elimination", () => {
       fc.property(chains, ({ states, around, others }) => {
         const ring = around.map((r, s): Edge => [s, (s + 1) % states, r]);
         const edges = [...ring, ...others.filter(([from, to]) => from !== to)];
-        const chain = transitions(states, edges);
-        const swept = bySweeps(chain);
-        const known = byElimination(chain);
+        const chain = buildRateMatrix(states, edges);
+        const swept = solveByGaussSeidel(chain);
+        const known = solveByGthElimination(chain);
         const last = new Float64Array(states);
         last[states - 1] = 1;
         const plain: PlainChain = { states, edges: edges.map(([from, to, rate]) => ({ from, to, rate })) };
@@ -106,7 +106,7 @@ describe("Gauss–Seidel and GTH elimination", () => {
       [k, k + 1, 1.1],
       [k + 1, k, 1],
     ]).flat();
-    const pi = steadyState(transitions(n, edges));
+    const pi = solveSteadyState(buildRateMatrix(n, edges));
     expect(Math.abs((pi[n - 1]! * 11) / (1 - 1.1 ** -n) - 1)).toBeLessThan(1e-9);
     expect(Math.abs(pi[500]! / pi[400]! / 1.1 ** 100 - 1)).toBeLessThan(1e-9);
   });
@@ -120,9 +120,9 @@ describe("Gauss–Seidel and GTH elimination", () => {
       [2, 3, 1],
       [3, 2, 1],
     ];
-    const chain = transitions(4, edges);
-    expect(bySweeps(chain)).toBeNull();
-    expect(largestError(steadyState(chain), [3 / 8, 3 / 8, 1 / 8, 1 / 8])).toBeLessThan(1e-12);
+    const chain = buildRateMatrix(4, edges);
+    expect(solveByGaussSeidel(chain)).toBeNull();
+    expect(largestError(solveSteadyState(chain), [3 / 8, 3 / 8, 1 / 8, 1 / 8])).toBeLessThan(1e-12);
   });
 });
 
@@ -131,19 +131,20 @@ describe("on cluster chains that both methods can solve", () => {
     ["active-active", "2"],
     ["active-passive", "2"],
   ])("%s with %s nodes: every probability agrees to 1e-9", (architecture, nodes) => {
-    const { design } = questionOf(undefined, { architecture, nodes });
-    const chain = enumerate(design.model);
+    const { design } = loadScenarioAndDesign(undefined, { architecture, nodes });
+    const chain = generateMarkovChain(design.model);
     expect(chain.states).toBeLessThan(1500);
-    expect(recurrentStates(chain)).toHaveLength(chain.states);
-    const known = byElimination(chain);
+    expect(findRecurrentStates(chain)).toHaveLength(chain.states);
+    const known = solveByGthElimination(chain);
     expect(Math.min(...known)).toBeLessThan(1e-12);
-    expect(largestError(bySweeps(chain)!, known)).toBeLessThan(1e-9);
+    expect(largestError(solveByGaussSeidel(chain)!, known)).toBeLessThan(1e-9);
   });
 });
 
 describe("mean time to the first outage", () => {
   /** Up while at least k of n units work. */
-  const kUp = (n: number, k: number, a: number, m: number) => chainOf(kOfN(n, a, m), (broken) => n - broken < k);
+  const kUp = (n: number, k: number, a: number, m: number) =>
+    buildChainWithDownStates(kOfN(n, a, m), (broken) => n - broken < k);
 
   it("of mirrored disks with 100,000 h and 10 h is 500,150,000 h (Silberschatz gives 500·10⁶)", () => {
     expect(meanTimeToFirstOutage(kUp(2, 1, 1 / 100_000, 1 / 10)) / 500_150_000).toBeCloseTo(1, 12);
@@ -184,7 +185,7 @@ describe("mean time to the first outage", () => {
 });
 
 it("a steady-state mean weights every state", () => {
-  expect(longRunMean(Float64Array.of(0.25, 0.75), Float64Array.of(4, 8))).toBe(7);
+  expect(steadyStateMean(Float64Array.of(0.25, 0.75), Float64Array.of(4, 8))).toBe(7);
 });
 
 it("Gauss–Seidel stops when only the rounding noise of thousands of states is left", { tags: "deep" }, () => {
@@ -196,7 +197,7 @@ it("Gauss–Seidel stops when only the rounding noise of thousands of states is 
     checkpoints: { every: "optimal" },
     repairContract: "four-hour",
   };
-  const chain = enumerate(questionFrom(job, {}).design.model);
-  expect(chain.states).toBeGreaterThan(ELIMINATED_IF_NEED_BE);
-  expect(largestError(steadyState(chain), byElimination(chain))).toBeLessThan(1e-9);
+  const chain = generateMarkovChain(parseDesignScenario(job, {}).design.model);
+  expect(chain.states).toBeGreaterThan(MAX_GTH_STATES);
+  expect(largestError(solveSteadyState(chain), solveByGthElimination(chain))).toBeLessThan(1e-9);
 });

@@ -1,12 +1,12 @@
-import type { Chain } from "../../../../src/solvers/markov/stateSpace/chain.js";
-import { chainOf, type Edge, transitions } from "../../transitions.js";
-import { preciseGain } from "./preciseMission.js";
+import type { MarkovChain } from "../../../../src/solvers/markov/stateSpace/chain.js";
+import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../transitions.js";
+import { preciseAccumulatedReward } from "./preciseMission.js";
 
 /**
  * A group of units that fail and are repaired independently; times are in seconds. The system is down while more than
  * `spare` units of any group have failed.
  */
-export interface Group {
+export interface UnitGroup {
   readonly units: number;
   readonly life: number;
   readonly repair: number;
@@ -14,7 +14,7 @@ export interface Group {
 }
 
 /** Builds the chain of several independent groups. A state gives the number of failed units in each. */
-export function independent(groups: readonly Group[]): Chain {
+export function buildIndependentUnitsChain(groups: readonly UnitGroup[]): MarkovChain {
   const size = groups.reduce((product, { units }) => product * (units + 1), 1);
   const stride = groups.map((_, g) => groups.slice(0, g).reduce((product, { units }) => product * (units + 1), 1));
   const broken = (s: number, g: number) => Math.floor(s / stride[g]) % (groups[g].units + 1);
@@ -26,14 +26,16 @@ export function independent(groups: readonly Group[]): Chain {
       if (k > 0) edges.push([s, s - stride[g], k / repair]);
     }
   }
-  return chainOf(transitions(size, edges), (s) => groups.some(({ spare }, g) => broken(s, g) > spare));
+  return buildChainWithDownStates(buildRateMatrix(size, edges), (s) =>
+    groups.some(({ spare }, g) => broken(s, g) > spare),
+  );
 }
 
 /**
  * Returns P(down) at time t after an all-new start. Each unit is independently down with q = a/(a + m) · (1 − e^(−(a +
  * m)t)).
  */
-function downAt(groups: readonly Group[], t: number): number {
+function downAt(groups: readonly UnitGroup[], t: number): number {
   let down = 0;
   for (const { units, life, repair, spare } of groups) {
     const q = (repair / (life + repair)) * -Math.expm1(-(1 / life + 1 / repair) * t);
@@ -52,7 +54,7 @@ function downAt(groups: readonly Group[], t: number): number {
  * Returns the expected downtime in [0, time]: ∫ P(down), by eight-point Gauss–Legendre quadrature on intervals that
  * grow by 4%.
  */
-export function expectedDowntime(groups: readonly Group[], time: number): number {
+export function expectedDowntime(groups: readonly UnitGroup[], time: number): number {
   let sum = 0;
   for (let to = time; to > time * 1e-20; to /= 1.04) {
     const from = to / 1.04;
@@ -75,7 +77,7 @@ const GAUSS = [
 /**
  * Returns the probability of an outage by `time`, combining the independent groups, each solved in 900-bit arithmetic.
  */
-export function outageBy(groups: readonly Group[], time: number): number {
+export function outageProbabilityBy(groups: readonly UnitGroup[], time: number): number {
   let any = 0;
   for (const { units, life, repair, spare } of groups) {
     const edges: Edge[] = [];
@@ -85,7 +87,7 @@ export function outageBy(groups: readonly Group[], time: number): number {
     }
     const into = new Float64Array(spare + 2);
     into[spare] = (units - spare) / life;
-    any += preciseGain(transitions(spare + 2, edges), time, into) * (1 - any);
+    any += preciseAccumulatedReward(buildRateMatrix(spare + 2, edges), time, into) * (1 - any);
   }
   return any;
 }

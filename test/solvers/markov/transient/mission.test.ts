@@ -1,22 +1,32 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { clusterModel } from "../../../../src/cluster/model.js";
-import { gammaP } from "../../../../src/kernel/math/special/distributions.js";
-import { DOWN } from "../../../../src/kernel/model.js";
-import { exactFigures } from "../../../../src/metrics/exact.js";
-import { type Chain, levelVector, only, riseRates } from "../../../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
-import { longRunMean, steadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
-import type { Elapse } from "../../../../src/solvers/markov/transient/elapsed.js";
+import { buildClusterModel } from "../../../../src/cluster/model.js";
+import { regularizedGammaP } from "../../../../src/kernel/math/special/distributions.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/model.js";
+import { computeExactMetrics } from "../../../../src/metrics/exact.js";
+import {
+  filterTransitions,
+  getRewardVector,
+  type MarkovChain,
+  rewardIncreaseRates,
+} from "../../../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
+import type { TransientMarkovSolver } from "../../../../src/solvers/markov/transient/elapsed.js";
 import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
-import { byImplicitSteps } from "../../../../src/solvers/markov/transient/implicitSteps.js";
-import { mission } from "../../../../src/solvers/markov/transient/mission.js";
-import { bySquaring } from "../../../../src/solvers/markov/transient/squaring.js";
-import { byUniformization } from "../../../../src/solvers/markov/transient/uniformization.js";
-import { referencePlant } from "../../referenceSpecs.js";
-import { chainOf, type Edge, transitions } from "../../transitions.js";
-import { expectedDowntime, type Group, independent, outageBy } from "./independentUnits.js";
-import { preciseGain } from "./preciseMission.js";
+import { solveByEulerExtrapolation } from "../../../../src/solvers/markov/transient/implicitSteps.js";
+import { solveMissionReliability } from "../../../../src/solvers/markov/transient/mission.js";
+import { solveByMatrixSquaring } from "../../../../src/solvers/markov/transient/squaring.js";
+import { solveByUniformization } from "../../../../src/solvers/markov/transient/uniformization.js";
+import { buildReferenceConfig } from "../../referenceSpecs.js";
+import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../transitions.js";
+import {
+  buildIndependentUnitsChain,
+  expectedDowntime,
+  outageProbabilityBy,
+  type UnitGroup,
+} from "./independentUnits.js";
+import { preciseAccumulatedReward } from "./preciseMission.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;
@@ -24,21 +34,21 @@ const YEAR = 8766 * HOUR;
 const relativeError = (value: number, known: number): number => (value === known ? 0 : Math.abs(value / known - 1));
 
 /** Returns, by one method, the downtime, the outages, and the outages of the chain with absorbing down states. */
-function missionBy(elapse: Elapse, chain: Chain, time: number): number[] {
-  const down = levelVector(chain, DOWN);
-  const outages = riseRates(chain, down);
+function missionBy(solver: TransientMarkovSolver, chain: MarkovChain, time: number): number[] {
+  const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
+  const outages = rewardIncreaseRates(chain, down);
   const first = outages.map((rate, s) => (down[s] > 0 ? 0 : rate));
-  const whole = elapse(chain, time, [down, outages]);
-  const stopped = elapse(
-    only(chain, (from) => down[from] === 0),
+  const whole = solver(chain, time, [down, outages]);
+  const stopped = solver(
+    filterTransitions(chain, (from) => down[from] === 0),
     time,
     [first],
   );
-  return [...whole!.gained, ...stopped!.gained];
+  return [...whole!.accumulated, ...stopped!.accumulated];
 }
 
-const figuresOf = (chain: Chain, time: number): number[] => {
-  const { downtime, outages, unreliability } = mission(chain, time)!;
+const missionMetrics = (chain: MarkovChain, time: number): number[] => {
+  const { downtime, outages, unreliability } = solveMissionReliability(chain, time)!;
   return [downtime, outages, unreliability];
 };
 
@@ -51,12 +61,12 @@ const eightNodes = (changes: object = {}) => ({
   ...{ nodes: 8, slots: 6, crews: 1, lam: 1 / 4383, mu: 1 / 8, det: 360, fo: 60, c: 0.975, man: 1, alpha: 0.5 },
   ...changes,
 });
-const eightNodePlant = (changes: object = {}) => clusterModel(referencePlant("slots", eightNodes(changes)));
+const eightNodeModel = (changes: object = {}) => buildClusterModel(buildReferenceConfig("slots", eightNodes(changes)));
 
 describe("every transient method agrees with 900-bit arithmetic to 1e-9", () => {
   // Includes one or several closed classes, unreachable states, rates over twelve decades and times over fifteen.
   const rate = fc.double({ min: -6, max: 6, noNaN: true }).map((power) => 10 ** power);
-  const questions = fc.integer({ min: 2, max: 8 }).chain((states) =>
+  const cases = fc.integer({ min: 2, max: 8 }).chain((states) =>
     fc.record({
       states: fc.constant(states),
       edges: fc.array(fc.tuple(fc.nat(states - 1), fc.nat(states - 1), rate), {
@@ -67,43 +77,43 @@ describe("every transient method agrees with 900-bit arithmetic to 1e-9", () => 
       time: fc.double({ min: -6, max: 9, noNaN: true }).map((power) => 10 ** power),
     }),
   );
-  const ways: [string, Elapse, mostJumps: number, answers: number][] = [
-    ["uniformization", byUniformization, 1e5, 100],
-    ["squaring", bySquaring, Number.POSITIVE_INFINITY, 290],
-    ["implicit steps", byImplicitSteps, Number.POSITIVE_INFINITY, 260],
+  const methods: [string, TransientMarkovSolver, mostJumps: number, answers: number][] = [
+    ["uniformization", solveByUniformization, 1e5, 100],
+    ["squaring", solveByMatrixSquaring, Number.POSITIVE_INFINITY, 290],
+    ["implicit steps", solveByEulerExtrapolation, Number.POSITIVE_INFINITY, 260],
   ];
 
   /** Reference values by question: all methods get the same questions, and the reference is the slowest part. */
   const references = new Map<string, number>();
 
-  it.each(ways)("%s", (_, elapse, mostJumps, answers) => {
-    let answered = 0;
+  it.each(methods)("%s", (_, solver, maxJumps, minSolved) => {
+    let solved = 0;
     fc.assert(
-      fc.property(questions, ({ states, edges, earning, time }) => {
+      fc.property(cases, ({ states, edges, earning, time }) => {
         const moves = edges.filter(([from, to]) => from !== to);
-        const chain = transitions(states, moves);
+        const chain = buildRateMatrix(states, moves);
         const reward = Float64Array.from({ length: states }, (_, s) => (s === earning ? 1 : 0));
-        if (moves.reduce((sum, [, , one]) => sum + one, 0) * time > mostJumps || moves.length === 0) return;
-        const found = elapse(chain, time, [reward]);
+        if (moves.reduce((sum, [, , edgeRate]) => sum + edgeRate, 0) * time > maxJumps || moves.length === 0) return;
+        const found = solver(chain, time, [reward]);
         if (!found) return;
-        answered++;
+        solved++;
         const key = JSON.stringify([states, edges, earning, time]);
-        if (!references.has(key)) references.set(key, preciseGain(chain, time, reward));
-        expect(relativeError(found.gained[0], references.get(key)!)).toBeLessThan(1e-9);
+        if (!references.has(key)) references.set(key, preciseAccumulatedReward(chain, time, reward));
+        expect(relativeError(found.accumulated[0], references.get(key)!)).toBeLessThan(1e-9);
       }),
       { seed: 10, numRuns: 300 },
     );
-    expect(answered).toBeGreaterThan(answers);
+    expect(solved).toBeGreaterThan(minSolved);
   });
 });
 
 describe("a mission of independent groups with different repair times", () => {
-  const groups: Group[] = [
+  const groups: UnitGroup[] = [
     { units: 12, life: 5000 * HOUR, repair: 10 * HOUR, spare: 2 },
     { units: 8, life: 1e5 * HOUR, repair: 10, spare: 1 },
     { units: 7, life: 4800 * HOUR, repair: 300 * HOUR, spare: 3 },
   ];
-  const chain = independent(groups);
+  const chain = buildIndependentUnitsChain(groups);
 
   it.each([
     ["a second", 1],
@@ -112,55 +122,57 @@ describe("a mission of independent groups with different repair times", () => {
     ["a million years", 1e6 * YEAR],
   ])("of 936 states for %s matches the product form", { tags: "deep" }, (_, time) => {
     expect(chain.states).toBe(936);
-    const found = mission(chain, time)!;
+    const found = solveMissionReliability(chain, time)!;
     expect(relativeError(found.downtime, expectedDowntime(groups, time))).toBeLessThan(1e-9);
-    expect(relativeError(found.unreliability, outageBy(groups, time))).toBeLessThan(1e-9);
+    expect(relativeError(found.unreliability, outageProbabilityBy(groups, time))).toBeLessThan(1e-9);
   });
 
   it.each([HOUR / 60, HOUR, YEAR])(
     "is accurate for 4 of 7 with 8760 h and 0.1 h, down 6e-19 of the time, over %d s",
     (time) => {
-      const rare: Group[] = [{ units: 7, life: 8760 * HOUR, repair: 0.1 * HOUR, spare: 3 }];
-      const small = independent(rare);
-      const [downtime, , unreliability] = missionBy(byImplicitSteps, small, time);
+      const rare: UnitGroup[] = [{ units: 7, life: 8760 * HOUR, repair: 0.1 * HOUR, spare: 3 }];
+      const small = buildIndependentUnitsChain(rare);
+      const [downtime, , unreliability] = missionBy(solveByEulerExtrapolation, small, time);
       expect(relativeError(downtime, expectedDowntime(rare, time))).toBeLessThan(1e-9);
-      expect(relativeError(unreliability, outageBy(rare, time))).toBeLessThan(1e-9);
-      expectSame(figuresOf(small, time), missionBy(byImplicitSteps, small, time));
+      expect(relativeError(unreliability, outageProbabilityBy(rare, time))).toBeLessThan(1e-9);
+      expectSame(missionMetrics(small, time), missionBy(solveByEulerExtrapolation, small, time));
     },
   );
 });
 
 describe("Euler extrapolation", () => {
   /** A lifetime of many stages next to a switch that flips 1e7 times as often. The last state is down and absorbing. */
-  function wear(stages: number, mean: number): Chain {
+  function wear(stages: number, mean: number): MarkovChain {
     const edges = Array.from({ length: stages }, (_, k): Edge[] => [
       [2 * k, 2 * k + 1, 1e7 / mean],
       [2 * k + 1, 2 * k, 3e7 / mean],
       [2 * k, 2 * k + 2, stages / mean],
       [2 * k + 1, 2 * k + 2 + (k + 1 < stages ? 1 : 0), stages / mean],
     ]);
-    return chainOf(transitions(2 * stages + 1, edges.flat()), (s) => s === 2 * stages);
+    return buildChainWithDownStates(buildRateMatrix(2 * stages + 1, edges.flat()), (s) => s === 2 * stages);
   }
 
   it.each([0.05, 0.7, 1.3])("follows a ten-stage lifetime to %d of its mean: P(10, 10t)", (t) => {
-    const [, outages, unreliability] = missionBy(byImplicitSteps, wear(10, 1), t);
-    expect(relativeError(outages, gammaP(10, 10 * t))).toBeLessThan(1e-9);
-    expect(relativeError(unreliability, gammaP(10, 10 * t))).toBeLessThan(1e-9);
+    const [, outages, unreliability] = missionBy(solveByEulerExtrapolation, wear(10, 1), t);
+    expect(relativeError(outages, regularizedGammaP(10, 10 * t))).toBeLessThan(1e-9);
+    expect(relativeError(unreliability, regularizedGammaP(10, 10 * t))).toBeLessThan(1e-9);
   });
 
   it("gives up when errors accumulate over many stages, and matrix squaring takes over", {
     tags: "deep",
   }, () => {
     const chain = wear(30, 1);
-    const down = levelVector(chain, DOWN);
-    expect(byImplicitSteps(chain, 1, [riseRates(chain, down)])).toBeNull();
-    expect(relativeError(mission(chain, 1)!.unreliability, gammaP(30, 30))).toBeLessThan(1e-9);
+    const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
+    expect(solveByEulerExtrapolation(chain, 1, [rewardIncreaseRates(chain, down)])).toBeNull();
+    expect(relativeError(solveMissionReliability(chain, 1)!.unreliability, regularizedGammaP(30, 30))).toBeLessThan(
+      1e-9,
+    );
   });
 
   it("quickly finds that a zero reward accumulates nothing", () => {
-    const found = byImplicitSteps(wear(10, 1), 1e12, [new Float64Array(21)]);
-    expect(found?.gained).toEqual([0]);
-    expect(found?.chances[20]).toBeCloseTo(1, 9);
+    const found = solveByEulerExtrapolation(wear(10, 1), 1e12, [new Float64Array(21)]);
+    expect(found?.accumulated).toEqual([0]);
+    expect(found?.probabilities[20]).toBeCloseTo(1, 9);
   });
 
   it("handles two closed classes, one of them very fast", () => {
@@ -174,11 +186,11 @@ describe("Euler extrapolation", () => {
       [3, 4, 1e9],
       [4, 3, 1e-3],
     ];
-    const found = byImplicitSteps(transitions(5, edges), 1e6, [Float64Array.of(0, 1, 0, 0, 0)])!;
+    const found = solveByEulerExtrapolation(buildRateMatrix(5, edges), 1e6, [Float64Array.of(0, 1, 0, 0, 0)])!;
     // Starting in state 1 adds half of one stay there: p (t − 1/4) / 2 + p / 4e9.
-    expect(relativeError(found.gained[0], ((1 / 4) * (1e6 - 1 / 4)) / 2 + 1 / 16e9)).toBeLessThan(1e-9);
-    expect(found.chances.reduce((sum, chance) => sum + chance, 0)).toBeCloseTo(1, 11);
-    expect(relativeError(found.chances[3] / found.chances[4], 1e-12)).toBeLessThan(1e-9);
+    expect(relativeError(found.accumulated[0], ((1 / 4) * (1e6 - 1 / 4)) / 2 + 1 / 16e9)).toBeLessThan(1e-9);
+    expect(found.probabilities.reduce((sum, chance) => sum + chance, 0)).toBeCloseTo(1, 11);
+    expect(relativeError(found.probabilities[3] / found.probabilities[4], 1e-12)).toBeLessThan(1e-9);
   });
 
   it("ignores unreachable states", () => {
@@ -187,26 +199,26 @@ describe("Euler extrapolation", () => {
     more.firstEdge.set(reached.firstEdge);
     const reward = new Float64Array(60);
     reward[2] = 1;
-    expect(byImplicitSteps(more, 1e4, [reward])?.gained).toEqual(
-      byImplicitSteps(reached, 1e4, [reward.slice(0, reached.states)])?.gained,
+    expect(solveByEulerExtrapolation(more, 1e4, [reward])?.accumulated).toEqual(
+      solveByEulerExtrapolation(reached, 1e4, [reward.slice(0, reached.states)])?.accumulated,
     );
   });
 
   it("agrees with uniformization and squaring on a cluster", { tags: "deep" }, () => {
-    const chain = enumerate(eightNodePlant({ nodes: 4, slots: 3 }));
+    const chain = generateMarkovChain(eightNodeModel({ nodes: 4, slots: 3 }));
     for (const time of [HOUR, 30 * HOUR]) {
-      const known = missionBy(byUniformization, chain, time);
-      expectSame(missionBy(bySquaring, chain, time), known);
-      expectSame(missionBy(byImplicitSteps, chain, time), known);
+      const known = missionBy(solveByUniformization, chain, time);
+      expectSame(missionBy(solveByMatrixSquaring, chain, time), known);
+      expectSame(missionBy(solveByEulerExtrapolation, chain, time), known);
     }
     for (const time of [YEAR, 1000 * YEAR])
-      expectSame(missionBy(byImplicitSteps, chain, time), missionBy(bySquaring, chain, time));
+      expectSame(missionBy(solveByEulerExtrapolation, chain, time), missionBy(solveByMatrixSquaring, chain, time));
   });
 });
 
 /** A birth–death chain on the number of failed units out of n. */
 const kUnits = (n: number, a: number, m: number) =>
-  transitions(
+  buildRateMatrix(
     n + 1,
     Array.from({ length: n }, (_, k): Edge[] => [
       [k, k + 1, (n - k) * a],
@@ -215,29 +227,31 @@ const kUnits = (n: number, a: number, m: number) =>
   );
 
 describe("n+m with eight nodes: 882 states, detection in seconds, repair in hours, lifetimes of months", () => {
-  const chain = enumerate(eightNodePlant());
+  const chain = generateMarkovChain(eightNodeModel());
 
   it("gets mission metrics", () => {
     expect(chain.states).toBe(882);
-    const figures = exactFigures(eightNodePlant(), 10 * YEAR, { insight: false });
-    expect(figures.mission?.downtime.mean).toBeGreaterThan(0);
-    expect(figures.notes.join()).not.toContain("mission figures");
+    const metrics = computeExactMetrics(eightNodeModel(), 10 * YEAR, { insight: false });
+    expect(metrics.mission?.downtime.mean).toBeGreaterThan(0);
+    expect(metrics.notes.join()).not.toContain("mission figures");
   });
 
   it("matches uniformization over a few hours", { tags: "deep" }, () => {
-    const [downtime, outages, first] = missionBy(byImplicitSteps, chain, 8 * HOUR);
-    expectSame([downtime, outages, first], missionBy(byUniformization, chain, 8 * HOUR));
+    const [downtime, outages, first] = missionBy(solveByEulerExtrapolation, chain, 8 * HOUR);
+    expectSame([downtime, outages, first], missionBy(solveByUniformization, chain, 8 * HOUR));
   });
 
   it("adds the steady-state downtime and outages for each further year", { tags: "deep" }, () => {
-    const pi = steadyState(chain);
-    const down = levelVector(chain, DOWN);
-    const [one, ten] = [mission(chain, YEAR)!, mission(chain, 1000 * YEAR)!];
-    expect(relativeError((ten.downtime - one.downtime) / (999 * YEAR), longRunMean(pi, down))).toBeLessThan(1e-9);
-    const rate = longRunMean(pi, riseRates(chain, down));
-    expect(relativeError((ten.outages - one.outages) / (999 * YEAR), rate)).toBeLessThan(1e-9);
+    const pi = solveSteadyState(chain);
+    const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
+    const [edgeRate, ten] = [solveMissionReliability(chain, YEAR)!, solveMissionReliability(chain, 1000 * YEAR)!];
+    expect(relativeError((ten.downtime - edgeRate.downtime) / (999 * YEAR), steadyStateMean(pi, down))).toBeLessThan(
+      1e-9,
+    );
+    const rate = steadyStateMean(pi, rewardIncreaseRates(chain, down));
+    expect(relativeError((ten.outages - edgeRate.outages) / (999 * YEAR), rate)).toBeLessThan(1e-9);
     // Starting all new delays the first downtime a little, which leaves a constant deficit against the steady state.
-    const missing = one.downtime - longRunMean(pi, down) * YEAR;
+    const missing = edgeRate.downtime - steadyStateMean(pi, down) * YEAR;
     expect(missing).toBeLessThan(0);
   });
 
@@ -245,19 +259,19 @@ describe("n+m with eight nodes: 882 states, detection in seconds, repair in hour
     tags: "deep",
   }, () => {
     const mean = meanTimeToFirstOutage(chain);
-    const spared = [1, 2, 3].map((times) => 1 - mission(chain, times * mean)!.unreliability);
-    expect(relativeError(spared[1] ** 2, spared[0] * spared[2])).toBeLessThan(1e-8);
+    const survival = [1, 2, 3].map((times) => 1 - solveMissionReliability(chain, times * mean)!.unreliability);
+    expect(relativeError(survival[1] ** 2, survival[0] * survival[2])).toBeLessThan(1e-8);
     // P(no outage by t) = c·e^(−bt) except in the first hours, so the mean is c/b to within a few hours.
-    const rate = Math.log(spared[0] / spared[1]) / mean;
+    const rate = Math.log(survival[0] / survival[1]) / mean;
     expect(relativeError(rate * mean, 1)).toBeLessThan(1e-2);
   });
 });
 
 describe("a mission", () => {
   it("that starts down has had an outage, consistent with a mean time to it of 0", () => {
-    const chain = chainOf(kUnits(1, 1, 1), (broken) => broken === 0);
+    const chain = buildChainWithDownStates(kUnits(1, 1, 1), (broken) => broken === 0);
     expect(meanTimeToFirstOutage(chain)).toBe(0);
-    expect(mission(chain, 5)?.unreliability).toBe(1);
+    expect(solveMissionReliability(chain, 5)?.unreliability).toBe(1);
   });
 
   it("is refused if a large chain mixes too slowly", () => {
@@ -267,7 +281,7 @@ describe("a mission", () => {
       [2 * k + 1, 2 * k, 1e6],
       [2 * k + 1, (2 * k + 2) % 800, 1e-4],
     ]);
-    const chain = chainOf(transitions(800, edges.flat()), (s) => s === 5);
-    expect(mission(chain, 1e6)).toBeNull();
+    const chain = buildChainWithDownStates(buildRateMatrix(800, edges.flat()), (s) => s === 5);
+    expect(solveMissionReliability(chain, 1e6)).toBeNull();
   });
 });

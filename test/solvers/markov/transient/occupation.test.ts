@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { questionOf } from "../../../../src/cli/question.js";
-import { clusterModel } from "../../../../src/cluster/model.js";
+import { loadScenarioAndDesign } from "../../../../src/cli/question.js";
+import { buildClusterModel } from "../../../../src/cluster/model.js";
 import { YEAR } from "../../../../src/input/units/time.js";
 import { exponential } from "../../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../../src/kernel/distributions/immediate.js";
 import { invertLaplace } from "../../../../src/kernel/math/invertLaplace.js";
-import { gammaP } from "../../../../src/kernel/math/special/distributions.js";
-import { levelVector } from "../../../../src/solvers/markov/stateSpace/chain.js";
-import { enumerate } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
-import { steadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
-import { occupation } from "../../../../src/solvers/markov/transient/occupation.js";
-import { answer } from "../../../../src/study/answer.js";
-import { DEFAULT_ASK } from "../../../../src/study/method/ask.js";
+import { regularizedGammaP } from "../../../../src/kernel/math/special/distributions.js";
+import { getRewardVector } from "../../../../src/solvers/markov/stateSpace/chain.js";
+import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
+import { solveSteadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
+import { solveOccupationTime } from "../../../../src/solvers/markov/transient/occupation.js";
+import { evaluateDesign } from "../../../../src/study/answer.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../../src/study/method/ask.js";
 
 const HOUR = 3600;
 
@@ -39,7 +39,7 @@ function server(life: number, repair: number) {
     recovery: "failover" as const,
     parts: { count: 1, need: 1, swap: immediate() },
   };
-  const model = clusterModel({
+  const model = buildClusterModel({
     classes: [{ name: "node", count: 1, modes: [mode] }],
     slots: 1,
     need: 1,
@@ -49,8 +49,8 @@ function server(life: number, repair: number) {
     standby: { factor: 1, latent: 0, test: immediate() },
     survivorsFailWhileDown: true,
   });
-  const chain = enumerate(model);
-  return { chain, pi: steadyState(chain), down: levelVector(chain, 0) };
+  const chain = generateMarkovChain(model);
+  return { chain, pi: solveSteadyState(chain), down: getRewardVector(chain, 0) };
 }
 
 /*
@@ -63,7 +63,7 @@ function atMost(x: number, T: number, life: number, repair: number): number {
   const U = repair / (life + repair);
   let sum = 0;
   for (let n = 0, weight = Math.exp(-mean); n < mean + 40 * Math.sqrt(mean) + 40; weight *= mean / ++n) {
-    const [up, down] = [n === 0 ? 1 : gammaP(n, x / repair), gammaP(n + 1, x / repair)];
+    const [up, down] = [n === 0 ? 1 : regularizedGammaP(n, x / repair), regularizedGammaP(n + 1, x / repair)];
     sum += weight * ((1 - U) * up + U * down);
   }
   return sum;
@@ -80,7 +80,7 @@ describe("the distribution of downtime in a year", () => {
     const { chain, pi, down } = server(life, repair);
     const T = 8766;
     const thresholds = [0.01, 0.1, 1, 3].map((part) => part * Math.max(repair, (repair * T) / life));
-    const found = occupation(
+    const found = solveOccupationTime(
       chain,
       pi,
       down,
@@ -94,33 +94,33 @@ describe("the distribution of downtime in a year", () => {
   });
 
   it("is left to simulation if the chain is large", () => {
-    const { design } = questionOf(undefined, { architecture: "n+1", nodes: "3" });
-    const chain = enumerate(design.model);
-    expect(occupation(chain, steadyState(chain), levelVector(chain, 0), YEAR, [60])).toBeNull();
+    const { design } = loadScenarioAndDesign(undefined, { architecture: "n+1", nodes: "3" });
+    const chain = generateMarkovChain(design.model);
+    expect(solveOccupationTime(chain, solveSteadyState(chain), getRewardVector(chain, 0), YEAR, [60])).toBeNull();
   });
 
   it("is the same solved and simulated, at every threshold, for a failover pair", () => {
-    const { scenario, design } = questionOf("scenarios/reference/L1.yaml", {});
-    const exact = answer(scenario, design, { ...DEFAULT_ASK, method: "exact" }).yearlyDowntime!;
-    const ask = { ...DEFAULT_ASK, method: "crude" as const, replications: 300, level: 0.999 };
-    const simulated = answer({ ...scenario, horizon: 10 * YEAR }, design, ask).yearlyDowntime!;
+    const { scenario, design } = loadScenarioAndDesign("scenarios/reference/L1.yaml", {});
+    const exact = evaluateDesign(scenario, design, { ...DEFAULT_RUN_OPTIONS, method: "exact" }).yearlyDowntime!;
+    const options = { ...DEFAULT_RUN_OPTIONS, method: "crude" as const, replications: 300, level: 0.999 };
+    const simulated = evaluateDesign({ ...scenario, horizon: 10 * YEAR }, design, options).yearlyDowntime!;
     const holds = ({ low, high }: { low: number; high: number }, { mean }: { mean: number | null }) => {
       expect(low).toBeLessThanOrEqual(mean!);
       expect(high).toBeGreaterThanOrEqual(mean!);
       return high - low < 0.2 && mean! > 0.01 && mean! < 0.99;
     };
-    const telling = [
+    const informative = [
       holds(simulated.without, exact.without),
       ...exact.within.map(({ probability }, i) => holds(simulated.within[i]!.probability, probability)),
     ];
-    expect(telling.filter((tells) => tells).length).toBeGreaterThanOrEqual(2);
+    expect(informative.filter((isInformative) => isInformative).length).toBeGreaterThanOrEqual(2);
   });
 });
 
 describe("probabilities below the resolution of the inversion", () => {
   it.each([0.5, 5, 50, 5000])("lie within valid bounds, for a server with a lifetime of %d h", (life) => {
     const { chain, pi, down } = server(life, 0.001 * life);
-    const found = occupation(chain, pi, down, YEAR, [1, 60, HOUR, 24 * HOUR])!;
+    const found = solveOccupationTime(chain, pi, down, YEAR, [1, 60, HOUR, 24 * HOUR])!;
     let before = found.none;
     for (const { mean, low, high } of found.within) {
       expect(mean).toBeGreaterThanOrEqual(before);

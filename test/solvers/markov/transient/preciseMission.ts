@@ -1,4 +1,4 @@
-import type { Transitions } from "../../../../src/solvers/markov/stateSpace/chain.js";
+import type { SparseRateMatrix } from "../../../../src/solvers/markov/stateSpace/chain.js";
 
 /** Bits after the binary point, about 270 decimal digits. */
 const BITS = 900;
@@ -10,13 +10,13 @@ const TERMS = 90;
  * Returns the reward accumulated from state 0 by the simplest method, in 900-bit fixed point: the exponential of rates
  * · time, with the reward as an extra column, by a Taylor series for 1/2ᵐ of the time squared m times. Slow.
  */
-export function preciseGain(chain: Transitions, time: number, reward: ArrayLike<number>): number {
+export function preciseAccumulatedReward(chain: SparseRateMatrix, time: number, reward: ArrayLike<number>): number {
   const size = chain.states + 1;
   const rates = zeros(size);
   for (let s = 0; s < chain.states; s++) {
-    rates[s][size - 1] = times(fixed(reward[s]), fixed(time));
+    rates[s][size - 1] = times(toFixedPoint(reward[s]), toFixedPoint(time));
     for (let e = chain.firstEdge[s]; e < chain.firstEdge[s + 1]; e++) {
-      const moved = times(fixed(chain.rate[e]), fixed(time));
+      const moved = times(toFixedPoint(chain.rate[e]), toFixedPoint(time));
       rates[s][chain.target[e]] += moved;
       rates[s][s] -= moved;
     }
@@ -51,7 +51,7 @@ function product(a: readonly bigint[][], b: readonly bigint[][]): bigint[][] {
 const times = (a: bigint, b: bigint): bigint => (a * b) >> BigInt(BITS);
 
 /** Converts a double to fixed point, exactly for values above 2⁻⁸⁴⁷. */
-function fixed(x: number): bigint {
+function toFixedPoint(x: number): bigint {
   let doublings = 0;
   for (let y = x; !Number.isInteger(y); y *= 2) {
     doublings++;
