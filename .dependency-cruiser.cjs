@@ -8,7 +8,10 @@ const layers = [
   ["cluster", "Let the architecture or the solver call the cluster model, not the reverse."],
   ["platforms", "Let the scenario, the study or the planner call the platform's failover model."],
   ["architectures", "Pass in a ClusterSpec: an architecture does not know how it was configured."],
-  ["objectives", "Take the metrics to check as an argument (objective.ts): objectives know no files or studies."],
+  [
+    "objectives",
+    "Take the metrics to check as an argument (objectiveDefinition.ts): objectives know no files or studies.",
+  ],
   ["scenario", "Return the cluster configuration: a scenario does not know how it will be solved."],
   ["importers", "Return a scenario: evaluating it belongs in src/study."],
   ["solvers", "Solve one model: replication counts, stopping rules and merging belong in src/study."],
@@ -29,16 +32,16 @@ const clusterLayers = [
   "detectors",
   "disruption",
   "node",
-  "demands",
-  "work",
-  "site",
+  "workload",
+  "service",
+  "failureDomains",
   "training",
   "failover",
   "repair",
   "storage",
   "maintenance",
   "pods",
-  "recovery",
+  "siteRecovery",
   "replication",
   "network",
   "quorum",
@@ -48,7 +51,14 @@ const clusterLayers = [
 ];
 /** The modules that assemble or observe a whole cluster. They are above all of its layers. */
 const clusterTop = [
-  ...["sections", "unfold", "wiring", "model", "drillModel", "invariants"].map((name) => `^src/cluster/${name}\\.ts$`),
+  ...[
+    "scenarioSectionRegistry",
+    "compileCluster",
+    "mechanismWiring",
+    "clusterModel",
+    "faultInjectionModel",
+    "invariants",
+  ].map((name) => `^src/cluster/${name}\\.ts$`),
   "^src/cluster/trace/",
   "^src/cluster/stack/",
 ];
@@ -72,7 +82,7 @@ module.exports = {
       name: `cluster-${layer}-imports-down-only`,
       comment:
         "Why: each mechanism of a cluster can be understood without the later ones. Do: communicate through a signal or a gate " +
-        "(signals.ts), or move the shared code into the lower folder.",
+        "(mechanismSignals.ts), or move the shared code into the lower folder.",
       severity: "error",
       from: { path: `^src/cluster/${layer}/` },
       to: { path: [...clusterTop, ...folders("src/cluster", clusterLayers.slice(i + 1))] },
@@ -139,9 +149,9 @@ module.exports = {
       name: "pure-below-the-cli",
       comment:
         "Why: the same code runs in Node, in a worker and in a browser, with identical output. Do: take the data as an " +
-        "argument; src/cli does all I/O, except that src/api/catalogue.ts reads the packaged presets.",
+        "argument; src/cli does all I/O, except that src/api/presetCatalog.ts reads the packaged presets.",
       severity: "error",
-      from: { path: "^src/", pathNot: ["^src/cli/", "^src/parallel/", "^src/api/catalogue\\.ts$"] },
+      from: { path: "^src/", pathNot: ["^src/cli/", "^src/parallel/", "^src/api/presetCatalog\\.ts$"] },
       to: { dependencyTypes: ["core"] },
     },
     {

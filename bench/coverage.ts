@@ -1,11 +1,11 @@
-import { clopperPearsonInterval } from "../src/kernel/statistics/shares/clopperPearson.js";
+import { clopperPearsonInterval } from "../src/kernel/statistics/proportions/clopperPearson.js";
 import {
   COVERAGE_MODELS,
   type CoverageMethod,
   computeReferenceValues,
   type MetricCoverage,
   measureIntervalCoverage,
-} from "../test/study/method/coverage.js";
+} from "../test/study/method/intervalCoverage.js";
 
 /*
  * Measures how often each metric's 95% confidence interval contains the true value, by model and method.

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { generateMarkovChain } from "../src/solvers/markov/stateSpace/enumerate.js";
+import { generateMarkovChain } from "../src/solvers/markov/stateSpace/generateChain.js";
 import { solveSteadyState } from "../src/solvers/markov/steadyState/steadyState.js";
 import { measureCpuSeconds } from "./measure.js";
 
@@ -8,8 +8,8 @@ import { measureCpuSeconds } from "./measure.js";
  * chain and to solve its steady state, and the process's peak memory so far. Run with `npm run bench:exact`.
  */
 const { loadScenarioAndDesign } = (await import(
-  resolve(import.meta.dirname, "../../../dist/cli/question.js")
-)) as typeof import("../src/cli/question.js");
+  resolve(import.meta.dirname, "../../../dist/cli/scenarioLoading.js")
+)) as typeof import("../src/cli/scenarioLoading.js");
 
 const CASES = [
   { architecture: "n+1", nodes: "4" },

@@ -1,5 +1,5 @@
-import { PendingEventHeap } from "../src/kernel/agenda.js";
-import { RandomStream } from "../src/kernel/random/stream.js";
+import { PendingEventHeap } from "../src/kernel/pendingEventHeap.js";
+import { RandomStream } from "../src/kernel/random/randomStream.js";
 
 export interface HoldBenchmarkResult {
   /** CPU seconds for n steps, after a warm-up of n/5. */

@@ -2,20 +2,20 @@ import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 
-import { generateCandidates, type PlanCandidate } from "../src/planner/candidates/candidates.js";
+import { generateCandidates, type PlanCandidate } from "../src/planner/candidates/generateCandidates.js";
+import { extractPlanRequirements } from "../src/planner/createPlan.js";
 import {
   computeCandidateCost,
   listObjectivesMissedByDesign,
   type PlanRequirements,
-} from "../src/planner/evaluation/judge.js";
-import { createCandidateEvaluator } from "../src/planner/evaluation/measure.js";
-import { extractPlanRequirements } from "../src/planner/plan.js";
-import { parsePlanRequest } from "../src/planner/question.js";
-import { createSelectionContender } from "../src/planner/selection/contender.js";
-import type { RankingAndSelectionOptions, SelectionContender } from "../src/planner/selection/field.js";
-import { allocateSamplesEqually, selectCheapestCandidate } from "../src/planner/selection/race.js";
+} from "../src/planner/evaluation/assessCandidate.js";
+import { createCandidateEvaluator } from "../src/planner/evaluation/candidateEvaluator.js";
+import { parsePlanRequest } from "../src/planner/planRequest.js";
+import type { RankingAndSelectionOptions, SelectionContender } from "../src/planner/selection/contenderStatistics.js";
+import { allocateSamplesEqually, selectCheapestCandidate } from "../src/planner/selection/sequentialElimination.js";
 import { buildRankingAndSelectionOptions } from "../src/planner/selection/shortlist.js";
-import { shippedCatalog } from "../test/scenario/catalogue.js";
+import { createSelectionContender } from "../src/planner/selection/simulatedContender.js";
+import { shippedCatalog } from "../test/scenario/fixtures.js";
 import { timeProcess } from "./measure.js";
 
 /*

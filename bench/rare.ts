@@ -1,11 +1,11 @@
-import { studentTQuantile } from "../src/kernel/math/special/distributions.js";
-import { deriveRngKeyFromSeed } from "../src/kernel/random/streams.js";
+import { studentTQuantile } from "../src/kernel/math/special/distributionFunctions.js";
+import { deriveRngKeyFromSeed } from "../src/kernel/random/namedStreams.js";
+import { createEngineToModelBridge, MonteCarloRunner } from "../src/solvers/simulation/monteCarloRunner.js";
 import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
-} from "../src/solvers/simulation/observers/observation.js";
-import { createEngineToModelBridge, MonteCarloRunner } from "../src/solvers/simulation/watch.js";
-import { estimateRareUnavailability, ImportanceSamplingRun } from "../src/study/method/accelerated.js";
+} from "../src/solvers/simulation/observers/measurementSpec.js";
+import { estimateRareUnavailability, ImportanceSamplingRun } from "../src/study/method/rareEventRun.js";
 import { RARE_EVENT_ORACLES, type RareEventOracle } from "../test/solvers/rareEvent/rareOracles.js";
 import { measureCpuSeconds } from "./measure.js";
 

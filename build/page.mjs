@@ -24,7 +24,7 @@ async function bundleScript(input, packages, patches) {
     const catalogue = { presets: new Map(${readFileSync("dist/presets.json", "utf8")}.map((one) => [one.id, one])) };
     export const loadPresetCatalog = () => catalogue;`;
   const plugins = [
-    replaceModule("presets", /api.catalogue\.js$/, presetsModule),
+    replaceModule("presets", /api.presetCatalog\.js$/, presetsModule),
     // The page's Content Security Policy forbids compiling code.
     replaceModule("no WebAssembly", /engine.compiled\.js$/, 'export const ENGINE_WASM_BASE64 = "";'),
     // Only `hasim schema` needs the descriptions of keys.

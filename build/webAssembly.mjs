@@ -14,8 +14,8 @@ const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --
  * They are rarely called and would bloat the hot paths. Each pattern matches the end of a name, and `*` matches any text.
  */
 const NO_INLINE = `
-  __alloc __realloc #push #indexOf withRoom* maths/ldexp RandomStream#*SlowPath KeyedRandomStreams#reseed PendingEventHeap#grow PendingEventHeap#insertFront
-  HistogramInsertBuffer#flush LogLinearHistogramBins#allocateOctave bins/rejectDuration bins/updateBinMin ActivityTimerSet#createTimer ActivityTimerSet#removeImmediate ActivityTimerSet#endImmediate
+  __alloc __realloc #push #indexOf withRoom* deterministicMath/ldexp RandomStream#*SlowPath KeyedRandomStreams#reseed PendingEventHeap#grow PendingEventHeap#insertFront
+  HistogramInsertBuffer#flush LogLinearHistogramBins#allocateOctave histogramBins/rejectDuration histogramBins/updateBinMin ActivityTimerSet#createTimer ActivityTimerSet#removeImmediate ActivityTimerSet#endImmediate
   SimulationEventLoop#reset SimulationEventLoop#runHandler SimulationEventLoop#measureRewards SimulationEventLoop#drawByHost SimulationEventLoop#applyRandomAge RewardIntegrator#finish RewardIntegrator#advance RewardIntegrator#shouldOverrun RewardIntegrator#notifyAccounts RewardIntegrator#chargeYears
   OutageTracker*#countViolation OutageTracker*#countViolatedYear OutageTracker*#onDataLost OutageTracker*#onRareMark`
   .trim()

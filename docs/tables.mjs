@@ -2,13 +2,13 @@
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { loadPresetCatalog } from "../dist/api/catalogue.js";
+import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { IMPORTERS } from "../dist/importers/registry.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
-import { expandPresetPlaceholders } from "../dist/input/presets/presets.js";
-import { METRIC_DEFINITIONS } from "../dist/metrics/list.js";
-import { DESIGN_SPECIFIC_METRICS } from "../dist/metrics/own.js";
-import { DESIGN_VARIABLE_DOC_ROWS } from "../dist/planner/varied.js";
+import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
+import { DESIGN_SPECIFIC_METRICS } from "../dist/metrics/designSpecificMetrics.js";
+import { METRIC_DEFINITIONS } from "../dist/metrics/metricRegistry.js";
+import { DESIGN_VARIABLE_DOC_ROWS } from "../dist/planner/designVariableDocs.js";
 
 const here = new URL(".", import.meta.url);
 const hasim = (...args) =>

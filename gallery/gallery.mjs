@@ -1,14 +1,14 @@
 // Renders every kind of chart on one page, with light and dark themes: node gallery/gallery.mjs [FILE.html]
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { loadPresetCatalog } from "../dist/api/catalogue.js";
-import { parseDesignScenario } from "../dist/api/given.js";
+import { parseDesignScenario } from "../dist/api/argumentValidation.js";
+import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { compare, DEFAULT_ASK, drill, fit as fitOutages, plan, simulate, solve, stack } from "../dist/index.js";
-import { planCapacity } from "../dist/planner/capacity/capacity.js";
-import * as charts from "../dist/report/charts/chartsOf.js";
-import { renderChartFigures, renderHtmlPage } from "../dist/report/charts/style/page.js";
-import { listSweepPoints, runParameterSweep } from "../dist/study/compare/sweep.js";
-import { simulateChaosExperiment } from "../dist/study/drill/experiment.js";
+import { planCapacity } from "../dist/planner/capacity/planCapacity.js";
+import * as charts from "../dist/report/charts/chartsByCommand.js";
+import { renderChartFigures, renderHtmlPage } from "../dist/report/charts/style/htmlPage.js";
+import { listSweepPoints, runParameterSweep } from "../dist/study/compare/parameterSweep.js";
+import { simulateChaosExperiment } from "../dist/study/drill/simulateExperiment.js";
 
 /** Enough replications for a chart. The commands use more. */
 const OPTIONS = { method: "crude", replications: 200, mttfEvents: 2_000 };

@@ -1,7 +1,11 @@
 // The public library: the features of the command line as functions. Each export is documented at its definition.
 
-/** The functions that correspond to commands. */
-export { check, compare, drill, plan, simulate, solve, stack, verify } from "./api/answers.js";
+export {
+  ScenarioError,
+  type ScenarioInput,
+  /** @deprecated Use `ScenarioInput`. */
+  type ScenarioInput as Given,
+} from "./api/argumentValidation.js";
 /** Charts, for notebooks and other programs that display results. */
 export {
   type ChartableResult,
@@ -20,15 +24,9 @@ export {
   type FileTextsByName as Files,
   importFiles,
   reviewFiles,
-} from "./api/files.js";
-export {
-  ScenarioError,
-  type ScenarioInput,
-  /** @deprecated Use `ScenarioInput`. */
-  type ScenarioInput as Given,
-} from "./api/given.js";
-/** Analysis of outage histories. */
-export { compareWithHistory, fit } from "./api/history.js";
+} from "./api/importConfigFiles.js";
+/** The functions that correspond to commands. */
+export { check, compare, drill, plan, simulate, solve, stack, verify } from "./api/libraryCommands.js";
 export {
   type DesignMetricsRow,
   /** @deprecated Use `DesignMetricsRow`. */
@@ -38,15 +36,17 @@ export {
   formatters as inWords,
   rows,
   table,
-} from "./api/notebook.js";
+} from "./api/notebookDisplay.js";
+/** Analysis of outage histories. */
+export { compareWithHistory, fit } from "./api/outageHistory.js";
 export {
   PLATFORMS,
   type PlatformWithDefaults,
   /** @deprecated Use `PlatformWithDefaults`. */
   type PlatformWithDefaults as Protocol,
-} from "./api/platforms.js";
+} from "./api/platformsWithDefaults.js";
 /** Importing an SLO's target and window from Sloth, Pyrra and OpenSLO files. */
-export { importSlo } from "./api/slo.js";
+export { importSlo } from "./api/sloImport.js";
 export type {
   Architecture,
   ClusterDesign,
@@ -62,6 +62,7 @@ export {
   /** @deprecated Use `findArchitecture`. */
   findArchitecture as architectureNamed,
 } from "./architectures/registry.js";
+export type { ClusterSpec } from "./cluster/clusterSpec.js";
 /**
  * Failure detection under random heartbeat loss: the time to detect a crash, and the time until a live node is falsely
  * declared dead.
@@ -70,7 +71,7 @@ export {
   crashDetectionUnderLoss,
   /** @deprecated Use `crashDetectionUnderLoss`. */
   crashDetectionUnderLoss as crashDetection,
-} from "./cluster/detectors/crashUnderLoss.js";
+} from "./cluster/detectors/crashDetectionUnderLoss.js";
 export {
   falseSuspicionDistribution,
   /** @deprecated Use `falseSuspicionDistribution`. */
@@ -113,14 +114,14 @@ export {
   /** @deprecated Use `swimWorstCaseDetectionPeriods`. */
   swimWorstCaseDetectionPeriods as swimRoundRobinBound,
 } from "./cluster/detectors/swim.js";
-/** Corosync's votequorum: a node's window expires, daemons start, die or leave, and the network partitions. */
-export { onLastManStandingExpiry as votequorumWindowEnds } from "./cluster/quorum/corosync/votequorum.js";
 export {
   formCorosyncMemberships as regroupVotequorum,
   killCorosyncDaemon as killVotequorumNode,
   startCorosyncDaemon as startVotequorumNode,
   stopCorosyncDaemon as leaveVotequorum,
-} from "./cluster/quorum/corosync/votequorumCluster.js";
+} from "./cluster/quorum/corosync/daemonLifecycle.js";
+/** Corosync's votequorum: a node's window expires, daemons start, die or leave, and the network partitions. */
+export { onLastManStandingExpiry as votequorumWindowEnds } from "./cluster/quorum/corosync/votequorum.js";
 /** The quorum section of corosync.conf as the daemon interprets it, and each node's view of the membership. */
 export {
   type CorosyncConfQuorumSettings as VotequorumSettings,
@@ -128,7 +129,7 @@ export {
   resolveVotequorumSettings,
   /** @deprecated Use `resolveVotequorumSettings`. */
   resolveVotequorumSettings as votequorumRules,
-} from "./cluster/quorum/corosync/votequorumRules.js";
+} from "./cluster/quorum/corosync/votequorumSettings.js";
 export {
   createVotequorumWorld,
   /** @deprecated Use `createVotequorumWorld`. */
@@ -157,25 +158,24 @@ export {
   /** @deprecated Use `majoritySize`. */
   majoritySize as majority,
 } from "./cluster/quorum/majority.js";
-export type { ClusterSpec } from "./cluster/spec.js";
 export type {
   OutageHistoryOptions,
   /** @deprecated Use `OutageHistoryOptions`. */
   OutageHistoryOptions as HistoryOptions,
 } from "./importers/outages/options.js";
-export type { ImportedSlo } from "./importers/slo/select.js";
-export type { Problem } from "./input/diagnostics/problem.js";
+export type { ImportedSlo } from "./importers/slo/selectStrictestSlo.js";
+export type { Problem } from "./input/diagnostics/inputProblem.js";
 export type {
   Distribution,
   /** @deprecated Use `Distribution`. */
   Distribution as Law,
-} from "./kernel/distributions/law.js";
+} from "./kernel/distributions/distribution.js";
 export type {
   ActivityScheduler,
   /** @deprecated Use `ActivityScheduler`. */
   ActivityScheduler as Declare,
   Model,
-} from "./kernel/model.js";
+} from "./kernel/stochasticModel.js";
 /** Asynchronous versions of the commands, which use all cores. */
 export {
   compareAsync,
@@ -188,15 +188,15 @@ export {
   solveAsync,
   stackAsync,
   verifyAsync,
-} from "./parallel/twins.js";
+} from "./parallel/asyncApi.js";
 /** The names of platforms and of the faults that can be injected into them. */
-export type { FaultKind } from "./platforms/protocol.js";
+export type { FaultKind } from "./platforms/platformFailoverModel.js";
 export type {
   PlatformName,
   /** @deprecated Use `PlatformName`. */
   PlatformName as Platform,
 } from "./platforms/registry.js";
-export type { Chart } from "./report/charts/chart.js";
+export type { Chart } from "./report/charts/vegaLitePrimitives.js";
 export type {
   ComparisonResult,
   /** @deprecated Use `ComparisonResult`. */
@@ -206,10 +206,18 @@ export type {
   PairwiseDowntimeDifference as Difference,
 } from "./results/comparison.js";
 export type {
+  ConfigReview,
+  /** @deprecated Use `ConfigReview`. */
+  ConfigReview as Review,
+  ImportResult,
+  /** @deprecated Use `ImportResult`. */
+  ImportResult as Imported,
+} from "./results/configReview.js";
+export type {
   PlatformDrillResult,
   /** @deprecated Use `PlatformDrillResult`. */
   PlatformDrillResult as DrillResult,
-} from "./results/drill.js";
+} from "./results/drillResult.js";
 export type {
   DowntimeForecastFromHistory,
   /** @deprecated Use `DowntimeForecastFromHistory`. */
@@ -220,8 +228,8 @@ export type {
   OutageHistoryFitResult,
   /** @deprecated Use `OutageHistoryFitResult`. */
   OutageHistoryFitResult as Fit,
-} from "./results/fit.js";
-export type { PlanResult } from "./results/plan.js";
+} from "./results/fitResult.js";
+export type { PlanResult } from "./results/planResultSchema.js";
 export type {
   CostResult,
   /** @deprecated Use `CostResult`. */
@@ -233,32 +241,24 @@ export type {
   RunResult,
   /** @deprecated Use `RunResult`. */
   RunResult as Result,
-} from "./results/result.js";
-export type {
-  ConfigReview,
-  /** @deprecated Use `ConfigReview`. */
-  ConfigReview as Review,
-  ImportResult,
-  /** @deprecated Use `ImportResult`. */
-  ImportResult as Imported,
-} from "./results/review.js";
+} from "./results/runResult.js";
+export type { StackResult } from "./results/serviceStackResult.js";
 export type { SloMetrics, SloResult } from "./results/slo.js";
-export type { StackResult } from "./results/stack.js";
 export type {
   ExpectedMetricCheck,
   /** @deprecated Use `ExpectedMetricCheck`. */
   ExpectedMetricCheck as Check,
-} from "./results/verify.js";
+} from "./results/verifyResult.js";
 export type {
   ScenarioOverrides,
   /** @deprecated Use `ScenarioOverrides`. */
   ScenarioOverrides as Overrides,
-} from "./scenario/overrides.js";
+} from "./scenario/commandLineOverrides.js";
 export {
   generateMarkovChain,
   /** @deprecated Use `generateMarkovChain`. */
   generateMarkovChain as enumerate,
-} from "./solvers/markov/stateSpace/enumerate.js";
+} from "./solvers/markov/stateSpace/generateChain.js";
 export {
   solveSteadyState,
   /** @deprecated Use `solveSteadyState`. */
@@ -271,4 +271,4 @@ export {
   type SolverRunOptions,
   /** @deprecated Use `SolverRunOptions`. */
   type SolverRunOptions as Ask,
-} from "./study/method/ask.js";
+} from "./study/method/runOptions.js";

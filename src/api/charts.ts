@@ -1,5 +1,4 @@
 import type { TopLevelSpec } from "vega-lite";
-import type { Chart } from "../report/charts/chart.js";
 import {
   type ChartsByName,
   createComparisonCharts,
@@ -8,18 +7,19 @@ import {
   createPlanCharts,
   createResultCharts,
   createServiceStackCharts,
-} from "../report/charts/chartsOf.js";
+} from "../report/charts/chartsByCommand.js";
 import { renderChartSvg } from "../report/charts/style/svg.js";
 import { applyChartTheme, type ChartTheme } from "../report/charts/style/theme.js";
+import type { Chart } from "../report/charts/vegaLitePrimitives.js";
 import type { ComparisonResult } from "../results/comparison.js";
-import type { PlatformDrillResult } from "../results/drill.js";
-import type { OutageHistoryFitResult } from "../results/fit.js";
-import type { PlanResult } from "../results/plan.js";
-import type { RunResult } from "../results/result.js";
-import type { StackResult } from "../results/stack.js";
-import { createArgumentError } from "./given.js";
-import { withNotebookDisplay } from "./notebook.js";
-import { renderPng } from "./painted.js";
+import type { PlatformDrillResult } from "../results/drillResult.js";
+import type { OutageHistoryFitResult } from "../results/fitResult.js";
+import type { PlanResult } from "../results/planResultSchema.js";
+import type { RunResult } from "../results/runResult.js";
+import type { StackResult } from "../results/serviceStackResult.js";
+import { createArgumentError } from "./argumentValidation.js";
+import { withNotebookDisplay } from "./notebookDisplay.js";
+import { renderPng } from "./pngRenderer.js";
 
 /** A result that has charts: the return value of a library function, or any results wrapped as `{ results }`. */
 export type ChartableResult =

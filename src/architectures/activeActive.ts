@@ -1,7 +1,7 @@
-import type { ClusterSpec } from "../cluster/spec.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
-import { checkMinNodes } from "./demands.js";
-import { buildSharedServiceModel, getRequiredNodeCount } from "./hostedSlots.js";
+import { checkMinNodes } from "./designChecks.js";
+import { buildSharedServiceModel, getRequiredNodeCount } from "./modelBuilders.js";
 
 /** Every node serves the same service, and k of n must be up. */
 export const activeActiveArchitecture: Architecture = {

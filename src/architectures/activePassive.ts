@@ -1,7 +1,7 @@
 import { automaticFailoverProbability } from "../cluster/replication/replicationSection.js";
 import type { Architecture } from "./architecture.js";
-import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./demands.js";
-import { buildDedicatedServicesModel } from "./hostedSlots.js";
+import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./designChecks.js";
+import { buildDedicatedServicesModel } from "./modelBuilders.js";
 
 /** One node serves and the others are standbys. */
 export const activePassiveArchitecture: Architecture = {

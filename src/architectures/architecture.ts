@@ -1,6 +1,6 @@
-import type { ClusterSpec } from "../cluster/spec.js";
-import type { ArchitectureTraits } from "../cluster/traits.js";
-import type { Model } from "../kernel/model.js";
+import type { ArchitectureTraits } from "../cluster/architectureTraits.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import type { Model } from "../kernel/stochasticModel.js";
 
 /**
  * A cluster architecture: its description, its requirements on a scenario, and the model that simulates it. Other code

@@ -1,12 +1,12 @@
-import { restoreTimeWithRetry } from "../cluster/repair/failedRestores.js";
+import { restoreTimeWithRetry } from "../cluster/repair/restoreRetry.js";
 import type { Architecture } from "./architecture.js";
 import {
   checkOneNodeCarriesLoad,
   checkRequiredServiceCount,
   checkSingleNode,
   rejectQuorumSetupOnOneNode,
-} from "./demands.js";
-import { buildDedicatedServicesModel } from "./hostedSlots.js";
+} from "./designChecks.js";
+import { buildDedicatedServicesModel } from "./modelBuilders.js";
 
 /**
  * One server, rebuilt elsewhere from its latest backup: an operator declares the loss, a machine is provisioned, and

@@ -1,8 +1,8 @@
-import { listSitesWithNodes } from "../cluster/site/sitesSpec.js";
-import type { ClusterSpec } from "../cluster/spec.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { listSitesWithNodes } from "../cluster/failureDomains/sitesSpec.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
-import { checkMinNodes, rejectQuorumSetupAcrossSites } from "./demands.js";
-import { buildSharedServiceModel, getRequiredNodeCount } from "./hostedSlots.js";
+import { checkMinNodes, rejectQuorumSetupAcrossSites } from "./designChecks.js";
+import { buildSharedServiceModel, getRequiredNodeCount } from "./modelBuilders.js";
 
 const NAME = "multi-site";
 

@@ -1,8 +1,8 @@
-import type { ClusterSpec } from "../cluster/spec.js";
-import { pluralize } from "../input/format/said.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { pluralize } from "../input/format/wordingHelpers.js";
 import type { Architecture } from "./architecture.js";
-import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./demands.js";
-import { buildDedicatedServicesModel } from "./hostedSlots.js";
+import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./designChecks.js";
+import { buildDedicatedServicesModel } from "./modelBuilders.js";
 
 const countSpares = (spec: ClusterSpec): number => spec.spares ?? 2;
 

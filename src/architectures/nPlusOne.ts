@@ -1,5 +1,5 @@
 import type { Architecture } from "./architecture.js";
-import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./demands.js";
+import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./designChecks.js";
 import { nPlusMArchitecture } from "./nPlusM.js";
 
 /** N nodes each run one service, and one spare can replace any of them. */

@@ -1,10 +1,10 @@
-import { countNodesForLoad } from "../cluster/demands/loadPeriods.js";
-import { buildClusterModel } from "../cluster/model.js";
+import { buildClusterModel } from "../cluster/clusterModel.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import { countPods, countPodsFittingWithReserve, getPodsSpec } from "../cluster/pods/podsSection.js";
-import type { ClusterSpec } from "../cluster/spec.js";
+import { countNodesForLoad } from "../cluster/workload/loadPeriods.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
-import { checkMinNodes, rejectNetworkQuorumFencing } from "./demands.js";
-import { buildBaseClusterConfig } from "./hostedSlots.js";
+import { checkMinNodes, rejectNetworkQuorumFencing } from "./designChecks.js";
+import { buildBaseClusterConfig } from "./modelBuilders.js";
 
 const NAME = "orchestrated";
 

@@ -1,10 +1,10 @@
-import { buildConsensusMembershipConfig } from "../cluster/membership/membershipPlan.js";
-import { buildClusterModel } from "../cluster/model.js";
-import { mapNodesToZones } from "../cluster/site/sitesSpec.js";
-import type { ClusterSpec } from "../cluster/spec.js";
+import { buildClusterModel } from "../cluster/clusterModel.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { mapNodesToZones } from "../cluster/failureDomains/sitesSpec.js";
+import { buildConsensusMembershipConfig } from "../cluster/membership/membershipConfig.js";
 import type { Architecture } from "./architecture.js";
-import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./demands.js";
-import { buildBaseClusterConfig } from "./hostedSlots.js";
+import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./designChecks.js";
+import { buildBaseClusterConfig } from "./modelBuilders.js";
 
 /** A replicated state machine, as in etcd, Consul or ZooKeeper: one member leads, and every write needs a majority. */
 export const quorumArchitecture: Architecture = {

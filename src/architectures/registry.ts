@@ -1,6 +1,6 @@
-import type { ClusterSpec } from "../cluster/spec.js";
-import type { ArchitectureTraitsLookup } from "../cluster/traits.js";
-import { defineReplayableFactory } from "../kernel/tasks/recipes.js";
+import type { ArchitectureTraitsLookup } from "../cluster/architectureTraits.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { defineReplayableFactory } from "../kernel/tasks/replayableFactories.js";
 import { activeActiveArchitecture } from "./activeActive.js";
 import { activePassiveArchitecture } from "./activePassive.js";
 import type { Architecture, ClusterDesign } from "./architecture.js";

@@ -4,8 +4,8 @@ import {
   checkRequiredServiceCount,
   checkSingleNode,
   rejectQuorumSetupOnOneNode,
-} from "./demands.js";
-import { buildDedicatedServicesModel } from "./hostedSlots.js";
+} from "./designChecks.js";
+import { buildDedicatedServicesModel } from "./modelBuilders.js";
 
 /** One server without a standby, which is repaired in place. */
 export const singleServerArchitecture: Architecture = {

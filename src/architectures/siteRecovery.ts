@@ -1,10 +1,10 @@
-import { buildClusterModel } from "../cluster/model.js";
-import { listSitesWithNodes } from "../cluster/site/sitesSpec.js";
-import type { ClusterSpec } from "../cluster/spec.js";
-import type { ArchitectureTraits } from "../cluster/traits.js";
+import type { ArchitectureTraits } from "../cluster/architectureTraits.js";
+import { buildClusterModel } from "../cluster/clusterModel.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { listSitesWithNodes } from "../cluster/failureDomains/sitesSpec.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
-import { checkMinNodes, rejectQuorumSetupAcrossSites } from "./demands.js";
-import { buildBaseClusterConfig, getRequiredNodeCount } from "./hostedSlots.js";
+import { checkMinNodes, rejectQuorumSetupAcrossSites } from "./designChecks.js";
+import { buildBaseClusterConfig, getRequiredNodeCount } from "./modelBuilders.js";
 
 interface TwoSiteOptions {
   readonly name: string;

@@ -1,8 +1,8 @@
-import { buildClusterModel } from "../cluster/model.js";
-import type { ClusterSpec } from "../cluster/spec.js";
+import { buildClusterModel } from "../cluster/clusterModel.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
-import { rejectNetworkQuorumFencing } from "./demands.js";
-import { buildBaseClusterConfig } from "./hostedSlots.js";
+import { rejectNetworkQuorumFencing } from "./designChecks.js";
+import { buildBaseClusterConfig } from "./modelBuilders.js";
 
 const countWorkers = ({ nodes, spares = 0 }: ClusterSpec): number => nodes - spares;
 

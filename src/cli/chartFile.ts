@@ -1,9 +1,9 @@
-import { createInputError } from "../api/inputProblems.js";
-import { loadPngRenderer, renderPng } from "../api/painted.js";
-import type { ChartsByName } from "../report/charts/chartsOf.js";
+import { createInputError } from "../api/inputError.js";
+import { loadPngRenderer, renderPng } from "../api/pngRenderer.js";
+import type { ChartsByName } from "../report/charts/chartsByCommand.js";
 import type { ChartTheme } from "../report/charts/style/theme.js";
-import { validateOutputPathFlag } from "./outputs/fileToWrite.js";
-import { writeFileAtomically } from "./outputs/write.js";
+import { writeFileAtomically } from "./outputs/atomicWrite.js";
+import { validateOutputPathFlag } from "./outputs/outputPathValidation.js";
 
 /** The file extensions that a chart can be written with. */
 export const CHART_FILE_EXTENSIONS = [".svg", ".png", ".html", ".vl.json"] as const;
@@ -44,7 +44,7 @@ async function renderChart(
   if (!chart)
     throw createInputError("--draw", `this answer has nothing for "${name}"`, [...charts.keys()].join(" or "));
   if (file.endsWith(".html")) {
-    const { renderChartsPage } = await import("../report/charts/style/page.js");
+    const { renderChartsPage } = await import("../report/charts/style/htmlPage.js");
     return renderChartsPage(chart.title.text.join(" "), name === undefined ? charts : new Map([[name, chart]]));
   }
   if (file.endsWith(".json")) {

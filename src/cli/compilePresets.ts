@@ -1,4 +1,4 @@
-import { compilePresets } from "./files.js";
+import { compilePresets } from "./inputFiles.js";
 
 // Compiles the presets, as the last step of `npm run build`.
 compilePresets();

@@ -1,5 +1,5 @@
 // Scripts ask for the version, so it should cost no more than starting Node: almost nothing is loaded for it.
-import { handleStdioWriteErrors } from "./terminal/exit.js";
+import { handleStdioWriteErrors } from "./terminal/exitCodes.js";
 import { readPackageVersion } from "./version.js";
 
 handleStdioWriteErrors();

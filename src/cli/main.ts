@@ -1,29 +1,29 @@
 import yargs, { type Argv } from "yargs";
-import { createInputError, InputError } from "../api/inputProblems.js";
-import { findClosestMatch } from "../input/diagnostics/nearest.js";
-import { escapeControlChars } from "../input/diagnostics/printable.js";
-import { formatInputError, quoteValue } from "../input/diagnostics/problem.js";
-import { ComputationTooLargeError } from "../kernel/tooMuch.js";
-import { quoteShellWord } from "../report/format/groundsText.js";
-import { clearImportedScenarios, dropImportedProblemLine, STDIN_PATH } from "./files.js";
-import { type Flags, listKnownFlags } from "./flags/given.js";
-import { withWorkerPoolFlags } from "./flags/poolFlags.js";
-import { findExtraInputFiles, importThirdPartyConfigs } from "./foreign.js";
-import type { ImportedScenarioKind } from "./imported.js";
-import { getReproductionArgs, setReproductionArgs } from "./parallel/call.js";
-import { runWithWorkerPool } from "./parallel/pooled.js";
-import { convertSloFilesToFlags } from "./sloFiles.js";
-import { ExitCode } from "./terminal/exit.js";
+import { createInputError, InputError } from "../api/inputError.js";
+import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
+import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
+import { formatInputError, quoteValue } from "../input/diagnostics/inputProblem.js";
+import { ComputationTooLargeError } from "../kernel/computationTooLargeError.js";
+import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
+import { findExtraInputFiles, importThirdPartyConfigs } from "./configFileDetection.js";
+import type { ImportedScenarioKind } from "./configImport.js";
+import { type Flags, listKnownFlags } from "./flags/flagHelpers.js";
+import { withWorkerPoolFlags } from "./flags/workerPoolFlags.js";
+import { clearImportedScenarios, dropImportedProblemLine, STDIN_PATH } from "./inputFiles.js";
+import { getReproductionArgs, setReproductionArgs } from "./parallel/reproductionArgs.js";
+import { runWithWorkerPool } from "./parallel/runWithWorkerPool.js";
+import { convertSloFilesToFlags } from "./sloDefinitionFiles.js";
+import { ExitCode } from "./terminal/exitCodes.js";
 import {
   expandArchOrPlatformShorthand,
   normalizeFlagDashes,
   normalizeFlagSpellings,
   RespelledArgsSignal,
   rejectRepeatedFlags,
-} from "./terminal/meant.js";
-import { createUsageError, rejectFileAfterJsonFlag } from "./terminal/notUnderstood.js";
-import { clearProgressLine } from "./terminal/progress.js";
-import { redactPasswordsInArgs } from "./terminal/secrets.js";
+} from "./terminal/normalizeArgs.js";
+import { redactPasswordsInArgs } from "./terminal/passwordRedaction.js";
+import { clearProgressLine } from "./terminal/progressLine.js";
+import { createUsageError, rejectFileAfterJsonFlag } from "./terminal/usageErrors.js";
 import { readPackageVersion } from "./version.js";
 
 /** The commands, each loaded on demand. */
@@ -153,7 +153,7 @@ async function runCommand(argv: readonly string[], queue: string | undefined): P
       for (const text of notes) (isMachineOutput ? process.stderr : process.stdout).write(text);
       const runAll = () => handler(resolved);
       const work = isShard
-        ? async () => (await import("./parallel/shard.js")).runShardCommand(resolved, notes, runAll)
+        ? async () => (await import("./parallel/runShard.js")).runShardCommand(resolved, notes, runAll)
         : runAll;
       exit = await (isLong
         ? runWithWorkerPool(resolved, { run: work, validate: () => parseCommandInputs?.(resolved) })

@@ -1,9 +1,9 @@
-import type { StateBoundMechanisms } from "../kernel/assembly/assemble.js";
-import type { WorldState } from "../kernel/world.js";
+import type { StateBoundMechanisms } from "../kernel/assembly/assembleMechanisms.js";
+import type { WorldState } from "../kernel/worldStateLayout.js";
+import type { ClusterMechanismQueries, ClusterMechanismSignals } from "./mechanismSignals.js";
 import type { MembershipWorld } from "./membership/membershipWorld.js";
-import type { NodeStates } from "./node/nodes.js";
-import type { ClusterMechanismQueries, ClusterMechanismSignals } from "./signals.js";
-import type { WorkSlotStates } from "./work/work.js";
+import type { NodeStates } from "./node/nodeStates.js";
+import type { WorkSlotStates } from "./service/workSlotStates.js";
 
 /** The state of a cluster: every field is a view into `cells`, so copying the cells copies the world. */
 export interface ClusterWorld extends WorldState {

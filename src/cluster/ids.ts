@@ -1,4 +1,4 @@
-import type { BrandedId } from "../kernel/assembly/ids.js";
+import type { BrandedId } from "../kernel/assembly/brandedIds.js";
 
 /** The index of a node, from 0. */
 export type NodeId = BrandedId<"node">;

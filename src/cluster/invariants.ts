@@ -1,10 +1,10 @@
-import type { CompiledCluster } from "./cluster.js";
+import type { ClusterModel } from "./clusterModel.js";
 import type { ClusterWorld } from "./clusterWorld.js";
-import type { ClusterModel } from "./model.js";
+import type { CompiledCluster } from "./compiledCluster.js";
+import { isNodeInDomain, listSitesWithNodes } from "./failureDomains/sitesSpec.js";
+import { NO_DOWNTIME_ORIGIN, NODE_ROLE_COUNT, NodeRole } from "./nodeRolesAndEventKinds.js";
 import { buildCrewPools } from "./repair/repair.js";
-import { isNodeInDomain, listSitesWithNodes } from "./site/sitesSpec.js";
-import { StorageUnitState } from "./storage/units.js";
-import { NO_DOWNTIME_ORIGIN, NODE_ROLE_COUNT, NodeRole } from "./vocabulary.js";
+import { StorageUnitState } from "./storage/storageUnits.js";
 
 const {
   IDLE,

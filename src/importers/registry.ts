@@ -1,18 +1,18 @@
-import { composeImporter } from "./compose/config.js";
-import type { ConfigFileImporter } from "./description/format.js";
-import { etcdImporter } from "./etcd/config.js";
-import { galeraImporter } from "./galera/config.js";
-import { haproxyImporter } from "./haproxy/config.js";
-import { keepalivedImporter } from "./keepalived/config.js";
-import { kubernetesImporter } from "./kubernetes/config.js";
-import { mongodbImporter } from "./mongodb/config.js";
-import { outageHistoryFileDetector } from "./outages/format.js";
-import { pacemakerImporter } from "./pacemaker/config.js";
-import { patroniImporter } from "./patroni/config.js";
-import { rabbitmqImporter } from "./rabbitmq/config.js";
-import { sentinelImporter } from "./sentinel/config.js";
-import { terraformImporter } from "./terraform/config.js";
-import { zookeeperImporter } from "./zookeeper/config.js";
+import { composeImporter } from "./compose/importer.js";
+import { etcdImporter } from "./etcd/importer.js";
+import { galeraImporter } from "./galera/importer.js";
+import { haproxyImporter } from "./haproxy/importer.js";
+import { keepalivedImporter } from "./keepalived/importer.js";
+import { kubernetesImporter } from "./kubernetes/importer.js";
+import { mongodbImporter } from "./mongodb/importer.js";
+import { outageHistoryFileDetector } from "./outages/detectHistoryFile.js";
+import { pacemakerImporter } from "./pacemaker/importer.js";
+import { patroniImporter } from "./patroni/importer.js";
+import { rabbitmqImporter } from "./rabbitmq/importer.js";
+import { sentinelImporter } from "./sentinel/importer.js";
+import type { ConfigFileImporter } from "./shared/importerInterface.js";
+import { terraformImporter } from "./terraform/importer.js";
+import { zookeeperImporter } from "./zookeeper/importer.js";
 
 /**
  * The importers of all file formats that describe a cluster. The first to recognize a file parses it, so formats that

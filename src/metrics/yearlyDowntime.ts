@@ -1,11 +1,11 @@
 import { YEAR } from "../input/units/time.js";
-import { SERVICE_DOWN_REWARD_INDEX } from "../kernel/model.js";
-import type { DurationHistogram } from "../kernel/statistics/durations/durations.js";
-import { capEstimateUpperBound, exactEstimate } from "../kernel/statistics/estimates.js";
-import { clopperPearsonInterval } from "../kernel/statistics/shares/clopperPearson.js";
-import { getRewardVector, type MarkovChain } from "../solvers/markov/stateSpace/chain.js";
-import { solveOccupationTime } from "../solvers/markov/transient/occupation.js";
-import type { YearlyDowntimeStats } from "./forms.js";
+import type { DurationHistogram } from "../kernel/statistics/durations/durationHistogram.js";
+import { capEstimateUpperBound, exactEstimate } from "../kernel/statistics/estimateArithmetic.js";
+import { clopperPearsonInterval } from "../kernel/statistics/proportions/clopperPearson.js";
+import { SERVICE_DOWN_REWARD_INDEX } from "../kernel/stochasticModel.js";
+import { getRewardVector, type MarkovChain } from "../solvers/markov/stateSpace/markovChain.js";
+import { solveOccupationTime } from "../solvers/markov/transient/occupationTime.js";
+import type { YearlyDowntimeStats } from "./metricSchemas.js";
 
 /** The availability targets against which a single year is compared. */
 const AVAILABILITIES = [0.99, 0.999, 0.9995, 0.9999, 0.99999];

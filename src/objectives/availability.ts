@@ -1,13 +1,13 @@
 import { z } from "zod";
-import { availabilitySchema, dailyTimeRangeSchema } from "../input/document/fields.js";
-import { formatPercentEstimate } from "../input/format/numbers.js";
-import { pluralize } from "../input/format/said.js";
-import { type DailyTimeRange, formatDailyTimeRange } from "../input/units/dayHours.js";
-import { formatPercent } from "../input/units/share.js";
+import { availabilitySchema, dailyTimeRangeSchema } from "../input/document/fieldSchemas.js";
+import { formatPercentEstimate } from "../input/format/estimates.js";
+import { pluralize } from "../input/format/wordingHelpers.js";
+import { type DailyTimeRange, formatDailyTimeRange } from "../input/units/dailyTimeRange.js";
+import { formatPercent } from "../input/units/fraction.js";
 import { DAY } from "../input/units/time.js";
-import { complementEstimate, exactEstimate } from "../kernel/statistics/estimates.js";
-import { defineMetricLimitObjective } from "./bound.js";
-import { formatSmallSampleCaveat, judgeDowntimeWithSampleError } from "./evidence.js";
+import { complementEstimate, exactEstimate } from "../kernel/statistics/estimateArithmetic.js";
+import { formatShareInterval, NEEDS_SIMULATION_TEXT } from "./formatObjectives.js";
+import { defineMetricLimitObjective } from "./metricLimitObjective.js";
 import {
   CONSTRAINT_INDIFFERENCE_ZONES,
   type MeasuredCandidate,
@@ -15,8 +15,8 @@ import {
   type ObjectiveAssessment,
   type ObjectiveComplianceOptions,
   type ObjectiveDefinition,
-} from "./objective.js";
-import { formatShareInterval, NEEDS_SIMULATION_TEXT } from "./words.js";
+} from "./objectiveDefinition.js";
+import { formatSmallSampleCaveat, judgeDowntimeWithSampleError } from "./smallSampleVerdicts.js";
 
 const UNAVAILABILITY_LIMIT = defineMetricLimitObjective({
   name: "availability",

@@ -1,9 +1,9 @@
-import { moneyRateSchema } from "../input/document/fields.js";
-import { formatMoneyAmount } from "../input/format/numbers.js";
+import { moneyRateSchema } from "../input/document/fieldSchemas.js";
+import { formatMoneyAmount } from "../input/format/estimates.js";
 import { YEAR } from "../input/units/time.js";
-import { buildSingleMetricAssessment } from "./bound.js";
-import { type BillingPeriod, formatMoneyPerPeriod, YEARLY_BILLING_PERIOD } from "./moneyPer.js";
-import type { ObjectiveDefinition } from "./objective.js";
+import { type BillingPeriod, formatMoneyPerPeriod, YEARLY_BILLING_PERIOD } from "./billingPeriod.js";
+import { buildSingleMetricAssessment } from "./metricLimitObjective.js";
+import type { ObjectiveDefinition } from "./objectiveDefinition.js";
 
 /** The part of a scenario that may state a budget. */
 type BudgetSource = {

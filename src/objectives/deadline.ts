@@ -1,11 +1,11 @@
-import type { ClusterSpec } from "../cluster/spec.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import { formatDuration } from "../input/units/duration.js";
-import type { ConfidenceInterval } from "../kernel/statistics/interval.js";
-import { createObjectiveShortfall } from "./bound.js";
-import { CONSTRAINT_INDIFFERENCE_ZONES, type ObjectiveDefinition } from "./objective.js";
-import type { ObjectiveRow } from "./results.js";
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
+import { formatComplianceTarget, formatShareInterval } from "./formatObjectives.js";
+import { createObjectiveShortfall } from "./metricLimitObjective.js";
+import { CONSTRAINT_INDIFFERENCE_ZONES, type ObjectiveDefinition } from "./objectiveDefinition.js";
+import type { ObjectiveRow } from "./resultTypes.js";
 import { combineVerdicts, getRequiredComplianceShare, judgeAgainstLowerLimit } from "./verdict.js";
-import { formatComplianceTarget, formatShareInterval } from "./words.js";
 
 /**
  * The deadline objective: `batch:` work must finish, and `stream:` work must catch up, on time in the required fraction

@@ -1,11 +1,11 @@
-import { timeFractionSchema } from "../input/document/fields.js";
-import { formatDurationEstimate } from "../input/format/numbers.js";
+import { timeFractionSchema } from "../input/document/fieldSchemas.js";
+import { formatDurationEstimate } from "../input/format/estimates.js";
 import { formatDuration } from "../input/units/duration.js";
 import { YEAR } from "../input/units/time.js";
-import { exactEstimate, scaleEstimate } from "../kernel/statistics/estimates.js";
-import type { ConfidenceInterval } from "../kernel/statistics/interval.js";
-import { defineMetricLimitObjective } from "./bound.js";
-import { CONSTRAINT_INDIFFERENCE_ZONES, type ObjectiveDefinition } from "./objective.js";
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
+import { exactEstimate, scaleEstimate } from "../kernel/statistics/estimateArithmetic.js";
+import { defineMetricLimitObjective } from "./metricLimitObjective.js";
+import { CONSTRAINT_INDIFFERENCE_ZONES, type ObjectiveDefinition } from "./objectiveDefinition.js";
 
 /** The degraded-time objective: the maximum time in which the service is up but serves less than the demand. */
 export const degradedTimeObjective = {

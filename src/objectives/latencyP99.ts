@@ -1,8 +1,8 @@
-import { durationSchema } from "../input/document/fields.js";
+import { durationSchema } from "../input/document/fieldSchemas.js";
 import { formatDuration } from "../input/units/duration.js";
-import { roundDurationUp } from "../input/units/rounded.js";
-import { buildSingleMetricAssessment } from "./bound.js";
-import type { ObjectiveDefinition, PricedDesign } from "./objective.js";
+import { roundDurationUp } from "../input/units/roundDuration.js";
+import { buildSingleMetricAssessment } from "./metricLimitObjective.js";
+import type { ObjectiveDefinition, PricedDesign } from "./objectiveDefinition.js";
 
 /** The parts of a scenario that may state a p99 latency target. */
 type LatencySource = {

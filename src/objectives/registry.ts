@@ -3,17 +3,17 @@ import { availabilityObjective } from "./availability.js";
 import { budgetObjective } from "./budget.js";
 import { deadlineObjective } from "./deadline.js";
 import { degradedTimeObjective } from "./degraded.js";
-import { writeLatencyObjective } from "./latency.js";
 import { p99LatencyObjective } from "./latencyP99.js";
 import type {
   MetricsWithRtoRpoResults,
   NeedsAndClusterSpec,
   ObjectiveComplianceOptions,
   ObjectiveDefinition,
-} from "./objective.js";
-import type { ObjectiveRow } from "./results.js";
+} from "./objectiveDefinition.js";
+import type { ObjectiveRow } from "./resultTypes.js";
 import { rpoObjective } from "./rpo.js";
 import { rtoObjective } from "./rto.js";
+import { writeLatencyObjective } from "./writeLatency.js";
 
 /** All objectives, in the order in which they are reported, keyed by their names in scenarios and results. */
 export const OBJECTIVE_REGISTRY = {

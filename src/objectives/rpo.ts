@@ -1,25 +1,25 @@
-import { DISRUPTION_CLASS_BY_DOMAIN_KIND, domainHoldsAllData } from "../cluster/site/sitesSpec.js";
-import { createObjectiveShortfall } from "./bound.js";
-import { listRtoRpoTargets, type RtoRpoObjective, type RtoRpoTarget, rtoRpoObjectiveSchema } from "./byClass.js";
-import { formatSmallSampleCaveat } from "./evidence.js";
+import { DISRUPTION_CLASS_BY_DOMAIN_KIND, domainHoldsAllData } from "../cluster/failureDomains/sitesSpec.js";
+import { type CopyOlderThanRpo, findCopyOlderThanRpo, formatCopyOlderThanRpo } from "./dataLoss/backupsOlderThanRpo.js";
 import {
   describeDataLossSources,
   explainNoStandbyReplica,
   findRecoveryPointKind,
   listRestoreSources,
-} from "./loss/losses.js";
-import { computeRpoResult } from "./loss/rpoResult.js";
-import { type CopyOlderThanRpo, findCopyOlderThanRpo, formatCopyOlderThanRpo } from "./loss/schedule.js";
-import type { MeasuredCandidate, ObjectiveDefinition, ObjectiveShortfall } from "./objective.js";
-import type { RpoResult } from "./results.js";
-import { buildRtoRpoTableRows } from "./times.js";
-import { type ComplianceTarget, isDisruptionClassUnmodeled, listModeledDisruptionClasses } from "./verdict.js";
+} from "./dataLoss/lossModes.js";
+import { computeRpoResult } from "./dataLoss/rpoResult.js";
 import {
   explainUnmodeledDisruption,
   formatAchievedCompliance,
   formatRtoRpoObjective,
   formatRtoRpoTarget,
-} from "./words.js";
+} from "./formatObjectives.js";
+import { createObjectiveShortfall } from "./metricLimitObjective.js";
+import type { MeasuredCandidate, ObjectiveDefinition, ObjectiveShortfall } from "./objectiveDefinition.js";
+import type { RpoResult } from "./resultTypes.js";
+import { buildRtoRpoTableRows } from "./rtoRpoTableRows.js";
+import { listRtoRpoTargets, type RtoRpoObjective, type RtoRpoTarget, rtoRpoObjectiveSchema } from "./rtoRpoTargets.js";
+import { formatSmallSampleCaveat } from "./smallSampleVerdicts.js";
+import { type ComplianceTarget, isDisruptionClassUnmodeled, listModeledDisruptionClasses } from "./verdict.js";
 
 /**
  * The recovery point objective: the most work that a disruption may undo. It is judged by the fraction of disruptions

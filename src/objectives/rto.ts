@@ -1,11 +1,18 @@
 import { z } from "zod";
-import { formatPercentEstimate } from "../input/format/numbers.js";
+import { formatPercentEstimate } from "../input/format/estimates.js";
 import { formatDuration } from "../input/units/duration.js";
-import { exactEstimate } from "../kernel/statistics/estimates.js";
-import { createObjectiveShortfall } from "./bound.js";
-import { listRtoRpoTargets, type RtoRpoObjective, rtoRpoObjectiveSchema } from "./byClass.js";
-import { formatSmallSampleCaveat } from "./evidence.js";
-import { explainNoStandbyReplica } from "./loss/losses.js";
+import { exactEstimate } from "../kernel/statistics/estimateArithmetic.js";
+import { explainSlowRerouting } from "./clientRerouting.js";
+import { explainNoStandbyReplica } from "./dataLoss/lossModes.js";
+import {
+  explainUnmodeledDisruption,
+  formatAchievedCompliance,
+  formatComplianceTarget,
+  formatRtoRpoObjective,
+  formatRtoRpoTarget,
+  NEEDS_SIMULATION_TEXT,
+} from "./formatObjectives.js";
+import { createObjectiveShortfall } from "./metricLimitObjective.js";
 import {
   CONSTRAINT_INDIFFERENCE_ZONES,
   type MeasuredCandidate,
@@ -14,24 +21,17 @@ import {
   type ObjectiveShortfall,
   type PricedDesign,
   type RtoCompliance,
-} from "./objective.js";
-import { explainSlowRerouting } from "./rerouting.js";
-import type { RtoResult } from "./results.js";
-import { buildRtoRpoTableRows } from "./times.js";
+} from "./objectiveDefinition.js";
+import type { RtoResult } from "./resultTypes.js";
+import { buildRtoRpoTableRows } from "./rtoRpoTableRows.js";
+import { listRtoRpoTargets, type RtoRpoObjective, rtoRpoObjectiveSchema } from "./rtoRpoTargets.js";
+import { formatSmallSampleCaveat } from "./smallSampleVerdicts.js";
 import {
   type ComplianceTarget,
   combineVerdicts,
   getRequiredComplianceShare,
   isDisruptionClassUnmodeled,
 } from "./verdict.js";
-import {
-  explainUnmodeledDisruption,
-  formatAchievedCompliance,
-  formatComplianceTarget,
-  formatRtoRpoObjective,
-  formatRtoRpoTarget,
-  NEEDS_SIMULATION_TEXT,
-} from "./words.js";
 
 /**
  * The recovery time objective: the longest acceptable time to recover. It is judged for each disruption class by the

@@ -5,18 +5,18 @@ import {
 } from "../cluster/disruption/disruptionClass.js";
 import { YEAR } from "../input/units/time.js";
 import { minBy } from "../kernel/collections.js";
-import { UNKNOWN_ESTIMATE } from "../kernel/statistics/estimates.js";
-import type { ConfidenceInterval } from "../kernel/statistics/interval.js";
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
+import { UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
+import { type ClientReroutingTime, capRtoComplianceByRerouting } from "./clientRerouting.js";
+import type { MetricsWithRtoRpoResults, ObjectiveComplianceOptions } from "./objectiveDefinition.js";
+import type { RtoResult, RtoResultPerDisruption, RtoRpoDisruptionResult } from "./resultTypes.js";
 import {
   listTargetedDisruptionClasses,
   type RtoRpoObjective,
   type RtoRpoTarget,
   type TimesByDisruptionClass,
-} from "./byClass.js";
-import { judgeShareWithSampleError, type MeasuredDurationSamples } from "./evidence.js";
-import type { MetricsWithRtoRpoResults, ObjectiveComplianceOptions } from "./objective.js";
-import { type ClientReroutingTime, capRtoComplianceByRerouting } from "./rerouting.js";
-import type { RtoResult, RtoResultPerDisruption, RtoRpoDisruptionResult } from "./results.js";
+} from "./rtoRpoTargets.js";
+import { judgeShareWithSampleError, type MeasuredDurationSamples } from "./smallSampleVerdicts.js";
 import { combineVerdicts, getRequiredComplianceShare, UNKNOWN_FRACTION_INTERVAL } from "./verdict.js";
 
 /** The objectives and the design that an RTO result is computed for. */

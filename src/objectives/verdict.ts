@@ -1,10 +1,10 @@
+import { isClusterModel } from "../cluster/clusterModel.js";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import { isClusterModel } from "../cluster/model.js";
-import { exp } from "../kernel/math/maths.js";
-import type { Model } from "../kernel/model.js";
-import type { ConfidenceInterval } from "../kernel/statistics/interval.js";
-import type { RtoRpoTarget } from "./byClass.js";
-import type { ObjectiveVerdict } from "./results.js";
+import { exp } from "../kernel/math/deterministicMath.js";
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
+import type { Model } from "../kernel/stochasticModel.js";
+import type { ObjectiveVerdict } from "./resultTypes.js";
+import type { RtoRpoTarget } from "./rtoRpoTargets.js";
 
 /**
  * Judges an estimate against an upper limit. The verdict is undecided if its confidence interval contains the limit.

@@ -1,14 +1,18 @@
 import { z } from "zod";
 import { phiAccrualTimeout } from "../cluster/detectors/phiAccrual.js";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, positiveNumberSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, positiveNumberSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { NODE_FAULTS } from "./protocol.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel, type FailoverPhase, heartbeatTimeoutSteps } from "./shared/incident/steps.js";
-import { createRoundDownAdjustment, createSettingRuleBuilders } from "./shared/settings/settingRule.js";
+import { NODE_FAULTS } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import {
+  createSequentialFailoverModel,
+  type FailoverPhase,
+  heartbeatTimeoutSteps,
+} from "./shared/incident/failoverStepsModel.js";
+import { createRoundDownAdjustment, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
   threshold: positiveNumberSchema.max(100).describe("failure-detector.threshold."),

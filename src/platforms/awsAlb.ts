@@ -1,20 +1,20 @@
 import { z } from "zod";
-import { timeToFailHealthChecks } from "../cluster/detectors/checks.js";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { timeToFailHealthChecks } from "../cluster/detectors/healthCheckTiming.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { NODE_FAULTS } from "./protocol.js";
-import { DISK_FAULTS, sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel } from "./shared/incident/steps.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import { NODE_FAULTS } from "./platformFailoverModel.js";
+import { DISK_FAULTS, sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
 import {
   clampToRange,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   interval: secondsSettingSchemas.positive.describe("HealthCheckIntervalSeconds: {default}."),

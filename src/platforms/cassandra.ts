@@ -1,13 +1,21 @@
 import type { z } from "zod";
 import { phiAccrualTimeout } from "../cluster/detectors/phiAccrual.js";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { positiveNumberSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { positiveNumberSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { definePlatform } from "./platform.js";
-import { NODE_FAULTS } from "./protocol.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel, type FailoverPhase, heartbeatTimeoutSteps } from "./shared/incident/steps.js";
-import { clampToRange, createSettingRuleBuilders, replaceWithConstant } from "./shared/settings/settingRule.js";
+import { NODE_FAULTS } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import {
+  createSequentialFailoverModel,
+  type FailoverPhase,
+  heartbeatTimeoutSteps,
+} from "./shared/incident/failoverStepsModel.js";
+import {
+  clampToRange,
+  createSettingRuleBuilders,
+  replaceWithConstant,
+} from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
   threshold: positiveNumberSchema.max(100).describe("phi_convict_threshold."),

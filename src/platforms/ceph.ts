@@ -1,26 +1,26 @@
 import { z } from "zod";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { mixture } from "../kernel/distributions/composite/mixture.js";
-import { sumDistributions } from "../kernel/distributions/composite/sum.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { resumeIfUndetected } from "./shared/incident/endingAfter.js";
-import { nthShortestWaitDistribution, shortestWaitDistribution } from "./shared/incident/race.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { nthShortestWaitDistribution, shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
+import { resumeIfUndetected } from "./shared/incident/transientFault.js";
 import {
   clampToMin,
   clampToRange,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   struck: z.enum(["osd", "monitor"]).describe("What is lost: an OSD, or the monitor that leads."),

@@ -1,29 +1,33 @@
 import { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
-import { sumDistributions } from "../kernel/distributions/composite/sum.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import type { Model } from "../kernel/model.js";
+import type { Model } from "../kernel/stochasticModel.js";
 import { kubernetesPlatform } from "./kubernetes.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import type { OtherMemberOutage } from "./shared/incident/absences.js";
-import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
-import { createWaitForNodeReturnModel } from "./shared/incident/cutShort.js";
-import { resumeIfUndetected, withTransientFault } from "./shared/incident/endingAfter.js";
-import { createSequentialFailoverModel, type FailoverPhase, heartbeatTimeoutSteps } from "./shared/incident/steps.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
+import {
+  createSequentialFailoverModel,
+  type FailoverPhase,
+  heartbeatTimeoutSteps,
+} from "./shared/incident/failoverStepsModel.js";
+import type { OtherMemberOutage } from "./shared/incident/otherMemberOutages.js";
 import { createSwitchoverSettingSchema } from "./shared/incident/switchover.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
-import { uniformFromSettings } from "./shared/settings/range.js";
+import { resumeIfUndetected, withTransientFault } from "./shared/incident/transientFault.js";
+import { createWaitForNodeReturnModel } from "./shared/incident/waitForNodeReturn.js";
 import {
   clampToMin,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
+import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   gracePeriod: kubernetesPlatform.settings.shape.gracePeriod,

@@ -1,21 +1,21 @@
 import { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
-import { convolve } from "../kernel/distributions/composite/sum.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { convolve } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
-import type { Distribution } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import type { Model } from "../kernel/model.js";
+import type { Model } from "../kernel/stochasticModel.js";
 import { definePlatform } from "./platform.js";
-import { NODE_FAULTS } from "./protocol.js";
-import { withDelayedFailoverStart } from "./shared/incident/delayed.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { longestWaitDistribution, shortestWaitDistribution } from "./shared/incident/race.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { countRaftFollowersAndMajority, leadershipTransferSteps } from "./shared/raft/leaderLost.js";
+import { NODE_FAULTS } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { withDelayedFailoverStart } from "./shared/incident/initialDelay.js";
+import { longestWaitDistribution, shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
+import { countRaftFollowersAndMajority, leadershipTransferSteps } from "./shared/raft/leaderLoss.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { voterCountSchema } from "./shared/settings/fields.js";
+import { voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   replicas: voterCountSchema.describe("Voting replicas of a range, the leaseholder included."),

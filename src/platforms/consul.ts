@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
-import type { Distribution } from "../kernel/distributions/law.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
-import { createSequentialFailoverModel } from "./shared/incident/steps.js";
-import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDisk.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
+import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
+import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDiskFaults.js";
 import {
   countRaftFollowersAndMajority,
   createFixedTimings,
@@ -14,16 +14,16 @@ import {
   leadershipTransferSteps,
   listRaftFollowers,
   resumeUnlessSteppedDown,
-} from "./shared/raft/leaderLost.js";
+} from "./shared/raft/leaderLoss.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { discretizeToTicks } from "./shared/raft/tickLaws.js";
-import { voterCountSchema } from "./shared/settings/fields.js";
+import { discretizeToTicks } from "./shared/raft/tickDistribution.js";
 import {
   clampToRange,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   servers: voterCountSchema.describe("Voting servers, the leader included."),

@@ -1,14 +1,14 @@
 import { z } from "zod";
-import { timeToFailHealthChecks } from "../cluster/detectors/checks.js";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { timeToFailHealthChecks } from "../cluster/detectors/healthCheckTiming.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { clampToMin, createSettingRuleBuilders } from "./shared/settings/settingRule.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { clampToMin, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
   struck: z.enum(["master", "data"]).describe("The node with the primary shard; master: it is the elected master too."),

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { definePlatform } from "./platform.js";
-import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel } from "./shared/incident/steps.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
 import {
   countRaftFollowersAndMajority,
   createFixedTimings,
@@ -12,17 +12,17 @@ import {
   leadershipTransferSteps,
   listRaftFollowers,
   resumeUnlessSteppedDown,
-} from "./shared/raft/leaderLost.js";
+} from "./shared/raft/leaderLoss.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
 import {
   clampToMax,
   clampToMin,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   members: voterCountSchema.describe("Voting members, the leader included."),

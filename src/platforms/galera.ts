@@ -1,17 +1,17 @@
 import type { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { strictObjectSchema } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { NODE_FAULTS } from "./protocol.js";
-import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodb.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { NODE_FAULTS } from "./platformFailoverModel.js";
+import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodbFaultReactions.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import {
   clampToMin,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
   keepalive: positiveDurationSchema.describe("evs.keepalive_period: {default}."),

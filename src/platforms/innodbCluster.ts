@@ -1,21 +1,21 @@
 import type { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { strictObjectSchema } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
-import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodb.js";
-import { createSequentialFailoverModel } from "./shared/incident/steps.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
+import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodbFaultReactions.js";
+import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
 import {
   clampToMax,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
   replaceWithConstant,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   unreachable: positiveDurationSchema.describe("Silence until a member is unreachable: {default}."),

@@ -1,29 +1,29 @@
 import { z } from "zod";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { buildClientRecoverySpec, INSTANT_CLIENT_RECOVERY } from "./shared/clients/clientsWay.js";
-import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { buildClientRecoverySpec, INSTANT_CLIENT_RECOVERY } from "./shared/clients/clientRecovery.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import {
   countRaftFollowersAndMajority,
   createFixedTimings,
   isIsolatingFault,
   leadershipTransferSteps,
   listRaftFollowers,
-} from "./shared/raft/leaderLost.js";
+} from "./shared/raft/leaderLoss.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
 import {
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   version: z.literal([3, 4]).describe("Major version."),

@@ -1,19 +1,19 @@
 import { z } from "zod";
-import { timeToFailHealthChecks } from "../cluster/detectors/checks.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { timeToFailHealthChecks } from "../cluster/detectors/healthCheckTiming.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { resumeIfUndetected } from "./shared/incident/endingAfter.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { resumeIfUndetected } from "./shared/incident/transientFault.js";
 import {
   createRoundDownAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   version: z.literal([2, 3]).describe("vrrp_version."),

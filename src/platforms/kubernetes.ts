@@ -1,22 +1,22 @@
 import { z } from "zod";
-import { timeToFailHealthChecks } from "../cluster/detectors/checks.js";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { timeToFailHealthChecks } from "../cluster/detectors/healthCheckTiming.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, NODE_FAULTS } from "./protocol.js";
-import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import {
   clampToMin,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
   replaceWithConstant,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   workload: z.enum(["deployment", "volume", "statefulset"]).describe("What runs; volume: a ReadWriteOnce one."),

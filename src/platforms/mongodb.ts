@@ -1,11 +1,11 @@
 import type { z } from "zod";
-import { durationSchema, fractionSchema, strictObjectSchema } from "../input/document/fields.js";
+import { durationSchema, fractionSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel } from "./shared/incident/steps.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
 import {
   countRaftFollowersAndMajority,
   createFixedTimings,
@@ -13,21 +13,25 @@ import {
   leadershipTransferSteps,
   listRaftFollowers,
   resumeUnlessSteppedDown,
-} from "./shared/raft/leaderLost.js";
+} from "./shared/raft/leaderLoss.js";
 import {
   type LostMemberRequestTimeout,
   type RaftElectionParams,
   uniformTickDistribution,
 } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { millisecondSettingSchemas, secondsSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
 import {
   clampToMax,
   clampToMin,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import {
+  millisecondSettingSchemas,
+  secondsSettingSchemas,
+  voterCountSchema,
+} from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   members: voterCountSchema.describe("Voting members, the primary included."),

@@ -1,16 +1,16 @@
 import type { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { buildTimerBasedRaftParams } from "./shared/raft/byTimers.js";
-import { leadershipTransferSteps, listRaftFollowers } from "./shared/raft/leaderLost.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { leadershipTransferSteps, listRaftFollowers } from "./shared/raft/leaderLoss.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { voterCountSchema } from "./shared/settings/fields.js";
-import { clampToMax, createSettingRuleBuilders } from "./shared/settings/settingRule.js";
+import { buildTimerBasedRaftParams } from "./shared/raft/timerBasedElectionParams.js";
+import { clampToMax, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
+import { voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   replicas: voterCountSchema.describe("num_replicas of the stream, the leader included."),

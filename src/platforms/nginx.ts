@@ -1,17 +1,17 @@
 import { z } from "zod";
-import { strictObjectSchema, throughputSchema } from "../input/document/fields.js";
+import { strictObjectSchema, throughputSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { erlang } from "../kernel/distributions/gamma.js";
 import { definePlatform } from "./platform.js";
-import type { FaultKind } from "./protocol.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel } from "./shared/incident/steps.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import type { FaultKind } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
 import {
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   maxFails: z.int().min(0).max(1000).describe("max_fails; 0 = never unavailable."),

@@ -1,21 +1,21 @@
 import { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
 import {
   durationSchema,
   positiveIntegerSchema,
   positiveNumberSchema,
   strictObjectSchema,
-} from "../input/document/fields.js";
+} from "../input/document/fieldSchemas.js";
 import { mixture } from "../kernel/distributions/composite/mixture.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, NODE_FAULTS } from "./protocol.js";
-import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 
 const settings = strictObjectSchema({
   nodes: positiveIntegerSchema.describe("Client nodes of the region; many of them send heartbeats less often."),

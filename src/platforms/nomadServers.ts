@@ -1,14 +1,14 @@
 import type { z } from "zod";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { buildHashicorpRaftParams } from "./consul.js";
 import { definePlatform } from "./platform.js";
-import { NODE_FAULTS } from "./protocol.js";
-import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDisk.js";
-import { isIsolatingFault, listRaftFollowers, resumeUnlessSteppedDown } from "./shared/raft/leaderLost.js";
+import { NODE_FAULTS } from "./platformFailoverModel.js";
+import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDiskFaults.js";
+import { isIsolatingFault, listRaftFollowers, resumeUnlessSteppedDown } from "./shared/raft/leaderLoss.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { voterCountSchema } from "./shared/settings/fields.js";
-import { clampToRange, createSettingRuleBuilders } from "./shared/settings/settingRule.js";
+import { clampToRange, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
+import { voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   servers: voterCountSchema.describe("Voting servers, the leader included."),

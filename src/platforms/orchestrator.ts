@@ -1,25 +1,25 @@
 import { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
-import { sumDistributions } from "../kernel/distributions/composite/sum.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
-import type { Distribution } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodb.js";
-import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
-import { longestWaitDistribution } from "./shared/incident/race.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodbFaultReactions.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { longestWaitDistribution } from "./shared/incident/orderStatistics.js";
 import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
-import { uniformFromSettings } from "./shared/settings/range.js";
 import {
   clampToMin,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
+import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   poll: secondsSettingSchemas.positive.describe("InstancePollSeconds: {default}."),

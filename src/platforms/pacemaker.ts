@@ -1,19 +1,19 @@
 import { z } from "zod";
 import { majoritySize } from "../cluster/quorum/majority.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { corosyncMembershipSteps, corosyncPlatform } from "./corosync.js";
 import { definePlatform } from "./platform.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import {
   createRoundDownAdjustment,
   createSettingRuleBuilders,
   nestSettingRules,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   ring: corosyncPlatform.settings.describe("The Corosync ring below."),

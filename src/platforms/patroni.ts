@@ -1,25 +1,25 @@
 import { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { PATRONI_PROMOTION_TIME, type PatroniAgentTiming, POSTGRES_RESTART_TIME } from "./patroni/agent.js";
-import { createDcsDisconnectModel } from "./patroni/dcsCut.js";
+import { PATRONI_PROMOTION_TIME, type PatroniAgentTiming, POSTGRES_RESTART_TIME } from "./patroni/agentTiming.js";
+import { createDcsDisconnectModel } from "./patroni/dcsDisconnectModel.js";
 import { listEtcdRetrySchedules } from "./patroni/etcdRetries.js";
-import { createPatroniLeaseLossModel, isPrimaryDemoted, type PatroniLeaseLossState } from "./patroni/leaseLost.js";
+import { createPatroniLeaseLossModel, isPrimaryDemoted, type PatroniLeaseLossState } from "./patroni/leaseLossModel.js";
 import { definePlatform } from "./platform.js";
-import { NODE_FAULTS } from "./protocol.js";
-import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
-import type { DistributedLockSpec } from "./shared/incident/lease.js";
-import { computeLeaseExpiry, type LeaseExpiry } from "./shared/incident/lease.js";
-import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
-import { uniformFromSettings } from "./shared/settings/range.js";
+import { NODE_FAULTS } from "./platformFailoverModel.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
+import type { DistributedLockSpec } from "./shared/incident/leaseExpiry.js";
+import { computeLeaseExpiry, type LeaseExpiry } from "./shared/incident/leaseExpiry.js";
 import {
   clampToMin,
   createRoundDownAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
+import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   store: z.enum(["etcd", "consul", "kubernetes", "zookeeper"]).describe("What keeps the leader key."),

@@ -1,23 +1,23 @@
 import type { z } from "zod";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { withCoordinatorOutages } from "./shared/incident/coordinator.js";
-import { createWaitForNodeReturnModel } from "./shared/incident/cutShort.js";
-import { longestWaitDistribution } from "./shared/incident/race.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { longestWaitDistribution } from "./shared/incident/orderStatistics.js";
 import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
-import { millisecondSettingSchemas } from "./shared/settings/fields.js";
+import { createWaitForNodeReturnModel } from "./shared/incident/waitForNodeReturn.js";
 import {
   clampToMax,
   clampToMin,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { millisecondSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   period: millisecondSettingSchemas.positive.describe("pgautofailover.health_check_period: {default}."),

@@ -1,13 +1,13 @@
 import type { z } from "zod";
-import type { ArchitectureTraits } from "../cluster/traits.js";
+import type { ArchitectureTraits } from "../cluster/architectureTraits.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { WorldState } from "../kernel/world.js";
-import type { FaultKind, PlatformFailoverModel } from "./protocol.js";
-import { type InitialDelayModelState, withDelayedFailoverStart } from "./shared/incident/delayed.js";
-import { DISK_FAULTS, isDiskFault, type ReactionsByDiskFault } from "./shared/incident/disk.js";
-import { type NodeReturnPolicy, resumeIfUndetected, withTransientFault } from "./shared/incident/endingAfter.js";
-import { createSequentialFailoverModel } from "./shared/incident/steps.js";
-import type { PlatformSettingConstraint } from "./shared/settings/settingRule.js";
+import type { WorldState } from "../kernel/worldStateLayout.js";
+import type { FaultKind, PlatformFailoverModel } from "./platformFailoverModel.js";
+import { DISK_FAULTS, isDiskFault, type ReactionsByDiskFault } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
+import { type InitialDelayModelState, withDelayedFailoverStart } from "./shared/incident/initialDelay.js";
+import { type NodeReturnPolicy, resumeIfUndetected, withTransientFault } from "./shared/incident/transientFault.js";
+import type { PlatformSettingConstraint } from "./shared/settings/settingConstraintRules.js";
 
 /**
  * Definition of a platform. Scenario keys, `--set`, the schema, `hasim models`, the docs and the planner are derived

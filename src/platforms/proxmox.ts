@@ -1,17 +1,17 @@
 import { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { corosyncRingSizeRule } from "./corosync.js";
 import { definePlatform } from "./platform.js";
-import { NODE_FAULTS } from "./protocol.js";
-import { createNoFailoverModel } from "./shared/incident/cutShort.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { uniformFromSettings } from "./shared/settings/range.js";
+import { NODE_FAULTS } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createNoFailoverModel } from "./shared/incident/waitForNodeReturn.js";
+import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   nodes: z.int().min(2).describe("Votes in the cluster, a QDevice's included; two keep no quorum when one is lost."),

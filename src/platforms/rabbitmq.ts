@@ -1,18 +1,22 @@
 import type { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
-import { sumDistributions } from "../kernel/distributions/composite/sum.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
-import { buildTimerBasedRaftParams } from "./shared/raft/byTimers.js";
-import { listRaftFollowers } from "./shared/raft/leaderLost.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
+import { listRaftFollowers } from "./shared/raft/leaderLoss.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
-import { clampToMin, createRoundNearestAdjustment, createSettingRuleBuilders } from "./shared/settings/settingRule.js";
+import { buildTimerBasedRaftParams } from "./shared/raft/timerBasedElectionParams.js";
+import {
+  clampToMin,
+  createRoundNearestAdjustment,
+  createSettingRuleBuilders,
+} from "./shared/settings/settingConstraintRules.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   members: voterCountSchema.describe("Members of the quorum queue, the leader included."),

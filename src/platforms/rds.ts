@@ -1,16 +1,16 @@
 import type { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
-import type { Distribution } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform, type PlatformDefinition } from "./platform.js";
-import { type FaultKind, NODE_FAULTS } from "./protocol.js";
-import { type ReactionsByDiskFault, sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
+import { type ReactionsByDiskFault, sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import { switchoverSteps } from "./shared/incident/switchover.js";
-import { uniformFromSettings } from "./shared/settings/range.js";
-import { createSettingRuleBuilders } from "./shared/settings/settingRule.js";
+import { createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
+import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   from: durationSchema.describe("A failover takes at least this."),

@@ -1,23 +1,23 @@
 import { z } from "zod";
+import { ObserverEventKind } from "../cluster/nodeRolesAndEventKinds.js";
 import { majoritySize } from "../cluster/quorum/majority.js";
-import { ObserverEventKind } from "../cluster/vocabulary.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import type { ActivityScheduler, Model } from "../kernel/model.js";
-import { createWorldStateLayout, type WorldState } from "../kernel/world.js";
+import type { ActivityScheduler, Model } from "../kernel/stochasticModel.js";
+import { createWorldStateLayout, type WorldState } from "../kernel/worldStateLayout.js";
 import { definePlatform } from "./platform.js";
-import { REDIS_SLOW_DISK_REACTION } from "./shared/disks/redis.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { resumeIfUndetected } from "./shared/incident/endingAfter.js";
+import { REDIS_SLOW_DISK_REACTION } from "./shared/disks/redisSlowDiskReaction.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { createIncidentModel } from "./shared/incident/incidentModel.js";
-import { millisecondSettingSchemas } from "./shared/settings/fields.js";
+import { resumeIfUndetected } from "./shared/incident/transientFault.js";
 import {
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { millisecondSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   masters: positiveIntegerSchema.max(1000).describe("Masters, the lost ones included."),

@@ -1,19 +1,19 @@
 import { z } from "zod";
-import { strictObjectSchema } from "../input/document/fields.js";
+import { strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
-import { secondsSettingSchemas } from "./shared/settings/fields.js";
 import {
   clampToMin,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   monitor: secondsSettingSchemas.positive.describe("monitor_interval_secs: {default}."),

@@ -1,22 +1,22 @@
 import { z } from "zod";
-import { ObserverEventKind } from "../cluster/vocabulary.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
+import { ObserverEventKind } from "../cluster/nodeRolesAndEventKinds.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { isUnresponsiveFault } from "./protocol.js";
-import { createSentinelModel } from "./sentinel/watching.js";
-import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
-import { REDIS_SLOW_DISK_REACTION } from "./shared/disks/redis.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { createSequentialFailoverModel } from "./shared/incident/steps.js";
+import { isUnresponsiveFault } from "./platformFailoverModel.js";
+import { createSentinelModel } from "./sentinel/sentinelModel.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
+import { REDIS_SLOW_DISK_REACTION } from "./shared/disks/redisSlowDiskReaction.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
 import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
 import {
   clampToMin,
   createRoundDownAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   sentinels: voterCountSchema.describe("Sentinels that watch the master."),

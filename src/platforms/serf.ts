@@ -1,18 +1,18 @@
 import { z } from "zod";
-import { ObserverEventKind } from "../cluster/vocabulary.js";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { ObserverEventKind } from "../cluster/nodeRolesAndEventKinds.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { log } from "../kernel/math/maths.js";
-import type { ActivityScheduler, Model } from "../kernel/model.js";
-import { createWorldStateLayout, type WorldState } from "../kernel/world.js";
+import { log } from "../kernel/math/deterministicMath.js";
+import type { ActivityScheduler, Model } from "../kernel/stochasticModel.js";
+import { createWorldStateLayout, type WorldState } from "../kernel/worldStateLayout.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, NODE_FAULTS } from "./protocol.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
 import { createIncidentModel } from "./shared/incident/incidentModel.js";
-import { createSequentialFailoverModel } from "./shared/incident/steps.js";
-import type { PlatformSettingConstraint } from "./shared/settings/settingRule.js";
+import type { PlatformSettingConstraint } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
   members: positiveIntegerSchema.max(1000).describe("Members of the gossip pool, the lost one included."),

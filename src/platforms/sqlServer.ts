@@ -1,21 +1,25 @@
 import { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { createNoFailoverModel, createWaitForNodeReturnModel } from "./shared/incident/cutShort.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { shortestWaitDistribution } from "./shared/incident/race.js";
-import { createSequentialFailoverModel, type FailoverPhase, getFailoverPhases } from "./shared/incident/steps.js";
-import { millisecondSettingSchemas } from "./shared/settings/fields.js";
+import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import {
+  createSequentialFailoverModel,
+  type FailoverPhase,
+  getFailoverPhases,
+} from "./shared/incident/failoverStepsModel.js";
+import { shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
+import { createNoFailoverModel, createWaitForNodeReturnModel } from "./shared/incident/waitForNodeReturn.js";
 import {
   clampToMax,
   clampToMin,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { millisecondSettingSchemas } from "./shared/settings/settingSchemas.js";
 import { windowsPlatform } from "./windows.js";
 
 const settings = strictObjectSchema({

@@ -1,27 +1,27 @@
 import { z } from "zod";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
-import type { Distribution } from "../kernel/distributions/law.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { buildHashicorpRaftParams } from "./consul.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
-import { resumeIfUndetected } from "./shared/incident/endingAfter.js";
-import { computeLeaseExpiry } from "./shared/incident/lease.js";
-import { shortestWaitDistribution } from "./shared/incident/race.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDisk.js";
-import { isIsolatingFault, listRaftFollowers, resumeUnlessSteppedDown } from "./shared/raft/leaderLost.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { computeLeaseExpiry } from "./shared/incident/leaseExpiry.js";
+import { shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
+import { resumeIfUndetected } from "./shared/incident/transientFault.js";
+import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDiskFaults.js";
+import { isIsolatingFault, listRaftFollowers, resumeUnlessSteppedDown } from "./shared/raft/leaderLoss.js";
 import type { LostMemberRequestTimeout } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
 import {
   clampToMax,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   storage: z.enum(["raft", "consul"]).describe("What keeps its data and says who is active; raft: integrated storage."),

@@ -1,19 +1,19 @@
 import { z } from "zod";
-import { positiveDurationSchema } from "../input/distributions/lawNotation.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, NODE_FAULTS } from "./protocol.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/steps.js";
-import { millisecondSettingSchemas, secondsSettingSchemas } from "./shared/settings/fields.js";
+import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import {
   clampToMin,
   clampToRange,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { millisecondSettingSchemas, secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   delay: millisecondSettingSchemas.positive.describe("SameSubnetDelay: {default}."),

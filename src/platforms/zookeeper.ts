@@ -1,21 +1,21 @@
 import type { z } from "zod";
 import { majoritySize } from "../cluster/quorum/majority.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fields.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import type { ActivityScheduler, Model } from "../kernel/model.js";
+import type { ActivityScheduler, Model } from "../kernel/stochasticModel.js";
 import { definePlatform } from "./platform.js";
-import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./protocol.js";
-import { buildClientRecoverySpec } from "./shared/clients/clientsWay.js";
-import { sameReactionToAllDiskFaults } from "./shared/incident/disk.js";
+import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
+import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
+import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { createIncidentModel } from "./shared/incident/incidentModel.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/fields.js";
 import {
   clampToMin,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-} from "./shared/settings/settingRule.js";
+} from "./shared/settings/settingConstraintRules.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 import {
   connectToZooKeeperLeader,
   enterZooKeeperLookingState,
@@ -24,8 +24,12 @@ import {
   onZooKeeperQuorumSynced,
   onZooKeeperVoteReceived,
   ZooKeeperEventKind,
-} from "./zookeeper/zooElection.js";
-import { createZooKeeperStateLayout, type ZooKeeperModelState, ZooKeeperServerState } from "./zookeeper/zooWorld.js";
+} from "./zookeeper/fastLeaderElection.js";
+import {
+  createZooKeeperStateLayout,
+  type ZooKeeperModelState,
+  ZooKeeperServerState,
+} from "./zookeeper/zooKeeperModelState.js";
 
 const settings = strictObjectSchema({
   servers: voterCountSchema.describe("Voting servers, the leader included."),

@@ -1,7 +1,7 @@
 import { stringify } from "csv-stringify/sync";
-import { escapeControlChars } from "../input/diagnostics/printable.js";
-import type { Estimate, RunResult } from "../results/result.js";
-import type { StackResult } from "../results/stack.js";
+import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
+import type { Estimate, RunResult } from "../results/runResult.js";
+import type { StackResult } from "../results/serviceStackResult.js";
 
 const COLUMNS = ["scenario", "architecture", "figure", "mean", "low", "high", "level"];
 

@@ -1,7 +1,7 @@
 import { formatDuration } from "../input/units/duration.js";
-import type { Distribution } from "../kernel/distributions/law.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
 import { formatJson } from "../results/json.js";
-import type { Scenario } from "../scenario/scenario.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 
 /**
  * Formats a resolved scenario as JSON, with every default filled in. Distributions are described in words, other times

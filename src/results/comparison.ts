@@ -5,7 +5,7 @@ import {
   numberSchema,
   stringSchema,
 } from "../kernel/statistics/schemas.js";
-import { runResultSchema } from "./result.js";
+import { runResultSchema } from "./runResult.js";
 
 /** The schema of the `--json` output of `hasim compare`. */
 export const comparisonResultSchema = z.object({

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type InferReadonlySchemaType, stringSchema } from "../kernel/statistics/schemas.js";
-import { runResultSchema } from "./result.js";
+import { runResultSchema } from "./runResult.js";
 
 /** The schema of the `--json` output of `hasim sweep`. */
 export const sweepResultSchema = z.object({

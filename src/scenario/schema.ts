@@ -1,17 +1,17 @@
 import { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fields.js";
-import { objectivesSchema } from "../objectives/asked.js";
-import { clusterSchemaFields } from "./clusterFields.js";
-import { drillSectionSchema } from "./drill/drill.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { objectivesSchema } from "../objectives/objectivesSchema.js";
+import { clusterSchemaFields } from "./clusterSchema.js";
+import { drillSectionSchema } from "./drill/drillSection.js";
 import { chaosExperimentSchema } from "./drill/experimentSchema.js";
 import { hostingEnvironmentSchemaFields } from "./environment/environmentSchema.js";
-import { platformSectionSchema } from "./platform.js";
-import { downtimeCostSchema } from "./prices/downtimeCost.js";
-import { metricExpectationSchema } from "./prices/expectation.js";
-import { planRequirementsSchema } from "./prices/needsSchema.js";
+import { platformSectionSchema } from "./platformSection.js";
+import { downtimeCostSchema } from "./prices/downtimeCostSchema.js";
+import { metricExpectationSchema } from "./prices/expectedMetricSchema.js";
+import { planRequirementsSchema } from "./prices/planRequirementsSchema.js";
 import { pricesSchema } from "./prices/pricesSchema.js";
 import { slaCreditSchema } from "./prices/slaCredit.js";
-import { sloSchema } from "./slo.js";
+import { sloSchema } from "./sloSection.js";
 import { stackSectionSchema } from "./stack/stackSchema.js";
 
 export const scenarioSchema = strictObjectSchema({

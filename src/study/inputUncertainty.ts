@@ -1,17 +1,17 @@
-import type { ClusterSpec } from "../cluster/spec.js";
-import { SERVICE_DOWN_REWARD_INDEX } from "../kernel/model.js";
-import type { ConfidenceInterval } from "../kernel/statistics/interval.js";
-import { meanConfidenceInterval } from "../kernel/statistics/means/mean.js";
-import { computeExactMetrics } from "../metrics/exact.js";
-import type { MonteCarloSampleTable, RareEventSample } from "../metrics/sample.js";
-import type { InfluentialDefault, RunResult } from "../results/result.js";
-import { nullIfTooLarge } from "../solvers/markov/stateSpace/enumerate.js";
-import type { RareEventPilotResult } from "../solvers/rareEvent/pilot.js";
-import { ReplicationResultColumn } from "../solvers/simulation/observers/observation.js";
-import { buildObservationSpec, type ScenarioWithDesign, simulateDesign } from "./answer.js";
-import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "./method/accelerated.js";
-import { isOutOfTime, type SolverRunOptions } from "./method/ask.js";
-import { estimateMinChainStates, hasLargeStateVector } from "./method/wide.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
+import { meanConfidenceInterval } from "../kernel/statistics/means/meanInterval.js";
+import { SERVICE_DOWN_REWARD_INDEX } from "../kernel/stochasticModel.js";
+import { computeExactMetrics } from "../metrics/fromMarkovChain.js";
+import type { MonteCarloSampleTable, RareEventSample } from "../metrics/monteCarloSample.js";
+import type { InfluentialDefault, RunResult } from "../results/runResult.js";
+import { nullIfTooLarge } from "../solvers/markov/stateSpace/generateChain.js";
+import type { RareEventPilotResult } from "../solvers/rareEvent/pilotRun.js";
+import { ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
+import { buildObservationSpec, type ScenarioWithDesign, simulateDesign } from "./evaluateDesign.js";
+import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "./method/rareEventRun.js";
+import { isOutOfTime, type SolverRunOptions } from "./method/runOptions.js";
+import { estimateMinChainStates, hasLargeStateVector } from "./method/stateSpaceSize.js";
 
 /**
  * The largest chain to solve, as states times cells per world. These solve instantly; larger ones would be slow, since

@@ -1,25 +1,25 @@
-import { COST_WEIGHTED_DOWNTIME_REWARD, peakDowntimeCostFactor } from "../cluster/demands/priceProfile.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD, peakDowntimeCostFactor } from "../cluster/workload/downtimeCostProfile.js";
 import { YEAR } from "../input/units/time.js";
-import { normalQuantile } from "../kernel/math/special/distributions.js";
-import type { DurationHistogram } from "../kernel/statistics/durations/durations.js";
+import { normalQuantile } from "../kernel/math/special/distributionFunctions.js";
+import type { DurationHistogram } from "../kernel/statistics/durations/durationHistogram.js";
 import {
   complementEstimate,
   scaleEstimate,
   shiftEstimate,
   sumDependentEstimates,
   UNKNOWN_ESTIMATE,
-} from "../kernel/statistics/estimates.js";
-import { defineReplayableFactory } from "../kernel/tasks/recipes.js";
-import type { ModelMetrics } from "../metrics/figures.js";
-import type { Estimate } from "../results/result.js";
-import { computeOutageEscalationCost } from "../scenario/prices/growingCost.js";
+} from "../kernel/statistics/estimateArithmetic.js";
+import { defineReplayableFactory } from "../kernel/tasks/replayableFactories.js";
+import type { ModelMetrics } from "../metrics/modelMetrics.js";
+import type { Estimate } from "../results/runResult.js";
+import { computeOutageEscalationCost } from "../scenario/prices/escalatingDowntimeCost.js";
 import { computeSlaCredit } from "../scenario/prices/slaCredit.js";
-import type { Scenario } from "../scenario/scenario.js";
-import type { OutageCostModel } from "../solvers/simulation/observers/observation.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { OutageCostModel } from "../solvers/simulation/observers/measurementSpec.js";
 import type {
   TimeOfDayDowntimeCost,
   TimeOfDayOutageCostModel,
-} from "../solvers/simulation/observers/pricedDowntime.js";
+} from "../solvers/simulation/observers/timeOfDayDowntimeCost.js";
 
 /** The quantile that defines a bad year: one year in twenty is worse. */
 export const BAD_YEAR_QUANTILE = 0.95;

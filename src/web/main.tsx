@@ -1,7 +1,7 @@
 import { effect } from "@preact/signals";
 import { render } from "preact";
-import { decodeShareLink, type ShareLinkState } from "./link.js";
-import { DEFAULT_PLAYBACK_SCENARIO, restorePageState } from "./state/changes.js";
+import { decodeShareLink, type ShareLinkState } from "./shareLink.js";
+import { DEFAULT_PLAYBACK_SCENARIO, restorePageState } from "./state/actions.js";
 import { currentPlayback } from "./state/player.js";
 import { ExplorePage } from "./view/page.js";
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { inWords, rows, solve, table } from "../../src/index.js";
-import { runHasim } from "../cli/hasim.js";
+import { runHasim } from "../cli/runCli.js";
 
 const FAST = { exact: { insight: false } };
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { buildDesignFromScenario } from "../../src/study/answer.js";
-import { evaluateLongRun } from "../scenario/answered.js";
-import { listScenarioProblems, parseValidScenario } from "../scenario/catalogue.js";
-import { solveRewards } from "../solvers/solvedLevels.js";
+import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
+import { evaluateLongRun } from "../scenario/evaluateScenario.js";
+import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
+import { solveRewards } from "../solvers/solvedRewards.js";
 
 const getValidationErrors = (text: string): string => {
   const found = buildDesignFromScenario(parseValidScenario(text));

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { parseDesignScenario } from "../../src/api/given.js";
+import { parseDesignScenario } from "../../src/api/argumentValidation.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
-import type { ClusterModel } from "../../src/cluster/model.js";
-import { isMultiSiteArchitecture, runsSingleJob } from "../../src/cluster/traits.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../src/cluster/architectureTraits.js";
+import type { ClusterModel } from "../../src/cluster/clusterModel.js";
 
 /** Other code relies on a design's declared traits, and would be silently wrong if its model behaved differently. */
 it.each(ARCHITECTURES)("$name declares the traits that its model has", (architecture) => {

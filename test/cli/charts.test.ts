@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Resvg } from "@resvg/resvg-js";
 import { describe, expect, it } from "vitest";
-import { runHasim } from "./hasim.js";
+import { runHasim } from "./runCli.js";
 
 const drill = ["drill", "--platform", "etcd", "--fault", "kill", "--trials", "20"];
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { runHasim } from "./hasim.js";
+import { runHasim } from "./runCli.js";
 
 const folder = (name: string) => fileURLToPath(new URL(`../../scenarios/${name}/`, import.meta.url));
 const listScenarios = (name: string) =>

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, it, test } from "vitest";
-import { createTempFolder } from "./hasim.js";
+import { createTempFolder } from "./runCli.js";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const start = (file: string) =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { type Prompter, runScenarioWizard } from "../../src/cli/init/interview.js";
+import { type Prompter, runScenarioWizard } from "../../src/cli/init/scenarioWizard.js";
 import { check, plan, simulate } from "../../src/index.js";
-import { runHasim } from "./hasim.js";
+import { runHasim } from "./runCli.js";
 
 /**
  * Creates a prompter that answers questions containing a given phrase. Other questions get an empty answer or the first

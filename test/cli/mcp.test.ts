@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { readExampleFile } from "../importers/read.js";
-import { createTempFolder, runHasim } from "./hasim.js";
+import { readExampleFile } from "../importers/importHelpers.js";
+import { createTempFolder, runHasim } from "./runCli.js";
 
 const root = join(import.meta.dirname, "../..");
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { clearProgressLine, createProgressLine } from "../../src/cli/terminal/progress.js";
+import { clearProgressLine, createProgressLine } from "../../src/cli/terminal/progressLine.js";
 
 /** Creates a progress line with a fake terminal and a manual clock. */
 function setUp(isTTY: boolean) {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { createTempFolder, runHasim } from "./hasim.js";
+import { createTempFolder, runHasim } from "./runCli.js";
 
 const LINE = "force-new-cluster: true";
 const ETCD = `name: a\ninitial-cluster: a=http://a:2380\n${LINE}\n`;

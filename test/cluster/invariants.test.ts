@@ -2,17 +2,17 @@ import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES, findArchitecture } from "../../src/architectures/registry.js";
+import { type ClusterModel, isClusterModel } from "../../src/cluster/clusterModel.js";
 import type { ClusterWorld } from "../../src/cluster/clusterWorld.js";
 import { withInvariantChecks } from "../../src/cluster/invariants.js";
-import { type ClusterModel, isClusterModel } from "../../src/cluster/model.js";
-import { NodeRole } from "../../src/cluster/vocabulary.js";
-import type { Model } from "../../src/kernel/model.js";
-import { deriveRngKeyFromSeed } from "../../src/kernel/random/streams.js";
-import type { Scenario } from "../../src/scenario/scenario.js";
-import { StepwiseSimulation } from "../../src/solvers/simulation/simulation.js";
-import { buildDesignFromScenario, type ScenarioWithDesign } from "../../src/study/answer.js";
-import { prepareChaosExperiment } from "../../src/study/drill/playing.js";
-import { buildWholeStackModel as buildStackModel } from "../../src/study/stack/stackQuestion.js";
+import { NodeRole } from "../../src/cluster/nodeRolesAndEventKinds.js";
+import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
+import type { Model } from "../../src/kernel/stochasticModel.js";
+import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
+import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
+import { prepareChaosExperiment } from "../../src/study/drill/prepareExperiment.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../../src/study/evaluateDesign.js";
+import { buildWholeStackModel as buildStackModel } from "../../src/study/stack/stackWithDesigns.js";
 import {
   anyDraft,
   buildDraftModel,
@@ -21,9 +21,9 @@ import {
   runOptions,
   SEED,
   withNetworkFaults,
-} from "../architectures/specs.js";
-import { parseValidScenario } from "../scenario/catalogue.js";
-import { parseStackQuery } from "../study/stack/ask.js";
+} from "../architectures/specArbitraries.js";
+import { parseValidScenario } from "../scenario/fixtures.js";
+import { parseStackQuery } from "../study/stack/parseStack.js";
 
 const STEPS = 40;
 

@@ -1,7 +1,7 @@
-import type { ClusterMechanism } from "../../src/cluster/clusterPart.js";
-import { NodeRole } from "../../src/cluster/vocabulary.js";
+import type { ClusterMechanism } from "../../src/cluster/clusterMechanism.js";
+import { NodeRole } from "../../src/cluster/nodeRolesAndEventKinds.js";
+import type { Distribution } from "../../src/kernel/distributions/distribution.js";
 import { immediate } from "../../src/kernel/distributions/immediate.js";
-import type { Distribution } from "../../src/kernel/distributions/law.js";
 
 /** Two power feeds of a rack, either of which is enough. */
 export interface PowerFeedSpec {

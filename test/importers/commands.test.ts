@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { importFiles, reviewFiles, ScenarioError } from "../../src/index.js";
-import { createTempFolder, runHasim } from "../cli/hasim.js";
-import { readExampleFile } from "./read.js";
+import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { readExampleFile } from "./importHelpers.js";
 
 const patroni = readExampleFile("patroni.yml");
 const healthy = patroni.replace("ttl: 25", "ttl: 30").replace("22:2379", "22:2379,192.0.2.23:2379");

@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
+import {
+  getImportErrors,
+  importChecked,
+  readExampleFile,
+  testImporterProperties,
+  testWithRealSample,
+} from "./importHelpers.js";
 
 const file = readExampleFile("corosync.conf");
 const node = (id: number) => `node {\nname: n${id}\nnodeid: ${id}\nring0_addr: 192.0.2.${id}\nring1_addr: b${id}\n}\n`;

@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
+import {
+  getImportErrors,
+  importChecked,
+  readExampleFile,
+  testImporterProperties,
+  testWithRealSample,
+} from "./importHelpers.js";
 
 const [first, b] = [readExampleFile("keepalived-a.conf"), readExampleFile("keepalived-b.conf")];
 const a = first.replace("150", "110");

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { createImportedTextFile, splitConfigLines } from "../../src/input/source/source.js";
-import { getImportErrors, importChecked, readExampleFile } from "./read.js";
+import { createImportedTextFile, splitConfigLines } from "../../src/input/configFiles/configFileText.js";
+import { getImportErrors, importChecked, readExampleFile } from "./importHelpers.js";
 
 // At these sizes a quadratic parser needs many minutes, and a linear one a fraction of a second.
 describe("parsers take linear time", () => {

@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
+import {
+  getImportErrors,
+  importChecked,
+  readExampleFile,
+  testImporterProperties,
+  testWithRealSample,
+} from "./importHelpers.js";
 
 const [xml, ring] = [readExampleFile("cib.xml"), readExampleFile("corosync.conf")];
 const fenced = xml.replace('"false"', '"true"');

@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { getImportErrors, importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./read.js";
+import {
+  getImportErrors,
+  importChecked,
+  readExampleFile,
+  testImporterProperties,
+  testWithRealSample,
+} from "./importHelpers.js";
 
 const file = readExampleFile("patroni.yml");
 const withDcs = (line: string) => file.replace("    ttl: 25", `    ${line}`);

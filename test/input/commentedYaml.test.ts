@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatCommentedYaml } from "../../src/input/yaml/commentedYaml.js";
-import { parseYaml } from "../../src/input/yaml/yamlText.js";
+import { parseYaml } from "../../src/input/yaml/parseYaml.js";
 
 /** Arbitrary text with the characters that are special to YAML and terminals. */
 const trickyText = fc

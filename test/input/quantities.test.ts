@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { editDistance, findClosestMatch } from "../../src/input/diagnostics/nearest.js";
-import { parseDataRate, parseDataSize } from "../../src/input/units/data.js";
+import { editDistance, findClosestMatch } from "../../src/input/diagnostics/didYouMean.js";
+import { parseDataRate, parseDataSize } from "../../src/input/units/dataSize.js";
 import { parseDistance } from "../../src/input/units/distance.js";
+import { parseFraction } from "../../src/input/units/fraction.js";
 import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
-import { parseFraction } from "../../src/input/units/share.js";
+import { parseThroughput } from "../../src/input/units/throughput.js";
 import { YEAR } from "../../src/input/units/time.js";
-import { parseTimeFraction } from "../../src/input/units/timeShare.js";
-import { parseThroughput } from "../../src/input/units/work.js";
-import { parseExpectedMetricValue } from "../../src/scenario/prices/expectation.js";
+import { parseTimeFraction } from "../../src/input/units/timeFraction.js";
+import { parseExpectedMetricValue } from "../../src/scenario/prices/expectedMetricSchema.js";
 
 describe("parsing a fraction", () => {
   test.each([

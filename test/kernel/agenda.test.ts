@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PendingEventHeap } from "../../src/kernel/agenda.js";
-import { RandomStream } from "../../src/kernel/random/stream.js";
+import { PendingEventHeap } from "../../src/kernel/pendingEventHeap.js";
+import { RandomStream } from "../../src/kernel/random/randomStream.js";
 
 /** A slow but obviously correct reference: a list that is kept sorted by time and stamp. */
 class SortedList {

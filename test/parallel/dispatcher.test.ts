@@ -1,14 +1,14 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
-import { type PureFunctionTask, withTaskPool, yieldTaskResultsInOrder } from "../../src/kernel/tasks/task.js";
-import { TaskDispatcher } from "../../src/parallel/dispatcher.js";
+import { type PureFunctionTask, withTaskPool, yieldTaskResultsInOrder } from "../../src/kernel/tasks/taskPool.js";
+import { TaskDispatcher } from "../../src/parallel/taskDispatcher.js";
 import {
   type ClaimableWorkerJob,
   type ParallelTaskExecutor,
   tryClaimJob,
   type WorkerJobReply,
-} from "../../src/parallel/hands.js";
+} from "../../src/parallel/taskExecutor.js";
 
 const square = (n: number): PureFunctionTask<number> => ({
   name: "square",
@@ -97,9 +97,9 @@ it("worker threads know every task and recipe, because the registering module lo
   );
   // Registering a known name again throws.
   const program = `
-    import "./dist/parallel/tasks.js";
-    import { defineTask } from "./dist/kernel/tasks/task.js";
-    import { withRecipe } from "./dist/kernel/tasks/recipes.js";
+    import "./dist/parallel/registerTasks.js";
+    import { defineTask } from "./dist/kernel/tasks/taskPool.js";
+    import { withRecipe } from "./dist/kernel/tasks/replayableFactories.js";
     for (const [kind, name] of ${JSON.stringify(made)}) try { ({ defineTask, withRecipe })[kind](name); console.log(name); } catch {}`;
   expect(made.length).toBeGreaterThan(25);
   expect(execFileSync(process.execPath, ["--input-type=module", "-e", program], { encoding: "utf8" })).toBe("");

@@ -4,8 +4,8 @@ import { once } from "node:events";
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { packageRootDir } from "../../src/api/catalogue.js";
-import { createTempFolder, spawnHasim } from "../cli/hasim.js";
+import { packageRootDir } from "../../src/api/presetCatalog.js";
+import { createTempFolder, spawnHasim } from "../cli/runCli.js";
 import {
   createPostgresServer,
   createRedisServer,

@@ -4,7 +4,7 @@ import { chownSync, existsSync, readdirSync, rmSync, writeFileSync } from "node:
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { delimiter, join } from "node:path";
 import { onTestFinished, vi } from "vitest";
-import { createTempFolder } from "../cli/hasim.js";
+import { createTempFolder } from "../cli/runCli.js";
 
 const HOST = "127.0.0.1";
 export const TEST_QUEUE_PASSWORD = "s3cret/@ #%word";

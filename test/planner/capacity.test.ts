@@ -1,18 +1,18 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, it } from "vitest";
-import { planCapacity } from "../../src/planner/capacity/capacity.js";
 import {
   kOutOfNUnavailability,
   meanFractionOfServicesDown,
   nodesForZoneLoss,
-} from "../../src/planner/capacity/kOfN.js";
-import { findMinSpares } from "../../src/planner/capacity/sparesFor.js";
-import { parsePlanRequest } from "../../src/planner/question.js";
-import { capacityResultSchema } from "../../src/results/capacity.js";
+} from "../../src/planner/capacity/kOutOfN.js";
+import { findMinSpares } from "../../src/planner/capacity/minSpares.js";
+import { planCapacity } from "../../src/planner/capacity/planCapacity.js";
+import { parsePlanRequest } from "../../src/planner/planRequest.js";
+import { capacityResultSchema } from "../../src/results/capacityResultSchema.js";
 import { buildResultJsonSchema } from "../../src/results/json.js";
-import { runHasim } from "../cli/hasim.js";
-import { shippedCatalog } from "../scenario/catalogue.js";
-import { cachedPlan } from "./ask.js";
+import { runHasim } from "../cli/runCli.js";
+import { shippedCatalog } from "../scenario/fixtures.js";
+import { cachedPlan } from "./planHelpers.js";
 
 const YEAR = 8766 * 3600;
 

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { expectRunToMatchPlan, findRecommendation } from "./advice.js";
-import { expectOneWriter, expectSafeguards, listExportedCandidates } from "./safeDesign.js";
+import { expectRunToMatchPlan, findRecommendation } from "./recommendationHelpers.js";
+import { expectOneWriter, expectSafeguards, listExportedCandidates } from "./safeguardHelpers.js";
 
 const folder = new URL("../../scenarios/decisions/", import.meta.url);
 

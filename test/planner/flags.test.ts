@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { planRequirementsSchema } from "../../src/scenario/prices/needsSchema.js";
-import { runHasim } from "../cli/hasim.js";
+import { planRequirementsSchema } from "../../src/scenario/prices/planRequirementsSchema.js";
+import { runHasim } from "../cli/runCli.js";
 
 const QUICK = ["--architectures", "single,active-passive", "--repair-contracts", "four-hour", "--max-nodes", "2"];
 

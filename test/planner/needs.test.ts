@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { BreakEvenPoint, PlanResult } from "../../src/results/plan.js";
-import { cachedPlan, chooseCandidate, describeRecommendation, type PlanChoice } from "./ask.js";
+import type { BreakEvenPoint, PlanResult } from "../../src/results/planResultSchema.js";
+import { cachedPlan, chooseCandidate, describeRecommendation, type PlanChoice } from "./planHelpers.js";
 
 const recommendedId = ({ recommendation }: PlanChoice) => recommendation?.candidate.id ?? null;
 const findBreakEven = (

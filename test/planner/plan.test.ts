@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createPlan } from "../../src/planner/plan.js";
+import { createPlan } from "../../src/planner/createPlan.js";
 import { formatPlanDetails } from "../../src/report/plan/planText.js";
-import { shippedCatalog } from "../scenario/catalogue.js";
-import { cachedPlan, chooseCandidate, describeRecommendation, freshPlan } from "./ask.js";
-import { listExportedCandidates } from "./safeDesign.js";
+import { shippedCatalog } from "../scenario/fixtures.js";
+import { cachedPlan, chooseCandidate, describeRecommendation, freshPlan } from "./planHelpers.js";
+import { listExportedCandidates } from "./safeguardHelpers.js";
 
 /** Few enough candidates to be quick. */
 const FEW =

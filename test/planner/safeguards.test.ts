@@ -3,18 +3,18 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { simulate, solve } from "../../src/index.js";
+import { formatBillOfMaterials } from "../../src/report/plan/billOfMaterialsText.js";
 import { buildPlanReport } from "../../src/report/plan/planReport.js";
 import { formatPlanDetails, formatPlanSummary } from "../../src/report/plan/planText.js";
-import { formatBillOfMaterials } from "../../src/report/plan/purchasesText.js";
-import { createTempFolder, runHasim } from "../cli/hasim.js";
-import { cachedPlan } from "./ask.js";
+import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { cachedPlan } from "./planHelpers.js";
 import {
   type ExportedCandidate,
   expectOneWriter,
   expectSafeguards,
   listExportedCandidates,
   runWithPartitions,
-} from "./safeDesign.js";
+} from "./safeguardHelpers.js";
 
 /** `cachedPlan` uses `environment: none`, which waives the safeguards by default. */
 const REQUIRED = { "needs.safeguards.required": "true" };

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { plan } from "../../src/index.js";
-import { runHasim } from "../cli/hasim.js";
+import { runHasim } from "../cli/runCli.js";
 
 /**
  * A repair time uniform up to 100 min is within 90.25 min in 90.25% of cases, a quarter of a point more than required.

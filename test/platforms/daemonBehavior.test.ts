@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { getPlatform, type PlatformName } from "../../src/platforms/registry.js";
-import { clientSettingsSchema } from "../../src/platforms/shared/clients/clientsSettings.js";
-import { createFailoverModelWithClients } from "../../src/platforms/shared/clients/withClients.js";
-import { mergeSettingDefaults } from "../../src/platforms/shared/settings/defaults.js";
+import { clientSettingsSchema } from "../../src/platforms/shared/clients/clientSettings.js";
+import { createFailoverModelWithClients } from "../../src/platforms/shared/clients/failoverWithClients.js";
+import { mergeSettingDefaults } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { warnOfUnusedClientSettings } from "../../src/platforms/shared/settings/warnings.js";
-import { simulatePlatformDrill } from "../../src/study/drill/drill.js";
-import { applyPlatformFailoverTiming } from "../../src/study/onPlatform.js";
-import { runHasim } from "../cli/hasim.js";
-import { listScenarioProblems, parseValidScenario } from "../scenario/catalogue.js";
-import { getProtocol } from "./protocolOf.js";
-import { simulateClientIncidents } from "./shared/clients/play.js";
+import { applyPlatformFailoverTiming } from "../../src/study/applyPlatformTiming.js";
+import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
+import { runHasim } from "../cli/runCli.js";
+import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
+import { getProtocol } from "./getProtocol.js";
+import { simulateClientIncidents } from "./shared/clients/clientIncidents.js";
 
 const TRIALS = 400;
 

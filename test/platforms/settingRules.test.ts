@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platforms.js";
+import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { PlatformName } from "../../src/platforms/registry.js";
 import { getPlatform } from "../../src/platforms/registry.js";
-import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
-import { listSettingPaths, mergeSettingDefaults } from "../../src/platforms/shared/settings/defaults.js";
-import { applySettingRules } from "../../src/platforms/shared/settings/settingsInForce.js";
-import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/written.js";
-import { getProtocol } from "./protocolOf.js";
+import { applySettingRules } from "../../src/platforms/shared/settings/effectiveSettings.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/inputSchemas.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
+import { listSettingPaths, mergeSettingDefaults } from "../../src/platforms/shared/settings/platformDefaults.js";
+import { getProtocol } from "./getProtocol.js";
 
 const platforms = Object.keys(PLATFORMS) as PlatformName[];
 const applyRules = (platform: PlatformName, given: object) =>

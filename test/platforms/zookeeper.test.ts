@@ -1,18 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platforms.js";
-import type { ActivityScheduler } from "../../src/kernel/model.js";
-import type { FaultKind } from "../../src/platforms/protocol.js";
+import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
+import type { ActivityScheduler } from "../../src/kernel/stochasticModel.js";
+import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
 import { createIncidentWorld } from "../../src/platforms/shared/incident/incidentModel.js";
-import type { PlatformSettings } from "../../src/platforms/shared/settings/defaults.js";
-import { onZooKeeperVoteReceived, ZooKeeperEventKind } from "../../src/platforms/zookeeper/zooElection.js";
+import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
+import { onZooKeeperVoteReceived, ZooKeeperEventKind } from "../../src/platforms/zookeeper/fastLeaderElection.js";
 import {
   createZooKeeperStateLayout,
   type ZooKeeperModelState,
   ZooKeeperServerState,
-} from "../../src/platforms/zookeeper/zooWorld.js";
-import { findMismatches, sampleIncidentTimes } from "./judge.js";
-import { compareWithMeasurements, MEASURED_ZOOKEEPER } from "./settings.js";
+} from "../../src/platforms/zookeeper/zooKeeperModelState.js";
+import { findMismatches, sampleIncidentTimes } from "./goodnessOfFit.js";
+import { compareWithMeasurements, MEASURED_ZOOKEEPER } from "./measuredSystems.js";
 
 const times = (fault: FaultKind, changes: Partial<PlatformSettings<"zookeeper">> = {}, incidents = 1000) =>
   sampleIncidentTimes(PLATFORMS.zookeeper.incident({ ...PLATFORMS.zookeeper.defaults, ...changes }, fault), incidents);

@@ -3,8 +3,8 @@ import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { beforeAll, describe, expect, it } from "vitest";
-import { FILE_FORMAT_VERSION_HISTORY } from "../../src/results/formats.js";
-import { runHasim } from "../cli/hasim.js";
+import { FILE_FORMAT_VERSION_HISTORY } from "../../src/results/formatVersions.js";
+import { runHasim } from "../cli/runCli.js";
 
 const root = join(import.meta.dirname, "../..");
 const releases = readdirSync(import.meta.dirname, { withFileTypes: true }).filter((entry) => entry.isDirectory());

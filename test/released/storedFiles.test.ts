@@ -2,12 +2,12 @@ import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parseSavedPlan } from "../../src/planner/changes/savedPlan.js";
-import { parseDrillHistory } from "../../src/report/drill/evidence.js";
+import { parseDrillHistory } from "../../src/report/drill/auditRecords.js";
+import { configReviewSchema } from "../../src/results/configReview.js";
 import { formatJson } from "../../src/results/json.js";
-import { configReviewSchema } from "../../src/results/review.js";
-import { simulateExperimentPlayback } from "../../src/web/engine/play.js";
-import { decodeShareLink } from "../../src/web/link.js";
-import { createTempFolder, runHasim } from "../cli/hasim.js";
+import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
+import { decodeShareLink } from "../../src/web/shareLink.js";
+import { createTempFolder, runHasim } from "../cli/runCli.js";
 
 const releases = readdirSync(import.meta.dirname).filter((name) => existsSync(join(import.meta.dirname, name, "keep")));
 

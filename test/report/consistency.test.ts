@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { compare, plan, simulate } from "../../src/index.js";
-import { createCostComparisonChart } from "../../src/report/charts/comparison.js";
-import { buildComparisonReport } from "../../src/report/comparison.js";
-import type { RunResult } from "../../src/results/result.js";
-import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/figures.js";
-import { describeMetricsChange } from "../../src/web/words.js";
+import { createCostComparisonChart } from "../../src/report/charts/designComparisonCharts.js";
+import { buildComparisonReport } from "../../src/report/designComparisonOutput.js";
+import type { RunResult } from "../../src/results/runResult.js";
+import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
+import { describeMetricsChange } from "../../src/web/formatting.js";
 
 const QUICK = { method: "crude", replications: 10, mttfEvents: 1_000 } as const;
 const run = (yaml: string): RunResult => simulate(yaml, {}, QUICK);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { formatResultsCsv } from "../../src/report/csv.js";
-import { missedObjectivesResult, noOutageResult, simulatedResult } from "./samples.js";
+import { missedObjectivesResult, noOutageResult, simulatedResult } from "./sampleResults.js";
 
 const rows = (text: string) => text.trimEnd().split("\n");
 

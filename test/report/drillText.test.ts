@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { formatJunitXml } from "../../src/report/drill/evidence.js";
-import { formatPlatformDrillDetails } from "../../src/report/drill/platformText.js";
-import type { PlatformDrillResult } from "../../src/results/drill.js";
+import { formatJunitXml } from "../../src/report/drill/auditRecords.js";
+import { formatPlatformDrillDetails } from "../../src/report/drill/platformDrillText.js";
+import type { PlatformDrillResult } from "../../src/results/drillResult.js";
 
 const estimate = (mean: number) => ({ mean, low: mean * 0.98, high: mean * 1.02, level: 0.95 });
 const quantiles = {

@@ -1,32 +1,32 @@
 import { describe, expect, it } from "vitest";
 import { compare, rows, stack } from "../../src/index.js";
 import { YEAR } from "../../src/input/units/time.js";
-import { createResultCharts } from "../../src/report/charts/chartsOf.js";
+import { createResultCharts } from "../../src/report/charts/chartsByCommand.js";
+import { formatResultsCsv } from "../../src/report/csv.js";
 import {
   buildComparisonReport,
   formatComparisonDetails,
   formatComparisonSummary,
-} from "../../src/report/comparison.js";
-import { formatResultsCsv } from "../../src/report/csv.js";
-import { describeDesignForecastGap } from "../../src/report/forecast/designs.js";
-import { formatImpliedAvailability } from "../../src/report/forecast/words.js";
-import { MAX_SUMMARY_LINES } from "../../src/report/format/tenSeconds.js";
-import { buildRunResultReport } from "../../src/report/html/resultReport.js";
-import { formatRunResultSummary } from "../../src/report/run/briefText.js";
-import { formatRunResultDetails } from "../../src/report/run/resultText.js";
+} from "../../src/report/designComparisonOutput.js";
+import { describeDesignForecastGap } from "../../src/report/forecast/designComparison.js";
+import { formatImpliedAvailability } from "../../src/report/forecast/phrases.js";
+import { MAX_SUMMARY_LINES } from "../../src/report/format/summaryLayout.js";
+import { buildRunResultReport } from "../../src/report/html/runResultReport.js";
+import { formatSweepCsv, formatSweepText } from "../../src/report/parameterSweepOutput.js";
+import { formatRunResultDetails } from "../../src/report/run/detailsText.js";
+import { formatRunResultSummary } from "../../src/report/run/summaryText.js";
 import {
   buildServiceStackReport,
   formatServiceStackDetails,
   formatServiceStackSummary,
-} from "../../src/report/stack.js";
-import { formatSweepCsv, formatSweepText } from "../../src/report/sweep.js";
-import type { ProductionForecast } from "../../src/results/forecast.js";
-import type { RunResult } from "../../src/results/result.js";
-import { toNamedRunResults } from "../../src/results/rows.js";
-import { applyControlToScenarioText } from "../../src/web/engine/controls.js";
-import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/figures.js";
-import { simulateExperimentPlayback } from "../../src/web/engine/play.js";
-import { missedObjectivesResult, simulatedResult } from "./samples.js";
+} from "../../src/report/serviceStackOutput.js";
+import type { ProductionForecast } from "../../src/results/productionForecast.js";
+import { toNamedRunResults } from "../../src/results/resultRows.js";
+import type { RunResult } from "../../src/results/runResult.js";
+import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
+import { applyControlToScenarioText } from "../../src/web/engine/designControls.js";
+import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
+import { missedObjectivesResult, simulatedResult } from "./sampleResults.js";
 
 const HOUR = 3600;
 const STYLE = { color: false, width: 80 };

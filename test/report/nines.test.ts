@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from "vitest";
 import { parseMoneyRate } from "../../src/input/units/money.js";
-import { buildNinesTable, formatNinesTable } from "../../src/report/nines.js";
+import { buildNinesTable, formatNinesTable } from "../../src/report/ninesTable.js";
 
 const PLAIN = { color: false, width: 100 };
 

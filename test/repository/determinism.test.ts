@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
-import { findNondeterminism } from "./impurities.js";
+import { findNondeterminism } from "./findNondeterminism.js";
 
 const src = resolve(import.meta.dirname, "../../src");
 const sources = readdirSync(src, { recursive: true, encoding: "utf8" })
@@ -10,7 +10,7 @@ const sources = readdirSync(src, { recursive: true, encoding: "utf8" })
 const EXEMPT_PATHS = [
   "cli/",
   // The package's presets are read in one place, so that the library has them too.
-  "api/catalogue.ts",
+  "api/presetCatalog.ts",
   // Task scheduling uses the clock but affects no result, as test/parallel checks.
   "parallel/",
   // The web page limits its rough first estimates by the clock.
@@ -21,9 +21,9 @@ const pure = sources.filter((file) => !EXEMPT_PATHS.some((path) => file.startsWi
 describe("code below the command line does not depend on the date, the machine or the JavaScript engine", () => {
   it.each([
     ["chance", "const u = Math.random();", "Math", "keyed stream"],
-    ["a logarithm", "const h = -Math.log(u);", "Math", "log of src/kernel/math/maths.ts"],
-    ["a power", "const p = Math.pow(x, 2);", "Math", "pow of src/kernel/math/maths.ts"],
-    ["a sine", "f(`${Math.sin(x)}`);", "Math", "sin of src/kernel/math/maths.ts"],
+    ["a logarithm", "const h = -Math.log(u);", "Math", "log of src/kernel/math/deterministicMath.ts"],
+    ["a power", "const p = Math.pow(x, 2);", "Math", "pow of src/kernel/math/deterministicMath.ts"],
+    ["a sine", "f(`${Math.sin(x)}`);", "Math", "sin of src/kernel/math/deterministicMath.ts"],
     ["Math by another name", "const { exp } = Math;", "Math", "in full"],
     ["Math by index", 'Math["exp"](1);', "Math", "in full"],
     ["a fractional exponent", "y = x ** 0.5;", "x ** 0.5", "pow"],

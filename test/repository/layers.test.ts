@@ -77,7 +77,7 @@ const planted: [rule: string, file: string, text: string][] = [
 ];
 
 const validFiles: [file: string, text: string][] = [
-  ["src/cluster/model.ts", "export type A = number;"],
+  ["src/cluster/clusterModel.ts", "export type A = number;"],
   ...[
     "cluster",
     "platforms",

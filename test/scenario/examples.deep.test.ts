@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { expect, it } from "vitest";
-import { runHasim } from "../cli/hasim.js";
+import { runHasim } from "../cli/runCli.js";
 
 const examples = readdirSync("scenarios")
   .map((name) => `scenarios/${name}`)

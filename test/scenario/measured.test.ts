@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { quantileConfidenceRanks } from "../../src/kernel/statistics/durations/quantileRanks.js";
-import { loadMeasurements, type Measurement } from "../platforms/judge.js";
+import { loadMeasurements, type Measurement } from "../platforms/goodnessOfFit.js";
 import {
   MEASURED_COROSYNC,
   MEASURED_ETCD,
@@ -12,9 +12,9 @@ import {
   MEASURED_SENTINEL,
   MEASURED_ZOOKEEPER,
   type MeasuredSystem,
-} from "../platforms/settings.js";
-import { STANDBY_MEASUREMENTS } from "../platforms/standbysMeasured.js";
-import { parseValidScenario } from "./catalogue.js";
+} from "../platforms/measuredSystems.js";
+import { STANDBY_MEASUREMENTS } from "../platforms/standbyMeasurements.js";
+import { parseValidScenario } from "./fixtures.js";
 
 const folder = new URL("../../scenarios/measured/", import.meta.url);
 const files = readdirSync(folder).filter((name) => name.endsWith(".yaml"));

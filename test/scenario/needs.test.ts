@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { listScenarioProblems } from "./catalogue.js";
+import { listScenarioProblems } from "./fixtures.js";
 
 it.each([
   [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { listScenarioProblems, parseValidScenario } from "./catalogue.js";
+import { listScenarioProblems, parseValidScenario } from "./fixtures.js";
 
 const head = "architecture: quorum\nnodes: 5\n";
 const beats = "detection: {heartbeat: {every: 1s, misses: 3}}\n";

@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
-import { loadPresetCatalog } from "../../src/api/catalogue.js";
-import { PLATFORMS } from "../../src/api/platforms.js";
-import { expandPresetPlaceholders } from "../../src/input/presets/presets.js";
+import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
+import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import { expandPresetPlaceholders } from "../../src/input/presets/catalog.js";
 import { getPlatform, type PlatformName } from "../../src/platforms/registry.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/inputSchemas.js";
 import {
   getPlatformDefaults,
   listSettingPaths,
   mergeSettingDefaults,
-} from "../../src/platforms/shared/settings/defaults.js";
-import { formatAdjustedSetting } from "../../src/platforms/shared/settings/findings.js";
-import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/written.js";
-import { getProtocol } from "../platforms/protocolOf.js";
-import { listScenarioProblems, parseValidScenario } from "./catalogue.js";
+} from "../../src/platforms/shared/settings/platformDefaults.js";
+import { formatAdjustedSetting } from "../../src/platforms/shared/settings/validation.js";
+import { getProtocol } from "../platforms/getProtocol.js";
+import { listScenarioProblems, parseValidScenario } from "./fixtures.js";
 
 const platforms = Object.keys(PLATFORMS) as PlatformName[];
 const { presets } = loadPresetCatalog();

@@ -1,15 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { createPresetDefaultsTracker } from "../../src/input/presets/defaults.js";
 import {
   formatPresetValue,
   listPresetNames,
   overridePreset,
   parsePresetCatalog,
-} from "../../src/input/presets/presets.js";
-import { parseYaml } from "../../src/input/yaml/yamlText.js";
-import { presetToPrice, resolvePriceList } from "../../src/scenario/prices/prices.js";
-import { parseScenario } from "../../src/scenario/readScenario.js";
-import { shippedCatalog } from "./catalogue.js";
+} from "../../src/input/presets/catalog.js";
+import { createPresetDefaultsTracker } from "../../src/input/presets/defaultsTracker.js";
+import { parseYaml } from "../../src/input/yaml/parseYaml.js";
+import { parseScenario } from "../../src/scenario/parseScenario.js";
+import { presetToPrice, resolvePriceList } from "../../src/scenario/prices/priceLists.js";
+import { shippedCatalog } from "./fixtures.js";
 
 const ids = [...shippedCatalog.presets.keys()];
 

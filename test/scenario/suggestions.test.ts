@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { loadPresetCatalog } from "../../src/api/catalogue.js";
-import { InputError } from "../../src/api/inputProblems.js";
-import { toDesignQuery, toStackQuery } from "../../src/api/question.js";
-import type { FieldPathSegment, Problem } from "../../src/input/diagnostics/problem.js";
-import { parseScenario } from "../../src/scenario/readScenario.js";
+import { InputError } from "../../src/api/inputError.js";
+import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import { toDesignQuery, toStackQuery } from "../../src/api/scenarioToQuery.js";
+import type { FieldPathSegment, Problem } from "../../src/input/diagnostics/inputProblem.js";
+import { parseScenario } from "../../src/scenario/parseScenario.js";
 
 type Path = readonly FieldPathSegment[];
 type Block = Record<FieldPathSegment, unknown>;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { createRtoThreshold, meetsThreshold, parseDrillThreshold } from "../../src/scenario/drill/threshold.js";
+import { createRtoThreshold, meetsThreshold, parseDrillThreshold } from "../../src/scenario/drill/passThresholds.js";
 
 it("a threshold is a metric, a statistic, an operator and a duration", () => {
   const threshold = { expression: "ttr p95 < 30s", metric: "ttr", statistic: "p95", operator: "<", limit: 30 };

@@ -2,15 +2,15 @@
 import fc, { type Arbitrary } from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ClusterDesign } from "../../src/architectures/architecture.js";
-import { computeRareEventMetrics } from "../../src/metrics/accelerated.js";
-import type { ModelMetrics } from "../../src/metrics/figures.js";
-import type { Estimate } from "../../src/results/result.js";
-import type { Scenario } from "../../src/scenario/scenario.js";
-import { buildDesignFromScenario, buildObservationSpec, evaluateDesign } from "../../src/study/answer.js";
-import { ImportanceSamplingRun } from "../../src/study/method/accelerated.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/ask.js";
-import { isExactlySolvable } from "../../src/study/method/signs.js";
-import { listScenarioProblems, parseValidScenario } from "../scenario/catalogue.js";
+import { computeRareEventMetrics } from "../../src/metrics/fromRareEventSample.js";
+import type { ModelMetrics } from "../../src/metrics/modelMetrics.js";
+import type { Estimate } from "../../src/results/runResult.js";
+import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
+import { buildDesignFromScenario, buildObservationSpec, evaluateDesign } from "../../src/study/evaluateDesign.js";
+import { ImportanceSamplingRun } from "../../src/study/method/rareEventRun.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/runOptions.js";
+import { isExactlySolvable } from "../../src/study/method/solverSelectionMetrics.js";
+import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 import { ANY_DISTRIBUTIONS, EXPONENTIAL_ONLY, randomCluster } from "./randomClusters.js";
 
 const CLUSTERS = 20;

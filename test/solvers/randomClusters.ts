@@ -1,5 +1,5 @@
 import fc, { type Arbitrary } from "fast-check";
-import { listScenarioProblems } from "../scenario/catalogue.js";
+import { listScenarioProblems } from "../scenario/fixtures.js";
 
 /** A raw section of a scenario. It is written as JSON, which is valid YAML. */
 type RawSection = Record<string, unknown>;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { compare, simulate, solve } from "../../src/index.js";
-import type { Estimate } from "../../src/results/result.js";
-import { expectRunToMatchPlan, findRecommendation } from "../planner/advice.js";
+import type { Estimate } from "../../src/results/runResult.js";
+import { expectRunToMatchPlan, findRecommendation } from "../planner/recommendationHelpers.js";
 
 const HOURS = 8766;
 const WEEK = 168;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { RunResult } from "../../src/results/result.js";
-import { buildDesignFromScenario, listDefaultsUsedByDesign } from "../../src/study/answer.js";
+import type { RunResult } from "../../src/results/runResult.js";
+import { buildDesignFromScenario, listDefaultsUsedByDesign } from "../../src/study/evaluateDesign.js";
 import { analyzeInputUncertainty } from "../../src/study/inputUncertainty.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/ask.js";
-import { parseValidScenario } from "../scenario/catalogue.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/runOptions.js";
+import { parseValidScenario } from "../scenario/fixtures.js";
 
 function toQuery(text: string) {
   const resolved = buildDesignFromScenario(parseValidScenario(text));

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../src/input/units/time.js";
-import { applyPlatformFailoverTiming } from "../../src/study/onPlatform.js";
-import { runHasim } from "../cli/hasim.js";
-import { evaluateLongRun } from "../scenario/answered.js";
-import { listScenarioProblems, parseValidScenario } from "../scenario/catalogue.js";
+import { applyPlatformFailoverTiming } from "../../src/study/applyPlatformTiming.js";
+import { runHasim } from "../cli/runCli.js";
+import { evaluateLongRun } from "../scenario/evaluateScenario.js";
+import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 
 const WEEK = 7 * 86_400;
 const PAIR = "architecture: active-passive\nnode: {failures: {os: {life: 1000000y}}}\nhorizon: 10y";

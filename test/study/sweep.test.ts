@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { InputError } from "../../src/api/inputProblems.js";
-import { parseSweepAxisFlags } from "../../src/cli/flags/varyFlags.js";
-import { listSweepPoints } from "../../src/study/compare/sweep.js";
-import { runHasim } from "../cli/hasim.js";
+import { InputError } from "../../src/api/inputError.js";
+import { parseSweepAxisFlags } from "../../src/cli/flags/sweepAxisFlags.js";
+import { listSweepPoints } from "../../src/study/compare/parameterSweep.js";
+import { runHasim } from "../cli/runCli.js";
 
 const files = {
   "x.yaml": [

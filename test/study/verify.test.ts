@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { ExpectedMetricCheck } from "../../src/results/verify.js";
-import type { MetricExpectation } from "../../src/scenario/prices/expectation.js";
-import { checkExpectedMetricValues } from "../../src/study/verify/verify.js";
+import type { ExpectedMetricCheck } from "../../src/results/verifyResult.js";
+import type { MetricExpectation } from "../../src/scenario/prices/expectedMetricSchema.js";
+import { checkExpectedMetricValues } from "../../src/study/verify/checkExpectations.js";
 
 const exactly = (mean: number) => ({ mean, low: mean, high: mean, level: 1 });
 const between = (low: number, mean: number | null, high: number) => ({ mean, low, high, level: 0.999 });

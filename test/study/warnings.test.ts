@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { exactEstimate } from "../../src/kernel/statistics/estimates.js";
-import { computeExactMetrics } from "../../src/metrics/exact.js";
-import type { ModelMetrics } from "../../src/metrics/figures.js";
-import type { Estimate } from "../../src/results/result.js";
-import { buildDesignFromScenario } from "../../src/study/answer.js";
-import { listPreEvaluationWarnings, listResultWarnings } from "../../src/study/warnings.js";
-import { parseValidScenario } from "../scenario/catalogue.js";
+import { exactEstimate } from "../../src/kernel/statistics/estimateArithmetic.js";
+import { computeExactMetrics } from "../../src/metrics/fromMarkovChain.js";
+import type { ModelMetrics } from "../../src/metrics/modelMetrics.js";
+import type { Estimate } from "../../src/results/runResult.js";
+import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
+import { listPreEvaluationWarnings, listResultWarnings } from "../../src/study/resultWarnings.js";
+import { parseValidScenario } from "../scenario/fixtures.js";
 
 /** Returns the warning codes for two or more nodes in two racks. */
 function listQuorumWarnings(nodes: number, quorum: string): string[] {

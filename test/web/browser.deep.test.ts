@@ -5,9 +5,9 @@ import { join } from "node:path";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
-import { encodeShareLink } from "../../src/web/link.js";
-import { createTempFolder, runHasim } from "../cli/hasim.js";
-import { findAccessibilityViolations, launchBrowser, skipBrowserTests } from "../report/charts/browser.js";
+import { encodeShareLink } from "../../src/web/shareLink.js";
+import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { findAccessibilityViolations, launchBrowser, skipBrowserTests } from "../report/charts/browserHelpers.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,
@@ -18,7 +18,7 @@ import {
   visitPage,
   waitForFinalMetrics,
   waitForPlayback,
-} from "./reader.js";
+} from "./pageDriver.js";
 
 const scenario = (name: string) => readFileSync(join(import.meta.dirname, "../../scenarios", name), "utf8");
 

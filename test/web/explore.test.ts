@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { createTempFolder, runHasim } from "../cli/hasim.js";
+import { createTempFolder, runHasim } from "../cli/runCli.js";
 
 const readPage = ({ stdout }) => readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
 

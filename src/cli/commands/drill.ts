@@ -1,20 +1,22 @@
 import type { Argv } from "yargs";
-import { createInputError, InputError } from "../../api/inputProblems.js";
-import { escapeControlCharsDeep } from "../../input/diagnostics/printable.js";
-import { quoteValue } from "../../input/diagnostics/problem.js";
+import { createInputError, InputError } from "../../api/inputError.js";
+import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
-import { formatExperimentDetails, formatExperimentSummary } from "../../report/drill/clusterText.js";
-import { createDrillAuditRecord, createDrillHistoryEntry, formatJunitXml } from "../../report/drill/evidence.js";
-import { formatPlatformDrillDetails, formatPlatformDrillSummary } from "../../report/drill/platformText.js";
+import { createDrillAuditRecord, createDrillHistoryEntry, formatJunitXml } from "../../report/drill/auditRecords.js";
+import { formatExperimentDetails, formatExperimentSummary } from "../../report/drill/chaosExperimentText.js";
+import { formatPlatformDrillDetails, formatPlatformDrillSummary } from "../../report/drill/platformDrillText.js";
 import { formatDrillTrend } from "../../report/drill/trendText.js";
-import type { TerminalStyle } from "../../report/format/layout.js";
-import { type ChaosExperimentResult, drillResultSchema, type PlatformDrillResult } from "../../results/drill.js";
+import type { TerminalStyle } from "../../report/format/textLayout.js";
+import { type ChaosExperimentResult, drillResultSchema, type PlatformDrillResult } from "../../results/drillResult.js";
 import { createJsonFormatter } from "../../results/json.js";
-import type { ScenarioOverrides } from "../../scenario/overrides.js";
-import type { Scenario } from "../../scenario/scenario.js";
+import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { STACK_NOT_SUPPORTED_ERROR } from "../../scenario/stack/stackChecks.js";
-import { simulatePlatformDrill } from "../../study/drill/drill.js";
-import { simulateChaosExperiment } from "../../study/drill/experiment.js";
+import { simulateChaosExperiment } from "../../study/drill/simulateExperiment.js";
+import { simulatePlatformDrill } from "../../study/drill/simulatePlatformDrill.js";
+import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
+import { appendToDrillHistory, createDrillProvenance, validateDrillHistoryFile } from "../drillHistoryFile.js";
 import {
   booleanFlag,
   camelCase,
@@ -22,23 +24,21 @@ import {
   listRepeatedFlagValues,
   parseSettingOverridesFlag,
   stringFlag,
-} from "../flags/given.js";
+} from "../flags/flagHelpers.js";
 import { detectTerminalStyle, withChartFlags, withDetailsFlag } from "../flags/outputFlags.js";
 import { flagValueToYaml, readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
-import { formatCommandOutput, writeFilesAndPrint } from "../outputs/conclude.js";
-import { validateOutputPathFlag } from "../outputs/fileToWrite.js";
-import { writeFileAtomically } from "../outputs/write.js";
-import { parseChartAndReportFlags, writeChartAndReportFiles } from "../pictures.js";
+import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
+import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import {
   hasChaosExperimentSection,
   inferDrillPlatformOverrides,
   loadScenarioAndDesign,
   readScenarioWithFlags,
-} from "../question.js";
-import { appendToDrillHistory, createDrillProvenance, validateDrillHistoryFile } from "../records.js";
-import { ExitCode } from "../terminal/exit.js";
-import { clearProgressLine, createProgressLine } from "../terminal/progress.js";
+} from "../scenarioLoading.js";
+import { ExitCode } from "../terminal/exitCodes.js";
+import { clearProgressLine, createProgressLine } from "../terminal/progressLine.js";
 
 export const command = "drill [scenario]";
 export const scope = "platform";

@@ -1,23 +1,23 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputProblems.js";
-import { quoteShellWord } from "../../report/format/groundsText.js";
-import { wrapText } from "../../report/format/layout.js";
-import { formatConfigImportHeader } from "../../report/review/reviewText.js";
+import { createInputError } from "../../api/inputError.js";
+import { formatConfigImportHeader } from "../../report/configReview/reviewText.js";
+import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
+import { wrapText } from "../../report/format/textLayout.js";
+import { importResultSchema } from "../../results/configReview.js";
 import { createJsonFormatter } from "../../results/json.js";
-import { importResultSchema } from "../../results/review.js";
 import {
   HOSTING_ENVIRONMENT_NAMES,
   type HostingEnvironmentName,
 } from "../../scenario/environment/environmentSchema.js";
-import { convertSystemToScenario, inferHostingEnvironment } from "../../study/review/imported.js";
-import { booleanFlag, choiceFlag, type Flags, stringFlag } from "../flags/given.js";
+import { convertSystemToScenario, inferHostingEnvironment } from "../../study/configReview/systemToScenario.js";
+import { isThirdPartyConfigFile } from "../configFileDetection.js";
+import { listImportedConfigFindings, readImportedSystem } from "../configImport.js";
+import { booleanFlag, choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { withServiceFilterFlag } from "../flags/scenarioFlags.js";
-import { isThirdPartyConfigFile } from "../foreign.js";
-import { listImportedConfigFindings, readImportedSystem } from "../imported.js";
-import { formatCommandOutput, writeFilesAndPrint } from "../outputs/conclude.js";
-import { validateOutputPathFlag } from "../outputs/fileToWrite.js";
-import { writeFileAtomically } from "../outputs/write.js";
-import { ExitCode } from "../terminal/exit.js";
+import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
+import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "import <files..>";
 export const describe = "write the scenario that settings, manifests or plans describe, each value with its line";

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { ExitCode } from "../terminal/exit.js";
+import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "mcp";
 export const describe = "serve run, compare, plan, drill, check and import to an assistant, over stdio";

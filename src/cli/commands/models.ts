@@ -1,9 +1,9 @@
 import type { Argv } from "yargs";
-import { loadPresetCatalog } from "../../api/catalogue.js";
-import { createInputError } from "../../api/inputProblems.js";
-import { formatPresetValue, type Preset } from "../../input/presets/presets.js";
+import { createInputError } from "../../api/inputError.js";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
+import { formatPresetValue, type Preset } from "../../input/presets/catalog.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
-import { ExitCode } from "../terminal/exit.js";
+import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "models [prefix]";
 export const describe = "list the presets: value, range, grade and source, and what a platform makes of another value";

@@ -1,13 +1,13 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputProblems.js";
+import { createInputError } from "../../api/inputError.js";
 import { parseMoneyRate } from "../../input/units/money.js";
-import { parseAvailability } from "../../input/units/timeShare.js";
-import { buildNinesTable, formatNinesTable } from "../../report/nines.js";
+import { parseAvailability } from "../../input/units/timeFraction.js";
+import { buildNinesTable, formatNinesTable } from "../../report/ninesTable.js";
 import { createJsonFormatter } from "../../results/json.js";
 import { ninesResultSchema } from "../../results/nines.js";
-import { type Flags, parseQuantityFlag } from "../flags/given.js";
+import { type Flags, parseQuantityFlag } from "../flags/flagHelpers.js";
 import { detectTerminalStyle } from "../flags/outputFlags.js";
-import { ExitCode } from "../terminal/exit.js";
+import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "nines [availability]";
 export const describe = "what an availability means in time, and in money with --downtime-cost";

@@ -1,36 +1,36 @@
 import type { Argv } from "yargs";
-import { createInputError, runAllValidationsAsync } from "../../api/inputProblems.js";
-import { currentTaskPool } from "../../kernel/tasks/task.js";
+import { createInputError, runAllValidationsAsync } from "../../api/inputError.js";
+import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
 import { formatResultsCsv } from "../../report/csv.js";
-import { listReproductionFlags } from "../../report/format/groundsText.js";
-import type { TerminalStyle } from "../../report/format/layout.js";
-import { formatModelVsOutageHistory } from "../../report/history.js";
-import { formatRunResultSummary } from "../../report/run/briefText.js";
-import { formatRunResultDetails } from "../../report/run/resultText.js";
-import { withSloTextSection } from "../../report/slo.js";
-import { formatServiceStackDetails, formatServiceStackSummary } from "../../report/stack.js";
+import { listReproductionFlags } from "../../report/format/assumptionsAndProvenance.js";
+import type { TerminalStyle } from "../../report/format/textLayout.js";
+import { formatModelVsOutageHistory } from "../../report/outageHistoryText.js";
+import { formatRunResultDetails } from "../../report/run/detailsText.js";
+import { formatRunResultSummary } from "../../report/run/summaryText.js";
+import { formatServiceStackDetails, formatServiceStackSummary } from "../../report/serviceStackOutput.js";
+import { withSloTextSection } from "../../report/sloSections.js";
 import { createJsonFormatter } from "../../results/json.js";
-import { type RunResult, runResultSchema } from "../../results/result.js";
-import { meetsAllObjectives } from "../../results/rows.js";
-import { stackResultSchema } from "../../results/stack.js";
-import { evaluateDesign } from "../../study/answer.js";
+import { meetsAllObjectives } from "../../results/resultRows.js";
+import { type RunResult, runResultSchema } from "../../results/runResult.js";
+import { stackResultSchema } from "../../results/serviceStackResult.js";
+import { evaluateDesign } from "../../study/evaluateDesign.js";
 import { analyzeInputUncertainty, type PresetRangeVariants } from "../../study/inputUncertainty.js";
-import { type SolverRunOptions, withShareOfRemainingTime } from "../../study/method/ask.js";
+import { type SolverRunOptions, withShareOfRemainingTime } from "../../study/method/runOptions.js";
 import { addSloAssessment, addStackSloAssessment } from "../../study/slo/assessSlo.js";
-import { evaluateStack } from "../../study/stack/stackAnswer.js";
-import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/askFlags.js";
-import { readOutageHistoryFileFlag, withOutageComparisonFlags } from "../flags/historyFlags.js";
+import { evaluateStack } from "../../study/stack/evaluateStack.js";
+import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
+import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
+import { readOutageHistoryFileFlag, withOutageComparisonFlags } from "../flags/outageHistoryFlags.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
 import { withSloFlags } from "../flags/sloFlags.js";
-import { formatCommandOutput, writeFilesAndPrint } from "../outputs/conclude.js";
-import { validateOutputPathFlag } from "../outputs/fileToWrite.js";
-import { writeFileAtomically } from "../outputs/write.js";
-import { parseChartAndReportFlags, writeChartAndReportFiles } from "../pictures.js";
-import { loadStackOrClusterScenario } from "../question.js";
-import { ExitCode } from "../terminal/exit.js";
-import { clearProgressLine } from "../terminal/progress.js";
+import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
+import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { loadStackOrClusterScenario } from "../scenarioLoading.js";
+import { ExitCode } from "../terminal/exitCodes.js";
+import { clearProgressLine } from "../terminal/progressLine.js";
 
 export const command = "run [scenario]";
 export const scope = "stack";
@@ -79,7 +79,7 @@ export function parseCommandInputs(flags: Record<string, unknown>) {
       const history = readOutageHistoryFileFlag(flags);
       return history === undefined
         ? undefined
-        : (await import("../history.js")).prepareOutageHistoryComparison(history, flags);
+        : (await import("../outageHistoryLoading.js")).prepareOutageHistoryComparison(history, flags);
     },
   );
 }

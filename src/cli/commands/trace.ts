@@ -1,19 +1,19 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputProblems.js";
-import { findClosestMatch } from "../../input/diagnostics/nearest.js";
-import { formatSimulationTrace } from "../../report/drill/storyText.js";
+import { createInputError } from "../../api/inputError.js";
+import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import { formatSimulationTrace } from "../../report/drill/traceText.js";
 import { formatJson } from "../../results/json.js";
 import {
   listOutageOrigins,
   type SimulationEventTrace,
   traceExperimentTrial,
   traceOutage,
-} from "../../study/drill/trace.js";
-import { booleanFlag, type Flags, parseIntegerFlag, stringFlag } from "../flags/given.js";
+} from "../../study/drill/eventTrace.js";
+import { booleanFlag, type Flags, parseIntegerFlag, stringFlag } from "../flags/flagHelpers.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
-import { formatCommandOutput } from "../outputs/conclude.js";
-import { loadScenarioAndDesign } from "../question.js";
-import { ExitCode } from "../terminal/exit.js";
+import { formatCommandOutput } from "../outputs/writeFilesAndPrint.js";
+import { loadScenarioAndDesign } from "../scenarioLoading.js";
+import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "trace [scenario]";
 export const describe = "one replication as a story: status before, what happened and why, status after";

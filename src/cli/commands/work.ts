@@ -1,13 +1,17 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputProblems.js";
-import { pluralize } from "../../input/format/said.js";
-import { getBuildId } from "../../parallel/order.js";
-import { JobQueueWorker } from "../../parallel/queue/workshop.js";
-import { countAvailableCores } from "../../parallel/threads.js";
-import { type Flags, stringFlag } from "../flags/given.js";
-import { parseJobQueueFlag, parseWorkersFlag, WORKER_POOL_FLAGS } from "../flags/poolFlags.js";
-import { awaitJobQueueConnection, describeJobQueueEvent, logJobQueueStatus } from "../parallel/queueNews.js";
-import { ExitCode } from "../terminal/exit.js";
+import { createInputError } from "../../api/inputError.js";
+import { pluralize } from "../../input/format/wordingHelpers.js";
+import { JobQueueWorker } from "../../parallel/queue/queueWorker.js";
+import { getBuildId } from "../../parallel/serializedTask.js";
+import { countAvailableCores } from "../../parallel/threadExecutor.js";
+import { type Flags, stringFlag } from "../flags/flagHelpers.js";
+import { parseJobQueueFlag, parseWorkersFlag, WORKER_POOL_FLAGS } from "../flags/workerPoolFlags.js";
+import {
+  awaitJobQueueConnection,
+  describeJobQueueEvent,
+  logJobQueueStatus,
+} from "../parallel/jobQueueStatusMessages.js";
+import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "work";
 export const describe = "lend this machine's cores to the commands that name the same --queue, until stopped";

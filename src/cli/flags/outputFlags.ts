@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
 import { CHART_FILE_EXTENSIONS } from "../chartFile.js";
-import { booleanFlag, choiceFlag, stringFlag } from "./given.js";
+import { booleanFlag, choiceFlag, stringFlag } from "./flagHelpers.js";
 
 /** Adds the flags that select the output formats. */
 export const withOutputFlags = <T>(yargs: Argv<T>, charts: readonly string[]): Argv<T> =>

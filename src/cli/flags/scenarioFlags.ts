@@ -1,18 +1,18 @@
 import type { Argv } from "yargs";
 import type { z } from "zod";
-import { createInputError, runAllValidations } from "../../api/inputProblems.js";
+import { createInputError, runAllValidations } from "../../api/inputError.js";
 import { listArchitectureNames } from "../../architectures/registry.js";
-import { quoteValue } from "../../input/diagnostics/problem.js";
-import { getAcceptedInputShapes } from "../../input/document/forms.js";
-import { foldSpelling } from "../../input/document/keys.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
+import { foldSpelling } from "../../input/document/foldSpelling.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { OBJECTIVE_FLAG_HELP } from "../../objectives/registry.js";
 import { PLATFORM_REGISTRY } from "../../platforms/registry.js";
-import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/written.js";
-import { MAX_HORIZON_SECONDS } from "../../scenario/checks.js";
-import type { ScenarioOverrides } from "../../scenario/overrides.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/inputSchemas.js";
+import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { scenarioSchema } from "../../scenario/schema.js";
-import { type Flags, parseSettingOverridesFlag, stringFlag } from "./given.js";
+import { MAX_HORIZON_SECONDS } from "../../scenario/semanticChecks.js";
+import { type Flags, parseSettingOverridesFlag, stringFlag } from "./flagHelpers.js";
 import { readSloFlags } from "./sloFlags.js";
 
 /** The flags that objectives define for themselves: the field `rtoFrom` becomes `--rto-from`. */

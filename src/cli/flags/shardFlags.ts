@@ -1,7 +1,7 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputProblems.js";
-import { quoteValue } from "../../input/diagnostics/problem.js";
-import { stringFlag } from "./given.js";
+import { createInputError } from "../../api/inputError.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { stringFlag } from "./flagHelpers.js";
 
 export const withShardFlags = <T>(yargs: Argv<T>): Argv<T> =>
   yargs.options({

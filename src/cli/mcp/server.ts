@@ -5,8 +5,8 @@ import { text } from "node:stream/consumers";
 import { type CallToolResult, McpServer, type ServerContext } from "@modelcontextprotocol/server";
 import { serveStdio } from "@modelcontextprotocol/server/stdio";
 import { z } from "zod";
-import { listRepeatedFlagValues } from "../flags/given.js";
-import { ExitCode } from "../terminal/exit.js";
+import { listRepeatedFlagValues } from "../flags/flagHelpers.js";
+import { ExitCode } from "../terminal/exitCodes.js";
 import { readPackageVersion } from "../version.js";
 import { MCP_TOOLS, type McpTool } from "./tools.js";
 

@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { estimateSchema } from "../../kernel/statistics/schemas.js";
+import { checkResultSchema } from "../../results/checkResult.js";
 import { comparisonResultSchema } from "../../results/comparison.js";
-import { productionForecastSchema } from "../../results/forecast.js";
-import { planResultSchema } from "../../results/plan.js";
-import { checkResultSchema } from "../../results/problems.js";
-import { runResultSchema } from "../../results/result.js";
-import { importResultSchema } from "../../results/review.js";
+import { importResultSchema } from "../../results/configReview.js";
+import { planResultSchema } from "../../results/planResultSchema.js";
+import { productionForecastSchema } from "../../results/productionForecast.js";
+import { runResultSchema } from "../../results/runResult.js";
 import { getScenarioFlagHelp } from "../flags/scenarioFlags.js";
 import { SLO_FLAG_HELP } from "../flags/sloFlags.js";
 

@@ -1,12 +1,12 @@
 import { countAtMost } from "../../kernel/math/bisection.js";
-import { expm1, log, log1p } from "../../kernel/math/maths.js";
-import { defineReplayableFactory } from "../../kernel/tasks/recipes.js";
+import { expm1, log, log1p } from "../../kernel/math/deterministicMath.js";
+import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
 import {
   type HeartbeatCountDistribution,
   INFINITE_HEARTBEAT_COUNT,
   type TimeToNthHeartbeatDistribution,
   timeToNthHeartbeatDistribution,
-} from "./beats.js";
+} from "./heartbeatCountDistribution.js";
 
 export interface HeartbeatLossSetting {
   /** The independent probability that a heartbeat is lost, in [0, 1). */

@@ -1,5 +1,5 @@
-import { exp, log1p } from "../../kernel/math/maths.js";
-import { inverseLnNormalSurvival } from "../../kernel/math/special/distributions.js";
+import { exp, log1p } from "../../kernel/math/deterministicMath.js";
+import { inverseLnNormalSurvival } from "../../kernel/math/special/distributionFunctions.js";
 
 /**
  * The interval distribution that a phi accrual detector assumes (Hayashibara, Défago, Yared, Katayama, SRDS 2004). The

@@ -1,11 +1,7 @@
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { defineReplayableFactory } from "../../kernel/tasks/recipes.js";
-import {
-  type HeartbeatCountDistribution,
-  type TimeToNthHeartbeatDistribution,
-  timeToNthHeartbeatDistribution,
-} from "./beats.js";
-import { detectionTimeGivenMissedBeats } from "./crashUnderLoss.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
+import { detectionTimeGivenMissedBeats } from "./crashDetectionUnderLoss.js";
+import { discretePhaseType, quasiStationaryProbabilities } from "./discretePhaseType.js";
 import { beatsUntilSuspicion, missedBeatStreakProbabilities } from "./falseSuspicion.js";
 import {
   buildMissedBeatMarkovChain,
@@ -17,7 +13,11 @@ import {
   heartbeatTransitionMatrices,
   multiplyMatrix2x2ByVector,
 } from "./gilbertElliott.js";
-import { discretePhaseType, quasiStationaryProbabilities } from "./phaseBeats.js";
+import {
+  type HeartbeatCountDistribution,
+  type TimeToNthHeartbeatDistribution,
+  timeToNthHeartbeatDistribution,
+} from "./heartbeatCountDistribution.js";
 
 /**
  * The timing of a live node whose heartbeats get lost: it is monitored, suspected, heard again, and so on. Also gives

@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/law.js";
-import { distributionSchema, timeToFailureSchema } from "../../input/distributions/lawNotation.js";
-import { strictObjectSchema } from "../../input/document/fields.js";
-import { defineScenarioSection } from "../section.js";
+import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema, timeToFailureSchema } from "../../input/distributions/notationSchema.js";
+import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 import type { DisruptionSpec } from "./disruptionSpec.js";
 
 const schema = strictObjectSchema({

@@ -1,5 +1,5 @@
-import type { Distribution } from "../../kernel/distributions/law.js";
-import type { DowntimePhase } from "../vocabulary.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { DowntimePhase } from "../nodeRolesAndEventKinds.js";
 import type { DisruptionClass } from "./disruptionClass.js";
 
 /**

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/law.js";
-import { distributionSchema, timeToFailureSchema } from "../../input/distributions/lawNotation.js";
-import { fractionSchema, strictObjectSchema } from "../../input/document/fields.js";
-import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../section.js";
-import type { DowntimePhase } from "../vocabulary.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema, timeToFailureSchema } from "../../input/distributions/notationSchema.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import type { DowntimePhase } from "../nodeRolesAndEventKinds.js";
+import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
 import type { DisruptionClass } from "./disruptionClass.js";
 import type { DisruptionSpec } from "./disruptionSpec.js";
 

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { buildDistribution } from "../../input/distributions/law.js";
-import { distributionSchema } from "../../input/distributions/lawNotation.js";
-import { fractionSchema, ratioSchema, strictObjectSchema } from "../../input/document/fields.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { defineScenarioSection } from "../section.js";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { fractionSchema, ratioSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 
 /** How idle spares fail, and how their undetected failures are found. */
 export interface StandbyFailureSpec {

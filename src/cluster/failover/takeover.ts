@@ -1,9 +1,9 @@
-import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/part.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/modelMechanism.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import type { NodeId } from "../ids.js";
-import { assignSlotToNode, setNodeRole, unassignNodeSlot } from "../node/nodes.js";
-import { NodeRole } from "../vocabulary.js";
+import { assignSlotToNode, setNodeRole, unassignNodeSlot } from "../node/nodeStates.js";
+import { NodeRole } from "../nodeRolesAndEventKinds.js";
 
 const { IDLE, TAKING_OVER, MANUAL } = NodeRole;
 

@@ -1,13 +1,13 @@
 import { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildDistribution } from "../../input/distributions/law.js";
-import { distributionSchema } from "../../input/distributions/lawNotation.js";
-import { dataRateSchema, dataSizeSchema, strictObjectSchema } from "../../input/document/fields.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { dataRateSchema, dataSizeSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
-import { defineScenarioSection } from "../section.js";
-import { type ArchitectureTraits, servesFromAllSites } from "../traits.js";
+import { type ArchitectureTraits, servesFromAllSites } from "../architectureTraits.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 
 /** What a stateful service waits for before it serves again: access to its data, and the replay of its log. */
 export interface VolumeFailoverSpec {

@@ -1,12 +1,12 @@
-import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/part.js";
+import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/modelMechanism.js";
 import { deterministic } from "../../kernel/distributions/deterministic.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
-import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import type { GilbertElliottLink } from "../detectors/gilbertElliott.js";
 import type { NodeId } from "../ids.js";
-import { NodeRole } from "../vocabulary.js";
-import type { DrillHeartbeatConfig } from "./strike.js";
+import { NodeRole } from "../nodeRolesAndEventKinds.js";
+import type { DrillHeartbeatConfig } from "./injectedFault.js";
 
 interface Heartbeats extends ClusterMechanismContext {
   readonly timing: DrillHeartbeatConfig;

@@ -1,4 +1,4 @@
-import type { Distribution } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 
 /** How a group makes sure that a lost node is off before it takes over that node's work. */
 export interface FencingSpec {

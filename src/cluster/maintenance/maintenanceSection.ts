@@ -1,15 +1,15 @@
 import { z } from "zod";
-import { findClosestMatch } from "../../input/diagnostics/nearest.js";
-import type { FieldPathSegment, ValidationFinding } from "../../input/diagnostics/problem.js";
-import { quoteValue } from "../../input/diagnostics/problem.js";
-import { buildDistribution } from "../../input/distributions/law.js";
-import { distributionSchema, positiveDistributionSchema } from "../../input/distributions/lawNotation.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/fields.js";
+import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import type { FieldPathSegment, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema, positiveDistributionSchema } from "../../input/distributions/notationSchema.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
 import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
-import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../section.js";
+import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../scenarioSection.js";
+import { hasRollingMaintenance, type MaintenanceSpecFields } from "./componentReplacements.js";
 import type { MaintenanceSpec } from "./maintenanceSpec.js";
-import { hasRollingMaintenance, type MaintenanceSpecFields } from "./partReplacements.js";
 
 const KINDS = ["patching", "upgrade", "keyRenewal", "failoverTest", "replacement", "standstill"] as const;
 

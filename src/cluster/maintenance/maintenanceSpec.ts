@@ -1,4 +1,4 @@
-import type { Distribution } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { NodeFaultId } from "../ids.js";
 
 /** Planned work that takes nodes down one after another, or a few at a time. */

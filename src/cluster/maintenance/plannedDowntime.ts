@@ -1,8 +1,8 @@
-import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/part.js";
-import type { ClusterMechanismContext } from "../clusterPart.js";
+import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanismContext } from "../clusterMechanism.js";
 import type { NodeFaultId, NodeId, WorkSlotId } from "../ids.js";
-import { DOWNTIME_PHASES, NodeRole } from "../vocabulary.js";
-import { servedSlotsMeetDemand } from "../work/service.js";
+import { DOWNTIME_PHASES, NodeRole } from "../nodeRolesAndEventKinds.js";
+import { servedSlotsMeetDemand } from "../service/serviceLevel.js";
 import type { NodeMaintenancePlan } from "./maintenanceSpec.js";
 
 const { ACTIVE, IDLE, TAKING_OVER } = NodeRole;

@@ -1,8 +1,8 @@
-import { getStateFieldView, type WorldStateLayout } from "../../kernel/world.js";
+import { getStateFieldView, type WorldStateLayout } from "../../kernel/worldStateLayout.js";
 import { VotequorumWorld } from "../quorum/corosync/votequorumWorld.js";
-import { createDynamicQuorumState, type DynamicQuorumState } from "../quorum/dynamic/dynamicWorld.js";
-import { createPlatformPartitionState, type PlatformPartitionState } from "./isolation/isolationState.js";
-import type { CompiledMembership } from "./membership.js";
+import { createDynamicQuorumState, type DynamicQuorumState } from "../quorum/dynamic/dynamicQuorumState.js";
+import type { CompiledMembership } from "./compiledMembership.js";
+import { createPlatformPartitionState, type PlatformPartitionState } from "./platformPartitions/partitionState.js";
 
 /** The connectivity and quorum state of a cluster, as views into the world's cells. */
 export class MembershipWorld {

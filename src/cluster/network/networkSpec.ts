@@ -1,4 +1,4 @@
-import type { Distribution } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { GilbertElliottLink } from "../detectors/gilbertElliott.js";
 import type { PartitionKind, PartitionSides } from "./partitions.js";
 

@@ -1,9 +1,9 @@
-import type { RandomSubsetChooser } from "../../kernel/assembly/part.js";
-import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import type { RandomSubsetChooser } from "../../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import type { NodeId } from "../ids.js";
-import { NodeRole } from "../vocabulary.js";
-import { type CommonCauseShock, defineCommonCauseFaults } from "./shocks.js";
-import { orderNodesForSimultaneousFailure } from "./strikingOrder.js";
+import { NodeRole } from "../nodeRolesAndEventKinds.js";
+import { type CommonCauseShock, defineCommonCauseFaults } from "./commonCauseShocks.js";
+import { orderNodesForSimultaneousFailure } from "./simultaneousFailureOrder.js";
 
 const { IDLE } = NodeRole;
 

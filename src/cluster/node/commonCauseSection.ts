@@ -1,11 +1,11 @@
 import { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildLifetimeDistribution } from "../../input/distributions/law.js";
-import { distributionSchema, timeToFailureSchema } from "../../input/distributions/lawNotation.js";
-import { fractionSchema, strictObjectSchema } from "../../input/document/fields.js";
-import type { PresetDefaultsTracker } from "../../input/presets/defaults.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { defineScenarioSection } from "../section.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema, timeToFailureSchema } from "../../input/distributions/notationSchema.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 import type { RepairSpec } from "./repairSpec.js";
 
 /** A shock that takes down all working nodes at once, or some of them. */

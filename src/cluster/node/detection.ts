@@ -1,8 +1,8 @@
-import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/part.js";
-import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import type { NodeFaultId, NodeId } from "../ids.js";
-import { NodeRole, ObserverEventKind } from "../vocabulary.js";
-import { setNodeRole } from "./nodes.js";
+import { NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
+import { setNodeRole } from "./nodeStates.js";
 
 interface Detection extends ClusterMechanismContext {
   readonly detect: ActivityHandle;

@@ -1,12 +1,12 @@
-import type { ActivityHandle } from "../../kernel/assembly/part.js";
+import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
 import { range, sum } from "../../kernel/collections.js";
-import type { FailableComponentGroup } from "../../kernel/model.js";
-import type { CompiledCluster } from "../cluster.js";
-import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import type { FailableComponentGroup } from "../../kernel/stochasticModel.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
+import type { CompiledCluster } from "../compiledCluster.js";
 import type { ComponentId, NodeFaultId, NodeId } from "../ids.js";
-import { NODE_ROLE_COUNT, NodeRole, ObserverEventKind } from "../vocabulary.js";
-import { listComponentRngStreamNames } from "./nodeParts.js";
-import { getNodeAgingRate, initializeNodes, setNodeRole } from "./nodes.js";
+import { NODE_ROLE_COUNT, NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
+import { listComponentRngStreamNames } from "./nodeComponents.js";
+import { getNodeAgingRate, initializeNodes, setNodeRole } from "./nodeStates.js";
 
 const { IDLE, LATENT, LOST } = NodeRole;
 

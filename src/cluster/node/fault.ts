@@ -1,9 +1,14 @@
-import { sumDistributions } from "../../kernel/distributions/composite/sum.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
+import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { ClusterConfig } from "../clusterConfig.js";
+import type {
+  FailoverTimingVariant,
+  FailureModeSpec,
+  PlatformTimingByNodeLossKind,
+  TakeoverSpec,
+} from "../clusterSpec.js";
 import type { DisruptionClass } from "../disruption/disruptionClass.js";
 import type { NodeFaultId } from "../ids.js";
-import type { ClusterConfig } from "../plant.js";
-import type { FailoverTimingVariant, FailureModeSpec, PlatformTimingByNodeLossKind, TakeoverSpec } from "../spec.js";
 import type { RestartAttemptSpec } from "./repairSpec.js";
 
 /** A way for a node to fail, as declared by the mechanism that causes it. */

@@ -1,6 +1,6 @@
-import type { ClusterMechanism } from "../clusterPart.js";
+import type { ClusterMechanism } from "../clusterMechanism.js";
 import type { NodeFaultId, NodeId } from "../ids.js";
-import { getNodeAgingRate } from "./nodes.js";
+import { getNodeAgingRate } from "./nodeStates.js";
 
 /** Recurring failures: a repaired component may fail again soon, repeatedly. */
 export const flappingMechanism: ClusterMechanism = {

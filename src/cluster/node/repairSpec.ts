@@ -1,4 +1,4 @@
-import type { Distribution } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 
 /** How long a repair takes, and who does it. */
 export interface RepairSpec {

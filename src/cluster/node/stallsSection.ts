@@ -1,14 +1,14 @@
 import { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/law.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import {
   distributionSchema,
   positiveDistributionSchema,
   timeToFailureSchema,
-} from "../../input/distributions/lawNotation.js";
-import { strictObjectSchema } from "../../input/document/fields.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { defineScenarioSection } from "../section.js";
+} from "../../input/distributions/notationSchema.js";
+import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 
 const KINDS = ["freeze", "partition", "linkDown", "diskSlow"] as const;
 

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/fields.js";
-import { hasRollingMaintenance, type MaintenanceSpecFields } from "../maintenance/partReplacements.js";
-import { defineScenarioSection } from "../section.js";
-import { countZones, type RawFailureDomain } from "../site/sitesSection.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { countZones, type RawFailureDomain } from "../failureDomains/sitesSection.js";
+import { hasRollingMaintenance, type MaintenanceSpecFields } from "../maintenance/componentReplacements.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 
 /** The pods that a scheduler places on nodes with room for several. */
 export interface PodsSpec {

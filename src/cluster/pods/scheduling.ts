@@ -1,8 +1,8 @@
-import { chooseUniformly } from "../../kernel/assembly/part.js";
+import { chooseUniformly } from "../../kernel/assembly/modelMechanism.js";
 import type { NodeId, WorkSlotId } from "../ids.js";
-import { scoreFailedComponents } from "../node/nodes.js";
-import { NodeRole } from "../vocabulary.js";
-import type { PodsMechanismContext } from "./places.js";
+import { scoreFailedComponents } from "../node/nodeStates.js";
+import { NodeRole } from "../nodeRolesAndEventKinds.js";
+import type { PodsMechanismContext } from "./podPlacement.js";
 
 const { ACTIVE, IDLE } = NodeRole;
 

@@ -1,4 +1,4 @@
-import { regularizedBeta } from "../../kernel/math/special/distributions.js";
+import { regularizedBeta } from "../../kernel/math/special/distributionFunctions.js";
 
 /** Returns the smallest majority of n equal votes, ⌊n/2⌋ + 1. */
 export function majoritySize(votes: number): number {

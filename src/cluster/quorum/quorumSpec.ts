@@ -1,6 +1,6 @@
-import type { Distribution } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { NetworkElementFailureSpec } from "../network/networkSpec.js";
-import type { CorosyncConfQuorumSettings, QdeviceSettings } from "./corosync/votequorumRules.js";
+import type { CorosyncConfQuorumSettings, QdeviceSettings } from "./corosync/votequorumSettings.js";
 
 /** Which nodes may serve when not all of them can reach each other. */
 export interface QuorumSpec {

@@ -1,12 +1,12 @@
 import type { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildDistribution } from "../../input/distributions/law.js";
-import { distributionSchema } from "../../input/distributions/lawNotation.js";
-import { fractionSchema, strictObjectSchema } from "../../input/document/fields.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { defineScenarioSection, type ScenarioWarning } from "../section.js";
-import { flattenFailureDomains, type RawFailureDomain } from "../site/sitesSection.js";
-import type { FailureDomainList } from "../site/sitesSpec.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { flattenFailureDomains, type RawFailureDomain } from "../failureDomains/sitesSection.js";
+import type { FailureDomainList } from "../failureDomains/sitesSpec.js";
+import { defineScenarioSection, type ScenarioWarning } from "../scenarioSection.js";
 
 /** Failed nodes are replaced by launching new ones instead of being repaired. */
 export interface NodeAutoReplacementSpec {

@@ -1,13 +1,13 @@
 import { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildDistribution } from "../../input/distributions/law.js";
-import { distributionSchema } from "../../input/distributions/lawNotation.js";
-import { durationSchema, fractionSchema, strictObjectSchema } from "../../input/document/fields.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { durationSchema, fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { minBy } from "../../kernel/collections.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { defineScenarioSection } from "../section.js";
-import { checkFailureDomainExists, listFailureDomainNames } from "../site/sitesSection.js";
-import { domainHoldsAllData, type FailureDomainList, listEnclosingDomains } from "../site/sitesSpec.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { checkFailureDomainExists, listFailureDomainNames } from "../failureDomains/sitesSection.js";
+import { domainHoldsAllData, type FailureDomainList, listEnclosingDomains } from "../failureDomains/sitesSpec.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 
 /** The schedule of periodic copies. The newest complete copy is between `takes` and `takes + every` old. */
 interface CopySchedule {

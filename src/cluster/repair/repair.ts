@@ -1,10 +1,10 @@
-import type { ActivityHandle } from "../../kernel/assembly/part.js";
-import type { CompiledCluster } from "../cluster.js";
-import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
+import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
+import type { CompiledCluster } from "../compiledCluster.js";
 import type { NodeId } from "../ids.js";
 import { repairWaitsForWorkingHours } from "../node/fault.js";
-import { NodeRole } from "../vocabulary.js";
-import { takeFifoSequenceNumber } from "../work/work.js";
+import { NodeRole } from "../nodeRolesAndEventKinds.js";
+import { takeFifoSequenceNumber } from "../service/workSlotStates.js";
 
 /** The repair crews and the nodes that wait for them. */
 interface Repair extends ClusterMechanismContext {

@@ -1,10 +1,10 @@
-import type { ActivityHandle } from "../../kernel/assembly/part.js";
-import type { ClusterMechanism, ClusterMechanismContext } from "../clusterPart.js";
-import { IncidentImpact } from "../disruption/impact.js";
+import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
+import { IncidentImpact } from "../disruption/incidentImpact.js";
+import { type FailureDomainSpec, isNodeInDomain, listTopLevelDomains } from "../failureDomains/sitesSpec.js";
 import type { DowntimeOriginId, NodeId } from "../ids.js";
-import { type FailureDomainSpec, isNodeInDomain, listTopLevelDomains } from "../site/sitesSpec.js";
-import { DOWNTIME_PHASES, NodeRole } from "../vocabulary.js";
-import { haltService, recordDataLoss, resumeService } from "../work/work.js";
+import { DOWNTIME_PHASES, NodeRole } from "../nodeRolesAndEventKinds.js";
+import { haltService, recordDataLoss, resumeService } from "../service/workSlotStates.js";
 import type { DataReplicationSpec } from "./replicationSection.js";
 
 const STORAGE = DOWNTIME_PHASES.indexOf("storage");

@@ -1,9 +1,9 @@
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import type { DistributionNotation } from "../../input/distributions/lawNotation.js";
-import type { SectionValidationContext } from "../section.js";
-import { countNodesInDomain, type RawFailureDomain } from "../site/sitesSection.js";
-import { isMultiSiteArchitecture, servesFromAllSites, supportsDataReplicas } from "../traits.js";
-import { checkReplicationLink, tcpThroughput } from "./line.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import type { DistributionNotation } from "../../input/distributions/notationSchema.js";
+import { isMultiSiteArchitecture, servesFromAllSites, supportsDataReplicas } from "../architectureTraits.js";
+import { countNodesInDomain, type RawFailureDomain } from "../failureDomains/sitesSection.js";
+import type { SectionValidationContext } from "../scenarioSection.js";
+import { checkReplicationLink, tcpThroughput } from "./replicationLink.js";
 import { isAsyncReplication, type RawDataReplication } from "./replicationSchema.js";
 
 /** The scenario fields that the replication checks read. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { distributionSchema } from "../../input/distributions/lawNotation.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
 import {
   dataRateSchema,
   dataSizeSchema,
@@ -7,8 +7,8 @@ import {
   durationSchema,
   fractionSchema,
   strictObjectSchema,
-} from "../../input/document/fields.js";
-import { replicationLinkSchema } from "./line.js";
+} from "../../input/document/fieldSchemas.js";
+import { replicationLinkSchema } from "./replicationLink.js";
 
 const MODES = ["sync", "semi-sync", "async", "drbd-a", "drbd-b", "drbd-c"] as const;
 

@@ -1,14 +1,19 @@
-import { buildDistribution } from "../../input/distributions/law.js";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { exp } from "../../kernel/math/maths.js";
-import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../section.js";
-import { isMultiSiteArchitecture, servesFromAllSites } from "../traits.js";
-import { replicaLagWithLinkOutages } from "./copyAge.js";
-import { FIBER_SECONDS_PER_METER, type ReplicationLinkSpec, resolveReplicationLink, tcpThroughput } from "./line.js";
+import { exp } from "../../kernel/math/deterministicMath.js";
+import { isMultiSiteArchitecture, servesFromAllSites } from "../architectureTraits.js";
+import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
+import { replicaLagWithLinkOutages } from "./replicaLag.js";
 import { type DataReplicationValidationInput, validateDataReplicationSection } from "./replicationChecks.js";
+import {
+  FIBER_SECONDS_PER_METER,
+  type ReplicationLinkSpec,
+  resolveReplicationLink,
+  tcpThroughput,
+} from "./replicationLink.js";
 import {
   isAsyncReplication,
   promotesStaleStandby,

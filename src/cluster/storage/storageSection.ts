@@ -1,17 +1,17 @@
 import { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/law.js";
-import { distributionSchema, timeToFailureSchema } from "../../input/distributions/lawNotation.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema, timeToFailureSchema } from "../../input/distributions/notationSchema.js";
 import {
   fractionSchema,
   positiveIntegerSchema,
   repairCrewCountSchema,
   strictObjectSchema,
-} from "../../input/document/fields.js";
-import type { PresetDefaultsTracker } from "../../input/presets/defaults.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { defineScenarioSection } from "../section.js";
-import { checkFailureDomainExists, listFailureDomainNames } from "../site/sitesSection.js";
+} from "../../input/document/fieldSchemas.js";
+import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { checkFailureDomainExists, listFailureDomainNames } from "../failureDomains/sitesSection.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 
 /** The storage that holds the data shared by all nodes. */
 export interface SharedStorageSpec {

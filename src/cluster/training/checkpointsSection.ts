@@ -1,12 +1,12 @@
 import { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildDistribution } from "../../input/distributions/law.js";
-import { distributionSchema } from "../../input/distributions/lawNotation.js";
-import { durationSchema, strictObjectSchema } from "../../input/document/fields.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { durationSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { defineScenarioSection } from "../section.js";
-import { runsSingleJob } from "../traits.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { runsSingleJob } from "../architectureTraits.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 
 /** How a multi-node job saves its work and restarts. Times are in seconds. */
 export interface JobCheckpointSpec {

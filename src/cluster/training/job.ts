@@ -1,8 +1,8 @@
-import type { ClusterMechanism } from "../clusterPart.js";
+import type { ClusterMechanism } from "../clusterMechanism.js";
 import type { DowntimeOriginId } from "../ids.js";
-import { DOWNTIME_PHASES } from "../vocabulary.js";
-import { isServiceDown } from "../work/service.js";
-import { recordDataLoss } from "../work/work.js";
+import { DOWNTIME_PHASES } from "../nodeRolesAndEventKinds.js";
+import { isServiceDown } from "../service/serviceLevel.js";
+import { recordDataLoss } from "../service/workSlotStates.js";
 
 /** The states of the job: running, halted until all slots are available, and restarting. */
 const RUNNING = 0;
@@ -14,7 +14,7 @@ const RESTART = DOWNTIME_PHASES.indexOf("restart");
 /**
  * A job that all slots run together. It stops when any slot is lost or the work is halted. Once everything is available
  * it restarts, and restarts again if something fails meanwhile. Checkpoints are not simulated here: they are computed
- * from how long the job ran (`study/work/`).
+ * from how long the job ran (`study/workload/`).
  */
 export const trainingJobMechanism: ClusterMechanism = {
   name: "job",

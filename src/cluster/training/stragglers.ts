@@ -1,7 +1,7 @@
 import { immediate } from "../../kernel/distributions/immediate.js";
-import type { ClusterMechanism } from "../clusterPart.js";
+import type { ClusterMechanism } from "../clusterMechanism.js";
 import type { NodeId } from "../ids.js";
-import { NodeRole } from "../vocabulary.js";
+import { NodeRole } from "../nodeRolesAndEventKinds.js";
 
 /**
  * Nodes that slow down without failing. The whole job waits for them until they are found and removed as if they had

@@ -1,11 +1,11 @@
 import type { z } from "zod";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/law.js";
-import { distributionSchema, timeToFailureSchema } from "../../input/distributions/lawNotation.js";
-import { ratioSchema, strictObjectSchema } from "../../input/document/fields.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { defineScenarioSection } from "../section.js";
-import { runsSingleJob } from "../traits.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema, timeToFailureSchema } from "../../input/distributions/notationSchema.js";
+import { ratioSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { runsSingleJob } from "../architectureTraits.js";
+import { defineScenarioSection } from "../scenarioSection.js";
 
 /** Nodes that keep working more slowly, and hold up all the others. */
 export interface StragglersSpec {

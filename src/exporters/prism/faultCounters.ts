@@ -1,6 +1,6 @@
+import type { ClusterConfig } from "../../cluster/clusterConfig.js";
 import type { CompiledNodeFault as ClusterFault } from "../../cluster/node/fault.js";
-import type { ClusterConfig } from "../../cluster/plant.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 
 /** The properties of a fault that the counter model uses. The failover time is the cluster's. */
 type Fault = Pick<ClusterFault, "name" | "detection" | "repair" | "needsCrew" | "inPlace">;

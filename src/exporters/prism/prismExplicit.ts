@@ -1,6 +1,6 @@
 import { HOUR } from "../../input/units/time.js";
-import { SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/model.js";
-import { getRewardVector, type MarkovChain, rewardIncreaseRates } from "../../solvers/markov/stateSpace/chain.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { getRewardVector, type MarkovChain, rewardIncreaseRates } from "../../solvers/markov/stateSpace/markovChain.js";
 
 /** One file of a PRISM explicit model: its file name suffix and its content. */
 export interface PrismExplicitFile {

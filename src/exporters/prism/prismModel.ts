@@ -1,21 +1,21 @@
-import type { MembershipConfig } from "../../cluster/membership/membershipPlan.js";
-import type { ClusterConfig } from "../../cluster/plant.js";
+import type { ClusterConfig } from "../../cluster/clusterConfig.js";
+import type { MembershipConfig } from "../../cluster/membership/membershipConfig.js";
 import { HOUR } from "../../input/units/time.js";
+import { listPrismExportBlockers } from "./exportBlockers.js";
+import { listPrismFaultCounterSpecs, type PrismFaultCounterSpec } from "./faultCounters.js";
 import {
   buildPrismCounterModel,
   getPrismCounterBoundName,
   type PrismCounterModel,
   type PrismGuardedCommand,
-} from "./commands.js";
-import { listPrismFaultCounterSpecs, type PrismFaultCounterSpec } from "./faultCounters.js";
-import { listPrismExportBlockers } from "./obstacles.js";
+} from "./guardedCommands.js";
 import { formatPrismQuorumModel } from "./quorumModel.js";
 import {
   formatPrismConstants,
   formatPrismServedDemandFormula,
   listPrismRateConstants,
   type PrismRateConstant,
-} from "./rates.js";
+} from "./rateConstants.js";
 
 /** A model in the PRISM language with its properties, or the reasons why the cluster cannot be exported. */
 export type PrismExport =

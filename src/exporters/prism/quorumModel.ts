@@ -1,9 +1,9 @@
-import type { MembershipConfig } from "../../cluster/membership/membershipPlan.js";
-import type { ClusterConfig } from "../../cluster/plant.js";
-import { buildPrismVotingLayout, type PrismVotingLayout } from "./ballot.js";
-import { isNonzeroRate, listPrismComponentCounters, type PrismComponentCounter } from "./countedThings.js";
-import { formatPrismRateConstant, type PrismRateConstant } from "./rates.js";
-import { buildPrismQuorumFormulas, derivePostEventPrismFormulas, type PrismFormula } from "./voteFormulas.js";
+import type { ClusterConfig } from "../../cluster/clusterConfig.js";
+import type { MembershipConfig } from "../../cluster/membership/membershipConfig.js";
+import { isNonzeroRate, listPrismComponentCounters, type PrismComponentCounter } from "./countedComponents.js";
+import { buildPrismQuorumFormulas, derivePostEventPrismFormulas, type PrismFormula } from "./quorumFormulas.js";
+import { formatPrismRateConstant, type PrismRateConstant } from "./rateConstants.js";
+import { buildPrismVotingLayout, type PrismVotingLayout } from "./votingLayout.js";
 
 /** An event that may start an outage, with the formulas evaluated in the state after it. */
 interface OutageEvent {

@@ -3,12 +3,16 @@ import {
   type LocatedConfigEntry,
   type SourceLocation,
   UnparsableFileError,
-} from "../../input/source/source.js";
-import { firstExistingConfigNode, parseYamlConfigDocuments, type YamlConfigNode } from "../../input/source/tree.js";
-import { type ContainerImageTraits, classifyContainerImage } from "../description/images.js";
-import type { ImportDiagnostics } from "../description/notes.js";
-import { extractLeadingIdentifier, formatDistinctNames, groupByKey } from "../description/replicas.js";
-import { createAssumedValue, type ImportedValue } from "../description/service.js";
+} from "../../input/configFiles/configFileText.js";
+import {
+  firstExistingConfigNode,
+  parseYamlConfigDocuments,
+  type YamlConfigNode,
+} from "../../input/configFiles/yamlConfigTree.js";
+import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import { createAssumedValue, type ImportedValue } from "../shared/importedService.js";
+import { extractLeadingIdentifier, formatDistinctNames, groupByKey } from "../shared/replicaPlacement.js";
 
 /** An entry under `services:` in a Compose file. */
 export interface ComposeContainer {

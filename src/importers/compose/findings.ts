@@ -1,9 +1,9 @@
-import { flattenAndDropFalsy } from "../../input/format/said.js";
-import { firstExistingConfigNode } from "../../input/source/tree.js";
-import { type ConfigFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../description/service.js";
-import { checkVoterCount } from "../description/voters.js";
+import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { type ConfigFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../shared/importedService.js";
+import { checkVoterCount } from "../shared/quorumService.js";
+import type { ComposeReplicaGroup } from "./containerGroups.js";
 import { type ComposeContainer, expandComposeVariableDefaults } from "./containers.js";
-import type { ComposeReplicaGroup } from "./teams.js";
 
 type MaybeFinding = ConfigFinding | false | undefined;
 

@@ -1,9 +1,9 @@
-import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../input/units/duration.js";
-import { formatFirstFewNames } from "../description/lists.js";
-import type { ConfigFinding } from "../description/service.js";
-import { CLIENT_SETTINGS_FIELD_PATH } from "./check.js";
-import { type HaproxyPool, redispatchesOnFailure } from "./pool.js";
+import type { ConfigFinding } from "../shared/importedService.js";
+import { formatFirstFewNames } from "../shared/listHelpers.js";
+import { CLIENT_SETTINGS_FIELD_PATH } from "./healthCheck.js";
+import { type HaproxyPool, redispatchesOnFailure } from "./serverPool.js";
 
 /** An `inter` of 60 (ms) or less was probably meant in seconds. */
 const MEANT_AS_SECONDS = 0.06;

@@ -1,10 +1,10 @@
-import { flattenAndDropFalsy } from "../../input/format/said.js";
-import type { ConfigFileDirective } from "../../input/source/block.js";
+import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../input/units/duration.js";
-import { detectSharedHosts } from "../description/hosts.js";
-import { formatFirstFewNames, groupByMatch, withoutFindingImpact } from "../description/lists.js";
-import type { ImportDiagnostics } from "../description/notes.js";
-import type { ConfigFinding, ImportedService } from "../description/service.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
+import { formatFirstFewNames, groupByMatch, withoutFindingImpact } from "../shared/listHelpers.js";
+import { detectSharedHosts } from "../shared/sharedHosts.js";
 
 const listRealServers = (virtual: ConfigFileDirective): ConfigFileDirective[] =>
   virtual.findAll("real_server").filter((block) => block.get("weight")?.text !== "0");

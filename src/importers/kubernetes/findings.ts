@@ -1,21 +1,21 @@
-import { flattenAndDropFalsy, pluralize } from "../../input/format/said.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import type {
+  ConfigFinding,
+  FindingImpactSpec,
+  ImportedService,
+  ImportedServicePatch,
+} from "../shared/importedService.js";
+import { checkVoterCount } from "../shared/quorumService.js";
 import {
   assignZonesRoundRobin,
   buildZoneFailureDomains,
   checkAllNodesInOneZone,
   extractLeadingIdentifier,
   singleReplicaFinding,
-} from "../description/replicas.js";
-import type {
-  ConfigFinding,
-  FindingImpactSpec,
-  ImportedService,
-  ImportedServicePatch,
-} from "../description/service.js";
-import { checkVoterCount } from "../description/voters.js";
+} from "../shared/replicaPlacement.js";
 import { HOSTNAME_LABEL_KEY, ZONE_LABEL_KEYS } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
-import { findSelectorMissingOwnPods } from "./rules.js";
+import { findSelectorMissingOwnPods } from "./schedulingRules.js";
 import type { KubernetesWorkload } from "./workloads.js";
 
 /** A workload with its placement and the service built from it. */

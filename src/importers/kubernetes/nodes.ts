@@ -1,7 +1,16 @@
-import { flattenAndDropFalsy, pluralize } from "../../input/format/said.js";
-import type { SourceLocation } from "../../input/source/source.js";
-import { firstExistingConfigNode, type YamlConfigNode } from "../../input/source/tree.js";
-import type { ImportDiagnostics } from "../description/notes.js";
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import {
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedScenarioFields,
+  type ImportedService,
+  type ImportedValue,
+} from "../shared/importedService.js";
+import { checkVoterCount } from "../shared/quorumService.js";
 import {
   buildZoneFailureDomains,
   CLOUD_VM_SCENARIO_FIELDS,
@@ -10,23 +19,14 @@ import {
   formatDistinctNames,
   groupByKey,
   singleReplicaFinding,
-} from "../description/replicas.js";
-import {
-  buildPlatformScenarioFields,
-  type ConfigFinding,
-  createAssumedValue,
-  type ImportedScenarioFields,
-  type ImportedService,
-  type ImportedValue,
-} from "../description/service.js";
-import { checkVoterCount } from "../description/voters.js";
+} from "../shared/replicaPlacement.js";
 import {
   type CpuMemoryAmounts,
   createCpuMemoryAmounts,
   getManifestField,
   type KubernetesManifest,
   parseResourceQuantity,
-} from "./objects.js";
+} from "./manifests.js";
 
 export interface KubernetesNode {
   readonly name: string;

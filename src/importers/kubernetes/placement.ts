@@ -1,9 +1,9 @@
-import { firstExistingConfigNode } from "../../input/source/tree.js";
+import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { sumBy } from "../../kernel/collections.js";
-import { assignZonesRoundRobin, groupByKey, PLACEHOLDER_ZONES } from "../description/replicas.js";
-import { createAssumedValue, type ImportedValue } from "../description/service.js";
+import { createAssumedValue, type ImportedValue } from "../shared/importedService.js";
+import { assignZonesRoundRobin, groupByKey, PLACEHOLDER_ZONES } from "../shared/replicaPlacement.js";
+import { COMPUTE_RESOURCES, type CpuMemoryAmounts, createCpuMemoryAmounts } from "./manifests.js";
 import { HOSTNAME_LABEL_KEY, type KubernetesNode, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";
-import { COMPUTE_RESOURCES, type CpuMemoryAmounts, createCpuMemoryAmounts } from "./objects.js";
 import {
   countPodsThatFit,
   listPodSpreadRules,
@@ -12,7 +12,7 @@ import {
   type PodSpreadRule,
   RESOURCE_EPSILON,
   UNLIMITED_PODS,
-} from "./rules.js";
+} from "./schedulingRules.js";
 import type { KubernetesWorkload } from "./workloads.js";
 
 /** Where the pods of a workload can be scheduled. */

@@ -1,9 +1,9 @@
-import type { SourceLocation } from "../../input/source/source.js";
-import { firstExistingConfigNode, type YamlConfigNode } from "../../input/source/tree.js";
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { sumBy } from "../../kernel/collections.js";
-import { type ContainerImageTraits, classifyContainerImage } from "../description/images.js";
-import type { ImportDiagnostics } from "../description/notes.js";
-import type { ImportedValue } from "../description/service.js";
+import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportedValue } from "../shared/importedService.js";
 import {
   type CpuMemoryAmounts,
   createCpuMemoryAmounts,
@@ -12,7 +12,7 @@ import {
   listSameNamespaceManifests,
   matchesLabelSelector,
   parseResourceQuantity,
-} from "./objects.js";
+} from "./manifests.js";
 
 /** A controller or pod that keeps pods running, combined with what other objects specify about it. */
 export interface KubernetesWorkload {

@@ -1,8 +1,8 @@
-import { DATE_ORDERS, parseDateTime, toUnixSeconds } from "../../input/dates/moment.js";
-import { splitTimeRange } from "./length.js";
-import { DOWN_STATUS_PATTERN, OUTAGE_COLUMN_HEADER_PATTERNS, UP_STATUS_PATTERN } from "./names.js";
+import { DATE_ORDERS, parseDateTime, toUnixSeconds } from "../../input/dates/parseDateTime.js";
+import { DOWN_STATUS_PATTERN, OUTAGE_COLUMN_HEADER_PATTERNS, UP_STATUS_PATTERN } from "./columnPatterns.js";
+import { splitTimeRange } from "./parseDurationCell.js";
+import type { OutageColumnsByRole, OutageTableColumn, OutageTableRow } from "./parseTable.js";
 import { parseSeverity } from "./severity.js";
-import type { OutageColumnsByRole, OutageTableColumn, OutageTableRow } from "./table.js";
 
 /** Matches the names of times that are neither the start nor the end of an outage. */
 const OTHER_TIME =

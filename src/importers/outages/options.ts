@@ -6,12 +6,12 @@ import {
   parseDateTime,
   parseDateTimeAnyOrder,
   toUnixSeconds,
-} from "../../input/dates/moment.js";
+} from "../../input/dates/parseDateTime.js";
 import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
-import { type Problem, quoteValue } from "../../input/diagnostics/problem.js";
+import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
 import { DAY } from "../../input/units/time.js";
-import { type IncidentImpactLevel, STATUSPAGE_IMPACT_LEVELS } from "./history.js";
-import { normalizeLabel } from "./labels.js";
+import { type IncidentImpactLevel, STATUSPAGE_IMPACT_LEVELS } from "./historyTypes.js";
+import { normalizeLabel } from "./normalizeLabels.js";
 import { parseImpactThreshold } from "./severity.js";
 
 /**

@@ -1,6 +1,6 @@
-import { type IncidentImpactLevel, STATUSPAGE_IMPACT_LEVELS } from "./history.js";
-import { normalizeLabel } from "./labels.js";
-import { normalizeColumnHeader } from "./names.js";
+import { normalizeColumnHeader } from "./columnPatterns.js";
+import { type IncidentImpactLevel, STATUSPAGE_IMPACT_LEVELS } from "./historyTypes.js";
+import { normalizeLabel } from "./normalizeLabels.js";
 
 /** Severity words of status pages, monitors and ticket systems, in lowercase and without accents. */
 const SEVERITY_WORDS: Readonly<Record<IncidentImpactLevel, RegExp>> = {

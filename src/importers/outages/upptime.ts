@@ -1,9 +1,9 @@
-import { parseDateTimeAnyOrder } from "../../input/dates/moment.js";
-import { UnparsableFileError } from "../../input/source/source.js";
-import type { YamlConfigNode } from "../../input/source/tree.js";
+import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { parseDateTimeAnyOrder } from "../../input/dates/parseDateTime.js";
 import { DAY } from "../../input/units/time.js";
-import { enclosingTimeSpan, type OutageHistory, type OutageIncident, sanitizeServiceName } from "./history.js";
-import { normalizeLabel } from "./labels.js";
+import { enclosingTimeSpan, type OutageHistory, type OutageIncident, sanitizeServiceName } from "./historyTypes.js";
+import { normalizeLabel } from "./normalizeLabels.js";
 
 /**
  * How far back Upptime's daily data and `uptimeYear` go. Source: src/helpers/calculate-uptime.ts in

@@ -1,7 +1,7 @@
-import { ConfigFileDirective } from "../../input/source/block.js";
-import type { ImportedTextFile, LocatedConfigEntry, SourceLocation } from "../../input/source/source.js";
-import type { ImportDiagnostics } from "../description/notes.js";
-import type { ImportedValue } from "../description/service.js";
+import type { ImportedTextFile, LocatedConfigEntry, SourceLocation } from "../../input/configFiles/configFileText.js";
+import { ConfigFileDirective } from "../../input/configFiles/directive.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportedValue } from "../shared/importedService.js";
 
 /**
  * Pacemaker's configuration (the CIB), independent of the form in which it was printed. It holds:

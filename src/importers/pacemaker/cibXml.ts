@@ -1,6 +1,6 @@
-import { ConfigFileDirective } from "../../input/source/block.js";
-import type { ImportedTextFile } from "../../input/source/source.js";
-import { parseXmlElements } from "../../input/source/xml.js";
+import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import { ConfigFileDirective } from "../../input/configFiles/directive.js";
+import { parseXmlElements } from "../../input/configFiles/xml.js";
 import { createEmptyCib, type PacemakerCib } from "./cib.js";
 
 export const isCibXml = ({ text }: ImportedTextFile): boolean => /(^[ \t]*|>)<(cib|crm_config)[\s/>]/m.test(text);

@@ -1,14 +1,14 @@
-import { flattenAndDropFalsy } from "../../input/format/said.js";
-import type { ConfigFileDirective } from "../../input/source/block.js";
+import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { ImportDiagnostics } from "../description/notes.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
 import {
   buildTwoRackPartitionPatch,
   type ConfigFinding,
   createAssumedValue,
   type ImportedValue,
   noFailoverFinding,
-} from "../description/service.js";
+} from "../shared/importedService.js";
 import { getCibProperty, isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 /** How a Pacemaker cluster makes sure that a lost node is off. */

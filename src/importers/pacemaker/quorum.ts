@@ -1,14 +1,14 @@
-import { flattenAndDropFalsy } from "../../input/format/said.js";
-import type { SourceLocation } from "../../input/source/source.js";
-import { type CorosyncConf, listCorosyncHosts } from "../corosync/ring.js";
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { type CorosyncConf, listCorosyncHosts } from "../corosync/corosyncConf.js";
 import {
   checkVoteDistribution,
   findColocatedQuorumDevice,
   parseVotequorum,
   summarizeVotequorum,
   type VotequorumOptions,
-} from "../corosync/votes.js";
-import type { ImportDiagnostics } from "../description/notes.js";
+} from "../corosync/votequorum.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
 import {
   buildTwoRackPartitionPatch,
   type ConfigFinding,
@@ -16,7 +16,7 @@ import {
   type FindingImpactSpec,
   type ImportedScenarioFields,
   type ImportedValue,
-} from "../description/service.js";
+} from "../shared/importedService.js";
 import { getCibProperty, type PacemakerCib } from "./cib.js";
 import type { PacemakerFencing } from "./fencing.js";
 

@@ -1,8 +1,8 @@
-import { flattenAndDropFalsy } from "../../input/format/said.js";
-import type { ConfigFileDirective } from "../../input/source/block.js";
-import { formatFirstFewNames } from "../description/lists.js";
-import type { ImportDiagnostics } from "../description/notes.js";
-import type { ConfigFinding, ImportedValue } from "../description/service.js";
+import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ConfigFinding, ImportedValue } from "../shared/importedService.js";
+import { formatFirstFewNames } from "../shared/listHelpers.js";
 import { isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 export const listCibResources = (cib: PacemakerCib): ConfigFileDirective[] =>

@@ -1,8 +1,8 @@
-import { extractHost, isLoopbackOrWildcardHost, type SourceLocation } from "../../input/source/source.js";
-import type { YamlConfigNode } from "../../input/source/tree.js";
-import type { ImportDiagnostics } from "../description/notes.js";
-import { createAssumedValue, type ImportedService, type ImportedValue } from "../description/service.js";
-import { checkVoterCount } from "../description/voters.js";
+import { extractHost, isLoopbackOrWildcardHost, type SourceLocation } from "../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import { createAssumedValue, type ImportedService, type ImportedValue } from "../shared/importedService.js";
+import { checkVoterCount } from "../shared/quorumService.js";
 
 /** The distributed configuration store (DCS) that holds Patroni's leader key, as the file names it. */
 export interface PatroniDcs {

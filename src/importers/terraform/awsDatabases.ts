@@ -1,9 +1,7 @@
-import { flattenAndDropFalsy } from "../../input/format/said.js";
-import type { ImportDiagnostics } from "../description/notes.js";
-import { buildPlatformScenarioFields, type ConfigFinding, noFailoverFinding } from "../description/service.js";
-import { getAwsAvailabilityZones } from "./aws.js";
-import { findReferencedResources } from "./links.js";
-import { listStringValues, type TerraformInventory, type TerraformResource } from "./resources.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import { buildPlatformScenarioFields, type ConfigFinding, noFailoverFinding } from "../shared/importedService.js";
+import { getAwsAvailabilityZones } from "./awsCompute.js";
 import {
   countNodesWithStandby,
   createSingleMachineGroup,
@@ -13,7 +11,9 @@ import {
   SYNC_REPLICATION_FIELDS,
   type TerraformMachineGroup,
   type TerraformResourceReaders,
-} from "./tier.js";
+} from "./machineGroup.js";
+import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
+import { findReferencedResources } from "./references.js";
 
 function readRdsInstance(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup | string {
   const { values } = resource;

@@ -1,7 +1,5 @@
-import { firstExistingConfigNode, type YamlConfigNode } from "../../input/source/tree.js";
-import type { ImportDiagnostics } from "../description/notes.js";
-import { findReferencedResources } from "./links.js";
-import { getNestedAttribute, listStringValues, type TerraformInventory, type TerraformResource } from "./resources.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
 import {
   countNodesWithStandby,
   createSingleMachineGroup,
@@ -9,7 +7,14 @@ import {
   SYNC_REPLICATION_FIELDS,
   type TerraformMachineGroup,
   type TerraformResourceReaders,
-} from "./tier.js";
+} from "./machineGroup.js";
+import {
+  getNestedAttribute,
+  listStringValues,
+  type TerraformInventory,
+  type TerraformResource,
+} from "./parseResources.js";
+import { findReferencedResources } from "./references.js";
 
 /**
  * Returns a resource's zones, which are numbered within a location. A resource that names none may be entirely in one.

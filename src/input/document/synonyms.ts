@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { foldSpelling } from "./keys.js";
+import { foldSpelling } from "./foldSpelling.js";
 
 /** Synonyms, by canonical word. */
 export type SynonymTable = Readonly<Record<string, readonly string[]>>;

@@ -1,5 +1,5 @@
-import { parseLeadingNumber } from "./digits.js";
-import { createQuantityParser } from "./quantity.js";
+import { parseLeadingNumber } from "./parseNumber.js";
+import { createQuantityParser } from "./quantityParser.js";
 import { createUnitTable } from "./unitTable.js";
 
 const METERS = createUnitTable([

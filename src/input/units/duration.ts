@@ -1,14 +1,14 @@
-import { parseLeadingNumber } from "./digits.js";
+import { interpretClockDuration, parseDurationParts, sumDurationParts } from "./durationParts.js";
+import { parseLeadingNumber } from "./parseNumber.js";
+import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantityParser.js";
+import { DAY, HOUR, MONTH, YEAR } from "./time.js";
 import {
   frequencyWordToDurationText,
   listTimeUnitInterpretations,
   MAX_INPUT_DURATION_SECONDS,
   splitRateText,
   TIME_UNITS,
-} from "./period.js";
-import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantity.js";
-import { DAY, HOUR, MONTH, YEAR } from "./time.js";
-import { interpretClockDuration, parseDurationParts, sumDurationParts } from "./timeParts.js";
+} from "./timeUnits.js";
 
 /** Returns the seconds in a time unit ("min" → 60), or undefined for any other word. */
 export const secondsPerTimeUnit = (unit: string): number | undefined => TIME_UNITS.lookUp(unit);

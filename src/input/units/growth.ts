@@ -1,8 +1,8 @@
-import { parseLeadingNumber, percentToFraction } from "./digits.js";
-import { listTimeUnitInterpretations, splitRateText } from "./period.js";
-import { createQuantityParser, type QuantityInterpretation } from "./quantity.js";
-import { PERCENT_UNIT_PATTERN } from "./share.js";
+import { PERCENT_UNIT_PATTERN } from "./fraction.js";
+import { parseLeadingNumber, percentToFraction } from "./parseNumber.js";
+import { createQuantityParser, type QuantityInterpretation } from "./quantityParser.js";
 import { YEAR } from "./time.js";
+import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
 
 /** The limits of yearly growth. Nothing grows tenfold a year for long, and nothing shrinks to zero at once. */
 const [MIN, MAX] = [-0.99, 10];

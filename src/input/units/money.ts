@@ -1,9 +1,9 @@
-import { bytesPerStorageUnit } from "./data.js";
-import { formatUnambiguousNumber, parseLeadingNumber } from "./digits.js";
-import { listTimeUnitInterpretations, splitRateText } from "./period.js";
-import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantity.js";
-import { magnitudeWordToFactor } from "./scale.js";
+import { bytesPerStorageUnit } from "./dataSize.js";
+import { magnitudeWordToFactor } from "./magnitudeWords.js";
+import { formatUnambiguousNumber, parseLeadingNumber } from "./parseNumber.js";
+import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantityParser.js";
 import { DAY } from "./time.js";
+import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
 
 const SYMBOLS: Readonly<Record<string, string>> = {
   $: "USD",

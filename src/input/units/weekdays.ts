@@ -1,5 +1,5 @@
-import { AROUND_THE_CLOCK_PATTERN } from "./dayHours.js";
-import { createQuantityParser } from "./quantity.js";
+import { AROUND_THE_CLOCK_PATTERN } from "./dailyTimeRange.js";
+import { createQuantityParser } from "./quantityParser.js";
 
 const DAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
 const RANGE = /^([a-z]{2,}) ?(?:-|\.\.|to |through )\s*([a-z]{2,})$/i;

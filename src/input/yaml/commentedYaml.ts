@@ -1,6 +1,6 @@
 import { Document, isScalar } from "yaml";
-import { escapeControlChars } from "../diagnostics/printable.js";
-import type { FieldPathSegment } from "../diagnostics/problem.js";
+import { escapeControlChars } from "../diagnostics/escapeControlChars.js";
+import type { FieldPathSegment } from "../diagnostics/inputProblem.js";
 
 /** A field to write to a YAML document: its path, its value and an optional comment. */
 export interface CommentedYamlField {

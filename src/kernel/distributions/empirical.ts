@@ -1,9 +1,9 @@
 import { countAtMost } from "../math/bisection.js";
-import { exp, log } from "../math/maths.js";
-import type { RandomStream } from "../random/stream.js";
-import { defineReplayableFactory } from "../tasks/recipes.js";
-import type { Distribution } from "./law.js";
-import { requireDuration } from "./parameter.js";
+import { exp, log } from "../math/deterministicMath.js";
+import type { RandomStream } from "../random/randomStream.js";
+import { defineReplayableFactory } from "../tasks/replayableFactories.js";
+import type { Distribution } from "./distribution.js";
+import { requireDuration } from "./validateParameters.js";
 
 export interface EmpiricalDistribution extends Distribution {
   readonly kind: "empirical";

@@ -1,11 +1,11 @@
-import { log, log1p, pow } from "../math/maths.js";
-import { regularizedGammaP, regularizedGammaQ, tailFraction } from "../math/special/distributions.js";
+import { log, log1p, pow } from "../math/deterministicMath.js";
+import { regularizedGammaP, regularizedGammaQ, tailFraction } from "../math/special/distributionFunctions.js";
 import { lnGamma } from "../math/special/lnGamma.js";
-import type { RandomStream } from "../random/stream.js";
-import { defineReplayableFactory } from "../tasks/recipes.js";
-import { invertMonotone } from "./composite/firstAbove.js";
-import type { Distribution } from "./law.js";
-import { requirePositive } from "./parameter.js";
+import type { RandomStream } from "../random/randomStream.js";
+import { defineReplayableFactory } from "../tasks/replayableFactories.js";
+import { invertMonotone } from "./composite/invertMonotone.js";
+import type { Distribution } from "./distribution.js";
+import { requirePositive } from "./validateParameters.js";
 
 export interface GammaDistribution extends Distribution {
   readonly kind: "gamma";

@@ -1,8 +1,8 @@
-import { defineReplayableFactory } from "../tasks/recipes.js";
+import { defineReplayableFactory } from "../tasks/replayableFactories.js";
 import { buildSharedMixtureFields } from "./composite/mixture.js";
+import type { Distribution } from "./distribution.js";
 import { exponential } from "./exponential.js";
-import type { Distribution } from "./law.js";
-import { requirePositive } from "./parameter.js";
+import { requirePositive } from "./validateParameters.js";
 
 export interface ExponentialBranch {
   /** Relative weight on input; normalized to a probability in the distribution. */

@@ -1,5 +1,5 @@
-import { defineReplayableFactory } from "../tasks/recipes.js";
-import type { Distribution } from "./law.js";
+import { defineReplayableFactory } from "../tasks/replayableFactories.js";
+import type { Distribution } from "./distribution.js";
 
 export interface ImmediateDistribution extends Distribution {
   readonly kind: "immediate";

@@ -1,8 +1,8 @@
-import { exp, expm1, log, log1p } from "../math/maths.js";
-import { inverseLnNormalSurvival, lnNormalSurvival, normalQuantile } from "../math/special/distributions.js";
-import { defineReplayableFactory } from "../tasks/recipes.js";
-import type { Distribution } from "./law.js";
-import { requirePositive } from "./parameter.js";
+import { exp, expm1, log, log1p } from "../math/deterministicMath.js";
+import { inverseLnNormalSurvival, lnNormalSurvival, normalQuantile } from "../math/special/distributionFunctions.js";
+import { defineReplayableFactory } from "../tasks/replayableFactories.js";
+import type { Distribution } from "./distribution.js";
+import { requirePositive } from "./validateParameters.js";
 
 export interface LognormalDistribution extends Distribution {
   readonly kind: "lognormal";

@@ -1,8 +1,8 @@
-import { expm1, log1p } from "../math/maths.js";
-import { defineReplayableFactory } from "../tasks/recipes.js";
+import { expm1, log1p } from "../math/deterministicMath.js";
+import { defineReplayableFactory } from "../tasks/replayableFactories.js";
 import type { DeterministicDistribution } from "./deterministic.js";
-import type { Distribution } from "./law.js";
-import { requireDuration } from "./parameter.js";
+import type { Distribution } from "./distribution.js";
+import { requireDuration } from "./validateParameters.js";
 
 export interface UniformDistribution extends Distribution {
   readonly kind: "uniform";

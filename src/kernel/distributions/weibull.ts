@@ -1,8 +1,8 @@
-import { exp, expm1, pow } from "../math/maths.js";
+import { exp, expm1, pow } from "../math/deterministicMath.js";
 import { lnGamma } from "../math/special/lnGamma.js";
-import { defineReplayableFactory } from "../tasks/recipes.js";
-import type { Distribution } from "./law.js";
-import { requirePositive } from "./parameter.js";
+import { defineReplayableFactory } from "../tasks/replayableFactories.js";
+import type { Distribution } from "./distribution.js";
+import { requirePositive } from "./validateParameters.js";
 
 export interface WeibullDistribution extends Distribution {
   readonly kind: "weibull";

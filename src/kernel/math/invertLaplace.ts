@@ -1,4 +1,4 @@
-import { exp } from "./maths.js";
+import { exp } from "./deterministicMath.js";
 
 /** e⁻ᴬ bounds the discretization error for a function with values in [0, 1]. */
 const A = 18.4;

@@ -1,5 +1,5 @@
 import { imul, type int, truncated } from "../portable.js";
-import { RandomStream } from "./stream.js";
+import { RandomStream } from "./randomStream.js";
 
 /** The MurmurHash3 finalizer: a permutation of 32-bit integers in which every input bit affects every output bit. */
 export function murmurMix32(h: int): int {

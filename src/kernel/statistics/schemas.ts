@@ -1,7 +1,7 @@
 // The building blocks of result schemas, and the type that follows from a schema.
 
 import { z } from "zod";
-import type { DurationQuantiles, Estimate } from "./estimates.js";
+import type { DurationQuantiles, Estimate } from "./estimateArithmetic.js";
 
 export const numberSchema = z.number();
 export const stringSchema = z.string();

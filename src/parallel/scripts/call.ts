@@ -1,15 +1,15 @@
 // The worker thread behind the library's async functions. It makes the synchronous call, with worker threads of its
 // own.
 import { type MessagePort, workerData } from "node:worker_threads";
-import * as answers from "../../api/answers.js";
-import { ScenarioError } from "../../api/given.js";
-import { withTaskPool } from "../../kernel/tasks/task.js";
-import { ComputationTooLargeError } from "../../kernel/tooMuch.js";
-import type { ProgressCallback, WallClockLimit } from "../../study/method/ask.js";
-import { TaskDispatcher } from "../dispatcher.js";
-import { DiskResultCache } from "../kept.js";
-import { ThreadExecutor } from "../threads.js";
-import type { WorkerApiCallRequest, WorkerApiCallResponse } from "../twins.js";
+import { ScenarioError } from "../../api/argumentValidation.js";
+import * as answers from "../../api/libraryCommands.js";
+import { ComputationTooLargeError } from "../../kernel/computationTooLargeError.js";
+import { withTaskPool } from "../../kernel/tasks/taskPool.js";
+import type { ProgressCallback, WallClockLimit } from "../../study/method/runOptions.js";
+import type { WorkerApiCallRequest, WorkerApiCallResponse } from "../asyncApi.js";
+import { DiskResultCache } from "../diskResultCache.js";
+import { TaskDispatcher } from "../taskDispatcher.js";
+import { ThreadExecutor } from "../threadExecutor.js";
 
 const { name, given, ask, workers, keep, left, stop, port } = workerData as WorkerApiCallRequest & {
   port: MessagePort;

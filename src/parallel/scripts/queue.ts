@@ -2,12 +2,16 @@
 // results.
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
-import { type ClaimableWorkerJob, JobClaimStatus, sendWorkerJobReply, tryClaimJob } from "../hands.js";
-import { decodeTaskResult, getBuildId } from "../order.js";
-import { describeJobQueueError, type JobQueueServerAddress } from "../queue/address.js";
-import { JobQueueConnection, type JobQueueWorkerListing } from "../queue/link.js";
-import { QUEUE_WORKER_PING_INTERVAL_MS, type QueueJobRequest, type QueueWorkerResponse } from "../queue/messages.js";
-import type { JobQueueUserNotice } from "../queue/queue.js";
+import { JobQueueConnection, type JobQueueWorkerListing } from "../queue/queueConnection.js";
+import type { JobQueueUserNotice } from "../queue/queueExecutor.js";
+import { describeJobQueueError, type JobQueueServerAddress } from "../queue/queueUrl.js";
+import {
+  QUEUE_WORKER_PING_INTERVAL_MS,
+  type QueueJobRequest,
+  type QueueWorkerResponse,
+} from "../queue/workerMessages.js";
+import { decodeTaskResult, getBuildId } from "../serializedTask.js";
+import { type ClaimableWorkerJob, JobClaimStatus, sendWorkerJobReply, tryClaimJob } from "../taskExecutor.js";
 
 const { address, threads, port } = workerData as {
   address: JobQueueServerAddress;

@@ -1,9 +1,9 @@
 // A worker thread, which runs each job that no other thread has claimed first.
 import { type MessagePort, workerData } from "node:worker_threads";
-import { runTaskByName } from "../../kernel/tasks/task.js";
-import "../tasks.js";
-import { type ClaimableWorkerJob, sendWorkerJobReply, tryClaimJob } from "../hands.js";
-import { deserializeTaskInput } from "../packing.js";
+import { runTaskByName } from "../../kernel/tasks/taskPool.js";
+import "../registerTasks.js";
+import { type ClaimableWorkerJob, sendWorkerJobReply, tryClaimJob } from "../taskExecutor.js";
+import { deserializeTaskInput } from "../taskInputJson.js";
 
 const port: MessagePort = workerData.port;
 

@@ -1,7 +1,11 @@
 import { attempt } from "../../kernel/attempt.js";
-import { FILE_FORMAT_VERSION_HISTORY, getVersionedFormatName, upgradeToCurrentFormat } from "../../results/formats.js";
+import {
+  FILE_FORMAT_VERSION_HISTORY,
+  getVersionedFormatName,
+  upgradeToCurrentFormat,
+} from "../../results/formatVersions.js";
 import { formatJson } from "../../results/json.js";
-import { type PlanResult, planResultSchema } from "../../results/plan.js";
+import { type PlanResult, planResultSchema } from "../../results/planResultSchema.js";
 
 /** Serializes a plan for saving: the `--json` output plus its format identifier. */
 export const serializePlan = (plan: PlanResult): string =>

@@ -1,10 +1,10 @@
-import type { FailureDomainKind } from "../../cluster/site/sitesSpec.js";
-import { type ArchitectureTraits, isMultiSiteArchitecture, runsSingleJob } from "../../cluster/traits.js";
-import type { ValidationFinding } from "../../input/diagnostics/problem.js";
+import { type ArchitectureTraits, isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
+import type { FailureDomainKind } from "../../cluster/failureDomains/sitesSpec.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
-import { getPriceListName } from "../../scenario/prices/prices.js";
-import { asMapping, flattenFields } from "../document.js";
-import { deriveCandidateScenario, type ParsedPlanRequest } from "../question.js";
+import { getPriceListName } from "../../scenario/prices/priceLists.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
+import { asMapping, flattenFields } from "../rawScenarioFields.js";
 
 /** Matches the path of a failure rate. Heartbeats and health checks have an `every` too, but under `detection`. */
 const FAILURE_RATE =

@@ -1,14 +1,14 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import { YEAR } from "../../input/units/time.js";
-import { sumDistributions } from "../../kernel/distributions/composite/sum.js";
+import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import { exp, log } from "../../kernel/math/maths.js";
-import type { RandomStream } from "../../kernel/random/stream.js";
-import { memoize } from "../../kernel/remembered.js";
-import { computeOutageEscalationCost, type DowntimeCostRates } from "../../scenario/prices/growingCost.js";
+import { exp, log } from "../../kernel/math/deterministicMath.js";
+import { memoize } from "../../kernel/memoize.js";
+import type { RandomStream } from "../../kernel/random/randomStream.js";
+import { computeOutageEscalationCost, type DowntimeCostRates } from "../../scenario/prices/escalatingDowntimeCost.js";
 import { computeSlaCredit, type SlaCreditTerms } from "../../scenario/prices/slaCredit.js";
-import type { Scenario } from "../../scenario/scenario.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /** Outages of the whole service that arrive as a Poisson process, independently of the cluster. */
 export interface ExternalOutage {

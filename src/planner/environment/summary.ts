@@ -1,18 +1,18 @@
-import type { AssumedDefault } from "../../input/presets/assumption.js";
+import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/time.js";
 import { omitUndefined } from "../../kernel/collections.js";
-import type { HostingEnvironmentSummary } from "../../results/planEnvironment.js";
+import type { HostingEnvironmentSummary } from "../../results/planEnvironmentSchemas.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
-import type { PlanCandidate } from "../candidates/candidates.js";
-import { asMapping, type RawScenarioFields } from "../document.js";
-import { deriveCandidateScenario, type ParsedPlanRequest } from "../question.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
+import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresets.js";
 import { findEnvironmentForPriceList } from "./assumeEnvironment.js";
-import { listDowntimeCauses } from "./causes.js";
-import { computeOutagesUnderPractices } from "./describeExposure.js";
-import { sumPracticeStaffHours } from "./exposure.js";
-import { buildPracticeScenarioFields, getPracticeStaffHours } from "./practices.js";
+import { computeOutagesUnderPractices } from "./computeExternalOutages.js";
+import { listDowntimeCauses } from "./downtimeCauses.js";
+import { sumPracticeStaffHours } from "./externalOutageProfile.js";
+import { buildPracticeScenarioFields, getPracticeStaffHours } from "./operatingPractices.js";
 
 /** Returns a candidate's environment, or else the one that is typical of its prices. */
 export const getCandidateHostingEnvironment = ({ exposure, scenario }: PlanCandidate): HostingEnvironmentName =>

@@ -1,15 +1,15 @@
 import type { Architecture } from "../../architectures/architecture.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
+import { countNodesInDomain, type RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
 import { isAsyncReplication, type RawDataReplication } from "../../cluster/replication/replicationSchema.js";
-import { countNodesInDomain, type RawFailureDomain } from "../../cluster/site/sitesSection.js";
-import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/traits.js";
 import { getPlatform, type PlatformName } from "../../platforms/registry.js";
-import { type DataSafeguardKind, requiresDataSafeguard } from "../../scenario/prices/safeguardsSchema.js";
-import { asMapping, type RawScenarioFields } from "../document.js";
-import { computeRestoreTime } from "../implied.js";
-import type { ParsedPlanRequest } from "../question.js";
+import { type DataSafeguardKind, requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
+import { computeRestoreTime } from "../inferScenarioFields.js";
+import type { ParsedPlanRequest } from "../planRequest.js";
+import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresets.js";
-import type { CandidateBeforeSafeguards } from "./draft.js";
-import { findRequiredSafeguards } from "./policy.js";
+import type { CandidateBeforeSafeguards } from "./candidateDraft.js";
+import { findRequiredSafeguards } from "./requiredSafeguards.js";
 import { ensureSingleWriter } from "./singleWriter.js";
 
 /** The sections of a scenario that hold each safeguard. */

@@ -1,8 +1,8 @@
-import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { SafeguardSummary } from "../../results/safeguards.js";
-import type { PlanCandidate } from "../candidates/candidates.js";
-import { joinWithAnd } from "../environment/practices.js";
+import type { SafeguardSummary } from "../../results/planSafeguardsSchema.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { joinWithAnd } from "../environment/operatingPractices.js";
 import { SELF_FENCING_LABEL } from "./listSafeguards.js";
 
 /** Says which safeguards of a design an existing cluster may lack, because the scenario does not describe them. */

@@ -1,17 +1,17 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
 import { createArchitectureLookup } from "../../architectures/registry.js";
+import { runsSingleJob } from "../../cluster/architectureTraits.js";
 import type { SharedStorageSpec } from "../../cluster/storage/storageSection.js";
-import { runsSingleJob } from "../../cluster/traits.js";
-import { flattenAndDropFalsy } from "../../input/format/said.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { DAY } from "../../input/units/time.js";
 import { getPlatform } from "../../platforms/registry.js";
-import type { SafeguardSummary } from "../../results/safeguards.js";
-import { DATA_SAFEGUARD_KINDS, type DataSafeguardKind } from "../../scenario/prices/safeguardsSchema.js";
-import type { Scenario } from "../../scenario/scenario.js";
-import { anyFailureNeedsBackupRestore, needsImplicitWitness } from "../../study/cost.js";
-import { hasFenceDevices } from "../../study/safeguardItems.js";
-import { explainHowSplitBrainOccurs } from "./unsafe.js";
+import type { SafeguardSummary } from "../../results/planSafeguardsSchema.js";
+import { DATA_SAFEGUARD_KINDS, type DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { anyFailureNeedsBackupRestore, needsImplicitWitness } from "../../study/annualCost.js";
+import { hasFenceDevices } from "../../study/dataSafeguardCosts.js";
+import { explainHowSplitBrainOccurs } from "./splitBrainRisk.js";
 
 const RISKS: Readonly<Record<DataSafeguardKind, string>> = {
   fencing: "a network partition can make two writers",

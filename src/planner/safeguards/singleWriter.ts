@@ -1,12 +1,12 @@
-import type { RawFailureDomain } from "../../cluster/site/sitesSection.js";
-import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/traits.js";
-import { getPartitionServingRules, type PartitionServingRules } from "../../platforms/partitionRules.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
+import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
+import { getPartitionServingRules, type PartitionServingRules } from "../../platforms/partitionServingRules.js";
 import type { PlatformName } from "../../platforms/registry.js";
-import { resolvePlatformSettings } from "../../platforms/shared/settings/defaults.js";
-import { FACILITY_DOMAIN_KINDS } from "../candidates/variants/places.js";
-import { asMapping, type RawScenarioFields } from "../document.js";
+import { resolvePlatformSettings } from "../../platforms/shared/settings/platformDefaults.js";
+import { FACILITY_DOMAIN_KINDS } from "../candidates/choices/nodePlacement.js";
+import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresets.js";
-import type { CandidateBeforeSafeguards } from "./draft.js";
+import type { CandidateBeforeSafeguards } from "./candidateDraft.js";
 
 /**
  * Returns the sections that keep a design to one writer in a network partition: a majority of votes, with a witness if their number is

@@ -1,25 +1,29 @@
 import { groupBy, minBy } from "../../kernel/collections.js";
 import { getObjectiveDefinition } from "../../objectives/registry.js";
-import type { ShortlistingStatistics } from "../../results/plan.js";
-import type { ProgressCallback } from "../../study/method/ask.js";
-import type { PlanCandidate } from "../candidates/candidates.js";
-import { formatBestCandidateProgress } from "../candidates/names.js";
-import { getCandidateBeforePractices } from "../environment/cluster.js";
+import type { ShortlistingStatistics } from "../../results/planResultSchema.js";
+import type { ProgressCallback } from "../../study/method/runOptions.js";
+import { formatBestCandidateProgress } from "../candidates/candidateNames.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import {
   computeFailureFreeCost,
   findMostAvailableVariant,
   listViablePracticeVariants,
-} from "../environment/variants.js";
+} from "../environment/practiceVariants.js";
 import {
   listObjectivesMissedByDesign,
   listStatedObjectives,
   type PlanRequirements,
   withoutObjective,
-} from "../evaluation/judge.js";
-import { bonferroniLevel } from "../evaluation/measure.js";
-import { createSelectionContender, listStochasticConstraints, YEARS_PER_SELECTION_SAMPLE } from "./contender.js";
-import type { RankingAndSelectionOptions } from "./field.js";
-import { selectCheapestCandidate } from "./race.js";
+} from "../evaluation/assessCandidate.js";
+import { bonferroniLevel } from "../evaluation/candidateEvaluator.js";
+import type { RankingAndSelectionOptions } from "./contenderStatistics.js";
+import { selectCheapestCandidate } from "./sequentialElimination.js";
+import {
+  createSelectionContender,
+  listStochasticConstraints,
+  YEARS_PER_SELECTION_SAMPLE,
+} from "./simulatedContender.js";
 
 /** Up to this many candidates are all evaluated in full. Above that, a race selects the ones worth it. */
 const MAX_WITHOUT_RACE = 40;

@@ -1,13 +1,13 @@
+import { domainHoldsAllData } from "../../cluster/failureDomains/sitesSpec.js";
 import { maxBackupAge } from "../../cluster/repair/backupSection.js";
-import { domainHoldsAllData } from "../../cluster/site/sitesSpec.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { HOUR, MINUTE } from "../../input/units/time.js";
-import { listRtoRpoTargets } from "../../objectives/byClass.js";
-import { listRestoreSources } from "../../objectives/loss/losses.js";
-import type { PlanCandidate } from "../candidates/candidates.js";
-import { asMapping, type RawScenarioFields } from "../document.js";
+import { listRestoreSources } from "../../objectives/dataLoss/lossModes.js";
+import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "./planPresets.js";
-import type { CandidateBeingTuned, TunableSetting } from "./setting.js";
+import type { CandidateBeingTuned, TunableSetting } from "./tunableSetting.js";
 
 /** Common backup intervals, in seconds. Each divides a day evenly. */
 const COMMON_INTERVALS = [

@@ -1,5 +1,5 @@
-import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../../input/presets/defaults.js";
-import type { ParsedPlanRequest } from "../question.js";
+import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
+import type { ParsedPlanRequest } from "../planRequest.js";
 
 /** Returns a reader for the presets in the request's catalog. */
 export const createPlanPresetReader = ({ request }: ParsedPlanRequest): PresetDefaultsTracker =>

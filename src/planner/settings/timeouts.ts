@@ -1,6 +1,6 @@
-import { listPresetNames } from "../../input/presets/presets.js";
-import { asMapping } from "../document.js";
-import type { TunableSetting } from "./setting.js";
+import { listPresetNames } from "../../input/presets/catalog.js";
+import { asMapping } from "../rawScenarioFields.js";
+import type { TunableSetting } from "./tunableSetting.js";
 
 /** Shortens a platform's timeouts to the values that its vendor or its operators recommend. */
 export const shortTimeoutsSetting: TunableSetting = {

@@ -1,11 +1,11 @@
+import { ObserverEventKind } from "../../cluster/nodeRolesAndEventKinds.js";
 import { majoritySize } from "../../cluster/quorum/majority.js";
-import { ObserverEventKind } from "../../cluster/vocabulary.js";
 import { deterministic } from "../../kernel/distributions/deterministic.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
-import type { ActivityScheduler } from "../../kernel/model.js";
-import type { OtherMemberOutage } from "../shared/incident/absences.js";
-import { NO_SENTINEL_CANDIDATE, type SentinelModelState, SentinelStateGroupIndex } from "./sentinelWorld.js";
+import type { ActivityScheduler } from "../../kernel/stochasticModel.js";
+import type { OtherMemberOutage } from "../shared/incident/otherMemberOutages.js";
+import { NO_SENTINEL_CANDIDATE, type SentinelModelState, SentinelStateGroupIndex } from "./sentinelModelState.js";
 
 /** Index of the Sentinel activity at whose end the promoted replica accepts writes. */
 export const SENTINEL_PROMOTE_ACTIVITY_ID = 4;

@@ -1,7 +1,7 @@
-import type { DrillThresholdCheck } from "../../results/drill.js";
-import { formatThresholdValue } from "../../scenario/drill/threshold.js";
-import { alignColumns, type TerminalColors } from "../format/layout.js";
-import { truncateLine } from "../format/tenSeconds.js";
+import type { DrillThresholdCheck } from "../../results/drillResult.js";
+import { formatThresholdValue } from "../../scenario/drill/passThresholds.js";
+import { truncateLine } from "../format/summaryLayout.js";
+import { alignColumns, type TerminalColors } from "../format/textLayout.js";
 
 /** The maximum number of thresholds listed individually in a summary. */
 const MAX_SUMMARY_THRESHOLDS = 6;

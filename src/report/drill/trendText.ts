@@ -1,8 +1,8 @@
-import { pluralize } from "../../input/format/said.js";
+import { pluralize } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { formatPercent } from "../../input/units/share.js";
-import { alignColumns, createTerminalColors, type TerminalStyle } from "../format/layout.js";
-import type { DrillHistoryEntry } from "./evidence.js";
+import { formatPercent } from "../../input/units/fraction.js";
+import { alignColumns, createTerminalColors, type TerminalStyle } from "../format/textLayout.js";
+import type { DrillHistoryEntry } from "./auditRecords.js";
 
 const MAX_ENTRIES = 12;
 

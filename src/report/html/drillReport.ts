@@ -3,17 +3,26 @@ import type {
   DrillThresholdCheck,
   DrillTimelineEvent,
   PlatformDrillResult,
-} from "../../results/drill.js";
-import { formatThresholdValue } from "../../scenario/drill/threshold.js";
-import { buildBeforeDuringAfterRows, buildExperimentImpactRows, buildInjectedFaultRows } from "../drill/clusterText.js";
-import { listDrillThresholds } from "../drill/evidence.js";
+} from "../../results/drillResult.js";
+import { formatThresholdValue } from "../../scenario/drill/passThresholds.js";
+import { listDrillThresholds } from "../drill/auditRecords.js";
+import {
+  buildBeforeDuringAfterRows,
+  buildExperimentImpactRows,
+  buildInjectedFaultRows,
+} from "../drill/chaosExperimentText.js";
 import {
   buildDrillOutcomeRows,
   buildDrillRecoveryTimeRows,
   describeIncompleteTrials,
   describePlatformDrill,
-} from "../drill/platformText.js";
-import { buildReportCaveatSections, createReportTableBlock, type ReportBlock, type ReportDocument } from "./report.js";
+} from "../drill/platformDrillText.js";
+import {
+  buildReportCaveatSections,
+  createReportTableBlock,
+  type ReportBlock,
+  type ReportDocument,
+} from "./reportDocument.js";
 
 /** The maximum number of events in a report. `--json` has all of them. */
 const MAX_ROWS = 60;

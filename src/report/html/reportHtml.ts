@@ -1,13 +1,13 @@
-import type { ChartsByName } from "../charts/chartsOf.js";
-import { renderChartFigures, renderHtmlPage } from "../charts/style/page.js";
-import { escapeXml } from "../format/layout.js";
+import type { ChartsByName } from "../charts/chartsByCommand.js";
+import { renderChartFigures, renderHtmlPage } from "../charts/style/htmlPage.js";
+import { escapeXml } from "../format/textLayout.js";
 import {
   REPORT_SECTION_TITLES,
   type ReportBlock,
   type ReportDocument,
   type ReportProvenance,
   type ReportSectionName,
-} from "./report.js";
+} from "./reportDocument.js";
 
 const REPORT_CSS = `
 body { max-width: 760px; line-height: 1.45; font-size: 14px; }

@@ -1,13 +1,13 @@
-import { formatAvailabilityEstimate } from "../../input/format/numbers.js";
+import { formatAvailabilityEstimate } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { formatPercent } from "../../input/units/share.js";
-import type { CapacityResult } from "../../results/capacity.js";
+import { formatPercent } from "../../input/units/fraction.js";
+import type { CapacityResult } from "../../results/capacityResultSchema.js";
 import {
   buildAssumptionsTable,
   createReportListBlocks,
   createReportTableBlock,
   type ReportDocument,
-} from "../html/report.js";
+} from "../html/reportDocument.js";
 import {
   describeZoneLossOptions,
   formatCapacityHeadline,

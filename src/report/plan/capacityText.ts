@@ -1,14 +1,20 @@
-import { formatAvailabilityEstimate, formatMoneyAmount } from "../../input/format/numbers.js";
+import { formatAvailabilityEstimate, formatMoneyAmount } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { formatPercent } from "../../input/units/share.js";
+import { formatPercent } from "../../input/units/fraction.js";
 import type {
   CapacityResult,
   LoadSharingMode,
   NodeCountMilestone,
   ValueWithPresetBounds,
   ZoneLossHeadroomAnalysis,
-} from "../../results/capacity.js";
-import { alignColumns, createTerminalColors, formatBullets, type TerminalStyle, wrapText } from "../format/layout.js";
+} from "../../results/capacityResultSchema.js";
+import {
+  alignColumns,
+  createTerminalColors,
+  formatBullets,
+  type TerminalStyle,
+  wrapText,
+} from "../format/textLayout.js";
 
 /** The most steps shown. A longer table shows its first rows and its last. */
 const MAX_ROWS = 15;

@@ -3,18 +3,18 @@ import {
   formatMoneyAmount,
   formatMoneyEstimate,
   formatProbabilityEstimate,
-} from "../../input/format/numbers.js";
-import type { PlanResult } from "../../results/plan.js";
+} from "../../input/format/estimates.js";
+import type { PlanResult } from "../../results/planResultSchema.js";
 import {
   buildAssumptionsTable,
   createReportListBlocks,
   createReportTableBlock,
   listWarningTexts,
   type ReportDocument,
-} from "../html/report.js";
-import { buildObjectivesTable, buildSpofReportList } from "../html/resultReport.js";
-import { formatOperationalDowntimeCauses, listImprovementCostBenefitRows } from "./environmentText.js";
-import { describePlanAlternatives, listPlanAlternativeRows } from "./optionsText.js";
+} from "../html/reportDocument.js";
+import { buildObjectivesTable, buildSpofReportList } from "../html/runResultReport.js";
+import { describePlanAlternatives, listPlanAlternativeRows } from "./alternativesText.js";
+import { listPurchaseScheduleRows } from "./billOfMaterialsText.js";
 import {
   listPlanCandidateRows as candidateRows,
   formatPlanHeadline,
@@ -23,7 +23,7 @@ import {
   listPlanInfeasibilityReasons,
   P95_YEAR_FOOTNOTE,
 } from "./planText.js";
-import { listPurchaseScheduleRows } from "./purchasesText.js";
+import { formatOperationalDowntimeCauses, listImprovementCostBenefitRows } from "./residualRiskText.js";
 import { describeConstraintRelaxations, formatKeptAndWaivedSafeguards } from "./safeguardsText.js";
 
 /** Builds the report document for `hasim plan`. */

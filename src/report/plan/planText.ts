@@ -1,21 +1,12 @@
-import { formatDurationEstimate, formatMoneyAmount, formatMoneyEstimate } from "../../input/format/numbers.js";
+import { formatDurationEstimate, formatMoneyAmount, formatMoneyEstimate } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { hasSmallSampleCaveat } from "../../objectives/evidence.js";
-import { formatCandidate } from "../../planner/candidates/names.js";
-import { formatPracticeIdSuffix } from "../../planner/environment/practices.js";
-import { parseIgnoredFieldsFromNotes } from "../../planner/explanation/unheard.js";
-import { formatExcludedCandidateCount, getObjectiveLabel } from "../../planner/sensitivity/relax.js";
-import type { CandidateResult, PlanResult } from "../../results/plan.js";
-import type { Estimate } from "../../results/result.js";
-import {
-  alignColumns,
-  createTerminalColors,
-  formatBullets,
-  type TerminalColors,
-  type TerminalStyle,
-  wrapText,
-} from "../format/layout.js";
-import { type TableColumn, tabulate } from "../format/sideBySide.js";
+import { hasSmallSampleCaveat } from "../../objectives/smallSampleVerdicts.js";
+import { formatCandidate } from "../../planner/candidates/candidateNames.js";
+import { formatPracticeIdSuffix } from "../../planner/environment/operatingPractices.js";
+import { parseIgnoredFieldsFromNotes } from "../../planner/explanation/ignoredFields.js";
+import { formatExcludedCandidateCount, getObjectiveLabel } from "../../planner/sensitivity/relaxObjectives.js";
+import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
+import type { Estimate } from "../../results/runResult.js";
 import {
   fitSummaryToLineLimit,
   fitTableToWidth,
@@ -23,20 +14,29 @@ import {
   getSummaryLineLimit,
   truncateLine,
   truncateLines,
-} from "../format/tenSeconds.js";
-import { formatMarkovAnalysis } from "../run/insightText.js";
-import { formatWarningLines } from "../run/verdictText.js";
+} from "../format/summaryLayout.js";
+import { type TableColumn, tabulate } from "../format/tableColumns.js";
 import {
-  formatOperationalDowntimeCauses,
-  listImprovementCostBenefitRows,
-  summarizeUncoveredDisruptions,
-} from "./environmentText.js";
+  alignColumns,
+  createTerminalColors,
+  formatBullets,
+  type TerminalColors,
+  type TerminalStyle,
+  wrapText,
+} from "../format/textLayout.js";
+import { formatMarkovAnalysis } from "../run/markovAnalysisText.js";
+import { formatWarningLines } from "../run/objectiveVerdictText.js";
 import {
   describePlanAlternatives,
   formatPeakLoadCells,
   listPlanAlternativeRows,
   PEAK_LOAD_COLUMN_HEADERS,
-} from "./optionsText.js";
+} from "./alternativesText.js";
+import {
+  formatOperationalDowntimeCauses,
+  listImprovementCostBenefitRows,
+  summarizeUncoveredDisruptions,
+} from "./residualRiskText.js";
 import { describeConstraintRelaxations, formatKeptAndWaivedSafeguards } from "./safeguardsText.js";
 
 const STRATEGY_LABELS = {

@@ -1,6 +1,6 @@
-import { flattenAndDropFalsy } from "../../input/format/said.js";
-import type { InfeasibilityReport } from "../../results/plan.js";
-import type { SafeguardSummary } from "../../results/safeguards.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import type { InfeasibilityReport } from "../../results/planResultSchema.js";
+import type { SafeguardSummary } from "../../results/planSafeguardsSchema.js";
 
 /** Returns a line for the safeguards that a design includes, and one for the risks of those that are waived. */
 export function formatKeptAndWaivedSafeguards(safeguards: SafeguardSummary | undefined): string[] {

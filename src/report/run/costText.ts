@@ -1,8 +1,8 @@
-import { formatMoneyAmount, formatMoneyEstimate } from "../../input/format/numbers.js";
-import { camelCaseToWords } from "../../input/format/said.js";
+import { formatMoneyAmount, formatMoneyEstimate } from "../../input/format/estimates.js";
+import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { CostResult, Estimate, RunResult } from "../../results/result.js";
-import { alignColumns, type TerminalColors } from "../format/layout.js";
+import type { CostResult, Estimate, RunResult } from "../../results/runResult.js";
+import { alignColumns, type TerminalColors } from "../format/textLayout.js";
 
 /** Formats the annual cost: by item, including outages, and in a bad year. */
 export function formatCostSection({ cost }: RunResult, paint: TerminalColors): string[] {

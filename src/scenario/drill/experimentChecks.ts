@@ -1,12 +1,12 @@
-import { findClosestMatch } from "../../input/diagnostics/nearest.js";
-import type { FieldPathSegment, ValidationFinding } from "../../input/diagnostics/problem.js";
-import { buildDistribution } from "../../input/distributions/law.js";
+import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import type { FieldPathSegment, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { rejectPerDisruptionRto } from "../../objectives/byClass.js";
+import { rejectPerDisruptionRto } from "../../objectives/rtoRpoTargets.js";
 import type { RawScenario } from "../schema.js";
-import { collectExperimentZones, type NodeNamesByZone, resolveFaultTargetNodes } from "./experiment.js";
 import type { RawChaosExperiment, RawExperimentFault } from "./experimentSchema.js";
-import type { DrillThreshold } from "./threshold.js";
+import { collectExperimentZones, type NodeNamesByZone, resolveFaultTargetNodes } from "./experimentSpec.js";
+import type { DrillThreshold } from "./passThresholds.js";
 
 /** Finds errors in a well-formed experiment, such as unknown nodes, faults after its end, or overlapping faults. */
 export function validateChaosExperiment(

@@ -3,10 +3,10 @@ import {
   FAULT_TARGET_SELECTORS,
   INJECTABLE_PARTITION_SHAPES,
   INJECTED_FAULT_KINDS,
-} from "../../cluster/faultInjection/strike.js";
-import { findClosestMatch } from "../../input/diagnostics/nearest.js";
-import { quoteValue } from "../../input/diagnostics/problem.js";
-import { distributionSchema, positiveDurationSchema } from "../../input/distributions/lawNotation.js";
+} from "../../cluster/faultInjection/injectedFault.js";
+import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { distributionSchema, positiveDurationSchema } from "../../input/distributions/notationSchema.js";
 import {
   createQuantitySchema,
   durationSchema,
@@ -14,11 +14,11 @@ import {
   positiveIntegerSchema,
   ratioSchema,
   strictObjectSchema,
-} from "../../input/document/fields.js";
-import { foldSpelling } from "../../input/document/keys.js";
-import { nameSchema } from "../../input/document/name.js";
-import type { QuantityParseResult } from "../../input/units/quantity.js";
-import { parseDrillThreshold } from "./threshold.js";
+} from "../../input/document/fieldSchemas.js";
+import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { nameSchema } from "../../input/document/nameSchema.js";
+import type { QuantityParseResult } from "../../input/units/quantityParser.js";
+import { parseDrillThreshold } from "./passThresholds.js";
 
 export const MAX_TRIALS = 1_000_000;
 const MAX_FAULTS = 100;

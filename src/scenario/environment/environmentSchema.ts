@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { quoteValue, type ValidationFinding } from "../../input/diagnostics/problem.js";
-import { distributionSchema } from "../../input/distributions/lawNotation.js";
-import { createQuantitySchema, fractionSchema, strictObjectSchema } from "../../input/document/fields.js";
+import { quoteValue, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { createQuantitySchema, fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { attachSchemaSynonyms } from "../../input/document/synonyms.js";
-import type { QuantityParseResult } from "../../input/units/quantity.js";
-import { parseEventRate } from "../../input/units/rate.js";
-import { outageCalibrationSchema } from "./calibration.js";
+import { parseEventRate } from "../../input/units/eventRate.js";
+import type { QuantityParseResult } from "../../input/units/quantityParser.js";
+import { outageCalibrationSchema } from "./outageCalibration.js";
 
 /** Where a cluster can run. With `none`, nothing fails but what the scenario describes. */
 export const HOSTING_ENVIRONMENT_NAMES = ["cloud", "datacenter", "server-room", "none"] as const;

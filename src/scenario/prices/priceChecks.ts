@@ -1,9 +1,9 @@
-import { reportUnknownName } from "../../input/diagnostics/knownName.js";
-import { findClosestMatch } from "../../input/diagnostics/nearest.js";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../input/diagnostics/problem.js";
-import { getPreset } from "../../input/presets/defaults.js";
-import { listPresetNames, type PresetCatalog } from "../../input/presets/presets.js";
-import type { PriceListItem } from "../scenario.js";
+import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { reportUnknownName } from "../../input/diagnostics/undefinedNameCheck.js";
+import { listPresetNames, type PresetCatalog } from "../../input/presets/catalog.js";
+import { getPreset } from "../../input/presets/defaultsTracker.js";
+import type { PriceListItem } from "../resolvedScenarioTypes.js";
 import type { RawScenario } from "../schema.js";
 import {
   BASE_PRICE_LIST_KEY,
@@ -17,7 +17,7 @@ import {
   type PriceListNameOrOverrides,
   presetToPrice,
   priceToAmountAndUnit,
-} from "./prices.js";
+} from "./priceLists.js";
 import { formatExampleExchangeRate, type RawPriceListValue } from "./pricesSchema.js";
 
 const EXAMPLE_BY_UNIT: Readonly<Record<PriceListItem["unit"], string>> = {

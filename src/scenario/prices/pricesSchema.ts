@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { quoteValue } from "../../input/diagnostics/problem.js";
-import { createQuantitySchema } from "../../input/document/fields.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { createQuantitySchema } from "../../input/document/fieldSchemas.js";
 import { parseDuration } from "../../input/units/duration.js";
 import {
   type Money,
@@ -10,7 +10,7 @@ import {
   parseMoneyRate,
   parsePricePerTerabyte,
 } from "../../input/units/money.js";
-import { parseWithFirstMatch, type QuantityParseResult } from "../../input/units/quantity.js";
+import { parseWithFirstMatch, type QuantityParseResult } from "../../input/units/quantityParser.js";
 
 export type RawPriceListValue = string | number | Money | MoneyRate | MoneyPerTerabyte;
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { fractionSchema, moneyRateSchema, strictObjectSchema } from "../../input/document/fields.js";
+import { fractionSchema, moneyRateSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { parseRatio } from "../../input/units/fraction.js";
 import type { MoneyRate } from "../../input/units/money.js";
-import { parseRatio } from "../../input/units/share.js";
 import { YEAR } from "../../input/units/time.js";
 
 /**

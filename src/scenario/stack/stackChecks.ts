@@ -1,21 +1,14 @@
-import { flattenFailureDomains, listFailureDomainNames } from "../../cluster/site/sitesSection.js";
-import { checkNameIsDefined } from "../../input/diagnostics/knownName.js";
+import { flattenFailureDomains, listFailureDomainNames } from "../../cluster/failureDomains/sitesSection.js";
 import {
   type FieldPathSegment,
   MAX_REPORTED_INPUT_ERRORS,
   quoteValue,
   type ValidationFinding,
-} from "../../input/diagnostics/problem.js";
-import { rejectPerDisruptionRto } from "../../objectives/byClass.js";
+} from "../../input/diagnostics/inputProblem.js";
+import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
 import { CLUSTER_ONLY_OBJECTIVES } from "../../objectives/registry.js";
+import { rejectPerDisruptionRto } from "../../objectives/rtoRpoTargets.js";
 import type { RawScenario } from "../schema.js";
-import {
-  extractServiceScenario,
-  getDependencyNamesAndQuorum,
-  listUserFacingServices,
-  STACK_WIDE_CLUSTER_DEFAULT_KEYS,
-  serviceHasOwnCluster,
-} from "./stackAsked.js";
 import {
   formatTooManyServicesError,
   MAX_STACK_SERVICES,
@@ -23,6 +16,13 @@ import {
   type RawServiceStack,
   type RawStackService,
 } from "./stackSchema.js";
+import {
+  extractServiceScenario,
+  getDependencyNamesAndQuorum,
+  listUserFacingServices,
+  STACK_WIDE_CLUSTER_DEFAULT_KEYS,
+  serviceHasOwnCluster,
+} from "./stackSpec.js";
 
 /** The error for a stack given to a command that needs a single cluster. */
 export const STACK_NOT_SUPPORTED_ERROR: ValidationFinding = {

@@ -1,15 +1,15 @@
 import { z } from "zod";
-import { sitesSection } from "../../cluster/site/sitesSection.js";
-import { timeToFailureSchema } from "../../input/distributions/lawNotation.js";
+import { sitesSection } from "../../cluster/failureDomains/sitesSection.js";
+import { timeToFailureSchema } from "../../input/distributions/notationSchema.js";
 import {
   availabilitySchema,
   fractionSchema,
   positiveIntegerSchema,
   strictObjectSchema,
-} from "../../input/document/fields.js";
-import { nameSchema } from "../../input/document/name.js";
-import { clusterSchemaFields } from "../clusterFields.js";
-import { platformSectionSchema } from "../platform.js";
+} from "../../input/document/fieldSchemas.js";
+import { nameSchema } from "../../input/document/nameSchema.js";
+import { clusterSchemaFields } from "../clusterSchema.js";
+import { platformSectionSchema } from "../platformSection.js";
 
 export const MAX_STACK_SERVICES = 2_000;
 

@@ -1,18 +1,18 @@
 import { buildClusterDesign } from "../../architectures/registry.js";
-import type { ClusterSpec } from "../../cluster/spec.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { YEAR } from "../../input/units/time.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
-import type { ModelMetrics } from "../../metrics/figures.js";
-import { computeMonteCarloMetrics } from "../../metrics/simulated.js";
-import type { ProductionForecast } from "../../results/forecast.js";
-import type { Scenario } from "../../scenario/scenario.js";
-import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/observation.js";
-import { DEFAULT_RUN_OPTIONS } from "../method/ask.js";
-import { runMonteCarloReplications } from "../method/replications.js";
-import type { ObjectiveVerdicts } from "./atRisk.js";
+import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
+import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import type { ProductionForecast } from "../../results/productionForecast.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
+import { runMonteCarloReplications } from "../method/runMonteCarlo.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
 import { combineOutageUnavailability } from "./environmentOutages.js";
-import { forecastProductionDowntime, type UnavailabilityByCause } from "./forecast.js";
-import { replaceClusterSpec } from "./withoutEnvironment.js";
+import { forecastProductionDowntime, type UnavailabilityByCause } from "./productionForecast.js";
+import { replaceClusterSpec } from "./removeEnvironmentOutages.js";
+import type { ObjectiveVerdicts } from "./targetsMissedInProduction.js";
 
 /** Forecasts a cluster's downtime in production from its model's metrics. Returns null without an environment. */
 export function forecastClusterDowntime(

@@ -1,8 +1,8 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { sumDistributions } from "../../kernel/distributions/composite/sum.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
-import type { IndependentOutageCause } from "../../metrics/inSeries.js";
-import type { Scenario } from "../../scenario/scenario.js";
+import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { IndependentOutageCause } from "../../metrics/independentOutages.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /** One cause of outages in an environment. Each outage takes down every service of the cluster. */
 export interface HostingEnvironmentOutage extends IndependentOutageCause {

@@ -1,10 +1,10 @@
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
-import type { ModelMetrics } from "../../metrics/figures.js";
-import type { ProductionForecast } from "../../results/forecast.js";
-import type { Scenario, ServiceStackSpec } from "../../scenario/scenario.js";
-import type { ObjectiveVerdicts } from "./atRisk.js";
+import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import type { ProductionForecast } from "../../results/productionForecast.js";
+import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { combineOutageUnavailability, listModeledEnvironmentOutages } from "./environmentOutages.js";
-import { forecastProductionDowntime } from "./forecast.js";
+import { forecastProductionDowntime } from "./productionForecast.js";
+import type { ObjectiveVerdicts } from "./targetsMissedInProduction.js";
 
 /**
  * Adds the environment's modeled outages to a stack once, as a last service on which every user-facing service depends.

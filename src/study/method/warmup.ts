@@ -1,11 +1,11 @@
+import type { ClusterSpec, FailureModeSpec } from "../../cluster/clusterSpec.js";
+import { listEnclosingDomains, mapNodesToInnermostDomain } from "../../cluster/failureDomains/sitesSpec.js";
 import { isHistoryDependentQuorum } from "../../cluster/quorum/quorumSpec.js";
 import { automaticFailoverProbability } from "../../cluster/replication/replicationSection.js";
-import { SCENARIO_SECTIONS } from "../../cluster/sections.js";
-import { listEnclosingDomains, mapNodesToInnermostDomain } from "../../cluster/site/sitesSpec.js";
-import type { ClusterSpec, FailureModeSpec } from "../../cluster/spec.js";
+import { SCENARIO_SECTIONS } from "../../cluster/scenarioSectionRegistry.js";
 import { YEAR } from "../../input/units/time.js";
 import { sumBy, unique } from "../../kernel/collections.js";
-import type { Distribution } from "../../kernel/distributions/law.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
 
 const sections = Object.values(SCENARIO_SECTIONS);
 

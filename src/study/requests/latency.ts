@@ -1,8 +1,8 @@
 import { bisect } from "../../kernel/math/bisection.js";
-import { exp } from "../../kernel/math/maths.js";
-import { mmcSojournTime, type SojournTimeDistribution } from "../../kernel/math/queue.js";
-import type { DrillPhaseRequestMetrics } from "../../results/drill.js";
-import { computeMaxRequestThroughput, type FluidQueueSegment, type RequestRateAndNodeCapacity } from "./flow.js";
+import { exp } from "../../kernel/math/deterministicMath.js";
+import { mmcSojournTime, type SojournTimeDistribution } from "../../kernel/math/mmcQueue.js";
+import type { DrillPhaseRequestMetrics } from "../../results/drillResult.js";
+import { computeMaxRequestThroughput, type FluidQueueSegment, type RequestRateAndNodeCapacity } from "./fluidQueue.js";
 
 /** The mean and quantiles of request latency, in seconds. */
 export type LatencyStats = NonNullable<DrillPhaseRequestMetrics["latency"]>;

@@ -1,23 +1,23 @@
 import { buildClusterDesign } from "../../architectures/registry.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import type { ClusterSpec } from "../../cluster/spec.js";
 import { YEAR } from "../../input/units/time.js";
-import type { RunResult } from "../../results/result.js";
+import type { RunResult } from "../../results/runResult.js";
+import type { StackResult } from "../../results/serviceStackResult.js";
 import type { SloResult } from "../../results/slo.js";
-import type { StackResult } from "../../results/stack.js";
-import type { Scenario } from "../../scenario/scenario.js";
-import type { SloSpec } from "../../scenario/slo.js";
-import { buildObservationSpec, type ScenarioWithDesign } from "../answer.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { SloSpec } from "../../scenario/sloSection.js";
+import { buildObservationSpec, type ScenarioWithDesign } from "../evaluateDesign.js";
 import {
   type HostingEnvironmentOutage,
   listEnvironmentOutages,
   listModeledEnvironmentOutages,
 } from "../forecast/environmentOutages.js";
+import { replaceClusterSpec } from "../forecast/removeEnvironmentOutages.js";
 import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
-import { replaceClusterSpec } from "../forecast/withoutEnvironment.js";
-import { type SolverRunOptions, withShareOfRemainingTime } from "../method/ask.js";
-import { buildWholeStackModel, type ServiceStackWithDesigns } from "../stack/stackQuestion.js";
-import { buildStackObservationSpec as observeStack } from "../stack/whole.js";
+import { type SolverRunOptions, withShareOfRemainingTime } from "../method/runOptions.js";
+import { buildStackObservationSpec as observeStack } from "../stack/endToEndMetrics.js";
+import { buildWholeStackModel, type ServiceStackWithDesigns } from "../stack/stackWithDesigns.js";
 import { computeErrorBudget, estimateSloMetrics, type PrecomputedServiceDowntime } from "./estimateSlo.js";
 import type { SloSimulationInput } from "./simulateWindows.js";
 

@@ -1,5 +1,5 @@
-import { expm1 } from "../../kernel/math/maths.js";
-import type { OutageLengthFrequency } from "../../solvers/markov/transient/outageRates.js";
+import { expm1 } from "../../kernel/math/deterministicMath.js";
+import type { OutageLengthFrequency } from "../../solvers/markov/transient/outageLengthDistribution.js";
 
 /**
  * The number of grid points in the error budget. Most small numbers divide it, so that a fixed outage of a third of the

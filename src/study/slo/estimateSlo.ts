@@ -1,16 +1,9 @@
-import { type Estimate, exactEstimate } from "../../kernel/statistics/estimates.js";
+import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { SloMetrics } from "../../results/slo.js";
-import type { SloSpec } from "../../scenario/slo.js";
-import type { SloWindowLimits } from "../../solvers/simulation/windowWatch.js";
-import type { SolverRunOptions } from "../method/ask.js";
+import type { SloSpec } from "../../scenario/sloSection.js";
+import type { SloWindowLimits } from "../../solvers/simulation/sloWindowSimulator.js";
+import type { SolverRunOptions } from "../method/runOptions.js";
 import { computeLongOutageProbability, computeSloMissProbability } from "./compoundPoisson.js";
-import { RareOutageProbabilityEstimator } from "./rareOutages.js";
-import {
-  type SimulatedSloWindowStats,
-  type SloSimulationInput,
-  type SloWindowEventFrequency,
-  simulateSloWindows,
-} from "./simulateWindows.js";
 import {
   MAX_EXACT_SLO_OUTAGES,
   MAX_EXACT_SLO_STATES,
@@ -18,7 +11,14 @@ import {
   solveDowntimeExceedance,
   solveDowntimeQuantile,
   solveSmallMarkovChain,
-} from "./solveWindows.js";
+} from "./exactWindowDowntime.js";
+import { RareOutageProbabilityEstimator } from "./rareOutages.js";
+import {
+  type SimulatedSloWindowStats,
+  type SloSimulationInput,
+  type SloWindowEventFrequency,
+  simulateSloWindows,
+} from "./simulateWindows.js";
 
 /** What the main result already knows about the downtime of one service. It takes precedence over the windows' own estimate. */
 export interface PrecomputedServiceDowntime {

@@ -1,12 +1,15 @@
-import type { WeightedHistogram } from "../../kernel/statistics/durations/weightedDurations.js";
-import { type Estimate, exactEstimate } from "../../kernel/statistics/estimates.js";
-import { meanConfidenceInterval } from "../../kernel/statistics/means/mean.js";
-import { computeOutageRatesByLength, type OutageLengthFrequency } from "../../solvers/markov/transient/outageRates.js";
-import { ImportanceSamplingRun } from "../method/accelerated.js";
-import type { SolverRunOptions } from "../method/ask.js";
-import { isExactlySolvable } from "../method/signs.js";
+import type { WeightedHistogram } from "../../kernel/statistics/durations/weightedHistogram.js";
+import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { meanConfidenceInterval } from "../../kernel/statistics/means/meanInterval.js";
+import {
+  computeOutageRatesByLength,
+  type OutageLengthFrequency,
+} from "../../solvers/markov/transient/outageLengthDistribution.js";
+import { ImportanceSamplingRun } from "../method/rareEventRun.js";
+import type { SolverRunOptions } from "../method/runOptions.js";
+import { isExactlySolvable } from "../method/solverSelectionMetrics.js";
+import { type MarkovChainWithSteadyState, solveSmallMarkovChain } from "./exactWindowDowntime.js";
 import type { SimulatedSloWindowStats, SloSimulationInput, SloWindowEventFrequency } from "./simulateWindows.js";
-import { type MarkovChainWithSteadyState, solveSmallMarkovChain } from "./solveWindows.js";
 
 /** Computes a probability per window from the rates of outages by length. */
 type Probability = (outages: readonly OutageLengthFrequency[]) => number;

@@ -1,20 +1,24 @@
 import { YEAR } from "../../input/units/time.js";
-import { betaQuantile } from "../../kernel/math/special/distributions.js";
-import { type Model, SERVICE_DOWN_REWARD_INDEX } from "../../kernel/model.js";
-import { deriveRngKeyFromSeed } from "../../kernel/random/streams.js";
-import type { WeightedHistogram } from "../../kernel/statistics/durations/weightedDurations.js";
-import type { Estimate } from "../../kernel/statistics/estimates.js";
-import { compensatedSum, sumSquaredDeviations } from "../../kernel/statistics/sum.js";
-import { parseDowntimeCause } from "../../metrics/figures.js";
+import { betaQuantile } from "../../kernel/math/special/distributionFunctions.js";
+import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
+import { compensatedSum, sumSquaredDeviations } from "../../kernel/statistics/compensatedSum.js";
+import type { WeightedHistogram } from "../../kernel/statistics/durations/weightedHistogram.js";
+import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { type Model, SERVICE_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { parseDowntimeCause } from "../../metrics/modelMetrics.js";
+import { createEngineToModelBridge } from "../../solvers/simulation/monteCarloRunner.js";
 import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
-} from "../../solvers/simulation/observers/observation.js";
-import { createEngineToModelBridge } from "../../solvers/simulation/watch.js";
-import { type SloWindowLimits, SloWindowSimulator } from "../../solvers/simulation/windowWatch.js";
-import { isOutOfTime, type SolverRunOptions } from "../method/ask.js";
-import { createFirstRunLengthGuard, SimulationRunTooLongError, shortenObservedTimeToBudget } from "../method/length.js";
-import type { MonteCarloRunSpec } from "../method/watched.js";
+} from "../../solvers/simulation/observers/measurementSpec.js";
+import { type SloWindowLimits, SloWindowSimulator } from "../../solvers/simulation/sloWindowSimulator.js";
+import type { MonteCarloRunSpec } from "../method/monteCarloSampleSource.js";
+import {
+  createFirstRunLengthGuard,
+  SimulationRunTooLongError,
+  shortenObservedTimeToBudget,
+} from "../method/replicationLengthLimits.js";
+import { isOutOfTime, type SolverRunOptions } from "../method/runOptions.js";
 
 /** A model with what is needed to simulate its steady state. */
 export type SloSimulationInput = Pick<MonteCarloRunSpec, "model" | "observation" | "seed">;

@@ -1,19 +1,19 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
-import { hasApproximatedDistributions } from "../../metrics/exact.js";
-import type { RunResult } from "../../results/result.js";
-import type { StackResult } from "../../results/stack.js";
-import type { ExpectedMetricCheck } from "../../results/verify.js";
-import type { ChaosExperimentSpec } from "../../scenario/drill/experiment.js";
-import type { DrillSpec, Scenario } from "../../scenario/scenario.js";
-import { nullIfTooLarge } from "../../solvers/markov/stateSpace/enumerate.js";
-import { evaluateDesign } from "../answer.js";
-import { simulatePlatformDrill } from "../drill/drill.js";
-import { simulateChaosExperiment } from "../drill/experiment.js";
-import type { SolverRunOptions } from "../method/ask.js";
-import { chooseMarkovStateLimit } from "../method/wide.js";
-import { evaluateStack } from "../stack/stackAnswer.js";
-import type { ServiceStackWithDesigns } from "../stack/stackQuestion.js";
-import { checkExpectedMetricValues } from "./verify.js";
+import { hasApproximatedDistributions } from "../../metrics/fromMarkovChain.js";
+import type { RunResult } from "../../results/runResult.js";
+import type { StackResult } from "../../results/serviceStackResult.js";
+import type { ExpectedMetricCheck } from "../../results/verifyResult.js";
+import type { ChaosExperimentSpec } from "../../scenario/drill/experimentSpec.js";
+import type { DrillSpec, Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { nullIfTooLarge } from "../../solvers/markov/stateSpace/generateChain.js";
+import { simulateChaosExperiment } from "../drill/simulateExperiment.js";
+import { simulatePlatformDrill } from "../drill/simulatePlatformDrill.js";
+import { evaluateDesign } from "../evaluateDesign.js";
+import type { SolverRunOptions } from "../method/runOptions.js";
+import { chooseMarkovStateLimit } from "../method/stateSpaceSize.js";
+import { evaluateStack } from "../stack/evaluateStack.js";
+import type { ServiceStackWithDesigns } from "../stack/stackWithDesigns.js";
+import { checkExpectedMetricValues } from "./checkExpectations.js";
 
 /** The confidence level at which a simulated interval must contain the expected value. */
 const CONFIDENCE_LEVEL = 0.999;

@@ -1,11 +1,11 @@
-import "./withoutEval.js";
-import { InputError } from "../../api/inputProblems.js";
-import { formatInputError } from "../../input/diagnostics/problem.js";
-import type { WallClockLimit } from "../../study/method/ask.js";
-import { buildPlannerQuestionnaire, computePlannerRecommendation } from "./advice.js";
-import { applyControlToScenarioText } from "./controls.js";
-import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./figures.js";
-import { simulateExperimentPlayback } from "./play.js";
+import "./disableEval.js";
+import { InputError } from "../../api/inputError.js";
+import { formatInputError } from "../../input/diagnostics/inputProblem.js";
+import type { WallClockLimit } from "../../study/method/runOptions.js";
+import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
+import { applyControlToScenarioText } from "./designControls.js";
+import { simulateExperimentPlayback } from "./experimentPlayback.js";
+import { buildPlannerQuestionnaire, computePlannerRecommendation } from "./plannerRecommendation.js";
 
 function timeLimit(milliseconds: number): WallClockLimit {
   const end = performance.now() + milliseconds;

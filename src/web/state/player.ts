@@ -1,6 +1,6 @@
 import { batch, computed, effect, signal } from "@preact/signals";
-import { PlaybackTimeScale } from "../axis.js";
-import type { ExperimentPlayback } from "../engine/play.js";
+import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import { PlaybackTimeScale } from "../playbackTimeScale.js";
 
 /** The playback on display. `previousPlayback` is the one from before the last change. */
 export const currentPlayback = signal<ExperimentPlayback>();

@@ -1,14 +1,14 @@
 import { computed } from "@preact/signals";
-import { pendingScenarioEditCount, userNoticeMessage } from "../state/changes.js";
+import { pendingScenarioEditCount, userNoticeMessage } from "../state/actions.js";
 import { currentPlayback } from "../state/player.js";
-import { ResultsPanel } from "./answer.js";
-import { ComparePanel } from "./compare.js";
-import { DesignControls } from "./controls.js";
-import { PlannerFormPanel } from "./decide.js";
-import { AnimatedClusterDiagram } from "./stage.js";
-import { EventLog, LatestEvents } from "./story.js";
-import { ExampleFaultButtons, FaultPicker } from "./strikes.js";
-import { ExportPanel, ShareButtons } from "./take.js";
+import { AnimatedClusterDiagram } from "./clusterDiagramView.js";
+import { ComparePanel } from "./comparePanel.js";
+import { DesignControls } from "./designControls.js";
+import { EventLog, LatestEvents } from "./eventLog.js";
+import { ExportPanel, ShareButtons } from "./exportPanel.js";
+import { ExampleFaultButtons, FaultPicker } from "./faultControls.js";
+import { PlannerFormPanel } from "./plannerPanel.js";
+import { ResultsPanel } from "./resultsPanel.js";
 import { PlaybackTimeline } from "./timeline.js";
 
 const isBusy = computed(() => pendingScenarioEditCount.value > 0);

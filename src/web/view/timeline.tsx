@@ -1,7 +1,8 @@
 import { formatRoughDuration } from "../../input/units/duration.js";
-import type { ChaosExperimentResult } from "../../results/drill.js";
-import type { ExperimentPlayback } from "../engine/play.js";
-import { changeDesignControlAndReplay, swapWithPreviousPlayback } from "../state/changes.js";
+import type { ChaosExperimentResult } from "../../results/drillResult.js";
+import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import { formatPlaybackTime } from "../formatting.js";
+import { changeDesignControlAndReplay, swapWithPreviousPlayback } from "../state/actions.js";
 import {
   isPlaying,
   playbackSpeed,
@@ -13,8 +14,7 @@ import {
   stepToPreviousEvent,
   togglePlayback,
 } from "../state/player.js";
-import { formatPlaybackTime } from "../words.js";
-import { describeClientImpact, TIMELINE_STATE_STYLES } from "./looks.js";
+import { describeClientImpact, TIMELINE_STATE_STYLES } from "./stateStyles.js";
 
 interface Segment {
   readonly from: number;

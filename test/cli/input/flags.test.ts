@@ -2,13 +2,13 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
-import { InputError } from "../../../src/api/inputProblems.js";
-import { readInputText } from "../../../src/cli/files.js";
+import { InputError } from "../../../src/api/inputError.js";
 import { readScenarioOverrides } from "../../../src/cli/flags/scenarioFlags.js";
-import { rejectRepeatedFlags } from "../../../src/cli/terminal/meant.js";
-import { formatInputError } from "../../../src/input/diagnostics/problem.js";
-import { parseScenario } from "../../../src/scenario/readScenario.js";
-import { shippedCatalog } from "../../scenario/catalogue.js";
+import { readInputText } from "../../../src/cli/inputFiles.js";
+import { rejectRepeatedFlags } from "../../../src/cli/terminal/normalizeArgs.js";
+import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
+import { parseScenario } from "../../../src/scenario/parseScenario.js";
+import { shippedCatalog } from "../../scenario/fixtures.js";
 
 /** Returns the error message that `action` produces for the user. */
 function errorText(action: () => unknown): string {

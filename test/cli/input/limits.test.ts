@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../../src/index.js";
-import { decodeShareLink, encodeShareLink } from "../../../src/web/link.js";
-import { runHasim } from "../hasim.js";
+import { decodeShareLink, encodeShareLink } from "../../../src/web/shareLink.js";
+import { runHasim } from "../runCli.js";
 
 /** A scenario with one failure per ten million years, which no event limit stops. */
 const RELIABLE = "architecture: n+1\nnodes: 5000\nnode: {failures: {rare: {life: 10000000y, repair: 1h}}}\n";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { importFiles, ScenarioError, simulate } from "../../../src/index.js";
-import { createTempFolder, runHasim } from "../hasim.js";
+import { createTempFolder, runHasim } from "../runCli.js";
 
 const SECRET = "hunter2";
 

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, symlinkSync, writeFil
 import { join, resolve } from "node:path";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { createTempFolder, runHasim } from "../hasim.js";
+import { createTempFolder, runHasim } from "../runCli.js";
 
 const COMMAND = "sweep scenario.yaml --vary nodes=3..5 --vary repair=4h,24h";
 /** Outages are frequent, so that the sweep points converge quickly. */

@@ -1,8 +1,8 @@
 // @module-tag deep
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { runHasim } from "../hasim.js";
-import { expectMergeMatchesRun, readFiles, runShards } from "./shardsOf.js";
+import { runHasim } from "../runCli.js";
+import { expectMergeMatchesRun, readFiles, runShards } from "./shardHelpers.js";
 
 const VISUAL_FLAGS = "--chart a.svg --report a.html";
 const files = { "s.yaml": "architecture: n+1\nnodes: 3\n" };

@@ -2,10 +2,10 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { parseShardFlag } from "../../../src/cli/flags/shardFlags.js";
-import { toCanonicalJson } from "../../../src/cli/parallel/part.js";
-import { sha256Hex } from "../../../src/parallel/order.js";
-import { createTempFolder, runHasim } from "../hasim.js";
-import { expectMergeMatchesRun, type Files, runShards } from "./shardsOf.js";
+import { toCanonicalJson } from "../../../src/cli/parallel/shardResultFile.js";
+import { sha256Hex } from "../../../src/parallel/serializedTask.js";
+import { createTempFolder, runHasim } from "../runCli.js";
+import { expectMergeMatchesRun, type Files, runShards } from "./shardHelpers.js";
 
 const SCENARIO = "title: Zürich\ndrill: {platform: rds, fault: hostLoss, trials: 60}\n";
 const files = { "s.yaml": SCENARIO };

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { runHasim } from "../hasim.js";
+import { runHasim } from "../runCli.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/essay/", import.meta.url));
 const claims = readdirSync(folder).filter((name) => name.endsWith(".yaml"));

@@ -10,16 +10,16 @@ import {
   formatDurationEstimate,
   formatMoneyAmount,
   formatRateEstimate,
-} from "../../../src/input/format/numbers.js";
-import { REPORT_SECTION_TITLES } from "../../../src/report/html/report.js";
-import type { RunResult } from "../../../src/results/result.js";
+} from "../../../src/input/format/estimates.js";
+import { REPORT_SECTION_TITLES } from "../../../src/report/html/reportDocument.js";
+import type { RunResult } from "../../../src/results/runResult.js";
 import {
   findAccessibilityViolations,
   launchBrowser,
   openInBrowser,
   skipBrowserTests,
-} from "../../report/charts/browser.js";
-import { runHasim } from "../hasim.js";
+} from "../../report/charts/browserHelpers.js";
+import { runHasim } from "../runCli.js";
 
 const file = (name: string) => fileURLToPath(new URL(`../../../scenarios/${name}.yaml`, import.meta.url));
 const two = ["--availability", "99.9%", "--zones", "2"];

@@ -1,5 +1,5 @@
 import type { GilbertElliottLink } from "../../../src/cluster/detectors/gilbertElliott.js";
-import type { RandomStream } from "../../../src/kernel/random/stream.js";
+import type { RandomStream } from "../../../src/kernel/random/randomStream.js";
 
 /** A slow, obviously correct reference: simulates every heartbeat, and counts them until `misses` in a row are lost. */
 export function simulateEachHeartbeat(loss: number, misses: number, stream: RandomStream): number {

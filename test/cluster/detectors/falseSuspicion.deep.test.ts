@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { falseSuspicionDistribution } from "../../../src/cluster/detectors/falseSuspicion.js";
 import { burstySuspicionDistribution } from "../../../src/cluster/detectors/gilbertElliott.js";
 import { simulateBurstyHeartbeats, simulateEachHeartbeat, simulateEachLoss } from "./beatByBeat.js";
-import { BURSTY, INDEPENDENT } from "./settings.js";
-import { expectMatchesReference } from "./twins.js";
+import { BURSTY, INDEPENDENT } from "./lossSettings.js";
+import { expectMatchesReference } from "./referenceSampling.js";
 
 const SAMPLES = 100_000;
 const LONG = 300_000;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { crashDetectionUnderLoss } from "../../../src/cluster/detectors/crashUnderLoss.js";
+import { crashDetectionUnderLoss } from "../../../src/cluster/detectors/crashDetectionUnderLoss.js";
 import { beatsUntilSuspicion, falseSuspicionDistribution } from "../../../src/cluster/detectors/falseSuspicion.js";
 import {
   burstyBeatsUntilSuspicion,
@@ -12,10 +12,10 @@ import {
   swimFalseSuspicionProbability,
   swimWorstCaseDetectionPeriods,
 } from "../../../src/cluster/detectors/swim.js";
-import type { Distribution } from "../../../src/kernel/distributions/law.js";
+import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
 import { simulateBurstyHeartbeats, simulateCrashDetection, simulateEachHeartbeat } from "./beatByBeat.js";
-import { BURSTY, INDEPENDENT } from "./settings.js";
-import { average, createSeededStream, expectMatchesReference } from "./twins.js";
+import { BURSTY, INDEPENDENT } from "./lossSettings.js";
+import { average, createSeededStream, expectMatchesReference } from "./referenceSampling.js";
 
 const YEAR = 8766 * 3600;
 

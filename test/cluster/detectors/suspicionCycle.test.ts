@@ -8,9 +8,9 @@ import {
   burstyLossSuspicionCycle,
   independentLossSuspicionCycle,
 } from "../../../src/cluster/detectors/suspicionCycle.js";
-import type { RandomStream } from "../../../src/kernel/random/stream.js";
-import { criticalDistance, twoSampleDistance } from "./kolmogorov.js";
-import { average, createSeededStream } from "./twins.js";
+import type { RandomStream } from "../../../src/kernel/random/randomStream.js";
+import { criticalDistance, twoSampleDistance } from "./kolmogorovSmirnov.js";
+import { average, createSeededStream } from "./referenceSampling.js";
 
 /**
  * Simulates one link heartbeat by heartbeat. Returns how long the node was trusted and suspected in each cycle, and how

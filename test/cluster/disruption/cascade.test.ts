@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
-import { evaluate, expectTightCover } from "./ask.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
+import { evaluate, expectTightCover } from "./helpers.js";
 
 const pool = (power: number, more = "") => `architecture: active-active
 nodes: 4

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/enumerate.js";
-import { buildDesignFromScenario } from "../../../src/study/answer.js";
-import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
-import { evaluate, expectTightCover } from "./ask.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
+import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
+import { evaluate, expectTightCover } from "./helpers.js";
 
 /** Nodes that each fail once in 1000 h and are repaired in 10 h, of which `need` must run. */
 const pool = (nodes: number, need: number, mode = "", more = "") => `architecture: active-active

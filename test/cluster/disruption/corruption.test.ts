@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { RunResult } from "../../../src/results/result.js";
-import type { SolverRunOptions } from "../../../src/study/method/ask.js";
-import { evaluateLongRun } from "../../scenario/answered.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 const HOUR = 3600;
 

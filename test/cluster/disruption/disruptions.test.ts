@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { RunResult } from "../../../src/results/result.js";
-import type { SolverRunOptions } from "../../../src/study/method/ask.js";
-import { evaluateLongRun } from "../../scenario/answered.js";
-import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 
 const YEAR = 8766 * 3600;
 

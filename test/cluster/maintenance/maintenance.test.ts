@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { Estimate } from "../../../src/results/result.js";
-import { listScenarioProblems } from "../../scenario/catalogue.js";
-import { evaluate, expectCovered, MONTE_CARLO } from "../repair/ask.js";
+import type { Estimate } from "../../../src/results/runResult.js";
+import { listScenarioProblems } from "../../scenario/fixtures.js";
+import { evaluate, expectCovered, MONTE_CARLO } from "../repair/helpers.js";
 
 const YEAR = 8766;
 const HOUR = 3600;

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterModel } from "../../../src/cluster/model.js";
+import type { ClusterModel } from "../../../src/cluster/clusterModel.js";
 import {
   PARTITION_KINDS,
   type PartitionKind,
   partitionBlocksMessage,
 } from "../../../src/cluster/network/partitions.js";
-import { getRewardVector } from "../../../src/solvers/markov/stateSpace/chain.js";
-import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
+import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
-import { estimateRareUnavailability, ImportanceSamplingRun } from "../../../src/study/method/accelerated.js";
-import { buildModel, simulateLongRun } from "./designed.js";
+import { estimateRareUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
+import { buildModel, simulateLongRun } from "./longRun.js";
 
 const HOUR = 3600;
 const distribution = (hours: number) => `{exponential: ${hours}h}`;

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { onLastManStandingExpiry } from "../../../src/cluster/quorum/corosync/votequorum.js";
 import {
   formCorosyncMemberships,
   killCorosyncDaemon,
   startCorosyncDaemon,
-} from "../../../src/cluster/quorum/corosync/votequorumCluster.js";
+} from "../../../src/cluster/quorum/corosync/daemonLifecycle.js";
+import { onLastManStandingExpiry } from "../../../src/cluster/quorum/corosync/votequorum.js";
 import { createVotequorumWorld } from "../../../src/cluster/quorum/corosync/votequorumWorld.js";
-import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
-import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
-import { buildModel, buildQuorumScenario, expectSameSteadyState, solveScenario } from "./voters.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
+import { buildModel, buildQuorumScenario, expectSameSteadyState, solveScenario } from "./quorumScenarios.js";
 
 const FENCING = "fencing: {action: {exponential: 30min}, delay: {exponential: 20min}, success: 100%}\n";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { buildDesignFromScenario } from "../../../src/study/answer.js";
-import { traceExperimentTrial } from "../../../src/study/drill/trace.js";
-import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
-import { buildQuorumScenario, expectSameSteadyState, solveScenario } from "./voters.js";
+import { traceExperimentTrial } from "../../../src/study/drill/eventTrace.js";
+import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
+import { buildQuorumScenario, expectSameSteadyState, solveScenario } from "./quorumScenarios.js";
 
 const QUORUM = "quorum: {policy: majority, noQuorumPolicy: freeze}\n";
 const WAIT = "{exponential: 40min}";

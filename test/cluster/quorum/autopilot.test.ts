@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { findArchitecture } from "../../../src/architectures/registry.js";
 import { selectAutopilotVoters } from "../../../src/cluster/quorum/autopilot/voters.js";
-import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/enumerate.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
 import { meanTimeToFirstOutage } from "../../../src/solvers/markov/transient/firstPassage.js";
-import { evaluateScenarioText } from "../../scenario/answered.js";
-import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
-import { expectCovered } from "../repair/ask.js";
+import { evaluateScenarioText } from "../../scenario/evaluateScenario.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
+import { expectCovered } from "../repair/helpers.js";
 
 const HOUR = 3600;
 

@@ -5,7 +5,7 @@ import {
   type DynamicQuorum,
   keepsDynamicQuorum,
 } from "../../../src/cluster/quorum/dynamic/dynamicQuorum.js";
-import { RandomStream } from "../../../src/kernel/random/stream.js";
+import { RandomStream } from "../../../src/kernel/random/randomStream.js";
 
 const stream = new RandomStream();
 stream.seed(2012, 2, 3, 4);

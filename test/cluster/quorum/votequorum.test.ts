@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { CorosyncConfQuorumSettings } from "../../../src/cluster/quorum/corosync/votequorumRules.js";
-import { createVotequorumDriver, parseNodeList, type VotequorumDriver } from "./votequorumPlayer.js";
+import type { CorosyncConfQuorumSettings } from "../../../src/cluster/quorum/corosync/votequorumSettings.js";
+import { createVotequorumDriver, parseNodeList, type VotequorumDriver } from "./votequorumDriver.js";
 
 const oneVoteEach = (nodes: number): number[] => new Array<number>(nodes).fill(1);
 

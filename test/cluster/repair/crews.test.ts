@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { listScenarioProblems } from "../../scenario/catalogue.js";
-import { evaluate, expectCovered, MONTE_CARLO } from "./ask.js";
+import { listScenarioProblems } from "../../scenario/fixtures.js";
+import { evaluate, expectCovered, MONTE_CARLO } from "./helpers.js";
 
 const servers = (
   nodes: number,

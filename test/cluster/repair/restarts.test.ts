@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
-import { solveRewards } from "../../solvers/solvedLevels.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
+import { solveRewards } from "../../solvers/solvedRewards.js";
 
 const cluster = (design: string, recovery: string, repair = "10h") => `architecture: ${design}
 nodes: ${design === "quorum" ? 3 : 2}

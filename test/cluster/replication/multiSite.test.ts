@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { RunResult } from "../../../src/results/result.js";
-import { buildDesignFromScenario } from "../../../src/study/answer.js";
-import type { SolverRunOptions } from "../../../src/study/method/ask.js";
-import { evaluateLongRun } from "../../scenario/answered.js";
-import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 
 const YEAR = 8766 * 3600;
 // Only the sites fail. They are unavailable 5% and 10% of the time.

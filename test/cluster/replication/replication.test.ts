@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { describeWorstDataLoss } from "../../../src/report/run/lossWords.js";
-import type { RunResult } from "../../../src/results/result.js";
-import type { SolverRunOptions } from "../../../src/study/method/ask.js";
-import { evaluateLongRun } from "../../scenario/answered.js";
-import { listScenarioProblems } from "../../scenario/catalogue.js";
+import { describeWorstDataLoss } from "../../../src/report/run/dataLossPhrases.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+import { listScenarioProblems } from "../../scenario/fixtures.js";
 
 const HOUR = 3600;
 

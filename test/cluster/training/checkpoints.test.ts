@@ -5,8 +5,8 @@ import {
   meanWorkSavedPerInterruption,
   optimalCheckpointInterval,
   youngCheckpointInterval,
-} from "../../../src/study/work/checkpoints/checkpoints.js";
-import { checkpointAgeAtInterruption } from "../../../src/study/work/checkpoints/interrupted.js";
+} from "../../../src/study/workload/checkpoints/checkpointFormulas.js";
+import { checkpointAgeAtInterruption } from "../../../src/study/workload/checkpoints/lostWork.js";
 
 const MIN = 60;
 const DAY = 1440 * MIN;

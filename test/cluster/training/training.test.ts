@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { RunResult } from "../../../src/results/result.js";
-import type { SolverRunOptions } from "../../../src/study/method/ask.js";
-import { evaluateScenarioText } from "../../scenario/answered.js";
-import { listScenarioProblems } from "../../scenario/catalogue.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { evaluateScenarioText } from "../../scenario/evaluateScenario.js";
+import { listScenarioProblems } from "../../scenario/fixtures.js";
 
 const MIN = 60;
 const HOUR = 3600;

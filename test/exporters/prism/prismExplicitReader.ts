@@ -1,4 +1,4 @@
-import type { BuiltChain } from "./prismReader.js";
+import type { BuiltChain } from "./prismSolver.js";
 
 /**
  * Parses the explicit model files of a chain, keyed by suffix, in the format of PRISM's manual.

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { parseDurationCell } from "../../../src/importers/outages/length.js";
+import { parseDurationCell } from "../../../src/importers/outages/parseDurationCell.js";
 import { formatIsoTimestamp } from "../../../src/input/dates/calendar.js";
-import { inferDateOrders, parseDateTimeAnyOrder, toUnixSeconds } from "../../../src/input/dates/moment.js";
+import { inferDateOrders, parseDateTimeAnyOrder, toUnixSeconds } from "../../../src/input/dates/parseDateTime.js";
 
 it("agrees with the JavaScript Date calendar", () => {
   fc.assert(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
-import { runHasim } from "../../cli/hasim.js";
+import { runHasim } from "../../cli/runCli.js";
 
 const YEAR = { since: "2024-01-01", until: "2024-12-31" };
 

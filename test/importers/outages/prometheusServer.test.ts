@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
-import { createTempFolder } from "../../cli/hasim.js";
+import { createTempFolder } from "../../cli/runCli.js";
 import { findExecutable, findFreePort, LONG_WAIT } from "../../parallel/queueServers.js";
 
 const HOST = "127.0.0.1";

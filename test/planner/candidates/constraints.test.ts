@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { formatInputError } from "../../../src/input/diagnostics/problem.js";
-import { computeExactMetrics } from "../../../src/metrics/exact.js";
-import { generateCandidates, type RejectedDesign } from "../../../src/planner/candidates/candidates.js";
-import { createPlan } from "../../../src/planner/plan.js";
-import { parsePlanRequest } from "../../../src/planner/question.js";
-import type { CandidateIdentity } from "../../../src/results/plan.js";
-import { buildDesignFromScenario } from "../../../src/study/answer.js";
-import { runHasim } from "../../cli/hasim.js";
-import { parseValidScenario, shippedCatalog } from "../../scenario/catalogue.js";
-import { cachedPlan } from "../ask.js";
+import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
+import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
+import { generateCandidates, type RejectedDesign } from "../../../src/planner/candidates/generateCandidates.js";
+import { createPlan } from "../../../src/planner/createPlan.js";
+import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import type { CandidateIdentity } from "../../../src/results/planResultSchema.js";
+import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { runHasim } from "../../cli/runCli.js";
+import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
+import { cachedPlan } from "../planHelpers.js";
 
 const CONTRACT = "repairContracts: [four-hour]";
 /** The needs of a stateful service whose region may fail. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { listScenarioProblems, parseValidScenario } from "../../scenario/catalogue.js";
-import { cachedPlan } from "../ask.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
+import { cachedPlan } from "../planHelpers.js";
 
 /** A single-node service, so that only prices decide. */
 const buildRequest = (instance: string, server = "$12000") => `

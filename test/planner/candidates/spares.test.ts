@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
-import { createPlan } from "../../../src/planner/plan.js";
-import { parsePlanRequest } from "../../../src/planner/question.js";
-import { shippedCatalog } from "../../scenario/catalogue.js";
+import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
+import { createPlan } from "../../../src/planner/createPlan.js";
+import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { shippedCatalog } from "../../scenario/fixtures.js";
 
 /** Nodes that are independently down a fifth of the time. */
 const FREQUENT_FAILURES = `node: {failures: {hardware: {life: 80h, repair: {exponential: 20h}}}}

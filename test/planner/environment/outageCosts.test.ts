@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/time.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
+import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
-import type { Distribution } from "../../../src/kernel/distributions/law.js";
 import {
   computeAddedSlaCredits,
   computeLongOutageSurcharge,

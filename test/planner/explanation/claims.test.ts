@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { formatRoundedPercentRange } from "../../../src/objectives/words.js";
+import { formatRoundedPercentRange } from "../../../src/objectives/formatObjectives.js";
 import { formatPlanDetails } from "../../../src/report/plan/planText.js";
-import { cachedPlan } from "../ask.js";
+import { cachedPlan } from "../planHelpers.js";
 
 const MINUTE =
   "needs: {downtimeCost: $200/min, constraints: {repairContracts: [next-business-day, four-hour], architectures: [backup-and-restore, active-passive], maxNodes: 2, settings: false}}";

@@ -1,15 +1,15 @@
 // @module-tag deep
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
+import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
+import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
 import { chooseExternalOutageSources } from "../../../src/planner/environment/assumeEnvironment.js";
-import { assessCandidate, computeCandidateCost } from "../../../src/planner/evaluation/judge.js";
-import { createCandidateEvaluator } from "../../../src/planner/evaluation/measure.js";
-import { explainIgnoredFields, parseIgnoredFieldsFromNotes } from "../../../src/planner/explanation/unheard.js";
-import { extractPlanRequirements } from "../../../src/planner/plan.js";
-import { parsePlanRequest } from "../../../src/planner/question.js";
-import { runHasim } from "../../cli/hasim.js";
-import { shippedCatalog } from "../../scenario/catalogue.js";
+import { assessCandidate, computeCandidateCost } from "../../../src/planner/evaluation/assessCandidate.js";
+import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
+import { explainIgnoredFields, parseIgnoredFieldsFromNotes } from "../../../src/planner/explanation/ignoredFields.js";
+import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { runHasim } from "../../cli/runCli.js";
+import { shippedCatalog } from "../../scenario/fixtures.js";
 
 const REQUEST = `
 environment: none

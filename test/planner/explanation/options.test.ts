@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createPlan } from "../../../src/planner/plan.js";
-import { MAX_SUMMARY_LINES } from "../../../src/report/format/tenSeconds.js";
+import { createPlan } from "../../../src/planner/createPlan.js";
+import { MAX_SUMMARY_LINES } from "../../../src/report/format/summaryLayout.js";
 import { formatPlanDetails, formatPlanSummary } from "../../../src/report/plan/planText.js";
-import type { OfferedOptionReason, PlanResult } from "../../../src/results/plan.js";
-import { runHasim } from "../../cli/hasim.js";
-import { shippedCatalog } from "../../scenario/catalogue.js";
-import { cachedPlan } from "../ask.js";
-import { formatSmallRequest, smallRequest } from "../properties/smallQuestions.js";
+import type { OfferedOptionReason, PlanResult } from "../../../src/results/planResultSchema.js";
+import { runHasim } from "../../cli/runCli.js";
+import { shippedCatalog } from "../../scenario/fixtures.js";
+import { cachedPlan } from "../planHelpers.js";
+import { formatSmallRequest, smallRequest } from "../properties/smallRequests.js";
 
 const PLAIN = { color: false, width: 100 };
 

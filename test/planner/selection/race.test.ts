@@ -1,12 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { normalQuantile } from "../../../src/kernel/math/special/distributions.js";
-import { RandomStream } from "../../../src/kernel/random/stream.js";
-import { confidenceSequenceMargin } from "../../../src/kernel/statistics/means/anytime.js";
-import type { SelectionContender } from "../../../src/planner/selection/field.js";
-import { allocateSamplesEqually, selectCheapestCandidate } from "../../../src/planner/selection/race.js";
+import { normalQuantile } from "../../../src/kernel/math/special/distributionFunctions.js";
+import { RandomStream } from "../../../src/kernel/random/randomStream.js";
+import { confidenceSequenceMargin } from "../../../src/kernel/statistics/means/confidenceSequence.js";
+import type { SelectionContender } from "../../../src/planner/selection/contenderStatistics.js";
+import {
+  allocateSamplesEqually,
+  selectCheapestCandidate,
+} from "../../../src/planner/selection/sequentialElimination.js";
 import { formatPlanSummary } from "../../../src/report/plan/planText.js";
-import { planResultSchema } from "../../../src/results/plan.js";
-import { freshPlan } from "../ask.js";
+import { planResultSchema } from "../../../src/results/planResultSchema.js";
+import { freshPlan } from "../planHelpers.js";
 
 function createStream(seed: number): RandomStream {
   const stream = new RandomStream();

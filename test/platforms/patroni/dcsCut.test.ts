@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../src/api/platforms.js";
-import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
-import type { PlatformSettings } from "../../../src/platforms/shared/settings/defaults.js";
+import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
+import type { PlatformSettings } from "../../../src/platforms/shared/settings/platformDefaults.js";
 import {
   type FailoverMilestoneTimes,
   simulateFailoverIncident,
-} from "../../../src/solvers/simulation/drill/incident.js";
-import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
+} from "../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 
 const INCIDENTS = 2000;
 

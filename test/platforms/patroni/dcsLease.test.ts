@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../src/api/platforms.js";
-import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
-import type { FaultKind } from "../../../src/platforms/protocol.js";
-import type { PlatformSettings } from "../../../src/platforms/shared/settings/defaults.js";
-import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
-import { findMismatches, sampleIncidentTimes } from "../judge.js";
-import { compareWithMeasurements, MEASURED_PATRONI } from "../settings.js";
+import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
+import type { FaultKind } from "../../../src/platforms/platformFailoverModel.js";
+import type { PlatformSettings } from "../../../src/platforms/shared/settings/platformDefaults.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
+import { findMismatches, sampleIncidentTimes } from "../goodnessOfFit.js";
+import { compareWithMeasurements, MEASURED_PATRONI } from "../measuredSystems.js";
 
 const times = (
   fault: FaultKind,

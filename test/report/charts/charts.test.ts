@@ -1,16 +1,19 @@
 import { describe, expect, it, test } from "vitest";
-import { createCostComparisonChart, createDowntimeComparisonChart } from "../../../src/report/charts/comparison.js";
+import {
+  createCostComparisonChart,
+  createDowntimeComparisonChart,
+} from "../../../src/report/charts/designComparisonCharts.js";
 import {
   createDowntimeCausesChart,
   createDowntimeExceedanceChart,
   createOutageDurationChart,
-} from "../../../src/report/charts/run.js";
-import { placeLabelsWithoutOverlap } from "../../../src/report/charts/style/placed.js";
+} from "../../../src/report/charts/runResultCharts.js";
+import { placeLabelsWithoutOverlap } from "../../../src/report/charts/style/labelPlacement.js";
 import { renderChartSvg } from "../../../src/report/charts/style/svg.js";
 import { estimateTextWidth } from "../../../src/report/charts/style/textWidth.js";
 import { CHART_COLORS } from "../../../src/report/charts/style/theme.js";
-import type { RunResult } from "../../../src/results/result.js";
-import { exactResult, missedObjectivesResult, noOutageResult, simulatedResult } from "../samples.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import { exactResult, missedObjectivesResult, noOutageResult, simulatedResult } from "../sampleResults.js";
 
 const compared = (...results: RunResult[]) => createDowntimeComparisonChart({ results });
 /** Returns the texts in an SVG, in order. */

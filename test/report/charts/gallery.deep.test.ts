@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { findAccessibilityViolations, launchBrowser, openInBrowser, skipBrowserTests } from "./browser.js";
+import { findAccessibilityViolations, launchBrowser, openInBrowser, skipBrowserTests } from "./browserHelpers.js";
 
 /** The width of A4 minus its margins, in CSS pixels. Anything wider is scaled down in print. */
 const PRINT_WIDTH = 700;

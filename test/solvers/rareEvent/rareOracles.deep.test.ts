@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { buildClusterModel } from "../../../src/cluster/model.js";
-import type { ClusterConfig } from "../../../src/cluster/plant.js";
+import type { ClusterConfig } from "../../../src/cluster/clusterConfig.js";
+import { buildClusterModel } from "../../../src/cluster/clusterModel.js";
 import { mixture } from "../../../src/kernel/distributions/composite/mixture.js";
 import { shiftDistribution } from "../../../src/kernel/distributions/composite/shifted.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
@@ -13,31 +13,31 @@ import { immediate } from "../../../src/kernel/distributions/immediate.js";
 import { lognormal } from "../../../src/kernel/distributions/lognormal.js";
 import { uniform } from "../../../src/kernel/distributions/uniform.js";
 import { weibull } from "../../../src/kernel/distributions/weibull.js";
-import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/model.js";
-import { RandomStream } from "../../../src/kernel/random/stream.js";
-import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
-import { ratioEstimatorInterval } from "../../../src/kernel/statistics/means/ratio.js";
-import { computeRareEventMetrics } from "../../../src/metrics/accelerated.js";
-import { computeExactMetrics } from "../../../src/metrics/exact.js";
-import type { RareEventSample } from "../../../src/metrics/sample.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
+import { RandomStream } from "../../../src/kernel/random/randomStream.js";
+import { ratioEstimatorInterval } from "../../../src/kernel/statistics/means/ratioEstimator.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
+import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
+import { computeRareEventMetrics } from "../../../src/metrics/fromRareEventSample.js";
+import type { RareEventSample } from "../../../src/metrics/monteCarloSample.js";
+import { createLengthBiasedSampler } from "../../../src/solvers/rareEvent/lengthBiasedSampler.js";
 import {
   DEFAULT_RARE_EVENT_TUNING,
   DowntimeContributionStats,
   RareEventSimulator,
   type RareEventTuning,
-} from "../../../src/solvers/rareEvent/accelerate.js";
-import { createLengthBiasedSampler } from "../../../src/solvers/rareEvent/lengthBiased.js";
+} from "../../../src/solvers/rareEvent/rareEventSimulator.js";
 import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
-} from "../../../src/solvers/simulation/observers/observation.js";
+} from "../../../src/solvers/simulation/observers/measurementSpec.js";
 import {
   estimateRareUnavailability,
   ImportanceSamplingRun,
   predictMonteCarloEventsNeeded,
-} from "../../../src/study/method/accelerated.js";
-import { runMonteCarloReplications } from "../../../src/study/method/replications.js";
-import { columnRange } from "../simulation/columns.js";
+} from "../../../src/study/method/rareEventRun.js";
+import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
+import { columnRange } from "../simulation/columnRange.js";
 import { buildKOfNConfig, RARE_EVENT_ORACLES } from "./rareOracles.js";
 
 const HOUR = 3600;

@@ -1,22 +1,22 @@
 import { quorumArchitecture } from "../../../src/architectures/quorum.js";
-import { buildClusterModel } from "../../../src/cluster/model.js";
-import type { ClusterConfig } from "../../../src/cluster/plant.js";
+import type { ClusterConfig } from "../../../src/cluster/clusterConfig.js";
+import { buildClusterModel } from "../../../src/cluster/clusterModel.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
+import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { gamma } from "../../../src/kernel/distributions/gamma.js";
 import { hyperexponentialFromMoments } from "../../../src/kernel/distributions/hyperexponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
-import type { Distribution } from "../../../src/kernel/distributions/law.js";
 import { lognormal } from "../../../src/kernel/distributions/lognormal.js";
 import { uniform } from "../../../src/kernel/distributions/uniform.js";
 import { weibull } from "../../../src/kernel/distributions/weibull.js";
-import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/model.js";
-import { getRewardVector } from "../../../src/solvers/markov/stateSpace/chain.js";
-import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/enumerate.js";
-import type { ErlangPhaseCountByActivity } from "../../../src/solvers/markov/stateSpace/standIns.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
+import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovChain.js";
+import type { ErlangPhaseCountByActivity } from "../../../src/solvers/markov/stateSpace/phaseTypeApproximation.js";
 import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
 import fixture from "../../fixtures/exactCases.json" with { type: "json" };
-import { buildReferenceConfig } from "../referenceSpecs.js";
+import { buildReferenceConfig } from "../referenceConfigs.js";
 
 const HOUR = 3600;
 

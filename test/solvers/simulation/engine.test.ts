@@ -2,25 +2,25 @@ import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
-import { parseDesignScenario } from "../../../src/api/given.js";
+import { parseDesignScenario } from "../../../src/api/argumentValidation.js";
 import { ARCHITECTURES } from "../../../src/architectures/registry.js";
-import { loadScenarioAndDesign } from "../../../src/cli/question.js";
+import { loadScenarioAndDesign } from "../../../src/cli/scenarioLoading.js";
 import { YEAR } from "../../../src/input/units/time.js";
-import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/model.js";
-import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
-import { javaScriptEngine, selectWasmOrJsEngine } from "../../../src/solvers/simulation/engine/engine.js";
-import { EngineToModelBridge } from "../../../src/solvers/simulation/engine/handlers.js";
-import { WorldStateInterner } from "../../../src/solvers/simulation/engine/memo.js";
-import { UNCACHED_STATE_ID } from "../../../src/solvers/simulation/engine/terms.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
+import { UNCACHED_STATE_ID } from "../../../src/solvers/simulation/engine/handlerScriptOpcodes.js";
+import { EngineToModelBridge } from "../../../src/solvers/simulation/engine/modelHandlerBridge.js";
+import { javaScriptEngine, selectWasmOrJsEngine } from "../../../src/solvers/simulation/engine/selectWasmOrJsEngine.js";
+import { WorldStateInterner } from "../../../src/solvers/simulation/engine/worldStateInterner.js";
+import { MonteCarloRunner } from "../../../src/solvers/simulation/monteCarloRunner.js";
 import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
-} from "../../../src/solvers/simulation/observers/observation.js";
-import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
-import { MonteCarloRunner } from "../../../src/solvers/simulation/watch.js";
-import { buildWorkloadObservationSpec } from "../../../src/study/answer.js";
-import { anyDraft, buildDraftModel, HOUR, runOptions } from "../../architectures/specs.js";
-import { createReplicationRunner } from "./watchOf.js";
+} from "../../../src/solvers/simulation/observers/measurementSpec.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
+import { buildWorkloadObservationSpec } from "../../../src/study/evaluateDesign.js";
+import { anyDraft, buildDraftModel, HOUR, runOptions } from "../../architectures/specArbitraries.js";
+import { createReplicationRunner } from "./createRunner.js";
 
 const MASTER = deriveRngKeyFromSeed("engine");
 

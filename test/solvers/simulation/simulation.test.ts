@@ -1,27 +1,27 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { buildClusterModel } from "../../../src/cluster/model.js";
-import type { ClusterConfig } from "../../../src/cluster/plant.js";
-import { NodeRole } from "../../../src/cluster/vocabulary.js";
+import type { ClusterConfig } from "../../../src/cluster/clusterConfig.js";
+import { buildClusterModel } from "../../../src/cluster/clusterModel.js";
+import { NodeRole } from "../../../src/cluster/nodeRolesAndEventKinds.js";
 import { YEAR } from "../../../src/input/units/time.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
+import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
-import type { Distribution } from "../../../src/kernel/distributions/law.js";
 import { lognormal } from "../../../src/kernel/distributions/lognormal.js";
 import { weibull } from "../../../src/kernel/distributions/weibull.js";
-import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/model.js";
-import { deriveRngKeyFromSeed } from "../../../src/kernel/random/streams.js";
-import { createWorldStateLayout } from "../../../src/kernel/world.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
+import { createWorldStateLayout } from "../../../src/kernel/worldStateLayout.js";
 import {
   DurationHistogramIndex,
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
-} from "../../../src/solvers/simulation/observers/observation.js";
-import { StepwiseSimulation } from "../../../src/solvers/simulation/simulation.js";
+} from "../../../src/solvers/simulation/observers/measurementSpec.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import fixture from "../../fixtures/exactCases.json" with { type: "json" };
-import { buildReferenceConfig } from "../referenceSpecs.js";
-import { createReplicationRunner } from "./watchOf.js";
+import { buildReferenceConfig } from "../referenceConfigs.js";
+import { createReplicationRunner } from "./createRunner.js";
 
 const HOUR = 3600;
 const cases: Record<string, { model: string; parameters: Record<string, number>; exact: Record<string, number> }> =

@@ -1,17 +1,17 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { exp } from "../../../src/kernel/math/maths.js";
-import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
-import { computeCandidateCost } from "../../../src/planner/evaluation/judge.js";
-import { createCandidateEvaluator } from "../../../src/planner/evaluation/measure.js";
-import { extractPlanRequirements } from "../../../src/planner/plan.js";
-import { parsePlanRequest } from "../../../src/planner/question.js";
-import type { Estimate } from "../../../src/results/result.js";
-import { computeOutageEscalationCost } from "../../../src/scenario/prices/growingCost.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
-import { listInfrastructureCosts } from "../../../src/study/cost.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
-import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/catalogue.js";
+import { exp } from "../../../src/kernel/math/deterministicMath.js";
+import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
+import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
+import { computeCandidateCost } from "../../../src/planner/evaluation/assessCandidate.js";
+import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
+import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import type { Estimate } from "../../../src/results/runResult.js";
+import { computeOutageEscalationCost } from "../../../src/scenario/prices/escalatingDowntimeCost.js";
+import { listInfrastructureCosts } from "../../../src/study/annualCost.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
 
 const YEAR = 8766 * 3600;
 

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { generateCandidates } from "../../../src/planner/candidates/candidates.js";
-import { computeCandidateCost } from "../../../src/planner/evaluation/judge.js";
-import { createCandidateEvaluator } from "../../../src/planner/evaluation/measure.js";
-import { extractPlanRequirements } from "../../../src/planner/plan.js";
-import { parsePlanRequest } from "../../../src/planner/question.js";
-import type { Estimate } from "../../../src/results/result.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
-import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
-import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/catalogue.js";
-import { parseStackQuery } from "../stack/ask.js";
+import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
+import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
+import { computeCandidateCost } from "../../../src/planner/evaluation/assessCandidate.js";
+import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
+import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import type { Estimate } from "../../../src/results/runResult.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
+import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
+import { parseStackQuery } from "../stack/parseStack.js";
 
 const MONTH = 8766 / 12;
 const LIFE = 996;

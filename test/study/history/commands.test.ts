@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { fit as fitted } from "../../../src/index.js";
-import { INCIDENT_CAUSE_PATTERNS } from "../../../src/study/history/causes.js";
-import { runHasim } from "../../cli/hasim.js";
-import { readExampleFile } from "../../importers/read.js";
+import { INCIDENT_CAUSE_PATTERNS } from "../../../src/study/history/incidentCauses.js";
+import { runHasim } from "../../cli/runCli.js";
+import { readExampleFile } from "../../importers/importHelpers.js";
 
 const OUTAGES = readExampleFile("outages.csv");
 const node = (repair: string) =>

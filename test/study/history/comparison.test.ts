@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compareWithHistory, fit as fitHistory, type Result, simulate } from "../../../src/index.js";
-import { runHasim } from "../../cli/hasim.js";
+import { runHasim } from "../../cli/runCli.js";
 
 const [HOUR, YEAR] = [3600, 8766 * 3600];
 const START = 1_704_067_200;

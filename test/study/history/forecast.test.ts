@@ -1,9 +1,9 @@
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
-import { forecastDowntimeFromHistory } from "../../../src/study/history/prediction.js";
-import { runHasim } from "../../cli/hasim.js";
-import { readExampleFile } from "../../importers/read.js";
+import { forecastDowntimeFromHistory } from "../../../src/study/history/downtimeForecast.js";
+import { runHasim } from "../../cli/runCli.js";
+import { readExampleFile } from "../../importers/importHelpers.js";
 
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 /** Monday, 1 January 2024. */

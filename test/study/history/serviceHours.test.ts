@@ -1,10 +1,10 @@
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { loadOutageHistoryOrThrow } from "../../../src/cli/history.js";
+import { loadOutageHistoryOrThrow } from "../../../src/cli/outageHistoryLoading.js";
 import { fit as fitHistory } from "../../../src/index.js";
-import { createImportedTextFile } from "../../../src/input/source/source.js";
-import { fitOutageHistory } from "../../../src/study/history/fit.js";
-import { runHasim } from "../../cli/hasim.js";
+import { createImportedTextFile } from "../../../src/input/configFiles/configFileText.js";
+import { fitOutageHistory } from "../../../src/study/history/fitHistory.js";
+import { runHasim } from "../../cli/runCli.js";
 
 /** Fits a history as the command line does, which knows time zones by name. */
 const fitInZone = (text, options) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../../src/index.js";
-import { evaluateLongRun } from "../../scenario/answered.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 /**
  * Most outages are three-second restarts, five a year, but most downtime comes from both servers being in repair at

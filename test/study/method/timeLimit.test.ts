@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { loadPresetCatalog } from "../../../src/api/catalogue.js";
-import { parseDesignScenario, parseStackScenario } from "../../../src/api/given.js";
-import { evaluateDesign } from "../../../src/study/answer.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
-import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
+import { parseDesignScenario, parseStackScenario } from "../../../src/api/argumentValidation.js";
+import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
 
 loadPresetCatalog();
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { YEAR } from "../../../src/input/units/time.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/answer.js";
-import { compareDesigns } from "../../../src/study/compare/compare.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
-import { cachedPlan } from "../../planner/ask.js";
-import { parseValidScenario } from "../../scenario/catalogue.js";
+import { compareDesigns } from "../../../src/study/compare/compareDesigns.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { cachedPlan } from "../../planner/planHelpers.js";
+import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Each node is down for 1 h after 99 h, independently of the others. */
 const NODES =

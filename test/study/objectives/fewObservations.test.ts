@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { toDesignQuery } from "../../../src/api/question.js";
+import { toDesignQuery } from "../../../src/api/scenarioToQuery.js";
 import { plan } from "../../../src/index.js";
 import { formatPlanSummary } from "../../../src/report/plan/planText.js";
-import type { RunResult } from "../../../src/results/result.js";
-import { evaluateDesign } from "../../../src/study/answer.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
-import { PLAIN_TEXT_STYLE, parseScenarioOrThrow } from "../../../src/web/engine/draft.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { PLAIN_TEXT_STYLE, parseScenarioOrThrow } from "../../../src/web/engine/scenarioDraft.js";
 
 function run(yaml: string): RunResult {
   const { scenario, design } = toDesignQuery(parseScenarioOrThrow(yaml));

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { exactEstimate, UNKNOWN_ESTIMATE } from "../../../src/kernel/statistics/estimates.js";
-import { computeRpoResult } from "../../../src/objectives/loss/rpoResult.js";
-import type { MetricsWithRtoRpoResults } from "../../../src/objectives/objective.js";
+import { exactEstimate, UNKNOWN_ESTIMATE } from "../../../src/kernel/statistics/estimateArithmetic.js";
+import { computeRpoResult } from "../../../src/objectives/dataLoss/rpoResult.js";
+import type { MetricsWithRtoRpoResults } from "../../../src/objectives/objectiveDefinition.js";
 import { rtoObjective } from "../../../src/objectives/rto.js";
-import type { Estimate } from "../../../src/results/result.js";
-import type { Scenario } from "../../../src/scenario/scenario.js";
-import { parseValidScenario } from "../../scenario/catalogue.js";
+import type { Estimate } from "../../../src/results/runResult.js";
+import type { Scenario } from "../../../src/scenario/resolvedScenarioTypes.js";
+import { parseValidScenario } from "../../scenario/fixtures.js";
 
 const pairWithRpo = (rpo: string, more = ""): Scenario =>
   parseValidScenario(`architecture: active-passive\nnodes: 2\nobjectives: {rpo: ${rpo}}\n${more}`);

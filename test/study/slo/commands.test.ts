@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { CHART_AND_REPORT_BUILDERS } from "../../../src/cli/reports.js";
+import { CHART_AND_REPORT_BUILDERS } from "../../../src/cli/chartAndReportBuilders.js";
 import { simulate } from "../../../src/index.js";
-import { createTempFolder, runHasim } from "../../cli/hasim.js";
-import { readExampleFile } from "../../importers/read.js";
+import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { readExampleFile } from "../../importers/importHelpers.js";
 
 const QUICK = ["--max-events", "4000", "--precision", "30%"];
 const SERVER = `architecture: single

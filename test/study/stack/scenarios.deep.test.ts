@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { runHasim } from "../../cli/hasim.js";
+import { runHasim } from "../../cli/runCli.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/stack/", import.meta.url));
 

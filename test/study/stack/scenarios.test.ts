@@ -2,13 +2,13 @@ import { fileURLToPath } from "node:url";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { expect, it } from "vitest";
 import { formatResultsCsv } from "../../../src/report/csv.js";
-import { formatServiceStackSummary } from "../../../src/report/stack.js";
+import { formatServiceStackSummary } from "../../../src/report/serviceStackOutput.js";
 import { buildResultJsonSchema } from "../../../src/results/json.js";
-import { stackResultSchema } from "../../../src/results/stack.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
-import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
-import { runHasim } from "../../cli/hasim.js";
-import { parseStackQuery } from "./ask.js";
+import { stackResultSchema } from "../../../src/results/serviceStackResult.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
+import { runHasim } from "../../cli/runCli.js";
+import { parseStackQuery } from "./parseStack.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/stack/", import.meta.url));
 

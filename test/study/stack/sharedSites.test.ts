@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/time.js";
-import { createDependencyChart } from "../../../src/report/charts/stack.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/ask.js";
-import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
-import { parseStackQuery } from "./ask.js";
+import { createDependencyChart } from "../../../src/report/charts/dependencyChart.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
+import { parseStackQuery } from "./parseStack.js";
 
 /** Servers that never fail, in rooms that do. A room is down for the share q of the time. */
 const query = parseStackQuery(`

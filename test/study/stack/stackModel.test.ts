@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { computeExactMetrics } from "../../../src/metrics/exact.js";
-import { buildDesignFromScenario } from "../../../src/study/answer.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/ask.js";
-import { evaluateStack } from "../../../src/study/stack/stackAnswer.js";
-import { buildWholeStackModel } from "../../../src/study/stack/stackQuestion.js";
-import { parseValidScenario } from "../../scenario/catalogue.js";
-import { parseStackQuery } from "./ask.js";
+import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
+import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
+import { buildWholeStackModel } from "../../../src/study/stack/stackWithDesigns.js";
+import { parseValidScenario } from "../../scenario/fixtures.js";
+import { parseStackQuery } from "./parseStack.js";
 
 const SERVERS = [
   "node: {failures: {hardware: {life: 100h, repair: {exponential: 5h}}}}",

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { formatSimulationTrace } from "../../../src/report/drill/storyText.js";
-import { buildDesignFromScenario } from "../../../src/study/answer.js";
+import { formatSimulationTrace } from "../../../src/report/drill/traceText.js";
 import {
   listOutageOrigins,
   type SimulationEventTrace,
   traceExperimentTrial,
   traceOutage,
-} from "../../../src/study/drill/trace.js";
-import { parseValidScenario } from "../../scenario/catalogue.js";
+} from "../../../src/study/drill/eventTrace.js";
+import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Traces a scenario's experiment, or one of its outages. */
 function trace(

@@ -1,24 +1,24 @@
 import type { Argv } from "yargs";
-import { loadPresetCatalog } from "../../../api/catalogue.js";
-import { InputError } from "../../../api/inputProblems.js";
-import { planCapacity } from "../../../planner/capacity/capacity.js";
+import { InputError } from "../../../api/inputError.js";
+import { loadPresetCatalog } from "../../../api/presetCatalog.js";
+import { planCapacity } from "../../../planner/capacity/planCapacity.js";
 import { formatCapacityPlan } from "../../../report/plan/capacityText.js";
 import { formatJson } from "../../../results/json.js";
-import { readInputText } from "../../files.js";
-import { parseStartDateFlag, withStartDateFlag } from "../../flags/fromFlag.js";
-import { booleanFlag, type Flags, parseIntegerFlag, stringFlag } from "../../flags/given.js";
+import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
+import { booleanFlag, type Flags, parseIntegerFlag, stringFlag } from "../../flags/flagHelpers.js";
+import { withChartFlags } from "../../flags/outputFlags.js";
 import {
   DEMAND_VARIATION_FLAG_NAMES,
   readPlanRequirementFlags,
   withPlanRequirementFlags,
-} from "../../flags/needsFlags.js";
-import { withChartFlags } from "../../flags/outputFlags.js";
+} from "../../flags/planRequirementFlags.js";
 import { readScenarioOverrides, withScenarioFlags } from "../../flags/scenarioFlags.js";
-import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/conclude.js";
-import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../pictures.js";
-import { printScenarioInputWarnings } from "../../question.js";
-import { ExitCode } from "../../terminal/exit.js";
-import { clearProgressLine, createProgressLine } from "../../terminal/progress.js";
+import { parseStartDateFlag, withStartDateFlag } from "../../flags/startDateFlag.js";
+import { readInputText } from "../../inputFiles.js";
+import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
+import { printScenarioInputWarnings } from "../../scenarioLoading.js";
+import { ExitCode } from "../../terminal/exitCodes.js";
+import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
 
 export const command = "capacity [scenario]";
 export const isLong = true;

@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import type { Argv } from "yargs";
-import { createInputError } from "../../../api/inputProblems.js";
-import { validateOutputPathFlag } from "../../outputs/fileToWrite.js";
-import { writeFileAtomically } from "../../outputs/write.js";
-import { ExitCode } from "../../terminal/exit.js";
+import { createInputError } from "../../../api/inputError.js";
+import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
+import { ExitCode } from "../../terminal/exitCodes.js";
 
 export const command = "init [scenario]";
 export const scope: null = null;
@@ -21,8 +21,8 @@ export const builder = (yargs: Argv): Argv =>
 export async function handler(flags: Record<string, unknown>): Promise<number> {
   const file = requireNewFile(flags);
   requireTerminal();
-  const { terminalPrompter } = await import("../../init/terminalAsker.js");
-  const { runScenarioWizard } = await import("../../init/interview.js");
+  const { terminalPrompter } = await import("../../init/terminalPrompter.js");
+  const { runScenarioWizard } = await import("../../init/scenarioWizard.js");
   const { aim: goal, text } = await runScenarioWizard(terminalPrompter);
   saveScenario(file, text);
   process.stderr.write(`\nwritten to ${file}; it is answered by:\n\n  hasim ${goal} ${file}\n\n`);

@@ -1,25 +1,29 @@
 import type { Argv } from "yargs";
-import { InputError, runAllValidationsAsync } from "../../../api/inputProblems.js";
-import { withSloTextSection } from "../../../report/slo.js";
-import { formatSweepCsv, formatSweepText } from "../../../report/sweep.js";
+import { InputError, runAllValidationsAsync } from "../../../api/inputError.js";
+import { formatSweepCsv, formatSweepText } from "../../../report/parameterSweepOutput.js";
+import { withSloTextSection } from "../../../report/sloSections.js";
 import { createJsonFormatter } from "../../../results/json.js";
-import { meetsAllObjectives, toNamedRunResults } from "../../../results/rows.js";
+import { meetsAllObjectives, toNamedRunResults } from "../../../results/resultRows.js";
 import { type SweepCoordinates, sweepResultSchema } from "../../../results/sweep.js";
-import { listSweepPoints, runParameterSweep, type SweepPointDesignOrProblems } from "../../../study/compare/sweep.js";
-import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../../flags/askFlags.js";
-import { booleanFlag, type Flags, stringFlag } from "../../flags/given.js";
+import {
+  listSweepPoints,
+  runParameterSweep,
+  type SweepPointDesignOrProblems,
+} from "../../../study/compare/parameterSweep.js";
+import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
+import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../../flags/evaluationMethodFlags.js";
+import { booleanFlag, type Flags, stringFlag } from "../../flags/flagHelpers.js";
 import { withChartFlags } from "../../flags/outputFlags.js";
 import { createScenarioOverride, readScenarioOverrides, withScenarioFlags } from "../../flags/scenarioFlags.js";
 import { withShardFlags } from "../../flags/shardFlags.js";
 import { withSloFlags } from "../../flags/sloFlags.js";
-import { parseSweepAxisFlags } from "../../flags/varyFlags.js";
-import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/conclude.js";
-import { validateOutputPathFlag } from "../../outputs/fileToWrite.js";
-import { writeFileAtomically } from "../../outputs/write.js";
-import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../pictures.js";
-import { tryLoadScenarioAndDesign } from "../../question.js";
-import { ExitCode } from "../../terminal/exit.js";
-import { clearProgressLine } from "../../terminal/progress.js";
+import { parseSweepAxisFlags } from "../../flags/sweepAxisFlags.js";
+import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
+import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
+import { tryLoadScenarioAndDesign } from "../../scenarioLoading.js";
+import { ExitCode } from "../../terminal/exitCodes.js";
+import { clearProgressLine } from "../../terminal/progressLine.js";
 
 export const command = "sweep [scenario]";
 export const isLong = true;

@@ -1,12 +1,12 @@
-import { findClosestMatch } from "../../../input/diagnostics/nearest.js";
-import { quoteValue, type ValidationFinding } from "../../../input/diagnostics/problem.js";
-import { buildDistribution } from "../../../input/distributions/law.js";
-import type { PresetDefaultsTracker } from "../../../input/presets/defaults.js";
+import { findClosestMatch } from "../../../input/diagnostics/didYouMean.js";
+import { quoteValue, type ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
+import { buildDistribution } from "../../../input/distributions/buildFromNotation.js";
+import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
-import type { Distribution } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import type { RawNetwork } from "../../network/section/networkSchema.js";
 import type { RawQuorum } from "../../quorum/section/quorumSchema.js";
-import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../../section.js";
+import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../../scenarioSection.js";
 import type { FencingSpec, WatchdogSpec } from "../fencingSpec.js";
 import { type RawFencing, fencingSchema as schema } from "./fencingSchema.js";
 

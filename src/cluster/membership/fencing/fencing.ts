@@ -1,12 +1,12 @@
-import type { ActivityHandle, WeightedBranchChooser } from "../../../kernel/assembly/part.js";
-import type { ClusterMechanism } from "../../clusterPart.js";
+import type { ActivityHandle, WeightedBranchChooser } from "../../../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanism } from "../../clusterMechanism.js";
 import type { FencingSpec } from "../../fencing/fencingSpec.js";
 import { FencingStage } from "../../fencing/fencingSpec.js";
 import type { DowntimeOriginId, NodeId } from "../../ids.js";
-import { setNodeRole } from "../../node/nodes.js";
-import { NodeRole, ObserverEventKind } from "../../vocabulary.js";
-import { SparseSetCache } from "../few.js";
-import { createMembershipContext, type MembershipMechanismContext } from "../groupsBench.js";
+import { setNodeRole } from "../../node/nodeStates.js";
+import { NodeRole, ObserverEventKind } from "../../nodeRolesAndEventKinds.js";
+import { createMembershipContext, type MembershipMechanismContext } from "../membershipContext.js";
+import { SparseSetCache } from "../sparseSet.js";
 
 const { LOST, BROKEN } = NodeRole;
 

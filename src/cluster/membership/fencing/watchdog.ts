@@ -1,9 +1,9 @@
-import type { ActivityHandle } from "../../../kernel/assembly/part.js";
-import type { ClusterMechanism, ClusterMechanismContext } from "../../clusterPart.js";
+import type { ActivityHandle } from "../../../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../../clusterMechanism.js";
 import type { WatchdogSpec } from "../../fencing/fencingSpec.js";
 import type { DowntimeOriginId, NodeFaultId, NodeId } from "../../ids.js";
-import { setNodeRole } from "../../node/nodes.js";
-import { NodeRole } from "../../vocabulary.js";
+import { setNodeRole } from "../../node/nodeStates.js";
+import { NodeRole } from "../../nodeRolesAndEventKinds.js";
 
 interface WatchdogContext extends ClusterMechanismContext {
   readonly spec: WatchdogSpec;

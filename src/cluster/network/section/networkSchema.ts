@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { distributionSchema, timeToFailureSchema } from "../../../input/distributions/lawNotation.js";
+import { distributionSchema, timeToFailureSchema } from "../../../input/distributions/notationSchema.js";
 import {
   durationSchema,
   fractionSchema,
   positiveIntegerSchema,
   strictObjectSchema,
-} from "../../../input/document/fields.js";
-import { nameSchema } from "../../../input/document/name.js";
+} from "../../../input/document/fieldSchemas.js";
+import { nameSchema } from "../../../input/document/nameSchema.js";
 import { PARTITION_KINDS } from "../partitions.js";
 
 /** Schema fields for the failure and repair times of a network element or a witness. */

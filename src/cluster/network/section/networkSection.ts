@@ -1,11 +1,11 @@
-import type { ValidationFinding } from "../../../input/diagnostics/problem.js";
-import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../../section.js";
+import type { ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
+import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../../scenarioSection.js";
 import type { NetworkElementFailureSpec, NetworkSpec } from "../networkSpec.js";
-import { validateHeartbeatLoss } from "./lossChecks.js";
-import { validateInterRackLinks, validateRacks } from "./networkChecks.js";
-import { buildNetworkSpec } from "./networkOf.js";
+import { buildNetworkSpec } from "./buildNetworkSpec.js";
+import { validateHeartbeatLoss } from "./heartbeatLossValidation.js";
 import { type NetworkDocument, networkSchema as schema } from "./networkSchema.js";
-import { validatePartitions } from "./partitionChecks.js";
+import { validateInterRackLinks, validateRacks } from "./networkValidation.js";
+import { validatePartitions } from "./partitionValidation.js";
 
 type SpecFields = {
   readonly nodes: number;

@@ -1,4 +1,4 @@
-import type { QdeviceSettings } from "./votequorumRules.js";
+import type { QdeviceSettings } from "./votequorumSettings.js";
 import { QnetdReply } from "./votequorumWorld.js";
 
 /** What the qnetd daemon sees: the partition that each node reports (−1 = not running), and which nodes reach it. */

@@ -1,5 +1,5 @@
 import { majoritySize } from "../majority.js";
-import type { EffectiveVotequorumSettings } from "./votequorumRules.js";
+import type { EffectiveVotequorumSettings } from "./votequorumSettings.js";
 import { CorosyncNodeState, type VotequorumWorld } from "./votequorumWorld.js";
 
 /**

@@ -4,8 +4,8 @@ import {
   type StateVariableGroupSpec,
   type WorldState,
   type WorldStateLayout,
-} from "../../../kernel/world.js";
-import type { EffectiveVotequorumSettings } from "./votequorumRules.js";
+} from "../../../kernel/worldStateLayout.js";
+import type { EffectiveVotequorumSettings } from "./votequorumSettings.js";
 
 /**
  * The state that a Corosync node records for another node or itself: never seen or lost, a member, or leaving

@@ -1,10 +1,10 @@
+import { type FailureDomainList, listEnclosingDomains } from "../../failureDomains/sitesSpec.js";
 import type { NetworkSpec } from "../../network/networkSpec.js";
-import { defineScenarioSection, type ScenarioWarning } from "../../section.js";
-import { type FailureDomainList, listEnclosingDomains } from "../../site/sitesSpec.js";
+import { defineScenarioSection, type ScenarioWarning } from "../../scenarioSection.js";
 import type { QuorumSpec } from "../quorumSpec.js";
-import { validateQuorumSection } from "./quorumChecks.js";
-import { buildQuorumSpec } from "./quorumOf.js";
+import { buildQuorumSpec } from "./buildQuorumSpec.js";
 import { quorumSchema as schema } from "./quorumSchema.js";
+import { validateQuorumSection } from "./quorumValidation.js";
 
 type SpecFields = {
   readonly nodes: number;

@@ -1,9 +1,9 @@
-import { exp, expm1, log, log1p } from "../../math/maths.js";
-import type { RandomStream } from "../../random/stream.js";
-import { defineReplayableFactory } from "../../tasks/recipes.js";
-import type { Distribution } from "../law.js";
-import { normalizeWeights } from "../parameter.js";
-import { invertMonotoneBetween } from "./firstAbove.js";
+import { exp, expm1, log, log1p } from "../../math/deterministicMath.js";
+import type { RandomStream } from "../../random/randomStream.js";
+import { defineReplayableFactory } from "../../tasks/replayableFactories.js";
+import type { Distribution } from "../distribution.js";
+import { normalizeWeights } from "../validateParameters.js";
+import { invertMonotoneBetween } from "./invertMonotone.js";
 
 export interface MixtureComponent {
   /** Relative weight on input; normalized to a probability in the distribution. */

@@ -1,6 +1,6 @@
-import { defineReplayableFactory } from "../../tasks/recipes.js";
-import type { Distribution } from "../law.js";
-import { requireDuration } from "../parameter.js";
+import { defineReplayableFactory } from "../../tasks/replayableFactories.js";
+import type { Distribution } from "../distribution.js";
+import { requireDuration } from "../validateParameters.js";
 
 export interface ShiftedDistribution extends Distribution {
   readonly kind: "shifted";

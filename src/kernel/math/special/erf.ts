@@ -1,5 +1,5 @@
 import { upperHalf } from "../../portable.js";
-import { evaluatePolynomial, exp } from "../maths.js";
+import { evaluatePolynomial, exp } from "../deterministicMath.js";
 
 // The error function, built only from +, -, *, / and deterministicMath.ts so that every engine returns identical bits.
 // Methods and coefficients follow fdlibm.

@@ -1,4 +1,4 @@
-import { evaluatePolynomial, log } from "../maths.js";
+import { evaluatePolynomial, log } from "../deterministicMath.js";
 
 // The log-gamma function, built only from +, -, *, / and deterministicMath.ts so that every engine returns identical
 // bits. Methods and coefficients follow fdlibm.

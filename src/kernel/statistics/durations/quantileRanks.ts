@@ -1,6 +1,6 @@
 import { findFirstInteger } from "../../math/bisection.js";
-import { regularizedBeta } from "../../math/special/distributions.js";
-import { requireConfidenceLevel } from "../interval.js";
+import { regularizedBeta } from "../../math/special/distributionFunctions.js";
+import { requireConfidenceLevel } from "../confidenceInterval.js";
 
 /** Ranks among n sorted values, starting at 1. Ranks 0 and n + 1 mean that the sample has no such value. */
 export interface QuantileConfidenceRanks {

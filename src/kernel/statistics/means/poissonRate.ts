@@ -1,6 +1,6 @@
-import { log1p } from "../../math/maths.js";
-import { chiSquareQuantile } from "../../math/special/distributions.js";
-import { type ConfidenceInterval, requireConfidenceLevel } from "../interval.js";
+import { log1p } from "../../math/deterministicMath.js";
+import { chiSquareQuantile } from "../../math/special/distributionFunctions.js";
+import { type ConfidenceInterval, requireConfidenceLevel } from "../confidenceInterval.js";
 
 /**
  * Returns Garwood's exact two-sided interval χ²(2N, α/2)/2T … χ²(2N + 2, 1 − α/2)/2T for the rate of a Poisson process

@@ -1,5 +1,5 @@
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
-import type { Distribution } from "../../../kernel/distributions/law.js";
+import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
 
 /** The timing of a client's retries until one succeeds. */

@@ -1,5 +1,5 @@
-import type { Model } from "../../../kernel/model.js";
-import type { WorldState, WorldStateLayout } from "../../../kernel/world.js";
+import type { Model } from "../../../kernel/stochasticModel.js";
+import type { WorldState, WorldStateLayout } from "../../../kernel/worldStateLayout.js";
 
 type RequiredMembers = "layout" | "activities" | "begin" | "fire" | "measure";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
+import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { Distribution } from "../../../kernel/distributions/law.js";
-import type { FailoverPhase } from "./steps.js";
+import type { FailoverPhase } from "./failoverStepsModel.js";
 
 /**
  * Returns the schema of the `switchover` setting, for a platform whose primary can be told to hand over before it

@@ -1,8 +1,8 @@
-import { ObserverEventKind } from "../../../cluster/vocabulary.js";
+import { ObserverEventKind } from "../../../cluster/nodeRolesAndEventKinds.js";
 import type { DeterministicDistribution } from "../../../kernel/distributions/deterministic.js";
-import type { Distribution } from "../../../kernel/distributions/law.js";
-import type { ActivityScheduler } from "../../../kernel/model.js";
-import { RAFT_NOT_VOTED, type RaftModelState, RaftRole } from "./raftWorld.js";
+import type { Distribution } from "../../../kernel/distributions/distribution.js";
+import type { ActivityScheduler } from "../../../kernel/stochasticModel.js";
+import { RAFT_NOT_VOTED, type RaftModelState, RaftRole } from "./raftModelState.js";
 
 export const RaftEventKind = { TICK: 0, ASK: 1, ANSWER: 2, COMMIT: 3, OLD_TICK: 4, UNANSWERED: 5 } as const;
 export const RaftRandomChoiceId = { TIMEOUT: 0, OLD_TICKS: 1 } as const;

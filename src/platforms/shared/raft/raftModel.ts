@@ -1,8 +1,8 @@
-import { ObserverEventKind } from "../../../cluster/vocabulary.js";
+import { ObserverEventKind } from "../../../cluster/nodeRolesAndEventKinds.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
-import type { ActivityScheduler, Model } from "../../../kernel/model.js";
-import { MemberOutageScheduler, type OtherMemberOutage } from "../incident/absences.js";
+import type { ActivityScheduler, Model } from "../../../kernel/stochasticModel.js";
 import { createIncidentModel } from "../incident/incidentModel.js";
+import { MemberOutageScheduler, type OtherMemberOutage } from "../incident/otherMemberOutages.js";
 import {
   drawElectionTimeout,
   onLostMemberRequestTimeout,
@@ -15,7 +15,7 @@ import {
   RaftEventKind,
   RaftRandomChoiceId,
 } from "./raftElection.js";
-import { createRaftStateLayout, RAFT_NOT_VOTED, type RaftModelState, RaftStateGroupIndex } from "./raftWorld.js";
+import { createRaftStateLayout, RAFT_NOT_VOTED, type RaftModelState, RaftStateGroupIndex } from "./raftModelState.js";
 
 /**
  * Builds the model of a Raft election after the loss of the leader.

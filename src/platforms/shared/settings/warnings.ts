@@ -1,10 +1,10 @@
-import type { ScenarioWarning } from "../../../cluster/section.js";
-import { type FaultKind, isUnresponsiveFault } from "../../protocol.js";
+import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
+import { type FaultKind, isUnresponsiveFault } from "../../platformFailoverModel.js";
 import { getPlatform, type PlatformName } from "../../registry.js";
-import type { ClientSettings, WithClientSettings } from "../clients/clientsSettings.js";
-import { type ClientRecoverySpec, INSTANT_CLIENT_RECOVERY } from "../clients/clientsWay.js";
-import { selectClientRecovery } from "../clients/withClients.js";
-import { isDiskFault } from "../incident/disk.js";
+import { type ClientRecoverySpec, INSTANT_CLIENT_RECOVERY } from "../clients/clientRecovery.js";
+import type { ClientSettings, WithClientSettings } from "../clients/clientSettings.js";
+import { selectClientRecovery } from "../clients/failoverWithClients.js";
+import { isDiskFault } from "../incident/diskFaults.js";
 
 /** A platform with its complete settings, and the dotted paths of those that the user gave. */
 interface ConfiguredPlatform {

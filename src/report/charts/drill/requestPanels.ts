@@ -1,13 +1,13 @@
-import type { ConstantRequestRateInterval } from "../../../results/drill.js";
-import { createVegaLiteLayer, encodeCategory } from "../chart.js";
+import type { ConstantRequestRateInterval } from "../../../results/drillResult.js";
 import { CHART_COLORS } from "../style/theme.js";
+import { createVegaLiteLayer, encodeCategory } from "../vegaLitePrimitives.js";
 import {
   createSplitBrainMarkers,
   createTimelineAxis,
   SPLIT_BRAIN_COLOR,
   SPLIT_BRAIN_STATE_LABEL,
   type TimelinePanelLayout,
-} from "./window.js";
+} from "./timelinePanelParts.js";
 
 const PANEL_HEIGHT = 110;
 

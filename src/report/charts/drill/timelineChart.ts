@@ -1,6 +1,9 @@
-import type { TimelineState } from "../../../cluster/trace/lanes.js";
+import type { TimelineState } from "../../../cluster/trace/timelineStates.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import type { ChaosExperimentResult, ComponentStateTimeline } from "../../../results/drill.js";
+import type { ChaosExperimentResult, ComponentStateTimeline } from "../../../results/drillResult.js";
+import { truncateToPixels } from "../style/textWidth.js";
+import { CHART_COLORS } from "../style/theme.js";
+import { chooseAxisTimeUnit } from "../style/timeAxis.js";
 import {
   type Chart,
   createCategoryAxisEncoding,
@@ -11,10 +14,7 @@ import {
   measureWidestLabel,
   SMALL_FONT_SIZE,
   type StackedBarSegment,
-} from "../chart.js";
-import { truncateToPixels } from "../style/textWidth.js";
-import { CHART_COLORS } from "../style/theme.js";
-import { chooseAxisTimeUnit } from "../style/time.js";
+} from "../vegaLitePrimitives.js";
 import { createLatencyPanel, createRequestOutcomePanel } from "./requestPanels.js";
 import {
   createSplitBrainDurationLabel,
@@ -23,7 +23,7 @@ import {
   SPLIT_BRAIN_COLOR,
   SPLIT_BRAIN_STATE_LABEL,
   type TimelinePanelLayout,
-} from "./window.js";
+} from "./timelinePanelParts.js";
 
 /** The maximum number of timeline rows. If there are more, only those whose state changes are drawn. */
 const MAX_ROWS = 24;

@@ -1,6 +1,6 @@
-import { escapeControlChars } from "../../../input/diagnostics/printable.js";
-import { escapeXml } from "../../format/layout.js";
-import type { Chart } from "../chart.js";
+import { escapeControlChars } from "../../../input/diagnostics/escapeControlChars.js";
+import { escapeXml } from "../../format/textLayout.js";
+import type { Chart } from "../vegaLitePrimitives.js";
 import { estimateTextWidth } from "./textWidth.js";
 import { applyChartTheme, type ChartTheme } from "./theme.js";
 

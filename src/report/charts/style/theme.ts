@@ -1,7 +1,7 @@
 import type { TopLevelSpec } from "vega-lite";
-import { DOWNTIME_PHASES } from "../../../cluster/vocabulary.js";
-import { camelCaseToWords } from "../../../input/format/said.js";
-import { type Chart, LARGE_FONT_SIZE, SMALL_FONT_SIZE } from "../chart.js";
+import { DOWNTIME_PHASES } from "../../../cluster/nodeRolesAndEventKinds.js";
+import { camelCaseToWords } from "../../../input/format/wordingHelpers.js";
+import { type Chart, LARGE_FONT_SIZE, SMALL_FONT_SIZE } from "../vegaLitePrimitives.js";
 
 /** The color scheme of a chart, for a light or a dark page. */
 export type ChartTheme = "light" | "dark";

@@ -1,6 +1,6 @@
-import type { Distribution } from "../../../kernel/distributions/law.js";
-import { SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/model.js";
-import { getRewardVector, type MarkovChain, type MarkovTransitionKind } from "../stateSpace/chain.js";
+import type { Distribution } from "../../../kernel/distributions/distribution.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
+import { getRewardVector, type MarkovChain, type MarkovTransitionKind } from "../stateSpace/markovChain.js";
 
 /** A basic event of a cut set: a failure clock that fires, or a choice in which something fails to work. */
 export type CutSetBasicEvent =

@@ -1,8 +1,8 @@
-import type { Distribution } from "../../../kernel/distributions/law.js";
-import { type MarkovChain, type MarkovTransitionKind, restrictChainToStates } from "../stateSpace/chain.js";
-import { findRecurrentStates } from "./recurrent.js";
+import type { Distribution } from "../../../kernel/distributions/distribution.js";
+import { type MarkovChain, type MarkovTransitionKind, restrictChainToStates } from "../stateSpace/markovChain.js";
+import { findRecurrentStates } from "./recurrentStates.js";
+import { expectedRewardUntilReturn } from "./rewardUntilReturn.js";
 import { steadyStateMean } from "./steadyState.js";
-import { expectedRewardUntilReturn } from "./untilReturn.js";
 
 /**
  * The percentage change of a steady-state mean per one percent increase of each parameter: d ln mean / d ln parameter.

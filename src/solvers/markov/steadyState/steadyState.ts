@@ -1,7 +1,7 @@
-import { restrictChainToStates, type SparseRateMatrix } from "../stateSpace/chain.js";
-import { solveByGthElimination } from "./elimination.js";
-import { findRecurrentStates } from "./recurrent.js";
-import { solveByGaussSeidel } from "./sweeps.js";
+import { restrictChainToStates, type SparseRateMatrix } from "../stateSpace/markovChain.js";
+import { solveByGaussSeidel } from "./gaussSeidel.js";
+import { solveByGthElimination } from "./gthElimination.js";
+import { findRecurrentStates } from "./recurrentStates.js";
 
 /**
  * Up to this many states, GTH elimination is as fast as Gauss–Seidel. Up to `MAX_GTH_STATES` it is an affordable

@@ -1,11 +1,11 @@
-import { SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/model.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
 import {
   absorptionRates,
   getRewardVector,
   type MarkovChain,
   restrictChainToStates,
   type SparseRateMatrix,
-} from "../stateSpace/chain.js";
+} from "../stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../steadyState/steadyState.js";
 
 /**

@@ -1,6 +1,6 @@
-import { exitRates, filterTransitions, type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/chain.js";
-import { findStrongComponents } from "../steadyState/recurrent.js";
-import { ConvergenceMonitor } from "../steadyState/sweeps.js";
+import { exitRates, filterTransitions, type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/markovChain.js";
+import { ConvergenceMonitor } from "../steadyState/gaussSeidel.js";
+import { findStrongComponents } from "../steadyState/recurrentStates.js";
 
 const MAX_SWEEPS = 1_000;
 /** As accurate as rounding allows, because extrapolation takes differences of such steps. */

@@ -1,7 +1,7 @@
-import { type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/chain.js";
+import { type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/markovChain.js";
 import { weightedStateSum } from "../steadyState/steadyState.js";
-import type { TransientSolution } from "./elapsed.js";
-import { applyUniformizedJump, normalizeProbabilities, poissonWeights, uniformize } from "./jumps.js";
+import type { TransientSolution } from "./transientSolution.js";
+import { applyUniformizedJump, normalizeProbabilities, poissonWeights, uniformize } from "./uniformizedChain.js";
 
 /** Expected jumps per step. Longer steps waste fewer Poisson terms, and e⁻⁵¹² does not yet underflow. */
 const JUMPS_PER_STEP = 512;

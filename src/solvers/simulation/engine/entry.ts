@@ -2,11 +2,11 @@
 // whichever object `selectWasmOrJsEngine.ts` has registered.
 
 import type { int } from "../../../kernel/portable.js";
-import { BINS_PER_OCTAVE, PACKED_BIN_STRIDE } from "../../../kernel/statistics/durations/bins.js";
-import { type OutageBilling, OutageTracker } from "../observers/paths.js";
-import type { HistogramInsertBuffer } from "./batch.js";
-import { type EngineHost, SimulationEventLoop } from "./runner.js";
-import { RewardIntegrator, type WorkloadTrackerHooks } from "./sums.js";
+import { BINS_PER_OCTAVE, PACKED_BIN_STRIDE } from "../../../kernel/statistics/durations/histogramBins.js";
+import { type OutageBilling, OutageTracker } from "../observers/outageTracker.js";
+import { type EngineHost, SimulationEventLoop } from "./eventLoop.js";
+import type { HistogramInsertBuffer } from "./histogramInsertBuffer.js";
+import { RewardIntegrator, type WorkloadTrackerHooks } from "./rewardIntegrator.js";
 
 export function createSimulationEventLoop(
   host: EngineHost,

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../../src/api/platforms.js";
-import { ObserverEventKind } from "../../../../src/cluster/vocabulary.js";
+import { PLATFORMS } from "../../../../src/api/platformsWithDefaults.js";
+import { ObserverEventKind } from "../../../../src/cluster/nodeRolesAndEventKinds.js";
 import { deterministic } from "../../../../src/kernel/distributions/deterministic.js";
-import type { ActivityScheduler } from "../../../../src/kernel/model.js";
-import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/streams.js";
-import { clopperPearsonInterval } from "../../../../src/kernel/statistics/shares/clopperPearson.js";
+import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/namedStreams.js";
+import { clopperPearsonInterval } from "../../../../src/kernel/statistics/proportions/clopperPearson.js";
+import type { ActivityScheduler } from "../../../../src/kernel/stochasticModel.js";
 import { createIncidentWorld } from "../../../../src/platforms/shared/incident/incidentModel.js";
 import {
   onRaftTick,
@@ -20,12 +20,12 @@ import {
   RAFT_NOT_VOTED,
   type RaftModelState,
   RaftRole,
-} from "../../../../src/platforms/shared/raft/raftWorld.js";
-import type { PlatformSettings } from "../../../../src/platforms/shared/settings/defaults.js";
-import { StepwiseSimulation } from "../../../../src/solvers/simulation/simulation.js";
-import { findMismatches, sampleIncidentTimes } from "../../judge.js";
-import { compareWithMeasurements, MEASURED_ETCD } from "../../settings.js";
-import { simulateReferenceElection } from "./raftByHand.js";
+} from "../../../../src/platforms/shared/raft/raftModelState.js";
+import type { PlatformSettings } from "../../../../src/platforms/shared/settings/platformDefaults.js";
+import { StepwiseSimulation } from "../../../../src/solvers/simulation/stepwiseSimulation.js";
+import { findMismatches, sampleIncidentTimes } from "../../goodnessOfFit.js";
+import { compareWithMeasurements, MEASURED_ETCD } from "../../measuredSystems.js";
+import { simulateReferenceElection } from "./referenceRaft.js";
 
 const E = 10;
 const A = 0;

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { buildClusterModel } from "../../../../src/cluster/model.js";
-import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/model.js";
-import { memoize } from "../../../../src/kernel/remembered.js";
-import { getRewardVector, rewardIncreaseRates } from "../../../../src/solvers/markov/stateSpace/chain.js";
-import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
+import { buildClusterModel } from "../../../../src/cluster/clusterModel.js";
+import { memoize } from "../../../../src/kernel/memoize.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/stochasticModel.js";
+import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
+import { getRewardVector, rewardIncreaseRates } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
 import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
-import { solveMissionReliability } from "../../../../src/solvers/markov/transient/mission.js";
+import { solveMissionReliability } from "../../../../src/solvers/markov/transient/missionReliability.js";
 import fixture from "../../../fixtures/exactCases.json" with { type: "json" };
-import { buildReferenceConfig } from "../../referenceSpecs.js";
+import { buildReferenceConfig } from "../../referenceConfigs.js";
 
 const HOUR = 3600;
 

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
-import { PLATFORMS } from "../../../../src/api/platforms.js";
+import { PLATFORMS } from "../../../../src/api/platformsWithDefaults.js";
 import { deterministic } from "../../../../src/kernel/distributions/deterministic.js";
-import type { ActivityScheduler, Model } from "../../../../src/kernel/model.js";
-import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/streams.js";
+import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/namedStreams.js";
+import type { ActivityScheduler, Model } from "../../../../src/kernel/stochasticModel.js";
 import { RaftEventKind } from "../../../../src/platforms/shared/raft/raftElection.js";
-import { type RaftModelState, RaftStateGroupIndex } from "../../../../src/platforms/shared/raft/raftWorld.js";
-import { deriveFailoverTiming, type FailoverTiming } from "../../../../src/solvers/simulation/drill/distil.js";
-import { simulateFailoverIncident } from "../../../../src/solvers/simulation/drill/incident.js";
-import { StepwiseSimulation } from "../../../../src/solvers/simulation/simulation.js";
+import { type RaftModelState, RaftStateGroupIndex } from "../../../../src/platforms/shared/raft/raftModelState.js";
+import { deriveFailoverTiming, type FailoverTiming } from "../../../../src/solvers/simulation/drill/failoverTiming.js";
+import { simulateFailoverIncident } from "../../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
+import { StepwiseSimulation } from "../../../../src/solvers/simulation/stepwiseSimulation.js";
 
 const INCIDENTS = 2000;
 const SETTINGS = { ...PLATFORMS.etcd.defaults, members: 5 };

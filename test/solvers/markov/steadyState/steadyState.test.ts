@@ -1,20 +1,20 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseDesignScenario } from "../../../../src/api/given.js";
-import { loadScenarioAndDesign } from "../../../../src/cli/question.js";
-import type { SparseRateMatrix } from "../../../../src/solvers/markov/stateSpace/chain.js";
-import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
-import { solveByGthElimination } from "../../../../src/solvers/markov/steadyState/elimination.js";
-import { findRecurrentStates } from "../../../../src/solvers/markov/steadyState/recurrent.js";
+import { parseDesignScenario } from "../../../../src/api/argumentValidation.js";
+import { loadScenarioAndDesign } from "../../../../src/cli/scenarioLoading.js";
+import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
+import type { SparseRateMatrix } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
+import { solveByGaussSeidel } from "../../../../src/solvers/markov/steadyState/gaussSeidel.js";
+import { solveByGthElimination } from "../../../../src/solvers/markov/steadyState/gthElimination.js";
+import { findRecurrentStates } from "../../../../src/solvers/markov/steadyState/recurrentStates.js";
 import {
   MAX_GTH_STATES,
   solveSteadyState,
   steadyStateMean,
 } from "../../../../src/solvers/markov/steadyState/steadyState.js";
-import { solveByGaussSeidel } from "../../../../src/solvers/markov/steadyState/sweeps.js";
 import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
-import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../transitions.js";
-import { type ReferenceChain as PlainChain, referenceSteadyStateMean as plainMean } from "./plainSolver.js";
+import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../buildChain.js";
+import { type ReferenceChain as PlainChain, referenceSteadyStateMean as plainMean } from "./referenceSolver.js";
 
 /** Independent units that fail at rate a and are repaired at rate m. The state is the number of failed units. */
 function kOfN(n: number, a: number, m: number): SparseRateMatrix {

@@ -1,6 +1,6 @@
-import type { MarkovChain } from "../../../../src/solvers/markov/stateSpace/chain.js";
-import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../transitions.js";
-import { preciseAccumulatedReward } from "./preciseMission.js";
+import type { MarkovChain } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
+import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../buildChain.js";
+import { preciseAccumulatedReward } from "./bigintReference.js";
 
 /**
  * A group of units that fail and are repaired independently; times are in seconds. The system is down while more than

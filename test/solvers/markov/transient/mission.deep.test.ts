@@ -1,8 +1,8 @@
 // @module-tag deep
 import { expect, it } from "vitest";
-import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/model.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/stochasticModel.js";
 import { solveSteadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
-import { solveMissionReliability } from "../../../../src/solvers/markov/transient/mission.js";
+import { solveMissionReliability } from "../../../../src/solvers/markov/transient/missionReliability.js";
 import {
   buildIndependentUnitsChain,
   expectedDowntime,

@@ -1,32 +1,32 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { buildClusterModel } from "../../../../src/cluster/model.js";
-import { regularizedGammaP } from "../../../../src/kernel/math/special/distributions.js";
-import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/model.js";
-import { computeExactMetrics } from "../../../../src/metrics/exact.js";
+import { buildClusterModel } from "../../../../src/cluster/clusterModel.js";
+import { regularizedGammaP } from "../../../../src/kernel/math/special/distributionFunctions.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/stochasticModel.js";
+import { computeExactMetrics } from "../../../../src/metrics/fromMarkovChain.js";
+import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
 import {
   filterTransitions,
   getRewardVector,
   type MarkovChain,
   rewardIncreaseRates,
-} from "../../../../src/solvers/markov/stateSpace/chain.js";
-import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/enumerate.js";
+} from "../../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
-import type { TransientMarkovSolver } from "../../../../src/solvers/markov/transient/elapsed.js";
+import { solveByEulerExtrapolation } from "../../../../src/solvers/markov/transient/eulerExtrapolation.js";
 import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
-import { solveByEulerExtrapolation } from "../../../../src/solvers/markov/transient/implicitSteps.js";
-import { solveMissionReliability } from "../../../../src/solvers/markov/transient/mission.js";
-import { solveByMatrixSquaring } from "../../../../src/solvers/markov/transient/squaring.js";
+import { solveByMatrixSquaring } from "../../../../src/solvers/markov/transient/matrixSquaring.js";
+import { solveMissionReliability } from "../../../../src/solvers/markov/transient/missionReliability.js";
+import type { TransientMarkovSolver } from "../../../../src/solvers/markov/transient/transientSolution.js";
 import { solveByUniformization } from "../../../../src/solvers/markov/transient/uniformization.js";
-import { buildReferenceConfig } from "../../referenceSpecs.js";
-import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../transitions.js";
+import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../buildChain.js";
+import { buildReferenceConfig } from "../../referenceConfigs.js";
+import { preciseAccumulatedReward } from "./bigintReference.js";
 import {
   buildIndependentUnitsChain,
   expectedDowntime,
   outageProbabilityBy,
   type UnitGroup,
 } from "./independentUnits.js";
-import { preciseAccumulatedReward } from "./preciseMission.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * HOUR;

@@ -1,0 +1,185 @@
+import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
+import { formatInputError, type InvalidInput, type Problem, quoteValue } from "../input/diagnostics/inputProblem.js";
+import { isObject, listEntries } from "../kernel/collections.js";
+import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import { parseScenario } from "../scenario/parseScenario.js";
+import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
+import {
+  DEFAULT_RUN_OPTIONS,
+  MAX_MONTE_CARLO_REPLICATIONS,
+  type SolverRunOptions,
+} from "../study/method/runOptions.js";
+import type { ServiceStackWithDesigns } from "../study/stack/stackWithDesigns.js";
+import { InputError } from "./inputError.js";
+import { loadPresetCatalog } from "./presetCatalog.js";
+import { toDesignQuery, toStackQuery } from "./scenarioToQuery.js";
+
+/** A scenario as YAML or JSON text, or as the equivalent object. */
+export type ScenarioInput = string | object;
+
+/**
+ * Thrown by library functions for invalid input: the scenario, the overrides or the options. `problems` lists
+ * everything that is wrong.
+ * @example
+ * try { simulate(text); } catch (error) { if (error instanceof ScenarioError) console.log(error.problems); }
+ */
+export class ScenarioError extends Error {
+  override readonly name = "ScenarioError";
+
+  /** The error message has one line per problem. */
+  constructor(readonly problems: readonly Problem[]) {
+    super(problems.map(formatInputError).join("\n"));
+  }
+}
+
+/** Creates a `ScenarioError` with a single problem about an argument. */
+export function createArgumentError(argument: string, message: string, suggestion?: string): ScenarioError {
+  return new ScenarioError([{ file: argument, path: "", message, suggestion }]);
+}
+
+/**
+ * Returns a scenario as text, serializing an object as JSON.
+ * @throws ScenarioError if that is impossible.
+ */
+export function toScenarioText(input: ScenarioInput): string {
+  if (typeof input === "string") return input;
+  if (typeof input !== "object" || input === null)
+    throw createArgumentError(
+      "scenario",
+      `${quoteValue(input ?? null)} is neither text nor an object`,
+      "architecture: n+1",
+    );
+  try {
+    return JSON.stringify(input);
+  } catch (error) {
+    throw createArgumentError("scenario", `cannot be written as JSON: ${(error as Error).message.split("\n")[0]}`);
+  }
+}
+
+/**
+ * Returns `overrides` after checking that every value is a string.
+ * @throws ScenarioError listing each that is not.
+ */
+export function validateOverrides(overrides: ScenarioOverrides): ScenarioOverrides {
+  if (typeof overrides !== "object" || overrides === null)
+    throw createArgumentError("overrides", `${quoteValue(overrides ?? null)} is no object`, '{ nodes: "6" }');
+  const invalid = Object.entries(overrides).filter(([, text]) => typeof text !== "string");
+  const problems = invalid.map(([path, value]): Problem => {
+    const message = `must be text in the notation of the file, not ${quoteValue(value ?? null)}`;
+    return { file: "overrides", path, value, message, suggestion: `"${String(value)}"` };
+  });
+  if (problems.length > 0) throw new ScenarioError(problems);
+  return overrides;
+}
+
+/**
+ * Parses a scenario with its overrides.
+ * @throws ScenarioError listing every problem.
+ */
+export function parseScenarioInput(input: ScenarioInput, overrides: ScenarioOverrides) {
+  return requireAccepted(
+    parseScenario(toScenarioText(input), "scenario", loadPresetCatalog(), validateOverrides(overrides)),
+  );
+}
+
+/**
+ * Parses a scenario and resolves its design.
+ * @throws ScenarioError listing every problem, including settings that do not fit the design.
+ */
+export const parseDesignScenario = (input: ScenarioInput, overrides: ScenarioOverrides): ScenarioWithDesign =>
+  parseQuery(toDesignQuery, input, overrides);
+
+/**
+ * Parses a scenario and resolves its stack.
+ * @throws ScenarioError listing every problem, including settings that do not fit a service's design.
+ */
+export function parseStackScenario(input: ScenarioInput, overrides: ScenarioOverrides): ServiceStackWithDesigns {
+  const stack = parseQuery(toStackQuery, input, overrides);
+  if (stack) return stack;
+  throw createArgumentError("scenario", "has no stack: block");
+}
+
+function parseQuery<Q>(
+  toQuery: (parsed: ReturnType<typeof parseScenarioInput>) => Q,
+  input: ScenarioInput,
+  overrides: ScenarioOverrides,
+): Q {
+  const parsed = parseScenarioInput(input, overrides);
+  try {
+    return toQuery(parsed);
+  } catch (error) {
+    throw error instanceof InputError ? new ScenarioError(error.problems) : error;
+  }
+}
+
+type Validator = readonly [fits: (value: unknown) => boolean, wanted: string];
+
+const isFraction: Validator = [(x) => typeof x === "number" && x > 0 && x < 1, "a number between 0 and 1"];
+const isIntegerFrom = (min: number): Validator => [
+  (x) => Number.isSafeInteger(x) && Number(x) >= min,
+  `a whole number of ${min} or more`,
+];
+const isFunction: Validator = [(x) => typeof x === "function", "a function"];
+const METHODS = ["auto", "crude", "accelerated", "exact"];
+
+/** The validator for each field of `SolverRunOptions`. */
+const OPTION_VALIDATORS: Readonly<Record<keyof SolverRunOptions, Validator>> = {
+  method: [(x) => METHODS.includes(String(x)), `one of ${METHODS.join(", ")}`],
+  replications: [(x) => x === "auto" || isIntegerFrom(2)[0](x), `"auto" or ${isIntegerFrom(2)[1]}`],
+  length: [(x) => Number.isFinite(x) && Number(x) > 0, "a number of seconds"],
+  precision: isFraction,
+  maxEvents: isIntegerFrom(1),
+  mttfEvents: isIntegerFrom(1),
+  level: isFraction,
+  exact: [isObject, "an object"],
+  effort: [isObject, "an object"],
+  progress: isFunction,
+  goOn: isFunction,
+  left: isFunction,
+};
+
+/**
+ * Validates run options and fills in the defaults.
+ * @throws ScenarioError listing every invalid field.
+ */
+export function resolveRunOptions(options: Partial<SolverRunOptions>): SolverRunOptions {
+  if (typeof options !== "object" || options === null)
+    throw createArgumentError("ask", `${quoteValue(options ?? null)} is no object`);
+  const specified = Object.entries(options).filter(([, value]) => value !== undefined);
+  const problems = specified.flatMap(([path, value]): Problem[] => {
+    if (!Object.hasOwn(OPTION_VALIDATORS, path)) {
+      const known = Object.keys(OPTION_VALIDATORS);
+      return [
+        {
+          file: "ask",
+          path,
+          message: `unknown; known here: ${known.join(", ")}`,
+          suggestion: findClosestMatch(path, known),
+        },
+      ];
+    }
+    const [isValid, expected] = OPTION_VALIDATORS[path as keyof SolverRunOptions];
+    const message = `must be ${expected}, not ${quoteValue(value)}`;
+    return isValid(value) ? [] : [{ file: "ask", path, value, message }];
+  });
+  if (problems.length > 0) throw new ScenarioError(problems);
+  if (Number(options.replications) > MAX_MONTE_CARLO_REPLICATIONS && !options.goOn) {
+    const message = `must be at most ${MAX_MONTE_CARLO_REPLICATIONS}, not ${options.replications}`;
+    throw new ScenarioError([{ file: "ask", path: "replications", value: options.replications, message }]);
+  }
+  return { ...DEFAULT_RUN_OPTIONS, ...Object.fromEntries(specified) };
+}
+
+/** Returns the result of a reader to a caller of the library. @throws ScenarioError if the reader rejected its input. */
+export function requireAccepted<Result extends object>(result: Result | InvalidInput): Result {
+  if ("problems" in result) throw new ScenarioError(result.problems);
+  return result;
+}
+
+/** Lists files given as `{ name: text }`. @throws ScenarioError with `hint` if there are none or one is not text. */
+export function listFiles(files: unknown, argument: string, hint: string): [name: string, text: string][] {
+  const entries = listEntries(files);
+  if (entries.length === 0 || entries.some(([, text]) => typeof text !== "string"))
+    throw createArgumentError(argument, hint);
+  return entries as [string, string][];
+}

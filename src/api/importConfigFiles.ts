@@ -1,0 +1,56 @@
+import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
+import { createImportedTextFile } from "../input/configFiles/configFileText.js";
+import { quoteValue } from "../input/diagnostics/inputProblem.js";
+import { parseDuration } from "../input/units/duration.js";
+import type { ConfigReview, ImportResult } from "../results/configReview.js";
+import { HOSTING_ENVIRONMENT_NAMES, type HostingEnvironmentName } from "../scenario/environment/environmentSchema.js";
+import { reviewImportedSystem } from "../study/configReview/reviewSystem.js";
+import { convertSystemToScenario } from "../study/configReview/systemToScenario.js";
+import { createArgumentError, listFiles, requireAccepted } from "./argumentValidation.js";
+import { loadPresetCatalog } from "./presetCatalog.js";
+
+/** The text of each file, by file name: `{ "patroni.yml": text }`. */
+export type FileTextsByName = Readonly<Record<string, string>>;
+
+/**
+ * Converts config files, manifests or plans into a scenario, as `hasim import` does. Returns the scenario's text and a
+ * description of what was recognized.
+ * @param options.environment the scenario's `environment`. Default: "cloud" if the files indicate one, otherwise
+ * "datacenter".
+ * @throws ScenarioError if a file is invalid or of an unknown format.
+ * @example
+ * const { scenario } = importFiles({ "patroni.yml": readFileSync("patroni.yml", "utf8") });
+ * const { availability } = simulate(scenario);
+ */
+export function importFiles(
+  files: FileTextsByName,
+  options?: { readonly environment?: HostingEnvironmentName },
+): ImportResult {
+  const environment = options?.environment;
+  if (environment !== undefined && !HOSTING_ENVIRONMENT_NAMES.includes(environment))
+    throw createArgumentError(
+      "environment",
+      `${quoteValue(environment)} is not one of ${HOSTING_ENVIRONMENT_NAMES.join(", ")}`,
+    );
+  return convertSystemToScenario(parseSystem(files), environment);
+}
+
+/**
+ * Reviews config files, manifests or plans for availability risks, as `hasim check` does. Findings come with their
+ * computed effect.
+ * @param rto a duration; a slower failover is reported as a finding. Default: no limit.
+ * @throws ScenarioError if a file or `rto` is invalid.
+ * @example
+ * const { findings } = reviewFiles({ "patroni.yml": readFileSync("patroni.yml", "utf8") }, "30s");
+ */
+export function reviewFiles(files: FileTextsByName, rto?: string): ConfigReview {
+  const parsed = rto === undefined ? { value: undefined } : parseDuration(String(rto));
+  if (!("value" in parsed)) throw createArgumentError("rto", parsed.message, parsed.suggestion);
+  return reviewImportedSystem(parseSystem(files), loadPresetCatalog(), parsed.value);
+}
+
+function parseSystem(files: FileTextsByName): ImportedSystem {
+  const entries = listFiles(files, "files", 'give the text of each by its name (such as { "patroni.yml": text })');
+  const sources = entries.map(([file, text]) => createImportedTextFile(file, text));
+  return requireAccepted(importSystemFromFiles(sources, loadPresetCatalog()));
+}

@@ -1,0 +1,59 @@
+import { formatFieldPath, type Problem } from "../../input/diagnostics/inputProblem.js";
+import { type CommentedYamlField, formatCommentedYaml } from "../../input/yaml/commentedYaml.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
+import { InputError } from "../inputError.js";
+import { loadPresetCatalog } from "../presetCatalog.js";
+import { toDesignQuery } from "../scenarioToQuery.js";
+import type { InitGoal, InitQuestion } from "./questions.js";
+
+export const initAnswerToScenarioField = ({ path, comment }: InitQuestion, text: string): CommentedYamlField => ({
+  path,
+  value: coerceAnswer(text.trim()),
+  comment,
+});
+
+/** Converts whole numbers, "true" and "false" to their types, and leaves anything else as text. */
+function coerceAnswer(text: string): unknown {
+  if (text === "true" || text === "false") return text === "true";
+  return /^\d+$/.test(text) ? Number(text) : text;
+}
+
+export function formatInitScenario(goal: InitGoal, fields: readonly CommentedYamlField[]): string {
+  const title =
+    goal === "plan" ? "What has to be kept; hasim plan says what to build for it." : "A design and what it is held to.";
+  const heading = [
+    title,
+    "",
+    "What is not said here has a default, which the answer lists: hasim models has them with their sources.",
+    "Everything that may stand in a scenario: hasim schema. Is it right: hasim check.",
+  ];
+  return formatCommentedYaml(
+    goal === "plan" && fields.length === 0 ? [{ path: ["needs"], value: {} }] : fields,
+    heading,
+  );
+}
+
+/**
+ * Validates the answers so far with the parser that will later read them. Returns the first problem as a message, or
+ * undefined.
+ */
+export function validateInitAnswers(goal: InitGoal, fields: readonly CommentedYamlField[]): string | undefined {
+  const parsed = parseScenario(formatInitScenario(goal, fields), "", loadPresetCatalog());
+  const lastPath = formatFieldPath(fields.at(-1)!.path);
+  if ("problems" in parsed) return describeProblem(parsed.problems, lastPath);
+  if (goal === "plan") return undefined;
+  try {
+    toDesignQuery(parsed);
+    return undefined;
+  } catch (error) {
+    if (error instanceof InputError) return describeProblem(error.problems, lastPath);
+    throw error;
+  }
+}
+
+function describeProblem([problem]: readonly Problem[], lastPath: string): string | undefined {
+  if (!problem) return undefined;
+  const { path, message, suggestion } = problem;
+  const prefix = path === lastPath ? "" : `${path} `;
+  return `${prefix}${message}${suggestion === undefined ? "" : `; try ${suggestion}`}`;
+}

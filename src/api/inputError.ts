@@ -1,0 +1,63 @@
+import type { InvalidInput, Problem } from "../input/diagnostics/inputProblem.js";
+
+/** Thrown to end a command because of invalid user input. It carries all problems at once, and leads to exit code 2. */
+export class InputError extends Error {
+  constructor(readonly problems: readonly Problem[]) {
+    super("the input is wrong");
+  }
+}
+
+/**
+ * Returns the problems of an `InputError`, so that they can be reported together with others.
+ * @throws any other error unchanged.
+ */
+export function extractInputProblems(error: unknown): readonly Problem[] {
+  if (error instanceof InputError) return error.problems;
+  throw error;
+}
+
+/**
+ * Runs independent steps and returns their results, continuing after a step rejects its input.
+ * @throws InputError with the problems of all steps.
+ */
+export function runAllValidations<Results extends unknown[]>(
+  ...steps: { [I in keyof Results]: () => Results[I] }
+): Results {
+  const problems: Problem[] = [];
+  const results: unknown[] = [];
+  for (const step of steps) {
+    try {
+      results.push(step());
+    } catch (error) {
+      problems.push(...extractInputProblems(error));
+    }
+  }
+  if (problems.length > 0) throw new InputError(problems);
+  return results as Results;
+}
+
+/**
+ * Runs independent steps, which may be asynchronous, and returns their results.
+ * @throws InputError with the problems of all steps.
+ */
+export async function runAllValidationsAsync<Results extends unknown[]>(
+  ...steps: { [I in keyof Results]: () => Results[I] | Promise<Results[I]> }
+): Promise<Results> {
+  const outcomes = await Promise.allSettled(steps.map(async (step) => step()));
+  const replays = outcomes.map((outcome) => () => {
+    if (outcome.status === "rejected") throw outcome.reason;
+    return outcome.value;
+  });
+  return runAllValidations(...replays) as Results;
+}
+
+/** Creates an `InputError` with a single problem about a flag or a whole file. */
+export function createInputError(file: string, message: string, suggestion?: string): InputError {
+  return new InputError([{ file, path: "", message, suggestion }]);
+}
+
+/** Returns the result of a reader. @throws InputProblems if the reader rejected its input. */
+export function requireValid<Result extends object>(result: Result | InvalidInput): Result {
+  if ("problems" in result) throw new InputError(result.problems);
+  return result;
+}

@@ -1,0 +1,190 @@
+import type { Problem } from "../input/diagnostics/inputProblem.js";
+import { createPlan as planFor } from "../planner/createPlan.js";
+import type { ComparisonResult } from "../results/comparison.js";
+import type { PlatformDrillResult } from "../results/drillResult.js";
+import type { PlanResult } from "../results/planResultSchema.js";
+import type { RunResult } from "../results/runResult.js";
+import type { StackResult } from "../results/serviceStackResult.js";
+import type { ExpectedMetricCheck } from "../results/verifyResult.js";
+import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import { compareDesigns } from "../study/compare/compareDesigns.js";
+import { simulatePlatformDrill } from "../study/drill/simulatePlatformDrill.js";
+import { evaluateDesign } from "../study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../study/method/runOptions.js";
+import { addSloAssessment, addStackSloAssessment } from "../study/slo/assessSlo.js";
+import { evaluateStack } from "../study/stack/evaluateStack.js";
+import {
+  createArgumentError,
+  parseDesignScenario,
+  parseScenarioInput,
+  parseStackScenario,
+  requireAccepted,
+  resolveRunOptions,
+  ScenarioError,
+  type ScenarioInput,
+  toScenarioText,
+  validateOverrides,
+} from "./argumentValidation.js";
+import { loadPresetCatalog } from "./presetCatalog.js";
+import { createVerifyRunOptions, verifyScenarioTask } from "./verifyTask.js";
+
+/**
+ * Simulates a cluster and returns its availability, downtime, recovery times and cost, as `hasim run` does. Small
+ * Markov chains are also solved exactly. For services that depend on one another, use `stack`.
+ * @param overrides scenario fields by path, as text in the notation of a scenario file. Default: none.
+ * @param options by default, the method is chosen automatically, intervals have 95% confidence, and the run stops at a
+ * relative precision of 5% or after 3,000,000 events.
+ * @throws ScenarioError listing every problem.
+ * @example
+ * const { availability } = simulate({ architecture: "n+1", nodes: 6 }, { "objectives.rto": "60s" });
+ */
+export function simulate(
+  scenario: ScenarioInput,
+  overrides: ScenarioOverrides = {},
+  options: Partial<SolverRunOptions> = {},
+): RunResult {
+  const runOptions = resolveRunOptions(options);
+  const query = parseDesignScenario(scenario, overrides);
+  return addSloAssessment(evaluateDesign(query.scenario, query.design, runOptions), query, runOptions);
+}
+
+/**
+ * Solves a cluster exactly as a Markov chain, as `hasim solve` does. The result's `notes` name the distributions that
+ * had to be approximated.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @param options the same defaults as for `simulate`, except that `method` is always "exact".
+ * @throws ScenarioError listing every problem.
+ * @example
+ * const seconds = solve({ architecture: "active-passive" }).downtimePerYear.mean;
+ */
+export function solve(
+  scenario: ScenarioInput,
+  overrides: ScenarioOverrides = {},
+  options: Partial<SolverRunOptions> = {},
+): RunResult {
+  return simulate(scenario, overrides, { ...options, method: "exact" });
+}
+
+/**
+ * Evaluates a scenario of services that depend on one another (`stack:`). By default, each service is solved or
+ * simulated separately and the results are combined exactly.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @param options the same defaults as for `simulate`. `method: "crude"` simulates the whole stack as one model.
+ * @throws ScenarioError listing every problem, including a missing `stack:`.
+ * @example
+ * const db = { architecture: "active-passive" };
+ * const web = { architecture: "active-active", dependsOn: ["db"] };
+ * const { availability } = stack({ stack: { services: { db, web } } });
+ */
+export function stack(
+  scenario: ScenarioInput,
+  overrides: ScenarioOverrides = {},
+  options: Partial<SolverRunOptions> = {},
+): StackResult {
+  const runOptions = resolveRunOptions(options);
+  const query = parseStackScenario(scenario, overrides);
+  return addStackSloAssessment(evaluateStack(query, runOptions), query, runOptions);
+}
+
+/**
+ * Compares two or more scenarios, each against the first, as `hasim compare` does. They use common random numbers, so
+ * all see the same failures.
+ * @param overrides fields to set in every scenario, by path, as text. Default: none.
+ * @param options the same defaults as for `simulate`.
+ * @throws ScenarioError if a scenario is invalid, or there are fewer than two.
+ * @example
+ * const { differences } = compare([{ architecture: "single" }, { architecture: "active-passive" }]);
+ */
+export function compare(
+  scenarios: readonly ScenarioInput[],
+  overrides: ScenarioOverrides = {},
+  options: Partial<SolverRunOptions> = {},
+): ComparisonResult {
+  const runOptions = resolveRunOptions(options);
+  if (!Array.isArray(scenarios) || scenarios.length < 2)
+    throw createArgumentError("scenarios", "give a list of two or more");
+  return compareDesigns(
+    scenarios.map((scenario) => parseDesignScenario(scenario, overrides)),
+    runOptions,
+  );
+}
+
+/**
+ * Recommends a design for the `needs:` of a scenario and explains why, as `hasim plan` does.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @throws ScenarioError listing every problem.
+ * @example
+ * const { recommendation } = plan({ needs: { objectives: { rto: "15min" }, downtimeCost: "$500/h" } });
+ */
+export function plan(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): PlanResult {
+  const text = toScenarioText(scenario);
+  return requireAccepted(
+    planFor({ text, fileName: "scenario", catalog: loadPresetCatalog(), overrides: validateOverrides(overrides) }),
+  );
+}
+
+/**
+ * Validates a scenario and returns all its problems, including settings that do not fit its architecture. Returns an
+ * empty list if it is valid, and does not throw for invalid input.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @example
+ * check({ architecture: "n+1", nodes: 1 }).map(({ path }) => path); // ["nodes"]
+ */
+export function check(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): Problem[] {
+  try {
+    const { scenario: parsed, isForPlan } = parseScenarioInput(scenario, overrides);
+    if (parsed.stack) parseStackScenario(scenario, overrides);
+    else if (!parsed.drill?.alone && !isForPlan) parseDesignScenario(scenario, overrides);
+    return [];
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return [...error.problems];
+  }
+}
+
+/**
+ * Checks a scenario's expected values (`expect:`) against the exact solver and against simulations, as `hasim verify`
+ * does.
+ * @param seeds one simulation is run per seed. Default: the scenario's own seed.
+ * @param options the same defaults as for `simulate`, except that `precision` is always 2% and `mttfEvents` three times
+ * `maxEvents`.
+ * @throws ScenarioError listing every problem, including a missing `expect:`.
+ * @example
+ * const text = readFileSync("reference.yaml", "utf8");
+ * const misses = verify(text, ["1", "2"]).filter(({ verdict }) => verdict === "miss");
+ */
+export function verify(
+  scenario: ScenarioInput,
+  seeds?: readonly string[],
+  options: Partial<SolverRunOptions> = {},
+): ExpectedMetricCheck[] {
+  const runOptions = createVerifyRunOptions(
+    resolveRunOptions(options),
+    options.maxEvents ?? DEFAULT_RUN_OPTIONS.maxEvents,
+  );
+  const { scenario: parsed } = parseScenarioInput(scenario, {});
+  if (parsed.expect.length === 0) throw createArgumentError("scenario", "has nothing to verify (expect:)");
+  return requireAccepted(
+    verifyScenarioTask({ text: toScenarioText(scenario), fileName: "scenario", seeds, options: runOptions }).run(),
+  );
+}
+
+/**
+ * Injects the fault of a scenario's `drill:` into its platform and measures detection and recovery times, as
+ * `hasim drill` does. By default it runs 1,000 trials with the platform's default settings.
+ * @param overrides scenario fields by path, as text. Default: none.
+ * @throws ScenarioError listing every problem, including a missing `drill:`.
+ * @example
+ * const { p95 } = drill({ drill: { platform: "etcd", fault: "kill" } }).timeToRecover;
+ */
+export function drill(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): PlatformDrillResult {
+  const { scenario: parsed } = parseScenarioInput(scenario, overrides);
+  if (!parsed.drill) throw createArgumentError("scenario", "has no drill: block");
+  try {
+    return simulatePlatformDrill(parsed, parsed.drill);
+  } catch (error) {
+    // The platform throws a `RangeError` for settings that contradict each other.
+    if (error instanceof RangeError) throw createArgumentError("scenario", error.message);
+    throw error;
+  }
+}

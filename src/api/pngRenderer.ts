@@ -1,0 +1,16 @@
+import { packageRootDir } from "./presetCatalog.js";
+
+/** PNG pixels per SVG pixel, so that the image is sharp on high-resolution screens and in print. */
+const ZOOM = 2;
+
+/** Loads the optional PNG renderer, resvg. Resolves to undefined if it is not installed. */
+export const loadPngRenderer = () => import("@resvg/resvg-js").catch(() => undefined);
+
+/** Renders an SVG as PNG with the bundled fonts. Resolves to undefined if the renderer is not installed. */
+export async function renderPng(svg: string): Promise<Uint8Array | undefined> {
+  const fontFiles = ["DejaVuSans.ttf", "DejaVuSans-Bold.ttf"].map((name) => `${packageRootDir}fonts/${name}`);
+  // Without a font, all text would silently vanish.
+  const font = { fontFiles, loadSystemFonts: false, defaultFontFamily: "DejaVu Sans", sansSerifFamily: "DejaVu Sans" };
+  const resvg = await loadPngRenderer();
+  return resvg && new resvg.Resvg(svg, { font, fitTo: { mode: "zoom", value: ZOOM } }).render().asPng();
+}

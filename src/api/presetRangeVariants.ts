@@ -1,0 +1,34 @@
+import { buildBestAndWorstCatalogs, formatWorstCasePresetValue } from "../input/presets/bestAndWorstCase.js";
+import type { PresetCatalog } from "../input/presets/catalog.js";
+import { listDefaultsUsedByDesign, type ScenarioWithDesign } from "../study/evaluateDesign.js";
+import type { PresetRangeVariants } from "../study/inputUncertainty.js";
+import { requireValid } from "./inputError.js";
+import { loadPresetCatalog } from "./presetCatalog.js";
+import { type ParsedValidScenario, toDesignQuery } from "./scenarioToQuery.js";
+
+/**
+ * Creates variants of a query with its presets at the ends of their ranges: all at their best, all at their worst, and
+ * each alone at its worst.
+ */
+export function createPresetRangeVariants(query: ScenarioWithDesign, parsed: ParsedValidScenario): PresetRangeVariants {
+  const uncertain = listUncertainPresets(query);
+  const catalog = loadPresetCatalog();
+  const { best, worst } = buildBestAndWorstCatalogs(catalog, uncertain);
+  const withPresets = (presets: PresetCatalog) => toDesignQuery(requireValid(parsed.withPresets(presets)));
+  return {
+    baseline: query,
+    extremes: uncertain.length === 0 ? null : { good: withPresets(best), bad: withPresets(worst) },
+    worstCases: uncertain.map((assumption) => ({
+      what: assumption.what,
+      value: assumption.value,
+      worst: formatWorstCasePresetValue(assumption),
+      build: () => withPresets(buildBestAndWorstCatalogs(catalog, [assumption]).worst),
+    })),
+  };
+}
+
+/** Lists the presets in use that have a range, except prices, which do not affect downtime. */
+const listUncertainPresets = ({ scenario, design }: ScenarioWithDesign) =>
+  listDefaultsUsedByDesign(scenario, design).filter(({ low, preset }) => low !== undefined && !isMoney(preset));
+
+const isMoney = (preset: string): boolean => /^prices\.|\.price$/.test(preset);

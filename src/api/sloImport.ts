@@ -1,0 +1,31 @@
+import { parseSloFile } from "../importers/slo/parseDefinitions.js";
+import { type ImportedSlo, selectStrictestSlo } from "../importers/slo/selectStrictestSlo.js";
+import { createImportedTextFile, UnparsableFileError } from "../input/configFiles/configFileText.js";
+import { createArgumentError, listFiles, requireAccepted, ScenarioError } from "./argumentValidation.js";
+import type { FileTextsByName } from "./importConfigFiles.js";
+
+/**
+ * Reads an availability SLO from Sloth, Pyrra or OpenSLO files.
+ * @param name an SLO, a service, or `service/slo`. Default: the strictest SLO.
+ * @throws ScenarioError if a file is invalid, or no availability SLO matches.
+ * @example
+ * const { slo } = importSlo({ "sloth.yml": readFileSync("sloth.yml", "utf8") });
+ * const result = simulate({ architecture: "active-passive", slo });
+ */
+export function importSlo(files: FileTextsByName, name?: string): ImportedSlo {
+  const entries = listFiles(files, "files", 'give the text of each by its name (such as { "sloth.yml": text })');
+  const definitions = entries.flatMap(([file, text]) => {
+    try {
+      const found = parseSloFile(createImportedTextFile(file, text));
+      if (found) return found.definitions;
+    } catch (error) {
+      throw error instanceof UnparsableFileError ? new ScenarioError([error.problem]) : error;
+    }
+    throw createArgumentError(file, "is not a Sloth, Pyrra or OpenSLO file");
+  });
+  const selection = requireAccepted(
+    selectStrictestSlo(definitions, name === undefined ? undefined : String(name), "name"),
+  );
+  if ("none" in selection) throw createArgumentError(Object.keys(files).join(", "), selection.none);
+  return selection;
+}

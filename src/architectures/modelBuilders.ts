@@ -1,0 +1,62 @@
+import { type ClusterConfig, pickPassThroughClusterFields } from "../cluster/clusterConfig.js";
+import { buildClusterModel } from "../cluster/clusterModel.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { addVolumeMoveToFailoverTimes } from "../cluster/failover/volumeMoveDelay.js";
+import { planComponentReplacements } from "../cluster/maintenance/componentReplacements.js";
+import { toMaintenanceDisruptions } from "../cluster/maintenance/maintenanceSection.js";
+import { buildMembershipConfig } from "../cluster/membership/membershipConfig.js";
+import { restoreTimeWithRetry } from "../cluster/repair/restoreRetry.js";
+import { countNodesForLoad } from "../cluster/workload/loadPeriods.js";
+import type { Model } from "../kernel/stochasticModel.js";
+
+/**
+ * Builds a model of `slots` services, each on its own node, with the other nodes idle. By default it is down unless all
+ * are served.
+ */
+export function buildDedicatedServicesModel(
+  spec: ClusterSpec,
+  slots: number,
+  rebuild?: ClusterConfig["rebuild"],
+): Model {
+  return buildClusterModel({
+    ...buildBaseClusterConfig(spec),
+    slots,
+    need: spec.need ?? slots,
+    hosting: "each",
+    rebuild,
+  });
+}
+
+/** Builds a model of one service that all nodes share. It is down when fewer than `need` serve. */
+export const buildSharedServiceModel = (spec: ClusterSpec, need: number): Model =>
+  buildClusterModel({ ...buildBaseClusterConfig(spec), slots: spec.nodes, need, hosting: "shared", load: spec.load });
+
+/**
+ * Returns how many nodes must serve a shared service: the scenario's `need`, or else what its minimum demand requires.
+ * Undefined if it has neither.
+ */
+export const getRequiredNodeCount = ({ need, load }: ClusterSpec): number | undefined =>
+  need ?? (load && countNodesForLoad(load));
+
+/** Returns the fields of a `ClusterConfig` that all architectures derive from the specification in the same way. */
+export function buildBaseClusterConfig(spec: ClusterSpec): Omit<ClusterConfig, "slots" | "need" | "hosting"> {
+  const { storage, corruption, backup } = spec;
+  return {
+    ...pickPassThroughClusterFields(spec),
+    storage: storage && { ...storage, restore: restoreTimeWithRetry(storage.restore, backup) },
+    ...addVolumeMoveToFailoverTimes(spec),
+    replay: spec.volume?.replay,
+    membership: buildMembershipConfig(spec),
+    backupDomain: spec.backup.domain,
+    minNeed: spec.need,
+    disruptions: [
+      ...(corruption ? [{ ...corruption, mended: restoreTimeWithRetry(corruption.mended, backup) }] : []),
+      ...(spec.disruptions ?? []),
+      ...toMaintenanceDisruptions(spec.maintenance),
+    ],
+    maintenance: [
+      ...(spec.maintenance ?? []).filter(({ rolling }) => rolling),
+      ...planComponentReplacements(spec.classes),
+    ],
+  };
+}

@@ -1,0 +1,28 @@
+import {
+  createCapacityCharts,
+  createComparisonCharts,
+  createDrillCharts,
+  createPlanCharts,
+  createResultCharts,
+  createServiceStackCharts,
+  createSweepCharts,
+} from "../report/charts/chartsByCommand.js";
+import { buildComparisonReport } from "../report/designComparisonOutput.js";
+import { buildDrillReport } from "../report/html/drillReport.js";
+import { buildRunResultReport } from "../report/html/runResultReport.js";
+import { buildSweepReport } from "../report/parameterSweepOutput.js";
+import { buildCapacityReport } from "../report/plan/capacityReport.js";
+import { buildPlanReport } from "../report/plan/planReport.js";
+import { buildServiceStackReport } from "../report/serviceStackOutput.js";
+import { withSloReportSection } from "../report/sloSections.js";
+
+/** The chart and report builders for each kind of result. This module is loaded only when one is requested. */
+export const CHART_AND_REPORT_BUILDERS = {
+  result: { charts: createResultCharts, report: withSloReportSection(buildRunResultReport) },
+  stack: { charts: createServiceStackCharts, report: withSloReportSection(buildServiceStackReport) },
+  comparison: { charts: createComparisonCharts, report: withSloReportSection(buildComparisonReport) },
+  plan: { charts: createPlanCharts, report: buildPlanReport },
+  drill: { charts: createDrillCharts, report: buildDrillReport },
+  sweep: { charts: createSweepCharts, report: withSloReportSection(buildSweepReport) },
+  capacity: { charts: createCapacityCharts, report: buildCapacityReport },
+};

@@ -1,0 +1,85 @@
+import { escapeControlCharsDeep } from "../input/diagnostics/escapeControlChars.js";
+import { sha256Hex } from "../parallel/serializedTask.js";
+import type { ChartsByName } from "../report/charts/chartsByCommand.js";
+import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
+import type { ReportDocument, ReportProvenance } from "../report/html/reportDocument.js";
+import type { CHART_AND_REPORT_BUILDERS } from "./chartAndReportBuilders.js";
+import { type ChartFileRequest, parseChartFlags, writeChartFile } from "./chartFile.js";
+import { readInputText } from "./inputFiles.js";
+import { writeFileAtomically } from "./outputs/atomicWrite.js";
+import { validateOutputPathFlag } from "./outputs/outputPathValidation.js";
+import { attemptAllFileWrites } from "./outputs/writeFilesAndPrint.js";
+import { getReproductionArgs } from "./parallel/reproductionArgs.js";
+import { readPackageVersion } from "./version.js";
+
+/** The chart file and HTML report to write for a result. */
+export interface ChartAndReportRequest {
+  readonly chart: ChartFileRequest | undefined;
+  readonly report: string | undefined;
+}
+
+/**
+ * Returns the chart and report that the flags request.
+ * @throws InputError if one could not be written, so that this is known before a long run.
+ */
+export const parseChartAndReportFlags = async (
+  flags: Readonly<Record<string, unknown>>,
+): Promise<ChartAndReportRequest> => ({
+  chart: await parseChartFlags(flags),
+  report: validateOutputPathFlag(flags, "report", [".html"]),
+});
+
+/** The inputs of a result: its scenario files, and the flags that reproduce it whatever time budget it first had. */
+interface ResultOrigin {
+  readonly scenarios: readonly (string | undefined)[];
+  readonly replay?: readonly string[];
+}
+
+type Reports = typeof CHART_AND_REPORT_BUILDERS;
+
+/** Writes the chart and the HTML report of a result, if they were requested. */
+export async function writeChartAndReportFiles<Kind extends keyof Reports>(
+  { chart, report }: ChartAndReportRequest,
+  kind: Kind,
+  result: Parameters<Reports[Kind]["report"]>[0],
+  origin: ResultOrigin,
+): Promise<void> {
+  if (!chart && !report) return;
+  const [{ CHART_AND_REPORT_BUILDERS }, { renderReportHtml }] = await Promise.all([
+    import("./chartAndReportBuilders.js"),
+    import("../report/html/reportHtml.js"),
+  ]);
+  const presenter = CHART_AND_REPORT_BUILDERS[kind] as Presenter<typeof result>;
+  const escaped = escapeControlCharsDeep(result);
+  const charts = presenter.charts(escaped);
+  await attemptAllFileWrites([
+    chart && (() => writeChartFile(chart, charts)),
+    report &&
+      (async () =>
+        writeFileAtomically(
+          report,
+          await renderReportHtml(presenter.report(escaped), charts, createProvenance(origin)),
+        )),
+  ]);
+}
+
+interface Presenter<T> {
+  charts(result: T): ChartsByName;
+  report(result: T): ReportDocument;
+}
+
+/** Collects the scenario files of a result and the command that reproduces it. */
+function createProvenance({ scenarios, replay = [] }: ResultOrigin): ReportProvenance {
+  const files = scenarios.flatMap((name) => {
+    if (name === undefined) return [];
+    const text = readInputText(name);
+    return [{ name, text, sha256: sha256Hex(text) }];
+  });
+  const argv = getReproductionArgs();
+  const missing = replay.filter((flag) => !argv.some((arg) => arg === flag.split(" ")[0]));
+  return {
+    version: readPackageVersion(),
+    command: ["hasim", ...argv.map(quoteShellWord), ...missing].join(" "),
+    files,
+  };
+}

@@ -1,0 +1,61 @@
+import { existsSync } from "node:fs";
+import { createInputError } from "../api/inputError.js";
+import { loadPresetCatalog } from "../api/presetCatalog.js";
+import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
+import { hasScenarioKey, resemblesScenario } from "../scenario/recognizeScenario.js";
+import type { ImportedScenarioKind } from "./configImport.js";
+import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
+import { readSourceFile } from "./inputFiles.js";
+import { readSloFile } from "./sloDefinitionFiles.js";
+
+/**
+ * Checks whether a file belongs to another program, known or not, rather than being a scenario. The importers are
+ * loaded only when in doubt.
+ * @throws InputError if the file cannot be read.
+ */
+export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
+  const source = readSourceFile(file);
+  if (hasScenarioKey(source.text)) return false;
+  if (mentionsSloFormat(source.text)) return true;
+  const { detectImporter } = await import("../importers/importSystem.js");
+  return detectImporter(source) !== undefined || !resemblesScenario(source.text, file, loadPresetCatalog());
+}
+
+/**
+ * Returns the files after the first, if a command that takes one scenario is given several config files instead, or SLO
+ * files next to it.
+ */
+export async function findExtraInputFiles(argv: readonly string[]): Promise<string[]> {
+  const files = argv.slice(
+    0,
+    [...argv, "-"].findIndex((arg) => arg.startsWith("-")),
+  );
+  if (files.length < 2 || !files.every(existsSync)) return [];
+  const slos = await Promise.all(files.map(readSloFile));
+  const others = files.filter((_, i) => !slos[i]?.holdsOnlySlos);
+  return others.length < 2 || (await Promise.all(others.map(isThirdPartyConfigFile))).every(Boolean)
+    ? files.slice(1)
+    : [];
+}
+
+/**
+ * Imports the other programs' files on the command line, so that they read as scenarios.
+ * @returns a description of each import.
+ * @throws InputError
+ */
+export async function importThirdPartyConfigs(flags: Flags, scope: ImportedScenarioKind): Promise<string[]> {
+  const descriptions: string[] = [];
+  const scenarios = [...listRepeatedFlagValues(flags.scenario), ...listRepeatedFlagValues(flags.others)];
+  for (const file of scenarios) {
+    if (!(await isThirdPartyConfigFile(file))) continue;
+    const { importAsScenario } = await import("./configImport.js");
+    descriptions.push(`${importAsScenario([file, ...listRepeatedFlagValues(flags.files)], flags, scope)}\n`);
+  }
+  const readsItself = listRepeatedFlagValues(flags.files).length > 0 || flags.scenarios !== undefined;
+  if (flags.service !== undefined && descriptions.length === 0 && !readsItself)
+    throw createInputError(
+      "--service",
+      "picks one of the services in another program's files, and there are none; leave it out",
+    );
+  return descriptions;
+}

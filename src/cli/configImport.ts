@@ -1,0 +1,129 @@
+import { createInputError, requireValid } from "../api/inputError.js";
+import { loadPresetCatalog } from "../api/presetCatalog.js";
+import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
+import type { ConfigFinding, ImportedService } from "../importers/shared/importedService.js";
+import {
+  getServiceNodeCount,
+  inferArchitecture,
+  patchImportedService,
+  summarizeImportedService,
+} from "../importers/toScenario.js";
+import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
+import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
+import { quoteValue } from "../input/diagnostics/inputProblem.js";
+import { stripNounFromCount } from "../input/document/coerceScalar.js";
+import { foldSpelling } from "../input/document/foldSpelling.js";
+import { formatConfigImportHeader } from "../report/configReview/reviewText.js";
+import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "../scenario/stack/stackChecks.js";
+import { buildImportSummaryAndScenario } from "../study/configReview/systemToScenario.js";
+import type { Flags } from "./flags/flagHelpers.js";
+import { detectTerminalStyle } from "./flags/outputFlags.js";
+import { readScenarioOverrides } from "./flags/scenarioFlags.js";
+import { readSourceFile, registerImportedScenario } from "./inputFiles.js";
+
+/**
+ * What a command makes of imported files: a stack of dependent services, one cluster, one cluster on a platform, or the
+ * requirements for a plan.
+ */
+export type ImportedScenarioKind = "stack" | "cluster" | "platform" | "needs";
+
+/**
+ * Reads the system that `files` describe together, restricted to one service if `service` is given.
+ * @throws InputError
+ */
+export function readImportedSystem(files: readonly string[], service?: unknown): ImportedSystem {
+  const system = requireValid(importSystemFromFiles(files.map(readSourceFile), loadPresetCatalog()));
+  return service === undefined
+    ? system
+    : { ...system, services: [selectService(system, String(service))], unmodeled: [] };
+}
+
+function selectService({ services }: ImportedSystem, name: string): ImportedService {
+  const found =
+    services.find((service) => service.name === name) ??
+    services.find((service) => foldSpelling(service.name) === foldSpelling(name));
+  if (found) return { ...found, findings: [...(found.findings ?? []), ...(found.reportedElsewhere ?? [])] };
+  const names = services.map((service) => service.name);
+  throw createInputError(
+    "--service",
+    `${quoteValue(name)} is none of these: ${names.join(", ")}`,
+    findClosestMatch(name, names),
+  );
+}
+
+/**
+ * Imports config files and makes the first of them read as the resulting scenario. Reports and evidence then embed that
+ * scenario, and no passwords.
+ * @returns a description of the import.
+ * @throws InputError
+ */
+export function importAsScenario(files: readonly string[], flags: Flags, scope: ImportedScenarioKind): string {
+  const system = readImportedSystem(files, flags.service);
+  const appliesToStack = Object.keys(readScenarioOverrides(flags)).every((path) =>
+    STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!),
+  );
+  const services = scope === "stack" && appliesToStack ? system.services : [pickCluster(system, scope)];
+  const [first] = services as [ImportedService];
+  if (scope === "platform" && !first.fields["platform.name"] && flags.platform === undefined)
+    throw createInputError(
+      files[0]!,
+      `has no failover to play (${summarizeImportedService(first)}); hasim check says what it lacks`,
+    );
+  const others = system.services.filter((service) => !services.includes(service)).map(({ name }) => name);
+  const adapted = services.map((service) => (scope === "needs" ? asCurrentDesign(service) : service));
+  const imported = buildImportSummaryAndScenario({
+    ...system,
+    services: adapted.map((service) => withNodes(withPlatform(service, flags.platform), flags.nodes)),
+  });
+  registerImportedScenario(files[0]!, imported.scenario);
+  return escapeControlChars(
+    formatConfigImportHeader(imported, listImportedConfigFindings(system), others, detectTerminalStyle().width),
+  );
+}
+
+export const listImportedConfigFindings = ({ services, unmodeled }: ImportedSystem): ConfigFinding[] =>
+  [...services, ...unmodeled].flatMap(({ findings = [] }) => findings);
+
+function pickCluster({ services }: ImportedSystem, scope: ImportedScenarioKind): ImportedService {
+  const clusters = services.filter(({ design, isGuest }) => design && !isGuest);
+  const drilled = scope === "platform" ? clusters.find(({ fields }) => fields["platform.name"]) : undefined;
+  return drilled ?? clusters.find((service) => getServiceNodeCount(service) > 1) ?? clusters[0] ?? services[0]!;
+}
+
+/** Applies the node count of a flag to a service, spreading the nodes over its failure domains. */
+function withNodes(service: ImportedService, flag: unknown): ImportedService {
+  const nodes = Number(stripNounFromCount(String(flag), ["nodes"]));
+  if (!Number.isInteger(nodes) || nodes < 1) return service;
+  const used = service.domains?.filter((domain) => domain.nodes > 0) ?? [];
+  const domains = service.domains?.map((domain) =>
+    used.includes(domain)
+      ? { ...domain, nodes: Math.max(0, Math.ceil((nodes - used.indexOf(domain)) / used.length)) }
+      : domain,
+  );
+  return patchImportedService(service, { domains, fields: { nodes } });
+}
+
+/** Drops a service's platform settings if a flag selects another platform, to which they would mean nothing. */
+const withPlatform = (service: ImportedService, flag: unknown): ImportedService =>
+  flag === undefined || foldSpelling(String(flag)) === foldSpelling(String(service.fields["platform.name"]?.value))
+    ? service
+    : patchImportedService(
+        { ...service, summary: `${service.summary}, here on ${flag}` },
+        { fields: { platform: undefined } },
+      );
+
+/**
+ * Marks a service as the current design of a plan. A plan uses only the failure domains it is given, and a region has
+ * three zones, so missing ones are added.
+ */
+function asCurrentDesign(service: ImportedService): ImportedService {
+  const { domains = [] } = service;
+  const missing =
+    domains.length > 0 && domains.every(({ kind }) => kind === "zone")
+      ? ["a second zone", "a third zone"].slice(domains.length - 1)
+      : [];
+  return patchImportedService(service, {
+    domains: [...domains, ...missing.map((name) => ({ name, kind: "zone" as const, nodes: 0 }))],
+    fields: { "needs.today": { architecture: inferArchitecture(service), nodes: getServiceNodeCount(service) } },
+  });
+}

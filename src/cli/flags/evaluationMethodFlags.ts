@@ -1,0 +1,114 @@
+import type { Argv } from "yargs";
+import { createInputError, runAllValidations } from "../../api/inputError.js";
+import { TIMED_ACTIVITY_NAMES } from "../../cluster/trace/parameterLabels.js";
+import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import { parseDuration } from "../../input/units/duration.js";
+import { parseFraction } from "../../input/units/fraction.js";
+import {
+  DEFAULT_RUN_OPTIONS,
+  MAX_MONTE_CARLO_REPLICATIONS,
+  type SolverRunOptions,
+  type WallClockLimit,
+} from "../../study/method/runOptions.js";
+import { createProgressLine } from "../terminal/progressLine.js";
+import { choiceFlag, type Flags, parseIntegerFlag, parseQuantityFlag, stringFlag } from "./flagHelpers.js";
+
+/** Adds the flags that control how a result is computed. */
+export function withEvaluationMethodFlags<T>(yargs: Argv<T>): Argv<T> {
+  const methodFlag = (describe: string) => stringFlag("Method:", describe);
+  return yargs.options({
+    method: {
+      ...choiceFlag(["auto", "crude", "accelerated", "exact"]),
+      default: DEFAULT_RUN_OPTIONS.method,
+      describe: "simulate, simulate with rare failures drawn more often, solve the Markov chain, or what fits best",
+      group: "Method:",
+    },
+    replications: { ...methodFlag("how many, or auto"), default: "auto" },
+    length: methodFlag("time that each replication is seen: the mission, or less where few could be made"),
+    precision: {
+      ...methodFlag("half-width of the interval of unavailability, where replications are auto"),
+      default: "5%",
+    },
+    "max-events": { ...methodFlag("activities after which auto stops all the same"), default: "3000000" },
+    "max-time": methodFlag("time after which it stops all the same, such as 10s; the answer says how to replay it"),
+    phases: { ...methodFlag("exact only: activity=k Erlang phases or activity=match"), array: true },
+    "max-states": methodFlag("exact only: largest chain; 300000 states unless told"),
+  }) as unknown as Argv<T>;
+}
+
+/**
+ * Converts the method flags to `SolverRunOptions`.
+ * @throws InputError listing every invalid flag.
+ */
+export function parseEvaluationMethodFlags(flags: Flags): SolverRunOptions {
+  const [replications, length, precision, maxEvents, phases, maxStates, limit] = runAllValidations(
+    () => parseReplications(flags.replications, flags["max-time"] !== undefined),
+    () => (flags.length === undefined ? {} : { length: parsePositiveDuration("--length", flags.length) }),
+    () => parsePrecision(String(flags.precision ?? "5%")),
+    () => parseIntegerFlag("--max-events", flags["max-events"] ?? DEFAULT_RUN_OPTIONS.maxEvents, 1000),
+    () => parsePhases((flags.phases as string[] | undefined) ?? []),
+    () =>
+      flags["max-states"] === undefined ? {} : { maxStates: parseIntegerFlag("--max-states", flags["max-states"], 2) },
+    () => (flags["max-time"] === undefined ? {} : createTimeLimit(flags["max-time"])),
+  );
+  return {
+    ...DEFAULT_RUN_OPTIONS,
+    method: flags.method as SolverRunOptions["method"],
+    replications,
+    ...length,
+    precision,
+    maxEvents,
+    exact: { phases, progress: createProgressLine("states"), ...maxStates },
+    progress: createProgressLine(),
+    ...limit,
+  };
+}
+
+function parseReplications(text: unknown, hasTimeLimit: boolean): SolverRunOptions["replications"] {
+  if (text === "auto") return text;
+  const count = parseIntegerFlag("--replications", text, 2);
+  if (count <= MAX_MONTE_CARLO_REPLICATIONS || hasTimeLimit) return count;
+  throw createInputError(
+    "--replications",
+    `${count} would not fit into memory; the limit is ${MAX_MONTE_CARLO_REPLICATIONS}`,
+    "auto",
+  );
+}
+
+/** Creates the time limit for `--max-time`, which counts from the start of the process. */
+function createTimeLimit(text: unknown): WallClockLimit {
+  const seconds = parsePositiveDuration("--max-time", text);
+  const left = () => seconds * 1000 - performance.now();
+  return { left, goOn: () => left() > 0 };
+}
+
+function parsePositiveDuration(flag: string, text: unknown): number {
+  const time = parseQuantityFlag(flag, parseDuration, text);
+  if (!(time > 0)) throw createInputError(flag, `"${text}" is no time at all (such as 10s)`);
+  return time;
+}
+
+function parsePrecision(text: string): number {
+  const share = parseFraction(text);
+  if (!("value" in share)) throw createInputError("--precision", share.message, share.suggestion);
+  if (share.value > 0 && share.value < 1) return share.value;
+  throw createInputError("--precision", `"${text}" is not between 0 and 1 (such as 5%)`);
+}
+
+const ACTIVITY_ALIASES: Readonly<Record<string, string>> = { detection: "detect", failure: "fail", life: "fail" };
+
+function parsePhases(entries: readonly string[]): Record<string, number | "match"> {
+  const phases: Record<string, number | "match"> = {};
+  for (const entry of entries.flatMap((text) => text.split(","))) {
+    const [name = "", count = ""] = entry.split("=");
+    const activity = ACTIVITY_ALIASES[name] ?? name;
+    if (!TIMED_ACTIVITY_NAMES.includes(activity))
+      throw createInputError(
+        "--phases",
+        `"${name}" is not an activity`,
+        `${findClosestMatch(activity, TIMED_ACTIVITY_NAMES) ?? "detect"}=10`,
+      );
+    phases[activity] = count === "match" ? "match" : parseIntegerFlag("--phases", count, 1);
+  }
+  return phases;
+}

@@ -1,0 +1,66 @@
+import { createInputError } from "../../api/inputError.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { stripNounFromCount } from "../../input/document/coerceScalar.js";
+import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { parseWithLegacyFallback, type QuantityParseResult } from "../../input/units/quantityParser.js";
+import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { printInputWarnings } from "../terminal/inputWarnings.js";
+
+/** The parsed flags of a command, by name. */
+export type Flags = Readonly<Record<string, unknown>>;
+
+/** Defines a flag that takes one of `choices`, in any spelling. */
+export const choiceFlag = <W extends string>(choices: readonly W[]) => ({
+  choices,
+  coerce: (raw: unknown): unknown => choices.find((word) => foldSpelling(word) === foldSpelling(String(raw))) ?? raw,
+});
+
+/** Defines a flag that takes a string, with its group and description in the help. */
+export const stringFlag = (group: string, describe: string) =>
+  ({ type: "string", requiresArg: true, group, describe }) as const;
+/** Defines a boolean flag, with its group and description in the help. */
+export const booleanFlag = (group: string, describe: string) => ({ type: "boolean", group, describe }) as const;
+
+/** Converts any number of `--set name=value` flags to overrides of the settings under `blockPath`. */
+export function parseSettingOverridesFlag(raw: unknown, blockPath: string): ScenarioOverrides {
+  return Object.fromEntries(
+    listRepeatedFlagValues(raw).map((setting) => {
+      const [, name, value] = /^([\w.-]+)=(.+)$/.exec(setting) ?? [];
+      if (value === undefined)
+        throw createInputError("--set", `${quoteValue(setting)} is not name=value (such as heartbeat=200ms)`);
+      return [`${blockPath}.${name}`, value];
+    }),
+  );
+}
+
+/** Returns the values of a flag that was given zero, one or several times, as a list of strings. */
+export const listRepeatedFlagValues = (raw: unknown): string[] => (raw === undefined ? [] : [raw].flat().map(String));
+
+/**
+ * Parses a flag's value as an integer of at least `min`.
+ * @throws InputError
+ */
+export function parseIntegerFlag(flag: string, text: unknown, min: number): number {
+  const digits = stripNounFromCount(String(text).trim(), [flag.replaceAll("-", "")]);
+  if (/^\d{1,15}$/.test(digits) && Number(digits) >= min) return Number(digits);
+  throw createInputError(flag, `"${text}" is not a whole number of ${min} or more`);
+}
+
+/**
+ * Parses the quantity given to a flag, and warns if it is ambiguous.
+ * @throws InputError
+ */
+export function parseQuantityFlag<T>(flag: string, parse: (text: string) => QuantityParseResult<T>, text: unknown): T {
+  const parsed = parseWithLegacyFallback(parse, String(text));
+  if (!("value" in parsed)) throw createInputError(flag, parsed.message, parsed.suggestion);
+  if (parsed.warning) printInputWarnings([{ file: flag, path: "", message: parsed.warning }]);
+  return parsed.value;
+}
+
+/** Lists the flags of the command being parsed. It calls `getOptions`, which yargs' types omit. */
+export const listKnownFlags = (cli: unknown): string[] =>
+  Object.keys((cli as { getOptions(): { key: object } }).getOptions().key);
+
+/** Converts `host-loss` to `hostLoss`. */
+export const camelCase = (word: string): string =>
+  word.replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase());

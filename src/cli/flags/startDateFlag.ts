@@ -1,0 +1,23 @@
+import type { Argv } from "yargs";
+import { createInputError } from "../../api/inputError.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { type Flags, stringFlag } from "./flagHelpers.js";
+
+/** Adds `--from`, the start date that turns times into dates. */
+export const withStartDateFlag = <T>(yargs: Argv<T>): Argv<T> =>
+  yargs.option(
+    "from",
+    stringFlag("Output:", "the day to count from, for dates instead of times: 2027-01-15"),
+  ) as Argv<T>;
+
+/**
+ * Returns a function that gives the ISO date a number of seconds after `--from`, or undefined if the flag is absent.
+ * @throws InputError if it is not a date.
+ */
+export function parseStartDateFlag({ from }: Flags): ((seconds: number) => string) | undefined {
+  if (from === undefined) return undefined;
+  const day = String(from);
+  const start = /^\d{4}-\d\d-\d\d$/.test(day) ? Date.parse(day) : Number.NaN;
+  if (Number.isNaN(start)) throw createInputError("--from", `${quoteValue(day)} is no day`, "2027-01-15");
+  return (seconds) => new Date(start + 1000 * seconds).toISOString().slice(0, 10);
+}

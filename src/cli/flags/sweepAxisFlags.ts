@@ -1,0 +1,145 @@
+import type { z } from "zod";
+import { createInputError } from "../../api/inputError.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { type AcceptedInputShapes, getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
+import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { formatAmbiguousValueWarning } from "../../input/units/quantityParser.js";
+import type { SweepAxis } from "../../results/sweep.js";
+import { scenarioSchema } from "../../scenario/schema.js";
+import { printInputWarnings } from "../terminal/inputWarnings.js";
+import { listRepeatedFlagValues } from "./flagHelpers.js";
+import { createScenarioOverride } from "./scenarioFlags.js";
+
+/** The maximum number of sweep points. With more, the JSON would exceed the maximum string length. */
+const MAX_POINTS = 10_000;
+
+const EXAMPLE = "--vary nodes=3..9";
+
+/**
+ * Parses one or more `--vary name=values` flags into sweep axes.
+ * @throws InputError
+ */
+export function parseSweepAxisFlags(raw: unknown): SweepAxis[] {
+  const vary = listRepeatedFlagValues(raw).map(parseAxis);
+  if (vary.length === 0) throw createInputError("--vary", "say what to vary, and from where to where", EXAMPLE);
+  const duplicate = vary.find(({ name }, i) => vary.findIndex((other) => other.name === name) < i);
+  if (duplicate)
+    throw createInputError(
+      "--vary",
+      `varies ${quoteValue(duplicate.name)} twice`,
+      `${duplicate.name}=${duplicate.values.join(",")}`,
+    );
+  const points = vary.reduce((product, { values }) => product * values.length, 1);
+  if (points > MAX_POINTS)
+    throw createInputError("--vary", `makes ${points} combinations, of which ${MAX_POINTS} are possible`);
+  return vary;
+}
+
+function parseAxis(text: string): SweepAxis {
+  const [, name, values] = /^([\w.-]+)=(.+)$/.exec(text) ?? [];
+  if (name === undefined || values === undefined)
+    throw createInputError("--vary", `${quoteValue(text)} is not name=values`, EXAMPLE);
+  const items = expandRanges(splitItems(values, name));
+  // Among fractions, 1 is a fraction too, not a percentage without its sign.
+  const hasRatio = items.some((item) => /^0?\.\d+$/.test(item));
+  return { name, values: [...new Set(hasRatio ? items.map((item) => (item === "1" ? "1.0" : item)) : items)] };
+}
+
+/**
+ * Splits a list at semicolons if it has any, otherwise at commas. Separators inside braces, as in distributions, do not
+ * count.
+ */
+function splitItems(text: string, name: string): string[] {
+  const separator = text.includes(";") ? ";" : ",";
+  // The lookahead is slow with thousands of separators, so it is used only if there are braces.
+  const items = text.split(text.includes("}") ? new RegExp(`${separator}(?![^{]*\\})`) : separator);
+  if (separator === ",") checkDecimalCommas(items, text, name);
+  return items.map((item) => item.trim());
+}
+
+/**
+ * Checks a list whose commas could be decimal commas. It stays a list, with a warning, if release 0.1.0 accepted it as
+ * one.
+ * @throws InputError otherwise.
+ */
+function checkDecimalCommas(items: readonly string[], text: string, name: string): void {
+  const joined = joinDecimalCommas(items);
+  const [zero = "", rest = ""] = items;
+  const isPair = items.length === 2 && zero.trim() === "0" && /^\d+$/.test(rest);
+  if (joined === undefined && !isPair) return;
+  const forms = findForms(name);
+  // Counts and seeds have no decimals.
+  if (forms?.text || (forms?.number === "whole" && items.every((item) => /^ *\d+$/.test(item)))) return;
+  const decimal = joined ?? `0.${rest}`;
+  const list = items.join(";");
+  const largest = /growth$/.test(name) ? 10 : forms?.number ? Number.POSITIVE_INFINITY : 1;
+  if (items.every((item) => /^ *[\d.]+ *%$/.test(item) || Number(item) <= largest)) {
+    printInputWarnings([
+      { file: "--vary", path: "", message: formatAmbiguousValueWarning(text, [decimal, `the list ${list}`], list) },
+    ]);
+    return;
+  }
+  const message = joined
+    ? `${quoteValue(text)} has commas within its values, where they stand between them: write ${joined}, or semicolons between them`
+    : `"0,${rest}" can mean ${decimal}, or 0 and ${rest}: write ${decimal}, or ${list}`;
+  throw createInputError("--vary", message);
+}
+
+/**
+ * Rejoins values that were split at decimal commas, as in `97,5%,99,9%`: a number without a unit, a comma, then digits
+ * with a unit. Returns undefined if no comma looks like that.
+ */
+function joinDecimalCommas(items: readonly string[]): string | undefined {
+  const isCut = (i: number) => /^ *[^\w{]?\d+$/.test(items[i - 1] ?? "") && /^\d+ *[^\d\s.]/.test(items[i] ?? "");
+  const isTwice = items.filter((item) => item === "0").length > 1;
+  if (!isTwice && !items.some((_, i) => isCut(i))) return undefined;
+  return items.reduce((before, item, i) => {
+    const isThousands = isCut(i) && /^\d{3}(?!\d)/.test(item);
+    const separator = i === 0 || isThousands ? "" : isCut(i) || items[i - 1] === "0" ? "." : ",";
+    return `${before}${separator}${item}`;
+  }, "");
+}
+
+/** Returns the forms that the field behind a varied name accepts, or undefined if there is no such field. */
+function findForms(name: string): AcceptedInputShapes | undefined {
+  const [path = ""] = Object.keys(createScenarioOverride(name, "1"));
+  const schema = path.split(".").reduce<z.core.$ZodType | undefined>((above, field) => {
+    const { blocks = [], list, record } = above ? getAcceptedInputShapes(above) : {};
+    const blockForm = blocks.find(({ keys }) => keys.has(foldSpelling(field)));
+    return /^\d+$/.test(field) ? list : (blockForm?.shape[blockForm.keys.get(foldSpelling(field))!] ?? record);
+  }, scenarioSchema);
+  return schema && getAcceptedInputShapes(schema);
+}
+
+/**
+ * Returns the distinct values of a list, with its ranges expanded.
+ * @throws InputError as soon as there are far too many.
+ */
+function expandRanges(items: readonly string[]): string[] {
+  const values = new Set<string>();
+  for (const item of new Set(items)) {
+    for (const value of expandRange(item)) values.add(value);
+    if (values.size > 10 * MAX_POINTS)
+      throw createInputError("--vary", `has over ${10 * MAX_POINTS} values, of which ${MAX_POINTS} are possible`);
+  }
+  return [...values];
+}
+
+/** Matches an integer range in its common spellings: `3..9`, `3-9`, `3 to 9`. */
+const RANGE = /^(\d{1,9}) *(?:\.{2,3}|…|-|–|to) *(\d{1,9})$/;
+
+/** Expands an integer range into its values. Any other item is returned unchanged. */
+function expandRange(item: string): string[] {
+  if (item === "") throw createInputError("--vary", "has nothing between two commas", EXAMPLE);
+  const [, from, to] = RANGE.exec(item) ?? [];
+  if (from === undefined && !item.includes("..")) return [item];
+  const count = Number(to) - Number(from) + 1;
+  if (!(count > 0))
+    throw createInputError(
+      "--vary",
+      `${quoteValue(item)} is no range of whole numbers; values with units are listed (such as repair=4h,8h,24h)`,
+    );
+  if (count > MAX_POINTS)
+    throw createInputError("--vary", `${quoteValue(item)} has ${count} values, of which ${MAX_POINTS} are possible`);
+  return Array.from({ length: count }, (_, i) => String(Number(from) + i));
+}

@@ -1,0 +1,49 @@
+import type { Argv } from "yargs";
+import { createInputError } from "../../api/inputError.js";
+import { type JobQueueServerAddress, parseJobQueueUrl } from "../../parallel/queue/queueUrl.js";
+import { MAX_THREADS } from "../../parallel/threadExecutor.js";
+import type { WORKER_POOL_FLAG_NAMES } from "../parallel/reproductionArgs.js";
+import { type Flags, parseIntegerFlag, stringFlag } from "./flagHelpers.js";
+
+/** The flags that control where the work is computed. None of them affects the result. */
+export const WORKER_POOL_FLAGS = {
+  workers: stringFlag(
+    "Computing:",
+    "threads, or auto: one a core (also HASIM_WORKERS); results never depend on how many",
+  ),
+  keep: stringFlag("Computing:", "store finished blocks in this folder: what was killed or changed goes on from them"),
+  queue: stringFlag(
+    "Computing:",
+    "share the work with each hasim work at this redis:// or postgres:// URL (also HASIM_QUEUE)",
+  ),
+} satisfies Record<(typeof WORKER_POOL_FLAG_NAMES)[number], unknown>;
+
+export const withWorkerPoolFlags = <T>(yargs: Argv<T>): Argv<T> =>
+  yargs.options(WORKER_POOL_FLAGS) as unknown as Argv<T>;
+
+/**
+ * Returns the total number of threads, or undefined for one per core.
+ * @throws InputError
+ */
+export function parseWorkersFlag({ workers }: Flags): number | undefined {
+  const [name, raw] =
+    workers === undefined ? ["HASIM_WORKERS", process.env.HASIM_WORKERS || "auto"] : ["--workers", workers];
+  if (/^(auto|all)$/i.test(String(raw))) return undefined;
+  const count = parseIntegerFlag(name, raw, 1);
+  if (count > MAX_THREADS)
+    throw createInputError(name, `${count} threads are more than the ${MAX_THREADS} possible`, "auto");
+  return count;
+}
+
+/**
+ * Returns the queue's address, or undefined if none is set or `--no-queue` is given.
+ * @throws InputError
+ */
+export function parseJobQueueFlag({ queue }: Flags): JobQueueServerAddress | undefined {
+  const [name, raw] = queue === undefined ? ["HASIM_QUEUE", process.env.HASIM_QUEUE || false] : ["--queue", queue];
+  try {
+    return raw === false ? undefined : parseJobQueueUrl(String(raw));
+  } catch (error) {
+    throw createInputError(name, (error as Error).message);
+  }
+}

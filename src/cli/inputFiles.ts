@@ -1,0 +1,166 @@
+import { closeSync, openSync, readdirSync, readFileSync, readSync, type Stats, statSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { createInputError, InputError } from "../api/inputError.js";
+import { COMPILED_PRESETS_PATH, packageRootDir } from "../api/presetCatalog.js";
+import {
+  createImportedTextFile,
+  type ImportedTextFile,
+  normalizeLineEnds,
+} from "../input/configFiles/configFileText.js";
+import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
+import type { Problem } from "../input/diagnostics/inputProblem.js";
+import { parsePresetCatalog } from "../input/presets/catalog.js";
+import { attempt } from "../kernel/attempt.js";
+import { writeFileAtomically } from "./outputs/atomicWrite.js";
+
+/** Parses and validates `models/`, and writes the presets for `loadPresetCatalog`. This is a build step. */
+export function compilePresets(): void {
+  const names = readdirSync(join(packageRootDir, "models"), { recursive: true, encoding: "utf8" }).sort();
+  const files = names
+    .filter((name) => name.endsWith(".yaml"))
+    .map((name) => ({ name: `models/${name}`, text: readFileSync(join(packageRootDir, "models", name), "utf8") }));
+  writeFileAtomically(COMPILED_PRESETS_PATH, JSON.stringify([...parsePresetCatalog(files).presets.values()]));
+}
+
+/**
+ * The size limit for input files, in bytes, which fits the objects of a large Kubernetes cluster. Scenarios are limited
+ * to 1 MiB elsewhere.
+ */
+const MAX_FILE_BYTES = 64 * 1024 * 1024;
+
+/** The contents of pipes, by name. A pipe can be read only once, but a scenario is read several times. */
+const pipeContents = new Map<string, Uint8Array>();
+
+/** Scenarios imported from config files, by the name of the file. */
+const importedScenarios = new Map<string, string>();
+
+/** Makes `file` read as `scenario` for the rest of this invocation. */
+export const registerImportedScenario = (file: string, scenario: string): void =>
+  void importedScenarios.set(file, scenario);
+
+/** Removes the line number from a problem in an imported scenario, whose lines are not those of the original file. */
+export const dropImportedProblemLine = (problem: Problem): Problem =>
+  importedScenarios.has(problem.file)
+    ? { ...problem, line: undefined, file: `the scenario of ${problem.file} (hasim import writes it)` }
+    : problem;
+
+/** Forgets the imported scenarios, so that the next invocation reads its files again. */
+export const clearImportedScenarios = (): void => importedScenarios.clear();
+
+/**
+ * The path that stands for standard input, even on systems without that device. `hasim mcp` sets it to the name of the
+ * argument that supplied the input.
+ */
+export const STDIN_PATH = process.env.HASIM_STDIN_NAME ?? "/dev/stdin";
+
+/**
+ * Reads the text of a file that the user named, or the scenario imported from it.
+ * @throws InputError if it cannot be read.
+ */
+export const readInputText = (file: string): string =>
+  importedScenarios.get(file) ?? decodeTextFile(readInputBytes(file), file);
+
+/**
+ * Reads another program's file. It decodes leniently, because comments may be in any code page and the parts that
+ * matter are ASCII.
+ * @throws InputError if it cannot be read.
+ */
+export const readSourceFile = (file: string): ImportedTextFile =>
+  createImportedTextFile(file, decodeLeniently(readInputBytes(file)));
+
+const decodeLeniently = (bytes: Uint8Array): string => new TextDecoder(detectEncoding(bytes)).decode(bytes);
+
+/** Reads the lines of a file as an editor shows them. Returns none if it cannot be read. */
+export function readFileLines(file: string): string[] {
+  try {
+    return normalizeLineEnds(decodeLeniently(readInputBytes(file))).split("\n");
+  } catch (error) {
+    if (error instanceof InputError) return [];
+    throw error;
+  }
+}
+
+/**
+ * Reads the bytes of a file, a pipe or standard input.
+ * @throws InputError if it cannot be read or exceeds `maxBytes`.
+ */
+export function readInputBytes(file: string, maxBytes = MAX_FILE_BYTES): Uint8Array {
+  if (file === "") throw createInputError('""', "is no name of a file", "scenario.yaml");
+  const cached = pipeContents.get(file);
+  if (cached !== undefined) return cached;
+  try {
+    const stats = file === STDIN_PATH ? undefined : statSync(file);
+    if (stats?.isDirectory()) throw createInputError(file, "is a folder, not a file", findFirstFile(file, ".yaml"));
+    const bytes = readAll(file, stats, maxBytes);
+    if (!stats?.isFile()) pipeContents.set(file, bytes);
+    return bytes;
+  } catch (error) {
+    if (!(error instanceof Error && "code" in error)) throw error;
+    const isAbsent = error.code === "ENOENT" || error.code === "ENOTDIR";
+    if (isAbsent) throw createInputError(file, "there is no such file", findSimilarFile(file));
+    throw createInputError(file, error.code === "EACCES" ? "may not be read" : `cannot be read (${error.code})`);
+  }
+}
+
+/** Reads a file or pipe to its end. The size limit also stops an endless device. */
+function readAll(file: string, stats: Stats | undefined, maxBytes: number): Uint8Array {
+  if (stats && stats.size > maxBytes) throw tooLongError(file, stats.size);
+  if (stats?.isFile()) return readFileSync(file);
+  const chunks: Uint8Array[] = [];
+  const fd = file === STDIN_PATH ? 0 : openSync(file, "r");
+  let length = 0;
+  for (let read = -1; read !== 0; length += read) {
+    if (length > maxBytes) throw tooLongError(file, `more than ${maxBytes}`);
+    const chunk = Buffer.alloc(1 << 16);
+    read = readSync(fd, chunk);
+    chunks.push(chunk.subarray(0, read));
+  }
+  if (fd !== 0) closeSync(fd);
+  return Buffer.concat(chunks);
+}
+
+const tooLongError = (file: string, length: number | string) =>
+  createInputError(file, `is ${length} bytes long; a scenario is at most 1 MiB, the file of another program 64 MiB`);
+
+/** Finds the file in the same folder whose name is closest to that of a missing file. */
+function findSimilarFile(file: string): string | undefined {
+  const folder = dirname(file);
+  const closest = findClosestMatch(basename(file), listFolder(folder) ?? []);
+  return closest === undefined ? undefined : join(folder, closest);
+}
+
+/** Finds the first file in `folder` that has the given extension. */
+function findFirstFile(folder: string, extension: string): string | undefined {
+  const first = listFolder(folder)?.find((name) => name.endsWith(extension));
+  return first === undefined ? undefined : join(folder, first);
+}
+
+/** The encoding that each byte order mark indicates. Text without one is UTF-8. */
+const BYTE_ORDER_MARKS = [
+  { mark: [0xff, 0xfe], encoding: "utf-16le" },
+  { mark: [0xfe, 0xff], encoding: "utf-16be" },
+] as const;
+
+const detectEncoding = (bytes: Uint8Array): string =>
+  BYTE_ORDER_MARKS.find(({ mark }) => mark.every((byte, i) => bytes[i] === byte))?.encoding ?? "utf-8";
+
+/**
+ * Decodes a file as UTF-8, or as UTF-16 if it has a byte order mark, as PowerShell's `>` writes it.
+ * @throws InputError with the position of the first invalid character, because other encodings cannot be guessed.
+ */
+export function decodeTextFile(bytes: Uint8Array, file: string): string {
+  const encoding = detectEncoding(bytes);
+  const text = new TextDecoder(encoding).decode(bytes);
+  try {
+    new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return text;
+  } catch {
+    const before = text.slice(0, text.indexOf("\uFFFD")).split("\n");
+    const message = `holds a letter that is not in ${encoding.toUpperCase()}, as of an old Windows code page; save the file as UTF-8`;
+    const column = before[before.length - 1]!.length + 1;
+    throw new InputError([{ file, line: before.length, column, path: "", message }]);
+  }
+}
+
+/** The sorted names in a folder; undefined if it is not a folder or cannot be read. */
+export const listFolder = (folder: string): string[] | undefined => attempt(() => readdirSync(folder).sort());

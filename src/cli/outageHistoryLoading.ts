@@ -1,0 +1,79 @@
+import { requireValid } from "../api/inputError.js";
+import type { OutageHistoryOptions } from "../importers/outages/options.js";
+import type { ImportedTextFile } from "../input/configFiles/configFileText.js";
+import { findFixedOffsetZone, parseUtcOffset, type TimeZone } from "../input/dates/timeZone.js";
+import { DAY } from "../input/units/time.js";
+import { attempt } from "../kernel/attempt.js";
+import { getOrCompute } from "../kernel/memoize.js";
+import type { ServiceHours } from "../objectives/availability.js";
+import type { RunResult } from "../results/runResult.js";
+import type { StackResult } from "../results/serviceStackResult.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { addOutageHistoryComparison } from "../study/history/compareWithModel.js";
+import { type FilteredOutageHistory, loadOutageHistoryFiles } from "../study/history/loadOutageHistory.js";
+import { readOutageHistoryFlags } from "./flags/outageHistoryFlags.js";
+import { readSourceFile } from "./inputFiles.js";
+
+/**
+ * Loads an outage history from its files.
+ * @throws InputError listing every problem.
+ */
+export function loadOutageHistoryOrThrow(
+  sources: readonly ImportedTextFile[],
+  options: OutageHistoryOptions,
+  serviceHours?: ServiceHours,
+): FilteredOutageHistory {
+  return requireValid(loadOutageHistoryFiles(sources, options, { findTimeZone, serviceHours }));
+}
+
+/** Warns on stderr if the history's period ends in the future. The result itself never depends on today's date. */
+export function warnIfHistoryEndsInFuture({ basis: { period } }: FilteredOutageHistory): void {
+  if (Date.parse(period.until) > Date.now() + 2 * 1000 * DAY)
+    process.stderr.write(
+      "warning: the period ends in the future, and that time counts as observed; give an earlier --until\n",
+    );
+}
+
+/**
+ * Reads an outage history before a long run, and returns a function that adds the comparison with it to the result.
+ * @throws InputError
+ */
+export function prepareOutageHistoryComparison(file: string, flags: Readonly<Record<string, unknown>>) {
+  const options = readOutageHistoryFlags(flags, flags["history-service"]);
+  const sources = [readSourceFile(file)];
+  const observed = loadOutageHistoryOrThrow(sources, options);
+  warnIfHistoryEndsInFuture(observed);
+  return (result: RunResult | StackResult, scenario: Scenario): RunResult | StackResult =>
+    addOutageHistoryComparison(result, scenario, options, (chosen, hours) =>
+      chosen === options && !hours ? observed : loadOutageHistoryOrThrow(sources, chosen, hours),
+    );
+}
+
+/**
+ * Finds a time zone by its IANA name (`Europe/Berlin`) or as a fixed offset. Returns undefined if there is none. Named
+ * zones use Node's own database, so this belongs to the command line: lower layers must not depend on the machine.
+ */
+function findTimeZone(name: string): TimeZone | undefined {
+  const fixed = findFixedOffsetZone(name);
+  if (fixed) return fixed;
+  // Rejects abbreviations, which `Intl` resolves differently than most people expect: BST is Bangladesh.
+  if (!name.includes("/")) return undefined;
+  const format = attempt(() => new Intl.DateTimeFormat("en-US", { timeZone: name, timeZoneName: "longOffset" }));
+  if (!format) return undefined;
+  const lookUp = (time: number): number =>
+    parseUtcOffset(
+      format
+        .format(1000 * time)
+        .split(" ")
+        .at(-1)!,
+    ) ?? 0;
+  const midnights = new Map<number, number>();
+  const atMidnight = (day: number): number => getOrCompute(midnights, day, () => lookUp(day * DAY));
+  return {
+    name,
+    offsetAt(time) {
+      const day = Math.floor(time / DAY);
+      return atMidnight(day) === atMidnight(day + 1) ? atMidnight(day) : lookUp(time);
+    },
+  };
+}

@@ -1,0 +1,53 @@
+import { writeFileSync } from "node:fs";
+import { extractInputProblems, InputError } from "../../api/inputError.js";
+import { escapeControlCharsDeep, escapeJsonControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import type { TerminalStyle } from "../../report/format/textLayout.js";
+import { detectTerminalStyle } from "../flags/outputFlags.js";
+
+/** A function that writes an output file, or a falsy value if the file was not requested. */
+export type OptionalFileWriter = (() => unknown) | undefined | false | "";
+
+/**
+ * Runs every write, even if earlier ones fail.
+ * @throws InputError listing those that failed.
+ */
+export async function attemptAllFileWrites(writes: readonly OptionalFileWriter[]): Promise<void> {
+  const problems: Problem[] = [];
+  for (const write of writes) {
+    try {
+      if (write) await write();
+    } catch (error) {
+      problems.push(...extractInputProblems(error));
+    }
+  }
+  if (problems.length > 0) throw new InputError(problems);
+}
+
+/**
+ * Finishes a command: writes its files, prints its result even if that failed, and only then reports any errors. Files
+ * come first, because the process exits if stdout cannot be written.
+ */
+export async function writeFilesAndPrint(writes: readonly OptionalFileWriter[], format: () => string): Promise<void> {
+  try {
+    await attemptAllFileWrites(writes);
+  } finally {
+    process.stdout.write(format());
+  }
+}
+
+/**
+ * Formats a result as JSON if `--json` is given, otherwise as text. Control characters are escaped, so that user input
+ * cannot control the terminal.
+ */
+export function formatCommandOutput<T>(
+  { json }: Readonly<Record<string, unknown>>,
+  result: T,
+  toJson: (result: T) => string,
+  toText: (result: T, style: TerminalStyle) => string,
+): string {
+  // `hasim mcp` needs both the text and the JSON of one run.
+  const jsonFd = process.env.HASIM_JSON_FD;
+  if (jsonFd) writeFileSync(Number(jsonFd), toJson(result));
+  return json ? escapeJsonControlChars(toJson(result)) : toText(escapeControlCharsDeep(result), detectTerminalStyle());
+}

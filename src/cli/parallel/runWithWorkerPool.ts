@@ -1,0 +1,86 @@
+import { createInputError, runAllValidationsAsync } from "../../api/inputError.js";
+import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { pluralize } from "../../input/format/wordingHelpers.js";
+import { withTaskPool } from "../../kernel/tasks/taskPool.js";
+import { DiskResultCache } from "../../parallel/diskResultCache.js";
+import { JobQueueExecutor, type JobQueueUserNotice } from "../../parallel/queue/queueExecutor.js";
+import type { JobQueueServerAddress } from "../../parallel/queue/queueUrl.js";
+import { TaskDispatcher, type TaskResultCache } from "../../parallel/taskDispatcher.js";
+import { ThreadExecutor } from "../../parallel/threadExecutor.js";
+import type { Flags } from "../flags/flagHelpers.js";
+import { parseJobQueueFlag, parseWorkersFlag } from "../flags/workerPoolFlags.js";
+import { describeFileWriteError } from "../outputs/outputPathResolution.js";
+import { awaitJobQueueConnection, describeJobQueueEvent, logJobQueueStatus } from "./jobQueueStatusMessages.js";
+
+/** The work of a command. */
+interface CommandWork {
+  readonly run: () => Promise<number>;
+  /** Only parses the command's input, so that its problems are reported together with those of the pool's flags. */
+  readonly validate?: () => unknown;
+  /** Results that are already available. */
+  readonly store?: TaskResultCache;
+}
+
+/**
+ * Runs a command with the threads, queue and cache that its flags specify.
+ * @throws InputError
+ */
+export async function runWithWorkerPool(
+  flags: Flags,
+  { run, validate = () => {}, store }: CommandWork,
+): Promise<number> {
+  const [threads, address, cache] = await openResources(flags, store).catch(async (error: unknown) => {
+    await runAllValidationsAsync(validate, () => Promise.reject(error));
+    throw error;
+  });
+  const queue = address && (await connectQueue(address));
+  const pool = new TaskDispatcher(queue ? [threads, queue] : [threads], store ?? cache);
+  try {
+    const exit = await withTaskPool(pool, run);
+    if (cache) process.stderr.write(escapeControlChars(`${flags.keep}: ${describeCacheUse(cache, pool)}\n`));
+    if (queue) logJobQueueStatus(address, describeQueueUse(queue, pool));
+    if (process.env.HASIM_DEBUG) process.stderr.write(`blocks: ${JSON.stringify(pool.counts)}\n`);
+    return exit;
+  } finally {
+    await pool.close();
+  }
+}
+
+const openResources = (flags: Flags, store: TaskResultCache | undefined) =>
+  runAllValidationsAsync(
+    () => new ThreadExecutor(parseWorkersFlag(flags)),
+    () => (store ? undefined : parseJobQueueFlag(flags)),
+    () => (flags.keep === undefined ? undefined : openCache(String(flags.keep))),
+  );
+
+/** Connects to a queue, reporting each kind of event only once. */
+function connectQueue(address: JobQueueServerAddress): Promise<JobQueueExecutor> {
+  const reported = new Set<JobQueueUserNotice["kind"]>();
+  const report = (event: JobQueueUserNotice): void => {
+    if (!reported.has(event.kind)) logJobQueueStatus(address, describeJobQueueEvent(event));
+    reported.add(event.kind);
+  };
+  return awaitJobQueueConnection(address, JobQueueExecutor.connect(address, report));
+}
+
+const describeQueueUse = ({ done }: JobQueueExecutor, { counts: { here, elsewhere } }: TaskDispatcher): string =>
+  done === 0 ? "all was computed here" : `workers did ${done} of ${pluralize(here + elsewhere, "block")}`;
+
+function openCache(folder: string): DiskResultCache {
+  if (folder === "") throw createInputError("--keep", '"" is no name of a folder (such as .hasim)');
+  try {
+    return new DiskResultCache(folder);
+  } catch (error) {
+    throw createInputError(folder, `cannot keep blocks (--keep), ${describeFileWriteError(error)}`, "another folder");
+  }
+}
+
+const describeCacheUse = (
+  { damaged, writeError }: DiskResultCache,
+  { counts: { stored, here, elsewhere } }: TaskDispatcher,
+): string =>
+  [
+    `blocks: ${stored} found, ${here + elsewhere} computed`,
+    ...(damaged > 0 ? [`${damaged} damaged and done again`] : []),
+    ...(writeError ? [`not all could be kept, ${describeFileWriteError(writeError)}`] : []),
+  ].join("; ");

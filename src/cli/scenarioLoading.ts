@@ -1,0 +1,113 @@
+import { createInputError, extractInputProblems, requireValid } from "../api/inputError.js";
+import { loadPresetCatalog } from "../api/presetCatalog.js";
+import { createPresetRangeVariants } from "../api/presetRangeVariants.js";
+import { toDesignQuery, toStackQuery } from "../api/scenarioToQuery.js";
+import type { InvalidInput } from "../input/diagnostics/inputProblem.js";
+import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
+import { parseScenario } from "../scenario/parseScenario.js";
+import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
+import type { PresetRangeVariants } from "../study/inputUncertainty.js";
+import type { ServiceStackWithDesigns } from "../study/stack/stackWithDesigns.js";
+import { readInputText } from "./inputFiles.js";
+import { getReproductionArgs } from "./parallel/reproductionArgs.js";
+import { printInputWarnings } from "./terminal/inputWarnings.js";
+
+/**
+ * Reads a scenario from a file, from flags alone, or from both.
+ * @throws InputError listing every problem.
+ */
+function readDesignScenario(file: string | undefined, overrides: ScenarioOverrides) {
+  if (file === undefined && overrides.architecture === undefined) {
+    throw createInputError("--arch", "say what to look at: a scenario file or an architecture", "--arch n+1");
+  }
+  const parsed = readScenarioWithFlags(file, `${overrides.architecture}`, overrides);
+  if (file !== undefined) return parsed;
+  // Use the architecture's canonical spelling as the title, however the flag spelled it.
+  return { ...parsed, scenario: { ...parsed.scenario, title: parsed.scenario.architecture } };
+}
+
+/**
+ * Reads a scenario file with flags applied over it or, without a file, a scenario of flags alone that messages call
+ * `name`.
+ * @throws InputError
+ */
+export function readScenarioWithFlags(file: string | undefined, name: string, overrides: ScenarioOverrides = {}) {
+  const text = file === undefined ? "{}" : readInputText(file);
+  const parsed = requireValid(parseScenario(text, file ?? name, loadPresetCatalog(), overrides));
+  if (!COMMANDS_LISTING_WARNINGS.has(getReproductionArgs()[0] ?? "")) printInputWarnings(parsed.scenario.inputWarnings);
+  return parsed;
+}
+
+/** The commands whose results list a scenario's input warnings. The others print them to stderr. */
+const COMMANDS_LISTING_WARNINGS: ReadonlySet<string> = new Set(["run", "solve", "compare", "check"]);
+
+/** Prints the input warnings of a scenario that a command reads without `readScenarioWithFlags`. */
+export function printScenarioInputWarnings(text: string, fileName: string, overrides: ScenarioOverrides = {}): void {
+  printInputWarnings(parseAndNormalizeScenario(text, fileName, loadPresetCatalog(), overrides).warnings);
+}
+
+/** Checks whether a scenario file has an `experiment` section, without validating it. */
+export function hasChaosExperimentSection(file: string): boolean {
+  return "experiment" in peekDocument(file);
+}
+
+/** Returns the node count in a scenario file, or undefined if it is missing or not a number. */
+export function peekScenarioNodeCount(file: string): number | undefined {
+  const { nodes } = peekDocument(file);
+  return typeof nodes === "number" ? nodes : undefined;
+}
+
+/** Returns the overrides that drill a scenario on its own platform, if it names one and has no `drill` section. */
+export function inferDrillPlatformOverrides(file: string): ScenarioOverrides {
+  const { platform, drill } = peekDocument(file);
+  if (drill !== undefined || typeof platform?.name !== "string") return {};
+  return { "drill.platform": platform.name, "drill.settings": JSON.stringify(platform.settings ?? {}) };
+}
+
+interface PeekedFields {
+  readonly nodes?: unknown;
+  readonly drill?: unknown;
+  readonly platform?: { readonly name?: unknown; readonly settings?: unknown };
+}
+
+/** Returns a file's unvalidated contents with normalized keys, or an empty object if it cannot be parsed. */
+function peekDocument(file: string): PeekedFields {
+  const { data } = parseAndNormalizeScenario(readInputText(file), file, loadPresetCatalog());
+  return typeof data === "object" && data !== null ? data : {};
+}
+
+/**
+ * Reads a scenario and resolves its design.
+ * @throws InputError listing every problem, including settings that do not fit the design.
+ */
+export function loadScenarioAndDesign(file: string | undefined, overrides: ScenarioOverrides): ScenarioWithDesign {
+  return toDesignQuery(readDesignScenario(file, overrides));
+}
+
+/**
+ * Reads a scenario and resolves its design, returning any problems instead of throwing. Use it when one of several
+ * queries may be invalid.
+ */
+export function tryLoadScenarioAndDesign(
+  file: string | undefined,
+  overrides: ScenarioOverrides,
+): ScenarioWithDesign | InvalidInput {
+  try {
+    return loadScenarioAndDesign(file, overrides);
+  } catch (error) {
+    return { problems: extractInputProblems(error) };
+  }
+}
+
+/**
+ * Reads the stack that a scenario describes or, for a single cluster, its query with the preset variations.
+ * @throws InputError
+ */
+export function loadStackOrClusterScenario(
+  file: string | undefined,
+  overrides: ScenarioOverrides,
+): ServiceStackWithDesigns | PresetRangeVariants {
+  const parsed = readDesignScenario(file, overrides);
+  return toStackQuery(parsed) ?? createPresetRangeVariants(toDesignQuery(parsed), parsed);
+}

@@ -1,0 +1,18 @@
+import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
+import { AMBIGUOUS_INPUT_WARNING_CODE } from "../../study/ambiguousInputWarnings.js";
+import { getReproductionArgs } from "../parallel/reproductionArgs.js";
+
+/** The lines already printed, per invocation. A command reads its scenario several times. */
+const printed = new WeakMap<object, Set<string>>();
+
+/** Prints warnings about ambiguous input to stderr, each once per invocation. Use it where no result lists them. */
+export function printInputWarnings(warnings: readonly Problem[] = []): void {
+  const seen = printed.get(getReproductionArgs()) ?? new Set<string>();
+  printed.set(getReproductionArgs(), seen);
+  for (const warning of warnings) {
+    const line = `warning: ${formatInputError(warning)} [${AMBIGUOUS_INPUT_WARNING_CODE}]\n`;
+    if (!seen.has(line)) process.stderr.write(escapeControlChars(line));
+    seen.add(line);
+  }
+}

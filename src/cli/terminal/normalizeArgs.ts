@@ -1,0 +1,76 @@
+import { existsSync } from "node:fs";
+import { InputError } from "../../api/inputError.js";
+import { ARCHITECTURE_ALIASES } from "../../architectures/registry.js";
+import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { mapSpellingsToEnumValues, type SynonymTable } from "../../input/document/synonyms.js";
+import { PLATFORM_ALIASES as PLATFORM_NAMES } from "../../platforms/registry.js";
+import { parseSparesShorthand } from "../../scenario/sparesShorthand.js";
+import type { Flags } from "../flags/flagHelpers.js";
+
+/** Matches the long dashes that web pages and word processors substitute for one or both hyphens of a flag. */
+const LONG_DASH = /^-?[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]*(?=\p{L})/u;
+
+/** Scenario field names that are accepted for a flag with a different name. */
+const FLAG_ALIASES: Readonly<Record<string, string>> = { architecture: "arch", design: "arch", mttr: "repair" };
+
+/** Replaces typographic dashes before flags with two hyphens. */
+export const normalizeFlagDashes = (argv: readonly string[]): readonly string[] =>
+  argv.map((arg) => arg.replace(LONG_DASH, "--"));
+
+/** Rewrites alternative spellings of flags to the known ones. Returns undefined if there are none. */
+export function normalizeFlagSpellings(
+  argv: readonly string[],
+  flags: readonly string[],
+): readonly string[] | undefined {
+  const known = new Map(flags.map((flag) => [foldSpelling(flag), flag]));
+  const normalized = argv.map((arg) => {
+    const [, name = "", value = ""] = /^--?(\p{L}[\p{L}\d_-]+)(=.*)?$/su.exec(arg) ?? [];
+    if (name === "" || (flags.includes(name) && arg.startsWith("--"))) return arg;
+    const flag = known.get(foldSpelling(FLAG_ALIASES[foldSpelling(name)] ?? name));
+    return flag === undefined ? arg : `--${flag}${value}`;
+  });
+  return normalized.some((arg, i) => arg !== argv[i]) ? normalized : undefined;
+}
+
+/** Thrown to parse the command line again with its flags respelled. */
+export class RespelledArgsSignal extends Error {
+  constructor(readonly argv: readonly string[]) {
+    super("the call is spelt otherwise");
+  }
+}
+
+/** The arguments that may be given several times. */
+const REPEATABLE = new Set(["_", "scenarios", "others", "files", "set", "threshold", "phases", "fault", "vary"]);
+
+/**
+ * Rejects flags given more than once, since one of the values would be ignored silently.
+ * @throws InputError naming each such flag.
+ */
+export function rejectRepeatedFlags(flags: Flags): void {
+  const problems = Object.entries(flags).flatMap(([flag, raw]) => {
+    if (!Array.isArray(raw) || REPEATABLE.has(flag) || typeof raw[0] === "boolean") return [];
+    const values = raw.map((value) => JSON.stringify(value)).join(" and ");
+    return [{ file: `--${flag}`, path: "", message: `is given ${raw.length} times, ${values}; keep one of them` }];
+  });
+  if (problems.length > 0) throw new InputError(problems);
+}
+
+const isOneOf = (names: readonly string[], synonyms: SynonymTable) => {
+  const spellings = mapSpellingsToEnumValues(names, synonyms);
+  return (arg: string): boolean => spellings.has(foldSpelling(arg));
+};
+const isArchitecture = isOneOf(Object.keys(ARCHITECTURE_ALIASES), ARCHITECTURE_ALIASES);
+const isDesign = (arg: string): boolean => parseSparesShorthand(arg) !== undefined || isArchitecture(arg);
+const isPlatform = isOneOf(Object.keys(PLATFORM_NAMES), PLATFORM_NAMES);
+
+/**
+ * Supports `hasim run n+1` and `hasim drill patroni`: arguments that name a design or platform, and not a file, become
+ * `--arch` or `--platform`.
+ */
+export function expandArchOrPlatformShorthand(flags: Flags, known: readonly string[]): Flags {
+  const argv = [flags.scenario, flags.others].flat().filter((arg) => arg !== undefined && arg !== null);
+  const names = argv.map(String);
+  const flag = names.every(isDesign) ? "arch" : known.includes("fault") && names.every(isPlatform) ? "platform" : "";
+  if (names.length === 0 || !known.includes(flag) || flags[flag] !== undefined || names.some(existsSync)) return flags;
+  return { ...flags, scenario: undefined, others: undefined, [flag]: names.join(",") };
+}

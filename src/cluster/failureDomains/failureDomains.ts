@@ -1,0 +1,213 @@
+import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
+import { IncidentImpact } from "../disruption/incidentImpact.js";
+import type { NodeFaultId, NodeId } from "../ids.js";
+import { orderNodesForSimultaneousFailure } from "../node/simultaneousFailureOrder.js";
+import { NodeRole } from "../nodeRolesAndEventKinds.js";
+import { notifyObserversOfIncident, recordDataLoss, serviceToleratesSlotLoss } from "../service/workSlotStates.js";
+import {
+  DISRUPTION_CLASS_BY_DOMAIN_KIND,
+  domainHoldsAllData,
+  type FailureDomainSpec,
+  isDomainWithin,
+  isNodeInDomain,
+  listEnclosingDomains,
+} from "./sitesSpec.js";
+
+const { ACTIVE, LOST, LATENT, BROKEN, RESTARTING } = NodeRole;
+
+interface Domains extends ClusterMechanismContext {
+  readonly domains: readonly FailureDomainSpec[];
+  /** Per domain: the fault that its failure causes on a node, or −1 if it never fails. */
+  readonly faults: readonly NodeFaultId[];
+  readonly fails: ActivityHandle;
+  readonly recovers: ActivityHandle;
+  /** Per domain: 1 if it is down. Per node: how many of its enclosing domains are down. */
+  readonly down: Int32Array;
+  readonly dark: Int32Array;
+}
+
+/**
+ * Failure domains. When one fails, all its nodes fail, and none is repaired until all the domains that contain it are
+ * back. The node then restarts, or is new if the domain was destroyed.
+ */
+export const failureDomainsMechanism: ClusterMechanism = {
+  name: "domains",
+  faults: ({ sites = [] }) =>
+    sites.flatMap(({ kind, fails }) => {
+      if (!fails) return [];
+      const { detection, restart: repair } = fails;
+      return [
+        {
+          name: kind,
+          disruption: DISRUPTION_CLASS_BY_DOMAIN_KIND[kind],
+          platformEvent: "hostLoss",
+          detection,
+          repair,
+          needsCrew: false,
+        },
+      ];
+    }),
+  build({ config: { sites }, findFirstFault, faultOrigin }) {
+    if (!sites) return undefined;
+    const first = findFirstFault("domains");
+    let failing = 0;
+    const faults = sites.map(({ fails }) => (fails ? first + failing++ : -1));
+    return {
+      groups: [
+        { name: "domain", size: sites.length, classes: sites.map((_, domain) => domain), fields: { down: "value" } },
+      ],
+      fields: { node: { dark: "label" } },
+      activities: { domainFails: { of: "domain", clock: true }, domainMended: { of: "domain" } },
+      components: sites.flatMap(({ name, kind, fails }) =>
+        fails ? [{ name: `${kind} ${name}`, fault: kind, count: 1 }] : [],
+      ),
+      bind(context) {
+        const self: Domains = {
+          domains: sites,
+          faults,
+          fails: context.activity("domainFails"),
+          recovers: context.activity("domainMended"),
+          down: context.view("domain", "down"),
+          dark: context.view("node", "dark"),
+          ...context,
+        };
+        return {
+          onComplete: {
+            domainFails: (domain) => failDomain(self, domain),
+            domainMended: (domain) => recoverDomain(self, domain),
+          },
+          origins: { domainFails: (domain) => faultOrigin[faults[domain]!]! },
+          onSignal: {
+            begin() {
+              for (const domain of sites.keys()) startLifetime(self, domain);
+            },
+          },
+          onGate: {
+            mayRepair: (node) => self.dark[node] === 0,
+            isDomainDown: (domain) => countDownEnclosing(self, domain) > 0,
+            isDestroyed: (node) =>
+              self.dark[node]! > 0 &&
+              sites.some(
+                (site, domain) => self.down[domain] === 1 && site.fails!.destroys && isNodeInDomain(site, node),
+              ),
+          },
+          countFailed(counts, from) {
+            let next = from;
+            for (const [domain, { fails }] of sites.entries()) if (fails) counts[next++]! += self.down[domain]!;
+          },
+        };
+      },
+    };
+  },
+};
+
+function startLifetime({ domains, fails }: Domains, domain: number): void {
+  const { fails: failure } = domains[domain]!;
+  if (failure) fails.start(domain, failure.life);
+}
+
+/**
+ * Signals that a domain and those inside it have gone down or come back, except for any that another domain keeps down.
+ */
+function announceChange(self: Domains, changed: number, isDown: boolean): void {
+  const { first, end } = self.domains[changed]!;
+  const origin = self.cluster.faultOrigin[self.faults[changed]!]!;
+  for (const [inner, domain] of self.domains.entries()) {
+    if (inner < changed || domain.first < first || domain.end > end) continue;
+    if (countDownEnclosing(self, inner) === (isDown ? 1 : 0)) self.signals.domainStateChanged(inner, isDown, origin);
+  }
+}
+
+/** Returns how many of a domain and its enclosing domains are down. */
+function countDownEnclosing({ domains, down }: Domains, domain: number): number {
+  let count = 0;
+  for (let outer = domain; outer >= 0; outer = domains[outer]!.within) count += down[outer]!;
+  return count;
+}
+
+/** Fails a domain and every working node in it. Repairs in progress there are suspended. */
+function failDomain(self: Domains, domain: number): void {
+  const { domains, faults, nodes, signals, down, dark: downDomains, recovers } = self;
+  const failureDomainSpec = domains[domain]!;
+  down[domain] = 1;
+  if (defeatsRedundancy(self, domain))
+    notifyObserversOfIncident(self, IncidentImpact.OUTAGE, self.cluster.faultOrigin[faults[domain]!]!);
+  announceChange(self, domain, true);
+  if (failureDomainSpec.fails!.destroys) destroyContents(self, domain);
+  recovers.start(domain, failureDomainSpec.fails!.repair);
+  for (let node: NodeId = failureDomainSpec.first; node < failureDomainSpec.end; node++) {
+    if (downDomains[node]!++ > 0) continue;
+    const role = nodes.role[node]!;
+    if (role === BROKEN || role === RESTARTING) signals.repairSuspended(node);
+  }
+  for (const node of orderNodesForSimultaneousFailure(self))
+    if (isNodeInDomain(failureDomainSpec, node)) signals.nodeFailed(node, faults[domain]!);
+}
+
+/**
+ * Returns whether a domain is serving and holds more members than the service can spare, even when all others are
+ * healthy.
+ */
+function defeatsRedundancy({ cluster, domains, nodes, work, gates }: Domains, domain: number): boolean {
+  if (!serviceToleratesSlotLoss(cluster) || work.halted[0]! > 0) return false;
+  const { first, end } = domains[domain]!;
+  const site = listEnclosingDomains(domains, domain).at(-1)!;
+  const members = cluster.config.recovery ? site.end - site.first : cluster.nodes;
+  // A node that hosts pods can carry several members, so any survivor may be enough.
+  const needed = cluster.config.room ? 1 : Math.min(...cluster.neededSlots);
+  if (members - (end - first) >= needed) return false;
+  for (let node: NodeId = first; node < end; node++) {
+    if (nodes.role[node] === ACTIVE || (nodes.role[node]! < LOST && gates.hostedLoad(node) > 0)) return true;
+  }
+  return false;
+}
+
+/** Brings a domain and its nodes back, except for nodes that other domains still keep down. */
+function recoverDomain(self: Domains, domain: number): void {
+  const { domains, down, dark: downDomains } = self;
+  const failureDomainSpec = domains[domain]!;
+  down[domain] = 0;
+  announceChange(self, domain, false);
+  startLifetime(self, domain);
+  for (const node of listInReturnOrder(self, failureDomainSpec)) {
+    if (--downDomains[node]! > 0) continue;
+    if (failureDomainSpec.fails!.destroys) replaceNode(self, node);
+    else if (isWaitingForDomain(self, node)) self.signals.repairRequested(node);
+  }
+}
+
+/** Destroys a domain's contents: the data, if all of it is there, and the backup, if that is there too. */
+function destroyContents(self: Domains, domain: number): void {
+  const { domains, cluster, signals, faults } = self;
+  const { config } = cluster;
+  for (const inner of domains.keys()) if (isDomainWithin(domains, inner, domain)) signals.domainDestroyed(inner);
+  if (!domainHoldsAllData(config, cluster.nodes, domain)) return;
+  const withBackup = isDomainWithin(domains, config.backupDomain, domain);
+  recordDataLoss(self, 0, withBackup ? "everything" : "storage", cluster.faultOrigin[faults[domain]!]!);
+}
+
+/** Returns a domain's nodes ordered so that equivalent ones, with the same role and fault, return together. */
+function listInReturnOrder({ nodes }: Domains, { first, end }: FailureDomainSpec): NodeId[] {
+  const inside = Array.from({ length: end - first }, (_, i): NodeId => first + i);
+  const { role, fault, slotOf } = nodes;
+  const holds = (node: NodeId) => (slotOf[node]! >= 0 ? 0 : 1);
+  return inside.sort((a, b) => role[a]! - role[b]! || fault[a]! - fault[b]! || holds(a) - holds(b));
+}
+
+/** Returns whether a node has been declared down and is waiting for its domain. */
+function isWaitingForDomain({ nodes }: Domains, node: NodeId): boolean {
+  const role = nodes.role[node]!;
+  return role === BROKEN || role === RESTARTING;
+}
+
+/** Replaces a destroyed node with a completely new one. */
+function replaceNode({ nodes, work, signals }: Domains, node: NodeId): void {
+  const role = nodes.role[node]!;
+  if (role !== LOST && role !== LATENT && role !== BROKEN && role !== RESTARTING) return;
+  if (role === LOST || role === LATENT) signals.detectionCanceled(node);
+  nodes.fault[node] = -1;
+  work.unfinished[node] = 0;
+  signals.nodeRecovered(node, false);
+  signals.nodeRenewed(node);
+}

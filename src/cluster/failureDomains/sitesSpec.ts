@@ -1,0 +1,101 @@
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { DisruptionClass } from "../disruption/disruptionClass.js";
+import type { NodeId } from "../ids.js";
+
+/** The kinds of failure domain, from a region down to a host that runs several nodes, and a shared power supply. */
+export const FAILURE_DOMAIN_KINDS = ["region", "zone", "site", "room", "rack", "power", "host"] as const;
+export type FailureDomainKind = (typeof FAILURE_DOMAIN_KINDS)[number];
+
+/** The disruption class of the loss of each kind of domain. Everything between a region and a host counts as a zone. */
+export const DISRUPTION_CLASS_BY_DOMAIN_KIND: Readonly<Record<FailureDomainKind, DisruptionClass>> = {
+  region: "region",
+  zone: "zone",
+  site: "zone",
+  room: "zone",
+  rack: "zone",
+  power: "zone",
+  host: "node",
+};
+
+/** A location or supply whose failure takes down every node in it. Domains are either nested or disjoint. */
+export interface FailureDomainSpec {
+  readonly name: string;
+  readonly kind: FailureDomainKind;
+  /** Its nodes, from `first` up to but excluding `end`. */
+  readonly first: number;
+  readonly end: number;
+  /** The index of the enclosing domain, or −1 if there is none. */
+  readonly within: number;
+  /** If absent, the domain never fails as a whole. */
+  readonly fails?: DomainFailureTimingSpec | undefined;
+  /** Repair crews dedicated to this domain. Defaults to those of the enclosing domain or the cluster. */
+  readonly crews?: number | undefined;
+}
+
+export interface DomainFailureTimingSpec {
+  readonly life: Distribution;
+  readonly repair: Distribution;
+  /** The time from the domain's failure until the cluster detects that a node in it is lost. */
+  readonly detection: Distribution;
+  /** The time from the domain's return until a node in it works again. */
+  readonly restart: Distribution;
+  /** If other sites serve too, the time from detecting the loss until its clients have moved to them. */
+  readonly redirect?: Distribution | undefined;
+  /**
+   * If true, its contents are lost and it returns with everything new. If false, it was only unreachable or without
+   * power.
+   */
+  readonly destroys: boolean;
+}
+
+/** The failure domains of a cluster, with enclosing domains first. */
+export type FailureDomainList = readonly FailureDomainSpec[];
+
+/** Returns the domains that are not inside any other. */
+export const listTopLevelDomains = (sites: FailureDomainList): FailureDomainSpec[] =>
+  sites.filter(({ within }) => within < 0);
+
+/** Returns the top-level domains that contain nodes. The others hold only a witness or storage. */
+export const listSitesWithNodes = (sites: FailureDomainList): FailureDomainSpec[] =>
+  listTopLevelDomains(sites).filter(({ first, end }) => end > first);
+
+/** Returns a domain and those that enclose it, from the inside out. */
+export function listEnclosingDomains(sites: FailureDomainList, domain: number): FailureDomainSpec[] {
+  const enclosing: FailureDomainSpec[] = [];
+  for (let at = domain; at >= 0; at = sites[at]!.within) enclosing.push(sites[at]!);
+  return enclosing;
+}
+
+/** Returns the index of each node's innermost domain, or −1 if it is in none. */
+export function mapNodesToInnermostDomain(sites: FailureDomainList, nodes: number): Int32Array {
+  const at = new Int32Array(nodes).fill(-1);
+  for (const [domain, { first, end }] of sites.entries()) at.fill(domain, first, end);
+  return at;
+}
+
+/** Returns whether a node is in a domain. */
+export const isNodeInDomain = ({ first, end }: FailureDomainSpec, node: NodeId): boolean => node >= first && node < end;
+
+interface DataLocation {
+  readonly sites?: FailureDomainList | undefined;
+  readonly storage?: { readonly domain?: number | undefined } | undefined;
+}
+
+/** Returns whether a domain holds all the data: the shared storage or, without one, every node. */
+export function domainHoldsAllData({ sites = [], storage }: DataLocation, nodes: number, domain: number): boolean {
+  if (storage) return isDomainWithin(sites, storage.domain, domain);
+  const { first, end } = sites[domain]!;
+  return end - first === nodes;
+}
+
+/** Returns whether `inner` is the domain `outer` or is nested in it. */
+export const isDomainWithin = (sites: FailureDomainList, inner = -1, outer: number): boolean =>
+  listEnclosingDomains(sites, inner).includes(sites[outer]!);
+
+/** Returns each node's zone index, counted from 0. Nodes outside all zones share one index. */
+export function mapNodesToZones(sites: FailureDomainList = [], nodes: number): Int32Array {
+  const zoneOf = new Int32Array(nodes).fill(-1);
+  for (const [zone, { kind, first, end }] of sites.entries()) if (kind === "zone") zoneOf.fill(zone, first, end);
+  const zones = [...new Set(zoneOf)];
+  return zoneOf.map((zone) => zones.indexOf(zone));
+}

@@ -1,0 +1,227 @@
+import type { MechanismDispatchOrder } from "../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanism } from "./clusterMechanism.js";
+import { centralizedFailover } from "./failover/centralizedFailover.js";
+import { evictionDelayMechanism } from "./failover/evictionDelay.js";
+import { spareNodesMechanism } from "./failover/spareNodes.js";
+import { takeoverMechanism } from "./failover/takeover.js";
+import { clientRedirectionMechanism } from "./failureDomains/clientRedirection.js";
+import { failureDomainsMechanism } from "./failureDomains/failureDomains.js";
+import { faultInjectionMechanism } from "./faultInjection/faultInjector.js";
+import { heartbeatsMechanism } from "./faultInjection/heartbeats.js";
+import { servedLoadRewardsMechanism } from "./faultInjection/servedLoadRewards.js";
+import { rollingMaintenanceMechanism } from "./maintenance/rollingMaintenance.js";
+import type { ClusterMechanismQueries, ClusterMechanismSignals } from "./mechanismSignals.js";
+import { splitBrainRecoveryMechanism } from "./membership/failover/splitBrainReconciliation.js";
+import { fencingMechanism } from "./membership/fencing/fencing.js";
+import { watchdogMechanism } from "./membership/fencing/watchdog.js";
+import { falseSuspicionMechanism } from "./membership/networkFaults/falseSuspicion.js";
+import { networkHardwareMechanism } from "./membership/networkFaults/networkHardware.js";
+import { partitionMechanism } from "./membership/networkFaults/partitionFaults.js";
+import { partitionAwareFailoverMechanism } from "./membership/partitionAwareFailover.js";
+import { consulAutopilotMechanism } from "./membership/quorumPolicies/consulAutopilot.js";
+import { votequorumMechanism } from "./membership/quorumPolicies/corosyncVotes.js";
+import { dynamicQuorumMechanism } from "./membership/quorumPolicies/dynamicVotes.js";
+import { witnessMechanism } from "./membership/quorumPolicies/witness.js";
+import { commonCauseMechanism } from "./node/commonCause.js";
+import { failureDetectionMechanism } from "./node/detection.js";
+import { nodeFailuresMechanism } from "./node/failures.js";
+import { flappingMechanism } from "./node/flapping.js";
+import { podReschedulingMechanism } from "./pods/podsMechanism.js";
+import { crewCalendarMechanism } from "./repair/calendar/crewCalendar.js";
+import { downtimeCostByTimeMechanism } from "./repair/calendar/timeVaryingDowntimeCost.js";
+import { operatorErrorMechanism } from "./repair/operatorError.js";
+import { repairMechanism } from "./repair/repair.js";
+import { repairRetriesMechanism } from "./repair/repairRetries.js";
+import { rebuildFromBackupMechanism } from "./repair/serverRebuild.js";
+import { sparePartsMechanism } from "./repair/spareParts/stock.js";
+import { dataReplicationMechanism } from "./replication/replication.js";
+import { unreplicatedWritesMechanism } from "./replication/unreplicatedWrites.js";
+import { cascadingOverloadMechanism } from "./service/cascadingOverload.js";
+import { demandCycleMechanism } from "./service/demandCycle.js";
+import { pauseFailuresWhileDownMechanism } from "./service/pauseFailuresWhileDown.js";
+import { serviceLevelMechanism } from "./service/serviceLevel.js";
+import { serviceWideDisruptionMechanism } from "./service/serviceWideDisruptions.js";
+import { siteRecoveryMechanism } from "./siteRecovery/siteRecovery.js";
+import { sharedStorageMechanism } from "./storage/sharedStorage.js";
+import { trainingJobMechanism } from "./training/job.js";
+import { stragglersMechanism } from "./training/stragglers.js";
+
+/**
+ * All cluster mechanisms. Their order determines the order of their state, their activities and their initialization in
+ * a new world.
+ */
+export const CLUSTER_MECHANISMS: readonly ClusterMechanism[] = [
+  nodeFailuresMechanism,
+  serviceLevelMechanism,
+  failureDetectionMechanism,
+  takeoverMechanism,
+  repairMechanism,
+  crewCalendarMechanism,
+  sparePartsMechanism,
+  spareNodesMechanism,
+  commonCauseMechanism,
+  operatorErrorMechanism,
+  failureDomainsMechanism,
+  clientRedirectionMechanism,
+  rebuildFromBackupMechanism,
+  repairRetriesMechanism,
+  sharedStorageMechanism,
+  dataReplicationMechanism,
+  unreplicatedWritesMechanism,
+  serviceWideDisruptionMechanism,
+  rollingMaintenanceMechanism,
+  trainingJobMechanism,
+  stragglersMechanism,
+  centralizedFailover,
+  podReschedulingMechanism,
+  evictionDelayMechanism,
+  siteRecoveryMechanism,
+  networkHardwareMechanism,
+  witnessMechanism,
+  partitionAwareFailoverMechanism,
+  fencingMechanism,
+  splitBrainRecoveryMechanism,
+  partitionMechanism,
+  falseSuspicionMechanism,
+  votequorumMechanism,
+  dynamicQuorumMechanism,
+  consulAutopilotMechanism,
+  watchdogMechanism,
+  pauseFailuresWhileDownMechanism,
+  cascadingOverloadMechanism,
+  demandCycleMechanism,
+  flappingMechanism,
+  faultInjectionMechanism,
+  heartbeatsMechanism,
+  servedLoadRewardsMechanism,
+  downtimeCostByTimeMechanism,
+];
+
+/**
+ * Lists which mechanisms receive each signal and answer each gate, and in which order. Read from top to bottom, the
+ * signals follow the course of one failure. A cluster has exactly one of "oneMind" (centralized failover), "pods"
+ * (several slots per node), "groups" (partitionable membership) and "siteRecovery" (failover between sites). These four
+ * differ only in these lines.
+ */
+export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSignals, ClusterMechanismQueries> = {
+  signals: {
+    begin: [
+      "failures",
+      "commonCause",
+      "domains",
+      "storage",
+      "replication",
+      "disruptions",
+      "maintenance",
+      "wires",
+      "partitions",
+      "witness",
+      "groups",
+      "stragglers",
+      "heartbeats",
+    ],
+
+    // A fault hits a node, and its work stops.
+    componentsFailed: ["failures"],
+    replacementReady: ["maintenance"],
+    nodeFailed: ["failures"],
+    nodeStopped: ["oneMind", "pods", "siteRecovery", "groups", "takeover", "stragglers"],
+    workAbandoned: ["groups"],
+    nodeDownUndetected: ["detection", "replication"],
+
+    // A failure domain around nodes and storage goes down or comes back.
+    domainStateChanged: ["storage", "witness", "redirection"],
+    domainDestroyed: ["storage"],
+
+    // The failure is detected, after its own detection time or by other means.
+    detectNow: ["detection"],
+    detectAfter: ["detection"],
+    detectionCanceled: ["detection", "spares"],
+    restartsFailed: ["replication", "detection"],
+
+    // Another node takes over.
+    nodeDeclaredDown: ["replication", "oneMind", "pods", "evictions", "siteRecovery", "groups", "redirection"],
+    drainRequested: ["pods"],
+    takeoverStarted: ["takeover"],
+    claimStarted: ["takeover"],
+    resumeStarted: ["takeover"],
+    spareReturned: ["takeover"],
+    takeoverSucceeded: ["replication", "oneMind", "siteRecovery", "groups"],
+    takeoverCanceled: ["takeover"],
+
+    // The node is repaired and returns.
+    repairRequested: ["pods", "repair"],
+    rebuildRequested: ["rebuild"],
+    repairSuspended: ["repair"],
+    faultCleared: ["repair"],
+    crewSpeedChanged: ["repair"],
+    crewRepairStarted: ["stock", "operator"],
+    sparePartsArrived: ["repair"],
+    nodeRecovered: ["evictions", "oneMind", "pods", "siteRecovery", "groups", "replication"],
+    componentsRenewed: ["failures", "flapping", "maintenance"],
+    modeRenewed: ["failures"],
+    nodeRenewed: ["failures", "maintenance"],
+
+    // Signals for clusters that can be partitioned.
+    connectivityChanged: ["groups"],
+    nodeStateChanged: ["suspicion"],
+    nodeSuspected: ["suspicion", "strikes"],
+    suspicionCleared: ["suspicion", "strikes"],
+    partitionChanged: ["partitions"],
+    heartbeatsDelayed: ["heartbeats"],
+    nodeEvaluated: ["watchdog"],
+    fencingRequested: ["fencing"],
+    nodeConfirmedOff: ["groups"],
+    writersReconnected: ["reconciling"],
+    reconcileCanceled: ["reconciling"],
+
+    // After every activity.
+    settled: [
+      "evictions",
+      "siteRecovery",
+      "groups",
+      "autopilot",
+      "newestWrites",
+      "demand",
+      "job",
+      "suspension",
+      "cascade",
+      "maintenance",
+      "calendar",
+      "stock",
+    ],
+  },
+  gates: {
+    isFailureLatent: { responders: ["replication", "spares"], fallback: () => false },
+    keepsIncidentClass: { responders: ["groups", "evictions"], fallback: () => false },
+    isAttended: { responders: ["maintenance"], fallback: () => false },
+    isOffPeakWork: { responders: ["maintenance"], fallback: () => false },
+    needsDrain: { responders: ["pods"], fallback: () => false },
+    isPlannedLoss: { responders: ["maintenance"], fallback: () => false },
+    isSlotStarting: { responders: ["pods"], fallback: () => false },
+    mayRepair: { responders: ["evictions", "domains"], fallback: () => true },
+    isDestroyed: { responders: ["domains"], fallback: () => false },
+    isDomainDown: { responders: ["domains"], fallback: () => false },
+    countMisroutedSlots: { responders: ["redirection"], fallback: () => 0 },
+    crewSpeed: { responders: ["calendar"], fallback: () => 1 },
+    hasSparePart: { responders: ["stock"], fallback: () => true },
+    didRepairSucceed: { responders: ["restarts"], fallback: () => true },
+    needsRebuild: { responders: ["rebuild"], fallback: () => false },
+    hostedLoad: { responders: ["pods"], fallback: () => 0 },
+    mayEvict: { responders: ["evictions"], fallback: () => true },
+    countHeldSlots: { responders: ["evictions"], fallback: () => 0 },
+    lacksLatestWrites: { responders: ["newestWrites"], fallback: () => false },
+    findSpare: { responders: ["spares"], fallback: () => -1 },
+    decideQuorum: { responders: ["corosync", "dynamicVotes", "autopilot"], fallback: () => false },
+    isSuspected: { responders: ["suspicion", "strikes"], fallback: () => false },
+    isSilent: { responders: ["strikes"], fallback: () => false },
+    heartbeatPassRate: { responders: ["strikes"], fallback: () => 1 },
+    canFence: { responders: ["fencing"], fallback: () => false },
+    countBeingFenced: { responders: ["fencing"], fallback: () => 0 },
+    fencingStage: { responders: ["fencing"], fallback: () => 0 },
+    attribute: {
+      responders: ["disruptions", "storage", "replication", "maintenance", "siteRecovery", "groups", "job", "service"],
+      fallback: () => true,
+    },
+  },
+};

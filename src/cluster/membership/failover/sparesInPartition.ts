@@ -1,0 +1,52 @@
+import type { NodeId } from "../../ids.js";
+import type { SpareCandidates } from "../../mechanismSignals.js";
+import { scoreFailedComponents } from "../../node/nodeStates.js";
+import { NodeRole } from "../../nodeRolesAndEventKinds.js";
+import type { PartitionGroupContext } from "../membershipContext.js";
+import { ClientReachability } from "../platformPartitions/partitionState.js";
+
+const { IDLE } = NodeRole;
+
+/** Returns the spare candidates within a perceived group, which is identified by its lowest node. */
+export const getSparesInPartition = (context: PartitionGroupContext, group: NodeId): SpareCandidates => ({
+  count: (role) => countInGroup(context, group, role),
+  pick: (role) => listLeastWorn(context, group, role, 1)[0] ?? -1,
+  listEquivalent: (role) => listLeastWorn(context, group, role),
+});
+
+/** Returns the nodes with a role that looks idle: truly idle, or failed undetected. */
+const listByRole = ({ index, nodes }: PartitionGroupContext, role: number): readonly NodeId[] =>
+  (role === IDLE ? index.idle : index.latent).list(nodes.count[role]!);
+
+function countInGroup(context: PartitionGroupContext, group: number, role: number): number {
+  const { seenGroup } = context.state;
+  let total = 0;
+  for (const node of listByRole(context, role)) if (seenGroup[node] === group) total++;
+  return total;
+}
+
+/** Returns the group's usable nodes with the given role that have the fewest failed components. */
+function listLeastWorn(
+  context: PartitionGroupContext,
+  group: number,
+  role: number,
+  limit = context.cluster.nodes,
+): NodeId[] {
+  const { seenGroup, able } = context.state;
+  const { commits } = context.membership.plan.quorum;
+  let best: NodeId[] = [];
+  let min = Number.POSITIVE_INFINITY;
+  for (const node of listByRole(context, role)) {
+    if (seenGroup[node] !== group) continue;
+    if (commits && role === IDLE && able[node] === 0) continue;
+    if (context.isolation && role === IDLE && context.isolation.reach[node] !== ClientReachability.REACHABLE) continue;
+    const wear = context.cluster.hasRedundantComponents
+      ? scoreFailedComponents(context.cluster, context.nodes, node)
+      : 0;
+    if (wear < min) best = [];
+    if (wear <= min) best.push(node);
+    min = Math.min(min, wear);
+    if (min === 0 && best.length === limit) break;
+  }
+  return best;
+}

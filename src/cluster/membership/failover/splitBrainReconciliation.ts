@@ -1,0 +1,34 @@
+import type { ClusterMechanism } from "../../clusterMechanism.js";
+import { setNodeRole } from "../../node/nodeStates.js";
+import { NodeRole } from "../../nodeRolesAndEventKinds.js";
+import { recordSlotLoss, serveSlot } from "../../service/workSlotStates.js";
+
+/**
+ * Mechanism for recovery from a split-brain: when two writers reconnect, the service is down until their data is
+ * reconciled.
+ */
+export const splitBrainRecoveryMechanism: ClusterMechanism = {
+  name: "reconciling",
+  build({ membership }) {
+    if (!membership) return undefined;
+    const { resync: distribution } = membership.plan.network;
+    return {
+      activities: { resync: { of: "node" } },
+      bind(context) {
+        const { nodes } = context;
+        const resync = context.activity("resync");
+        return {
+          onComplete: { resync: (node) => serveSlot(context, node) },
+          onSignal: {
+            writersReconnected(node, origin) {
+              recordSlotLoss(context, nodes.slotOf[node]!, origin);
+              setNodeRole(nodes, node, NodeRole.RECONCILING);
+              resync.start(node, distribution);
+            },
+            reconcileCanceled: (node) => resync.cancel(node),
+          },
+        };
+      },
+    };
+  },
+};

@@ -1,0 +1,140 @@
+import type { DowntimeOriginId, NodeId } from "../ids.js";
+import { drainNodeRoleChanges } from "../node/roleChangeList.js";
+import { NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
+import { serveSlot } from "../service/workSlotStates.js";
+import { areSameRoleNodesPartitioned, updateActualNodeGroups, updatePerceivedNodeGroups } from "./connectivity.js";
+import { excludeCutOffNodes, isMembershipConverged, regroupOnNodeJoinOrLeave } from "./convergedFastPath.js";
+import { resolveSlotConflict, stopServingOnQuorumLoss } from "./failover/slotClaims.js";
+import { failOverUnservedSlots } from "./failover/unservedSlotFailover.js";
+import { mayNodeServe, type PartitionGroupContext } from "./membershipContext.js";
+import { findOngoingDowntimeCause } from "./ongoingDowntimeCause.js";
+import { pauseOrResumeIsolatedNode } from "./platformPartitions/isolatedNodeService.js";
+import { cleanUpAfterPartitionDecision } from "./platformPartitions/partitionStages.js";
+import { hasStaleWriter, markSplitBrainWriters, updateStaleWriters } from "./platformPartitions/staleWriters.js";
+
+const { IDLE, ACTIVE, STOPPED, RIVAL_WRITER, LOST } = NodeRole;
+
+/**
+ * Runs the decision tree of a partitionable cluster, after every activity. Each group decides alone, from what its
+ * nodes perceive. If all servers can communicate, nothing happens. Otherwise a group without quorum stops serving, and
+ * a group with quorum fences the nodes it lost and takes over their slots.
+ * While the cluster stays converged (see `isMembershipConverged`), only the nodes that changed are reevaluated.
+ * @param origin the fault that just occurred, to which any loss is attributed, or −1 for none.
+ */
+export function decideFailoverPerPartition(context: PartitionGroupContext, origin: DowntimeOriginId): void {
+  const { united, cutOff } = context.state;
+  const { changed, allNodes, hadQuorum } = context.membership.scratch;
+  const count = drainNodeRoleChanges(context.nodes.turned, changed);
+  let isAnyCutOff = false;
+  for (let i = 0; i < count; i++) {
+    context.signals.nodeStateChanged(changed[i]!);
+    context.index.track(changed[i]!);
+    isAnyCutOff ||= context.state.isCutOff(changed[i]!);
+  }
+  if (united[0] === 1 && isMembershipConverged(context)) {
+    for (let i = 0; i < count; i++) {
+      hadQuorum[changed[i]!] = context.state.may[changed[i]!]!;
+      regroupOnNodeJoinOrLeave(context, changed[i]!);
+    }
+    evaluateNodes(context, changed, count, origin < 0 && isAnyCutOff ? findOngoingDowntimeCause(context) : origin);
+    failOverUnservedSlots(context, origin);
+    if (cutOff[0]! > 0) updateSplitBrain(context);
+    return;
+  }
+  const cause = origin >= 0 ? origin : findOngoingDowntimeCause(context);
+  united[0] = 0;
+  cutOff[0] = 0;
+  hadQuorum.set(context.state.may);
+  updateActualNodeGroups(context);
+  updatePerceivedNodeGroups(context);
+  evaluateNodes(context, allNodes, allNodes.length, cause);
+  for (let node = 0; node < context.cluster.nodes; node++) {
+    if (context.state.next[node]! >= 0 && context.nodes.slotOf[node]! >= 0) resolveSlotConflict(context, node, cause);
+  }
+  const { isolation } = context;
+  if (isolation) updateStaleWriters(context, isolation, cause);
+  failOverUnservedSlots(context, cause);
+  if (isolation) markSplitBrainWriters(context, isolation);
+  updateSplitBrain(context);
+  if (isolation) cleanUpAfterPartitionDecision(isolation);
+  else excludeCutOffNodes(context);
+  united[0] = isMembershipConverged(context) ? 1 : 0;
+}
+
+/** Marks quorum changes of the first `count` of these nodes for observers, and enforces quorum on them. */
+function evaluateNodes(
+  context: PartitionGroupContext,
+  nodes: Int32Array,
+  count: number,
+  cause: DowntimeOriginId,
+): void {
+  const { hadQuorum } = context.membership.scratch;
+  const { may } = context.state;
+  for (let i = 0; i < count; i++) {
+    const node = nodes[i]!;
+    if (may[node] === hadQuorum[node] || context.nodes.role[node]! >= LOST) continue;
+    context.mark(may[node] === 1 ? ObserverEventKind.QUORUM_GAINED : ObserverEventKind.QUORUM_LOST, node);
+    // The node works or is reachable again, and becomes a standby.
+    if (may[node] === 1 && context.nodes.role[node] === IDLE) context.signals.spareReturned(node);
+  }
+  for (let i = 0; i < count; i++) enforceQuorum(context, nodes[i]!, cause);
+}
+
+/**
+ * Stops a node that serves without quorum, at once or after a delay, and resumes a stopped node when its group regains
+ * quorum.
+ */
+function enforceQuorum(context: PartitionGroupContext, node: NodeId, cause: DowntimeOriginId): void {
+  const { stopping } = context.state;
+  const { quorum } = context.membership.plan;
+  const role = context.nodes.role[node]!;
+  const may = mayNodeServe(context, node);
+  context.signals.nodeEvaluated(node, may, worksForSlot(role), cause);
+  if (role >= LOST || (context.isolation && pauseOrResumeIsolatedNode(context, context.isolation, node, may, cause)))
+    return;
+  if (role === STOPPED) {
+    if (may) resume(context, node);
+    else context.work.unfinished[node] = 1;
+  } else if (may && stopping[node]! > 0) {
+    stopping[node] = 0;
+    context.stop.cancel(node);
+  } else if (!may && quorum.whenLost === "stop" && worksForSlot(role) && stopping[node] === 0) {
+    if (quorum.commits) return stopServingOnQuorumLoss(context, node, cause);
+    stopping[node] = 1 + cause;
+    context.stop.start(node, quorum.stop);
+  }
+}
+
+const worksForSlot = (role: number): boolean => role >= ACTIVE && role <= RIVAL_WRITER && role !== STOPPED;
+
+function resume(context: PartitionGroupContext, node: NodeId): void {
+  const needsRestart = context.work.unfinished[node] === 1;
+  context.work.unfinished[node] = 0;
+  if (needsRestart) context.signals.resumeStarted(node);
+  else serveSlot(context, node);
+}
+
+/** Records whether any slot has two writers. Only the observer can know this, not the nodes. */
+function updateSplitBrain(context: PartitionGroupContext): void {
+  const { split } = context.state;
+  const now = hasTwoWriters(context) ? 1 : 0;
+  if (now > split[0]!)
+    context.mark(
+      ObserverEventKind.SPLIT_BRAIN,
+      context.nodes.role.indexOf(context.cluster.hasSpares ? RIVAL_WRITER : ACTIVE),
+    );
+  split[0] = now;
+}
+
+/** Returns whether a slot is served twice or, where every node writes, two writers cannot reach each other. */
+function hasTwoWriters(context: PartitionGroupContext): boolean {
+  if (context.cluster.hasSpares) return context.nodes.count[RIVAL_WRITER]! > 0;
+  const { isolation } = context;
+  if (isolation?.handling.oldPrimary === "stops") return false;
+  if (isolation && hasStaleWriter(context, isolation)) return true;
+  const { parts, suspects, united, cutOff } = context.state;
+  if (context.cluster.config.hosting !== "shared" || (parts[0]! < 2 && suspects[0] === 0)) return false;
+  if (united[0] === 1 && context.nodes.count[ACTIVE]! > cutOff[0]!)
+    return context.index.cutOff.list(cutOff[0]!).some((node) => context.nodes.role[node] === ACTIVE);
+  return areSameRoleNodesPartitioned(context, ACTIVE);
+}

@@ -1,0 +1,74 @@
+import { immediate } from "../../kernel/distributions/immediate.js";
+import type { ClusterSpec } from "../clusterSpec.js";
+import type { FencingSpec } from "../fencing/fencingSpec.js";
+import type { NetworkSpec } from "../network/networkSpec.js";
+import type { PartitionKind } from "../network/partitions.js";
+import type { QuorumSpec } from "../quorum/quorumSpec.js";
+import type { PlatformPartitionBehavior } from "./platformPartitions/partitionHandling.js";
+
+/** How the nodes of a cluster detect connectivity, which of them may keep serving, and how they fence the others. */
+export interface MembershipConfig {
+  readonly network: NetworkSpec;
+  readonly quorum: QuorumSpec;
+  readonly fencing: FencingSpec | undefined;
+  /** How the platform handles network faults; absent if the cluster has no platform. */
+  readonly handling?: PlatformPartitionBehavior | undefined;
+  /** Partitions that occur only when injected, as by an experiment. They are indexed before the network's own. */
+  readonly injected?: readonly PartitionKind[] | undefined;
+  /**
+   * True if heartbeats are simulated individually, as in an experiment. They alone then determine which nodes are
+   * suspected.
+   */
+  readonly simulatesHeartbeats?: boolean | undefined;
+}
+
+const noDelay = immediate();
+
+/** Returns a network with all nodes in one rack, on one ring that never fails. */
+export const createSingleRackNetwork = (nodes: number): NetworkSpec => ({
+  racks: [{ name: "rack", nodes }],
+  rings: 1,
+  links: [],
+  detection: noDelay,
+  resync: noDelay,
+});
+
+/** The quorum spec that requires no quorum. It applies when a scenario has a network or fencing but no `quorum:`. */
+export const NO_QUORUM_SPEC: QuorumSpec = { policy: "none", commits: false, whenLost: "ignore", stop: noDelay };
+
+/**
+ * Returns the membership plan of a cluster spec, or undefined if the spec has no network, quorum or fencing and
+ * failover is centralized.
+ */
+export function buildMembershipConfig(spec: ClusterSpec): MembershipConfig | undefined {
+  const { nodes, network, quorum = spec.platformQuorum, fencing, partitionHandling: handling } = spec;
+  if (!network && !quorum && !fencing) return undefined;
+  return withPlatformPartitionBehavior(
+    { network: network ?? createSingleRackNetwork(nodes), quorum: quorum ?? NO_QUORUM_SPEC, fencing },
+    handling,
+  );
+}
+
+/** Returns the plan with a platform's quorum and its handling of network faults, if there is any. */
+export function withPlatformPartitionBehavior(
+  plan: MembershipConfig,
+  handling: PlatformPartitionBehavior | undefined,
+): MembershipConfig {
+  if (!handling) return plan;
+  const { network, quorum = plan.quorum } = handling;
+  return { ...plan, network, quorum, handling };
+}
+
+/**
+ * Returns the membership plan of a replicated state machine, in which every write needs quorum: a majority, unless the
+ * spec says otherwise.
+ */
+export function buildConsensusMembershipConfig(spec: ClusterSpec): MembershipConfig {
+  const quorum: QuorumSpec = { policy: "majority", commits: true, whenLost: "stop", stop: noDelay };
+  const plan = {
+    network: spec.network ?? createSingleRackNetwork(spec.nodes),
+    quorum: { ...quorum, ...spec.quorum, commits: true },
+    fencing: undefined,
+  };
+  return withPlatformPartitionBehavior(plan, spec.partitionHandling);
+}

@@ -1,0 +1,43 @@
+import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
+import type { ClusterMechanismContext } from "../clusterMechanism.js";
+import type { NodeId } from "../ids.js";
+import type { NodesNeedingAttentionCache } from "./attentionListCache.js";
+import type { CompiledMembership } from "./compiledMembership.js";
+import { MembershipWorld } from "./membershipWorld.js";
+import type { PlatformPartitionContext } from "./platformPartitions/partitionState.js";
+
+/** Binding context for the mechanisms of a partitionable cluster. It adds the actual and the perceived connectivity. */
+export interface MembershipMechanismContext extends ClusterMechanismContext {
+  readonly membership: CompiledMembership;
+  readonly state: MembershipWorld;
+}
+
+/** Binding context of the group mechanism, in which each group of connected nodes decides for itself. */
+export interface PartitionGroupContext extends MembershipMechanismContext {
+  readonly regroup: ActivityHandle;
+  readonly stop: ActivityHandle;
+  readonly index: NodesNeedingAttentionCache;
+  /** Null unless a platform handles the network faults. */
+  readonly isolation: PlatformPartitionContext | null;
+}
+
+/** Extends a cluster context with the membership and its state. Each mechanism writes only the state that it owns. */
+export function createMembershipContext(context: ClusterMechanismContext): MembershipMechanismContext {
+  const membership = context.cluster.membership!;
+  return { membership, state: new MembershipWorld(membership, context.layout, context.cells), ...context };
+}
+
+/** Returns whether quorum is enforced. If not, a slot can only be waiting for a node. */
+export function isQuorumEnforced({ membership }: MembershipMechanismContext): boolean {
+  const { policy, whenLost } = membership.plan.quorum;
+  return policy !== "none" && whenLost !== "ignore";
+}
+
+/**
+ * Returns whether a node may serve. This follows actual quorum if writes need a majority, and otherwise its group's
+ * perceived quorum.
+ */
+export function mayNodeServe(context: PartitionGroupContext, node: NodeId): boolean {
+  const { able, may } = context.state;
+  return (context.membership.plan.quorum.commits ? able[node] : may[node]) === 1;
+}

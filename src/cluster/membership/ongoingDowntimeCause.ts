@@ -1,0 +1,24 @@
+import type { DowntimeOriginId } from "../ids.js";
+import type { MembershipMechanismContext } from "./membershipContext.js";
+
+/**
+ * Returns the ongoing fault to which a loss is attributed when no fault has just occurred. Network faults come before
+ * node faults.
+ */
+export function findOngoingDowntimeCause(context: MembershipMechanismContext): DowntimeOriginId {
+  const { wireOrigin, portOrigin, witnessOrigin, partitionOrigin, suspicionOrigin } = context.membership;
+  const { wireDown, portDown, partitionOn, suspects, witnessDown } = context.state;
+  const wire = wireDown.indexOf(1);
+  if (wire >= 0) return wireOrigin[wire]!;
+  if (portDown.includes(1)) return portOrigin;
+  if (partitionOn.includes(1)) return partitionOrigin;
+  if (suspects[0]! > 0) return suspicionOrigin;
+  const { fault } = context.nodes;
+  let min = -1;
+  for (let node = 0; node < fault.length; node++) {
+    if (fault[node]! >= 0 && (min < 0 || fault[node]! < min)) min = fault[node]!;
+  }
+  if (min >= 0) return context.cluster.faultOrigin[min]!;
+  if (witnessDown[0] === 1) return witnessOrigin;
+  return wireOrigin[0] ?? Math.max(0, portOrigin);
+}

@@ -1,0 +1,215 @@
+import type { Distribution } from "../../../kernel/distributions/distribution.js";
+import { ObserverEventKind } from "../../nodeRolesAndEventKinds.js";
+import {
+  groupNodesAssumingAllAlive,
+  hasUnnoticedConnectivityChange,
+  syncPerceivedGroupsToActual,
+} from "../connectivity.js";
+import type { MembershipMechanismContext, PartitionGroupContext } from "../membershipContext.js";
+import type { MembershipWorld } from "../membershipWorld.js";
+import { NODE_DISCONNECTION_KINDS, type PartitionFailoverTiming } from "./partitionHandling.js";
+import {
+  ClientReachability,
+  IsolatedNodePauseState,
+  isPartitionDetected,
+  PartitionHandlingStage,
+  type PlatformPartitionContext,
+} from "./partitionState.js";
+
+/*
+ * A network cut on a platform, from the fault to the platform's decision. Until the decision the nodes keep their old
+ * view of the groups, so there is no failover. A cut that ends before the point of no return has no further effect.
+ */
+
+/** Binds a platform's partition handling to a world. Returns null for a cluster without a platform. */
+export function bindPlatformPartitionHandling(context: MembershipMechanismContext): PlatformPartitionContext | null {
+  const { handling } = context.membership.plan;
+  if (!handling) return null;
+  const sets = handling.timelines.map((set, i) => ({
+    offset: handling.timelines.slice(0, i).flat().length,
+    shares: set.map(({ share }) => share),
+  }));
+  return {
+    ...context.state.isolation!,
+    handling,
+    advance: context.activity("cutAdvances"),
+    resume: context.activity("resumes"),
+    chooseTimeline: context.choice("cutTimeline"),
+    timelines: handling.timelines.flat(),
+    sets,
+  };
+}
+
+/**
+ * Handles a change in the network. A new cut starts a timeline, unless one that will lead to a decision is already
+ * running. A repair is known at once.
+ * @param set the index of the timelines that a new fault follows, if its outcome has been drawn.
+ */
+export function updatePartitionOnNetworkChange(
+  context: PartitionGroupContext,
+  isolation: PlatformPartitionContext,
+  set: number | undefined,
+): void {
+  const { membership, state } = context;
+  const { reach, knownReach, stage } = isolation;
+  state.united[0] = 0;
+  updateClientReachability(context, reach);
+  const changesReach = reach.some((now, node) => now !== knownReach[node]);
+  if (hasNewFault(state) && (changesReach || hasUnnoticedConnectivityChange(membership, state))) {
+    state.whole[0] = 0;
+    if (stage[0] === PartitionHandlingStage.NONE || currentTimeline(isolation)!.outcome === "brief")
+      beginCut(isolation, set);
+  } else if (!isFailoverCommitted(isolation)) {
+    isolation.advance.cancel(0);
+    isolation.timeline[0] = 0;
+    closeCut(context, isolation);
+  }
+}
+
+/** Returns whether something is down or partitioned that was not at the platform's last decision. */
+function hasNewFault(state: MembershipWorld): boolean {
+  const exceeds = (now: Int32Array, known: Int32Array) => now.some((value, i) => value > known[i]!);
+  return (
+    exceeds(state.wireDown, state.wireKnownDown) ||
+    exceeds(state.portDown, state.portKnownDown) ||
+    exceeds(state.partitionOn, state.partitionKnown)
+  );
+}
+
+function beginCut(isolation: PlatformPartitionContext, set: number | undefined): void {
+  const { reach, knownReach, timelines, sets } = isolation;
+  const isUnplugged = reach.some((now, node) => now === ClientReachability.UNPLUGGED && knownReach[node] !== now);
+  const { offset, shares } = sets[set ?? NODE_DISCONNECTION_KINDS.indexOf(isUnplugged ? "linkDown" : "partition")]!;
+  const index = offset + (shares.length > 1 ? isolation.chooseTimeline(0, shares) : 0);
+  const { first } = timelines[index]!;
+  isolation.timeline[0] = 1 + index;
+  isolation.stage[0] = PartitionHandlingStage.UNDETECTED;
+  isolation.total[0] = reach.includes(ClientReachability.REACHABLE) ? 0 : 1;
+  isolation.advance.cancel(0);
+  if (first) isolation.advance.start(0, first);
+}
+
+/** Ends the current stage of the cut: the platform detects it, passes the point of no return, or both. */
+export function advancePartitionStage(context: PartitionGroupContext, isolation: PlatformPartitionContext): void {
+  const { second, commitsFirst, outcome } = currentTimeline(isolation)!;
+  const isLast = outcome !== "brief" && (isolation.stage[0] !== PartitionHandlingStage.UNDETECTED || !second);
+  if (!isPartitionDetected(isolation) && (isLast || !commitsFirst)) detectCut(context, isolation);
+  if (isLast) return decideFailover(context, isolation);
+  isolation.stage[0] = commitsFirst ? PartitionHandlingStage.COMMITTED : PartitionHandlingStage.DETECTED;
+  if (second) isolation.advance.start(0, second);
+}
+
+function detectCut({ mark, nodes }: PartitionGroupContext, { interruption }: PlatformPartitionContext): void {
+  mark(ObserverEventKind.REGROUPED, 0);
+  for (let node = 0; node < interruption.length; node++) {
+    if (interruption[node] !== IsolatedNodePauseState.UNDETECTED) continue;
+    interruption[node] = IsolatedNodePauseState.DETECTED;
+    mark(ObserverEventKind.DECLARED, nodes.slotOf[node]!);
+  }
+}
+
+/**
+ * Makes the platform act on the current state of the network. Interrupted nodes that are reachable again have returned
+ * too late.
+ */
+function decideFailover(context: PartitionGroupContext, isolation: PlatformPartitionContext): void {
+  const { interruption, reach, stale, handling } = isolation;
+  const hadStandby = isolation.total[0] === 0;
+  closeCut(context, isolation);
+  if (!handling.failsOver) return;
+  for (let node = 0; node < interruption.length; node++) {
+    if (interruption[node] !== IsolatedNodePauseState.DETECTED) continue;
+    if (reach[node] === ClientReachability.REACHABLE && hadStandby)
+      interruption[node] = IsolatedNodePauseState.REPLACED;
+    else if (stale[node] === 0) interruption[node] = IsolatedNodePauseState.DEMOTED;
+  }
+}
+
+function closeCut(
+  { membership, state }: PartitionGroupContext,
+  { stage, total, reach, knownReach }: PlatformPartitionContext,
+): void {
+  stage[0] = PartitionHandlingStage.NONE;
+  total[0] = 0;
+  state.united[0] = 0;
+  knownReach.set(reach);
+  syncPerceivedGroupsToActual(membership, state);
+}
+
+/** Returns the timeline of the cut that is in progress or has just been decided. */
+const currentTimeline = ({ timelines, timeline }: PlatformPartitionContext): PartitionFailoverTiming | undefined =>
+  timeline[0] === 0 ? undefined : timelines[timeline[0]! - 1];
+
+/** Returns whether the platform will act on the current cut even if the network recovers now. */
+export const isFailoverCommitted = (isolation: PlatformPartitionContext): boolean =>
+  isolation.stage[0] === PartitionHandlingStage.COMMITTED ||
+  (isolation.stage[0] !== PartitionHandlingStage.NONE && currentTimeline(isolation)!.outcome === "lasting");
+
+/** Returns whether the platform has just made its decision and the groups have not yet acted on it. */
+export const isPartitionFailoverJustDecided = ({ stage, timeline }: PlatformPartitionContext): boolean =>
+  stage[0] === PartitionHandlingStage.NONE && timeline[0] !== 0;
+
+/** Returns the time that a standby takes to replace a node that is cut off. */
+export const getPartitionFailoverTime = (isolation: PlatformPartitionContext): Distribution =>
+  isPartitionFailoverJustDecided(isolation) ? currentTimeline(isolation)!.recovery : isolation.handling.recovery;
+
+/** Cleans up after the groups have acted: clears a decided timeline and counts the undetected interruptions. */
+export function cleanUpAfterPartitionDecision({
+  stage,
+  timeline,
+  undetected,
+  interruption,
+}: PlatformPartitionContext): void {
+  if (stage[0] === PartitionHandlingStage.NONE) timeline[0] = 0;
+  undetected[0] = 0;
+  for (let node = 0; node < interruption.length; node++)
+    if (interruption[node] === IsolatedNodePauseState.UNDETECTED) undetected[0]!++;
+}
+
+/**
+ * Determines which nodes the clients can reach. Clients are on the side of a partition that has the most votes. On a
+ * tie they lose the side that the fault names. If it names none, as when the link between two equal rooms fails, they
+ * reach both.
+ */
+function updateClientReachability(context: MembershipMechanismContext, reach: Int32Array): void {
+  const { membership, state } = context;
+  const { votes, scratch, plan, topology } = membership;
+  const group = groupNodesAssumingAllAlive(membership, state);
+  const { witness } = plan.quorum;
+  const weight = scratch.sum.fill(0);
+  for (let node = 0; node < reach.length; node++) {
+    reach[node] = isPluggedIn(context, node) ? ClientReachability.REACHABLE : ClientReachability.UNPLUGGED;
+    if (reach[node] === ClientReachability.REACHABLE) weight[group[node]!]! += votes[node]!;
+  }
+  const nearWitness = witness?.rack === undefined ? -1 : topology.rackOf.indexOf(witness.rack);
+  if (nearWitness >= 0) weight[group[nearWitness]!]! += witness!.votes;
+
+  const rank = (node: number): number => 2 * weight[group[node]!]! + (isSingledOut(context, group[node]!) ? 0 : 1);
+  let best = 0;
+  for (let node = 0; node < reach.length; node++)
+    if (reach[node] === ClientReachability.REACHABLE) best = Math.max(best, rank(node));
+  for (let node = 0; node < reach.length; node++)
+    if (reach[node] === ClientReachability.REACHABLE && rank(node) < best) reach[node] = ClientReachability.CUT_OFF;
+}
+
+function isPluggedIn({ membership: { topology }, state }: MembershipMechanismContext, node: number): boolean {
+  const { rings, racks, rackOf, switchWire } = topology;
+  for (let ring = 0; ring < rings; ring++) {
+    if (state.portDown[node * rings + ring] !== 1 && state.wireDown[switchWire[ring * racks + rackOf[node]!]!] !== 1)
+      return true;
+  }
+  return false;
+}
+
+/** Returns whether an active partition names this node as the one that is cut off from the rest. */
+function isSingledOut(
+  { membership: { partitions, struck: injectedCount, plan }, state }: MembershipMechanismContext,
+  node: number,
+): boolean {
+  for (let partition = 0; partition < partitions.length; partition++) {
+    if (state.partitionOn[partition] === 0 || plan.network.partitions?.[partition - injectedCount]?.isBetweenRacks)
+      continue;
+    if (state.sides[node * partitions.length + partition] === 1) return true;
+  }
+  return false;
+}

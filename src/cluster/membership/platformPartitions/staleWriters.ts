@@ -1,0 +1,135 @@
+import type { DowntimeOriginId, NodeId } from "../../ids.js";
+import { setNodeRole } from "../../node/nodeStates.js";
+import { NodeRole } from "../../nodeRolesAndEventKinds.js";
+import type { PartitionGroupContext } from "../membershipContext.js";
+import { isPartitionFailoverJustDecided } from "./partitionStages.js";
+import {
+  ClientReachability,
+  IsolatedNodePauseState,
+  PartitionHandlingStage,
+  type PlatformPartitionContext,
+} from "./partitionState.js";
+
+/*
+ * Split-brain on a platform that does not fence. A node that is cut off and still considers itself primary is "stale".
+ * Clients on the other side cannot reach it, so it serves no slot. Once another node is promoted, it is a second writer
+ * with the role `RIVAL_WRITER`.
+ */
+
+const { IDLE, ACTIVE, TAKING_OVER, MANUAL, RIVAL_WRITER } = NodeRole;
+
+/** Updates the stale nodes after an event: which become stale, which begin to stop, and which rejoin. */
+export function updateStaleWriters(
+  context: PartitionGroupContext,
+  isolation: PlatformPartitionContext,
+  cause: DowntimeOriginId,
+): void {
+  const { stale, reach, handling } = isolation;
+  if (handling.oldPrimary === "stops") return;
+  if (isPartitionFailoverJustDecided(isolation)) promoteCutOffStandbys(context, isolation);
+  for (let node = 0; node < stale.length; node++) {
+    if (stale[node] === 0) continue;
+    if (reach[node] === ClientReachability.REACHABLE) {
+      rejoin(context, isolation, node, cause);
+      continue;
+    }
+    if (context.state.stopping[node] === 0 && mustStop(context, isolation, node)) {
+      context.state.stopping[node] = 1 + cause;
+      context.stop.start(node, context.membership.plan.quorum.stop);
+    }
+  }
+}
+
+/**
+ * Counts stale nodes as second writers. One that nothing will stop counts from the moment another node is promoted, so that a short
+ * overlap is not missed while clients reconnect. One that is stopping counts only if the other node serves first.
+ */
+export function markSplitBrainWriters(context: PartitionGroupContext, isolation: PlatformPartitionContext): void {
+  const { count, role } = context.nodes;
+  const { stale } = isolation;
+  const isServed = count[ACTIVE]! > 0 && count[TAKING_OVER]! + count[MANUAL]! === 0;
+  for (let node = 0; node < stale.length; node++) {
+    if (stale[node] === 0 || role[node] !== IDLE || !canWrite(context, isolation, node)) continue;
+    if (isServed || (count[TAKING_OVER]! > 0 && context.state.stopping[node] === 0))
+      setNodeRole(context.nodes, node, RIVAL_WRITER);
+  }
+}
+
+/**
+ * Without an arbiter, a side that believes it may act promotes its own standby, although the primary is alive
+ * elsewhere.
+ */
+function promoteCutOffStandbys(
+  { nodes, state, gates }: PartitionGroupContext,
+  { stale, reach, handling }: PlatformPartitionContext,
+): void {
+  if (handling.hasArbiter || !handling.failsOver || gates.canFence()) return;
+  const { seenGroup, may } = state;
+  for (let node = 0; node < stale.length; node++) {
+    if (reach[node] !== ClientReachability.CUT_OFF || nodes.role[node] !== IDLE || may[node] === 0) continue;
+    if (!stale.some((flag, other) => flag === 1 && seenGroup[other] === seenGroup[node])) stale[node] = 1;
+  }
+}
+
+/**
+ * Returns whether a stale node counts as a writer. One without any network gets no writes, but still counts if its data
+ * diverges permanently and must be reconciled.
+ */
+const canWrite = ({ membership }: PartitionGroupContext, { reach }: PlatformPartitionContext, node: NodeId): boolean =>
+  reach[node] === ClientReachability.CUT_OFF || membership.plan.network.resync.kind !== "immediate";
+
+function mustStop(
+  { membership, state }: PartitionGroupContext,
+  { handling, knownReach }: PlatformPartitionContext,
+  node: NodeId,
+): boolean {
+  if (handling.oldPrimary !== "stopsWithoutQuorum" || membership.plan.quorum.whenLost !== "stop") return false;
+  return state.may[node] === 0 || (handling.hasArbiter && knownReach[node] !== ClientReachability.REACHABLE);
+}
+
+/** Stops a stale node from writing because it has no quorum. */
+export function stopStaleWriter(
+  context: PartitionGroupContext,
+  isolation: PlatformPartitionContext,
+  node: NodeId,
+): void {
+  endStaleness(context, isolation, node);
+  if (isolation.interruption[node] === IsolatedNodePauseState.DETECTED)
+    isolation.interruption[node] = IsolatedNodePauseState.DEMOTED;
+}
+
+function rejoin(
+  context: PartitionGroupContext,
+  isolation: PlatformPartitionContext,
+  node: NodeId,
+  cause: DowntimeOriginId,
+): void {
+  const hasDiverged =
+    context.nodes.role[node] === RIVAL_WRITER && context.membership.plan.network.resync.kind !== "immediate";
+  endStaleness(context, isolation, node);
+  const primary = context.nodes.role.indexOf(ACTIVE);
+  if (hasDiverged && primary >= 0) context.signals.writersReconnected(primary, cause);
+}
+
+function endStaleness(
+  { nodes, state, stop }: PartitionGroupContext,
+  { stale }: PlatformPartitionContext,
+  node: NodeId,
+): void {
+  stale[node] = 0;
+  state.stopping[node] = 0;
+  stop.cancel(node);
+  if (nodes.role[node] === RIVAL_WRITER) setNodeRole(nodes, node, IDLE);
+}
+
+/**
+ * Returns whether a stale node writes alongside others after the platform has acted on the cut. For designs in which
+ * every node serves.
+ */
+export function hasStaleWriter(
+  { nodes }: PartitionGroupContext,
+  { stale, reach, stage }: PlatformPartitionContext,
+): boolean {
+  if (stage[0] !== PartitionHandlingStage.NONE || nodes.count[ACTIVE] === 0) return false;
+  return stale.some((flag, node) => flag === 1 && reach[node] === ClientReachability.CUT_OFF);
+}

@@ -1,0 +1,53 @@
+import type { ClusterMechanism } from "../../clusterMechanism.js";
+import { ObserverEventKind } from "../../nodeRolesAndEventKinds.js";
+
+/** Mechanism for a quorum witness: a vote outside the nodes, which fails and is repaired as they are. */
+export const witnessMechanism: ClusterMechanism = {
+  name: "witness",
+  origins: ({ membership }) => (membership?.quorum.witness ? [{ name: "witness", disruption: "node" }] : []),
+  build({ membership }) {
+    if (!membership) return undefined;
+    const { witness: spec } = membership.plan.quorum;
+    return {
+      groups: [{ name: "witness", size: spec ? 1 : 0, fields: { down: "value", broken: "value", dark: "value" } }],
+      components: spec ? [{ name: "witness", fault: "witness", count: 1 }] : [],
+      activities: { witnessFail: { of: "witness", clock: true }, witnessMend: { of: "witness" } },
+      bind({ view, mark, activity }) {
+        const down = view("witness", "down");
+        const fail = activity("witnessFail");
+        const repair = activity("witnessMend");
+        const broken = view("witness", "broken");
+        const domainDown = view("witness", "dark");
+        const setFlag = (flag: Int32Array, value: 0 | 1) => {
+          flag[0] = value;
+          const isDown = broken[0]! + domainDown[0]! > 0 ? 1 : 0;
+          if (isDown === down[0]) return;
+          down[0] = isDown;
+          mark(ObserverEventKind.LINK_CHANGED, 0);
+        };
+        return {
+          onSignal: {
+            begin: () => spec && fail.start(0, spec.life),
+            domainStateChanged(domain, isDown) {
+              if (spec && domain === spec.domain) setFlag(domainDown, isDown ? 1 : 0);
+            },
+          },
+          onComplete: {
+            witnessFail() {
+              repair.start(0, spec!.repair);
+              setFlag(broken, 1);
+            },
+            witnessMend() {
+              fail.start(0, spec!.life);
+              setFlag(broken, 0);
+            },
+          },
+          countFailed(counts, from) {
+            if (spec) counts[from]! += broken[0]!;
+          },
+          origins: { witnessFail: () => membership.witnessOrigin },
+        };
+      },
+    };
+  },
+};

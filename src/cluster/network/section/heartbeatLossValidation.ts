@@ -1,0 +1,95 @@
+import type { FieldPathSegment, ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
+import type { NetworkDocument } from "./networkSchema.js";
+
+/** Returns findings for heartbeat loss and latency settings that are invalid or would have no effect. */
+export function validateHeartbeatLoss(document: NetworkDocument, nodes: number | undefined): ValidationFinding[] {
+  return [
+    ...checkApplicability(document, nodes),
+    ...checkLossRates(document),
+    ...checkJitter(document),
+    ...checkMisses(document),
+  ];
+}
+
+/**
+ * Limits on missed heartbeats. With independent loss, run time grows with their square. With bursts, memory grows with
+ * their square and run time with their cube.
+ */
+const MAX_MISSES = { independent: 100_000, bursty: 1000 };
+
+function checkMisses({ network, detection }: NetworkDocument): ValidationFinding[] {
+  if ((network?.loss ?? network?.latency) === undefined || !usesHeartbeats(detection)) return [];
+  const { misses } = (detection as { heartbeat: { misses: number } }).heartbeat;
+  const limit = typeof network?.loss === "object" ? MAX_MISSES.bursty : MAX_MISSES.independent;
+  if (misses <= limit) return [];
+  const message = `must be at most ${limit} on a network that loses or delays heartbeats, not ${misses}; use a longer interval instead`;
+  return [{ path: ["detection", "heartbeat", "misses"], message, dependsOn: ["network"] }];
+}
+
+/** Checks that loss and latency apply, which needs heartbeat detection and more than one node. */
+function checkApplicability(
+  { network, detection, platform }: NetworkDocument,
+  nodes: number | undefined,
+): ValidationFinding[] {
+  const specified = (["loss", "latency"] as const).filter((field) => network?.[field] !== undefined);
+  return specified.flatMap((field): ValidationFinding[] => {
+    const path: FieldPathSegment[] = ["network", field];
+    if (nodes === 1) return [{ path, message: "means nothing for one node: nobody listens", at: "key" }];
+    if (platform !== undefined) {
+      const message = "means nothing on a platform, which has heartbeats of its own; leave one of them out";
+      return [{ path, message, at: "key", dependsOn: ["platform"] }];
+    }
+    if (usesHeartbeats(detection)) return [];
+    const example = "detection: {heartbeat: {every: 1s, misses: 3}}";
+    return [{ path, message: "needs detection by heartbeats", example, at: "key", dependsOn: ["detection"] }];
+  });
+}
+
+function checkLossRates({ network }: NetworkDocument): ValidationFinding[] {
+  const loss = network?.loss;
+  if (loss === undefined) return [];
+  const path: FieldPathSegment[] = ["network", "loss"];
+  if (typeof loss === "number") {
+    return loss < 1 ? [] : [{ path, message: "nobody would ever hear of anybody", example: "1%" }];
+  }
+  const findings: ValidationFinding[] = [];
+  if ((network?.rings ?? 1) > 1) {
+    const message = `in bursts is known of one ring, not of ${network!.rings} that lose alike or apart`;
+    findings.push({ path, message, suggestion: "rings: 1", at: "key", dependsOn: ["network.rings"] });
+  }
+  if ("share" in loss) {
+    const { share, burst } = loss;
+    if (share >= 1)
+      findings.push({ path: [...path, "share"], message: "nobody would ever hear of anybody", example: "1%" });
+    else if (burst < 1 / (1 - share)) {
+      const message = `is less than ${Number((1 / (1 - share)).toPrecision(4))}, the row of losses where each is lost by itself`;
+      findings.push({ path: [...path, "burst"], message, suggestion: `loss: ${100 * share}%` });
+    } else if (share > burst / (burst + 1)) {
+      const message = `is more than bursts of ${burst} with a heartbeat received between them can lose`;
+      findings.push({ path: [...path, "share"], message });
+    }
+    return findings;
+  }
+  if (loss.good >= 1) findings.push({ path: [...path, "good"], message: "a good line does not lose everything" });
+  for (const change of ["toBad", "toGood"] as const) {
+    if (loss[change] === 0) {
+      const message = "a line that never changes is not good and bad: say one share";
+      findings.push({ path: [...path, change], message, example: "loss: 1%" });
+    }
+  }
+  return findings;
+}
+
+function checkJitter({ network }: NetworkDocument): ValidationFinding[] {
+  if (network?.jitter === undefined) return [];
+  const { latency, jitter } = network;
+  const path: FieldPathSegment[] = ["network", "jitter"];
+  if (latency === undefined) return [{ path, message: "needs latency beside it", example: "latency: 5ms", at: "key" }];
+  if (typeof latency !== "number")
+    return [{ path, message: "stands beside a law of latency, which says it itself", at: "key" }];
+  if (jitter <= latency) return [];
+  return [{ path, message: "is more than the latency: a heartbeat would come before it is sent" }];
+}
+
+const usesHeartbeats = (detection: unknown): boolean =>
+  typeof detection === "object" && detection !== null && "heartbeat" in detection && detection.heartbeat !== undefined;

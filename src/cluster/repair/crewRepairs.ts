@@ -1,0 +1,24 @@
+import type { ScenarioWarning } from "../scenarioSection.js";
+
+interface Repair {
+  readonly needsCrew: boolean;
+  readonly aroundTheClock?: boolean | undefined;
+}
+
+/** The fields of a specification that determine which repairs wait for a crew. */
+export interface CrewRepairSpecFields {
+  readonly classes: readonly { readonly modes: readonly Repair[] }[];
+  readonly commonCause?: Repair | undefined;
+}
+
+/** Returns the repairs that wait for a crew. */
+export const listCrewRepairs = ({ classes, commonCause }: CrewRepairSpecFields): Repair[] =>
+  [...classes.flatMap(({ modes }) => modes), ...(commonCause ? [commonCause] : [])].filter(
+    ({ needsCrew }) => needsCrew,
+  );
+
+/** Warns that a crew-related setting has no effect if no failure needs a crew. */
+export function warnIfNoCrewNeeded(spec: CrewRepairSpecFields, what: string): ScenarioWarning[] {
+  if (listCrewRepairs(spec).length > 0) return [];
+  return [{ code: "no-crew-needed", text: `no failure here waits for a crew: ${what} change nothing` }];
+}

@@ -1,0 +1,44 @@
+import type { z } from "zod";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { defineScenarioSection } from "../scenarioSection.js";
+
+/** Mistakes made by the technicians who repair nodes. */
+export interface OperatorErrorSpec {
+  /** The probability, per crew repair, that a working node is taken down by mistake. */
+  readonly error: number;
+  readonly detection: Distribution;
+  readonly repair: Distribution;
+}
+
+const schema = strictObjectSchema({
+  error: fractionSchema
+    .optional()
+    .describe("Probability, each repair by a crew, that another node, which works, is taken down."),
+  detection: distributionSchema.optional().describe("Until the cluster finds that node lost; detection unless told."),
+  repair: distributionSchema
+    .optional()
+    .describe("Until it runs again; whoever took it down puts it back, without waiting for a crew."),
+}).describe("Mistakes of those who mend: the wrong machine, part or cable pulled.");
+
+type Document = { readonly operator?: z.output<typeof schema> | undefined };
+
+type SpecFields = { readonly operator?: OperatorErrorSpec | undefined };
+
+/** The `operator:` section of a scenario. */
+export const operatorErrorSection = defineScenarioSection({
+  schema,
+  spec({ operator: raw }: Document, { defaults, detection }): OperatorErrorSpec | undefined {
+    return (
+      raw && {
+        error: raw.error ?? defaults.fraction("operator.error"),
+        detection: detection(raw.detection),
+        repair: buildDistribution(raw.repair ?? defaults.law("operator.repair")),
+      }
+    );
+  },
+  delays: ({ operator: spec }: SpecFields) => (spec ? [spec.detection, spec.repair] : []),
+  omissions: ({ operator: spec }: SpecFields) => (spec ? [] : ["operator error"]),
+});

@@ -1,0 +1,53 @@
+import { z } from "zod";
+import { buildDistribution } from "../../../input/distributions/buildFromNotation.js";
+import { positiveDistributionSchema } from "../../../input/distributions/notationSchema.js";
+import { strictObjectSchema } from "../../../input/document/fieldSchemas.js";
+import type { Distribution } from "../../../kernel/distributions/distribution.js";
+import { defineScenarioSection } from "../../scenarioSection.js";
+import { type CrewRepairSpecFields, warnIfNoCrewNeeded } from "../crewRepairs.js";
+
+/** A stock of spare parts. */
+export interface SparePartsSpec {
+  /** The number of parts in stock when nothing has failed. */
+  readonly parts: number;
+  /** The lead time from ordering a part to its arrival. */
+  readonly reorder: Distribution;
+}
+
+const schema = strictObjectSchema({
+  stock: z.int().min(0).max(100).optional().describe("Parts on the shelf when nothing is broken; 1 unless told."),
+  reorder: positiveDistributionSchema
+    .optional()
+    .describe("From the order of a part to its being there; one is ordered for each that is needed."),
+}).describe("Spare parts: a repair by a crew takes one, and waits when there is none.");
+
+type Document = { readonly spareParts?: z.output<typeof schema> | undefined };
+type SpecFields = { readonly spareParts?: SparePartsSpec | undefined };
+
+/** The fields of a specification that show whether nodes have redundant components. */
+interface ComponentCounts {
+  readonly classes: readonly { readonly modes: readonly { readonly parts: { count: number; need: number } }[] }[];
+}
+
+const SWAPS_OMISSION =
+  "what the replacement of a redundant part waits for: crews, their working hours, a part on the shelf (parts.swap is all it takes)";
+
+/** The `spareParts:` section of a scenario. */
+export const sparePartsSection = defineScenarioSection({
+  schema,
+  spec({ spareParts: raw }: Document, { defaults }): SparePartsSpec | undefined {
+    return (
+      raw && {
+        parts: raw.stock ?? defaults.count("spareParts.stock"),
+        reorder: buildDistribution(raw.reorder ?? defaults.law("spareParts.reorder")),
+      }
+    );
+  },
+  warnings: (spec: SpecFields & CrewRepairSpecFields) =>
+    spec.spareParts ? warnIfNoCrewNeeded(spec, "spare parts") : [],
+  delays: ({ spareParts: stock }: SpecFields) => (stock ? [stock.reorder] : []),
+  omissions: ({ spareParts: stock, classes }: SpecFields & ComponentCounts) => [
+    ...(stock ? [] : ["spare parts that have run out"]),
+    ...(classes.some(({ modes }) => modes.some(({ parts }) => parts.count > parts.need)) ? [SWAPS_OMISSION] : []),
+  ],
+});

@@ -1,0 +1,35 @@
+import { z } from "zod";
+import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { isMultiSiteArchitecture } from "../architectureTraits.js";
+import { defineScenarioSection } from "../scenarioSection.js";
+
+/** How much more often nodes fail when they carry the load of others. */
+export interface CascadingOverloadSpec {
+  /** A node with x times its normal load fails x^power times as often; at least 0. */
+  readonly power: number;
+}
+
+const schema = strictObjectSchema({
+  power: z
+    .number()
+    .min(0)
+    .max(10)
+    .optional()
+    .describe("A node that carries twice its usual load fails 2^power times as often; 0: as often as before."),
+}).describe("Cascading overload: after a loss the survivors carry more, and fail more often.");
+
+type Document = { readonly cascade?: z.output<typeof schema> | undefined };
+
+type SpecFields = { readonly cascade?: CascadingOverloadSpec | undefined };
+
+/** The `cascade:` section of a scenario. */
+export const cascadingOverloadSection = defineScenarioSection({
+  schema,
+  spec: ({ cascade: raw }: Document, { defaults }): CascadingOverloadSpec | undefined =>
+    raw && { power: raw.power ?? defaults.count("cascade.power") },
+  warnings({ cascade: spec }: SpecFields, { architecture, design, listDesigns }) {
+    if (!spec || design.sharesLoad || isMultiSiteArchitecture(design)) return [];
+    const text = `cascade: changes nothing in ${architecture}, where no node takes on work beside its own; nodes share it in ${listDesigns(({ sharesLoad }) => sharesLoad).join(", ")}`;
+    return [{ code: "cascade-without-shared-load", text }];
+  },
+});

@@ -1,0 +1,67 @@
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { isNodeInDomain } from "../failureDomains/sitesSpec.js";
+import type { DowntimeOriginId, NodeId } from "../ids.js";
+import { assignSlotToNode, setNodeRole, unassignNodeSlot } from "../node/nodeStates.js";
+import { NodeRole } from "../nodeRolesAndEventKinds.js";
+import { enqueueSlotAwaitingNode, recordSlotLoss, serveSlot, takeNextWaitingSlot } from "../service/workSlotStates.js";
+import { SITE_RECOVERY_IDLE_STAGE, type SiteRecoveryContext } from "./recoveryContext.js";
+
+const { ACTIVE, IDLE, TAKING_OVER, MANUAL, LOST, BROKEN } = NodeRole;
+
+/** Stops a site from serving. Its slots wait for another site. */
+export function deactivateSite(self: SiteRecoveryContext, site: number, origin: DowntimeOriginId): void {
+  const { nodes, work, signals, sites } = self;
+  const { first, end } = sites[site]!;
+  for (let node: NodeId = first; node < end; node++) {
+    const slot = nodes.slotOf[node]!;
+    if (slot < 0) continue;
+    const role = nodes.role[node]!;
+    if (role === ACTIVE) recordSlotLoss(self, slot, origin);
+    if (role === TAKING_OVER || role === MANUAL) signals.takeoverCanceled(node);
+    unassignNodeSlot(nodes, node);
+    work.unfinished[node] = 0;
+    enqueueSlotAwaitingNode(work, slot);
+    if (role < LOST) setNodeRole(nodes, node, IDLE);
+  }
+}
+
+/** Makes a site the active one. It serves as many slots as it has nodes for. */
+export function activateSite(self: SiteRecoveryContext, site: number): void {
+  const { nodes, work, gates, candidates, charge: activeSite, stage } = self;
+  activeSite[0] = site;
+  stage[0] = SITE_RECOVERY_IDLE_STAGE;
+  while (work.waiting[0]! > 0) {
+    const node = gates.findSpare(0, candidates[site]!);
+    if (node < 0) return;
+    assignSlotToNode(nodes, node, takeNextWaitingSlot(work));
+    serveSlot(self, node);
+  }
+}
+
+/** Handles a node that is declared down. If its site is active, another node there takes over. */
+export function failOverWithinSite(self: SiteRecoveryContext, node: NodeId, distribution: Distribution): void {
+  const { nodes, work, signals, gates, candidates, charge: activeSite } = self;
+  const slot = nodes.slotOf[node]!;
+  unassignNodeSlot(nodes, node);
+  setNodeRole(nodes, node, BROKEN);
+  if (slot < 0) return;
+  const spare = gates.findSpare(slot, candidates[activeSite[0]!]!);
+  if (spare < 0) return enqueueSlotAwaitingNode(work, slot);
+  assignSlotToNode(nodes, spare, slot);
+  signals.takeoverStarted(spare, distribution);
+}
+
+/**
+ * Handles a recovered node. It serves as before, takes a slot that is waiting at the active site, or becomes a standby.
+ */
+export function rejoinRecoveredNodeToSite(self: SiteRecoveryContext, node: NodeId, asBefore: boolean): void {
+  const { nodes, work, signals, sites, charge: activeSite, stage } = self;
+  if (asBefore) return serveSlot(self, node);
+  if (nodes.slotOf[node]! >= 0) return signals.resumeStarted(node);
+  setNodeRole(nodes, node, IDLE);
+  if (stage[0] !== SITE_RECOVERY_IDLE_STAGE || !isNodeInDomain(sites[activeSite[0]!]!, node)) return;
+  const slot = takeNextWaitingSlot(work);
+  if (slot < 0) return signals.spareReturned(node);
+  assignSlotToNode(nodes, node, slot);
+  signals.resumeStarted(node);
+}

@@ -1,0 +1,234 @@
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { ClusterMechanism } from "../clusterMechanism.js";
+import { nodeRangeAsSpareCandidates } from "../failover/spareCandidates.js";
+import { DISRUPTION_CLASS_BY_DOMAIN_KIND, listSitesWithNodes } from "../failureDomains/sitesSpec.js";
+import { NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
+import { servedSlotsMeetDemand } from "../service/serviceLevel.js";
+import { findDominantDowntimeOrigin, recordDataLoss, recordSlotLoss, serveSlot } from "../service/workSlotStates.js";
+import { activateSite, deactivateSite, failOverWithinSite, rejoinRecoveredNodeToSite } from "./activeSite.js";
+import { attributeSiteRecoveryDowntime } from "./downtimeAttribution.js";
+import {
+  decodeRecoveryStepIndex,
+  encodeManualRecoveryStep,
+  encodeRunningRecoveryStep,
+  SITE_RECOVERY_IDLE_STAGE,
+  type SiteRecoveryContext,
+  SiteRecoveryWaitReason,
+} from "./recoveryContext.js";
+import type { SiteRecoverySpec } from "./recoverySpec.js";
+
+const { ACTIVE, LOST, LATENT } = NodeRole;
+
+/**
+ * Disaster recovery between two sites, of which one serves. When it cannot and the other could, the loss is detected
+ * and declared, and the other site takes over step by step, in either direction. Later the service fails back. Within
+ * the active site, nodes take over from each other.
+ */
+export const siteRecoveryMechanism: ClusterMechanism = {
+  name: "siteRecovery",
+  /** Failback is the last stage of recovering from the loss of a site. */
+  origins: ({ recovery, sites = [] }) =>
+    recovery?.failback
+      ? sites.slice(0, 1).map(({ kind }) => ({ name: "failback", disruption: DISRUPTION_CLASS_BY_DOMAIN_KIND[kind] }))
+      : [],
+  build({ config: { recovery: spec, sites }, findOrigin }) {
+    if (!spec || !sites) return undefined;
+    const failbackStage = encodeRunningRecoveryStep(spec.steps.length);
+    return {
+      groups: [{ name: "recovery", size: 1, fields: { charge: "value", wish: "value", stage: "value" } }],
+      activities: {
+        /** The loss of the active site is detected; then the failover to the other site is declared. */
+        siteMissed: { of: "recovery", reaction: true },
+        siteDeclared: { of: "recovery" },
+        /** A recovery step ends, automatically or by an operator. */
+        recoveryStep: { of: "recovery" },
+        recoveryByHand: { of: "recovery" },
+        /**
+         * The service fails back once both sites work. If the second site is lost while it serves, the move back is
+         * unplanned.
+         */
+        failbackBegins: { of: "recovery" },
+        failbackEnds: { of: "recovery" },
+        comesBack: { of: "recovery" },
+      },
+      choices: { stepWorks: { of: "recovery", mayFail: true } },
+      hasPlannedDowntime: true,
+      rewards: ["onRecoverySite", "bothSitesDown"],
+      bind(context) {
+        const both = listSitesWithNodes(sites);
+        const self: SiteRecoveryContext = {
+          ...context,
+          spec,
+          sites: both,
+          domains: both.map((site) => sites.indexOf(site)),
+          candidates: both.map(({ first, end }) => nodeRangeAsSpareCandidates(context.nodes, first, end)),
+          failbackStage,
+          failbackOrigin: findOrigin("failback"),
+          charge: context.view("recovery", "charge"),
+          wish: context.view("recovery", "wish"),
+          stage: context.view("recovery", "stage"),
+          waits: [
+            null,
+            context.activity("siteMissed"),
+            context.activity("siteDeclared"),
+            context.activity("failbackBegins"),
+            context.activity("comesBack"),
+            context.activity("siteDeclared"),
+          ],
+          step: context.activity("recoveryStep"),
+          manualStep: context.activity("recoveryByHand"),
+          failbackEnds: context.activity("failbackEnds"),
+          drawStep: context.choice("stepWorks"),
+        };
+        return {
+          onSignal: {
+            nodeStopped(node, origin) {
+              if (self.nodes.role[node] === ACTIVE) recordSlotLoss(self, self.nodes.slotOf[node]!, origin);
+            },
+            nodeDeclaredDown: (node, takeover) => failOverWithinSite(self, node, takeover),
+            takeoverSucceeded: (node) => serveSlot(self, node),
+            nodeRecovered: (node, asBefore) => rejoinRecoveredNodeToSite(self, node, asBefore),
+            settled: () => updateWait(self),
+          },
+          onComplete: {
+            siteMissed: () => onSiteLossDetected(self),
+            siteDeclared: () => onSiteDeclared(self),
+            recoveryStep: () => stepEnded(self),
+            recoveryByHand: () => finishStep(self),
+            failbackBegins: () => startFailback(self),
+            failbackEnds: () => activateSite(self, 0),
+            comesBack: () => resumeSite(self),
+          },
+          onGate: { attribute: (seconds, sums, from) => attributeSiteRecoveryDowntime(self, seconds, sums, from) },
+          measure(rewards, from) {
+            rewards[from] = self.charge[0] === 1 && self.stage[0] !== failbackStage ? 1 : 0;
+            rewards[from + 1] = couldServe(self, 0) || couldServe(self, 1) ? 0 : 1;
+          },
+        };
+      },
+    };
+  },
+};
+
+/** Returns whether a site has enough nodes that work, appear to work, or are known to return soon. */
+function couldServe({ cluster, nodes, work, sites, gates }: SiteRecoveryContext, site: number): boolean {
+  const { first, end } = sites[site]!;
+  let working = 0;
+  for (let node = first; node < end; node++) {
+    const role = nodes.role[node]!;
+    if (role < LOST || role === LATENT || gates.isAttended(node)) working++;
+  }
+  return servedSlotsMeetDemand(cluster, work, working);
+}
+
+/** Returns what to wait for in the current state. */
+function decideWait(self: SiteRecoveryContext): number {
+  const serving = self.charge[0]!;
+  if (self.stage[0] !== SITE_RECOVERY_IDLE_STAGE)
+    return isStuck(self) && couldServe(self, serving)
+      ? SiteRecoveryWaitReason.COME_BACK
+      : SiteRecoveryWaitReason.NOTHING;
+  if (!couldServe(self, 1 - serving)) return SiteRecoveryWaitReason.NOTHING;
+  if (couldServe(self, serving))
+    return serving === 1 && self.spec.failback ? SiteRecoveryWaitReason.FAIL_BACK : SiteRecoveryWaitReason.NOTHING;
+  if (serving === 1 && !self.spec.isSymmetric) return SiteRecoveryWaitReason.COME_BACK;
+  return self.wish[0] === SiteRecoveryWaitReason.DECLARE || self.wish[0] === SiteRecoveryWaitReason.DECLARE_MANUALLY
+    ? getDeclareWait(self)
+    : SiteRecoveryWaitReason.DETECT;
+}
+
+/**
+ * Returns whether a step has failed, so that the outage ends with whichever comes first: the operator finishing it, or
+ * the return of the lost site, which has all its data.
+ */
+function isStuck({ cluster, stage }: SiteRecoveryContext): boolean {
+  return (
+    !cluster.config.takeover.waitsForPerson && stage[0] === encodeManualRecoveryStep(decodeRecoveryStepIndex(stage[0]!))
+  );
+}
+
+/** Returns who declares the failover. If it needs the vote of a third site that is down, an operator does. */
+function getDeclareWait({ spec: { thirdSite }, gates }: SiteRecoveryContext): number {
+  return thirdSite && gates.isDomainDown(thirdSite.domain)
+    ? SiteRecoveryWaitReason.DECLARE_MANUALLY
+    : SiteRecoveryWaitReason.DECLARE;
+}
+
+/** Checks after every activity whether the pending wait is obsolete and another should start. */
+function updateWait(self: SiteRecoveryContext): void {
+  setWait(self, decideWait(self));
+}
+
+function setWait(self: SiteRecoveryContext, wait: number): void {
+  const old = self.wish[0]!;
+  if (wait === old) return;
+  self.waits[old]?.cancel(0);
+  self.wish[0] = wait;
+  if (wait === SiteRecoveryWaitReason.DETECT) self.mark(ObserverEventKind.WIDE_FAULT, 0);
+  self.waits[wait]?.start(0, getWaitTime(self.spec, wait));
+}
+
+function getWaitTime({ detect, declare, thirdSite, failback, comeBack }: SiteRecoverySpec, wait: number): Distribution {
+  if (wait === SiteRecoveryWaitReason.DETECT) return detect;
+  if (wait === SiteRecoveryWaitReason.DECLARE) return declare;
+  if (wait === SiteRecoveryWaitReason.DECLARE_MANUALLY) return thirdSite!.declare;
+  return wait === SiteRecoveryWaitReason.FAIL_BACK ? failback!.after : comeBack;
+}
+
+function onSiteLossDetected(self: SiteRecoveryContext): void {
+  self.mark(ObserverEventKind.WIDE_FAULT_DETECTED, 0);
+  setWait(self, getDeclareWait(self));
+}
+
+/**
+ * Stops the active site and starts the first recovery step. Recovery continues as long as steps succeed, even if the
+ * site returns.
+ */
+function onSiteDeclared(self: SiteRecoveryContext): void {
+  self.wish[0] = SiteRecoveryWaitReason.NOTHING;
+  self.mark(ObserverEventKind.SITE_DECLARED, 0);
+  deactivateSite(self, self.charge[0]!, findDominantDowntimeOrigin(self.work));
+  startStep(self, 0);
+}
+
+function startStep(self: SiteRecoveryContext, step: number): void {
+  self.stage[0] = encodeRunningRecoveryStep(step);
+  self.step.start(0, self.spec.steps[step]!.takes);
+}
+
+function stepEnded(self: SiteRecoveryContext): void {
+  const step = decodeRecoveryStepIndex(self.stage[0]!);
+  const { success: normal, rush = normal } = self.spec.steps[step]!;
+  const success = self.gates.isDomainDown(self.domains[self.charge[0]!]!) ? rush : normal;
+  if (success === 1 || self.drawStep(0, [success, 1 - success]) === 0) return finishStep(self);
+  self.stage[0] = encodeManualRecoveryStep(step);
+  self.manualStep.start(0, self.spec.manual);
+}
+
+function finishStep(self: SiteRecoveryContext): void {
+  const step = decodeRecoveryStepIndex(self.stage[0]!) + 1;
+  if (step < self.spec.steps.length) return startStep(self, step);
+  const target = 1 - self.charge[0]!;
+  if (target === 1) self.mark(ObserverEventKind.SITE_TAKEN_OVER, 0);
+  recordDataLoss(self, 0, "takeover", findDominantDowntimeOrigin(self.work));
+  activateSite(self, target);
+}
+
+function startFailback(self: SiteRecoveryContext): void {
+  self.wish[0] = SiteRecoveryWaitReason.NOTHING;
+  self.mark(ObserverEventKind.PLANNED, 0);
+  deactivateSite(self, 1, self.failbackOrigin);
+  self.stage[0] = self.failbackStage;
+  self.failbackEnds.start(0, self.spec.failback!.takes);
+}
+
+function resumeSite(self: SiteRecoveryContext): void {
+  self.wish[0] = SiteRecoveryWaitReason.NOTHING;
+  if (self.stage[0] !== SITE_RECOVERY_IDLE_STAGE) {
+    self.manualStep.cancel(0);
+    return activateSite(self, self.charge[0]!);
+  }
+  recordDataLoss(self, 0, "takeover", findDominantDowntimeOrigin(self.work));
+  deactivateSite(self, 1, findDominantDowntimeOrigin(self.work));
+  activateSite(self, 0);
+}

@@ -1,0 +1,62 @@
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import {
+  checkFailureDomainExists,
+  countNodesInDomain,
+  listFailureDomainNames,
+  type RawFailureDomain,
+} from "../failureDomains/sitesSection.js";
+
+/** The scenario fields that determine who declares a site failover. */
+interface Document {
+  readonly recovery?:
+    | {
+        readonly declare?: unknown;
+        readonly thirdSite?: boolean | string | undefined;
+        readonly declareByHand?: unknown;
+      }
+    | undefined;
+  readonly sites?: readonly RawFailureDomain[] | undefined;
+}
+
+/**
+ * Returns the index of the failure domain that holds the third vote: the named one, or the only site without nodes.
+ * Undefined means that it is in no domain and always available.
+ */
+export function findTiebreakerSiteIndex({ recovery, sites = [] }: Document): number | undefined {
+  const thirdSite = recovery?.thirdSite;
+  const name = typeof thirdSite === "string" ? thirdSite : thirdSite ? listEmptySites(sites)[0]?.name : undefined;
+  return name === undefined ? undefined : listFailureDomainNames(sites).indexOf(name);
+}
+
+/**
+ * Checks the settings for the third vote. With only two sites, a lost site and a cut link look the same, so automatic
+ * failover needs a vote elsewhere.
+ */
+export function validateTiebreakerSite(document: Document): ValidationFinding[] {
+  const { recovery, sites = [] } = document;
+  const { declare, thirdSite, declareByHand } = recovery ?? {};
+  const isAutomatic = declare === "automatic";
+  const reject = (key: string, message: string, suggestion?: string): ValidationFinding[] => [
+    { path: ["recovery", key], message, suggestion },
+  ];
+  if (isAutomatic && !thirdSite)
+    return reject(
+      "declare",
+      "automatic needs a third site with a vote: of two sites each sees the other one gone when the line between them is cut, and both would serve",
+      "thirdSite: true",
+    );
+  if (thirdSite && !isAutomatic)
+    return reject("thirdSite", "means nothing where a person decides", "declare: automatic");
+  if (declareByHand !== undefined && findTiebreakerSiteIndex(document) === undefined)
+    return reject("declareByHand", "is for a third site that may be down itself", "thirdSite: the name of a domain");
+  if (thirdSite === true && listEmptySites(sites).length > 1)
+    return reject("thirdSite", "is one of several places without nodes: say which", listEmptySites(sites)[0]!.name);
+  if (typeof thirdSite !== "string") return [];
+  const unknown = checkFailureDomainExists(["recovery", "thirdSite"], thirdSite, sites);
+  if (unknown.length > 0) return unknown;
+  const parentSite = sites.find((site) => listFailureDomainNames([site]).includes(thirdSite))!;
+  if (countNodesInDomain(parentSite) === 0) return [];
+  return reject("thirdSite", `stands in ${parentSite.name}, one of the two sites: it would be lost together with it`);
+}
+
+const listEmptySites = (sites: readonly RawFailureDomain[]) => sites.filter((site) => countNodesInDomain(site) === 0);

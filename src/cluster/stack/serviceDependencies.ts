@@ -1,0 +1,102 @@
+import { atLeastKOfN, type BooleanAlgebra } from "../../kernel/decisionDiagram/booleanAlgebra.js";
+
+/** One dependency of a service, on k of the services with these indices. */
+export interface ServiceDependency {
+  readonly of: readonly number[];
+  /** The number of them that must be up. */
+  readonly need: number;
+  /**
+   * Without a hard dependency the service is down. Without a soft one it is degraded, but each outage takes it down
+   * anyway with probability `takesDown` (through a retry storm or blocked threads).
+   */
+  readonly hard: boolean;
+  readonly takesDown: number;
+}
+
+/** The services of a stack and the dependencies of each. The graph has no cycles. */
+export interface ServiceDependencyGraph {
+  readonly services: readonly (readonly ServiceDependency[])[];
+  /** The user-facing services. The stack is up end to end when all of them are. */
+  readonly seen: readonly number[];
+}
+
+/** Returns all services in topological order, each before its dependencies, with related services adjacent. */
+export function sortServicesTopologically({ services, seen }: ServiceDependencyGraph): number[] {
+  const done = new Set<number>();
+  const visit = (service: number): void => {
+    if (done.has(service)) return;
+    for (const { of } of services[service]!) for (const target of of) visit(target);
+    done.add(service);
+  };
+  for (const service of [...seen, ...services.keys()]) visit(service);
+  return [...done].reverse();
+}
+
+/** The condition of one service or of all user-facing ones: `down`, and `short` for down or degraded. */
+export interface ServiceDownOrDegradedFlags<T> {
+  readonly down: T;
+  readonly short: T;
+}
+
+/** Each service's own condition, and whether the current outage of a soft dependency takes its dependent down. */
+export interface ServiceOwnHealthInputs<T> {
+  own(service: number): ServiceDownOrDegradedFlags<T>;
+  cascades(service: number, dependency: number): T;
+}
+
+/**
+ * Returns the condition of each service including its transitive dependencies, given each one's own condition. This
+ * defines what a dependency means. The Boolean algebra determines whether it is evaluated for one state or for all
+ * states.
+ */
+export function propagateServiceHealth<T>(
+  { services, seen }: ServiceDependencyGraph,
+  logic: BooleanAlgebra<T>,
+  inputs: ServiceOwnHealthInputs<T>,
+): ServiceDownOrDegradedFlags<T>[] {
+  const results = new Array<ServiceDownOrDegradedFlags<T> | undefined>(services.length);
+  const addDependency = (
+    condition: ServiceDownOrDegradedFlags<T>,
+    service: number,
+    d: number,
+  ): ServiceDownOrDegradedFlags<T> => {
+    const { of, need, hard, takesDown } = services[service]![d]!;
+    const tooMany = (key: keyof ServiceDownOrDegradedFlags<T>) =>
+      atLeastKOfN(
+        logic,
+        of.length - need + 1,
+        of.map((target) => results[target]![key]),
+      );
+    const gone = tooMany("down");
+    if (hard) {
+      const degraded = tooMany("short");
+      return { down: logic.either(condition.down, gone), short: logic.either(condition.short, degraded) };
+    }
+    const cascaded = takesDown > 0 ? logic.both(gone, inputs.cascades(service, d)) : logic.never;
+    return { down: logic.either(condition.down, cascaded), short: logic.either(condition.short, gone) };
+  };
+  const evaluate = (service: number): ServiceDownOrDegradedFlags<T> => {
+    if (results[service]) return results[service];
+    let condition = inputs.own(service);
+    for (let d = 0; d < services[service]!.length; d++) {
+      for (const target of services[service]![d]!.of) evaluate(target);
+      condition = addDependency(condition, service, d);
+    }
+    results[service] = condition;
+    return condition;
+  };
+  // Evaluating from the top visits related services consecutively, which keeps a decision diagram small.
+  for (const service of seen) evaluate(service);
+  return services.map((_, service) => evaluate(service));
+}
+
+/** Returns the combined condition of the user-facing services. */
+export function evaluateUserFacingHealth<T>(
+  { seen }: ServiceDependencyGraph,
+  logic: BooleanAlgebra<T>,
+  services: readonly ServiceDownOrDegradedFlags<T>[],
+): ServiceDownOrDegradedFlags<T> {
+  const any = (select: (condition: ServiceDownOrDegradedFlags<T>) => T) =>
+    seen.map((s) => select(services[s]!)).reduce((a, b) => logic.either(a, b));
+  return { down: any(({ down }) => down), short: any(({ short }) => short) };
+}

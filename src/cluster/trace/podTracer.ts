@@ -1,0 +1,84 @@
+import type { ClusterWorld } from "../clusterWorld.js";
+import type { CompiledCluster } from "../compiledCluster.js";
+import { NodeRole } from "../nodeRolesAndEventKinds.js";
+import { listServiceWideDisruptions } from "../service/serviceWideDisruptions.js";
+import { type ClusterTraceEvent, formatNodeName } from "./traceEvent.js";
+
+const { ACTIVE, TAKING_OVER, MANUAL, LOST } = NodeRole;
+
+/** Traces what happens to pods, by comparing each one's location and state before and after an activity. */
+export class PodTracer {
+  private readonly room: number;
+  private readonly berthOf: Int32Array;
+  private readonly stateOf: Int32Array;
+
+  constructor({ config }: CompiledCluster) {
+    this.room = config.room ?? 0;
+    this.berthOf = new Int32Array(this.room ? config.slots : 0);
+    this.stateOf = new Int32Array(this.berthOf.length);
+  }
+
+  before(world: ClusterWorld): void {
+    for (const slot of this.berthOf.keys()) {
+      const berth = findBerth(world, slot);
+      this.berthOf[slot] = berth;
+      this.stateOf[slot] = berth < 0 ? -1 : world.view("place", "state")[berth]!;
+    }
+  }
+
+  after(world: ClusterWorld): ClusterTraceEvent[] {
+    return [...this.berthOf.keys()].flatMap((slot): ClusterTraceEvent[] => {
+      const berth = findBerth(world, slot);
+      const state = berth < 0 ? -1 : world.view("place", "state")[berth]!;
+      if (berth === this.berthOf[slot] && state === this.stateOf[slot]) return [];
+      const event = this.change(state, formatNodeName(Math.floor(berth / this.room)));
+      return event ? [{ subject: formatPodName(slot), ...event }] : [];
+    });
+  }
+
+  private change(state: number, node: string): Omit<ClusterTraceEvent, "subject"> | undefined {
+    if (state === LOST) return { what: "lost", detail: `is lost with ${node}` };
+    if (state === TAKING_OVER) return { what: "takeover", detail: `starts on ${node}, which has room for it` };
+    if (state === MANUAL) return { what: "takeover", detail: `does not start on ${node} by itself: a person has to` };
+    return state === ACTIVE ? { what: "restored", detail: `serves on ${node}` } : undefined;
+  }
+}
+
+export const formatPodName = (slot: number): string => `pod ${slot + 1}`;
+
+/** Describes how many pods are serving on a node. */
+export function describePodsOnNode(
+  { config: { room = 0 } }: CompiledCluster,
+  world: ClusterWorld,
+  node: number,
+): string {
+  const states = world.view("place", "state").subarray(node * room, (node + 1) * room);
+  const serving = states.filter((state) => state === ACTIVE).length;
+  return `works, ${serving} ${serving === 1 ? "pod serves" : "pods serve"} on it`;
+}
+
+const findBerth = (world: ClusterWorld, slot: number): number => world.view("place", "slot").indexOf(slot);
+
+/**
+ * Returns the events of a service-wide disruption as it begins, is detected and ends. `index` identifies the disruption
+ * whose activity fired.
+ */
+export function traceDisruption(
+  { config }: CompiledCluster,
+  activity: string,
+  index: number,
+  world: ClusterWorld,
+): ClusterTraceEvent[] {
+  if (!activity.startsWith("disruption")) return [];
+  const { origin, mending } = listServiceWideDisruptions(config)[index]!;
+  const isPlanned = mending === "planned";
+  const report = (what: string, detail: string): ClusterTraceEvent[] => [
+    { what, subject: "the service", detail: `${detail} (${origin})` },
+  ];
+  if (activity === "disruptionMended") return report("over", "may go on");
+  const isStopped = world.view("disruption", "state")[index] === 0;
+  if (isStopped || (isPlanned && activity === "disruptionFound")) return [];
+  if (isPlanned) return report("planned", "is stopped by plan");
+  if (activity === "disruptionFound") return report("found", "is known to be broken");
+  return report("fault", "is broken, though every node works");
+}

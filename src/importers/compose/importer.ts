@@ -1,0 +1,218 @@
+import type { ImportedTextFile, SourceLocation } from "../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import {
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedScenarioFields,
+  type ImportedService,
+  type ImportedValue,
+} from "../shared/importedService.js";
+import type { ConfigFileImporter } from "../shared/importerInterface.js";
+import {
+  assumeRequiredReplicas,
+  dedupeFindingsAcrossServices,
+  SHARED_NODES_UNMODELED_NOTE,
+  singleReplicaFinding,
+} from "../shared/replicaPlacement.js";
+import { type ComposeReplicaGroup, groupComposeReplicas } from "./containerGroups.js";
+import {
+  ASSUMED_SWARM_NODES,
+  type ComposeContainer,
+  expandComposeVariableDefaults,
+  parseComposeContainers,
+} from "./containers.js";
+import { findSwarmPlacementConstraint, hasContainerRestartPolicy, listComposeFindings } from "./findings.js";
+
+/** Matches a top-level `services:` mapping. In a CI file, `services` is a list. */
+const SERVICES = /^["']?services["']? *:(?![ \t]*\n\s*-)|^[ \t]*\{[\s\S]{0,5000}?"services" *: *\{/m;
+const SERVICE_KEY = /(^[ \t]+|[{,] ?)"?(image|build|extends|deploy|restart|ports|environment|volumes)"? *:/m;
+
+export const composeImporter: ConfigFileImporter = {
+  name: "Compose",
+  files: "`compose.yml` and its overrides, stack files of a swarm, `docker compose config`",
+  extracts: "replicas, restart policies, depends_on, placement, volumes",
+  recognizes: ({ file, text }) =>
+    (SERVICES.test(text) || /compose[^/\\]*\.ya?ml$/.test(file)) &&
+    SERVICE_KEY.test(text) &&
+    !/^apiVersion:|^[ \t]*\{\s*"(apiVersion|kind)"/m.test(text),
+  parse: parseServices,
+};
+
+const HOST = "Docker host";
+const GROUPED_CODES = ["no-restart", "data-not-kept", "volume-stays-behind", "restarts-end"];
+
+function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
+  const { containers, isSwarm } = parseComposeContainers(sources, notes);
+  const groups = groupComposeReplicas(containers);
+  if (groups.length === 0) return [];
+  const dependencies = resolveDependencies(groups);
+  const services = groups.map((group): ImportedService => {
+    const service = {
+      ...buildService(
+        group,
+        isSwarm,
+        groups.some(({ role }) => role !== "sentinels"),
+      ),
+      dependsOn: flattenAndDropFalsy(dependencies.get(group), !isSwarm && HOST),
+    };
+    return isSwarm ? adaptToSwarm(service, group) : { ...service, isGuest: true };
+  });
+  noteOmissions(containers, isSwarm, notes);
+  return flattenAndDropFalsy<ImportedService>(
+    !isSwarm && buildHostService(containers[0]!.at, containers.length),
+    dedupeFindingsAcrossServices(services, GROUPED_CODES),
+  );
+}
+
+function noteOmissions(containers: readonly ComposeContainer[], isSwarm: boolean, notes: ImportDiagnostics): void {
+  const check = containers.map(({ get }) => get("healthcheck")).find(({ exists }) => exists);
+  const remark = isSwarm ? "" : "; outside a swarm nothing restarts a container that is unhealthy";
+  if (check) notes.omit(check.at, `healthcheck: processes that hang are in no figure${remark}`);
+  if (isSwarm && containers.length > 1) notes.omit(containers[0]!.at, SHARED_NODES_UNMODELED_NOTE);
+  const manual = containers.find((container) => !hasContainerRestartPolicy(container, isSwarm));
+  if (manual) notes.omit(manual.at, "the wait for a person after a reboot, of what has no restart policy");
+}
+
+/** Returns each group's dependencies, omitting any that would form a cycle. */
+function resolveDependencies(groups: readonly ComposeReplicaGroup[]): Map<ComposeReplicaGroup, string[]> {
+  const dependencies = new Map<ComposeReplicaGroup, string[]>();
+  const visited = new Set<ComposeReplicaGroup>();
+  const visit = (group: ComposeReplicaGroup): void => {
+    if (visited.has(group)) return;
+    visited.add(group);
+    const names = group.members.flatMap(({ dependsOn }) => dependsOn);
+    const needed = groups.filter(({ members }) => members.some(({ name }) => names.includes(name)));
+    needed.forEach(visit);
+    dependencies.set(
+      group,
+      needed.filter((group) => dependencies.has(group)).map(({ name }) => name),
+    );
+  };
+  groups.forEach(visit);
+  return dependencies;
+}
+
+const PRESET = { value: {}, origin: "" };
+const HOST_FAILURES: ImportedScenarioFields = { "node.failures.hardware": PRESET, "node.failures.os": PRESET };
+
+const buildHostService = (at: SourceLocation, count: number): ImportedService => ({
+  name: HOST,
+  at,
+  summary: `the host of ${pluralize(count, "service")} of Compose`,
+  design: "standbysFollow",
+  fields: { nodes: createAssumedValue(1, "one host, as the file has no settings for a swarm"), ...HOST_FAILURES },
+  findings: [
+    {
+      code: "one-host",
+      severity: "warning",
+      at,
+      text: "all containers run on one host, replicas too, and are lost with it together",
+      change: "keep a second host that takes over",
+      effect: { metric: "downtime", fixed: { fields: { nodes: 2 } } },
+    },
+  ],
+});
+
+const DESIGNS = {
+  replicas: "sharesLoad",
+  voters: "majorityDecides",
+  sentinels: "majorityDecides",
+  standbys: "standbysFollow",
+} as const;
+
+/** Builds a service in which each container is a node whose only failure mode is a process crash. */
+function buildService(group: ComposeReplicaGroup, isSwarm: boolean, hasOthers: boolean): ImportedService {
+  const { name, members, replicas, role, hasPromoter } = group;
+  const [first] = members;
+  return {
+    name,
+    at: first.at,
+    summary: `${pluralize(replicas.value, "container")} of ${name}${isSwarm ? " in a swarm" : ""}`,
+    design: DESIGNS[role],
+    fields: {
+      nodes: replicas,
+      state: { value: first.software.hasData || first.localVolume ? "stateful" : "stateless", origin: "" },
+      "service.need": role === "replicas" && replicas.value > 1 ? assumeRequiredReplicas(replicas.value) : undefined,
+      coverage: role === "standbys" && !hasPromoter ? { value: "0%", origin: "nothing promotes a replica" } : undefined,
+      "node.failures.application": buildCrashMode(first, isSwarm),
+    },
+    stub: role === "sentinels" && hasOthers ? { formats: [], isUnmodeled: true } : undefined,
+    findings: listComposeFindings(group, isSwarm),
+  };
+}
+
+const MANUAL_RESTART = createAssumedValue(
+  { repair: { lognormal: { mean: "90min", sigma: 0.6 } } },
+  "a person takes 90 min to start a container that has no restart policy",
+);
+
+function buildCrashMode(container: ComposeContainer, isSwarm: boolean): ImportedValue {
+  if (!hasContainerRestartPolicy(container, isSwarm)) return MANUAL_RESTART;
+  if (!isSwarm) return PRESET;
+  const { text = "", at } = expandComposeVariableDefaults(container.get("deploy", "restart_policy", "delay"));
+  if (!/^(\d{1,4}(ms|s|m|h))+$/.test(text))
+    return { value: { detection: "5s" }, origin: "a swarm's usual delay of a restart" };
+  return { value: { detection: text.replace(/m(?!s)/, "min") }, origin: "delay", at };
+}
+
+/** Source: swarmkit, manager/dispatcher, DefaultHeartBeatPeriod and defaultGracePeriodMultiplier. */
+const HEARTBEAT = { value: { heartbeat: { every: "5s", misses: 3 } }, origin: "the heartbeat of a swarm" };
+
+/**
+ * Adapts a service to a swarm. Replicas move to other nodes unless they are pinned; voters and standbys get a node
+ * each.
+ */
+function adaptToSwarm(
+  service: ImportedService,
+  { name, members, replicas, role }: ComposeReplicaGroup,
+): ImportedService {
+  const [first] = members;
+  const fields = { ...service.fields, ...HOST_FAILURES, detection: HEARTBEAT };
+  const pin = findSwarmPlacementConstraint(first);
+  if (role !== "replicas" || (pin && members.length > 1)) return { ...service, fields };
+  const hasState = service.fields.state?.value === "stateful";
+  const pinnedBy = pin ?? (replicas.value === 1 ? first.localVolume : undefined);
+  const singleFinding = singleReplicaFinding(
+    pin?.at ?? replicas.at ?? first.at,
+    `${name} has one ${pinnedBy ? "node" : "container"}: each crash and each loss of that node is an outage`,
+    hasState ? "add a standby with a copy of the data and automatic failover" : "replicas: 2, on different nodes",
+    { design: hasState ? "standbysFollow" : "sharesLoad", fields: { nodes: 2, pods: undefined } },
+  );
+  const findings = flattenAndDropFalsy<ConfigFinding>(
+    service.findings,
+    (pinnedBy || replicas.value === 1) && singleFinding,
+  );
+  if (pinnedBy)
+    return {
+      ...service,
+      findings,
+      fields: {
+        ...fields,
+        "service.need": undefined,
+        nodes: { value: 1, origin: "it needs this node", at: pinnedBy.at },
+      },
+    };
+  const max = first.get("deploy", "placement", "max_replicas_per_node");
+  const perNode =
+    replicas === ASSUMED_SWARM_NODES
+      ? 1
+      : Math.min(Number(expandComposeVariableDefaults(max).text) || 250, replicas.value);
+  const nodes = Math.ceil(replicas.value / perNode);
+  return {
+    ...service,
+    design: "placesPods",
+    findings,
+    fields: {
+      ...fields,
+      nodes:
+        nodes > ASSUMED_SWARM_NODES.value
+          ? createAssumedValue(nodes, "as many nodes as max_replicas_per_node calls for")
+          : ASSUMED_SWARM_NODES,
+      "service.need": undefined,
+      "pods.count": replicas,
+      "pods.perNode": max.exists ? { value: perNode, origin: max.key, at: max.at } : { value: perNode, origin: "" },
+      "pods.need": assumeRequiredReplicas(replicas.value),
+    },
+  };
+}

@@ -1,0 +1,170 @@
+import { majoritySize } from "../../cluster/quorum/majority.js";
+import { isLoopbackOrWildcardHost, type SourceLocation } from "../../input/configFiles/configFileText.js";
+import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { sum } from "../../kernel/collections.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import {
+  type ConfigFinding,
+  createAssumedValue,
+  daemonRejectsConfigFinding,
+  type ImportedScenarioFields,
+  type ImportedServicePatch,
+  type ImportedValue,
+} from "../shared/importedService.js";
+
+/** The votequorum options in effect. Source: Corosync 3.1, exec/votequorum.c (votequorum_readconfig). */
+export interface VotequorumOptions {
+  readonly at: SourceLocation;
+  /** The votes of each node. */
+  readonly perNode: readonly number[];
+  readonly twoNode?: ImportedValue<boolean> | undefined;
+  readonly device?: ImportedValue<string> | undefined;
+  readonly tieBreaker?: ImportedValue<string> | undefined;
+  readonly fields: ImportedScenarioFields;
+  /** Findings for options that Corosync rejects or ignores. */
+  readonly findings: readonly ConfigFinding[];
+}
+
+export function parseVotequorum(file: ConfigFileDirective, nodes: number, notes: ImportDiagnostics): VotequorumOptions {
+  const option = (...path: string[]) => file.get("quorum", ...path);
+  const listed = file.findAll("nodelist", "node").map((node) => notes.parseCount(node.get("quorum_votes"))?.value ?? 1);
+  const isUneven = new Set(listed).size > 1;
+  const perNode = isUneven ? listed : new Array<number>(nodes).fill(1);
+  const device = parseQuorumDevice(option("device"), notes);
+  const findings = checkExpectedVotes(file, listed, notes);
+  const effective = (key: string, ignored: string | false | undefined) => {
+    const flag = notes.parseFlag(option(key));
+    if (!flag?.value) return undefined;
+    if (!device && !ignored) return flag;
+    const [at, change] = [flag.at!, `remove ${key}`];
+    findings.push(
+      device
+        ? daemonRejectsConfigFinding(at, `${key} and a quorum device exclude each other`, change)
+        : { code: "setting-ignored", severity: "warning", at, text: `${key} does not work ${ignored}`, change },
+    );
+    return undefined;
+  };
+  const waitForAll = notes.parseFlag(option("wait_for_all"));
+  const isOdd = sum(perNode) % 2 === 1 && !waitForAll?.value;
+  const autoTieBreaker = effective("auto_tie_breaker", isOdd && "with an odd number of votes and no wait_for_all");
+  const tieBreaker = autoTieBreaker && {
+    ...autoTieBreaker,
+    value: parseTieBreakerNode(option("auto_tie_breaker_node"), notes),
+  };
+  const twoNodeFlag = effective("two_node", autoTieBreaker && "beside auto_tie_breaker");
+  if (twoNodeFlag && nodes > 2) findings.push(reportTwoNodeMisuse(twoNodeFlag.at!, nodes));
+  const twoNode = nodes > 2 ? undefined : twoNodeFlag;
+  const lastMan = effective("last_man_standing", isUneven && "unless each node has one vote");
+  effective("allow_downscale", false);
+  const racks = perNode.map((votes, i) => ({ name: `rack ${i + 1}`, nodes: 1, votes }));
+  const fields = {
+    "quorum.policy": { value: "votequorum", origin: "as Corosync counts", at: option("provider")?.at },
+    "quorum.twoNode": twoNode,
+    "quorum.waitForAll": waitForAll,
+    "quorum.autoTieBreaker": tieBreaker,
+    "quorum.lastManStanding": lastMan,
+    "quorum.lastManStandingWindow": lastMan && notes.parseTime(option("last_man_standing_window"), "ms"),
+    "quorum.device": device,
+    "network.racks":
+      isUneven && !twoNode ? createAssumedValue(racks, "a rack for each node, as their votes differ") : undefined,
+  };
+  return { at: (option() ?? file).at, perNode, twoNode, device, tieBreaker, fields, findings };
+}
+
+/**
+ * Reports `two_node` with more than two nodes. calculate_quorum counts the members present, not those in the nodelist.
+ */
+const reportTwoNodeMisuse = (at: SourceLocation, nodes: number): ConfigFinding => ({
+  code: "two-node-of-many",
+  severity: "error",
+  at,
+  text: `two_node with ${nodes} nodes: any one or two that are cut off keep quorum beside the others; the figures are without it`,
+  change: "remove two_node",
+});
+
+function parseQuorumDevice(
+  device: ConfigFileDirective | undefined,
+  notes: ImportDiagnostics,
+): ImportedValue<string> | undefined {
+  if (!device?.get("model")) return undefined;
+  const [algorithm, heuristics] = [device.get("net", "algorithm"), device.get("heuristics")];
+  if (heuristics) notes.omit(heuristics.at, "heuristics of the quorum device");
+  if (algorithm && !/^(ffsplit|(2node)?lms)$/.test(algorithm.text)) return notes.reject(algorithm, "ffsplit or lms");
+  return { value: algorithm?.text.endsWith("lms") ? "lms" : "ffsplit", origin: "quorum device", at: device.at };
+}
+
+function parseTieBreakerNode(node: ConfigFileDirective | undefined, notes: ImportDiagnostics): string {
+  if (node && /^\d/.test(node.text)) notes.omit(node.at, `${node.key}: the lowest node is taken to win a tie`);
+  return node?.text === "highest" ? "highest" : "lowest";
+}
+
+function checkExpectedVotes(
+  file: ConfigFileDirective,
+  listed: readonly number[],
+  notes: ImportDiagnostics,
+): ConfigFinding[] {
+  const expected = notes.parseCount(file.get("quorum", "expected_votes"));
+  const provider = file.get("quorum", "provider");
+  if (listed.length === 0)
+    return flattenAndDropFalsy(
+      provider &&
+        !expected &&
+        daemonRejectsConfigFinding(provider.at, "there is no nodelist and no expected_votes", "add a nodelist"),
+    );
+  const votes = sum(listed) + (notes.parseCount(file.get("quorum", "device", "votes"))?.value ?? 0);
+  if (!expected?.value || majoritySize(expected.value) === majoritySize(votes)) return [];
+  notes.omit(expected.at!, "expected_votes: the votes of the nodelist are counted");
+  const consequence =
+    expected.value > votes
+      ? `quorum takes ${majoritySize(expected.value)} of them`
+      : "a minority that starts apart from the others has quorum";
+  const text = `expected_votes is ${expected.value}, and there are ${votes} votes: ${consequence}`;
+  return [{ code: "expected-votes", severity: "warning", at: expected.at!, text, change: "remove expected_votes" }];
+}
+
+/** Summarizes the quorum rule in a few words. */
+export function summarizeVotequorum({ perNode, twoNode, device, tieBreaker }: VotequorumOptions): string {
+  if (device) return `quorum device (${device.value})`;
+  const total = sum(perNode);
+  return (
+    (twoNode ?? tieBreaker)?.origin ??
+    (total === 2 ? "no quorum after a loss" : `quorum at ${majoritySize(total)} of ${total} votes`)
+  );
+}
+
+/**
+ * Reports a vote distribution that survives fewer node losses than it could.
+ * @param withDevice the cluster's fields after adding a quorum device.
+ */
+export function checkVoteDistribution(
+  votes: VotequorumOptions,
+  withDevice: NonNullable<ImportedServicePatch["fields"]>,
+): ConfigFinding[] {
+  const { at, perNode, twoNode, device, tieBreaker } = votes;
+  if (twoNode || device) return [];
+  const total = sum(perNode);
+  const effect = { metric: "downtime", fixed: { fields: withDevice } } as const;
+  const add = "add a quorum device on another machine";
+  if (Math.max(...perNode) > 1 ? 2 * Math.max(...perNode) >= total : tieBreaker && total === 2) {
+    const text = "one node decides: when it is lost, the rest has no quorum";
+    const change = `${tieBreaker ? "remove auto_tie_breaker" : "give each node one vote"}, and ${add}`;
+    return [{ code: "deciding-voter", severity: "warning", at, text, change, effect }];
+  }
+  if (total % 2 === 1 || tieBreaker) return [];
+  const text =
+    total === 2
+      ? "a majority of 2 is 2: when either node is lost, the other has no quorum"
+      : `a majority of ${total} is ${majoritySize(total)}: two halves both stop, and ${total - 1} votes would survive as many losses`;
+  const change = total === 2 ? `${add}, or two_node: 1 with fencing` : add;
+  return [{ code: "even-voters", severity: total === 2 ? "error" : "warning", at, text, change, effect }];
+}
+
+/** Finds the line that puts the quorum device on one of the cluster's own nodes. */
+export function findColocatedQuorumDevice(
+  file: ConfigFileDirective,
+  hosts: readonly string[],
+): ConfigFileDirective | undefined {
+  const host = file.get("quorum", "device", "net", "host");
+  return host && (isLoopbackOrWildcardHost(host.text) || hosts.includes(host.text.toLowerCase())) ? host : undefined;
+}

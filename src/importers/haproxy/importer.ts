@@ -1,0 +1,155 @@
+import {
+  type ImportedTextFile,
+  isLoopbackOrWildcardHost,
+  UnparsableFileError,
+} from "../../input/configFiles/configFileText.js";
+import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import {
+  type ConfigFinding,
+  createAssumedValue,
+  daemonRejectsConfigFinding,
+  type ImportedService,
+} from "../shared/importedService.js";
+import type { ConfigFileImporter } from "../shared/importerInterface.js";
+import { formatFirstFewNames, groupByMatch } from "../shared/listHelpers.js";
+import { haproxyBackendsToService } from "./backendService.js";
+import { parseHaproxyProxies } from "./parseProxies.js";
+import { type HaproxyPool, isSameServerPool, parseHaproxyPool } from "./serverPool.js";
+
+export const haproxyImporter: ConfigFileImporter = {
+  name: "HAProxy",
+  files: "`haproxy.cfg`",
+  extracts: "servers and backups, inter, fall, rise, time-outs, what the check asks, shutdown-sessions",
+  recognizes: ({ text }) =>
+    /^[ \t]*((global|defaults)[ \t]*(#.*)?|(frontend|backend|listen)[ \t]+[^\s=:{;"][^={;\n]*)$/m.test(text) &&
+    /^[ \t]*(server(-template)?|bind|default_backend|mode|timeout|maxconn)[ \t]+[^\s={][^;\n]*$/m.test(text),
+  parse: parseServices,
+};
+
+/** Together with the balancer, this many backends fill a stack. */
+const MAX_BACKENDS = 99;
+
+function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
+  const proxies = parseHaproxyProxies(sources, notes);
+  if (!proxies[0])
+    throw new UnparsableFileError(sources[0]!, "is a file of HAProxy without a frontend, backend or listen");
+  const routes = proxies
+    .filter(({ key }) => key !== "backend")
+    .flatMap((proxy) => flattenAndDropFalsy(proxy.findAll("use_backend"), proxy.get("default_backend")));
+  const pools = filterServingPools(
+    proxies.flatMap((proxy) => parseHaproxyPool(proxy, proxies, notes) ?? []),
+    routes,
+    notes,
+  );
+  const ordered = pools.toSorted((a, b) => Number(b.findsPrimary) - Number(a.findsPrimary));
+  const groups = groupByMatch(
+    ordered,
+    (pool, first) => pool.proxy.at.file === first.proxy.at.file && isSameServerPool(pool, first),
+  );
+  const overflow = groups[MAX_BACKENDS]?.[0].proxy;
+  if (overflow) notes.omit(overflow.at, `backends after the first ${MAX_BACKENDS}; give them in a file of their own`);
+  const backends = mergeRepeatedNotes(
+    groups.slice(0, MAX_BACKENDS).map((group) => haproxyBackendsToService(group, notes)),
+  );
+  const findings = flattenAndDropFalsy(checkBackendNames(routes, proxies));
+  return [buildBalancerService(proxies[0], backends, findings), ...addSingleServerFinding(backends)];
+}
+
+const isComputed = ({ text }: ConfigFileDirective): boolean => /[%$]/.test(text);
+
+/** Drops pools that receive no requests, and helpers on the balancer's own host. */
+function filterServingPools(
+  pools: readonly HaproxyPool[],
+  routes: readonly ConfigFileDirective[],
+  notes: ImportDiagnostics,
+): HaproxyPool[] {
+  const without = (
+    candidates: readonly HaproxyPool[],
+    matches: (pool: HaproxyPool) => boolean,
+    reason: string,
+  ): HaproxyPool[] => {
+    const omitted = candidates.filter(matches);
+    if (omitted[0])
+      notes.omit(omitted[0].proxy.at, `${formatFirstFewNames(omitted.map(({ proxy }) => proxy.text))}: ${reason}`);
+    return candidates.filter((pool) => !matches(pool));
+  };
+  const isUsed = ({ proxy }: HaproxyPool) =>
+    proxy.key === "listen" || routes.some((route) => isComputed(route) || route.text === proxy.text);
+  const used =
+    pools.some(isUsed) && routes[0] ? without(pools, (pool) => !isUsed(pool), "no frontend leads there") : pools;
+  const isLocal = ({ servers }: HaproxyPool) => servers.length === 1 && isLoopbackOrWildcardHost(servers[0]!.host);
+  return without(used, isLocal, "on the balancer's own machine");
+}
+
+function checkBackendNames(
+  routes: readonly ConfigFileDirective[],
+  proxies: readonly ConfigFileDirective[],
+): ConfigFinding | undefined {
+  const names = new Set(proxies.filter(({ key }) => key !== "frontend").map(({ text }) => text));
+  const dangling = routes.find((route) => !isComputed(route) && !names.has(route.text));
+  return (
+    dangling &&
+    daemonRejectsConfigFinding(
+      dangling.at,
+      `there is no backend ${dangling.text}`,
+      "mend the name, or give the file that has it too",
+    )
+  );
+}
+
+const buildBalancerService = (
+  { at }: ConfigFileDirective,
+  backends: readonly ImportedService[],
+  findings: readonly ConfigFinding[],
+): ImportedService => ({
+  name: "load balancer",
+  at,
+  summary: "HAProxy",
+  design: "standbysFollow",
+  fields: { nodes: createAssumedValue(1, "one balancer, as no keepalived.conf is given") },
+  dependsOn: backends.map(({ name }) => name),
+  stub: { formats: ["keepalived"] },
+  findings: [
+    ...findings,
+    {
+      code: "single-balancer",
+      severity: "note",
+      at,
+      text: "if this is the only balancer, all that is behind it is lost with it",
+      change: "run two under keepalived, and give their keepalived.conf beside this file",
+      effect: { metric: "downtime", fixed: { fields: { nodes: 2, "platform.name": "keepalived" } } },
+    },
+  ],
+});
+
+/** Adds one finding for all single-server backends, on the first of them. */
+function addSingleServerFinding(backends: readonly ImportedService[]): ImportedService[] {
+  const single = backends.filter(({ fields }) => fields.nodes?.value === 1);
+  return backends.map((backend) => {
+    if (backend !== single[0]) return backend;
+    const finding: ConfigFinding = {
+      code: "single-server",
+      severity: "warning",
+      at: backend.at,
+      text: `${formatFirstFewNames([...new Set(single.map(({ name }) => name))])}: one server, and none to take over`,
+      change: "add a second server, with check",
+      effect: { metric: "downtime", fixed: { design: "sharesLoad", fields: { nodes: 2, "platform.name": "haproxy" } } },
+    };
+    return { ...backend, findings: flattenAndDropFalsy(backend.findings, finding) };
+  });
+}
+
+/** Reports a note that applies to several backends only on the first. */
+function mergeRepeatedNotes(backends: readonly ImportedService[]): ImportedService[] {
+  const all = backends.flatMap(({ findings = [] }) => findings);
+  const merge = (finding: ConfigFinding): ConfigFinding[] => {
+    const similar = all.filter(({ code }) => code === finding.code);
+    if (finding.severity !== "note" || similar.length === 1) return [finding];
+    return finding === similar[0]
+      ? [{ ...finding, text: `${finding.text} (and so in ${similar.length - 1} more)` }]
+      : [];
+  };
+  return backends.map((backend) => ({ ...backend, findings: backend.findings?.flatMap(merge) }));
+}

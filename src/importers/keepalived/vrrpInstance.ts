@@ -1,0 +1,154 @@
+import { isTemplatePlaceholder } from "../../input/configFiles/configFileText.js";
+import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
+import { type ConfigFinding, daemonRejectsConfigFinding, type ImportedValue } from "../shared/importedService.js";
+
+import { UNSPACED_BRACE_MARKER } from "./parseBlocks.js";
+
+/** A vrrp_instance on one node. Sources: keepalived.conf(5), vrrp.c (vrrp_complete_instance). */
+export interface VrrpInstance {
+  readonly file: ConfigFileDirective;
+  readonly block: ConfigFileDirective;
+  readonly addresses: readonly string[];
+  /**
+   * Undefined if it is a template placeholder. That is tolerated because priority affects timing by less than one
+   * advertisement interval.
+   */
+  readonly priority: ImportedValue<number> | undefined;
+  readonly advert: ImportedValue<number>;
+  readonly version: ImportedValue<number> | undefined;
+  readonly missed: ImportedValue<number> | undefined;
+  readonly startsAsMaster: boolean;
+  /** Whether it takes the address from a live master with a lower priority. */
+  readonly preempts: boolean;
+}
+
+/** Lists the first word of each line in the blocks with this name. */
+export const listKeepalivedBlockEntries = (block: ConfigFileDirective, name: string): string[] =>
+  block.findAll(name).flatMap(({ children }) => children.map(({ key }) => key));
+
+const isPriority = (count: number): boolean => count >= 1 && count <= 255;
+
+export function parseVrrpInstance(
+  block: ConfigFileDirective,
+  file: ConfigFileDirective,
+  notes: ImportDiagnostics,
+): VrrpInstance {
+  const count = (key: string) => notes.parseCount(block.get(key) ?? file.get("global_defs", `vrrp_${key}`), 1);
+  const addresses = listKeepalivedBlockEntries(block, "virtual_ipaddress").map((address) => address.split("/")[0]!);
+  const isPlaceholder = isTemplatePlaceholder(block.get("priority")?.text ?? "");
+  const stated = isPlaceholder ? undefined : notes.parseCount(block.get("priority"));
+  const priority = stated && isPriority(stated.value) ? stated : { value: 100, origin: "priority: its default" };
+  const startsAsMaster = block.get("state")?.text === "MASTER";
+  return {
+    file,
+    block,
+    addresses,
+    priority: isPlaceholder ? undefined : priority,
+    advert: notes.parseTime(block.get("advert_int"), "s") ?? createImportedDuration("advert_int", 1, "s"),
+    version: /:.*:/.test(addresses[0] ?? "") ? { value: 3, origin: "IPv6 needs it" } : count("version"),
+    missed: count("down_timer_adverts"),
+    startsAsMaster,
+    preempts: startsAsMaster || !block.get("nopreempt"),
+  };
+}
+
+/** Reports lines that keepalived rejects or ignores. */
+export function listVrrpInstanceFindings({ file, block, startsAsMaster }: VrrpInstance): ConfigFinding[] {
+  const ignored = (
+    { at }: ConfigFileDirective,
+    text: string,
+    change: string,
+    severity: ConfigFinding["severity"] = "warning",
+  ): ConfigFinding => ({
+    code: "setting-ignored",
+    severity,
+    at,
+    text,
+    change,
+  });
+  const findLiteral = (key: string) => block.findAll(key).findLast(({ text }) => !isTemplatePlaceholder(text));
+  const [state, priority, preemptOption] = [
+    findLiteral("state"),
+    findLiteral("priority"),
+    block.findAny("nopreempt", "preempt_delay"),
+  ];
+  const strict = block.get("strict_mode") ?? file.get("global_defs", "vrrp_strict");
+  return flattenAndDropFalsy(
+    block
+      .findAll(UNSPACED_BRACE_MARKER)
+      .map((line) =>
+        ignored(
+          line,
+          `without a blank before { keepalived does not know ${line.text}; the figures are as if it did`,
+          `${line.text} {`,
+          "error",
+        ),
+      ),
+    state &&
+      !/^(MASTER|BACKUP)$/.test(state.text) &&
+      ignored(
+        state,
+        "keepalived knows the states MASTER and BACKUP, and takes any other as BACKUP",
+        "state BACKUP",
+        "note",
+      ),
+    priority &&
+      !isPriority(Number(priority.text)) &&
+      ignored(priority, "a priority outside 1 to 255 is taken as 100", "write one from 1 to 254"),
+    startsAsMaster &&
+      preemptOption &&
+      preemptOption.text !== "0" &&
+      ignored(
+        preemptOption,
+        `${preemptOption.key} does nothing with state MASTER: the node takes the address back at once`,
+        "state BACKUP",
+      ),
+    !block.findAny("virtual_router_id", "include") &&
+      daemonRejectsConfigFinding(
+        block.at,
+        `${block.text} has no virtual_router_id`,
+        "add one, the same on all its nodes",
+      ),
+    strict &&
+      !/^(off|false|no)$/.test(strict.text) &&
+      listKeepalivedBlockEntries(block, "unicast_peer").length > 0 &&
+      daemonRejectsConfigFinding(
+        strict.at,
+        "unicast peers are refused in strict mode, where the interface can multicast",
+        `remove ${strict.key}`,
+      ),
+  );
+}
+
+/**
+ * Reports mismatches that make the peers of one address drop each other's advertisements. Only 8 characters of a
+ * password count, and none is stored.
+ */
+export function checkVrrpPeersAgree([first, ...others]: readonly [VrrpInstance, ...VrrpInstance[]]): ConfigFinding[] {
+  const sent = ({ file, block, version, advert }: VrrpInstance) => ({
+    virtual_router_id: block.get("virtual_router_id")?.text,
+    version: version?.value ?? 2,
+    ...(version?.value !== 3 && {
+      advert_int: Math.max(1, Math.round(advert.value)),
+      authentication: file.get("global_defs", "vrrp_strict")
+        ? undefined
+        : block.get("authentication", "auth_pass")?.text.slice(0, 8),
+    }),
+  });
+  const expected = new Map(Object.entries(sent(first)));
+  return others.flatMap((other) =>
+    Object.entries(sent(other))
+      .filter(([key, value]) => expected.has(key) && expected.get(key) !== value)
+      .map(
+        ([key]): ConfigFinding => ({
+          code: "two-masters",
+          severity: "error",
+          at: (other.block.get(key) ?? other.block).at,
+          text: `${key} is not as in ${first.block.at.file}: the nodes drop each other's advertisements, and both hold the address`,
+          change: `write the same ${key} on all nodes`,
+        }),
+      ),
+  );
+}

@@ -1,0 +1,100 @@
+import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import {
+  firstExistingConfigNode,
+  parseYamlConfigDocuments,
+  type YamlConfigNode,
+} from "../../input/configFiles/yamlConfigTree.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import { extractLeadingIdentifier } from "../shared/replicaPlacement.js";
+
+/** A Kubernetes API object. */
+export interface KubernetesManifest {
+  readonly kind: string;
+  readonly name: string;
+  /** Absent if the object goes into whichever namespace the file is applied to. */
+  readonly namespace: string | undefined;
+  readonly metadata: YamlConfigNode;
+  readonly spec: YamlConfigNode;
+  readonly status: YamlConfigNode;
+}
+
+/**
+ * Looks up a key, also in capitalized form. `kubectl cluster-info dump` in 1.8 capitalized its keys and wrote neither
+ * `kind` nor `metadata`.
+ */
+export const getManifestField = (tree: YamlConfigNode, key: string): YamlConfigNode =>
+  firstExistingConfigNode(tree.get(key), tree.get(key[0]!.toUpperCase() + key.slice(1)));
+
+/** Parses the objects of all documents and lists. The last of duplicate objects wins. */
+export function parseKubernetesManifests(sources: readonly ImportedTextFile[]): KubernetesManifest[] {
+  const all = sources.flatMap(parseYamlConfigDocuments).flatMap((tree) => flattenList(tree, ""));
+  return [...new Map(all.map((item) => [`${item.kind} ${item.namespace} ${item.name}`, item])).values()];
+}
+
+function flattenList(tree: YamlConfigNode, itemKind: string): KubernetesManifest[] {
+  const status = getManifestField(tree, "status");
+  const kind =
+    extractLeadingIdentifier(tree.get("kind").text) ??
+    (getManifestField(status, "nodeInfo").exists ? "Node" : itemKind);
+  const { items } = firstExistingConfigNode(getManifestField(tree, "items"), tree.get("objects"), tree);
+  if (items.length > 0 || kind.endsWith("List"))
+    return items.flatMap((item) => flattenList(item, kind.replace(/List$/, "")));
+  const metadata = firstExistingConfigNode(tree.get("metadata"), tree);
+  const [name = kind, namespace] = ["name", "namespace"].map((key) => extractLeadingIdentifier(metadata.get(key).text));
+  return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: getManifestField(tree, "spec"), status }];
+}
+
+/** Lists the objects of a kind that are in the same namespace as a given object. */
+export const listSameNamespaceManifests = (
+  { namespace }: KubernetesManifest,
+  all: readonly KubernetesManifest[],
+  kind: string,
+): KubernetesManifest[] =>
+  all.filter((item) => item.kind === kind && (!item.namespace || !namespace || item.namespace === namespace));
+
+export const hasAllLabels = (wanted: YamlConfigNode, labels: YamlConfigNode): boolean =>
+  wanted.entries.every(({ key, text = "" }) => labels.get(key).text === text);
+
+/** Whether labels match a selector. An empty selector matches everything, and a missing one nothing. */
+export const matchesLabelSelector = (selector: YamlConfigNode, labels: YamlConfigNode): boolean =>
+  selector.exists &&
+  hasAllLabels(selector.get("matchLabels"), labels) &&
+  selector.get("matchExpressions").items.every((expression) => matchesExpression(expression, labels));
+
+function matchesExpression(expression: YamlConfigNode, labels: YamlConfigNode): boolean {
+  const label = labels.get(expression.get("key").text ?? "").text;
+  const values = expression.get("values").items.map(({ text }) => text);
+  const results: Record<string, boolean> = {
+    In: values.includes(label),
+    NotIn: !values.includes(label),
+    Exists: label !== undefined,
+    DoesNotExist: label === undefined,
+    Gt: Number(label) > Number(values[0]),
+    Lt: Number(label) < Number(values[0]),
+  };
+  return results[expression.get("operator").text ?? ""] === true;
+}
+
+export const COMPUTE_RESOURCES = ["cpu", "memory"] as const;
+export type CpuMemoryAmounts = Readonly<Record<(typeof COMPUTE_RESOURCES)[number], number>>;
+
+export const createCpuMemoryAmounts = (get: (resource: keyof CpuMemoryAmounts) => number): CpuMemoryAmounts => ({
+  cpu: get("cpu"),
+  memory: get("memory"),
+});
+
+/**
+ * Parses a quantity such as 250m, 2Gi or 129e6 into cores or bytes. An invalid one is reported as an omission, because
+ * everything else can be analyzed without it.
+ */
+export function parseResourceQuantity({ key, text, at }: YamlConfigNode, notes: ImportDiagnostics): number | undefined {
+  if (text === undefined) return undefined;
+  const [, number, unit] = /^\+?((?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d\d?)?)(m|k|Ki|[MGTPE]i?)?$/.exec(text) ?? [];
+  if (number === undefined) {
+    notes.omit(at, `${key}: it is no quantity, as 250m or 2Gi are`);
+    return undefined;
+  }
+  if (unit === "m") return Number(number) / 1000;
+  const steps = unit ? "KMGTPE".indexOf(unit[0]!.toUpperCase()) + 1 : 0;
+  return Array.from({ length: steps }).reduce<number>((size) => size * (unit?.[1] ? 1024 : 1000), Number(number));
+}

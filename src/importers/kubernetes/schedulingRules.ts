@@ -1,0 +1,101 @@
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { extractLeadingIdentifier } from "../shared/replicaPlacement.js";
+import {
+  COMPUTE_RESOURCES,
+  type CpuMemoryAmounts,
+  getManifestField,
+  hasAllLabels,
+  matchesLabelSelector,
+} from "./manifests.js";
+import { type KubernetesNode, ZONE_LABEL_KEYS } from "./nodes.js";
+import { type KubernetesWorkload, toleratesTaint } from "./workloads.js";
+
+/** An anti-affinity rule or topology spread constraint that keeps a workload's pods apart. */
+export interface PodSpreadRule {
+  readonly at: SourceLocation;
+  readonly isZonal: boolean;
+  /** "exclusive" means that no two pods may be together. */
+  readonly strength: "exclusive" | "required" | "preferred";
+}
+
+const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+export const UNLIMITED_PODS = Number.POSITIVE_INFINITY;
+
+export function listPodSpreadRules({ pod, labels }: KubernetesWorkload): PodSpreadRule[] {
+  const antiAffinity = pod.get("affinity", "podAntiAffinity");
+  const rule = (term: YamlConfigNode, strength: PodSpreadRule["strength"]): PodSpreadRule[] =>
+    matchesLabelSelector(term.get("labelSelector"), labels)
+      ? [{ at: term.at, isZonal: ZONE_LABEL_KEYS.includes(term.get("topologyKey").text ?? ""), strength }]
+      : [];
+  return [
+    ...antiAffinity.get(REQUIRED).items.flatMap((term) => rule(term, "exclusive")),
+    ...pod
+      .get("topologySpreadConstraints")
+      .items.flatMap((term) =>
+        rule(term, term.get("whenUnsatisfiable").text === "ScheduleAnyway" ? "preferred" : "required"),
+      ),
+    ...antiAffinity
+      .get("preferredDuringSchedulingIgnoredDuringExecution")
+      .items.flatMap((values) => rule(values.get("podAffinityTerm"), "preferred")),
+  ];
+}
+
+const listAffinityTerms = (pod: YamlConfigNode): readonly YamlConfigNode[] =>
+  pod.get("affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms").items;
+
+export function nodeAcceptsWorkload(node: KubernetesNode, { pod, requests }: KubernetesWorkload): boolean {
+  if (pod.get("nodeName").text) return pod.get("nodeName").text === node.name;
+  const isTolerated = (taint: YamlConfigNode) =>
+    pod
+      .get("tolerations")
+      .items.some((values) =>
+        toleratesTaint(values, ...["key", "effect", "value"].map((key) => getManifestField(taint, key).text)),
+      );
+  return (
+    !node.isCordoned &&
+    hasAllLabels(pod.get("nodeSelector"), node.labels) &&
+    (listAffinityTerms(pod).length === 0 ||
+      listAffinityTerms(pod).some((term) => matchesLabelSelector(term, node.labels))) &&
+    node.taints.every(isTolerated) &&
+    countPodsThatFit(requests, node.allocatable) > 0
+  );
+}
+
+/** A tolerance for rounding, because millicores do not add up exactly in floating point. */
+export const RESOURCE_EPSILON = 1e-9;
+
+export const countPodsThatFit = (requests: CpuMemoryAmounts, capacity: CpuMemoryAmounts): number =>
+  Math.min(
+    ...COMPUTE_RESOURCES.map((res) =>
+      requests[res] > 0 ? Math.floor(capacity[res] / requests[res] + RESOURCE_EPSILON) : UNLIMITED_PODS,
+    ),
+  );
+
+/** Lists the values of a node label to which a pod is confined; empty if it is unconstrained. */
+export function listRequiredNodeLabelValues(pod: YamlConfigNode, keys: readonly string[]): string[] {
+  const inTerms = listAffinityTerms(pod).map((term) =>
+    term
+      .get("matchExpressions")
+      .items.filter((values) => keys.includes(values.get("key").text ?? "") && values.get("operator").text === "In")
+      .flatMap((values) => values.get("values").items),
+  );
+  const named = [
+    ...keys.map((key) => pod.get("nodeSelector", key)),
+    ...(inTerms.every((values) => values[0]) ? inTerms.flat() : []),
+  ];
+  return [...new Set(named.flatMap(({ text }) => extractLeadingIdentifier(text) ?? []))];
+}
+
+/**
+ * Finds a selector that was meant for the workload's own pods but misses them: that of a spread constraint, or one that
+ * uses the workload's labels instead of the pods'.
+ */
+export function findSelectorMissingOwnPods({ pod, labels, manifest }: KubernetesWorkload): YamlConfigNode | undefined {
+  const antiAffinity = pod
+    .get("affinity", "podAntiAffinity", REQUIRED)
+    .items.filter((term) => matchesLabelSelector(term.get("labelSelector"), manifest.metadata.get("labels")));
+  return [...antiAffinity, ...pod.get("topologySpreadConstraints").items]
+    .map((term) => term.get("labelSelector"))
+    .find((selector) => !matchesLabelSelector(selector, labels));
+}

@@ -1,0 +1,132 @@
+import { type ImportedTextFile, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import { enclosingTimeSpan, type OutageHistory, sanitizeServiceName, type TimeSpan } from "../historyTypes.js";
+import { formatLabelList, normalizeLabel } from "../normalizeLabels.js";
+import { appendOrExtendTimeSpan, subtractTimeSpans } from "../timeSpans.js";
+import { hasPrometheusWarnings, parsePrometheusSeries } from "./parseResponse.js";
+import { buildSeriesUpDownTimeline, findSampleInterval, type SeriesUpDownTimeline } from "./samplesToTimeline.js";
+
+const isFraction = (value: number): boolean => value > 0 && value < 1;
+
+/**
+ * Parses Prometheus responses into series. `mergePrometheusSeries` turns them into incidents once all files are read.
+ * @throws UnreadableFileError
+ */
+export function parsePrometheusHistory(source: ImportedTextFile, documents: readonly YamlConfigNode[]): OutageHistory {
+  const series = documents.flatMap((document) => parsePrometheusSeries(source, document));
+  const ownSteps = series.map(findSampleInterval);
+  const shortest = ownSteps.reduce<number>((min, step = min) => Math.min(min, step), Number.POSITIVE_INFINITY);
+  if (series.length > 0 && !Number.isFinite(shortest))
+    throw new UnparsableFileError(
+      source,
+      "has only one sample in each series: query a longer range, or use a shorter step",
+    );
+  // Two or three scattered samples say little about the step.
+  const steps = series.map(({ times }, i) => (times.length > 3 ? ownSteps[i]! : shortest));
+  const hasValue = (test: (value: number) => boolean): boolean => series.some(({ values }) => values.some(test));
+  const metrics = formatLabelList(series.flatMap(({ labels }) => labels.get("__name__") || []));
+  const interval = formatLabelList(steps.toSorted((a, b) => a - b).map(formatDuration));
+  const details = flattenAndDropFalsy(metrics, `${series.length} series`, interval && `a sample every ${interval}`);
+  return {
+    file: source.file,
+    description: `Prometheus (${details.join(", ")})`,
+    incidents: [],
+    isFleet: true,
+    observed: [],
+    series: series.map((series, i) => ({ ...series, step: steps[i]! })),
+    hasZones: true,
+    notes: flattenAndDropFalsy(
+      documents.some(hasPrometheusWarnings) && "the response carries warnings, so samples may be missing",
+      hasValue(isFraction) &&
+        "a ratio below 1 counts as that share of its step down: the downtime is exact, but the number and length of outages are rough",
+      hasValue((value) => value >= 0) &&
+        !hasValue((value) => value >= 0.5) &&
+        "no sample is up: if the query is an error ratio or a filter such as up == 0, query the availability instead",
+    ),
+  };
+}
+
+/**
+ * Joins the series of all files by their labels, and puts their incidents in the first history. Where files overlap,
+ * the first wins. Histories without series are returned unchanged.
+ * @throws UnreadableFileError if only some histories have series, or no series has a sample.
+ */
+export function mergePrometheusSeries(histories: readonly OutageHistory[]): readonly OutageHistory[] {
+  const [first, ...others] = histories;
+  if (!first || !histories.some(({ series }) => series)) return histories;
+  const list = histories.find(({ series }) => !series);
+  if (list) throw new UnparsableFileError(list, "cannot be combined with Prometheus samples: fit the two separately");
+  const byLabels = new Map<string, SeriesUpDownTimeline>();
+  const parts = histories.flatMap(({ series = [] }) => series);
+  const isRatio = parts.some(({ values }) => values.some(isFraction));
+  for (const part of parts) {
+    const timeline = buildSeriesUpDownTimeline(part, part.step, isRatio);
+    const key = JSON.stringify([...timeline.labels].sort());
+    const earlier = byLabels.get(key);
+    byLabels.set(key, earlier ? joinTimelines(earlier, timeline) : timeline);
+  }
+  const all = [...byLabels.values()];
+  const names = nameSeriesByLabels(all.map(({ labels }) => labels));
+  const named = all.map((timeline, i) => ({ ...timeline, name: names[i]! }));
+  const sampled = named.filter(({ known }) => known.length > 0);
+  if (sampled.length === 0)
+    throw new UnparsableFileError(
+      first,
+      `is a Prometheus result ${all.length > 0 ? "in which every sample is NaN" : "without any series"}: check the query, its start and its end`,
+    );
+  const observed = sampled.map(({ known }) => enclosingTimeSpan(known));
+  const end = enclosingTimeSpan(observed).to;
+  const empty = named.filter(({ known }) => known.length === 0).map(({ name }) => name);
+  const merged: OutageHistory = {
+    ...first,
+    incidents: sampled.flatMap(({ name, down }) =>
+      down.map((span) => ({ ...span, services: [name], isOpen: span.to === end })),
+    ),
+    observed,
+    sampled: new Map(sampled.map(({ name, known }) => [name, known])),
+    notes: flattenAndDropFalsy(
+      first.notes,
+      empty.length > 0 && `left out, as every sample is NaN: ${formatLabelList(empty)}`,
+    ),
+  };
+  return [
+    merged,
+    ...others.map((history) => ({ ...history, notes: history.notes.filter((note) => !first.notes.includes(note)) })),
+  ];
+}
+
+function joinTimelines(first: SeriesUpDownTimeline, second: SeriesUpDownTimeline): SeriesUpDownTimeline {
+  const join = <One extends TimeSpan>(kept: readonly One[], added: readonly One[]): One[] => {
+    const joined: One[] = [];
+    for (const span of [...kept, ...subtractTimeSpans(added, first.known)].sort((a, b) => a.from - b.from))
+      appendOrExtendTimeSpan(joined, span);
+    return joined;
+  };
+  return { labels: first.labels, known: join(first.known, second.known), down: join(first.down, second.down) };
+}
+
+type Labels = ReadonlyMap<string, string>;
+
+const PREFERRED = ["instance", "service", "job", "__name__"];
+
+/** Names each series by the values of the fewest labels that distinguish them: `db1:9100`, or `db1:9100 node`. */
+function nameSeriesByLabels(all: readonly Labels[]): string[] {
+  const describe = (labels: Labels, keys: readonly string[]): string =>
+    keys
+      .map((key) => sanitizeServiceName(labels.get(key) ?? ""))
+      .filter(Boolean)
+      .join(" ");
+  const countNames = (keys: readonly string[]): number => new Set(all.map((labels) => describe(labels, keys))).size;
+  const keys: string[] = [];
+  for (const key of new Set([...PREFERRED, ...all.flatMap((labels) => [...labels.keys()]).sort()]))
+    if (countNames([...keys, key]) > countNames(keys)) keys.push(key);
+  const uses = new Map<string, number>();
+  return all.map((labels) => {
+    const name = describe(labels, keys) || PREFERRED.map((key) => describe(labels, [key])).find(Boolean) || "series";
+    const use = (uses.get(normalizeLabel(name)) ?? 0) + 1;
+    uses.set(normalizeLabel(name), use);
+    return use === 1 ? name : `${name} (${use})`;
+  });
+}

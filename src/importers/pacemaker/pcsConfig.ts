@@ -1,0 +1,73 @@
+import {
+  type ImportedTextFile,
+  type SourceLine,
+  splitConfigLines,
+  tokenizeLine,
+} from "../../input/configFiles/configFileText.js";
+import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
+import { addNameValuePairs, createEmptyCib, type PacemakerCib } from "./cib.js";
+
+export const isPcsConfig = ({ text }: ImportedTextFile): boolean =>
+  /^[ \t]*((Corosync|Pacemaker) Nodes:|Cluster Properties:|Resource: \S+ \(class=)/m.test(text);
+
+const HEADING =
+  /^(Cluster (?:Name|Properties)|\w+ Nodes|Resources|Stonith Devices|Fencing Levels|[\w ]+ (?:Constraints|Defaults)|Node Attributes|Alerts|Tags|Quorum):/;
+
+/**
+ * Parses the output of `pcs config`. Up to pcs 0.10, pairs are on the line of their heading; since then they are below
+ * it.
+ * @throws UnreadableFileError
+ */
+export function parsePcsConfig(source: ImportedTextFile): PacemakerCib {
+  const cib = createEmptyCib(source);
+  const properties = cib.add("property", cib.at);
+  let heading = "Resources";
+  const lines = splitConfigLines(source, /^#.*/).map((line) => {
+    heading = HEADING.exec(line.text)?.[1] ?? heading;
+    return { ...line, heading, text: line.text.replace(HEADING, "").trim() };
+  });
+  const under = (...headings: string[]) => lines.filter((line) => line.text && headings.includes(line.heading));
+  const [nodes] = [...under("Corosync Nodes"), ...under("Pacemaker Nodes")];
+  for (const name of tokenizeLine(nodes?.text ?? "")) cib.add("node", nodes!.at, name);
+  for (const { text, at } of under("Cluster Name")) properties.add("cluster-name", at, tokenizeLine(text)[0]!);
+  for (const line of under("Cluster Properties")) addPair(properties, line);
+  for (const { text, at } of under("Node Attributes"))
+    addNameValuePairs(
+      cib.findAll("node").find((node) => text.startsWith(`${node.text}:`)),
+      tokenizeLine(text),
+      at,
+    );
+  for (const { text, at } of under("Location Constraints"))
+    for (const [, id] of text.matchAll(/\(id: ?([^\s)]+)\)/g)) cib.add("location", at, id!);
+  addResources(cib, under("Resources", "Stonith Devices"));
+  addQuorum(cib, under("Quorum"));
+  return cib;
+}
+
+const addPair = (block: ConfigFileDirective, { text, at }: SourceLine): void =>
+  addNameValuePairs(block, tokenizeLine(text.replace(/:\s+/, "=")), at);
+
+function addResources(cib: PacemakerCib, lines: readonly SourceLine[]): void {
+  let resource: ConfigFileDirective | undefined;
+  let target: ConfigFileDirective | undefined;
+  for (const { text, at } of lines) {
+    const [, id, kind = "", type = ""] = /^Resource: (\S+) \((?=.*class=([\w-]+))(?=.*type=([^\s)]+))/.exec(text) ?? [];
+    const [, operation] = /^(?:Operations:\s+)?([a-z][\w-]*)[:\s]/.exec(text) ?? [];
+    if (id) resource = cib.add("primitive", at, id, kind, type);
+    else if (/^(Group|Clone|Master|Bundle):/.test(text)) resource = undefined;
+    if (operation) target = resource?.add("op", at, operation);
+    else if (/^[A-Z][\w ]*:/.test(text)) target = resource;
+    addNameValuePairs(target, tokenizeLine(text), at);
+  }
+}
+
+function addQuorum(cib: PacemakerCib, lines: readonly SourceLine[]): void {
+  let target = cib.add("quorum", lines[0]?.at ?? cib.at);
+  for (const line of lines) {
+    if (line.text.startsWith("Model:")) {
+      const device = target.add("device", line.at);
+      device.add("model", line.at, "net");
+      target = device.add("net", line.at);
+    } else addPair(target, line);
+  }
+}

@@ -1,0 +1,222 @@
+import {
+  extractHost,
+  type ImportedTextFile,
+  isLoopbackOrWildcardHost,
+} from "../../input/configFiles/configFileText.js";
+import {
+  firstExistingConfigNode,
+  parseYamlConfigDocuments,
+  type YamlConfigNode,
+} from "../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
+import {
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedService,
+  type ImportedValue,
+  noFailoverFinding,
+} from "../shared/importedService.js";
+import type { ConfigFileImporter } from "../shared/importerInterface.js";
+import { buildDcsService, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";
+
+const hasKey = (text: string, key: string): boolean =>
+  new RegExp(`(^[ \\t]*|["{] ?)(${key})"?[ \\t]*:`, "m").test(text);
+
+export const patroniImporter: ConfigFileImporter = {
+  name: "Patroni",
+  files: "`patroni.yml`, `patronictl show-config`, `patroni.dynamic.json`",
+  extracts: "ttl, loop_wait, retry_timeout, the store, synchronous mode, pause, watchdog",
+  recognizes: ({ text }) =>
+    hasKey(text, "loop_wait|maximum_lag_on_failover|use_pg_rewind") ||
+    (hasKey(text, "postgresql|bootstrap") && hasKey(text, "scope|restapi|retry_timeout")),
+  parse: parseServices,
+};
+
+/**
+ * Parses Patroni clusters. A node's file holds the bootstrap settings; `show-config` output holds those in effect and
+ * takes precedence.
+ */
+function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
+  const trees = sources.flatMap(parseYamlConfigDocuments).filter(({ entries }) => entries.length > 0);
+  const nodeFiles = trees.filter((tree) =>
+    ["scope", "name", "restapi", "bootstrap"].some((key) => tree.get(key).exists),
+  );
+  const shown = trees.find((tree) => !nodeFiles.includes(tree));
+  return (nodeFiles.length > 0 ? nodeFiles : trees).flatMap((tree) => {
+    const peers = nodeFiles.filter((other) => other.get("scope").text === tree.get("scope").text);
+    const effective =
+      nodeFiles.length > 0 && shown ? shown : tree.get("bootstrap").exists ? tree.get("bootstrap", "dcs") : tree;
+    return buildServices(tree, effective, peers, notes);
+  });
+}
+
+function buildServices(
+  file: YamlConfigNode,
+  dynamic: YamlConfigNode,
+  peers: readonly YamlConfigNode[],
+  notes: ImportDiagnostics,
+): ImportedService[] {
+  const time = (key: string, fallback: number) =>
+    notes.parseTime(dynamic.get(key), "s") ?? createImportedDuration(key, fallback, "s");
+  const ttl = time("ttl", 30);
+  const dcs = parsePatroniDcs(file, notes);
+  const store = dcs && buildDcsService(dcs);
+  const hosts = inferHosts(peers, dcs);
+  const nodes = inferNodeCount(hosts, peers, dcs);
+  const mode = dynamic.get("synchronous_mode");
+  const isSync = mode.text?.toLowerCase() === "quorum" || notes.parseFlag(mode)?.value === true;
+  const pause = notes.parseFlag(dynamic.get("pause"));
+  noteOmissions(file, dynamic, isSync, notes);
+  const service: ImportedService = {
+    name: file.get("scope").text ?? "patroni",
+    at: file.at,
+    summary: `Patroni${dcs ? ` on ${dcs.name}` : ""}, ttl ${formatDuration(ttl.value)}, ${isSync ? "" : "a"}synchronous`,
+    design: "standbysFollow",
+    fields: {
+      nodes,
+      "replication.mode": {
+        value: isSync ? "sync" : "async",
+        origin: `synchronous_mode is ${isSync ? "on" : "off"}`,
+        at: mode.exists ? mode.at : undefined,
+      },
+      coverage: pause?.value ? { ...pause, value: "0%" } : undefined,
+      ...buildPlatformScenarioFields("patroni", {
+        store: dcs?.store ?? createAssumedValue("etcd", "etcd as the store, as the file names none"),
+        ttl,
+        loopWait: time("loop_wait", 10),
+        retryTimeout: time("retry_timeout", 10),
+        dcsMembers: dcs?.name === "etcd" && dcs.hosts.length > 1 ? store?.fields.nodes : undefined,
+      }),
+    },
+    hosts: hosts.map(({ value }) => value),
+    dependsOn: flattenAndDropFalsy(store?.name),
+    timeoutPath: "platform.settings.ttl",
+    findings: flattenAndDropFalsy<ConfigFinding>(
+      pause?.value &&
+        noFailoverFinding(
+          pause.at!,
+          "the cluster is paused: no standby is promoted until a person does it",
+          "patronictl resume",
+        ),
+      isSync && nodes.value === 2 && checkStrictSync(dynamic.get("synchronous_mode_strict"), notes),
+      checkMisplacedSettings(file),
+      checkWatchdog(firstExistingConfigNode(file.get("watchdog", "mode"), dynamic.get("watchdog", "mode"))),
+    ),
+  };
+  return flattenAndDropFalsy(service, store);
+}
+
+/**
+ * Infers the database hosts from the files: their own addresses, the partners of Patroni's built-in Raft, or single
+ * hosts allowed to replicate.
+ */
+function inferHosts(peers: readonly YamlConfigNode[], dcs: PatroniDcs | undefined): ImportedValue<string>[] {
+  const own = peers.map((tree) =>
+    firstExistingConfigNode(tree.get("postgresql", "connect_address"), tree.get("restapi", "connect_address")),
+  );
+  const replicating = peers
+    .flatMap((tree) => [tree.get("bootstrap"), tree.get("postgresql"), tree.get("bootstrap", "dcs", "postgresql")])
+    .flatMap((block) => block.get("pg_hba").items)
+    .map(({ text = "", at }) => ({
+      at,
+      text: /^host\w*\s+replication\s+\S+\s+((?:\d+\.){3}[1-9]\d*)\/\d+\s/.exec(text)?.[1],
+    }));
+  const candidates = {
+    "members of its Raft": dcs?.isBuiltIn ? dcs.hosts.map((text) => ({ text, at: dcs.at })) : [],
+    "hosts that pg_hba lets replicate": replicating,
+    "nodes whose files are given": own,
+  };
+  return Object.entries(candidates)
+    .map(([reason, named]) => {
+      const hosts = named.map(({ text = "", at }) => ({ value: extractHost(text), origin: reason, at }));
+      return hosts.filter(
+        ({ value }, i) => !isLoopbackOrWildcardHost(value) && hosts.findIndex((other) => other.value === value) === i,
+      );
+    })
+    .reduce((max, hosts) => (hosts.length > max.length ? hosts : max));
+}
+
+/** Infers the node count. No Patroni file lists the nodes, which find each other through the DCS. */
+function inferNodeCount(
+  hosts: readonly ImportedValue<string>[],
+  peers: readonly YamlConfigNode[],
+  dcs: PatroniDcs | undefined,
+): ImportedValue<number> {
+  const assume = (nodes: number, reason: string) => createAssumedValue(nodes, `${nodes} nodes, ${reason} (--nodes)`);
+  if (hosts.length > 1) return assume(hosts.length, `as many as ${hosts[0]!.origin}`);
+  const names = new Set(peers.map((tree) => tree.get("name").text));
+  if (names.size > 1) return assume(names.size, "as many as files are given");
+  const isOnDcsHost = dcs?.hosts.some((host) => host === hosts[0]?.value);
+  if (dcs && isOnDcsHost && dcs.hosts.length > 1) return assume(dcs.hosts.length, `one on each host of ${dcs.name}`);
+  return assume(2, "as Patroni's files do not count them");
+}
+
+function noteOmissions(file: YamlConfigNode, dynamic: YamlConfigNode, isSync: boolean, notes: ImportDiagnostics): void {
+  const isOn = (tree: YamlConfigNode) => notes.parseFlag(tree)?.value === true && tree;
+  const omissions = [
+    [
+      !isSync &&
+        firstExistingConfigNode(
+          dynamic.get("maximum_lag_on_failover"),
+          file.get("postgresql", "maximum_lag_on_failover"),
+        ),
+      "counts bytes, and the file has no write rate; as a time it is replication.maxLag",
+    ],
+    [
+      firstExistingConfigNode(dynamic.get("primary_start_timeout"), dynamic.get("master_start_timeout")),
+      "a crashed PostgreSQL is taken to start again within it",
+    ],
+    [isOn(dynamic.get("failsafe_mode")), "the primary goes on without the store while it reaches all members"],
+    [isOn(file.get("tags", "nofailover")), "this node never takes over; count only those that do (--nodes)"],
+    [dynamic.get("standby_cluster"), "it follows another cluster, which is not in the file"],
+  ] as const;
+  for (const [tree, reason] of omissions)
+    if (tree !== false && tree.exists) notes.omit(tree.at, `${tree.key}: ${reason}`);
+}
+
+const checkStrictSync = (strict: YamlConfigNode, notes: ImportDiagnostics): ConfigFinding | false =>
+  notes.parseFlag(strict)?.value === true && {
+    code: "strict-without-spare",
+    severity: "warning",
+    at: strict.at,
+    text: "with synchronous_mode_strict and two nodes, nothing is written while either of them is away",
+    change: "add a third node",
+    // A write needs two nodes, like a majority of two or three.
+    effect: {
+      metric: "downtime",
+      conditions: { design: "majorityDecides", fields: { replication: undefined } },
+      fixed: { fields: { nodes: 3 } },
+    },
+  };
+
+const DYNAMIC_KEYS = ["ttl", "loop_wait", "retry_timeout", "synchronous_mode", "maximum_lag_on_failover"];
+
+/**
+ * Reports dynamic settings outside `bootstrap.dcs`. Files without `bootstrap` predate 1.0, when these were at the top
+ * level.
+ */
+function checkMisplacedSettings(file: YamlConfigNode): ConfigFinding[] {
+  const blocks = file.get("bootstrap").exists
+    ? [file, file.get("bootstrap"), file.get("dcs"), file.get("bootstrap", "dcs", "postgresql")]
+    : [];
+  const stray = blocks.flatMap(({ entries }) => entries).filter(({ key }) => DYNAMIC_KEYS.includes(key));
+  return stray.map(({ key, at }) => ({
+    code: "setting-ignored",
+    severity: "warning",
+    at,
+    text: `${key} does nothing here: Patroni takes it from the store`,
+    change: "move it below bootstrap.dcs; in a cluster that runs, use patronictl edit-config",
+  }));
+}
+
+const checkWatchdog = ({ text = "", at }: YamlConfigNode): ConfigFinding | false =>
+  /^(off|false|no|disabled?)$/i.test(text) && {
+    code: "no-watchdog",
+    severity: "note",
+    at,
+    text: "without a watchdog, a primary whose Patroni is killed or hangs goes on writing beside the new one",
+    change: "mode: required",
+  };

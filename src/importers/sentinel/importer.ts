@@ -1,0 +1,205 @@
+import { majoritySize } from "../../cluster/quorum/majority.js";
+import {
+  type ImportedTextFile,
+  isTemplatePlaceholder,
+  type SourceLocation,
+  splitConfigLines,
+  tokenizeLine,
+} from "../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
+import {
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  daemonRejectsConfigFinding,
+  type ImportedService,
+} from "../shared/importedService.js";
+import type { ConfigFileImporter } from "../shared/importerInterface.js";
+import { detectSharedHosts } from "../shared/sharedHosts.js";
+
+export const sentinelImporter: ConfigFileImporter = {
+  name: "Redis Sentinel",
+  files: "`sentinel.conf` of Redis or Valkey, as written or as rewritten by the daemon",
+  extracts: "masters, replicas, sentinels, quorum, down-after-milliseconds, failover-timeout",
+  recognizes: ({ text }) => /^[ \t]*sentinel[ \t]+(monitor|down-after-milliseconds|myid)[ \t]/im.test(text),
+  parse: (sources, notes) => sources.flatMap((source) => parseMasters(source, sources.length, notes)),
+};
+
+/** A line of the form `sentinel KEY MASTER VALUES…`. */
+interface SentinelDirective {
+  readonly key: string;
+  readonly master: string;
+  readonly values: readonly string[];
+  readonly at: SourceLocation;
+}
+
+function parseMasters(source: ImportedTextFile, fileCount: number, notes: ImportDiagnostics): ImportedService[] {
+  const lines = splitConfigLines(source, /^#.*/).map(({ text, at }) => ({ words: tokenizeLine(text), at }));
+  for (const { words, at } of lines) if (/^include$/i.test(words[0]!)) notes.omit(at, "include: that file is not read");
+  const all = lines
+    .filter(({ words }) => /^sentinel$/i.test(words[0]!))
+    .map(
+      ({ words: [, key = "", master = "", ...values], at }): SentinelDirective => ({
+        key: key.toLowerCase(),
+        master,
+        values,
+        at,
+      }),
+    );
+  const monitors = all.filter(({ key }) => key === "monitor");
+  const resolves = all.some(({ key, master }) => key === "resolve-hostnames" && /^yes$/i.test(master));
+  const fileFindings = [
+    ...lines
+      .filter(({ words }) => words.includes("#", 2))
+      .map(({ at }) =>
+        daemonRejectsConfigFinding(
+          at,
+          "Redis knows no comment after a value, and refuses the file",
+          "put the comment on a line of its own",
+        ),
+      ),
+    ...all
+      .filter(
+        ({ key, master }) =>
+          /^(down-after|failover-t|parallel-s)/.test(key) && !monitors.some((directive) => directive.master === master),
+      )
+      .map(({ at, key }) =>
+        daemonRejectsConfigFinding(
+          at,
+          `${key} names a master that is not monitored`,
+          "use the name in sentinel monitor",
+        ),
+      ),
+    ...monitors
+      .filter(({ values: [host = ""] }) => !resolves && !/^[\d.]+$|:/.test(host) && !isTemplatePlaceholder(host))
+      .map(({ at }) =>
+        daemonRejectsConfigFinding(
+          at,
+          "since Redis 6.2 a host name is refused unless names are resolved",
+          "sentinel resolve-hostnames yes",
+        ),
+      ),
+  ];
+  return monitors.map((monitor, i) => {
+    const service = buildService(
+      monitor,
+      all.filter(({ master }) => master === monitor.master),
+      fileCount,
+      notes,
+    );
+    return i > 0 ? service : { ...service, findings: [...fileFindings, ...service.findings!] };
+  });
+}
+
+/**
+ * Builds the service for one master. A sentinel records the peers that it has discovered, so a file that never ran
+ * lists no replicas or other sentinels.
+ */
+function buildService(
+  { master, values, at }: SentinelDirective,
+  own: readonly SentinelDirective[],
+  fileCount: number,
+  notes: ImportDiagnostics,
+): ImportedService {
+  const known = (pattern: RegExp) => [
+    ...new Map(
+      own.filter(({ key }) => pattern.test(key)).map(({ values: [host = "", port] }) => [`${host} ${port}`, host]),
+    ).values(),
+  ];
+  const time = (key: string, usual: number) => {
+    const last = own.findLast((directive) => directive.key === key);
+    return (
+      notes.parseTime(last && { ...last, text: last.values[0] ?? "" }, "ms") ?? createImportedDuration(key, usual, "ms")
+    );
+  };
+  const hasRun = own.some(({ key }) => /^(config-epoch|known-)/.test(key));
+  const hosts = [values[0] ?? "", ...known(/^known-(replica|slave)$/)];
+  const others = known(/^known-sentinel$/);
+  const quorum = notes.parseCount({ key: "quorum", text: values[2] ?? "", at }, 1) ?? { value: 1, origin: "quorum" };
+  const usual = Math.max(3, fileCount, 2 * quorum.value - 1);
+  const sentinels = hasRun
+    ? { value: others.length + 1, origin: "this one and each known-sentinel", at }
+    : createAssumedValue(usual, `${usual} sentinels, as the file has met none yet (--set sentinels=…)`);
+  const downAfter = time("down-after-milliseconds", 30_000);
+  const shared = detectSharedHosts(hosts, at);
+  // The file does not say where this sentinel runs. A lone one is assumed to be on a separate host, because it would be
+  // useless otherwise.
+  const oneOnMaster = others.includes(hosts[0]!)
+    ? { value: true, origin: "a known-sentinel has the master's address", at }
+    : sentinels.value < 3
+      ? createAssumedValue(false, "no sentinel on the master's host (--set oneOnMaster=true)")
+      : undefined;
+  return {
+    name: master,
+    at,
+    summary: `Redis under ${pluralize(sentinels.value, "sentinel")}, quorum ${quorum.value}, down after ${formatDuration(downAfter.value)}`,
+    design: "standbysFollow",
+    fields: {
+      nodes: hasRun
+        ? { value: hosts.length, origin: "the master and each known replica", at }
+        : createAssumedValue(2, "one replica, as the file has met none yet (--nodes)"),
+      "replication.mode": hasRun && hosts.length === 1 ? undefined : { value: "async", origin: "" },
+      ...buildPlatformScenarioFields("sentinel", {
+        sentinels,
+        quorum,
+        downAfter,
+        failoverTimeout: time("failover-timeout", 180_000),
+        oneOnMaster,
+      }),
+    },
+    hosts,
+    domains: shared.domains,
+    timeoutPath: "platform.settings.downAfter",
+    findings: flattenAndDropFalsy(
+      checkSentinelCount(sentinels.value, quorum.value, at),
+      shared.findings,
+      hasRun && hosts.length === 1 && reportNoReplica(at),
+    ),
+  };
+}
+
+/**
+ * Reports too few sentinels. A failover needs the quorum to declare the master down, and a majority of all sentinels to
+ * elect the leader that performs it.
+ */
+function checkSentinelCount(sentinels: number, quorum: number, at: SourceLocation): ConfigFinding | undefined {
+  const needed = Math.max(quorum, majoritySize(sentinels));
+  if (needed < sentinels) return undefined;
+  const enough = Math.max(3, sentinels);
+  const fixed = { fields: { "platform.settings.sentinels": enough, "platform.settings.quorum": majoritySize(enough) } };
+  const fix = {
+    at,
+    change: `run ${enough} sentinels on hosts of their own, with a quorum of ${majoritySize(enough)}`,
+    effect: {
+      metric: "failover",
+      fault: "partition",
+      conditions: { fields: { "platform.settings.oneOnMaster": sentinels > 1 || quorum === 1 } },
+      fixed,
+    },
+  } as const;
+  if (needed > sentinels)
+    return {
+      code: "quorum-out-of-reach",
+      severity: "error",
+      text: `the quorum is ${quorum}, and with this one there ${sentinels === 1 ? "is" : "are"} ${pluralize(sentinels, "sentinel")}: no master is ever replaced`,
+      ...fix,
+    };
+  const subject = sentinels === 1 ? "the only sentinel" : `all ${sentinels} sentinels`;
+  return {
+    code: "no-spare-sentinel",
+    severity: "warning",
+    text: `a failover needs ${subject}: there is none if a sentinel is lost with the master`,
+    ...fix,
+  };
+}
+
+const reportNoReplica = (at: SourceLocation): ConfigFinding => ({
+  code: "single-replica",
+  severity: "error",
+  at,
+  text: "the sentinel has met no replica of this master: nothing can take over",
+  change: "start a replica on another host",
+  effect: { metric: "downtime", fixed: { fields: { nodes: 2 } } },
+});

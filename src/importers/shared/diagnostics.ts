@@ -1,0 +1,71 @@
+import {
+  isTemplatePlaceholder,
+  type LocatedConfigEntry,
+  type SourceLocation,
+} from "../../input/configFiles/configFileText.js";
+import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { maskSecrets } from "../../input/diagnostics/maskSecrets.js";
+import type { ImportedValue } from "./importedService.js";
+
+/** Something in a config file that affects availability but is not modeled. */
+export interface UnmodeledConfigItem {
+  readonly at: SourceLocation;
+  readonly text: string;
+}
+
+const SECONDS = { ms: 0.001, s: 1 } as const;
+
+/** Parses config values, and collects their problems and omissions so that all can be reported at once. */
+export class ImportDiagnostics {
+  readonly problems: Problem[] = [];
+  readonly omissions: UnmodeledConfigItem[] = [];
+
+  omit(at: SourceLocation, text: string): void {
+    this.omissions.push({ at, text });
+  }
+
+  /** Records an invalid value. Only its first word is quoted, because a line that ran into it may contain secrets. */
+  reject({ key, text = "", at }: LocatedConfigEntry, expected: string): undefined {
+    const [word = "", more] = maskSecrets(text.trim()).split(/\s+/);
+    const message = isTemplatePlaceholder(word)
+      ? `is a placeholder that nobody has filled in; write ${expected}, or give the file that is made from this one`
+      : `${quoteValue(more === undefined ? word : `${word} …`)} is not ${expected}`;
+    this.problems.push({ ...at, path: key, message });
+  }
+
+  /** Parses an integer ≥ `min`. Returns undefined if it is absent or invalid, and records a problem if invalid. */
+  parseCount(entry: LocatedConfigEntry | undefined, min = 0): ImportedValue<number> | undefined {
+    if (entry?.text === undefined) return undefined;
+    const value = /^[+-]?\d{1,15}(\.0)?$/.test(entry.text.trim()) ? Number(entry.text) : Number.NaN;
+    if (value >= min) return { value, origin: entry.key, at: entry.at };
+    return this.reject(entry, min >= 0 ? `a whole number of ${min} or more` : "a whole number");
+  }
+
+  /** Parses a duration written as a bare number in the given unit. */
+  parseTime(entry: LocatedConfigEntry | undefined, unit: keyof typeof SECONDS): ImportedValue<number> | undefined {
+    if (entry?.text === undefined) return undefined;
+    if (!/^\+?(\d{1,15}(\.\d*)?|\.\d+)$/.test(entry.text.trim()))
+      return this.reject(entry, `a number of ${unit === "s" ? "seconds" : "milliseconds"} without a unit`);
+    return { ...createImportedDuration(entry.key, Number(entry.text), unit), at: entry.at };
+  }
+
+  parseFlag(entry: LocatedConfigEntry | undefined): ImportedValue<boolean> | undefined {
+    if (entry?.text === undefined) return undefined;
+    const value = /^(true|yes|y|on|1)$/i.test(entry.text.trim());
+    if (value || /^(false|no|n|off|0)$/i.test(entry.text.trim())) return { value, origin: entry.key, at: entry.at };
+    return this.reject(entry, "true or false");
+  }
+}
+
+/** Creates a duration value from a count in the file's unit, such as the default of an absent setting. */
+export const createImportedDuration = (
+  key: string,
+  count: number,
+  unit: keyof typeof SECONDS,
+): ImportedValue<number> => ({
+  value: roundOff(count * SECONDS[unit]),
+  origin: key,
+  formatTime: (seconds) => String(roundOff(seconds / SECONDS[unit])),
+});
+
+const roundOff = (value: number): number => Number(value.toPrecision(12));

@@ -1,0 +1,163 @@
+import type { ArchitectureTraits } from "../../cluster/architectureTraits.js";
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import type { FaultKind } from "../../platforms/platformFailoverModel.js";
+
+/** The value of a scenario field, and where it comes from. */
+export interface ImportedValue<T = unknown> {
+  /** The value in scenario notation, or in seconds for a duration. */
+  readonly value: T;
+  /** The setting's name in the file, or how the value follows from the file. */
+  readonly origin: string;
+  /** The source location; absent for a default of the software or an assumption. */
+  readonly at?: SourceLocation | undefined;
+  /** For a duration, formats seconds as the file would write them. */
+  readonly formatTime?: (seconds: number) => string;
+  /** Set if the file cannot determine the value. The result says so, and a value from another file takes precedence. */
+  readonly isAssumed?: true;
+}
+
+/** Imported values by scenario path: `nodes`, `platform.settings.ttl`. */
+export type ImportedScenarioFields = Readonly<Record<string, ImportedValue | undefined>>;
+
+/** A failure domain. Services that name the same one fail together with it. */
+export interface ImportedFailureDomain {
+  readonly name: string;
+  readonly kind: "region" | "zone" | "site" | "host";
+  /** The number of this service's nodes in the domain; 0 if only its witness is there. */
+  readonly nodes: number;
+}
+
+/** A cluster described by config files. */
+export interface ImportedService {
+  readonly name: string;
+  /** Where its definition starts. */
+  readonly at: SourceLocation;
+  /** A short description without the node count: "Patroni on etcd, ttl 30 s". */
+  readonly summary: string;
+  /**
+   * The trait that selects the architecture: the simplest one that has it, unless there is only one node. Absent for an
+   * external service, which has `availability` instead.
+   */
+  readonly design?: keyof ArchitectureTraits | undefined;
+  readonly fields: ImportedScenarioFields;
+  readonly domains?: readonly ImportedFailureDomain[] | undefined;
+  /** The names of the services, of the same format, that it depends on. */
+  readonly dependsOn?: readonly string[] | undefined;
+  /** The names and addresses of its machines, by which other files refer to it. */
+  readonly hosts?: readonly string[] | undefined;
+  /**
+   * Set for a process on the host of a service that it depends on. A query about a single cluster then applies to that
+   * service.
+   */
+  readonly isGuest?: true;
+  readonly stub?: ServiceStub | undefined;
+  /** The path of the field to shorten if failover takes longer than the RTO. */
+  readonly timeoutPath?: string | undefined;
+  /** Whether other replicas keep serving, so that for users a failover ends once the failure is detected. */
+  readonly othersServe?: boolean;
+  readonly findings?: readonly ConfigFinding[] | undefined;
+  /** Findings shared with another service and reported there, unless this service is queried alone. */
+  readonly reportedElsewhere?: readonly ConfigFinding[] | undefined;
+}
+
+/**
+ * Marks a service that a file only refers to, as a load balancer does to its backends. That service's own files replace
+ * the stub if they are given.
+ */
+interface ServiceStub {
+  /** The formats that the real service can have. If empty, it is whatever runs on the stub's hosts. */
+  readonly formats: readonly string[];
+  /** Fields that this file determines for the real service, such as how its clients find it. */
+  readonly provides?: ImportedScenarioFields | undefined;
+  /** The omission to report once the real service has replaced the stub. */
+  readonly omission?: string;
+  /**
+   * Findings from this file about the real service. They replace the findings whose effects were computed on the stub.
+   */
+  readonly findings?: readonly ConfigFinding[] | undefined;
+  /** Set if too little is known to build a scenario. The stub then exists only for its findings. */
+  readonly isUnmodeled?: true;
+}
+
+/** A weakness in a configuration that an expert would spot at once. */
+export interface ConfigFinding {
+  /** A stable identifier for programs, such as `even-voters`. */
+  readonly code: string;
+  /** error: it loses data, does not start or cannot fail over; warning: it costs downtime; note: for information. */
+  readonly severity: "error" | "warning" | "note";
+  readonly at: SourceLocation;
+  readonly text: string;
+  /** The fix: a line to write or an action to take. */
+  readonly change: string;
+  /** Absent if no model can quantify it, as for a line that does nothing. */
+  readonly effect?: FindingImpactSpec | undefined;
+}
+
+/** How to quantify a finding: a metric of the service before and after the fix. */
+export interface FindingImpactSpec {
+  readonly metric: "downtime" | "failover" | "splitBrains";
+  /** The fault that triggers the failover. Defaults to the loss of a host. */
+  readonly fault?: FaultKind;
+  /** A change applied both before and after the fix, such as partitions for a finding about them. */
+  readonly conditions?: ImportedServicePatch;
+  /** The fix; absent if it does not affect the metric. */
+  readonly fixed?: ImportedServicePatch;
+}
+
+/** A modification of an imported service. */
+export interface ImportedServicePatch extends Pick<ImportedService, "design" | "domains"> {
+  /** New values in scenario notation. Undefined removes a field or block. */
+  readonly fields?: Readonly<Record<string, unknown>>;
+}
+
+/** Creates a value that the file cannot determine, marked as assumed. */
+export const createAssumedValue = <T>(value: T, origin: string): ImportedValue<T> => ({
+  value,
+  origin,
+  isAssumed: true,
+});
+
+/** Builds the fields for a platform with these settings. Undefined settings keep their presets. */
+export const buildPlatformScenarioFields = (
+  name: string,
+  settings: ImportedScenarioFields,
+): ImportedScenarioFields => ({
+  "platform.name": { value: name, origin: "" },
+  ...Object.fromEntries(Object.entries(settings).map(([path, value]) => [`platform.settings.${path}`, value])),
+});
+
+/** Creates the finding that the daemon rejects the file as it is. */
+export const daemonRejectsConfigFinding = (at: SourceLocation, text: string, change: string): ConfigFinding => ({
+  code: "does-not-start",
+  severity: "error",
+  at,
+  text,
+  change,
+});
+
+/**
+ * Creates the finding that there is no automatic failover, for a service whose `coverage` is 0% so that every failover
+ * is manual.
+ */
+export const noFailoverFinding = (at: SourceLocation, text: string, change: string): ConfigFinding => ({
+  code: "no-automatic-failover",
+  severity: "error",
+  at,
+  text,
+  change,
+  effect: { metric: "downtime", fixed: { fields: { coverage: undefined } } },
+});
+
+/**
+ * Builds a change that splits the nodes across two racks, which partition at the preset rate. Split-brain findings are
+ * evaluated under it.
+ */
+export const buildTwoRackPartitionPatch = (nodes: number): ImportedServicePatch => ({
+  domains: [],
+  fields: {
+    "network.racks": [
+      { name: "one", nodes: Math.ceil(nodes / 2) },
+      { name: "other", nodes: Math.floor(nodes / 2) },
+    ],
+  },
+});

@@ -1,0 +1,25 @@
+import type { ConfigFinding } from "./importedService.js";
+
+/** Groups items, adding each to the first group whose first item it matches. */
+export function groupByMatch<T>(items: readonly T[], matches: (item: T, first: T) => boolean): [T, ...T[]][] {
+  const groups: [T, ...T[]][] = [];
+  for (const item of items) {
+    const group = groups.find(([first]) => matches(item, first));
+    if (group) group.push(item);
+    else groups.push([item]);
+  }
+  return groups;
+}
+
+/** Formats up to four names, or three and a count: "a, b, c and 4 more". */
+export const formatFirstFewNames = (names: readonly string[]): string =>
+  names.length > 4 ? `${names.slice(0, 3).join(", ")} and ${names.length - 3} more` : names.join(", ");
+
+/** Removes the effect from a finding about something that is not in the scenario. */
+export const withoutFindingImpact = (finding: ConfigFinding): ConfigFinding => ({ ...finding, effect: undefined });
+
+/** Returns the first item whose key equals that of an earlier item. */
+export function findDuplicate<T>(items: readonly T[], keyOf: (item: T) => unknown): T | undefined {
+  const seen = new Set<unknown>();
+  return items.find((item) => seen.size === seen.add(keyOf(item)).size);
+}

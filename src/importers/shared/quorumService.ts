@@ -1,0 +1,86 @@
+import { majoritySize } from "../../cluster/quorum/majority.js";
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import {
+  buildPlatformScenarioFields,
+  buildTwoRackPartitionPatch,
+  type ConfigFinding,
+  type FindingImpactSpec,
+  type ImportedScenarioFields,
+  type ImportedService,
+  type ImportedValue,
+} from "./importedService.js";
+import { detectSharedHosts } from "./sharedHosts.js";
+
+/** A majority-quorum cluster as a config file describes it. */
+interface QuorumCluster extends Pick<ImportedService, "name" | "at" | "summary" | "findings"> {
+  readonly voters: ImportedValue<number>;
+  /** The host of each voter; empty if the file does not name them. */
+  readonly hosts: readonly string[];
+  readonly platform: string;
+  readonly settings: ImportedScenarioFields;
+  /** The name of the failover timeout among `settings`. */
+  readonly timeout: string;
+}
+
+/**
+ * Builds the service for a majority-quorum cluster. Fewer than three voters cannot elect a leader after a loss, so no
+ * platform is set for them.
+ */
+export function buildImportedQuorumService({
+  voters,
+  platform,
+  settings,
+  timeout,
+  findings = [],
+  ...rest
+}: QuorumCluster): ImportedService {
+  const shared = detectSharedHosts(rest.hosts, rest.at);
+  return {
+    ...rest,
+    design: "majorityDecides",
+    fields: { nodes: voters, ...(voters.value > 2 && buildPlatformScenarioFields(platform, settings)) },
+    domains: shared.domains,
+    timeoutPath: `platform.settings.${timeout}`,
+    findings: [...findings, ...checkVoterCount(voters.value, rest.at, "member"), ...shared.findings],
+  };
+}
+
+/**
+ * Reports a single voter or an even number of voters.
+ * @param voter the name of one voter in messages: "member of etcd".
+ */
+export function checkVoterCount(voters: number, at: SourceLocation, voter: string): ConfigFinding[] {
+  if (voters > 1 && voters % 2 === 1) return [];
+  const enough = Math.max(3, voters + 1);
+  const fix = {
+    at,
+    change: `add ${voters === 1 ? "two more, each on a host of its own" : `one more ${voter}`}, so that ${enough} vote`,
+    effect: { metric: "downtime", conditions: { domains: [] }, fixed: { fields: { nodes: enough } } },
+  } as const;
+  if (voters === 1)
+    return [
+      { code: "single-voter", severity: "warning", text: `the only ${voter} is a single point of failure`, ...fix },
+    ];
+  const text =
+    voters === 2
+      ? `a majority of 2 is 2: the loss of either ${voter} stops the other`
+      : `a majority of ${voters} is ${majoritySize(voters)}: they survive no more losses than ${voters - 1} would, and have more that can fail`;
+  return [{ code: "even-voters", severity: voters === 2 ? "error" : "warning", text, ...fix }];
+}
+
+/**
+ * Builds the effect that compares the split-brain rate when both sides of a partition continue with that when only the
+ * majority does.
+ */
+export function buildIgnoredQuorumImpactSpec(nodes: number): FindingImpactSpec {
+  const { domains, fields } = buildTwoRackPartitionPatch(nodes);
+  return {
+    metric: "splitBrains",
+    conditions: {
+      design: "standbysFollow",
+      domains,
+      fields: { ...fields, platform: undefined, "quorum.noQuorumPolicy": "ignore" },
+    },
+    fixed: { design: "majorityDecides", fields: { quorum: undefined } },
+  };
+}

@@ -1,0 +1,123 @@
+import { majoritySize } from "../../cluster/quorum/majority.js";
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import { groupBy, unique } from "../../kernel/collections.js";
+import {
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedFailureDomain,
+  type ImportedScenarioFields,
+  type ImportedService,
+  type ImportedServicePatch,
+  type ImportedValue,
+} from "./importedService.js";
+
+/** Groups items by key, in order of first appearance. */
+export const groupByKey = <T>(items: readonly T[], getKey: (item: T) => unknown): [T, ...T[]][] => [
+  ...groupBy(items, getKey).values(),
+];
+
+/** Formats up to five distinct names, or four and a count: "a, b, c, d and 3 more". */
+export function formatDistinctNames(items: readonly string[]): string {
+  const names = unique(items);
+  return names.length > 5 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} more` : names.join(", ");
+}
+
+/** Returns the leading part of a text that is a valid name. A line that ran into it may contain secrets. */
+export const extractLeadingIdentifier = (text = ""): string | undefined =>
+  /^(?!__)[\p{L}\d_.$‹›{}-]{1,120}/u.exec(text)?.[0];
+
+/** Names for zones that a file does not name. */
+export const PLACEHOLDER_ZONES = ["zone a", "zone b", "zone c"];
+
+/** Returns the zone of each node when nodes are assigned to zones in turn. */
+export const assignZonesRoundRobin = (nodes: number, zones: readonly string[]): string[] =>
+  Array.from({ length: zones.length > 0 ? Math.min(nodes, MAX_REPLICAS) : 0 }, (_, i) => zones[i % zones.length]!);
+
+/** A scenario rejects more replicas than this. */
+const MAX_REPLICAS = 10_000;
+
+/**
+ * Builds a failure domain for each zone.
+ * @param zones the zone of each node.
+ */
+export const buildZoneFailureDomains = (zones: readonly string[]): ImportedFailureDomain[] =>
+  groupByKey(zones, String).map((group) => ({ name: group[0], kind: "zone", nodes: group.length }));
+
+/** The scenario fields for rented machines, which the provider replaces. */
+export const CLOUD_VM_SCENARIO_FIELDS: ImportedScenarioFields = {
+  prices: { value: "cloud", origin: "the machines are rented" },
+  repairContract: { value: "cloud-replace", origin: "the provider has another machine" },
+};
+
+/** Returns the assumed number of replicas that must be up, which no file states. */
+export const assumeRequiredReplicas = (replicas: number, needsQuorum = false): ImportedValue<number> => {
+  if (replicas === 1) return { value: 1, origin: "" };
+  return needsQuorum
+    ? createAssumedValue(majoritySize(replicas), "members of software that votes, known by its image, need a majority")
+    : createAssumedValue(Math.ceil(replicas / 2), "half of the replicas of a service can carry its load");
+};
+
+export const singleReplicaFinding = (
+  at: SourceLocation,
+  text: string,
+  change: string,
+  fixed: ImportedServicePatch,
+): ConfigFinding => ({
+  code: "single-replica",
+  severity: "warning",
+  at,
+  text,
+  change,
+  effect: { metric: "downtime", fixed },
+});
+
+/** Reports several nodes that are all in one zone. */
+export function checkAllNodesInOneZone(
+  at: SourceLocation,
+  subject: string,
+  domains: readonly ImportedFailureDomain[],
+  change: string,
+): ConfigFinding | false {
+  const [zone, other] = domains;
+  if (!zone || other || zone.nodes < 2) return false;
+  return {
+    code: "one-zone",
+    severity: "warning",
+    at,
+    text: `all nodes of ${subject} are in ${zone.name}, and are lost with it together`,
+    change,
+    effect: {
+      metric: "downtime",
+      fixed: { domains: buildZoneFailureDomains(assignZonesRoundRobin(zone.nodes, PLACEHOLDER_ZONES)) },
+    },
+  };
+}
+
+/**
+ * Reports findings with one of these codes and the same severity and change only once, on the first service, naming the
+ * others.
+ */
+export function dedupeFindingsAcrossServices(
+  services: readonly ImportedService[],
+  codes: readonly string[],
+): ImportedService[] {
+  const items = services.flatMap(({ name, findings = [] }) => findings.map((finding) => ({ name, finding })));
+  const groups = groupByKey(items, ({ finding }) =>
+    codes.includes(finding.code) ? finding.code + finding.severity + finding.change : finding,
+  );
+  const merged = new Map(
+    groups.map(([{ finding }, ...others]) => {
+      const likewise = others.length > 0 ? `; likewise ${formatDistinctNames(others.map(({ name }) => name))}` : "";
+      return [finding, { ...finding, text: finding.text + likewise }];
+    }),
+  );
+  return services.map((item) => ({
+    ...item,
+    findings: item.findings?.flatMap((finding) => merged.get(finding) ?? []),
+    reportedElsewhere: item.findings?.filter((finding) => !merged.has(finding)),
+  }));
+}
+
+/** The omission to report for services that a scheduler places on the same nodes. */
+export const SHARED_NODES_UNMODELED_NOTE =
+  "that services share nodes: each is given its own, so that downtime and costs of all together are too high";

@@ -1,0 +1,99 @@
+import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
+import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { formatSloWindow, parseSloWindow } from "../../input/units/sloWindow.js";
+import { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { SloDefinition, SloTargetAndWindow } from "./parseDefinitions.js";
+
+/** An SLO that was read from a Sloth, Pyrra or OpenSLO file. */
+export interface ImportedSlo {
+  readonly name: string;
+  readonly at: SourceLocation;
+  /** The value for the `slo:` key of a scenario. */
+  readonly slo: { readonly target: string; readonly window?: string };
+  /** Sentences that say which SLO was selected and how it was interpreted. */
+  readonly notes: readonly string[];
+}
+
+/** The selected SLO, the problems with the files or the name, or the reason why there is no availability SLO. */
+export type SloSelection = ImportedSlo | { readonly problems: readonly Problem[] } | { readonly none: string };
+
+const isAboutAvailability = ({ measures }: SloDefinition): boolean =>
+  measures !== "latency" && measures !== "threshold";
+
+const qualify = ({ scope, name }: SloDefinition): string => (scope === undefined ? name : `${scope}/${name}`);
+
+/** Lists names in a sentence, with the scope where a name is not unique. */
+function listNames(definitions: readonly SloDefinition[], all: readonly SloDefinition[]): string {
+  const shown = definitions.slice(0, 6).map((value) => nameUniquely(value, all));
+  return flattenAndDropFalsy(
+    shown,
+    definitions.length > shown.length && `${definitions.length - shown.length} more`,
+  ).join(", ");
+}
+
+const nameUniquely = (value: SloDefinition, all: readonly SloDefinition[]): string =>
+  all.some((other) => other !== value && other.name === value.name) ? qualify(value) : value.name;
+
+/**
+ * Selects one availability SLO: the strictest of those that `name` matches (an SLO, a service, or `service/slo`), or of all of them.
+ * @param nameOption what the caller calls the name, for messages: "--slo-name".
+ */
+export function selectStrictestSlo(
+  all: readonly SloDefinition[],
+  name: string | undefined,
+  nameOption: string,
+): SloSelection {
+  const matches = (value: SloDefinition) =>
+    [value.name, value.scope, qualify(value)].some(
+      (known) => known !== undefined && foldSpelling(known) === foldSpelling(name!),
+    );
+  const named = name === undefined ? all : all.filter(matches);
+  if (all.length === 0) return { none: "defines no SLO" };
+  if (named.length === 0) {
+    const message = `${quoteValue(name)} is none of these SLOs: ${listNames(all, all)}`;
+    const suggestion = findClosestMatch(name!, [...new Set(all.map((value) => value.name))]);
+    return { problems: [{ file: nameOption, path: "", message, suggestion }] };
+  }
+  const candidates = named.filter(isAboutAvailability);
+  if (candidates.length === 0) {
+    const subject = named.every(({ measures }) => measures === "latency") ? "latency" : "a threshold";
+    return { none: `${listNames(named, all)} ${named.length > 1 ? "are" : "is"} about ${subject}, not availability` };
+  }
+  const notes = new ImportDiagnostics();
+  const values = candidates.map((value) => value.read(notes));
+  if (notes.problems.length > 0) return { problems: notes.problems.slice(0, 20) };
+  const best = values.reduce((first, value, i) => (value!.percent > values[first]!.percent ? i : first), 0);
+  const [chosen, { percent, window }] = [candidates[best]!, values[best]!];
+  const others = candidates.filter((value) => value !== chosen);
+  const skipped = named.filter((value) => !isAboutAvailability(value));
+  return {
+    name: nameUniquely(chosen, all),
+    at: chosen.at,
+    slo: { target: `${percent}%`, ...(window !== undefined && { window }) },
+    notes: flattenAndDropFalsy(
+      describe(chosen, values[best]!, all),
+      values[best]!.remark,
+      REMARKS[chosen.measures],
+      others.length > 0 && `It is the strictest. ${nameOption} selects another: ${listNames(others, all)}.`,
+      skipped.length > 0 && `Skipped, as not about availability: ${listNames(skipped, all)}.`,
+    ),
+  };
+}
+
+const REMARKS: Readonly<Partial<Record<SloDefinition["measures"], string>>> = {
+  requests: "This request-based SLO is treated as time-based: traffic is even, and requests fail only during outages.",
+  slices: "Its time slices are treated as continuous time: a short outage does not cost a whole slice.",
+};
+
+function describe(
+  value: SloDefinition,
+  { percent, window }: SloTargetAndWindow,
+  all: readonly SloDefinition[],
+): string {
+  const parsed = window === undefined ? undefined : parseSloWindow(window);
+  const period = parsed && "value" in parsed ? ` per ${formatSloWindow(parsed.value)}` : ", no window given";
+  return `${formatSourceLocation(value.at)}: ${value.format} SLO ${nameUniquely(value, all)}, ${percent}%${period}.`;
+}

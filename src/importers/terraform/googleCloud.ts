@@ -1,0 +1,148 @@
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
+import {
+  countNodesWithStandby,
+  createSingleMachineGroup,
+  isAttributeTrue,
+  noBackupsFinding,
+  readFirstKnownNodeCount,
+  SYNC_REPLICATION_FIELDS,
+  type TerraformMachineGroup,
+  type TerraformResourceReaders,
+} from "./machineGroup.js";
+import {
+  getNestedAttribute,
+  listStringValues,
+  type TerraformInventory,
+  type TerraformResource,
+} from "./parseResources.js";
+import { findReferencedResources, findReferringResources } from "./references.js";
+
+/** The default number of zones of a regional resource. */
+const ZONES_PER_REGION = 3;
+
+const isSpot = (block: YamlConfigNode): boolean =>
+  isAttributeTrue(getNestedAttribute(block, "preemptible")) || isAttributeTrue(getNestedAttribute(block, "spot"));
+
+const readInstance = (resource: TerraformResource): TerraformMachineGroup => ({
+  ...createSingleMachineGroup(resource, "Compute Engine", listStringValues(resource.values.get("zone"))),
+  isSpot: isSpot(resource.values.get("scheduling")),
+});
+
+function readInstanceGroup(
+  resource: TerraformResource,
+  inventory: TerraformInventory,
+  notes: ImportDiagnostics,
+): TerraformMachineGroup {
+  const { values, type } = resource;
+  const zones = [...listStringValues(values.get("zone")), ...listStringValues(values.get("distribution_policy_zones"))];
+  const scalers = findReferringResources(inventory, resource, /^google_compute_(region_)?autoscaler$/, "target");
+  return {
+    label: "managed instance group",
+    role: "machines",
+    nodes: readFirstKnownNodeCount(
+      notes,
+      ...scalers.map((resource) => getNestedAttribute(resource.values, "autoscaling_policy", "min_replicas")),
+      values.get("target_size"),
+    ),
+    zones: zones.length > 0 ? zones : type.includes("region") ? ZONES_PER_REGION : 1,
+    fix: "a regional group with target_size = 2",
+  };
+}
+
+/** Reads a GKE node pool. All its node counts are per zone. */
+function readNodePool(
+  pool: YamlConfigNode,
+  cluster: TerraformResource,
+  notes: ImportDiagnostics,
+): TerraformMachineGroup {
+  const zonal = listStringValues(cluster.values.get("location")).filter((name) => /-[a-z]$/.test(name));
+  const poolZones = pool === cluster.values ? [] : listStringValues(pool.get("node_locations"));
+  const zones =
+    poolZones.length > 0
+      ? poolZones
+      : [...new Set([...zonal, ...listStringValues(cluster.values.get("node_locations"))])];
+  const perZone = readFirstKnownNodeCount(
+    notes,
+    pool.get("node_count"),
+    pool.get("initial_node_count"),
+    getNestedAttribute(pool, "autoscaling", "min_node_count"),
+  );
+  const nodes = perZone.value * (zones.length || ZONES_PER_REGION);
+  return {
+    label: "GKE",
+    role: "kubernetes",
+    partOf: cluster.address,
+    nodes:
+      zones.length > 0
+        ? { ...perZone, value: nodes, origin: `${perZone.origin}, in each zone` }
+        : createAssumedValue(nodes, "a regional cluster has its nodes in each of 3 zones"),
+    zones: zones.length > 0 ? zones : ZONES_PER_REGION,
+    fix: "a region as its location",
+    isSpot: isSpot(pool.get("node_config")),
+  };
+}
+
+/**
+ * Reads a cluster's inline node pools. A state lists all pools in the cluster, including those that are separate
+ * resources.
+ */
+function readClusterPools(
+  cluster: TerraformResource,
+  inventory: TerraformInventory,
+  notes: ImportDiagnostics,
+): TerraformMachineGroup[] | string {
+  const { values } = cluster;
+  if (isAttributeTrue(values.get("enable_autopilot")))
+    return "Autopilot, whose nodes follow the pods: give their manifests";
+  const separate = findReferringResources(inventory, cluster, /^google_container_node_pool$/, "cluster").map(
+    (resource) => resource.values.get("name").text,
+  );
+  const listed = values.get("node_pool").items;
+  const pools = listed.length > 0 ? listed.filter((tree) => !separate.includes(tree.get("name").text)) : [values];
+  return isAttributeTrue(values.get("remove_default_node_pool"))
+    ? []
+    : pools.map((pool) => readNodePool(pool, cluster, notes));
+}
+
+function readCloudSql(resource: TerraformResource): TerraformMachineGroup | string {
+  if (resource.values.get("master_instance_name").text) return "a read replica, which only a person promotes";
+  const setting = (...path: string[]) => getNestedAttribute(resource.values, "settings", ...path);
+  const [type, backups] = [setting("availability_type"), setting("backup_configuration", "enabled")];
+  return {
+    label: "Cloud SQL",
+    role: "database",
+    nodes: countNodesWithStandby(type, type.text === "REGIONAL"),
+    zones: type.text === "REGIONAL" ? 2 : listStringValues(setting("location_preference", "zone")),
+    fix: 'availability_type = "REGIONAL"',
+    failover: SYNC_REPLICATION_FIELDS,
+    findings: flattenAndDropFalsy<ConfigFinding>(
+      backups.text === "false" && noBackupsFinding(resource, backups, "backup_configuration { enabled = true }"),
+    ),
+  };
+}
+
+export const GOOGLE_RESOURCE_READERS: TerraformResourceReaders = {
+  google_compute_instance: readInstance,
+  google_compute_instance_from_template: readInstance,
+  google_compute_instance_group_manager: readInstanceGroup,
+  google_compute_region_instance_group_manager: readInstanceGroup,
+  google_container_cluster: readClusterPools,
+  google_container_node_pool: (resource, inventory, notes) =>
+    readNodePool(
+      resource.values,
+      findReferencedResources(inventory, resource, /^google_container_cluster$/, "cluster")[0] ?? resource,
+      notes,
+    ),
+  google_sql_database_instance: readCloudSql,
+  google_redis_instance: ({ values }) => ({
+    label: "Memorystore",
+    role: "database",
+    nodes: countNodesWithStandby(values.get("tier"), values.get("tier").text === "STANDARD_HA"),
+    zones: 2,
+    fix: 'tier = "STANDARD_HA"',
+    failover: { "replication.mode": { value: "async", origin: "" } },
+  }),
+};

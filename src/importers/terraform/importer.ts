@@ -1,0 +1,182 @@
+import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
+import type { ConfigFileImporter } from "../shared/importerInterface.js";
+import { dedupeFindingsAcrossServices, formatDistinctNames, groupByKey } from "../shared/replicaPlacement.js";
+import { AWS_COMPUTE_READERS, checkSingleNatGateway } from "./awsCompute.js";
+import { AWS_DATABASE_READERS } from "./awsDatabases.js";
+import { AZURE_RESOURCE_READERS } from "./azure.js";
+import { GOOGLE_RESOURCE_READERS } from "./googleCloud.js";
+import { buildServiceFromMachineGroups, type TerraformMachineGroup } from "./machineGroup.js";
+import {
+  listStringValues,
+  parseTerraformInventory,
+  TERRAFORM_SHOW_COMMAND,
+  type TerraformInventory,
+  type TerraformResource,
+} from "./parseResources.js";
+
+/** Terraform files that do not state what will exist, each with the command that produces one that does. */
+const UNSUPPORTED_FORMS = [
+  [/^PK\p{Cc}{2}[\s\S]*tfplan/u, "is a plan in Terraform's binary form", "terraform show -json PLAN > plan.json"],
+  [
+    /^((resource|data) +"?[\w-]+"? +"?[\w-]+"?|(module|provider|variable|output) +"[\w-]+"|terraform) *\{/m,
+    "is the source of Terraform: counts and zones are known only once it is planned",
+    TERRAFORM_SHOW_COMMAND,
+  ],
+  [
+    /^\S{0,20}(Terraform|OpenTofu) will perform the following actions/m,
+    "is a plan as it is printed for people",
+    TERRAFORM_SHOW_COMMAND,
+  ],
+] as const;
+
+const TERRAFORM_JSON =
+  /"(terraform_version|planned_values|resource_changes|lineage)" *:|"@module" *: *"(terraform|tofu)\.ui"|^\{"format_version":"[\d.]+"\}/;
+
+export const terraformImporter: ConfigFileImporter = {
+  name: "Terraform",
+  files: "`terraform show -json` of a plan or a state, `terraform.tfstate`, `terraform plan -json`",
+  extracts:
+    "machines, groups, node pools and databases of AWS, Azure and Google with their zones; health checks of AWS's balancers",
+  recognizes: ({ text }) =>
+    (TERRAFORM_JSON.test(text) &&
+      /^\s*((\/\/|#).*\n\s*)*[{[]/.test(text) &&
+      !/^\s*\{\s*"(apiVersion|kind)"/.test(text)) ||
+    UNSUPPORTED_FORMS.some(([pattern]) => pattern.test(text)),
+  parse: (sources, notes) => sources.flatMap((source) => parseServices(source, notes)),
+};
+
+/** The omission reported for a plan unless its scenario has a cloud environment. */
+export const REGION_LOSS_UNMODELED_NOTE = "the loss of a whole region";
+
+const READERS = new Map(
+  Object.entries({
+    ...AWS_COMPUTE_READERS,
+    ...AWS_DATABASE_READERS,
+    ...AZURE_RESOURCE_READERS,
+    ...GOOGLE_RESOURCE_READERS,
+  }),
+);
+const ROLES: readonly TerraformMachineGroup["role"][] = ["database", "kubernetes", "machines"];
+
+type ResourceTier = TerraformMachineGroup & TerraformResource;
+
+function parseServices(source: ImportedTextFile, notes: ImportDiagnostics): ImportedService[] {
+  for (const [pattern, message, suggestion] of UNSUPPORTED_FORMS)
+    if (pattern.test(source.text)) throw new UnparsableFileError(source, message, suggestion);
+  const inventory = parseTerraformInventory(source);
+  const managed = inventory.resources.filter(({ isData }) => !isData);
+  const tiers = readTiers(managed, inventory, notes).sort((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role));
+  if (managed.length > 0 && managed.every(({ values }) => !values.exists)) {
+    if (tiers.length === 0)
+      throw new UnparsableFileError(source, "has the names of resources and no values", TERRAFORM_SHOW_COMMAND);
+    notes.omit(
+      managed[0]!.at,
+      `zones, sizes and settings: these lines have only names (all is in: ${TERRAFORM_SHOW_COMMAND})`,
+    );
+  }
+  if (tiers.length === 0) {
+    const contents = formatDistinctNames(managed.map(({ type }) => type)) || "no resources";
+    throw new UnparsableFileError(
+      source,
+      `runs no machine, group, node pool or database that hasim knows of AWS, Azure or Google (it has ${contents})`,
+    );
+  }
+  noteOmissions(managed, tiers, notes);
+  const namedZones = [...new Set(tiers.flatMap(({ zones }) => (typeof zones === "number" ? [] : zones)))];
+
+  const groups = groupByKey(tiers, ({ partOf, address }) => partOf ?? address);
+  const names = shortenAddresses(groups.map(([{ partOf, address }]) => partOf ?? address));
+  const services = groups.map((group, i) => buildServiceFromMachineGroups(names[i]!, group, namedZones));
+  const spread = services.find(({ domains = [] }) => domains.length > 1);
+  return dedupeFindingsAcrossServices(
+    services.map((service) =>
+      service === spread
+        ? {
+            ...service,
+            findings: flattenAndDropFalsy<ConfigFinding>(service.findings, checkSingleNatGateway(inventory)),
+          }
+        : service,
+    ),
+    ["single-replica"],
+  );
+}
+
+/** Shortens addresses to service names: `module.db.aws_db_instance.this[0]` becomes `db`, unless that is ambiguous. */
+function shortenAddresses(addresses: readonly string[]): string[] {
+  const short = addresses.map((address) =>
+    address.replace(/\bmodule\.|\[0\]|\.(aws|azurerm|google)_\w+(\.this(?![\w-]))?/g, ""),
+  );
+  return short.map((name, i) => (short.indexOf(name) === short.lastIndexOf(name) ? name : addresses[i]!));
+}
+
+function readTiers(
+  managed: readonly TerraformResource[],
+  inventory: TerraformInventory,
+  notes: ImportDiagnostics,
+): ResourceTier[] {
+  return managed.flatMap((resource) =>
+    [READERS.get(resource.type)?.(resource, inventory, notes) ?? []].flat().flatMap((tier) => {
+      const reason = typeof tier === "string" ? tier : findSkipReason(tier, resource);
+      if (reason) notes.omit(resource.at, `${resource.address}: ${reason}`);
+      if (reason || typeof tier === "string") return [];
+      return {
+        ...resource,
+        ...tier,
+        findings: flattenAndDropFalsy<ConfigFinding>(
+          tier.findings,
+          tier.role === "database" && checkDatabaseReplaced(resource, inventory),
+        ),
+      };
+    }),
+  );
+}
+
+function findSkipReason({ nodes, role }: TerraformMachineGroup, { values }: TerraformResource): string | false {
+  if (!values.exists && (role !== "machines" || nodes.isAssumed)) return "the file has only its name";
+  return nodes.value === 0 && "scaled to 0";
+}
+
+/** Reports a plan that destroys a database. Cluster instances are exempt, because they hold no data of their own. */
+function checkDatabaseReplaced(
+  { address, type }: TerraformResource,
+  { changes }: TerraformInventory,
+): ConfigFinding | false {
+  const actions = changes.find((tree) => tree.get("address").text === address)?.get("change", "actions");
+  return (
+    actions !== undefined &&
+    listStringValues(actions).includes("delete") &&
+    !type.endsWith("cluster_instance") && {
+      code: "database-replaced",
+      severity: "error",
+      at: actions.at,
+      text: `this plan destroys ${address} with its data, and makes it anew`,
+      change: "undo what forces the replacement; lifecycle { prevent_destroy = true } stops such plans",
+    }
+  );
+}
+
+/** Matches resource types that serve traffic, unlike networks, rules and roles. */
+const SERVING_TYPE =
+  /_([ae]?lb|(nat|application)_gateway|forwarding_rule|cluster|instance(_v\d)?|server|droplet|virtual_machine|database|domain|broker|cache|function|app|service|dynamodb_table|bucket|queue|file_system|distribution|api|(storage|cosmosdb)_account|release|deployment|environment)$/;
+
+function noteOmissions(
+  managed: readonly TerraformResource[],
+  tiers: readonly ResourceTier[],
+  notes: ImportDiagnostics,
+): void {
+  const others = managed.filter(
+    ({ type, address }) =>
+      SERVING_TYPE.test(type) && !READERS.has(type) && !tiers.some(({ partOf }) => partOf === address),
+  );
+  if (others[0]) notes.omit(others[0].at, `outages of ${[...new Set(others.map(({ type }) => type))].join(", ")}`);
+  const spot = tiers.filter(({ isSpot }) => isSpot);
+  if (spot[0])
+    notes.omit(
+      spot[0].at,
+      `${formatDistinctNames(spot.map(({ address }) => address))}: that the provider takes spot or preemptible machines back`,
+    );
+  notes.omit(tiers[0]!.at, REGION_LOSS_UNMODELED_NOTE);
+}

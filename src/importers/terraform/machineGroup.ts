@@ -1,0 +1,192 @@
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { assumeOnePodPerNode, defaultZoneSpreadFields } from "../kubernetes/nodes.js";
+import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import {
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedScenarioFields,
+  type ImportedService,
+  type ImportedValue,
+} from "../shared/importedService.js";
+import {
+  assignZonesRoundRobin,
+  buildZoneFailureDomains,
+  CLOUD_VM_SCENARIO_FIELDS,
+  checkAllNodesInOneZone,
+  PLACEHOLDER_ZONES,
+  singleReplicaFinding,
+} from "../shared/replicaPlacement.js";
+import type { TerraformInventory, TerraformResource } from "./parseResources.js";
+
+/** The machines that a resource stands for, in provider-neutral terms. */
+export interface TerraformMachineGroup {
+  /** A short description, such as "RDS database". */
+  readonly label: string;
+  readonly role: "machines" | "database" | "kubernetes";
+  /** Tiers with the same value form one service. Defaults to the resource's address. */
+  readonly partOf?: string | undefined;
+  readonly nodes: ImportedValue<number>;
+  /**
+   * The zones to which nodes are assigned in turn, their number if the file does not name them, or an empty list if it
+   * is unknown.
+   */
+  readonly zones: readonly string[] | number;
+  /** What to write to get a second node in another zone. */
+  readonly fix: string;
+  /** The fields that apply once there is a second node. */
+  readonly failover?: ImportedScenarioFields | undefined;
+  /** Whether the provider may reclaim the machines at any time. */
+  readonly isSpot?: boolean;
+  readonly findings?: readonly ConfigFinding[];
+}
+
+/** Readers by Terraform resource type. A reader returns a string to say why a resource is omitted. */
+export type TerraformResourceReaders = Readonly<
+  Record<
+    string,
+    (
+      resource: TerraformResource,
+      inventory: TerraformInventory,
+      notes: ImportDiagnostics,
+    ) => TerraformMachineGroup | TerraformMachineGroup[] | string
+  >
+>;
+
+export const isAttributeTrue = ({ text }: YamlConfigNode): boolean => text === "true";
+
+/** Creates the tier of one machine. Machines created by the same `count` are treated as replicas. */
+export const createSingleMachineGroup = (
+  { address, at }: TerraformResource,
+  label: string,
+  zones: readonly string[],
+): TerraformMachineGroup => ({
+  label,
+  role: "machines",
+  partOf: address.replace(/\[\d+\]/g, ""),
+  nodes: { value: 1, origin: "one machine", at },
+  zones,
+  fix: "run a second one in another zone, behind a balancer",
+});
+
+/** Returns the first of these sizes that is set, or assumes 2. */
+export const readFirstKnownNodeCount = (
+  notes: ImportDiagnostics,
+  ...sizes: readonly YamlConfigNode[]
+): ImportedValue<number> =>
+  notes.parseCount(sizes.find(({ text }) => text)) ??
+  createAssumedValue(2, "2 nodes in a group whose size the file does not know");
+
+/** Returns a node count of 1, or 2 if the setting enables a standby. */
+export const countNodesWithStandby = ({ key, at }: YamlConfigNode, hasStandby: boolean): ImportedValue<number> => ({
+  value: hasStandby ? 2 : 1,
+  origin: key,
+  at,
+});
+
+export const SYNC_REPLICATION_FIELDS: ImportedScenarioFields = {
+  "replication.mode": { value: "sync", origin: "the provider keeps the standby in step" },
+};
+
+export const noBackupsFinding = (
+  { address }: TerraformResource,
+  { at }: YamlConfigNode,
+  change: string,
+): ConfigFinding => ({
+  code: "no-backups",
+  severity: "error",
+  at,
+  text: `${address} has no automatic backups: what is deleted or spoilt is lost for good`,
+  change,
+});
+
+/**
+ * Builds one service from its tiers.
+ * @param namedZones the zones named anywhere in the file. Unnamed zones are assumed to be these.
+ */
+export function buildServiceFromMachineGroups(
+  name: string,
+  tiers: readonly (TerraformMachineGroup & TerraformResource)[],
+  namedZones: readonly string[],
+): ImportedService {
+  const first = tiers[0]!;
+  const { label, role, at, fix, failover } = first;
+  const defaultZones = [...namedZones, ...PLACEHOLDER_ZONES].slice(0, PLACEHOLDER_ZONES.length);
+  const zones = assignZones(tiers, defaultZones);
+  const domains = buildZoneFailureDomains(zones);
+  const isKnown = tiers.every((tier) => typeof tier.zones === "number" || tier.zones.length > 0);
+  const summed = tiers.length > 1 ? { value: zones.length, origin: `${tiers.length} resources`, at } : first.nodes;
+  const assumption = tiers.find((tier) => tier.nodes.isAssumed)?.nodes.origin ?? (isKnown ? undefined : UNKNOWN_ZONES);
+  const nodes = assumption ? createAssumedValue(summed.value, assumption) : summed;
+  const shape = role === "kubernetes" ? assumeOnePodPerNode(nodes) : buildDesign(first, nodes);
+  const pair = {
+    domains: buildZoneFailureDomains(PLACEHOLDER_ZONES.slice(0, 2)),
+    fields: {
+      nodes: 2,
+      ...Object.fromEntries(
+        Object.entries(role === "database" ? { ...failover } : {}).map(([path, tier]) => [path, tier?.value]),
+      ),
+    },
+  };
+  const single = singleReplicaFinding(
+    summed.at ?? at,
+    `${name} is one node: it is down with its machine, and with its zone`,
+    fix,
+    pair,
+  );
+  return {
+    ...shape,
+    name,
+    at,
+    summary: isKnown ? `${label} in ${pluralize(domains.length, "zone")}` : label,
+    fields: {
+      ...shape.fields,
+      ...(role === "kubernetes" && defaultZoneSpreadFields(zones)),
+      ...CLOUD_VM_SCENARIO_FIELDS,
+    },
+    domains,
+    hosts: tiers.flatMap(({ values }) => values.get("private_ip").text || []),
+    findings: flattenAndDropFalsy<ConfigFinding>(
+      nodes.value === 1 && (role === "database" ? { ...single, code: "no-standby" } : single),
+      isKnown &&
+        checkAllNodesInOneZone(at, name, domains, role === "database" ? fix : "spread them over two or three zones"),
+      tiers.flatMap(({ findings = [] }) => findings),
+    ),
+  };
+}
+
+const UNKNOWN_ZONES =
+  "where the file does not tell the zones, single machines share one, and the nodes of a service have two";
+
+function assignZones(tiers: readonly TerraformMachineGroup[], defaultZones: readonly string[]): string[] {
+  const all: string[] = [];
+  for (const { zones, nodes } of tiers) {
+    const names =
+      typeof zones === "number" ? defaultZones.slice(0, zones) : zones.length > 0 ? zones : defaultZones.slice(0, 2);
+    all.push(...assignZonesRoundRobin(all.length + nodes.value, [...new Set(names)]).slice(all.length));
+  }
+  return all;
+}
+
+function buildDesign(
+  { role, failover }: TerraformMachineGroup,
+  nodes: ImportedValue<number>,
+): Pick<ImportedService, "design" | "fields" | "timeoutPath" | "othersServe"> {
+  const design = role === "database" ? "standbysFollow" : "sharesLoad";
+  if (nodes.value === 1) return { design, fields: { nodes } };
+  if (role === "database") return { design, fields: { nodes, ...failover } };
+  const need = createAssumedValue(
+    Math.floor(nodes.value / 2),
+    "half of the machines of a service, rounded down, can carry its load",
+  );
+  const state = createAssumedValue(
+    "stateless",
+    "machines of one group, count or balancer are replicas without data of their own",
+  );
+  return {
+    design,
+    fields: { nodes, state, "service.need": need, ...failover },
+    timeoutPath: "platform.settings.interval",
+    othersServe: true,
+  };
+}

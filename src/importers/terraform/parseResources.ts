@@ -1,0 +1,119 @@
+import {
+  type ImportedTextFile,
+  type SourceLocation,
+  UnparsableFileError,
+} from "../../input/configFiles/configFileText.js";
+import {
+  firstExistingConfigNode,
+  parseYamlConfigDocuments,
+  type YamlConfigNode,
+} from "../../input/configFiles/yamlConfigTree.js";
+
+/** One instance of a resource, existing or planned. */
+export interface TerraformResource {
+  /** The full address, such as `module.db.aws_db_instance.this[0]`. */
+  readonly address: string;
+  readonly type: string;
+  readonly at: SourceLocation;
+  /** The attribute values; absent in the output of `plan -json`. */
+  readonly values: YamlConfigNode;
+  /** Whether it is a data source, which is only looked up and is managed elsewhere. */
+  readonly isData: boolean;
+}
+
+/** The resources of a Terraform plan or state. */
+export interface TerraformInventory {
+  readonly resources: readonly TerraformResource[];
+  /** For a plan: the root module's configuration, and the planned change to each resource. */
+  readonly configuration: YamlConfigNode;
+  readonly changes: readonly YamlConfigNode[];
+}
+
+export const TERRAFORM_SHOW_COMMAND = "terraform plan -out tfplan && terraform show -json tfplan > tfplan.json";
+
+/**
+ * Parses a Terraform plan or state in JSON.
+ * @throws UnreadableFileError
+ */
+export function parseTerraformInventory(source: ImportedTextFile): TerraformInventory {
+  // The wrapper of the setup-terraform GitHub action writes its own lines around the JSON.
+  const trees = parseYamlConfigDocuments({ ...source, text: source.text.replace(/^(\[command\]|::).*/gm, "") });
+  const [root] = trees;
+  if (!root) throw new UnparsableFileError(source, "holds no plan and no state", TERRAFORM_SHOW_COMMAND);
+  if (root.get("modules").exists)
+    throw new UnparsableFileError(
+      source,
+      "is a state of Terraform 0.11 or older, or only points to a remote one",
+      "terraform show -json > state.json",
+    );
+  const shown = firstExistingConfigNode(root.get("planned_values"), root.get("values"));
+  const changes = root.get("resource_changes").items;
+  const resources = [
+    ...(shown.exists ? listModuleResources(shown.get("root_module")) : changes.flatMap(listPlannedResources)),
+    ...listModuleResources(root.get("prior_state", "values", "root_module")).filter(({ isData }) => isData),
+    ...root.get("resources").items.flatMap(listStateResources),
+    ...trees.flatMap(parseLogLine),
+  ];
+  const deleted = trees.filter((line) => line.get("change", "action").text === "delete").flatMap(parseLogLine);
+  const byAddress = new Map(resources.map((instance) => [instance.address, instance]));
+  for (const { address } of deleted) byAddress.delete(address);
+  return { resources: [...byAddress.values()], configuration: root.get("configuration", "root_module"), changes };
+}
+
+function buildResource(
+  tree: YamlConfigNode,
+  module: YamlConfigNode,
+  { text: index }: YamlConfigNode,
+  values: YamlConfigNode,
+): TerraformResource {
+  const [type = "", isData] = [tree.get("type").text, tree.get("mode").text === "data"];
+  const name = [module.text, isData && "data", type, tree.get("name").text].filter(Boolean).join(".");
+  const key = index === undefined ? "" : /^\d+$/.test(index) ? `[${index}]` : `["${index}"]`;
+  return { address: name + key, type, at: values.at, values, isData };
+}
+
+const listModuleResources = (module: YamlConfigNode): TerraformResource[] => [
+  ...module
+    .get("resources")
+    .items.map((instance) =>
+      buildResource(instance, module.get("address"), instance.get("index"), instance.get("values")),
+    ),
+  ...module.get("child_modules").items.flatMap(listModuleResources),
+];
+
+function listPlannedResources(change: YamlConfigNode): TerraformResource[] {
+  const after = change.get("change", "after");
+  return after.exists ? [buildResource(change, change.get("module_address"), change.get("index"), after)] : [];
+}
+
+const listStateResources = (tree: YamlConfigNode): TerraformResource[] =>
+  tree
+    .get("instances")
+    .items.filter((instance) => !instance.get("deposed").exists)
+    .map((instance) =>
+      buildResource(
+        tree,
+        tree.get("module"),
+        instance.get("index_key"),
+        firstExistingConfigNode(instance.get("attributes"), instance.get("attributes_flat")),
+      ),
+    );
+
+/**
+ * Parses a line of `plan -json`. A changed resource appears in a change message, and an unchanged one in a refresh
+ * hook.
+ */
+function parseLogLine(line: YamlConfigNode): TerraformResource[] {
+  const resource = firstExistingConfigNode(line.get("change", "resource"), line.get("hook", "resource"));
+  const [address, type = ""] = [resource.get("addr").text, resource.get("resource_type").text];
+  const isData = resource.get("resource").text?.startsWith("data.") === true;
+  return address ? [{ address, type, at: line.at, values: resource.get("values"), isData }] : [];
+}
+
+/** Looks up an attribute through nested blocks, which Terraform's JSON represents as one-element lists. */
+export const getNestedAttribute = (tree: YamlConfigNode, ...path: readonly string[]): YamlConfigNode =>
+  path.reduce((block, key) => (block.items[0] ?? block).get(key), tree);
+
+/** Returns the non-empty strings of a scalar or a list. */
+export const listStringValues = (tree: YamlConfigNode): string[] =>
+  [tree, ...tree.items].flatMap(({ text }) => text || []);

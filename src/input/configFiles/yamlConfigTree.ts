@@ -1,0 +1,179 @@
+import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type YAMLError } from "yaml";
+import { attempt } from "../../kernel/attempt.js";
+import { stripJsonComments } from "../yaml/cleanPastedText.js";
+import { repairYamlWhitespace } from "../yaml/invalidWhitespace.js";
+import { checkYamlLimits } from "../yaml/sizeLimits.js";
+import {
+  assertTemplateRendered,
+  type ImportedTextFile,
+  type LocatedConfigEntry,
+  lineAtOffset,
+  type SourceLocation,
+  UnparsableFileError,
+} from "./configFileText.js";
+
+type Content = string | YamlConfigNode[] | Map<string, YamlConfigNode> | undefined;
+
+/**
+ * A node of a YAML or JSON file, with its source location. Lookups never fail: a missing node is empty and has its
+ * parent's location.
+ */
+export class YamlConfigNode implements LocatedConfigEntry {
+  constructor(
+    readonly key: string,
+    readonly at: SourceLocation,
+    private readonly content: Content,
+  ) {}
+
+  /** False for a missing node and for null. */
+  get exists(): boolean {
+    return this.content !== undefined;
+  }
+
+  /** The source text of a scalar. */
+  get text(): string | undefined {
+    return typeof this.content === "string" ? this.content : undefined;
+  }
+
+  /** The items of a list. */
+  get items(): readonly YamlConfigNode[] {
+    return Array.isArray(this.content) ? this.content : [];
+  }
+
+  /** The children of a mapping, each with its key. */
+  get entries(): readonly YamlConfigNode[] {
+    return this.content instanceof Map ? [...this.content.values()] : [];
+  }
+
+  get(...path: readonly string[]): YamlConfigNode {
+    return path.reduce<YamlConfigNode>(
+      ({ content, at }, key) => (content instanceof Map && content.get(key)) || new YamlConfigNode(key, at, undefined),
+      this,
+    );
+  }
+}
+
+/** Returns the first node that exists, for a setting that has had several spellings. */
+export const firstExistingConfigNode = (first: YamlConfigNode, ...others: readonly YamlConfigNode[]): YamlConfigNode =>
+  [first, ...others].find(({ exists }) => exists) ?? first;
+
+/**
+ * Parses the documents of a YAML, JSON or JSON Lines file. As in the programs that they configure, the last of
+ * duplicate keys wins.
+ * @throws UnreadableFileError
+ */
+export function parseYamlConfigDocuments(source: ImportedTextFile): YamlConfigNode[] {
+  const text = stripJsonComments(source.text);
+  const isJson = isValidJson(text) || text.split("\n").every((line) => line.trim() === "" || isValidJson(line));
+  return isJson ? parseJsonTrees({ ...source, text }) : parseYamlTrees({ ...source, text });
+}
+
+const isValidJson = (json: string): boolean => typeof attempt(() => JSON.parse(json)) === "object";
+
+const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]\n]|[^\s,:{}[\]"]+/g;
+const MAX_DEPTH = 200;
+const TOO_DEEP = "nests too deeply here, or is no text: is a bracket not closed?";
+
+/** Builds trees from valid JSON, which may be tens of megabytes. The YAML parser would take a second per megabyte. */
+function parseJsonTrees({ file, text }: ImportedTextFile): YamlConfigNode[] {
+  const documents: YamlConfigNode[] = [];
+  const stack: (YamlConfigNode[] | Map<string, YamlConfigNode>)[] = [documents];
+  let at: SourceLocation = { file, line: 1 };
+  let key: string | undefined;
+  for (const [token] of text.matchAll(JSON_TOKEN)) {
+    const parent = stack.at(-1)!;
+    if (token === "\n") at = { file, line: at.line + 1 };
+    else if (token === "}" || token === "]") stack.pop();
+    else if (parent instanceof Map && key === undefined) key = JSON.parse(token);
+    else {
+      const content = tokenToContent(token);
+      const tree = new YamlConfigNode(key ?? "", at, content);
+      if (parent instanceof Map) parent.set(tree.key, tree);
+      else parent.push(tree);
+      if (typeof content === "object" && stack.push(content) > MAX_DEPTH) throw new UnparsableFileError(at, TOO_DEEP);
+      key = undefined;
+    }
+  }
+  return documents;
+}
+
+function tokenToContent(token: string): Content {
+  if (token === "{") return new Map();
+  if (token === "[") return [];
+  if (token === "null") return undefined;
+  return token.startsWith('"') ? JSON.parse(token) : token;
+}
+
+const UNLIMITED = Number.POSITIVE_INFINITY;
+
+function parseYamlTrees(source: ImportedTextFile): YamlConfigNode[] {
+  const { file, text } = source;
+  const limitViolation = checkYamlLimits(text, { length: UNLIMITED, aliases: UNLIMITED, tokens: UNLIMITED });
+  if (limitViolation)
+    throw new UnparsableFileError({ file, line: lineAtOffset(text, limitViolation.offset) }, TOO_DEEP);
+  const lines = new LineCounter();
+  const options = { lineCounter: lines, uniqueKeys: false, prettyErrors: false, logLevel: "silent" } as const;
+  const documents = [...parseAllDocuments(text, options)];
+  const locate = (offset: number): SourceLocation => ({ file, line: lines.linePos(offset).line });
+  const [error] = documents.flatMap(({ errors }) => errors);
+  if (error === undefined)
+    return documents.map(({ contents }) => buildTree(contents, locate)).filter((tree) => tree.exists);
+  assertTemplateRendered(source);
+  const repaired = repairYamlWhitespace(text) ?? indentFlowCollections(text);
+  if (repaired !== text) return parseYamlTrees({ file, text: repaired });
+  throw new UnparsableFileError(
+    locate(error.pos[0]),
+    `cannot be read as YAML or JSON: ${describeYamlError(error, text)}`,
+  );
+}
+
+/**
+ * Indents the continuation lines of flow collections beyond their key. The YAML spec requires this, but the Go and
+ * Python parsers do not.
+ */
+function indentFlowCollections(text: string): string {
+  let [depth, min] = [0, 0];
+  return text.replace(/.+/g, (line) => {
+    const isWithin = depth > 0;
+    const key = isWithin ? null : /^([ -]*)[\w"'./][^:]*: +[[{]/.exec(line);
+    if (!isWithin && !key) return line;
+    if (key) [depth, min] = [0, key[1]!.length + 1];
+    for (const bracket of line.replace(/(?<!\\)"(?:[^"\\]|\\.)*"|'[^']*'|(^|\s)#.*/g, "").match(/[[\]{}]/g) ?? [])
+      depth += "[{".includes(bracket) ? 1 : -1;
+    return isWithin ? line.replace(/^ */, (indent) => indent.padEnd(min)) : line;
+  });
+}
+
+/** Describes a YAML error in our own words, because the parser's messages quote the file. */
+function describeYamlError({ code, pos: [offset] }: YAMLError, text: string): string {
+  if (offset >= text.trimEnd().length) return "it ends before a bracket or a quote is closed; is it cut off?";
+  const tab = text.search(/^ *\t+[^\s#]/m);
+  if (tab >= 0) return `line ${lineAtOffset(text, tab)} is indented by a tab and others by spaces; write spaces`;
+  if (code === "MISSING_CHAR") return "a colon, comma, dash, quote or bracket is missing here";
+  if (/INDENT|IMPLICIT_KEY/.test(code))
+    return "this line or the next is not indented as its neighbours, or lacks a colon";
+  return "a sign here has a meaning of its own; put the value in quotes";
+}
+
+/** Converts a YAML node to a tree. An alias shares its anchor's content, so nested aliases use no extra memory. */
+function buildTree(root: unknown, locate: (offset: number) => SourceLocation): YamlConfigNode {
+  const anchors = new Map<string, Content>();
+  const at = (node: unknown): SourceLocation => locate((node as { range?: number[] } | null)?.range?.[0] ?? 0);
+  const toContent = (node: unknown): Content => {
+    if (isAlias(node)) return anchors.get(node.source);
+    let content: Content;
+    if (isScalar(node)) content = node.value === null ? undefined : (node.source ?? String(node.value));
+    else if (isSeq(node)) content = node.items.map((item) => new YamlConfigNode("", at(item), toContent(item)));
+    else if (isMap(node)) {
+      const own = node.items.map(
+        ({ key, value }) => new YamlConfigNode(String(toContent(key)), at(key), toContent(value)),
+      );
+      const merged = own.filter(({ key }) => key === "<<").flatMap((tree) => [tree, ...tree.items].reverse());
+      const all = [...merged.flatMap(({ entries }) => entries), ...own.filter(({ key }) => key !== "<<")];
+      content = new Map(all.map((tree) => [tree.key, tree]));
+    } else return undefined;
+    if (node.anchor) anchors.set(node.anchor, content);
+    return content;
+  };
+  return new YamlConfigNode("", at(root), toContent(root));
+}

@@ -1,0 +1,78 @@
+import { type NumberInterpretation, parseLeadingNumber, percentToFraction } from "./parseNumber.js";
+import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantityParser.js";
+
+const DIGIT_WORDS = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+export const PERCENT_UNIT_PATTERN = /^(?:%|percent|per cent|pct|prozent)$/i;
+
+/** Defines the syntax of a fraction. `bareOne` lists what a bare `1` may mean. */
+const fractionKind = (
+  bareOne: readonly QuantityInterpretation<number>[],
+  bound: "upper" | "lower",
+): QuantitySyntax<number> => ({
+  name: "share",
+  accepted: "0% to 100%, or a ratio from 0 to 1",
+  unitNames: ["percent", "nines"],
+  bound,
+  legacy: { pattern: /^[\d.e+]+$/i, index: -1 },
+  interpret(text) {
+    const nines = /^(\d|[a-z]+) (?:nines?|9s)$/.exec(text.toLowerCase())?.[1];
+    const count = nines === undefined ? 0 : /\d/.test(nines) ? Number(nines) : DIGIT_WORDS.indexOf(nines);
+    if (count > 0) return [{ value: 1 - Number(`1e-${count}`), canonical: text }];
+    const amount = parseLeadingNumber(text);
+    return (amount?.variants ?? [])
+      .flatMap((variant) => interpretFraction(variant, amount!.rest, bareOne))
+      .filter(({ value }) => value <= 1);
+  },
+  diagnose(text) {
+    const amount = parseLeadingNumber(text);
+    const isNumeric = amount && (amount.rest === "" || PERCENT_UNIT_PATTERN.test(amount.rest));
+    return isNumeric ? { message: "is more than the whole (0% to 100%, or a ratio from 0 to 1)" } : undefined;
+  },
+});
+
+const WHOLE: QuantityInterpretation<number> = { value: 1, canonical: "100%" };
+const PERCENT_OR_WHOLE: readonly QuantityInterpretation<number>[] = [{ value: 0.01, canonical: "1%" }, WHOLE];
+
+/**
+ * Parses a fraction in [0, 1]: `99.95%`, the ratio `0.9995`, or `four nines`. A number above 1 is a percentage. A bare
+ * `1` is ambiguous (1% or 100%), but `1.0` is a ratio.
+ */
+export const parseFraction = createQuantityParser<number>(fractionKind(PERCENT_OR_WHOLE, "lower"));
+
+/** Parses a fraction that is an upper limit, such as the time spent degraded: `0.1%` or `< 0.1%`. */
+export const parseUpperLimitFraction = createQuantityParser<number>(fractionKind(PERCENT_OR_WHOLE, "upper"));
+
+/** Parses a ratio in [0, 1], such as a spare's failure rate relative to an active node's. A bare `1` means 100%. */
+export const parseRatio = createQuantityParser<number>(fractionKind([WHOLE], "lower"));
+
+function interpretFraction(
+  { number, digits }: NumberInterpretation,
+  unit: string,
+  bareOne: readonly QuantityInterpretation<number>[],
+): readonly QuantityInterpretation<number>[] {
+  const percent = { value: percentToFraction(digits), canonical: `${digits}%` };
+  if (PERCENT_UNIT_PATTERN.test(unit)) return [percent];
+  if (unit !== "") return [];
+  if (number < 1) return [{ value: number, canonical: digits }];
+  if (number === 1) return digits.includes(".") ? [WHOLE] : bareOne;
+  return [percent];
+}
+
+/** The most decimals of a percentage that are meaningful in a double. */
+const MAX_DECIMALS = 11;
+
+/**
+ * Formats a fraction as a percentage, with three significant digits of its distance from 0 or 1, whichever is nearer:
+ * "1.25%", "99.9994%". It never rounds to 0% or 100%, and shows "less than …" or "more than …" instead.
+ */
+export function formatPercent(fraction: number): string {
+  if (fraction === 0 || fraction === 1) return `${100 * fraction}%`;
+  const distance = Math.min(fraction, 1 - fraction) * 100;
+  const decimals = 2 - Number(distance.toExponential().split("e")[1]);
+  const limit = Number(`1e-${MAX_DECIMALS}`);
+  if (distance < limit) return fraction < 0.5 ? `less than ${limit.toFixed(MAX_DECIMALS)}%` : `more than ${NINES}%`;
+  const text = (fraction * 100).toFixed(Math.min(Math.max(decimals, 0), MAX_DECIMALS));
+  return `${text.includes(".") ? text.replace(/\.?0+$/, "") : text}%`;
+}
+
+const NINES = `99.${"9".repeat(MAX_DECIMALS)}`;

@@ -1,0 +1,125 @@
+import { quoteValue } from "../diagnostics/inputProblem.js";
+import { bytesPerStorageUnit } from "./dataSize.js";
+import { magnitudeWordToFactor, resemblesMagnitudeWord } from "./magnitudeWords.js";
+import { formatUnambiguousNumber, parseLeadingNumber } from "./parseNumber.js";
+import { createQuantityParser, type QuantityInterpretation } from "./quantityParser.js";
+import { listTimeUnitInterpretations, splitRateText, TIME_UNITS } from "./timeUnits.js";
+
+/** Nouns for units of work, which may directly follow a multiplier letter, as in `4kreq/s`. */
+const WORK_NOUN =
+  /^(?:re?qs?|requests?|q|quer(?:y|ies)|ops?|operations?|io|tx|txns?|trans|transactions?|msgs?|messages?|events?|hits?|calls?|jobs?|orders?|packets?|pkts?|rows?|writes?|reads?|users?|tokens?|records?|pages?|views?|visits?|sessions?|images?|frames?|inferences?|payments?|samples?|tok)$/i;
+
+/** Common words that describe what is counted, as in `200 HTTP requests/s`, and are known not to be sizes. */
+const QUALIFIER =
+  /^(?:of|r|x|https?|api|web|sql|db|dns|get|put|post|new|peak|total|output|input|page|login|unit|item|file|email|doc|conn)$/i;
+
+/** Matches abbreviations such as `rps`, `qps`, `rpm` and `iops`. */
+const RATE_ABBREVIATION = /(?<=^|[\d\sk]|[\dkmg ])(?:re?q?|q|t|tx|op|io|o|i)p([smh])$/i;
+
+/** Parses a rate of work (`1200/s`, `50/min`, `4k requests/s`, `2 million/day`) into units of work per second ≥ 0. */
+export const parseThroughput = createQuantityParser<number>({
+  name: "rate of work",
+  accepted: "a number per s, min, h or d",
+  unitNames: TIME_UNITS.names,
+  bound: "upper",
+  legacy: { pattern: /^[\d.]+(?:[eE][+-]?\d+)? *(?:[kMG] +)?[A-Za-z]* *\/ *[a-z]+$/, index: 0 },
+  interpret(text) {
+    const split = splitRateText(expandAbbreviations(text));
+    const amount = parseLeadingNumber(split?.of ?? "", true);
+    if (!split || !amount) return [];
+    return amount.variants.flatMap(({ number, digits }) =>
+      listTimeUnitInterpretations(split.per).flatMap((period) =>
+        listSizes(amount.rest, {
+          text,
+          mayBeBytes: Number.isInteger(number) && period.value === 1 && text.includes("/"),
+        }).map(({ value, canonical, warning }) => ({
+          warning,
+          value: (number * value) / period.value,
+          canonical: `${formatUnambiguousNumber(digits)}${canonical}/${period.canonical}`,
+        })),
+      ),
+    );
+  },
+  diagnose(text) {
+    const size = parseLeadingNumber(splitRateText(expandAbbreviations(text))?.of ?? "", true)
+      ?.rest.split(" ")
+      .find(isUnsupportedSize);
+    if (size !== undefined)
+      return {
+        message: `has the size ${quoteValue(size)}, which is not supported: write k, M, B, T or all the digits`,
+      };
+    const amount = parseLeadingNumber(text, true);
+    if (amount?.variants.length !== 1 || magnitudeWordToFactor(amount.rest) === undefined) return undefined;
+    return { message: `does not say in which time: write ${text}/s, ${text}/min or ${text}/d` };
+  },
+});
+
+const expandAbbreviations = (text: string): string => text.replace(/iops$/i, "/s").replace(RATE_ABBREVIATION, "/$1");
+
+/** Billions and trillions, which alone can also stand for bytes and for transactions or tokens. */
+const LARGE: Readonly<Record<string, QuantityInterpretation<number>>> = {
+  b: { value: 1e9, canonical: " billion" },
+  t: { value: 1e12, canonical: " trillion" },
+};
+
+const ONE: QuantityInterpretation<number> = { value: 1, canonical: "" };
+
+const lookUpSize = (word: string): number | undefined =>
+  word.length === 1 ? (LARGE[word.toLowerCase()]?.value ?? magnitudeWordToFactor(word)) : magnitudeWordToFactor(word);
+
+const isUnsupportedSize = (word: string): boolean =>
+  magnitudeWordToFactor(word) === undefined && !WORK_NOUN.test(word) && resemblesMagnitudeWord(word);
+
+/**
+ * Whether a word clearly names what is counted. Multipliers are not used in the plural after a number, and the known
+ * ones are looked up first.
+ */
+const isCountedNoun = (word: string): boolean =>
+  WORK_NOUN.test(word) || QUALIFIER.test(word) || /^[a-z]{3,}s$/i.test(word);
+
+/**
+ * Lists every factor that the words between the number and its period can mean: `k requests`, `MB`, `hundred thousand`.
+ * A word that could be a multiplier is never silently ignored: it is applied, rejected or named in a warning.
+ * @param mayBeBytes whether the rate is an integer per second, where a lone B or T is probably a unit and not a
+ * multiplier.
+ */
+function listSizes(
+  unit: string,
+  { text, mayBeBytes }: { text: string; mayBeBytes: boolean },
+): readonly QuantityInterpretation<number>[] {
+  if (unit === "" || WORK_NOUN.test(unit)) return [ONE];
+  const large = unit.length === 1 ? LARGE[unit.toLowerCase()] : undefined;
+  if (large && mayBeBytes) return [ONE, large];
+  if (unit === "B") return [large!, ONE];
+  if (large) return [{ ...large, warning: `is read as ${large === LARGE.b ? "billions" : "trillions"}` }];
+  const bytes = /b$|byte|bit/i.test(unit) ? bytesPerStorageUnit(unit) : undefined;
+  if (bytes !== undefined) return [{ value: bytes, canonical: unit }];
+  const words = separateSize(unit.replace(/^([a-z]+)\. ?/i, "$1 ").trim()).split(/ +/);
+  if (words.some(isUnsupportedSize)) return [];
+  const count = words.findIndex((word, i) => lookUpSize(word) === undefined || (i > 0 && word.length === 1));
+  const [sizes, names] = count < 0 ? [words, []] : [words.slice(0, count), words.slice(count)];
+  if (sizes.length === 0 && !/^[a-z]+(?: [a-z]+)*$/i.test(unit)) return [];
+  if (names.some((word) => word.length > 1 && magnitudeWordToFactor(word) !== undefined)) return [];
+  const value = sizes.reduce((product, word) => product * lookUpSize(word)!, 1);
+  // "4kunits" means thousands and "4 kittens" does not, so "4kittens" is ambiguous.
+  const letter = sizes.length === 0 ? /\d([kMG])[a-z]+\b/.exec(text)?.[1] : undefined;
+  if (letter !== undefined) return [ONE, { value: magnitudeWordToFactor(letter)!, canonical: letter }];
+  // In "2Bwidgets" the first letter may also be a multiplier.
+  const unknown =
+    sizes.length === 0 && /\d[KBT][a-z]/.test(text) ? names[0] : names.find((word) => !isCountedNoun(word));
+  const warning =
+    unknown &&
+    `is read with ${quoteValue(unknown)} as the name of what is counted. If it is a size, write k, M, B, T or all the digits`;
+  return [{ value, canonical: sizes.join(" "), warning }];
+}
+
+/** Puts a space between a size and the known name that follows it: "kreq" → "k req". */
+function separateSize(unit: string): string {
+  const [first = ""] = unit.split(" ");
+  const isSize = (word: string) => magnitudeWordToFactor(word) !== undefined || word === "B" || word === "T";
+  const at =
+    WORK_NOUN.test(first) || resemblesMagnitudeWord(first)
+      ? -1
+      : [...first].findIndex((_, i) => i > 0 && isSize(first.slice(0, i)) && WORK_NOUN.test(first.slice(i)));
+  return at < 0 ? unit : `${unit.slice(0, at)} ${unit.slice(at)}`;
+}

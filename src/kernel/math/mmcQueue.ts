@@ -1,0 +1,51 @@
+import { exp } from "./deterministicMath.js";
+
+/**
+ * The Erlang C formula: the probability that an arrival at an M/M/c queue has to wait, C = c·B / (c − a·(1 − B)). B is
+ * the Erlang B blocking probability, from the recursion B(0) = 1, B(k) = a·B(k−1) / (k + a·B(k−1)), which is stable for
+ * any c. `servers` is the integer c ≥ 1; `load` is a = λ/μ ≥ 0 in erlangs. For a ≥ c there is no steady state and the
+ * result is 1. Source of the formula: documentation of the GNU Octave package "queueing", erlangc and erlangb.
+ */
+export function erlangC(servers: number, load: number): number {
+  if (load >= servers) return 1;
+  let blocked = 1;
+  for (let k = 1; k <= servers; k++) blocked = (load * blocked) / (k + load * blocked);
+  return (servers * blocked) / (servers - load * (1 - blocked));
+}
+
+/** The distribution of a request's time from arrival to response, in seconds. */
+export interface SojournTimeDistribution {
+  readonly mean: number;
+  /** Returns the probability that a request takes longer than t. */
+  tail(t: number): number;
+  /** Returns the integral of the tail from t ≥ 0 to infinity. */
+  tailIntegral(t: number): number;
+}
+
+/**
+ * Rates whose relative difference is smaller than this are moved apart, so that dividing by their difference is safe.
+ */
+const MIN_RATE_GAP = 1e-6;
+
+/**
+ * Returns the steady-state sojourn time in an M/M/c queue: an Exp(μ) service time, preceded with probability C by a
+ * wait. The wait is Exp(cμ − λ), because an arrival that finds all servers busy sees a geometric number ahead of it.
+ * The sum has the tail e^(−μt) + C·μ·(e^(−μt) − e^(−rt)) / (r − μ), with r = cμ − λ. `arrivals` (λ) and `service` (μ,
+ * of one server) are per second; requires λ < cμ.
+ */
+export function mmcSojournTime(servers: number, service: number, arrivals: number): SojournTimeDistribution {
+  const wait = erlangC(servers, arrivals / service);
+  const gap = servers * service - arrivals;
+  const drain = Math.abs(gap / service - 1) < MIN_RATE_GAP ? service * (1 + MIN_RATE_GAP) : gap;
+  const factor = (wait * service) / (drain - service);
+  const tail = (t: number): number => {
+    if (t <= 0) return 1;
+    const served = exp(-service * t);
+    return factor === 0 ? served : served + factor * (served - exp(-drain * t));
+  };
+  const tailIntegral = (t: number): number => {
+    const served = exp(-service * t) / service;
+    return factor === 0 ? served : served + factor * (served - exp(-drain * t) / drain);
+  };
+  return { mean: 1 / service + (wait === 0 ? 0 : wait / gap), tail, tailIntegral };
+}

@@ -1,0 +1,327 @@
+import { listDataLossKindIndices } from "../cluster/disruption/dataLossCauses.js";
+import { DISRUPTION_CLASSES, disruptionClassIndex } from "../cluster/disruption/disruptionClass.js";
+import { HOUR, YEAR } from "../input/units/time.js";
+import { memoize } from "../kernel/memoize.js";
+import { compensatedSum } from "../kernel/statistics/compensatedSum.js";
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
+import type { DurationHistogram } from "../kernel/statistics/durations/durationHistogram.js";
+import { effectiveEventCount } from "../kernel/statistics/effectiveSampleSize.js";
+import {
+  complementEstimate,
+  type DurationQuantiles,
+  type Estimate,
+  scaleEstimate,
+  UNKNOWN_ESTIMATE,
+} from "../kernel/statistics/estimateArithmetic.js";
+import { inferEventStatsFromTotals } from "../kernel/statistics/eventStatsFromTotals.js";
+import {
+  compoundPoissonInterval,
+  downtimeConfidenceInterval,
+  estimateEventRate,
+} from "../kernel/statistics/means/compoundPoissonInterval.js";
+import { meanConfidenceInterval } from "../kernel/statistics/means/meanInterval.js";
+import { ratioEstimatorInterval } from "../kernel/statistics/means/ratioEstimator.js";
+import { clopperPearsonInterval } from "../kernel/statistics/proportions/clopperPearson.js";
+import { timeFractionConfidenceInterval } from "../kernel/statistics/proportions/timeFractionInterval.js";
+import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../kernel/stochasticModel.js";
+import type { RtoViolations } from "../objectives/rtoResult.js";
+import { incidentFreeYearProbability } from "../objectives/verdict.js";
+import { ReplicationResultColumn, UNOBSERVED_OUTAGE_SECONDS } from "../solvers/simulation/observers/measurementSpec.js";
+import { buildDurationQuantiles } from "./durationStatistics.js";
+import { measureNonDerivedMetrics } from "./metricRegistry.js";
+import {
+  estimateMissionDowntime,
+  estimateMissionEventCount,
+  estimateMissionEventProbability,
+  extrapolateProbabilityToMission,
+  extrapolateTotalToMission,
+} from "./missionTimeEstimates.js";
+import { type ModelMetrics, parseDowntimeCause } from "./modelMetrics.js";
+import {
+  estimateSampleRtoCompliance,
+  getDataLossCounts,
+  getServiceOutageStats,
+  getSystemOutageStats,
+  getUnplannedDowntimeSeconds,
+  getUnservedDemandSeconds,
+  type MonteCarloSample,
+  type MonteCarloSampleTable,
+  sumRewardSeconds,
+} from "./monteCarloSample.js";
+import { estimateLongOutageSurcharge, estimateYearlySlaCredits } from "./outageCosts.js";
+import { getRtoRelevantIncidentRate } from "./rtoCompliance.js";
+import {
+  type CountedIncidentKind,
+  getTotalAndRequiredServices,
+  measureInitialStateRewards,
+  type SolverResultReader,
+} from "./solverResultReader.js";
+import { estimateWorkloadMetrics } from "./workloadMetrics.js";
+
+/**
+ * Computes a model's metrics from plain Monte Carlo replications, with confidence intervals at the given level.
+ * `mission` defaults to the length of a replication.
+ */
+export function computeMonteCarloMetrics(
+  model: Model,
+  sample: MonteCarloSample,
+  mttf: Estimate | null,
+  level: number,
+  mission = sample.observation.horizon,
+): ModelMetrics {
+  const { horizon, charges, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  const services = model.services.count;
+  const metrics = measureNonDerivedMetrics(createMonteCarloSource(model, sample, mttf, level, mission));
+  return {
+    ...metrics,
+    method: "crude",
+    replications: sample.replications,
+    simulatedYears: (sample.replications * horizon) / YEAR,
+    cut: sample.isTruncated,
+    effectiveSampleSize: effectiveEventCount(getSystemOutageStats(sample)),
+    violations: {
+      ...estimateViolations(sample, services, level, ALL_CLASS_COLUMNS),
+      byClass: DISRUPTION_CLASSES.map((_, index) =>
+        estimateViolations(sample, services, level, columnsForClass(index)),
+      ),
+    },
+    incidents: (index) =>
+      getRtoRelevantIncidentRate(disruptionClassIndex(index), (kind) =>
+        scaleEstimate(countPerYear(sample, ReplicationResultColumn.INCIDENTS_BY_KIND + kind, level), 1 / services),
+      ),
+    dataLosses: (cause, index) =>
+      countPerYear(sample, getDataLossCounts(sample, listDataLossKindIndices(cause, index)), level),
+    work: estimateWorkloadMetrics(sample, level),
+    dearer: estimateLongOutageSurcharge(sample, services, level),
+    credits: estimateYearlySlaCredits(sample, services, level),
+    yearlyCost: charges ? sample.durations.yearlyCost : null,
+    yearly: sample.durations.yearly,
+    notes: [...noteIfPrecisionNotReached(sample), ...unseenNote(metrics.unavailability, unseenOutage)],
+    warnings: warmupWarning(sample),
+  };
+}
+
+/** The columns that count each event in the mission. `MISSION_FLAG_COLUMNS` say whether it occurred at all. */
+const MISSION_COUNT_COLUMNS = {
+  outages: ReplicationResultColumn.MISSION_OUTAGES,
+  siteFailovers: ReplicationResultColumn.MISSION_SITE_FAILOVERS,
+} as const;
+const MISSION_FLAG_COLUMNS = {
+  outages: ReplicationResultColumn.MISSION_FAILED,
+  siteFailovers: ReplicationResultColumn.MISSION_SITE_FAILED_OVER,
+  dataLosses: ReplicationResultColumn.MISSION_DATA_LOST,
+} as const;
+
+function createMonteCarloSource(
+  model: Model,
+  sample: MonteCarloSample,
+  mttf: Estimate | null,
+  level: number,
+  mission: number,
+): SolverResultReader {
+  const { horizon, unseenOutage = UNOBSERVED_OUTAGE_SECONDS, unseenHitsOneService = false } = sample.observation;
+  const { durations, rewardNames } = sample;
+  const services = model.services.count;
+  const rest = mission - horizon;
+  const initial = measureInitialStateRewards(model);
+  const secondsIn = (name: string) => sumRewardSeconds(sample, name);
+  const fraction = (totals: Float64Array, events = inferEventStatsFromTotals(totals, horizon), unseen = unseenOutage) =>
+    downtimeConfidenceInterval(totals, horizon, events, level, unseen, 1);
+  const rewardFraction = memoize((name: string) => {
+    if (name === "down") return fraction(secondsIn(name), getSystemOutageStats(sample));
+    // Averaged over all services: each one that is down adds its share.
+    if (name === "serviceDown")
+      return fraction(
+        secondsIn(name),
+        getServiceOutageStats(sample),
+        unseenHitsOneService ? unseenOutage / services : unseenOutage,
+      );
+    return fraction(secondsIn(name));
+  });
+  const perYear = (totals: Float64Array) =>
+    scaleEstimate(timeFractionConfidenceInterval(totals, horizon, level, unseenOutage), YEAR);
+  const frequency = memoize((event: CountedIncidentKind): Estimate => {
+    if (event === "serviceOutages")
+      return scaleEstimate(countPerYear(sample, ReplicationResultColumn.SERVICE_OUTAGES, level), 1 / services);
+    if (event === "dataLosses") return countPerYear(sample, getDataLossCounts(sample, STORAGE_DATA_LOSS_KINDS), level);
+    return countPerYear(
+      sample,
+      event === "splits" ? ReplicationResultColumn.SPLIT_BRAINS : ReplicationResultColumn.OUTAGES,
+      level,
+    );
+  });
+  const siteFailovers = () => countPerYear(sample, ReplicationResultColumn.SITE_FAILOVERS, level);
+  const yearlyRate = (event: "outages" | "siteFailovers" | "dataLosses") =>
+    event === "siteFailovers" ? siteFailovers() : frequency(event);
+  return {
+    services: getTotalAndRequiredServices(model),
+    mission,
+    has: (name) => rewardNames.includes(name),
+    share: (...names) =>
+      names.length === 1 ? rewardFraction(names[0]!) : fraction(sumRewardSeconds(sample, ...names)),
+    served: () => complementEstimate(fraction(getUnservedDemandSeconds(sample))),
+    planned: () => (model.plans ? perYear(secondsIn("phase:planned")) : UNKNOWN_ESTIMATE),
+    unplanned: () =>
+      scaleEstimate(model.plans ? fraction(getUnplannedDowntimeSeconds(sample)) : rewardFraction("down"), YEAR),
+    secondsPerYear(name) {
+      const totals = secondsIn(name);
+      const events = inferEventStatsFromTotals(totals, services * horizon);
+      return scaleEstimate(compoundPoissonInterval(totals, horizon, events, level, unseenOutage, services), YEAR);
+    },
+    causes: (partition) => estimateDowntimeByCause(sample, partition, perYear),
+    rewards: model.levels,
+    mean(name) {
+      const [values, whole] = [secondsIn(name), initial[model.levels.indexOf(name)]!];
+      if (whole === 0) return timeFractionConfidenceInterval(values, horizon, level);
+      const missing = values.map((x) => Math.max(0, horizon - x / whole));
+      return complementEstimate(scaleEstimate(timeFractionConfidenceInterval(missing, horizon, level), whole), whole);
+    },
+    frequency,
+    siteFailovers,
+    meanTimeToFirst: (event) => (event === "outages" ? mttf : estimateTimeToDataLoss(sample, frequency(event))),
+    downtimeInMission: () =>
+      extrapolateTotalToMission(estimateMissionDowntime(sample, level), rewardFraction("down"), rest),
+    countInMission: (event) =>
+      extrapolateTotalToMission(
+        estimateMissionEventCount(sample, MISSION_COUNT_COLUMNS[event], level),
+        yearlyRate(event),
+        rest / YEAR,
+      ),
+    probabilityInMission: (event) =>
+      extrapolateProbabilityToMission(
+        estimateMissionEventProbability(sample, MISSION_FLAG_COLUMNS[event], level),
+        yearlyRate(event),
+        rest / YEAR,
+      ),
+    durations: (kind) => estimateDurationQuantiles(sample, durations[kind], DURATION_SUM_COUNT_COLUMNS[kind], level),
+    outageQuantile: (share) => (durations.outage.count > 0 ? durations.outage.quantileInterval(share, level) : null),
+  };
+}
+
+function countPerYear(sample: MonteCarloSample, column: number | Float64Array, level: number): Estimate {
+  const counts = typeof column === "number" ? sample.column(column) : column;
+  return scaleEstimate(estimateEventRate(counts, sample.observation.horizon, level), YEAR);
+}
+
+/** The kinds of data loss in which the storage loses its data. */
+export const STORAGE_DATA_LOSS_KINDS = [
+  ...listDataLossKindIndices("storage"),
+  ...listDataLossKindIndices("everything"),
+];
+
+/** Estimates the yearly downtime of each cause in one breakdown, omitting causes that have none. */
+export function estimateDowntimeByCause(
+  sample: MonteCarloSampleTable,
+  partition: string,
+  perYear: (totals: Float64Array) => Estimate,
+): Record<string, Estimate> {
+  const totals = new Map<string, Float64Array>();
+  for (const [i, reward] of sample.rewardNames.entries()) {
+    const cause = parseDowntimeCause(reward);
+    if (cause?.partition !== partition) continue;
+    const own = sample.column(ReplicationResultColumn.REWARDS + i);
+    // Origins with the same name are reported as one.
+    totals.set(cause.name, totals.get(cause.name)?.map((x, r) => x + own[r]!) ?? own);
+  }
+  const causes: Record<string, Estimate> = {};
+  for (const [name, sums] of totals) if (compensatedSum(sums) > 0) causes[name] = perYear(sums);
+  return causes;
+}
+
+/**
+ * Estimates the mean time in seconds from new or restored storage to its next data loss: the time with intact data
+ * divided by the number of losses.
+ */
+export function estimateTimeToDataLoss(sample: MonteCarloSampleTable, { mean, low, high, level }: Estimate): Estimate {
+  const { horizon } = sample.observation;
+  const lostSeconds = compensatedSum(sumRewardSeconds(sample, "dataLost"));
+  const intact = 1 - lostSeconds / (horizon * sample.replications);
+  const between = (perYear: number) => (intact * YEAR) / perYear;
+  return { mean: mean === null ? null : between(mean), low: between(high), high: between(low), level };
+}
+
+/** The columns with the sum and the count of each kind of duration. */
+export const DURATION_SUM_COUNT_COLUMNS = {
+  detection: [ReplicationResultColumn.DETECTION_SECONDS, ReplicationResultColumn.DETECTIONS],
+  recovery: [ReplicationResultColumn.RECOVERY_SECONDS, ReplicationResultColumn.RECOVERIES],
+  outage: [ReplicationResultColumn.SERVICE_SECONDS, ReplicationResultColumn.SERVICE_OUTAGES],
+} as const;
+
+/**
+ * Returns the quantiles of durations, and their mean from the columns with their sum and count. Returns null if there
+ * are none.
+ */
+export function estimateDurationQuantiles(
+  sample: MonteCarloSampleTable,
+  durations: Pick<DurationHistogram, "count" | "max" | "quantileInterval">,
+  [sum, count]: readonly [sum: number, count: number],
+  level: number,
+): DurationQuantiles | null {
+  if (durations.count === 0) return null;
+  const mean = ratioEstimatorInterval(sample.column(sum), sample.column(count), level);
+  return buildDurationQuantiles(durations, mean, (q) => durations.quantileInterval(q, level));
+}
+
+/** The columns for RTO violations over all disruption classes. */
+const ALL_CLASS_COLUMNS: Readonly<Record<"outages" | "violations" | "yearsViolated", number>> & {
+  readonly classes: readonly number[];
+} = {
+  outages: ReplicationResultColumn.SERVICE_OUTAGES,
+  violations: ReplicationResultColumn.VIOLATIONS,
+  yearsViolated: ReplicationResultColumn.YEARS_VIOLATED,
+  classes: [...DISRUPTION_CLASSES.keys()],
+};
+
+/** Returns the columns for RTO violations of one disruption class. */
+const columnsForClass = (index: number): typeof ALL_CLASS_COLUMNS => ({
+  outages: ReplicationResultColumn.OUTAGES_BY_CLASS + index,
+  violations: ReplicationResultColumn.VIOLATIONS_BY_CLASS + index,
+  yearsViolated: ReplicationResultColumn.YEARS_VIOLATED_BY_CLASS + index,
+  classes: [index],
+});
+
+/** Estimates a service's RTO violations. Years are service-years that lie wholly within the observation period. */
+function estimateViolations(
+  sample: MonteCarloSample,
+  services: number,
+  level: number,
+  column: typeof ALL_CLASS_COLUMNS,
+): RtoViolations {
+  const perYear = scaleEstimate(countPerYear(sample, column.violations, level), 1 / services);
+  const outages = compensatedSum(sample.column(column.outages));
+  const late = compensatedSum(sample.column(column.violations));
+  const years = sample.replications * services * Math.floor(sample.observation.horizon / YEAR);
+  const violated = compensatedSum(sample.column(column.yearsViolated));
+  return {
+    perYear,
+    yearWithout:
+      years > 0 ? clopperPearsonInterval(years - violated, years, level) : incidentFreeYearProbability(perYear),
+    withinShare: outages > 0 ? clopperPearsonInterval(outages - late, outages, level) : null,
+    kept: estimateSampleRtoCompliance(sample, column.classes, level),
+  };
+}
+
+/** Returns a note if the requested precision was not reached. */
+export function noteIfPrecisionNotReached(sample: MonteCarloSampleTable): string[] {
+  if (!sample.isTruncated) return [];
+  return [`the precision asked was not reached; ${sample.events} events were simulated (allow more, or ask for less)`];
+}
+
+function unseenNote(unavailability: ConfidenceInterval, unseenOutage: number): string[] {
+  if (unavailability.mean !== null) return [];
+  return [
+    `no outage was seen: downtime is bounded as the highest plausible rate of outages times ${unseenOutage / HOUR} h, the longest mean repair (model-based)`,
+  ];
+}
+
+/**
+ * Warns if the two halves of the observation period differ significantly, which means that the warm-up was too short.
+ */
+function warmupWarning(sample: MonteCarloSample): ModelMetrics["warnings"] {
+  const down = sample.column(ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX);
+  const first = sample.column(ReplicationResultColumn.FIRST_HALF_DOWN);
+  const excess = first.map((x, r) => x - down[r]! / 2);
+  const { low, high } = meanConfidenceInterval(excess, 0.999);
+  if (!(low > 0 || high < 0)) return [];
+  return [{ code: "warmup", text: "the first half of the long run differs from the second: raise `warmup`" }];
+}

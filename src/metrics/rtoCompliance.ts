@@ -1,0 +1,47 @@
+import {
+  INCIDENT_IMPACT_BUCKET_COUNT,
+  IncidentImpact,
+  impactAndDisruptionIndex,
+} from "../cluster/disruption/incidentImpact.js";
+import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
+
+/** The share of incidents of one impact after which the service was back within the RTO. */
+export interface OnTimeRecoveryShare {
+  readonly share: Estimate;
+  /** The observed share. `share.mean` is null when all incidents or none were on time; this never is. */
+  readonly observed: number;
+}
+
+/**
+ * Estimates RTO compliance from the incidents that test the RTO: outages or, where there are none, lost members of a service
+ * that goes on without them. Incidents of another impact never raise the result. They lower it when they exceed the RTO
+ * significantly more often, as a write stall without a timeout does.
+ * @param classes numbers of the disruption classes to pool.
+ * @param estimateShare returns the share for the given incident kinds, or null if there was no such incident.
+ * @returns null if no incident tested the RTO.
+ */
+export function estimateRtoCompliance(
+  classes: readonly number[],
+  estimateShare: (incidentKinds: readonly number[]) => OnTimeRecoveryShare | null,
+): Estimate | null {
+  const byImpact = Array.from({ length: INCIDENT_IMPACT_BUCKET_COUNT }, (_, impact) =>
+    estimateShare(classes.map((index) => impactAndDisruptionIndex(impact, index))),
+  );
+  let worst = byImpact[IncidentImpact.OUTAGE] ?? byImpact[IncidentImpact.MEMBER_LOST] ?? null;
+  for (const other of byImpact) {
+    if (other && other.observed < 1 && (worst === null || other.share.high < worst.observed)) worst = other;
+  }
+  return worst?.share ?? null;
+}
+
+/**
+ * Returns the rate of the incidents that test an objective in one disruption class: that of outages or, where there are none,
+ * that of lost members.
+ */
+export function getRtoRelevantIncidentRate(
+  disruptionClass: number,
+  rate: (incidentKind: number) => Estimate,
+): Estimate {
+  const outages = rate(impactAndDisruptionIndex(IncidentImpact.OUTAGE, disruptionClass));
+  return outages.mean ? outages : rate(impactAndDisruptionIndex(IncidentImpact.MEMBER_LOST, disruptionClass));
+}

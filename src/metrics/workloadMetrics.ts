@@ -1,0 +1,38 @@
+import { type Estimate, UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
+import { ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
+import type { WorkloadTracker } from "../solvers/simulation/observers/workloadTracker.js";
+import type { ModelMetrics } from "./modelMetrics.js";
+import type { MonteCarloSampleTable } from "./monteCarloSample.js";
+
+/** Computes the metrics of the work accounts from plain Monte Carlo replications. */
+export function estimateWorkloadMetrics(
+  sample: Pick<MonteCarloSampleTable, "observation" | "rewardNames" | "column">,
+  level: number,
+): Record<string, Estimate> {
+  const { accounts = [], horizon } = sample.observation;
+  const values: Record<string, Estimate> = {};
+  let at = ReplicationResultColumn.REWARDS + sample.rewardNames.length;
+  for (const { width, metrics } of accounts) {
+    const first = at;
+    const sums = { horizon, level, column: (index: number) => sample.column(first + index) };
+    for (const [name, metric] of Object.entries(metrics))
+      values[name] = typeof metric === "function" ? metric(sums) : metric;
+    at += width;
+  }
+  return values;
+}
+
+/**
+ * Returns the workload metrics without a simulation: unknown, except for constants and those that follow from a solved
+ * chain.
+ */
+export function solveWorkloadMetrics(
+  accounts: readonly WorkloadTracker[],
+  { solved }: Pick<ModelMetrics, "solved">,
+): Record<string, Estimate> {
+  const entries = accounts.flatMap(({ metrics }) => Object.entries(metrics));
+  const values = Object.fromEntries(
+    entries.map(([name, metric]) => [name, typeof metric === "function" ? UNKNOWN_ESTIMATE : metric]),
+  );
+  return Object.assign(values, ...accounts.map((account) => solved && account.fromSteadyState?.(solved)));
+}

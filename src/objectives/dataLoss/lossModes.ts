@@ -1,0 +1,228 @@
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
+import type { DataLossCause, DataLossCounterCause } from "../../cluster/disruption/dataLossCauses.js";
+import type { DisruptionClass } from "../../cluster/disruption/disruptionClass.js";
+import {
+  DISRUPTION_CLASS_BY_DOMAIN_KIND,
+  domainHoldsAllData,
+  isDomainWithin,
+} from "../../cluster/failureDomains/sitesSpec.js";
+import {
+  findCleanRestoreSource,
+  findRestoreSourceAfterLoss,
+  maxBackupAge,
+  type RestoreSource,
+} from "../../cluster/repair/backupSection.js";
+import { replicaLagAfterStandbyOutage } from "../../cluster/replication/replicaLag.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { memoize } from "../../kernel/memoize.js";
+import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
+import { addDependentEstimates, exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { MeasuredCandidate, PricedDesign } from "../objectiveDefinition.js";
+import type { DataLossByCause } from "../resultTypes.js";
+import { formatCopyOlderThanRpo, SCHEDULED_COPIES } from "./backupsOlderThanRpo.js";
+import {
+  backupRecoveryPointAge,
+  INFINITE_RECOVERY_POINT_AGE,
+  type RecoveryPointAge,
+  replicaLagRecoveryPointAge,
+  splitReplicaLagAtMax,
+} from "./recoveryPointAge.js";
+
+/** One way in which incidents lose data, with its rate and the age of the surviving copy. */
+export interface DataLossMode {
+  readonly cause: DataLossCause;
+  readonly from: DataLossByCause["from"];
+  readonly perYear: ConfidenceInterval;
+  readonly age: RecoveryPointAge;
+  /** True if an operator chose to accept the loss. */
+  readonly isManual?: boolean;
+}
+
+/**
+ * Returns the kind of the newest copy that survives a disruption. A crashed process leaves its disk intact. A server
+ * that is repaired in place has only the backup that the scenario specifies, if any.
+ */
+export function findRecoveryPointKind(
+  { backup }: ClusterSpec,
+  recoveryPoint: ClusterDesign["recoveryPoint"],
+  of?: DisruptionClass,
+): ClusterDesign["recoveryPoint"] {
+  if (recoveryPoint !== "none") return recoveryPoint;
+  return of === "application" ? "replicas" : backup.isKept ? "backup" : "none";
+}
+
+/**
+ * Explains the lack of a standby copy. A repaired server comes back empty, so without a backup the service cannot be
+ * recovered. With a backup it can, but only a design that rebuilds from backup models the time that takes. Undefined if
+ * something takes over.
+ */
+export function explainNoStandbyReplica({ design, scenario: { spec, state } }: PricedDesign): MissingCopy | undefined {
+  if (design.recoveryPoint !== "none" || state === "stateless") return undefined;
+  return findRecoveryPointKind(spec, "none") === "backup"
+    ? {
+        hasBackup: true,
+        text: "it is repaired and goes on: how often its disk is lost, and how long the restore then takes, is not counted",
+      }
+    : { hasBackup: false, text: "the data has no copy to recover from when the server's hardware is lost" };
+}
+
+interface MissingCopy {
+  /** Whether there is a backup. */
+  readonly hasBackup: boolean;
+  readonly text: string;
+}
+
+/**
+ * Lists the backups, logs and snapshots that a candidate restores from after disruptions of a class, or of any class.
+ */
+export function listRestoreSources(
+  { scenario: { spec, state }, design }: PricedDesign,
+  of?: DisruptionClass,
+): RestoreSource[] {
+  if (state === "stateless") return [];
+  const losses = listDataLossModes(
+    spec,
+    findRecoveryPointKind(spec, design.recoveryPoint, of),
+    () => exactEstimate(0),
+    of,
+  );
+  return losses.flatMap(({ cause }) => {
+    if (cause === "corruption") return [findCleanRestoreSource(spec.backup)];
+    return cause === "storage" || cause === "everything" ? [findRestoreSourceAfterLoss(spec.backup)] : [];
+  });
+}
+
+/** Describes what disruptions of a class, or of any class, lose; empty if nothing. */
+export function describeDataLossSources(evidence: MeasuredCandidate, of?: DisruptionClass): string[] {
+  const restored = listRestoreSources(evidence, of).map((copy) =>
+    formatCopyOlderThanRpo({ name: SCHEDULED_COPIES[copy.from]!, maxAge: maxBackupAge(copy) }),
+  );
+  const own = of === "corruption" ? null : describeInherentLoss(evidence);
+  return [...new Set(restored), ...(own ? [own] : [])];
+}
+
+/** Describes what a job or replica inherently loses when the active node fails; null if nothing. */
+function describeInherentLoss({
+  scenario: { spec, state },
+  design: { recoveryPoint },
+  lossRates,
+}: MeasuredCandidate): string | null {
+  if (state === "stateless") return null;
+  if (recoveryPoint === "checkpoint")
+    return `an interruption undoes up to ${formatDuration(lossRates.lostWork!.longest)} of work`;
+  if (spec.replication?.stale === "promoted")
+    return "what is written while the standby is away is lost if it takes over then";
+  if (recoveryPoint !== "copy" || !spec.replication?.lag) return null;
+  return `the copy lags ${formatDuration(spec.replication.lag.mean)} behind on average`;
+}
+
+/**
+ * Bounds the annual rate at which a single server loses its disk by its rate of hardware repairs. The actual rate is
+ * unknown.
+ */
+export function boundDiskLossRate({ classes }: ClusterSpec): ConfidenceInterval {
+  const repaired = classes.flatMap(({ modes }) =>
+    modes.filter(({ needsCrew, disruption = "node" }) => needsCrew && disruption === "node"),
+  );
+  const max = repaired.reduce((sum, { life, parts }) => sum + (parts.count * YEAR) / life.mean, 0);
+  return { mean: max > 0 ? null : 0, low: 0, high: max, level: 1 };
+}
+
+/**
+ * Lists the ways in which a design with a copy loses data, each with its rate. Given a disruption class, it lists only
+ * those that the class can cause.
+ * @param lostWork for a job, how much work an interruption undoes.
+ */
+export function listDataLossModes(
+  spec: ClusterSpec,
+  recoveryPoint: ClusterDesign["recoveryPoint"],
+  perYear: (cause: DataLossCounterCause) => ConfidenceInterval,
+  of?: DisruptionClass,
+  lostWork?: RecoveryPointAge,
+): DataLossMode[] {
+  const isIncluded = (disruption: DisruptionClass) => of === undefined || of === disruption;
+  const destroyed = listDestructiveDomains(spec, isIncluded);
+  const hasSingleCopy =
+    (recoveryPoint === "backup" && of !== "corruption") || (spec.storage !== undefined && isIncluded("node"));
+  const modes: DataLossMode[] = [];
+  const add = (cause: DataLossCause, from: DataLossMode["from"], age: RecoveryPointAge) =>
+    modes.push({ cause, from, perYear: perYear(cause), age });
+  const addScheduled = (cause: DataLossCause, copy: RestoreSource) =>
+    add(cause, copy.from, backupRecoveryPointAge(copy));
+  if (lostWork && recoveryPoint === "checkpoint") add("interruption", "checkpoint", lostWork);
+  if (recoveryPoint === "copy" && of !== "corruption") modes.push(...listReplicaPromotionLosses(spec, perYear));
+  if (losesUnreplicatedWrites(spec) && of !== "corruption")
+    add("alone", "copy", replicaLagRecoveryPointAge(unreplicatedWriteAge(spec)));
+  if (hasSingleCopy || destroyed.some((withBackup) => !withBackup))
+    addScheduled("storage", findRestoreSourceAfterLoss(spec.backup));
+  if (spec.corruption && isIncluded("corruption")) addScheduled("corruption", findCleanRestoreSource(spec.backup));
+  if (destroyed.includes(true)) add("everything", "nothing", INFINITE_RECOVERY_POINT_AGE);
+  return modes;
+}
+
+/**
+ * Lists the losses from promoting a lagging replica. One that lags more than `maxLag` is not promoted automatically. An
+ * operator promotes those, and also replicas whose failover failed for another reason.
+ */
+export function listReplicaPromotionLosses(
+  { replication, takeover: { coverage } }: Pick<ClusterSpec, "replication" | "takeover">,
+  perYear: (cause: DataLossCounterCause) => ConfidenceInterval,
+): DataLossMode[] {
+  if (!replication?.lag) return [];
+  const { lag, maxLag, promotable } = replication;
+  const loss = (perYear: ConfidenceInterval, age: RecoveryPointAge): DataLossMode => ({
+    cause: "takeover",
+    from: "copy",
+    perYear,
+    age,
+  });
+  if (maxLag === undefined) return [loss(perYear("takeover"), replicaLagRecoveryPointAge(lag))];
+  const older = promotable === 1 ? 0 : (1 - promotable) / (1 - coverage * promotable);
+  const [automatic, manual] = [perYear("takeover"), perYear("promotion")];
+  const [newer, old] =
+    promotable % 1 === 0
+      ? [replicaLagRecoveryPointAge(lag), replicaLagRecoveryPointAge(lag)]
+      : splitReplicaLagAtMax(lag, maxLag);
+  return [
+    ...(promotable > 0 ? [loss(addDependentEstimates(automatic, scaleIncidentRate(manual, 1 - older)), newer)] : []),
+    ...(older > 0 ? [{ ...loss(scaleIncidentRate(manual, older), old), isManual: true }] : []),
+  ];
+}
+
+/**
+ * Whether writes made while the standby was down can be lost: by promoting the stale standby, or with the primary's
+ * failure domain.
+ */
+const losesUnreplicatedWrites = ({ replication, sites = [] }: ClusterSpec): boolean =>
+  replication?.stale === "promoted" || (replication?.stale === "waits" && sites.some(({ fails }) => fails?.destroys));
+
+/**
+ * Returns the distribution of the time that a primary has been writing without its standby when it fails too, over all
+ * causes of node loss.
+ */
+export const unreplicatedWriteAge: (spec: ClusterSpec) => Distribution = memoize(computeUnreplicatedAge, new WeakMap());
+
+function computeUnreplicatedAge({ classes, sites = [], replication }: ClusterSpec): Distribution {
+  const modes = classes.flatMap((kind) => kind.modes);
+  const domains = sites.flatMap(({ fails }) => fails ?? []);
+  return replicaLagAfterStandbyOutage([...modes, ...domains], replication?.stall?.mean);
+}
+
+/**
+ * For each failure domain of the included classes whose destruction loses all the data, returns whether it loses the
+ * backup too.
+ */
+function listDestructiveDomains(spec: ClusterSpec, isIncluded: (disruption: DisruptionClass) => boolean): boolean[] {
+  const { sites = [], nodes, backup } = spec;
+  return sites.flatMap(({ kind, fails }, domain) =>
+    fails?.destroys && isIncluded(DISRUPTION_CLASS_BY_DOMAIN_KIND[kind]) && domainHoldsAllData(spec, nodes, domain)
+      ? [isDomainWithin(sites, backup.domain, domain)]
+      : [],
+  );
+}
+/** Scales an incident rate by a fraction. A fraction of 0 gives exactly 0, however uncertain the rate. */
+export const scaleIncidentRate = (estimate: ConfidenceInterval, share: number): ConfidenceInterval =>
+  share === 0 ? exactEstimate(0) : scaleEstimate(estimate, share);

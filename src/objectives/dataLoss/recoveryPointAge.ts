@@ -1,0 +1,76 @@
+import { maxBackupAge, type RestoreSource } from "../../cluster/repair/backupSection.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { exp, expm1, log1p } from "../../kernel/math/deterministicMath.js";
+import { partialExpectation } from "../../kernel/math/distributionExpectations.js";
+import { memoize } from "../../kernel/memoize.js";
+
+/** The distribution of the data lost in one incident, as the age in seconds of the newest surviving copy. */
+export interface RecoveryPointAge {
+  readonly mean: number;
+  /** +Infinity if no copy survives. */
+  readonly longest: number;
+  /** Returns the probability that more than `seconds` is lost. */
+  survival(seconds: number): number;
+  /** Returns the `q`-quantile of the loss. */
+  quantile(q: number): number;
+}
+
+/**
+ * Returns the age of a periodic copy. At a random moment, the age of the newest complete one is uniformly distributed.
+ */
+export function backupRecoveryPointAge(copy: RestoreSource): RecoveryPointAge {
+  const { every, takes } = copy;
+  const longest = maxBackupAge(copy);
+  const quantile = (q: number) => takes + q * (longest - takes);
+  return { mean: quantile(0.5), longest, quantile, survival: (s) => Math.min(1, Math.max(0, (longest - s) / every)) };
+}
+
+/** The cumulative hazard at which an unbounded distribution is truncated; it is exceeded with probability 10⁻¹⁵. */
+const MAX_HAZARD = 34.5;
+
+/**
+ * Returns the age of a replica with the given lag distribution. Memoized, because quantiles of a mixture need a search
+ * and a plan requests the same ones many times.
+ */
+export const replicaLagRecoveryPointAge: (lag: Distribution) => RecoveryPointAge = memoize(ageFromLag, new WeakMap());
+
+function ageFromLag(lag: Distribution): RecoveryPointAge {
+  return {
+    mean: lag.mean,
+    longest: lag.inverseHazard(MAX_HAZARD),
+    quantile: memoize((q: number) => lag.inverseHazard(-log1p(-q))),
+    survival: (seconds) => (lag.variance === 0 && lag.mean <= seconds ? 0 : exp(-lag.cumulativeHazard(seconds))),
+  };
+}
+
+/**
+ * Splits a lag distribution at `max` into the conditional ages up to it and above it. Both must have positive
+ * probability.
+ */
+export function splitReplicaLagAtMax(lag: Distribution, max: number): [RecoveryPointAge, RecoveryPointAge] {
+  const hazard = lag.cumulativeHazard(max);
+  const [newer, older] = [-expm1(-hazard), exp(-hazard)];
+  const sum = partialExpectation(lag, max);
+  const whole = replicaLagRecoveryPointAge(lag);
+  return [
+    {
+      mean: sum / newer,
+      longest: max,
+      quantile: (q) => lag.inverseHazard(-log1p(-q * newer)),
+      survival: (seconds) => (seconds < max ? (whole.survival(seconds) - older) / newer : 0),
+    },
+    {
+      mean: (lag.mean - sum) / older,
+      longest: Math.max(max, whole.longest),
+      quantile: (q) => lag.inverseHazard(hazard - log1p(-q)),
+      survival: (seconds) => (seconds < max ? 1 : whole.survival(seconds) / older),
+    },
+  ];
+}
+
+export const INFINITE_RECOVERY_POINT_AGE: RecoveryPointAge = {
+  mean: Number.POSITIVE_INFINITY,
+  longest: Number.POSITIVE_INFINITY,
+  quantile: () => Number.POSITIVE_INFINITY,
+  survival: () => 1,
+};

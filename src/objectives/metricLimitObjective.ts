@@ -1,0 +1,81 @@
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
+import type {
+  MeasuredCandidate,
+  MetricsWithRtoRpoResults,
+  ObjectiveAssessment,
+  ObjectiveMetrics,
+  ObjectiveShortfall,
+} from "./objectiveDefinition.js";
+import type { ObjectiveRow, ObjectiveVerdict } from "./resultTypes.js";
+import { judgeAgainstUpperLimit } from "./verdict.js";
+
+/** The texts for an objective's outcome: the cells of its row, and sentences for missing and for meeting it. */
+interface Wording {
+  readonly asked: string;
+  readonly got: string;
+  readonly miss: string;
+  readonly reason?: string;
+}
+
+/** An objective that is an upper limit on one metric. */
+interface MetricLimit {
+  readonly name: string;
+  /** Selects the metric; lower is better. */
+  metric(metrics: ObjectiveMetrics): ConfidenceInterval;
+  /** If a larger target is stricter, converts between the target and the limit on the metric, in both directions. */
+  toMinimized?(value: number): number;
+  describe(value: number, metric: ConfidenceInterval): Wording;
+  /** Describes a relaxed target: "an availability of 99.5 %". */
+  describeRelaxed(value: number): string;
+}
+
+/**
+ * Defines an objective that limits one metric. Results and plans judge it the same way, and it relaxes to the best
+ * attainable value.
+ */
+export function defineMetricLimitObjective({
+  name,
+  metric,
+  toMinimized = (value) => value,
+  describe,
+  describeRelaxed,
+}: MetricLimit) {
+  const assess = (value: number, metrics: ObjectiveMetrics) => {
+    const estimate = metric(metrics);
+    return buildSingleMetricAssessment(name, judgeAgainstUpperLimit(estimate, toMinimized(value)), () =>
+      describe(value, estimate),
+    );
+  };
+  return {
+    rows: (value: number, result: MetricsWithRtoRpoResults): ObjectiveRow[] => assess(value, result).rows(),
+    basis: "figures",
+    judge: (value: number, { figures: metrics }: MeasuredCandidate): ObjectiveAssessment => assess(value, metrics),
+    relaxation: {
+      to: "reach",
+      reach: ({ figures: metrics }: MeasuredCandidate): number => metric(metrics).high,
+      toMinimized,
+      text: describeRelaxed,
+    },
+  } as const;
+}
+
+/** Builds the assessment of one metric against one target. Its texts are produced on demand. */
+export function buildSingleMetricAssessment(
+  name: string,
+  verdict: ObjectiveVerdict,
+  describe: () => Wording,
+): ObjectiveAssessment {
+  return {
+    verdict,
+    misses: verdict === "met" ? [] : [createObjectiveShortfall(describe().miss, verdict)],
+    rows() {
+      const { asked, got } = describe();
+      return [{ name, asked, got, verdict }];
+    },
+    reasons: () => [describe().reason ?? []].flat(),
+  };
+}
+
+/** Creates the shortfall for a verdict other than "met", marking an inconclusive one as such. */
+export const createObjectiveShortfall = (text: string, verdict: ObjectiveVerdict): ObjectiveShortfall =>
+  verdict === "missed" ? { text } : { text: `${text}: too close to tell`, unclear: true };

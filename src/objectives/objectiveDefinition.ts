@@ -1,0 +1,243 @@
+import type { z } from "zod";
+import type { ClusterDesign } from "../architectures/architecture.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import type { DataLossCounterCause } from "../cluster/disruption/dataLossCauses.js";
+import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
+import type { DurationQuantiles } from "../kernel/statistics/estimateArithmetic.js";
+import type { BillingPeriod } from "./billingPeriod.js";
+import type { RecoveryPointAge } from "./dataLoss/recoveryPointAge.js";
+import type { ObjectiveRow, ObjectiveVerdict, RpoResult, RtoResult, SmallSampleCaveat } from "./resultTypes.js";
+import type { RtoRpoTarget } from "./rtoRpoTargets.js";
+import type { ComplianceTarget } from "./verdict.js";
+
+/**
+ * The definition of one objective: how it is specified, judged, relaxed and reported. `registry.ts` lists all of them,
+ * and nothing outside this folder refers to one by name. Schema, flags, verdicts, reasons and relaxations all derive
+ * from it.
+ */
+interface ObjectiveBase<Value> {
+  /** Its name in a sentence: "the RTO". */
+  readonly label: string;
+  /** Detects a target that no design could meet, and returns the reason and an attainable example. */
+  impossible?(value: Value, isAlone: boolean): { readonly message: string; readonly example: string } | undefined;
+  /** Fields that apply to a single cluster and not to a stack. */
+  readonly clusterOnlyFields?: readonly string[];
+
+  /** Explains why a candidate misses it by construction, before anything is solved or simulated. */
+  explainStaticMiss?(value: Value, candidate: PricedDesign, options: object): string | undefined;
+  /** How it is relaxed if no candidate is feasible. */
+  readonly relaxation:
+    | BestAttainableRelaxationRule<Value>
+    /** Its times are lengthened until a candidate meets them. `text` names it: "an RTO". */
+    | { readonly to: "search"; readonly text: string }
+    /** It is dropped entirely, without saying by how much it is missed. */
+    | { readonly to: "drop"; readonly text: string };
+  /** The constraints that represent it in a race, which samples ten years at a time. */
+  raceConstraints?(value: Value, options: ObjectiveComplianceOptions): StochasticConstraint[];
+  /** If a race cannot check it, candidates with different keys race separately. */
+  raceGroupKey?(candidate: PricedDesign): string;
+}
+
+/** An objective that is stated under `objectives:`, for both results and plans. */
+interface StatedInObjectives<Value> {
+  /** Its fields, each with its help text. The field with the objective's own name holds the target. */
+  readonly fields: Readonly<Record<string, z.ZodType>>;
+  /** The help text of each field's flag. */
+  readonly flags: Readonly<Record<string, string>>;
+  /** Returns the rows that report it in a result; none if the model does not track it. */
+  rows(
+    value: Value,
+    result: MetricsWithRtoRpoResults,
+    options: ObjectiveComplianceOptions & object,
+    spec: ClusterSpec,
+  ): ObjectiveRow[];
+  readonly readTarget?: never;
+}
+
+/**
+ * An objective that is stated elsewhere in a scenario, or only in the needs of a plan. `field` is its schema there, and
+ * `flag` the help text of its flag.
+ */
+interface StatedElsewhere<Value> extends Partial<Pick<StatedInObjectives<Value>, "rows">> {
+  readTarget(source: NeedsAndClusterSpec): Value | undefined;
+  readonly flags?: never;
+  readonly field?: z.ZodType;
+  readonly flag?: string;
+}
+
+/**
+ * What a plan needs to judge it: only the priced design (`candidate`), its metrics (`figures`), or simulated years
+ * (`years`), which take the longest.
+ */
+interface JudgedStatically<Value> {
+  readonly basis: "purchase";
+  judge(value: Value, candidate: PricedDesign, options: ObjectiveComplianceOptions): ObjectiveAssessment;
+}
+
+interface JudgedByBehavior<Value> {
+  readonly basis: "figures" | "years";
+  judge(value: Value, evidence: MeasuredCandidate, options: ObjectiveComplianceOptions): ObjectiveAssessment;
+}
+
+export type ObjectiveDefinition<Value> = ObjectiveBase<Value> &
+  (StatedInObjectives<Value> | StatedElsewhere<Value>) &
+  (JudgedStatically<Value> | JudgedByBehavior<Value>);
+
+/** The options that apply to all objectives. */
+export interface ObjectiveComplianceOptions {
+  readonly compliance: ComplianceTarget;
+}
+
+/** A sentence on how an objective is missed; `unclear` if the verdict is inconclusive. */
+export interface ObjectiveShortfall {
+  readonly text: string;
+  readonly unclear?: boolean;
+}
+
+/** A plan's assessment of one objective for one candidate. Its texts are produced on demand. */
+export interface ObjectiveAssessment {
+  /** Null if there is nothing to judge. */
+  readonly verdict: ObjectiveVerdict | null;
+  readonly misses: readonly ObjectiveShortfall[];
+  rows(): ObjectiveRow[];
+  /** Returns sentences on how it supports the recommendation. */
+  reasons(): string[];
+  /** The fraction of disruptions or years in which it is met, if it is judged that way. */
+  readonly kept?: ConfidenceInterval | null;
+  /** Whether judging it required simulated years. */
+  readonly isSimulated?: boolean;
+}
+
+/**
+ * The metrics of a design that objectives can refer to. Rates are per year. A metric is null if individual outages were
+ * not tracked.
+ */
+export interface ObjectiveMetrics {
+  /** Metrics of one service. */
+  readonly perService: { readonly unavailability: ConfidenceInterval; readonly outagesPerYear: ConfidenceInterval };
+  /** The fraction of time up with less than the demand served; `served` is the fraction of the demand served. */
+  readonly degraded: ConfidenceInterval;
+  readonly served: ConfidenceInterval;
+  readonly mttf: ConfidenceInterval | null;
+  readonly outageDuration: DurationQuantiles | null;
+  /** The longest outage in ten years, in seconds. */
+  readonly longestInTenYears: ConfidenceInterval | null;
+  /** All other metrics, by name. */
+  readonly figures: Readonly<Record<string, ConfidenceInterval>>;
+}
+
+/** The metrics of a result together with its RTO and RPO outcomes. */
+export interface MetricsWithRtoRpoResults extends ObjectiveMetrics {
+  readonly rto: RtoResult | null;
+  readonly rpo: RpoResult | null;
+  /**
+   * The specifications that the metrics were computed from, if not just that of one cluster: the members of a stack.
+   */
+  readonly inputs?: object;
+}
+
+/** The places other than `objectives:` where a target may be stated. */
+export interface NeedsAndClusterSpec {
+  /** The `needs:` section of a scenario. */
+  readonly needs: object;
+  readonly spec: ClusterSpec;
+}
+
+/** A candidate's design and price: what is known without solving or simulating it. */
+export interface PricedDesign {
+  readonly design: ClusterDesign;
+  readonly scenario: {
+    readonly spec: ClusterSpec;
+    readonly state: "stateless" | "stateful";
+    readonly prices: { readonly currency: string };
+    readonly needs?: { readonly safeguards?: { readonly required?: boolean | undefined } | undefined } | undefined;
+  };
+  /** Annual infrastructure cost. */
+  readonly infrastructure: number;
+  /** The periods in which the request quotes money, which the result uses too; undefined if it names none. */
+  readonly inputPeriods: Readonly<Record<"budget" | "downtimeCost", BillingPeriod | undefined>>;
+  /** Seconds that a write waits for its replica. */
+  readonly roundTrip: number;
+  /** Null if no demand is specified. */
+  readonly underLoad: { readonly utilisation: number; readonly latencyP99: number | null } | null;
+}
+
+/** A candidate with its metrics, and access to its simulated years. */
+export interface MeasuredCandidate extends PricedDesign {
+  readonly figures: ObjectiveMetrics;
+  /**
+   * How often per year it loses data, in incidents and by split brain; for a job, how much work an interruption undoes.
+   */
+  readonly lossRates: DataLossRates;
+  /** Estimates compliance with a recovery time, simulating more years until the verdict is conclusive. */
+  recovery(time: RtoRpoTarget, compliance: ComplianceTarget): RtoCompliance;
+  /**
+   * Returns the compliance to report. A bound may be enough for a verdict, but a few simulated years are more
+   * informative.
+   */
+  reportedCompliance(recovery: RtoCompliance, compliance: ComplianceTarget): ConfidenceInterval;
+  /** Returns the workload metrics of a stage. Each of the `stages` has more years than the one before. */
+  workloadMetrics(stage: number): Readonly<Record<string, ConfidenceInterval>>;
+  readonly stages: number;
+}
+
+export interface DataLossRates {
+  /** Returns the annual rate of disruptions of a class that affect a service's infrastructure. */
+  incidents(of: DisruptionClass): ConfidenceInterval;
+  dataLosses(cause?: DataLossCounterCause, of?: DisruptionClass): ConfidenceInterval;
+  /** Split-brain incidents per year; unknown if the model cannot tell. */
+  readonly splitBrains: ConfidenceInterval;
+  readonly lostWork?: RecoveryPointAge | undefined;
+}
+
+/** Compliance with one RTO target: the fraction of disruptions, or of years, in which a service meets it. */
+export interface RtoCompliance {
+  readonly time: RtoRpoTarget;
+  readonly kept: ConfidenceInterval;
+  readonly verdict: ObjectiveVerdict;
+  readonly fewObservations?: SmallSampleCaveat;
+}
+
+/** Relaxes an objective to the best value that any candidate is known to attain. */
+export interface BestAttainableRelaxationRule<Value> {
+  readonly to: "reach";
+  /** Returns the value that a candidate is known to attain; lower is better. Infinite if there is none. */
+  reach(evidence: MeasuredCandidate): number;
+  /** If a larger target is stricter, converts between the target and the attained value, in both directions. */
+  toMinimized?(value: number): number;
+  /** Describes the relaxed target. */
+  text(value: number, evidence: MeasuredCandidate, options: Value): string;
+  /** Returns additional fields for the relaxation in the result. */
+  extraFields?(options: Value): { readonly distance: number };
+}
+
+/** A stochastic constraint in a race, on a fraction of time or of years. */
+export interface StochasticConstraint {
+  /** The distance from the limit that is too small to matter. */
+  readonly indifference: number;
+  /**
+   * Returns the effect of one incident that has not been observed yet, given its fractions of ten years: time down,
+   * time degraded, and one year.
+   */
+  unseen(incident: { readonly down: number; readonly degraded: number; readonly year: number }): number;
+  /** Whether it requires workload accounting. */
+  readonly needsWorkload?: boolean;
+  /** Returns by how much a ten-year sample exceeds the limit. The limit is met if the mean is at most 0. */
+  excess(sample: TenYearSimulationSample): number;
+}
+
+/** The indifference zones of race constraints: 5% of the allowed time, and one year in fifty. */
+export const CONSTRAINT_INDIFFERENCE_ZONES = { time: 0.05, years: 0.02 } as const;
+
+/** Ten simulated years of a candidate, as fractions of time and of years. */
+export interface TenYearSimulationSample {
+  readonly down: number;
+  readonly degraded: number;
+  /** Returns the fraction of years with a recovery longer than the target. */
+  lateYearShare(time: RtoRpoTarget): number;
+  /** Returns by how much the fraction of late recoveries exceeds `share`. */
+  excessLateShare(time: RtoRpoTarget, share: number): number;
+  /** Returns the fraction of years in which work finished, or caught up, on time. */
+  onTimeShare(): number;
+}

@@ -1,0 +1,77 @@
+import { z } from "zod";
+import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
+import type { ValidationFinding } from "../input/diagnostics/inputProblem.js";
+import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+
+/**
+ * An RTO or RPO in seconds: one for all disruptions, or one per class. Classes that are not listed are out of scope.
+ */
+export type RtoRpoObjective = number | TimesByDisruptionClass;
+export type TimesByDisruptionClass = { readonly [C in DisruptionClass]?: number | undefined };
+
+const perClassSchema = strictObjectSchema({
+  application: durationSchema
+    .optional()
+    .describe(
+      "What a restart or a person mends: a process, an operating system, a release, a certificate. The machines are there.",
+    ),
+  node: durationSchema.optional().describe("A machine, or other hardware: a link, a switch, storage."),
+  zone: durationSchema.optional().describe("A zone, a site, a room, a rack, its power."),
+  region: durationSchema.optional().describe("A region, with all that is in it."),
+  corruption: durationSchema.optional().describe("Data that is spoilt in every replica."),
+});
+
+/** The schema of an RTO or RPO: a duration, or `{node: 30s, region: 2h}`. */
+export const rtoRpoObjectiveSchema = z.union([
+  durationSchema,
+  perClassSchema
+    .refine((objective) => Object.keys(objective).length > 0, {
+      message: "names no class (such as {node: 30s})",
+    })
+    .meta({ minProperties: 1 }),
+]);
+
+/** Returns the RTO or RPO for a disruption class, in seconds; undefined if the class is out of scope. */
+export const getRtoRpoForDisruption = (
+  objective: RtoRpoObjective | undefined,
+  of: DisruptionClass,
+): number | undefined => (typeof objective === "object" ? objective[of] : objective);
+
+/** Lists the classes that a per-class objective states or, if `stated` is false, those that it omits. */
+export const listTargetedDisruptionClasses = (objective: TimesByDisruptionClass, stated = true): DisruptionClass[] =>
+  DISRUPTION_CLASSES.filter((of) => (objective[of] !== undefined) === stated);
+
+/** Reports a per-class RTO where only a single one is supported; `why` gives the reason. */
+export const rejectPerDisruptionRto = (
+  objectives: { readonly rto?: RtoRpoObjective | undefined } | undefined,
+  why = "a drill plays one fault and holds it against one time",
+): ValidationFinding[] =>
+  typeof objectives?.rto === "object"
+    ? [
+        {
+          path: ["objectives", "rto"],
+          message: `is by class; ${why}`,
+          example: "30s",
+        },
+      ]
+    : [];
+
+/** One RTO or RPO in seconds, for the disruption class `of` or for all disruptions. */
+export interface RtoRpoTarget {
+  readonly of?: DisruptionClass;
+  readonly seconds: number;
+}
+
+/** Splits an RTO or RPO into its individual targets. */
+export function listRtoRpoTargets(objective: RtoRpoObjective | undefined): RtoRpoTarget[] {
+  if (objective === undefined) return [];
+  return typeof objective === "number"
+    ? [{ seconds: objective }]
+    : listTargetedDisruptionClasses(objective).map((of) => ({ of, seconds: objective[of]! }));
+}
+
+/** Returns an RTO or RPO with one of its targets replaced. */
+export const withRtoRpoTarget = (
+  objective: RtoRpoObjective | undefined,
+  { of, seconds }: RtoRpoTarget,
+): RtoRpoObjective => (of !== undefined && typeof objective === "object" ? { ...objective, [of]: seconds } : seconds);

@@ -1,0 +1,4 @@
+// Tasks and recipes register themselves when their modules load. These imports load every module that defines any.
+import "../api/libraryCommands.js";
+import "../planner/capacity/planCapacity.js";
+import "../study/compare/parameterSweep.js";

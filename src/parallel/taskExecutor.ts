@@ -1,0 +1,54 @@
+import type { MessagePort } from "node:worker_threads";
+import type { SerializedTask } from "./serializedTask.js";
+
+/** A serialized task that is offered to all workers. The first to claim it runs it. */
+export interface ClaimableWorkerJob extends SerializedTask {
+  readonly id: number;
+  /** A shared cell with the `JobClaimStatus`: OPEN, TAKEN, or OVER once nobody is waiting for the result. */
+  readonly status: Int32Array;
+  /** A shared cell that counts replies. The calling thread sleeps on it. */
+  readonly replyCounter: Int32Array;
+}
+
+export interface WorkerJobReply {
+  readonly id: number;
+  /**
+   * Absent if the job failed. The caller then runs it itself, so that an error is thrown where it would be without
+   * workers.
+   */
+  readonly done?: { readonly result: unknown };
+}
+
+/**
+ * Runs tasks outside the calling thread: on worker threads or through a remote queue. Studies are synchronous, so
+ * nothing here may depend on the calling thread's event loop.
+ */
+export interface ParallelTaskExecutor {
+  /**
+   * Returns how many tasks can currently run at once.
+   * @param remainingWorkMs the work known to be left.
+   */
+  capacity(remainingWorkMs: number): number;
+  submit(job: ClaimableWorkerJob): void;
+  /** Returns the next reply that has arrived, if any. */
+  receive(): WorkerJobReply | undefined;
+  close(): Promise<unknown>;
+}
+
+export const JobClaimStatus = { OPEN: 0, TAKEN: 1, OVER: 2 } as const;
+
+export const createSharedAtomicInt32 = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
+
+/** Atomically claims a job. Returns true only for the first caller. */
+export const tryClaimJob = ({ status }: ClaimableWorkerJob): boolean =>
+  Atomics.compareExchange(status, 0, JobClaimStatus.OPEN, JobClaimStatus.TAKEN) === JobClaimStatus.OPEN;
+
+export function sendWorkerJobReply(
+  port: MessagePort,
+  { id, replyCounter }: ClaimableWorkerJob,
+  done?: WorkerJobReply["done"],
+): void {
+  port.postMessage({ id, done });
+  Atomics.add(replyCounter, 0, 1);
+  Atomics.notify(replyCounter, 0);
+}

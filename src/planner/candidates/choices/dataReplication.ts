@@ -1,0 +1,64 @@
+import {
+  type ArchitectureTraits,
+  isMultiSiteArchitecture,
+  supportsDataReplicas,
+} from "../../../cluster/architectureTraits.js";
+import { FIBER_SECONDS_PER_METER } from "../../../cluster/replication/replicationLink.js";
+import type { RawDataReplication } from "../../../cluster/replication/replicationSchema.js";
+import type { ParsedPlanRequest } from "../../planRequest.js";
+import type { RawScenarioFields } from "../../rawScenarioFields.js";
+import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+import type { NodePlacement } from "./nodePlacement.js";
+
+export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
+  varies: "how data gets to those that take over: shared storage, a synchronous copy, one that lags",
+  costs: "`dataStorage`, `crossZoneTraffic`, `crossRegionTraffic`",
+  fixedBy: "`sites.writeWithin`",
+};
+
+/**
+ * Replication modes, safest first. Multi-site designs do not distinguish semi-sync from sync, since the other site
+ * takes over only when told to.
+ */
+const MODE_LABELS = {
+  sync: "synchronous copy",
+  "semi-sync": "semi-synchronous copy",
+  async: "copy that lags",
+} as const;
+
+/**
+ * Lists the ways in which data reaches a standby: shared storage if the nodes are close together, or synchronous or
+ * asynchronous replication. Returns null if the design supports none for this placement.
+ */
+export function listDataReplicationChoices(
+  { document, base }: ParsedPlanRequest,
+  design: ArchitectureTraits,
+  placement: NodePlacement,
+): readonly DesignChoice[] | null {
+  const { distance: meters } = placement;
+  const raw = document.replication as RawDataReplication | undefined;
+  const unreplicated: DesignChoice = raw
+    ? { label: null, changes: { replication: undefined } }
+    : NO_CHANGE_DESIGN_CHOICE;
+  if (base.state === "stateless") return [unreplicated];
+  if (design.majorityDecides) return [{ ...unreplicated, roundTrip: meters && 2 * meters * FIBER_SECONDS_PER_METER }];
+  if (!supportsDataReplicas(design)) return placement.spansFacilities ? null : [unreplicated];
+  if (!raw && !placement.spansFacilities) return [NO_CHANGE_DESIGN_CHOICE];
+  const { distance = meters && `${meters / 1000}km`, line, writeWithin = readWriteWithin(document) } = raw ?? {};
+  // Within one failure domain the replica is close, however far away the other domains are.
+  const link = placement.domainCount === 1 ? {} : { distance, line };
+  // The zones of a region are close enough for synchronous replication.
+  const isAllowed = (mode: string): boolean =>
+    placement.isSpread && !raw ? mode === "sync" : mode !== "semi-sync" || !isMultiSiteArchitecture(design);
+  const modes = Object.entries(MODE_LABELS).filter(([mode]) => isAllowed(mode));
+  return modes.map(([mode, label]) => {
+    const settings = raw?.mode === mode ? raw : { mode, ...(mode !== "async" && { writeWithin }) };
+    return { label, changes: { replication: { ...settings, distance: undefined, line: undefined, ...link } } };
+  });
+}
+
+/** Returns the raw value of `needs.sites.writeWithin`: how long a write may wait for another site. */
+function readWriteWithin({ needs }: RawScenarioFields): unknown {
+  const { sites } = (needs ?? {}) as { readonly sites?: { readonly writeWithin?: unknown } };
+  return sites?.writeWithin;
+}

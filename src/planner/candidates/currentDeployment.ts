@@ -1,0 +1,127 @@
+import type { Architecture } from "../../architectures/architecture.js";
+import { findArchitecture } from "../../architectures/registry.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
+import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
+import type { CandidateIdentity } from "../../results/planResultSchema.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { PlanRequirements } from "../evaluation/assessCandidate.js";
+import type { ParsedPlanRequest } from "../planRequest.js";
+import { listTunedCandidateVariants } from "../settings/tuneSettings.js";
+import { hyphenate } from "./candidateNames.js";
+import {
+  buildRepairContractChoice,
+  listCandidatesOfSize,
+  listRepairContractChoices,
+  type PlanCandidate,
+} from "./generateCandidates.js";
+import { hostsMultipleServices } from "./servicesPerArchitecture.js";
+
+/** The cluster that the user runs now (`needs.today`), expressed as a candidate. */
+export interface CurrentDeployment {
+  readonly name: Omit<CandidateIdentity, "id">;
+  /** Null if it cannot run the workload, regardless of the objectives. */
+  readonly candidate: PlanCandidate | null;
+  /** Why `candidate` is null. */
+  readonly reason: string | null;
+  /** The same design at this size and slightly larger, with every design choice that the needs allow. */
+  readonly nearby: readonly PlanCandidate[];
+}
+
+/** Sizes up to this many nodes above the current one are always considered. */
+const MAX_EXTRA_NODES = 2;
+
+/**
+ * Resolves `needs.today` to a candidate, even if the constraints would exclude it. Returns null if it is not specified.
+ */
+export function resolveCurrentDeployment(
+  context: ParsedPlanRequest,
+  requirements: PlanRequirements,
+): CurrentDeployment | { readonly problem: Problem } | null {
+  const { today } = context.needs;
+  if (!today) return null;
+  const architecture = findArchitecture(today.architecture)!;
+  const { nodes = architecture.defaultNodes, repairContract: contract, settings } = today;
+  const sites = context.needs.sites && { ...context.needs.sites, max: undefined };
+  const unconstrained = { ...context, needs: { ...context.needs, sites, constraints: undefined } };
+  const contracts =
+    contract === undefined ? listRepairContractChoices(context) : [buildRepairContractChoice(context, contract)];
+  const attempts = listCandidatesOfSize(unconstrained, architecture, nodes, contracts);
+  const fit = attempts.filter((candidate): candidate is PlanCandidate => typeof candidate !== "string");
+  const match = findBestMatch(fit, context.base, settings);
+  // Settings that an earlier plan recommended may be in place by now.
+  const matchTuned = () =>
+    fit.flatMap((candidate) => listTunedCandidateVariants(unconstrained, candidate, requirements));
+  const candidate = match ?? (settings === undefined ? undefined : findBestMatch(matchTuned(), context.base, settings));
+  if (fit.length > 0 && !candidate) return { problem: reportUnknownSettings(context, fit) };
+  const copies = hostsMultipleServices(architecture, context.base) ? 1 : context.services;
+  const name = { architecture: architecture.name, nodes, copies, repairContract: contract ?? null, settings: null };
+  return {
+    name: candidate ?? name,
+    candidate: candidate ?? null,
+    reason: candidate ? null : String(attempts[0]),
+    nearby: listNearbySizes(context, architecture, nodes),
+  };
+}
+
+/**
+ * Finds the candidate that best matches the current setup. By default it has the scenario's placement and replication
+ * mode, no extras, and the cheapest contract.
+ */
+function findBestMatch(
+  fit: readonly PlanCandidate[],
+  base: Scenario,
+  settings: string | undefined,
+): PlanCandidate | undefined {
+  const matches = ({ settings: own, scenario }: PlanCandidate) =>
+    settings === undefined
+      ? joinOccupiedSites(scenario) === joinOccupiedSites(base)
+      : hyphenate(own ?? "") === hyphenate(settings);
+  const hasSameReplication = ({ scenario }: PlanCandidate) =>
+    !scenario.spec.replication?.lag === !base.spec.replication?.lag;
+  const first =
+    fit.filter(hasSameReplication).find(matches) ?? fit.find(matches) ?? (settings === undefined ? fit[0] : undefined);
+  const alike = fit.filter((candidate) => candidate.settings === first?.settings);
+  return alike.toSorted((a, b) => a.infrastructure - b.infrastructure)[0];
+}
+
+const joinOccupiedSites = ({ spec: { sites = [] } }: Scenario): string =>
+  listSitesWithNodes(sites)
+    .map(({ name }) => name)
+    .join();
+
+/**
+ * Adds the current setup and its larger neighbors to the candidates, if its design is considered but not at these
+ * sizes.
+ */
+export function addCurrentDeploymentSizes(
+  candidates: readonly PlanCandidate[],
+  { name, nearby }: CurrentDeployment,
+): readonly PlanCandidate[] {
+  const sizes = candidates.filter(({ architecture }) => architecture === name.architecture).map(({ nodes }) => nodes);
+  const max = Math.max(...sizes);
+  return sizes.length === 0 || name.nodes < max
+    ? candidates
+    : [...candidates, ...nearby.filter(({ nodes }) => nodes > max)];
+}
+
+function listNearbySizes(context: ParsedPlanRequest, architecture: Architecture, nodes: number): PlanCandidate[] {
+  if (context.request.overrides?.nodes !== undefined) return [];
+  const sizes = Array.from({ length: MAX_EXTRA_NODES + 1 }, (_, more) => nodes + more);
+  const all = sizes.flatMap((size) => listCandidatesOfSize(context, architecture, size));
+  return all.filter((candidate): candidate is PlanCandidate => typeof candidate !== "string");
+}
+
+function reportUnknownSettings(context: ParsedPlanRequest, fit: readonly PlanCandidate[]): Problem {
+  const known = fit.flatMap(({ settings }) => settings ?? []);
+  const settings = context.needs.today?.settings ?? "";
+  const message =
+    known.length > 0
+      ? `${quoteValue(settings)} is none of the ways to have it: ${known.join("; ")}`
+      : "there is only one way to have it here: leave this out";
+  return context.problemAt({
+    path: ["needs", "today", "settings"],
+    message,
+    suggestion: findClosestMatch(settings, known),
+  });
+}

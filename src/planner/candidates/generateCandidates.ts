@@ -1,0 +1,452 @@
+import type { Architecture, ClusterDesign } from "../../architectures/architecture.js";
+import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
+import { isClusterModel } from "../../cluster/clusterModel.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
+import { countPeakSlotsNeeded } from "../../cluster/workload/loadPeriods.js";
+import { parseBillingPeriod } from "../../objectives/billingPeriod.js";
+import type { PricedDesign } from "../../objectives/objectiveDefinition.js";
+import type { CandidateIdentity, PeakLoadMetrics } from "../../results/planResultSchema.js";
+import type { SafeguardSummary } from "../../results/planSafeguardsSchema.js";
+import type { DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
+import {
+  findPriceListOfRepairContract,
+  getPriceListName,
+  listRepairContractsForPriceList,
+} from "../../scenario/prices/priceLists.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { listInfrastructureCosts } from "../../study/annualCost.js";
+import { buildDesignFromScenario } from "../../study/evaluateDesign.js";
+import { findSpreadDomainKind } from "../environment/assumeEnvironment.js";
+import { computeExternalOutageProfile } from "../environment/computeExternalOutages.js";
+import type { ExternalOutageProfile } from "../environment/externalOutageProfile.js";
+import type { OperatingPracticeName } from "../environment/operatingPractices.js";
+import { addMultiZoneStaffHours, expandSiteZones } from "../environment/siteZones.js";
+import { computePeakLoadMetrics } from "../evaluation/peakLoadLatency.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
+import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
+import { addSafeguards } from "../safeguards/addSafeguards.js";
+import { listSafeguards } from "../safeguards/listSafeguards.js";
+import { findRequiredSafeguards } from "../safeguards/requiredSafeguards.js";
+import { explainSplitBrainRejection, isSplitBrainReason } from "../safeguards/splitBrainRisk.js";
+import { hyphenate } from "./candidateNames.js";
+import { listDataReplicationChoices } from "./choices/dataReplication.js";
+import {
+  crossProductOfDesignChoices,
+  type DesignChoice,
+  mergeDesignChoices,
+  NO_CHANGE_DESIGN_CHOICE,
+} from "./choices/designChoice.js";
+import { listCheckpointIntervalChoices } from "./choices/jobCheckpointIntervals.js";
+import {
+  countAvailableFailureDomains,
+  FACILITY_DOMAIN_KINDS,
+  listNodePlacements,
+  listZoneOrRackPlacements,
+} from "./choices/nodePlacement.js";
+import { listArbitrationChoices } from "./choices/partitionArbitration.js";
+import { listPlatformChoices } from "./choices/platforms.js";
+import { listRestartInPlaceChoices } from "./choices/restartInPlace.js";
+import {
+  explainArchitectureExclusion,
+  explainMultiWriterExclusion,
+  isArchitectureAllowed,
+  listExcludedDesignChoices,
+} from "./exclusions.js";
+import { countJobWorkers, listInitialNodeCounts, listSizesSurvivingDomainLoss } from "./initialNodeCounts.js";
+import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
+
+/**
+ * One purchase that a plan could recommend: a design with a repair contract, in as many copies as the services require.
+ */
+export interface PlanCandidate extends CandidateIdentity {
+  readonly strategy: Architecture["strategy"];
+  /** The scenario of one copy. */
+  readonly scenario: Scenario;
+  /** The fields in which `scenario` differs from the request. */
+  readonly changes: RawScenarioFields;
+  readonly design: ClusterDesign;
+  /** Annual infrastructure cost of all copies. */
+  readonly infrastructure: number;
+  readonly inputPeriods: PricedDesign["inputPeriods"];
+  /** The round trip to another failure domain that each write waits for, in seconds. */
+  readonly roundTrip: number;
+  /** Null if no demand is specified. */
+  readonly underLoad: PeakLoadMetrics | null;
+  readonly safeguards: SafeguardSummary;
+  /** The candidate before `tuning` was applied. Both are absent if it is not tuned. */
+  readonly untuned?: PlanCandidate;
+  readonly tuning?: DesignChoice;
+  /** The outages from outside its cluster; absent if the plan counts none. `scenario` and `design` exclude them. */
+  readonly exposure?: ExternalOutageProfile;
+  readonly practices?: readonly OperatingPracticeName[];
+  /** True if the plan has spread its nodes over the zones or racks of the environment. */
+  readonly isSpread?: boolean;
+  /** Once practices are chosen, the same candidate without them. */
+  readonly cluster?: PlanCandidate;
+}
+
+/** An architecture, or some of its design choices, that a plan does not consider, with the reason. */
+export interface RejectedDesign {
+  readonly architecture: string;
+  readonly why: string;
+}
+
+/** Tolerance, so that rounding error in a demand that exactly fills its nodes does not add a node. */
+const ROUNDING = 1e-9;
+
+/**
+ * Generates every candidate worth assessing (architecture × size × repair contract × design choices), in registry
+ * order.
+ */
+export function generateCandidates(context: ParsedPlanRequest): {
+  readonly candidates: PlanCandidate[];
+  readonly unfit: RejectedDesign[];
+} {
+  const candidates: PlanCandidate[] = [];
+  const unfit: RejectedDesign[] = [];
+  const contracts = listRepairContractChoices(context);
+  for (const architecture of ARCHITECTURES) {
+    const exclusion =
+      explainArchitectureExclusion(context, architecture) ?? explainMultiWriterExclusion(context, architecture);
+    const attempts = exclusion === undefined ? listForArchitecture(context, architecture, contracts) : [];
+    const built = attempts.filter((entry): entry is PlanCandidate => typeof entry !== "string");
+    const reasons = attempts.filter((entry): entry is string => typeof entry === "string");
+    candidates.push(...built);
+    const unsafe = [...new Set(reasons.filter(isSplitBrainReason))];
+    const missing =
+      built.length > 0
+        ? [...listExcludedDesignChoices(context, architecture), ...unsafe]
+        : [exclusion ?? unsafe[0] ?? reasons[0] ?? "no number of nodes fits"];
+    unfit.push(...missing.map((why) => ({ architecture: architecture.name, why })));
+  }
+  return { candidates, unfit };
+}
+
+/**
+ * Finds the rejected design that came closest: one excluded only for having multiple writers, else one that was tried,
+ * else one that the request allows.
+ */
+export function findClosestRejectedDesign(
+  context: ParsedPlanRequest,
+  unfit: readonly RejectedDesign[],
+): RejectedDesign | undefined {
+  const first = (matches: (architecture: Architecture) => boolean) =>
+    unfit.find(({ architecture }) => matches(findArchitecture(architecture)!));
+  const isAllowed = (design: Architecture) => explainArchitectureExclusion(context, design) === undefined;
+  return (
+    first((design) => isAllowed(design) && explainMultiWriterExclusion(context, design) !== undefined) ??
+    first(isAllowed) ??
+    first(({ name }) => isArchitectureAllowed(context, name))
+  );
+}
+
+/**
+ * Builds an architecture's candidates for every size, design choice and contract. A string explains why one does not
+ * fit.
+ */
+function listForArchitecture(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  contracts: readonly DesignChoice[],
+): (PlanCandidate | string)[] {
+  // Slower repairs require more spares.
+  const sized = contracts.flatMap((contract) => {
+    const derived = deriveCandidateScenario(context, contract.changes);
+    return listInitialNodeCounts(context, architecture, "problems" in derived ? context.base : derived).map((size) => ({
+      ...size,
+      contract,
+    }));
+  });
+  const sizes = new Map(sized.map(({ nodes, domainCount }) => [`${nodes} ${domainCount}`, { nodes, domainCount }]));
+  return [...sizes.values()].flatMap(({ nodes, domainCount }) => {
+    const applicable = sized
+      .filter((entry) => entry.nodes === nodes && entry.domainCount === domainCount)
+      .map(({ contract }) => contract);
+    return listCandidatesOfSize(context, architecture, nodes, applicable, domainCount);
+  });
+}
+
+/**
+ * Builds an architecture's candidates of one size, spread over at least `domainCount` failure domains. A string
+ * explains why one does not fit.
+ */
+export function listCandidatesOfSize(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  nodes: number,
+  contracts = listRepairContractChoices(context),
+  domainCount = 0,
+): (PlanCandidate | string)[] {
+  const choices = listDesignChoices(context, architecture, nodes, domainCount);
+  if (choices.length === 0) return ["nodes so far apart share no storage, and it keeps no copy"];
+  return choices.flatMap((choice) =>
+    contracts.map((contract) => buildCandidate(context, architecture, nodes, choice, contract)),
+  );
+}
+
+/** Returns the candidate with changed settings; undefined if the result is invalid. */
+export function applyTuningToCandidate(
+  context: ParsedPlanRequest,
+  untuned: PlanCandidate,
+  tuning: DesignChoice,
+): PlanCandidate | undefined {
+  const { architecture, nodes, settings: label, changes, roundTrip, repairContract } = untuned;
+  const choice = mergeDesignChoices({ label, changes, roundTrip }, tuning);
+  const contract = { label: repairContract, changes: {} };
+  const added = untuned.safeguards.included.filter((entry) => entry.added).map(({ name }) => name);
+  const built = buildCandidate(context, findArchitecture(architecture)!, nodes, choice, contract, added);
+  return typeof built === "string" ? undefined : { ...built, untuned, tuning };
+}
+
+/**
+ * Returns the candidate with a different node count, for a demand that requires `need` serving nodes; null if that is
+ * not possible.
+ */
+export function resizeCandidate(
+  context: ParsedPlanRequest,
+  candidate: PlanCandidate,
+  need: number,
+  nodes: number,
+): PlanCandidate | null {
+  const { untuned, tuning } = candidate;
+  if (untuned && tuning) {
+    const other = resizeCandidate(context, untuned, need, nodes);
+    return (other && applyTuningToCandidate(withDemandForNodes(context, need), other, tuning)) ?? null;
+  }
+  const reduced = withDemandForNodes(context, need);
+  const architecture = findArchitecture(candidate.architecture)!;
+  const choice = listDesignChoices(reduced, architecture, nodes).find(({ label }) => label === candidate.settings);
+  const contract = listRepairContractChoices(context).find(({ label }) => label === candidate.repairContract);
+  const built = choice && contract ? buildCandidate(reduced, architecture, nodes, choice, contract) : "";
+  // Candidates of the same size may carry different demands, so the id includes the need.
+  return typeof built === "string" ? null : { ...built, id: `${built.id}, ${need} serving` };
+}
+
+/** Returns the context with the demand that exactly fills `need` nodes. */
+function withDemandForNodes(context: ParsedPlanRequest, need: number): ParsedPlanRequest {
+  const { capacityPerNode, minimum } = context.base.spec.load!;
+  const demand = ((1 - ROUNDING) * need * capacityPerNode) / minimum;
+  const load = { demand, capacityPerNode, growth: undefined, season: undefined, peak: undefined };
+  const services = (context.needs.services ?? [{}]).map((service) => ({ ...service, ...load }));
+  return { ...context, needs: { ...context.needs, services }, nodesPerService: need };
+}
+
+/**
+ * Lists the repair contracts to consider: those that the needs allow, else the scenario's, else all that match the
+ * price lists. A null label stands for the scenario's own repair times.
+ */
+export function listRepairContractChoices(context: ParsedPlanRequest): readonly DesignChoice[] {
+  const names = context.needs.constraints?.repairContracts ?? listDefaultContracts(context);
+  return names.length === 0 ? [NO_CHANGE_DESIGN_CHOICE] : names.map((name) => buildRepairContractChoice(context, name));
+}
+
+function listDefaultContracts({
+  needs,
+  base: { contract, assumptions, prices },
+  request,
+}: ParsedPlanRequest): readonly string[] {
+  if (!contract) return [];
+  const isAssumed = assumptions.some(({ what }) => what === "repairContract");
+  const lists = needs.prices?.map((list) => getPriceListName(list)!) ?? [prices.name];
+  return lists.flatMap((list) =>
+    isAssumed || list !== prices.name ? listRepairContractsForPriceList(request.catalog, list) : [contract.name],
+  );
+}
+
+/** Returns the design choice for a repair contract, together with its price list. */
+export function buildRepairContractChoice(context: ParsedPlanRequest, name: string): DesignChoice {
+  const { needs, base, document, request } = context;
+  const list = findPriceListOfRepairContract(request.catalog, name) ?? base.prices.name;
+  const index = needs.prices?.findIndex((prices) => getPriceListName(prices) === list) ?? -1;
+  const prices =
+    index < 0 ? resolvePriceList(list, base, document) : (document.needs as { prices: unknown[] }).prices[index];
+  return { label: name, changes: { repairContract: name, ...(prices !== document.prices && { prices }) } };
+}
+
+/** Lists the price lists to choose from if the scenario has its own repair times, so that no contract selects one. */
+function listPriceChoices({ needs, base, document }: ParsedPlanRequest): readonly DesignChoice[] {
+  if (!needs.prices || base.contract || needs.constraints?.repairContracts) return [NO_CHANGE_DESIGN_CHOICE];
+  return needs.prices.map((list, i, all) => ({
+    label: all.length > 1 ? `${getPriceListName(list)} prices` : null,
+    changes: { prices: (asMapping(document.needs).prices as unknown[])[i] },
+  }));
+}
+
+/**
+ * Returns the scenario's own price list if it has this name, or else a reference to the named list in the scenario's
+ * currency.
+ */
+function resolvePriceList(list: string, base: Scenario, { prices }: RawScenarioFields): unknown {
+  if (list === base.prices.name) return prices;
+  const { exchange } = typeof prices === "object" ? (prices as { exchange?: unknown }) : {};
+  return exchange === undefined ? list : { like: list, exchange };
+}
+
+/**
+ * Lists all combinations of placement, replication, arbitration, in-place restart, platform and prices; for a job, of
+ * checkpoint intervals and prices.
+ */
+function listDesignChoices(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  nodes: number,
+  minDomains = 0,
+): DesignChoice[] {
+  if (runsSingleJob(architecture)) {
+    const spares = nodes - countJobWorkers(context.base);
+    const service = { ...(context.document.service as object), spares };
+    const idle = { label: `${spares === 0 ? "no" : spares} spare${spares > 1 ? "s" : ""}`, changes: { service } };
+    return crossProductOfDesignChoices(
+      crossProductOfDesignChoices([idle], listPriceChoices(context)),
+      listCheckpointIntervalChoices(context, { architecture: architecture.name, nodes, service }),
+    );
+  }
+  const spread = listZoneOrRackPlacements(
+    context,
+    architecture,
+    nodes,
+    context.environment ? listSizesSurvivingDomainLoss(context, architecture) : [],
+  );
+  const placed = [
+    ...listNodePlacements(context, architecture, nodes, minDomains).filter(
+      ({ domainCount }) => domainCount >= minDomains,
+    ),
+    ...spread,
+  ].map((placement) => addMultiZoneStaffHours(context, architecture, placement));
+  const replicated = placed.flatMap((placement) =>
+    (listDataReplicationChoices(context, architecture, placement) ?? []).map((copy) =>
+      mergeDesignChoices(placement, copy),
+    ),
+  );
+  const hosted = replicated.map((choice) => mergeDesignChoices(hostServices(context, architecture, nodes), choice));
+  const choices = crossProductOfDesignChoices(
+    crossProductOfDesignChoices(hosted, listArbitrationChoices(context, architecture, nodes)),
+    listRestartInPlaceChoices(context, architecture),
+  );
+  return crossProductOfDesignChoices(
+    nodes === 1 ? choices : crossProductOfDesignChoices(choices, listPlatformChoices(context, architecture)),
+    listPriceChoices(context),
+  );
+}
+
+/** The default number of spares in a design that can have any number. */
+const DEFAULT_SPARES = 2;
+
+/** Puts all services on one cluster: as pods on its hosts, or on a node each, with the remaining nodes as spares. */
+function hostServices(
+  { base, document, services }: ParsedPlanRequest,
+  architecture: Architecture,
+  nodes: number,
+): DesignChoice {
+  if (architecture.placesPods && base.spec.pods?.are === "services")
+    return { label: null, changes: { pods: { ...asMapping(document.pods), count: services } } };
+  const spares = nodes - services;
+  if (!architecture.namesWithSpares || spares <= DEFAULT_SPARES || base.spec.spares !== undefined)
+    return NO_CHANGE_DESIGN_CHOICE;
+  return { label: `${spares} spares`, changes: { service: { ...asMapping(document.service), spares } } };
+}
+
+function buildCandidate(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  nodes: number,
+  choice: DesignChoice,
+  contract: DesignChoice,
+  alreadyAdded: readonly DataSafeguardKind[] = [],
+): PlanCandidate | string {
+  const { name } = architecture;
+  const zones = expandSiteZones(context, architecture, nodes, choice.changes);
+  const chosen = { ...choice.changes, ...zones, ...contract.changes, architecture: name, nodes };
+  const { changes, added } = addSafeguards(context, architecture, nodes, chosen);
+  const parsed = deriveCandidateScenario(context, changes);
+  if ("problems" in parsed) return parsed.problems[0]?.message ?? "cannot be read";
+  const derived = { ...parsed, needs: { ...parsed.needs, safeguards: findRequiredSafeguards(context) } };
+  const resolved = buildDesignFromScenario(
+    allNodesServeOneService(architecture, context.base) ? withDefaultNeed(derived, context) : derived,
+  );
+  if ("validationErrors" in resolved) return resolved.validationErrors.at(-1)?.message ?? "does not fit";
+  const { scenario, design } = resolved;
+  const copyCount = context.services / design.model.services.count;
+  if (!Number.isInteger(copyCount))
+    return `${design.model.services.count} services on ${nodes} nodes, and ${context.services} are asked for`;
+  if (hostsMultipleServices(architecture, context.base) && copyCount > 1)
+    return "several of it would share fewer spares than one";
+  const max = context.needs.constraints?.maxNodes ?? Number.POSITIVE_INFINITY;
+  if (copyCount * nodes > max) return `${copyCount * nodes} nodes are more than the ${max} allowed`;
+  const unsafe = explainSplitBrainRejection(scenario);
+  if (unsafe) return unsafe;
+  const exposure = computeExternalOutageProfile(context, changes, scenario);
+  const [domain] =
+    countAvailableFailureDomains(context) === 0 && !isMultiSiteArchitecture(architecture)
+      ? (scenario.spec.sites ?? [])
+      : [];
+  if (domain && exposure?.name && domain.kind !== findSpreadDomainKind(exposure.name))
+    return `a ${exposure.name} environment has no ${domain.kind}s to choose from`;
+  const lines = listInfrastructureCosts(scenario, design);
+  const infrastructure = copyCount * lines.reduce((sum, { perYear }) => sum + perYear, 0);
+  const labels = [contract.label, choice.label].filter((text) => text !== null);
+  return {
+    id: hyphenate([copyCount > 1 ? `${copyCount}x-${name}` : name, nodes, ...labels].join("/")),
+    architecture: name,
+    nodes,
+    copies: copyCount,
+    repairContract: contract.label,
+    settings: choice.label,
+    strategy: classifyStrategy(architecture, scenario, design),
+    scenario,
+    changes,
+    design,
+    infrastructure,
+    inputPeriods: findInputPeriods(context.document),
+    roundTrip: choice.roundTrip ?? findWriteRoundTrip(context, architecture, scenario),
+    underLoad: computePeakLoadMetrics(scenario, design),
+    safeguards: listSafeguards(scenario, design, [...added, ...alreadyAdded]),
+    ...(exposure && { exposure, practices: [], isSpread: domain !== undefined }),
+  };
+}
+
+function findInputPeriods(document: RawScenarioFields): PlanCandidate["inputPeriods"] {
+  const { budget, downtimeCost = document.downtimeCost } = asMapping(document.needs);
+  return {
+    budget: parseBillingPeriod(budget),
+    downtimeCost: parseBillingPeriod(asMapping(downtimeCost).flat ?? downtimeCost),
+  };
+}
+
+/**
+ * Returns the strategy that a design has at this size. If all nodes are needed for the load, there is no redundancy.
+ */
+function classifyStrategy(
+  { strategy, sharesLoad }: Architecture,
+  scenario: Scenario,
+  { model }: ClusterDesign,
+): Architecture["strategy"] {
+  if (strategy !== "ha") return strategy;
+  if (sharesLoad && isClusterModel(model) && countPeakSlotsNeeded(model.cluster.config) >= scenario.spec.nodes)
+    return "none";
+  return spansFacilities(scenario) ? "ha+dr" : strategy;
+}
+
+/** A write waits for a synchronous replica or, in a quorum, for the nearest other failure domain. */
+function findWriteRoundTrip(
+  { base }: ParsedPlanRequest,
+  { majorityDecides }: Architecture,
+  scenario: Scenario,
+): number {
+  const { replication } = majorityDecides && spansFacilities(scenario) ? base.spec : scenario.spec;
+  return replication?.roundTrip ?? 0;
+}
+
+/** Whether the nodes are in two or more separate facilities (sites, zones or regions). */
+function spansFacilities({ spec: { sites = [] } }: Scenario): boolean {
+  return listSitesWithNodes(sites).filter(({ kind }) => FACILITY_DOMAIN_KINDS.includes(kind)).length > 1;
+}
+
+/** If the scenario specifies no workload, assumes the minimum number of serving nodes. */
+function withDefaultNeed(scenario: Scenario, { nodesPerService }: ParsedPlanRequest): Scenario {
+  const { spec } = scenario;
+  return spec.need !== undefined || spec.load || spec.checkpoints
+    ? scenario
+    : { ...scenario, spec: { ...spec, need: nodesPerService } };
+}

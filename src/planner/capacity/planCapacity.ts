@@ -1,0 +1,167 @@
+import { findArchitecture, listArchitectureNames } from "../../architectures/registry.js";
+import type { InvalidInput } from "../../input/diagnostics/inputProblem.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { judgeAgainstUpperLimit } from "../../objectives/verdict.js";
+import type { CapacityResult, NodeCountMilestone } from "../../results/capacityResultSchema.js";
+import type { ProgressCallback } from "../../study/method/runOptions.js";
+import { estimateSpareNodeCount } from "../candidates/estimateSpareNodes.js";
+import { extractPlanRequirements } from "../createPlan.js";
+import { listStatedObjectives } from "../evaluation/assessCandidate.js";
+import {
+  checkDemandWithinPlanLimits,
+  type ParsedPlanRequest,
+  type PlanRequest,
+  parsePlanRequest,
+} from "../planRequest.js";
+import { getObjectiveLabel } from "../sensitivity/relaxObjectives.js";
+import { listDemandGrowthSteps, MAX_DEMAND_GROWTH_STEPS } from "./demandGrowthSteps.js";
+import { nodesForZoneLoss } from "./kOutOfN.js";
+import { findMinSpares } from "./minSpares.js";
+import {
+  createScalableDesign,
+  getCapacityArchitecture,
+  type ScalableDesign,
+  solveNodeUnavailability,
+} from "./scalableDesign.js";
+import { analyzeZoneLossHeadroom } from "./zoneLossHeadroom.js";
+
+/** At least this many spares are tried before an availability target is declared unreachable. */
+const MIN_SPARES_TRIED = 12;
+/** A design that supports any number of spares. */
+const ANY_SPARES_DESIGN = listArchitectureNames(({ namesWithSpares }) => namesWithSpares)[0];
+
+export interface CapacityPlanOptions {
+  /** The number of zones (at least two) that the nodes are spread over, one of which may be lost. */
+  readonly zones?: number | undefined;
+  /** Returns the date that is this many seconds from now. */
+  readonly dateAfter?: ((seconds: number) => string) | undefined;
+  readonly progress?: ProgressCallback | undefined;
+}
+
+/**
+ * Plans how many nodes a growing demand needs for an availability target, and when: for each additional serving node,
+ * the fewest spares that meet the target. Returns all problems instead if the request is invalid.
+ */
+export function planCapacity(
+  request: PlanRequest,
+  { zones, dateAfter, progress }: CapacityPlanOptions = {},
+): CapacityResult | InvalidInput {
+  const context = parsePlanRequest(request);
+  if ("problems" in context) return context;
+  const { base, demand: curve } = context;
+  const { load } = base.spec;
+  const { availability } = base.objectives;
+  if (!load || !curve)
+    return flagProblem(
+      "--demand",
+      "say how much is asked, and what one node carries",
+      "4000/s --capacity-per-node 500/s",
+    );
+  if (availability === undefined) return flagProblem("--availability", "say what has to be kept", "99.95%");
+
+  const needs = listDemandGrowthSteps(curve, load);
+  if (needs.length > MAX_DEMAND_GROWTH_STEPS) {
+    const until = formatDuration(needs.at(-1)!.after);
+    return flagProblem(
+      "--growth",
+      `takes more than ${MAX_DEMAND_GROWTH_STEPS} nodes more, from ${until} on: look less far ahead (--horizon)`,
+    );
+  }
+  const tooLarge = checkDemandWithinPlanLimits(context);
+  if (tooLarge) return { problems: [context.problemAt(tooLarge)] };
+  const [first, last] = [needs[0]!.need, needs.at(-1)!.need];
+  const sizes = createScalableDesign(context, progress);
+  if ("problems" in sizes) return sizes;
+  const problems = sizes.listProblems(last);
+  if (problems.length > 0) return { problems };
+  const zoneProblems = checkZones(sizes, last, zones);
+  if (zoneProblems) return zoneProblems;
+  const meetsTarget = (need: number, spares: number) =>
+    sizes.nodes(need, spares) !== undefined &&
+    judgeAgainstUpperLimit(sizes.unavailability(need, spares), 1 - availability) === "met";
+  const maxSpares = Math.max(MIN_SPARES_TRIED, 2 * estimateNeededSpares(context, sizes, last));
+  const spares = findMinSpares(first, last, maxSpares, meetsTarget, sizes.prefetch);
+  if (spares === null) {
+    const message = `is not kept by ${getCapacityArchitecture(context)} with as many spares as it can have, up to ${maxSpares}`;
+    return flagProblem("--availability", message, "99.9%, or another --arch");
+  }
+
+  const down = solveNodeUnavailability(context);
+  const steps = spares.map((spareCount, i): NodeCountMilestone => {
+    const { after, demand, need } = needs[i]!;
+    return {
+      after,
+      date: dateAfter ? dateAfter(after) : null,
+      demand,
+      need,
+      nodes: sizes.nodes(need, spareCount)!,
+      closedForm: sizes.closedForm(need, spareCount, down),
+      withoutZone: zones === undefined ? null : nodesForZoneLoss(need, zones),
+    };
+  });
+  const lost = zones === undefined ? null : analyzeZoneLossHeadroom(context, sizes, last, steps.at(-1)!.nodes, zones);
+  return {
+    formatVersion: "1.0",
+    scenario: base.title,
+    architecture: getCapacityArchitecture(context),
+    spread: sizes.spread,
+    availability,
+    unavailability: sizes.unavailability(last, spares.at(-1)!),
+    horizon: base.horizon,
+    growth: curve.growth,
+    currency: base.prices.currency,
+    steps,
+    zoneLoss: lost?.zoneLoss ?? null,
+    notes: listCapacityNotes(context),
+    assumptions: [...sizes.assumptions(last, spares.at(-1)!), ...(lost?.assumptions ?? [])],
+  };
+}
+
+/** Estimates with a queueing model how many spares `need` serving nodes require. */
+function estimateNeededSpares(context: ParsedPlanRequest, { spread }: ScalableDesign, need: number): number {
+  const architecture = findArchitecture(getCapacityArchitecture(context))!;
+  const minNodes = spread === "own" ? 1 : need;
+  const needed = architecture.majorityDecides ? undefined : minNodes;
+  return estimateSpareNodeCount(context.base, architecture, {
+    minNodes,
+    needed,
+    failsInParts: spread === "pooled",
+    copies: 1,
+  }).likely;
+}
+
+/** Returns notes on the parts of the request that capacity planning ignores. */
+function listCapacityNotes(context: ParsedPlanRequest): string[] {
+  const others = listStatedObjectives(extractPlanRequirements(context)).filter(
+    (objective) => objective !== "availability",
+  );
+  const names = others.map(getObjectiveLabel).join(", ");
+  return [
+    ...(others.length === 0 ? [] : [`sized for the availability alone, whatever is asked of ${names} (hasim plan)`]),
+    ...(context.base.spec.pattern
+      ? ["sized for the busiest hour, as if it were always (hasim plan goes by pattern:)"]
+      : []),
+  ];
+}
+
+/** Checks that `--zones` applies to the design. Returns null if it does. */
+function checkZones(sizes: ScalableDesign, need: number, zones: number | undefined) {
+  if (zones === undefined) return null;
+  if (sizes.spread === "own")
+    return flagProblem(
+      "--zones",
+      "is for nodes that can stand in for one another: here each part has its own",
+      `--arch ${ANY_SPARES_DESIGN}`,
+    );
+  const spares = nodesForZoneLoss(need, zones) - need;
+  if (sizes.nodes(need, spares) !== undefined) return null;
+  return flagProblem(
+    "--zones",
+    `what a zone takes with it needs ${spares} spares, more than this design has`,
+    `--arch ${ANY_SPARES_DESIGN}`,
+  );
+}
+
+const flagProblem = (file: string, message: string, suggestion?: string) => ({
+  problems: [{ file, path: "", message, suggestion }],
+});

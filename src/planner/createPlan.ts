@@ -1,0 +1,404 @@
+import type { InvalidInput } from "../input/diagnostics/inputProblem.js";
+import { describeUnsourcedDefaultCount } from "../input/presets/assumedDefault.js";
+import { memoize } from "../kernel/memoize.js";
+import { currentTaskPool } from "../kernel/tasks/taskPool.js";
+import { readTargetsOutsideObjectives } from "../objectives/registry.js";
+import type { PlanResult, ShortlistingStatistics } from "../results/planResultSchema.js";
+import { findFirstNonzeroCostRate } from "../scenario/prices/escalatingDowntimeCost.js";
+import { AMBIGUOUS_INPUT_WARNING_CODE, listInputWarnings } from "../study/ambiguousInputWarnings.js";
+import { listDefaultsUsedByDesign } from "../study/evaluateDesign.js";
+import type { ProgressCallback } from "../study/method/runOptions.js";
+import { explainDowntimePricing } from "../study/resultNotes.js";
+import { formatBestCandidateProgress } from "./candidates/candidateNames.js";
+import {
+  addCurrentDeploymentSizes,
+  type CurrentDeployment,
+  resolveCurrentDeployment,
+} from "./candidates/currentDeployment.js";
+import {
+  type CandidateSet,
+  estimateCandidateCost,
+  estimateTotal,
+  findCheapestFeasible,
+  listCandidatesWithBestPractices,
+  rankByTotalCost,
+} from "./candidates/findCheapestFeasible.js";
+import {
+  findClosestRejectedDesign,
+  generateCandidates,
+  type PlanCandidate,
+  type RejectedDesign,
+} from "./candidates/generateCandidates.js";
+import { pruneExpensiveCandidates } from "./candidates/pruneExpensive.js";
+import { refineClusterSizes } from "./candidates/refineNodeCounts.js";
+import { listUncoveredDisruptions } from "./coverageGaps/uncoveredDisruptions.js";
+import { chooseExternalOutageSources, rejectRtoRpoOnExternalOutages } from "./environment/assumeEnvironment.js";
+import { getCandidateBeforePractices } from "./environment/candidateBeforePractices.js";
+import { comparePracticesWithHardware } from "./environment/practicesVersusHardware.js";
+import {
+  listExternalOutageAssumptions,
+  listExternalOutageNotes,
+  summarizeHostingEnvironment,
+} from "./environment/summary.js";
+import {
+  assessCandidate,
+  type CandidateAssessment,
+  type PlanRequirements,
+  withoutObjective,
+} from "./evaluation/assessCandidate.js";
+import { createCandidateEvaluator, meanOrUpperBound } from "./evaluation/candidateEvaluator.js";
+import { downtimeSensitivityTask } from "./evaluation/candidateSolver.js";
+import { findJobCheckpointSchedule } from "./evaluation/jobCheckpointSchedule.js";
+import {
+  buildCandidateResult,
+  extractCandidateIdentity,
+  isTiedWithRecommendation,
+} from "./explanation/candidateResult.js";
+import { findDecidingFactors } from "./explanation/decidingFactors.js";
+import { explainRecommendation } from "./explanation/explainRecommendation.js";
+import { explainIgnoredFields } from "./explanation/ignoredFields.js";
+import {
+  describeSizeSearchLimit,
+  listPlanCaveats,
+  listPrunedCandidateNotes,
+  listShortlistNotes,
+  SENSITIVITY_SKIPPED_NOTE,
+} from "./explanation/planCaveats.js";
+import { listOperationalPrerequisites, rewordWarningForPaidWitness } from "./explanation/prerequisites.js";
+import { withIdleNodesAsDowntimeCost } from "./idleNodeDowntimeCost.js";
+import {
+  buildOfferedOptionDetails,
+  selectOfferedOptions,
+  sortByMigrationStepCount,
+} from "./options/selectOfferedOptions.js";
+import {
+  checkDemandWithinPlanLimits,
+  type ParsedPlanRequest,
+  type PlanRequest,
+  parsePlanRequest,
+} from "./planRequest.js";
+import { listBillOfMaterials } from "./purchase/billOfMaterials.js";
+import { exportCandidateScenario } from "./purchase/exportScenario.js";
+import { schedulePurchases } from "./purchase/purchaseSchedule.js";
+import { explainSafeguards } from "./safeguards/explainSafeguards.js";
+import { findUnfencedAlternative } from "./safeguards/unfencedAlternative.js";
+import { shortlistCandidates } from "./selection/shortlist.js";
+import { findBreakEvenPoints } from "./sensitivity/breakEvenPoints.js";
+import { findConstraintRelaxations } from "./sensitivity/relaxConstraints.js";
+import { explainInfeasibility } from "./sensitivity/relaxObjectives.js";
+import { findBestTunedCandidate, planRequestIfTuningAllowed } from "./settings/tuneSettings.js";
+
+/**
+ * Recommends what to buy for a scenario's `needs:`: the candidate with the lowest total cost (infrastructure, plus
+ * downtime and data loss where they are priced) that meets every objective and the budget. The result explains why it
+ * won, why the others lost, and what would change the recommendation. If nothing is feasible, it names the obstacle and
+ * the requirements to relax. Returns all problems instead if the input is invalid.
+ * @param progress receives the number of candidates assessed so far.
+ */
+export function createPlan(request: PlanRequest, progress: ProgressCallback = () => {}): PlanResult | InvalidInput {
+  const outcome = chooseRecommendation(request, progress);
+  if ("problems" in outcome) return outcome;
+  const { context, requirements, current, considered, rejected, search, evaluated, prunedCount, untuned, chosen } =
+    outcome;
+  const isTuned = chosen?.candidate.untuned !== undefined;
+  const extra = isTuned ? [chosen] : chosen ? [] : findCheapestOverBudget(evaluated, considered, requirements);
+  const candidateSet = {
+    ...evaluated,
+    candidates: [...evaluated.candidates, ...extra.map(({ candidate }) => getCandidateBeforePractices(candidate))],
+  };
+  const assessed = extra.length > 0 ? sortByTotalCost(candidateSet, requirements, [...untuned, ...extra]) : untuned;
+  const obstacle = chosen
+    ? null
+    : {
+        ...explainInfeasibility(
+          candidateSet,
+          requirements,
+          findConstraintRelaxations(context, considered, candidateSet, requirements),
+          findClosestRejectedDesign(context, rejected),
+        ),
+        ...findUnfencedAlternative(context, rejected, requirements),
+        searchEnd: describeSizeSearchLimit(context, considered),
+      };
+  const options = selectOfferedOptions({
+    candidateSet,
+    requirements,
+    recommended: chosen?.candidate,
+    obstacle,
+    today: current,
+  });
+  const assessThoroughly = (candidate: PlanCandidate) =>
+    assessCandidate(candidateSet.evaluator, candidate, requirements, "thorough");
+  const assessments = assessed.map((assessment) =>
+    assessment !== chosen && options.has(assessment.candidate) ? assessThoroughly(assessment.candidate) : assessment,
+  );
+  const others = assessments.filter((assessment) => assessment !== chosen);
+  const onProgress = (done: number, total: number) =>
+    progress(
+      done,
+      total,
+      () => chosen && formatBestCandidateProgress(chosen.candidate),
+      "looks at what would change the advice",
+    );
+  const recommendation =
+    chosen &&
+    buildRecommendation(context, candidateSet, requirements, chosen, others, !candidateSet.isShortlist, onProgress);
+  const summarize = (assessment: CandidateAssessment) =>
+    buildCandidateResult(candidateSet, assessment, chosen, requirements);
+  const results = new Map(assessments.map((assessment) => [assessment.candidate, summarize(assessment)]));
+  const losesData = [...results.values()].some(({ dataLossCost }) => dataLossCost);
+  const subject = chosen?.candidate ?? considered[0];
+  const environmentAssumptions = subject ? listExternalOutageAssumptions(context, subject) : [];
+  const measures = chosen && comparePracticesWithHardware(context, candidateSet, considered, chosen.candidate);
+  const notCovered = chosen ? listUncoveredDisruptions(context, requirements, chosen.candidate) : [];
+  return {
+    formatVersion: "1.0",
+    scenario: context.base.title,
+    seed: context.base.seed,
+    currency: context.base.prices.currency,
+    services: context.services,
+    asked: context.document,
+    recommendation,
+    ...(subject && { environment: summarizeHostingEnvironment(context, subject, chosen !== null) }),
+    ...(measures && { measures }),
+    ...(notCovered.length > 0 && { notCovered }),
+    options: [...options].map(([candidate, kinds]) => ({
+      ...(results.get(candidate) ?? summarize(assessThoroughly(candidate))),
+      ...buildOfferedOptionDetails(candidateSet.evaluator, candidate, requirements, current),
+      is: kinds,
+    })),
+    todayUnfit: current?.reason ?? null,
+    obstacle,
+    candidates: [...results.values()],
+    search: search && { ...search, excluded: search.excluded + prunedCount },
+    pareto: findParetoFront({
+      ...candidateSet,
+      candidates: listCandidatesWithBestPractices(candidateSet, requirements),
+    }),
+    unfit: rejected,
+    notes: [
+      ...listShortlistNotes(search),
+      ...listPrunedCandidateNotes(prunedCount),
+      ...(recommendation?.insight === null ? [SENSITIVITY_SKIPPED_NOTE] : []),
+      ...listPlanCaveats(context, assessments),
+      ...(subject ? listExternalOutageNotes(subject) : []),
+      ...(chosen
+        ? explainDowntimePricing(chosen.candidate.scenario, chosen.candidate.design.model, chosen.metrics.modelMetrics)
+        : []),
+      ...(chosen ? explainSafeguards(chosen.candidate) : []),
+      ...explainIgnoredFields(context, considered, losesData),
+    ],
+    assumed: describeUnsourcedDefaultCount([...context.base.assumptions, ...environmentAssumptions]),
+    assumptions: [
+      ...(context.idlePrice ? [context.idlePrice] : []),
+      ...(chosen
+        ? listDefaultsUsedByDesign(chosen.candidate.scenario, chosen.candidate.design)
+        : context.base.assumptions),
+      ...environmentAssumptions,
+    ],
+  };
+}
+
+/** The outcome of the search, before it is explained. */
+interface SearchOutcome {
+  readonly context: ParsedPlanRequest;
+  readonly requirements: PlanRequirements;
+  readonly current: CurrentDeployment | null;
+  /** Every candidate that was considered; `rejected` lists the designs that were not. */
+  readonly considered: readonly PlanCandidate[];
+  readonly rejected: readonly RejectedDesign[];
+  readonly search: ShortlistingStatistics | null;
+  /** The candidates that were evaluated in full; `prunedCount` more were skipped on price alone. */
+  readonly evaluated: CandidateSet;
+  readonly prunedCount: number;
+  /** Assessments of the evaluated candidates without tuning, lowest total cost first. */
+  readonly untuned: readonly CandidateAssessment[];
+  /** Null if nothing meets the requirements. */
+  readonly chosen: CandidateAssessment | null;
+}
+
+/**
+ * Chooses the candidate to recommend. The choice is repeated with more cluster sizes while these could be better, and
+ * with simulated metrics whenever a simulation contradicts the approximate Markov solution behind it.
+ */
+export function chooseRecommendation(
+  request: PlanRequest,
+  progress: ProgressCallback = () => {},
+): SearchOutcome | InvalidInput {
+  const parsed = parsePlanRequest(request);
+  if ("problems" in parsed) return parsed;
+  const tooLarge = checkDemandWithinPlanLimits(parsed);
+  if (tooLarge) return { problems: [parsed.problemAt(tooLarge)] };
+  const withPrice = withIdleNodesAsDowntimeCost(parsed);
+  if ("problems" in withPrice) return withPrice;
+  const context = chooseExternalOutageSources(withPrice);
+  const uncoverable = rejectRtoRpoOnExternalOutages(context);
+  if (uncoverable) return { problems: [context.problemAt(uncoverable)] };
+  const requirements = extractPlanRequirements(context);
+  const current = resolveCurrentDeployment(context, requirements);
+  if (current && "problem" in current) return { problems: [current.problem] };
+  const { candidates: generated, unfit: rejected } = generateCandidates(context);
+  const evaluatorAt = memoize((level: number | undefined) => createCandidateEvaluator(level));
+  // The best option for a budget, or the smallest change, may be any of the more expensive candidates.
+  const keepsAll = current !== null || requirements.objectives.budget !== undefined || context.needs.thorough;
+  const first = current ? addCurrentDeploymentSizes(generated, current) : generated;
+  let shortlisted = shortlistCandidates(
+    first,
+    requirements,
+    progress,
+    current ? sortByMigrationStepCount(current, first) : [],
+  );
+  for (let considered = first; ; ) {
+    const { candidates, search, level } = shortlisted;
+    const listed: CandidateSet = {
+      candidates,
+      evaluator: evaluatorAt(level),
+      isShortlist: search !== null,
+      tuningContext: planRequestIfTuningAllowed(context),
+    };
+    const evaluated = keepsAll ? listed : pruneExpensiveCandidates(listed, requirements, progress);
+    const untuned = assessAll(evaluated, requirements, progress);
+    const extra = refineClusterSizes(context, considered, untuned, requirements);
+    if (extra.length > 0) {
+      considered = [...considered, ...extra];
+      shortlisted = {
+        ...shortlisted,
+        candidates: [...candidates, ...extra],
+        search: search && { ...search, candidates: considered.length },
+      };
+      continue;
+    }
+    const chosen = findBestTunedCandidate(evaluated, requirements, untuned.find(({ feasible }) => feasible) ?? null);
+    if (chosen && listed.evaluator.crossCheck(chosen.candidate)) continue;
+    const prunedCount = candidates.length - evaluated.candidates.length;
+    return { context, requirements, current, considered, rejected, search, evaluated, prunedCount, untuned, chosen };
+  }
+}
+
+/**
+ * Builds the recommendation with its reasons, bill of materials and break-even points.
+ * @param variesModel whether to search for break-even points in the model's parameters too.
+ * @param onProgress called before each kind of break-even search.
+ */
+function buildRecommendation(
+  context: ParsedPlanRequest,
+  candidateSet: CandidateSet,
+  requirements: PlanRequirements,
+  chosen: CandidateAssessment,
+  others: readonly CandidateAssessment[],
+  variesModel: boolean,
+  onProgress: (done: number, total: number) => void,
+): NonNullable<PlanResult["recommendation"]> {
+  const { candidate, metrics } = chosen;
+  const sensitivity = currentTaskPool.submit(downtimeSensitivityTask(candidate.design));
+  const because = findDecidingFactors(candidateSet, chosen, requirements);
+  return {
+    candidate: extractCandidateIdentity(candidate),
+    scenario: exportCandidateScenario(context, candidate),
+    takesForGranted: [
+      ...listOperationalPrerequisites(candidate),
+      ...(context.idlePrice
+        ? [`downtime costs ${context.idlePrice.value}, the price of the idle nodes (--downtime-cost)`]
+        : []),
+    ],
+    safeguards: candidate.safeguards,
+    purchases: listBillOfMaterials(candidate),
+    growing: schedulePurchases(context, candidate, requirements),
+    strategy: candidate.strategy,
+    checkpointEvery: findJobCheckpointSchedule(candidate)?.every ?? null,
+    reasons: explainRecommendation(candidateSet, chosen, others, because, requirements),
+    because,
+    warnings: [
+      ...listInputWarnings(context.base),
+      ...rewordWarningForPaidWitness(candidate, metrics.warnings).filter(
+        ({ code }) => code !== AMBIGUOUS_INPUT_WARNING_CODE,
+      ),
+    ],
+    wouldChangeIf: findBreakEvenPoints(candidateSet, chosen, others, requirements, variesModel, onProgress),
+    insight: sensitivity.result(),
+    ties: others
+      .filter((other) => other.feasible && isTiedWithRecommendation(candidateSet, chosen, other, requirements))
+      .map((assessment) => assessment.candidate.id),
+  };
+}
+
+/**
+ * For an infeasible plan whose budget kept most candidates out of the race, finds the cheapest one that meets all other
+ * requirements, so that the plan can report the budget needed.
+ */
+function findCheapestOverBudget(
+  candidateSet: CandidateSet,
+  considered: readonly PlanCandidate[],
+  requirements: PlanRequirements,
+): CandidateAssessment[] {
+  if (!candidateSet.isShortlist || requirements.objectives.budget === undefined) return [];
+  const relaxed = withoutObjective(requirements, "budget");
+  const { candidates, level } = shortlistCandidates(considered, relaxed, () => {});
+  const found = findCheapestFeasible(
+    { ...candidateSet, candidates, evaluator: createCandidateEvaluator(level) },
+    relaxed,
+    "thorough",
+  )?.candidate;
+  return found && !candidateSet.candidates.includes(getCandidateBeforePractices(found))
+    ? [assessCandidate(candidateSet.evaluator, found, requirements, "thorough")]
+    : [];
+}
+
+/** Extracts the objectives and prices against which candidates are assessed. */
+export function extractPlanRequirements(context: ParsedPlanRequest): PlanRequirements {
+  const { base, needs } = context;
+  return {
+    objectives: { ...base.objectives, ...readTargetsOutsideObjectives({ needs, spec: base.spec }) },
+    downtimeCost: base.downtimeCost ? findFirstNonzeroCostRate(base.downtimeCost) : 0,
+    slaCredit: base.slaCredit !== undefined,
+    dataLossCost: needs.dataLossCost?.perSecond,
+  };
+}
+
+/**
+ * Assesses every candidate, lowest total cost first. One that is significantly more expensive than the first feasible
+ * candidate gets only a quick assessment, unless it is the same cluster under another repair contract.
+ */
+function assessAll(
+  candidateSet: CandidateSet,
+  requirements: PlanRequirements,
+  progress: ProgressCallback,
+): CandidateAssessment[] {
+  let bound = Number.POSITIVE_INFINITY;
+  let best: PlanCandidate | null = null;
+  return [...rankByTotalCost(candidateSet, requirements)].map((candidate, i) => {
+    progress(i, candidateSet.candidates.length, () => best && formatBestCandidateProgress(best));
+    const { total } = estimateCandidateCost(candidateSet, candidate, requirements);
+    const effort = total.low <= bound || isSameCluster(candidate, best) ? "thorough" : "short";
+    const assessment = assessCandidate(candidateSet.evaluator, candidate, requirements, effort);
+    if (assessment.feasible) best ??= candidate;
+    if (assessment.feasible) bound = Math.min(bound, total.high);
+    return assessment;
+  });
+}
+
+/** Sorts assessments by total cost, lowest first. */
+function sortByTotalCost(
+  candidateSet: CandidateSet,
+  requirements: PlanRequirements,
+  assessed: readonly CandidateAssessment[],
+): CandidateAssessment[] {
+  const total = ({ candidate }: CandidateAssessment) => estimateTotal(candidateSet, candidate, requirements);
+  return assessed.toSorted((a, b) => total(a) - total(b));
+}
+
+const isSameCluster = (candidate: PlanCandidate, other: PlanCandidate | null): boolean =>
+  candidate.architecture === other?.architecture &&
+  candidate.nodes === other.nodes &&
+  candidate.settings === other.settings;
+
+/** Returns the ids of the candidates on the Pareto front of infrastructure cost and downtime, cheapest first. */
+function findParetoFront({ candidates, evaluator }: CandidateSet): string[] {
+  const points = candidates.map((candidate) => ({
+    id: candidate.id,
+    cost: candidate.infrastructure,
+    down: meanOrUpperBound(evaluator.measure(candidate).unavailability),
+  }));
+  points.sort((a, b) => a.cost - b.cost || a.down - b.down);
+  const front = points.filter(({ down }, i) => points.slice(0, i).every((cheaper) => down < cheaper.down));
+  return front.map(({ id }) => id);
+}

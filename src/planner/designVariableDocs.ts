@@ -1,0 +1,43 @@
+import { REPLICATION_CHOICE_DOC_ROW } from "./candidates/choices/dataReplication.js";
+import type { DesignVariableDocRow } from "./candidates/choices/designChoice.js";
+import { CHECKPOINT_CHOICE_DOC_ROW } from "./candidates/choices/jobCheckpointIntervals.js";
+import { PLACEMENT_CHOICE_DOC_ROW } from "./candidates/choices/nodePlacement.js";
+import { ARBITRATION_CHOICE_DOC_ROW } from "./candidates/choices/partitionArbitration.js";
+import { PLATFORM_CHOICE_DOC_ROW } from "./candidates/choices/platforms.js";
+import { RESTART_CHOICE_DOC_ROW } from "./candidates/choices/restartInPlace.js";
+import { TUNABLE_SETTINGS } from "./settings/registry.js";
+
+/** Everything that a plan varies, as a table for the docs: what is bought, its design choices and its settings. */
+export const DESIGN_VARIABLE_DOC_ROWS: readonly DesignVariableDocRow[] = [
+  {
+    varies: "the design: one server, a pair, several that share the work, voters, two sites…",
+    costs: "`staffHour`, `loadBalancer`, `clusterLicence`",
+    fixedBy: "`constraints.architectures`, `constraints.cloud`",
+  },
+  {
+    varies:
+      "how many nodes: enough for the objectives and for the loss of a failure domain, and more while the next one pays",
+    costs: "`server` or `instance`, with all that is paid for a node",
+    fixedBy: "`--nodes`, `constraints.maxNodes`",
+  },
+  {
+    varies: "who repairs, and how soon; whether machines are bought or rented",
+    costs: "the repair contract, `prices`",
+    fixedBy: "`constraints.repairContracts`, `prices`",
+  },
+  ...[
+    PLACEMENT_CHOICE_DOC_ROW,
+    REPLICATION_CHOICE_DOC_ROW,
+    ARBITRATION_CHOICE_DOC_ROW,
+    RESTART_CHOICE_DOC_ROW,
+    PLATFORM_CHOICE_DOC_ROW,
+    CHECKPOINT_CHOICE_DOC_ROW,
+  ],
+  {
+    varies:
+      "in an environment, the team's practices: canary releases, faster rollback, on-call, overload protection, dependency fallbacks",
+    costs: "`staffHour`; see [practices](#practices-against-hardware)",
+    fixedBy: "`constraints.newPractices: false`",
+  },
+  ...TUNABLE_SETTINGS.map(({ varies, costs }) => ({ varies, costs, fixedBy: "`constraints.settings: false`" })),
+];

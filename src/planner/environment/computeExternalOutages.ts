@@ -1,0 +1,131 @@
+import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import { YEAR } from "../../input/units/time.js";
+import { listSubsets } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
+import {
+  checkBadReleasesDefinedTwice,
+  type HostingEnvironmentName,
+  hostingEnvironmentSchemaFields,
+} from "../../scenario/environment/environmentSchema.js";
+import { scaleOutageRateAndDuration } from "../../scenario/environment/outageCalibration.js";
+import { buildPresetEnvironmentOutage, TYPICAL_OUTAGE_KINDS } from "../../scenario/environment/typicalOutages.js";
+import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { listModeledEnvironmentOutages } from "../../study/forecast/environmentOutages.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
+import type { RawScenarioFields } from "../rawScenarioFields.js";
+import { createPlanPresetReader } from "../settings/planPresets.js";
+import { resolveHostingEnvironment } from "./assumeEnvironment.js";
+import {
+  type ExternalOutageProfile,
+  type PracticesWithOutages,
+  sumPracticeStaffHours,
+} from "./externalOutageProfile.js";
+import {
+  buildPracticeScenarioFields,
+  getPracticeStaffHours,
+  OPERATING_PRACTICE_NAMES,
+  type OperatingPracticeName,
+} from "./operatingPractices.js";
+import { computeLongOutageSurcharge, type ExternalOutage } from "./outageCosts.js";
+
+/**
+ * Computes the outages from outside a candidate's cluster, under every combination of practices. Returns undefined if
+ * the plan counts none.
+ * @param changes the candidate's changes to the request.
+ * @param cluster the resulting scenario, without the environment.
+ */
+export function computeExternalOutageProfile(
+  context: ParsedPlanRequest,
+  changes: RawScenarioFields,
+  cluster: Scenario,
+): ExternalOutageProfile | undefined {
+  const { environment, needs, base } = context;
+  if (!environment) return undefined;
+  const name = resolveHostingEnvironment(context, cluster.prices.name);
+  const cached = (keyParts: unknown[], find: () => ExternalOutageProfile): ExternalOutageProfile =>
+    getOrCompute(environment.exposures, JSON.stringify([name, ...keyParts]), find);
+  const domains = cluster.spec.sites?.map(({ kind, within, first, end }) => [kind, within, end > first]);
+  // Which outages remain depends on the storage and on where the nodes are. How long they last does not.
+  return cached([cluster.environment.otherOutages.map(({ origin }) => origin), domains ?? null], () => {
+    const evaluate = (practices: readonly OperatingPracticeName[]) =>
+      computeOutagesUnderPractices(context, changes, name, practices);
+    const baseline = evaluate([])!;
+    return cached([baseline.outages.map(({ cause }) => cause).join()], () => {
+      const helps = (practice: OperatingPracticeName): boolean =>
+        (evaluate([practice])?.unavailability ?? 1) < baseline.unavailability;
+      const helpful = needs.constraints?.newPractices === false ? [] : OPERATING_PRACTICE_NAMES.filter(helps);
+      const others = listSubsets(helpful).slice(1);
+      const all = [baseline, ...others.flatMap((practices) => evaluate(practices) ?? [])];
+      const byPrice = all.toSorted(
+        (a, b) => sumPracticeStaffHours(a) - sumPracticeStaffHours(b) || a.unavailability - b.unavailability,
+      );
+      // SLA credits depend on the frequency of outages as well as their total, so no combination can be ruled out.
+      return { name, adopted: baseline, all, efficient: base.slaCredit ? byPrice : byPrice.filter(isEfficient) };
+    });
+  });
+}
+
+const isEfficient = (set: PracticesWithOutages, index: number, byPrice: readonly PracticesWithOutages[]): boolean =>
+  byPrice
+    .slice(0, index)
+    .every((cheaper) => set.unavailability < cheaper.unavailability || set.costWeighted < cheaper.costWeighted);
+
+/**
+ * Computes a candidate's outages in an environment if its team adopts these practices; undefined if the scenario does
+ * not allow them.
+ */
+export function computeOutagesUnderPractices(
+  context: ParsedPlanRequest,
+  changes: RawScenarioFields,
+  environment: HostingEnvironmentName | undefined,
+  practices: readonly OperatingPracticeName[],
+): PracticesWithOutages | undefined {
+  const presets = createPlanPresetReader(context);
+  const keys: RawScenarioFields = {
+    environment: environment ?? context.document.environment,
+    ...buildPracticeScenarioFields(context.document, practices, presets),
+  };
+  const baseline = {
+    ...changes,
+    ...keys,
+    ...buildPracticeScenarioFields(context.document, [], presets),
+    state: context.base.state,
+  };
+  const scenario = deriveCandidateScenario(context, baseline);
+  const team = {
+    changes: hostingEnvironmentSchemaFields.changes.parse(keys.changes),
+    practices: hostingEnvironmentSchemaFields.practices.parse(keys.practices),
+  };
+  const disruptions = context.document.disruptions as readonly { readonly kind: string }[] | undefined;
+  if ("problems" in scenario || checkBadReleasesDefinedTwice({ ...team, disruptions }).length > 0) return undefined;
+  // Rebuilding these few outages is much faster than parsing the scenario again for each combination.
+  const modeledOutages = scenario.environment.modeledOutages.map((spec) => {
+    const kind = TYPICAL_OUTAGE_KINDS.find((typical) => typical === spec.origin);
+    return kind
+      ? scaleOutageRateAndDuration(buildPresetEnvironmentOutage(kind, team, presets), scenario.environment.calibration)
+      : spec;
+  });
+  const outages = listModeledEnvironmentOutages({ environment: { ...scenario.environment, modeledOutages } }).map(
+    ({ cause, rate, unavailability }): ExternalOutage => ({
+      cause,
+      perYear: rate * YEAR,
+      unavailability,
+      disruption: intern(context, modeledOutages.find(({ origin }) => origin === cause)!),
+    }),
+  );
+  const unavailability = outages.reduce((sum, outage) => sum + outage.unavailability, 0);
+  const { downtimeCost: cost } = context.base;
+  const costWeighted = cost?.later
+    ? (unavailability * cost.perSecond + computeLongOutageSurcharge(outages, cost) / YEAR) /
+      findFirstNonzeroCostRate(cost)
+    : unavailability;
+  const hours = practices.map((practice) => getPracticeStaffHours(practice, presets));
+  return { practices, hours, keys, outages, unavailability, costWeighted };
+}
+
+function intern({ environment }: ParsedPlanRequest, disruption: DisruptionSpec): DisruptionSpec {
+  const { origin, stops, every, found, mended } = disruption;
+  const key = [origin, stops, ...[every, found, mended].flatMap(({ mean, variance }) => [mean, variance])].join();
+  return environment ? getOrCompute(environment.disruptions, key, () => disruption) : disruption;
+}

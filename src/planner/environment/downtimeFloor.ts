@@ -1,0 +1,32 @@
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
+import type { CandidateSet } from "../candidates/findCheapestFeasible.js";
+import type { PlanRequirements } from "../evaluation/assessCandidate.js";
+import { listDowntimeCauses } from "./downtimeCauses.js";
+import { listPracticeVariants } from "./practiceVariants.js";
+
+/**
+ * Returns a clause that explains that the environment alone causes more downtime than the availability target allows,
+ * whatever the cluster. Undefined if it does not.
+ */
+export function explainExternalDowntimeFloor(
+  { candidates }: CandidateSet,
+  { objectives }: PlanRequirements,
+): string | undefined {
+  const allowed = 1 - (objectives.availability ?? 0);
+  const [min] = candidates
+    .flatMap(listPracticeVariants)
+    .flatMap(({ exposure }) => exposure?.adopted ?? [])
+    .sort((a, b) => a.unavailability - b.unavailability);
+  if (!min || min.unavailability <= allowed) return undefined;
+  const causes = listDowntimeCauses(min.outages)
+    .slice(0, 3)
+    .map(({ cause, share }) => `${cause} ${Math.round(100 * share)}%`);
+  const [limit, floor] = [allowed, min.unavailability].map((share) => formatDuration(share * YEAR));
+  const widest = min.outages.find(({ cause }) => cause === "region" || cause === "facility");
+  const hint =
+    widest && min.unavailability - widest.unavailability < allowed
+      ? `; a second ${widest.cause} is considered only if an RTO names one (--rto ${widest.disruption.disruption}=15min)`
+      : "";
+  return `: it allows ${limit} a year, and at best the environment alone takes ${floor} (${causes.join(", ")})${hint}`;
+}

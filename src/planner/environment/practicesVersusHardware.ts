@@ -1,0 +1,171 @@
+import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
+import { formatMoneyAmount } from "../../input/format/estimates.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/time.js";
+import type { DowntimeReductionOption, DowntimeReductionTable } from "../../results/planEnvironmentSchemas.js";
+import type { CandidateSet } from "../candidates/findCheapestFeasible.js";
+import {
+  listCandidatesOfSize,
+  listRepairContractChoices,
+  type PlanCandidate,
+} from "../candidates/generateCandidates.js";
+import { annualDowntime } from "../evaluation/candidateEvaluator.js";
+import type { ParsedPlanRequest } from "../planRequest.js";
+import { getCandidateBeforePractices } from "./candidateBeforePractices.js";
+import { getPracticeLabel, OPERATING_PRACTICE_NAMES } from "./operatingPractices.js";
+import { withOperatingPractices } from "./practiceVariants.js";
+
+/**
+ * Compares practices with hardware: what each improvement costs and saves if everything else is as recommended. Returns
+ * null if no practice could make a difference and the nodes cannot be spread.
+ * @param considered all clusters of the search; the candidate set may be only a shortlist of them.
+ */
+export function comparePracticesWithHardware(
+  context: ParsedPlanRequest,
+  { evaluator }: CandidateSet,
+  considered: readonly PlanCandidate[],
+  chosen: PlanCandidate,
+): DowntimeReductionTable | null {
+  const { exposure, practices = [] } = chosen;
+  if (!exposure) return null;
+  const compare = (
+    measure: string,
+    label: string,
+    without: PlanCandidate,
+    added: PlanCandidate,
+  ): DowntimeReductionOption => ({
+    measure,
+    label,
+    costPerYear: added.infrastructure - without.infrastructure,
+    downtimeSavedPerYear: annualDowntime(evaluator.measure(without)) - annualDowntime(evaluator.measure(added)),
+    isChosen: added.id === chosen.id,
+  });
+  const helpful = OPERATING_PRACTICE_NAMES.filter((name) => exposure.all.some((set) => set.practices.includes(name)));
+  const practiceRows = helpful.map((name) => {
+    const others = practices.filter((other) => other !== name);
+    return compare(
+      name,
+      getPracticeLabel(name),
+      withOperatingPractices(chosen, others),
+      withOperatingPractices(chosen, [...others, name]),
+    );
+  });
+  const cluster = getCandidateBeforePractices(chosen);
+  const untuned = cluster.untuned ?? cluster;
+  const withChosenPractices = (candidate: PlanCandidate): PlanCandidate => withOperatingPractices(candidate, practices);
+  const hardwareRows: DowntimeReductionOption[] = [];
+  const counterpart = findSpreadCounterpart(considered, untuned);
+  if (counterpart) {
+    const [together, spread] = untuned.isSpread ? [counterpart, untuned] : [untuned, counterpart];
+    const measure = compare(
+      "spread",
+      labelSpread(spread, together),
+      withChosenPractices(together),
+      withChosenPractices(spread),
+    );
+    hardwareRows.push({ ...measure, isChosen: spread === untuned });
+  }
+  if (practiceRows.length + hardwareRows.length === 0) return null;
+  const larger = findLarger(context, considered, untuned);
+  if (larger)
+    hardwareRows.push(
+      compare("node", labelNodes(untuned, larger), withChosenPractices(untuned), withChosenPractices(larger)),
+    );
+  const rows = [...practiceRows, ...hardwareRows];
+  return { rows, conclusion: compareCanary(rows, chosen.scenario.prices.currency) };
+}
+
+/** Scores how much two clusters differ, apart from their size. */
+function countDifferences(candidate: PlanCandidate, other: PlanCandidate): number {
+  const [own, others] = [candidate, other].map(({ settings }) => settings?.split(", ") ?? []);
+  const settings = own!.length + others!.length - 2 * own!.filter((label) => others!.includes(label)).length;
+  return 100 * Number(candidate.architecture !== other.architecture) + settings;
+}
+
+/** Finds the cluster with the same repair contract that is nearest to `cluster` in design and size. */
+function findNearest(clusters: readonly PlanCandidate[], cluster: PlanCandidate): PlanCandidate | undefined {
+  const distance = (candidate: PlanCandidate): number =>
+    countDifferences(candidate, cluster) + 10 * Math.min(9, Math.abs(candidate.nodes - cluster.nodes));
+  return clusters
+    .filter(
+      ({ repairContract, scenario }) =>
+        repairContract === cluster.repairContract && scenario.prices.name === cluster.scenario.prices.name,
+    )
+    .sort((a, b) => distance(a) - distance(b) || a.infrastructure - b.infrastructure)[0];
+}
+
+/** Finds the single-zone counterpart of a spread cluster, or the spread counterpart of a single-zone one. */
+const findSpreadCounterpart = (
+  considered: readonly PlanCandidate[],
+  cluster: PlanCandidate,
+): PlanCandidate | undefined =>
+  findNearest(
+    considered.filter(({ isSpread }) => !isSpread !== !cluster.isSpread),
+    cluster,
+  );
+
+/** Finds the cluster with one more node, or two more for a quorum; for a single machine, the cheapest pair. */
+function findLarger(
+  context: ParsedPlanRequest,
+  considered: readonly PlanCandidate[],
+  cluster: PlanCandidate,
+): PlanCandidate | undefined {
+  const architecture =
+    cluster.nodes === 1
+      ? ARCHITECTURES.find(({ standbysFollow }) => standbysFollow)!
+      : findArchitecture(cluster.architecture)!;
+  const nodes = cluster.nodes + (architecture.majorityDecides && cluster.nodes % 2 === 1 ? 2 : 1);
+  const isNext = (candidate: PlanCandidate): boolean =>
+    candidate.nodes === nodes &&
+    candidate.copies === cluster.copies &&
+    !candidate.isSpread === !cluster.isSpread &&
+    (cluster.nodes === 1 || candidate.architecture === cluster.architecture);
+  const existing = findNearest(considered.filter(isNext), cluster);
+  if (existing) return existing;
+  const contracts = listRepairContractChoices(context).filter(({ label }) => label === cluster.repairContract);
+  const domainCount = listSitesWithNodes(cluster.scenario.spec.sites ?? []).length;
+  // The table says what another node would buy even if the constraints rule it out.
+  const unconstrained = {
+    ...context,
+    needs: { ...context.needs, constraints: { ...context.needs.constraints, maxNodes: undefined } },
+  };
+  const more = listCandidatesOfSize(unconstrained, architecture, nodes, contracts, domainCount).filter(
+    (candidate) => typeof candidate !== "string",
+  );
+  return findNearest(more.filter(isNext), cluster);
+}
+
+function labelSpread(spread: PlanCandidate, together: PlanCandidate): string {
+  const domains = listSitesWithNodes(spread.scenario.spec.sites!);
+  const { kind } = domains[0]!;
+  const label = domains.length === 2 ? `a second ${kind}` : `${domains.length} ${kind}s`;
+  return spread.nodes === together.nodes ? label : `${label}, with ${spread.nodes} nodes`;
+}
+
+const ORDINALS = ["second", "third", "fourth", "fifth"];
+
+function labelNodes({ nodes, copies }: PlanCandidate, larger: PlanCandidate): string {
+  const ordinal = ORDINALS[nodes - 1];
+  const label = larger.nodes > nodes + 1 ? "two more nodes" : ordinal ? `a ${ordinal} node` : "one more node";
+  return copies > 1 ? `${label} for each service` : label;
+}
+
+/** Formats seconds of downtime saved per year. Less than a second is shown as "nothing". */
+export const formatDowntimeSaved = (seconds: number): string =>
+  seconds < 1 ? "nothing" : formatDuration(Math.min(seconds, YEAR));
+
+/**
+ * Says whether canary releases or more nodes save more downtime, provided that the same one wins both in total and per
+ * unit of cost.
+ */
+function compareCanary(rows: readonly DowntimeReductionOption[], currency: string): string | null {
+  const [canary, node] = ["canary", "node"].map((name) => rows.find(({ measure }) => measure === name));
+  if (!canary || !node) return null;
+  const [better, worse] = canary.downtimeSavedPerYear > node.downtimeSavedPerYear ? [canary, node] : [node, canary];
+  if (better.downtimeSavedPerYear * worse.costPerYear < worse.downtimeSavedPerYear * better.costPerYear) return null;
+  const describe = ({ downtimeSavedPerYear, costPerYear }: DowntimeReductionOption, per: string): string =>
+    `${formatDowntimeSaved(downtimeSavedPerYear)}${per} for ${formatMoneyAmount(costPerYear, currency)}`;
+  const subject = better === canary ? `A canary buys more than ${node.label}` : `A canary buys less than ${node.label}`;
+  return `${subject}: it saves ${describe(canary, "/year")}; the hardware saves ${describe(node, "")}.`;
+}

@@ -1,0 +1,190 @@
+import { findRestoreSourceAfterLoss } from "../../cluster/repair/backupSection.js";
+import { YEAR } from "../../input/units/time.js";
+import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
+import {
+  exactEstimate,
+  scaleEstimate,
+  shiftEstimate,
+  sumDependentEstimates,
+} from "../../kernel/statistics/estimateArithmetic.js";
+import { estimateDataLossPerIncident } from "../../objectives/dataLoss/lossMetrics.js";
+import {
+  explainNoStandbyReplica,
+  listReplicaPromotionLosses,
+  unreplicatedWriteAge,
+} from "../../objectives/dataLoss/lossModes.js";
+import type { ObjectiveAssessment, ObjectiveShortfall } from "../../objectives/objectiveDefinition.js";
+import type { Objectives } from "../../objectives/objectivesSchema.js";
+import {
+  getObjectiveDefinition,
+  OBJECTIVE_NAMES,
+  type ObjectiveName,
+  type TargetsOutsideObjectives,
+} from "../../objectives/registry.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { type CandidateEvaluator, type CandidateMetrics, meanOrUpperBound } from "./candidateEvaluator.js";
+import { createMeasuredCandidate, type VerdictSimulationEffort } from "./measuredCandidate.js";
+
+/** The objectives that a candidate must meet, and the prices of its outages. */
+export interface PlanRequirements {
+  readonly objectives: Objectives & TargetsOutsideObjectives;
+  /** Cost per second with all services down, at the first nonzero rate; 0 if unspecified. */
+  readonly downtimeCost: number;
+  /** Whether the SLA credits in the candidates' scenarios count toward the cost. */
+  readonly slaCredit: boolean;
+  /** Cost per second of lost data. */
+  readonly dataLossCost?: number | undefined;
+}
+
+/** Lists the objectives that the requirements state. */
+export const listStatedObjectives = ({ objectives }: PlanRequirements): ObjectiveName[] =>
+  OBJECTIVE_NAMES.filter((name) => objectives[name] !== undefined);
+
+/** Returns the requirements with a new value for one objective; undefined removes it. */
+export const withObjective = (
+  requirements: PlanRequirements,
+  name: ObjectiveName,
+  value: unknown,
+): PlanRequirements => ({
+  ...requirements,
+  objectives: { ...requirements.objectives, [name]: value },
+});
+
+/** Returns the requirements without one objective. */
+export const withoutObjective = (requirements: PlanRequirements, name: ObjectiveName): PlanRequirements =>
+  withObjective(requirements, name, undefined);
+
+/** Returns the requirements with all objectives but one removed. */
+export const withOnlyObjective = (requirements: PlanRequirements, name: ObjectiveName): PlanRequirements =>
+  listStatedObjectives(requirements)
+    .filter((other) => other !== name)
+    .reduce(withoutObjective, requirements);
+
+/** A shortfall, with the objective that it concerns. */
+export interface MissedObjective extends ObjectiveShortfall {
+  readonly objective: ObjectiveName;
+}
+
+/** The outcome of checking a candidate against the requirements. */
+export interface CandidateAssessment {
+  readonly candidate: PlanCandidate;
+  readonly metrics: CandidateMetrics;
+  readonly feasible: boolean;
+  /** True if it is infeasible only because a verdict is inconclusive. */
+  readonly unclear: boolean;
+  readonly misses: readonly MissedObjective[];
+  /** The assessment of each objective. Those that need simulated years are present only if nothing else is missed. */
+  readonly byObjective: Readonly<Partial<Record<ObjectiveName, ObjectiveAssessment>>>;
+}
+
+/** A candidate's cost per year, by component. */
+export interface AnnualCostBreakdown {
+  readonly infrastructure: number;
+  readonly outage: ConfidenceInterval;
+  /** SLA credits paid to customers; null without an SLA. */
+  readonly credits: ConfidenceInterval | null;
+  /** Null if data loss is not priced. */
+  readonly dataLoss: number | null;
+  readonly total: ConfidenceInterval;
+}
+
+/**
+ * Checks a candidate against the requirements. The cheap checks come first, and a simulation runs only if they pass.
+ */
+export function assessCandidate(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+  effort: VerdictSimulationEffort,
+): CandidateAssessment {
+  const evidence = createMeasuredCandidate(evaluator, candidate, effort);
+  const misses = listObjectivesMissedByDesign(candidate, requirements);
+  const byObjective: Partial<Record<ObjectiveName, ObjectiveAssessment>> = {};
+  for (const basis of ["figures", "years"] as const) {
+    if (basis === "years" && misses.length > 0) break;
+    for (const name of listStatedObjectives(requirements)) {
+      const objective = getObjectiveDefinition(name);
+      if (objective.basis !== basis) continue;
+      const result = objective.judge(requirements.objectives[name], evidence, requirements.objectives);
+      byObjective[name] = result;
+      misses.push(...result.misses.map((miss) => ({ ...miss, objective: name })));
+    }
+  }
+  return {
+    candidate,
+    metrics: evaluator.measure(candidate),
+    feasible: misses.length === 0,
+    unclear: misses.length > 0 && misses.every(({ unclear }) => unclear),
+    misses,
+    byObjective,
+  };
+}
+
+/** Assesses every stated objective thoroughly, even if others are missed. */
+export function assessEachObjective(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): ObjectiveAssessment[] {
+  const evidence = createMeasuredCandidate(evaluator, candidate, "thorough");
+  return listStatedObjectives(requirements).map((name) =>
+    getObjectiveDefinition(name).judge(requirements.objectives[name], evidence, requirements.objectives),
+  );
+}
+
+/**
+ * Lists the objectives that a candidate misses by construction, without solving or simulating it. The budget comes
+ * first.
+ */
+export function listObjectivesMissedByDesign(
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): MissedObjective[] {
+  const { objectives, dataLossCost } = requirements;
+  const misses = listStatedObjectives(requirements)
+    .toReversed()
+    .flatMap((name): MissedObjective[] => {
+      const objective = getObjectiveDefinition(name);
+      const target = objectives[name];
+      if (objective.basis === "purchase")
+        return objective.judge(target, candidate, objectives).misses.map((miss) => ({ ...miss, objective: name }));
+      const text = objective.explainStaticMiss?.(target, candidate, objectives);
+      return text === undefined ? [] : [{ objective: name, text }];
+    });
+  // Data loss cannot be priced if there is no copy from which to tell how much is lost.
+  const lost = dataLossCost === undefined ? undefined : explainNoStandbyReplica(candidate);
+  return !lost || misses.some(({ text }) => text === lost.text)
+    ? misses
+    : [...misses, { objective: "rpo", text: lost.text }];
+}
+
+/** Computes a candidate's annual cost from its metrics. An outage of one of N services costs 1/N of a full outage. */
+export function computeCandidateCost(
+  candidate: PlanCandidate,
+  metrics: CandidateMetrics,
+  requirements: PlanRequirements,
+): AnnualCostBreakdown {
+  const { downtimeCost, dataLossCost } = requirements;
+  const dataLoss =
+    dataLossCost === undefined
+      ? null
+      : meanOrUpperBound(metrics.dataLosses()) * meanDataLoss(candidate, metrics) * dataLossCost;
+  const outage = downtimeCost === 0 ? exactEstimate(0) : scaleEstimate(metrics.costWeighted, YEAR * downtimeCost);
+  const credits = requirements.slaCredit ? metrics.credits : null;
+  const total = shiftEstimate(
+    credits ? sumDependentEstimates([outage, credits]) : outage,
+    candidate.infrastructure + (dataLoss ?? 0),
+  );
+  return { infrastructure: candidate.infrastructure, outage, credits, dataLoss, total };
+}
+
+/** Returns the mean seconds of writes lost per incident. */
+function meanDataLoss({ scenario: { spec }, design }: PlanCandidate, { dataLosses }: CandidateMetrics): number {
+  // A job loses time rather than data, which is counted separately.
+  if (design.recoveryPoint === "checkpoint") return 0;
+  if (design.recoveryPoint === "copy" && spec.replication?.lag)
+    return estimateDataLossPerIncident(listReplicaPromotionLosses(spec, dataLosses)).mean.mean!;
+  if (spec.replication?.stale === "promoted") return unreplicatedWriteAge(spec).mean;
+  const { every, takes } = findRestoreSourceAfterLoss(spec.backup);
+  return takes + every / 2;
+}

@@ -1,0 +1,257 @@
+import { isClusterModel } from "../../cluster/clusterModel.js";
+import { DATA_LOSS_COUNTER_CAUSES } from "../../cluster/disruption/dataLossCauses.js";
+import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
+import { usesCrewCalendar } from "../../cluster/repair/calendar/crewCalendar.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { currentTaskPool, type PendingTask, registerTaskFunction } from "../../kernel/tasks/taskPool.js";
+import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
+import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
+import { computeRareEventMetrics } from "../../metrics/fromRareEventSample.js";
+import { solveAndAnalyzeSensitivity } from "../../metrics/markovSensitivityAnalysis.js";
+import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
+import type { MarkovSensitivityAnalysis } from "../../results/runResult.js";
+import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";
+import { buildObservationSpec, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import { ImportanceSamplingRun } from "../../study/method/rareEventRun.js";
+import { chooseMarkovStateLimit, estimateMinChainStates } from "../../study/method/stateSpaceSize.js";
+import { hasSynchronizedAging } from "../../study/method/warmup.js";
+import { buildWorkloadTrackers } from "../../study/workload/workloadTrackers.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { AVAILABILITY_SIM_STAGE_INDEX, StagedCandidateSimulation } from "./stagedSimulation.js";
+
+/** Larger chains are simulated, because solving them would take longer. */
+const MAX_STATES = 3_000;
+
+/**
+ * With more pods on a node, their restarts alone exceed `MAX_STATES`, and finding that out takes longer than the
+ * simulation.
+ */
+const MAX_SOLVED_PODS = 10;
+
+const CAUSES = [undefined, ...DATA_LOSS_COUNTER_CAUSES];
+const CLASSES = [undefined, ...DISRUPTION_CLASSES];
+
+/**
+ * Converts metrics to plain data for transfer between threads: functions become tables. Per-year results come from
+ * `StagedCandidateSimulation` instead.
+ */
+const toPlainData = ({ solved: _, incidents, dataLosses, ...figures }: ModelMetrics) => ({
+  ...figures,
+  yearly: null,
+  yearlyCost: null,
+  incidents: DISRUPTION_CLASSES.map(incidents),
+  dataLosses: CAUSES.map((cause) => CLASSES.map((of) => dataLosses(cause, of))),
+});
+
+type PlainMetrics = ReturnType<typeof toPlainData>;
+
+const fromPlainData = (metrics: PlainMetrics): ModelMetrics => ({
+  ...metrics,
+  incidents: (of) => metrics.incidents[disruptionClassIndex(of)]!,
+  dataLosses: (cause, of) => metrics.dataLosses[CAUSES.indexOf(cause)]![CLASSES.indexOf(of)]!,
+});
+
+/** A candidate's design, and the confidence level of its simulated intervals. */
+interface SolverInput extends ScenarioWithDesign {
+  readonly level: number;
+}
+
+/**
+ * Solves the Markov chain; null if it is too large. Transient metrics are skipped, because they take the longest and
+ * plans do not use them.
+ */
+const solveTask = registerTaskFunction("chain", ({ scenario, design }: SolverInput): PlainMetrics | null => {
+  try {
+    const metrics = computeExactMetrics(design.model, 0, { maxStates: MAX_STATES, insight: false, onlyMeans: true });
+    return toPlainData({ ...metrics, work: solveWorkloadMetrics(buildWorkloadTrackers(scenario, design), metrics) });
+  } catch (error) {
+    if (error instanceof TooManyStatesError) return null;
+    throw error;
+  }
+});
+
+const cachedYears = memoize((input: SolverInput) => new StagedCandidateSimulation(input, input.level), new WeakMap());
+
+const simulateTask = registerTaskFunction("years", (input: SolverInput) => {
+  const { design, level } = input;
+  const years = cachedYears(input);
+  const sample = years.sample(AVAILABILITY_SIM_STAGE_INDEX);
+  const simulated = computeMonteCarloMetrics(design.model, sample, null, level);
+  const rare = observedTooFewOutages(simulated) ? estimateByRareEventSimulation(input, level) : null;
+  return {
+    figures: toPlainData({ ...(rare ?? simulated), work: estimateWorkloadMetrics(sample, level) }),
+    stages: years.stages,
+  };
+});
+
+/**
+ * Returns a key for the structure of a chain. If one is too large, so are those that differ only in repair contract,
+ * placement or anything else that adds no state.
+ */
+const chainShapeKey = ({ architecture, nodes, design: { model }, scenario: { spec } }: PlanCandidate): string =>
+  [architecture, nodes, spec.need, model.layout.size, ...model.activities.map(({ name }) => name)].join();
+
+/** Whether a candidate has the architecture of another, at least as many nodes, and all its kinds of activity. */
+function isAtLeastAsLarge(candidate: PlanCandidate, other: PlanCandidate): boolean {
+  const activities = new Set(candidate.design.model.activities.map(({ name }) => name));
+  return (
+    candidate.architecture === other.architecture &&
+    candidate.nodes >= other.nodes &&
+    candidate.scenario.spec.need === other.scenario.spec.need &&
+    other.design.model.activities.every(({ name }) => activities.has(name))
+  );
+}
+
+/**
+ * Whether repairs wait for working hours, or maintenance for quiet hours. A Markov chain would end these hours at
+ * random times.
+ */
+const dependsOnCalendar = ({ design: { model }, scenario: { spec } }: PlanCandidate): boolean =>
+  (isClusterModel(model) && usesCrewCalendar(model.cluster)) ||
+  (spec.maintenance ?? []).some((task) => task.inQuietHours);
+
+/** Whether a solution lacks a metric that the cost of outages depends on. */
+const lacksCostMetrics = ({ work = {} }: PlainMetrics): boolean =>
+  [work.effectiveTime, work[COST_WEIGHTED_DOWNTIME_REWARD]].some((estimate) => estimate?.mean === null);
+
+/** Relative half-width of the confidence interval against which an approximate solution is checked. */
+const CROSS_CHECK_PRECISION = 0.07;
+
+/**
+ * Computes the metrics of candidates by solving their Markov chains, or by simulation if a chain is too large or would
+ * misrepresent the model.
+ */
+export class CandidateSolver {
+  /** By shape, whether the last chain was small enough. */
+  private readonly fits = new Map<string, boolean>();
+  private readonly tooLarge: PlanCandidate[] = [];
+  private readonly inputs = new Map<string, SolverInput>();
+  private readonly solving = new Map<string, PendingTask<PlainMetrics | null>>();
+  private readonly simulating = memoize((input: SolverInput) => currentTaskPool.submit(simulateTask(input)));
+
+  constructor(private readonly level: number) {}
+
+  /** Starts work on the candidates that may be requested next, in this order. */
+  prefetch(candidates: readonly PlanCandidate[]): void {
+    const shapes = new Set<string>();
+    for (const candidate of candidates.slice(0, currentTaskPool.lookahead())) {
+      const shape = chainShapeKey(candidate);
+      if (!this.isWorthSolving(candidate)) this.simulate(candidate);
+      // One candidate of each shape shows whether the others are worth solving.
+      else if (this.fits.get(shape) || !shapes.has(shape)) this.solve(candidate);
+      shapes.add(shape);
+    }
+  }
+
+  computeMetrics(candidate: PlanCandidate): ModelMetrics {
+    if (this.isWorthSolving(candidate)) {
+      const metrics = this.solve(candidate).result();
+      this.fits.set(chainShapeKey(candidate), metrics !== null);
+      if (!metrics) this.tooLarge.push(candidate);
+      if (metrics && !lacksCostMetrics(metrics)) return fromPlainData(metrics);
+    }
+    const { figures, stages } = this.simulate(candidate).result();
+    this.getYears(candidate).importedStages = stages;
+    return fromPlainData(figures);
+  }
+
+  /**
+   * Simulates a candidate precisely enough to check its solved unavailability: with the years that are simulated
+   * anyway, if they confirm it, and otherwise by rare-event simulation. Returns null if neither observed enough
+   * outages.
+   */
+  simulateForCrossCheck(candidate: PlanCandidate, solved: number): ModelMetrics | null {
+    const { level } = this;
+    const sample = this.getYears(candidate).sample(AVAILABILITY_SIM_STAGE_INDEX);
+    const monteCarlo = computeMonteCarloMetrics(candidate.design.model, sample, null, level);
+    const { low, high } = monteCarlo.perService.unavailability;
+    const isConfirmed = low <= solved && solved <= high && high - low <= 2 * CROSS_CHECK_PRECISION * solved;
+    const metrics =
+      (isConfirmed ? null : estimateByRareEventSimulation(candidate, level, CROSS_CHECK_PRECISION)) ??
+      (observedTooFewOutages(monteCarlo) ? null : monteCarlo);
+    return metrics?.perService.unavailability.mean
+      ? { ...metrics, work: estimateWorkloadMetrics(sample, level) }
+      : null;
+  }
+
+  /** Returns a candidate's simulated years. Its metrics must have been computed first. */
+  getYears(candidate: PlanCandidate): StagedCandidateSimulation {
+    return cachedYears(this.getInput(candidate));
+  }
+
+  private isWorthSolving(candidate: PlanCandidate): boolean {
+    if (
+      hasSynchronizedAging(candidate.scenario.spec) ||
+      dependsOnCalendar(candidate) ||
+      estimateMinChainStates(candidate.design.model) > MAX_STATES
+    )
+      return false;
+    if ((candidate.scenario.spec.pods?.perNode ?? 1) > MAX_SOLVED_PODS) return false;
+    // An environment doubles the shapes by adding a spread version of each, and finding that a chain is too large takes
+    // as long as simulating it.
+    if (candidate.exposure && this.tooLarge.some((other) => isAtLeastAsLarge(candidate, other))) return false;
+    return this.fits.get(chainShapeKey(candidate)) !== false;
+  }
+
+  private getInput({ id, scenario, design }: PlanCandidate): SolverInput {
+    return getOrCompute(this.inputs, id, () => ({ scenario, design, level: this.level }));
+  }
+
+  private solve(candidate: PlanCandidate): PendingTask<PlainMetrics | null> {
+    const { id } = candidate;
+    return getOrCompute(this.solving, id, () => currentTaskPool.submit(solveTask(this.getInput(candidate))));
+  }
+
+  private simulate(candidate: PlanCandidate) {
+    this.solving.get(candidate.id)?.drop();
+    return this.simulating(this.getInput(candidate));
+  }
+}
+
+/** Larger chains get no sensitivity analysis, which would take longer than the plan itself. */
+const MAX_SENSITIVITY_STATES = 10_000;
+
+/**
+ * Computes the sensitivity of a candidate's downtime and the failures that take its service down; null if its chain is
+ * too large.
+ */
+export const downtimeSensitivityTask = registerTaskFunction(
+  "levers",
+  ({ model }: ScenarioWithDesign["design"]): MarkovSensitivityAnalysis | null => {
+    try {
+      return solveAndAnalyzeSensitivity(model, { maxStates: chooseMarkovStateLimit(model, MAX_SENSITIVITY_STATES) });
+    } catch (error) {
+      if (error instanceof TooManyStatesError) return null;
+      throw error;
+    }
+  },
+);
+
+/** With fewer observed outages, the rare long ones that make up much of the downtime may be missing. */
+const MIN_OUTAGES = 100;
+
+/**
+ * Whether a simulation observed few outages. False if it observed none, since these are too rare even for rare-event
+ * simulation.
+ */
+function observedTooFewOutages({ perService: { services, outagesPerYear }, simulatedYears }: ModelMetrics): boolean {
+  const observed = (outagesPerYear.mean ?? 0) * services * simulatedYears;
+  return observed > 0 && observed < MIN_OUTAGES;
+}
+
+/** The effort that a candidate is worth: a precision of 10%, or this many events. */
+const STOPPING_RULE = { replications: "auto", precision: 0.1, maxEvents: 200_000 } as const;
+
+/** Estimates a candidate's metrics by rare-event simulation. Returns null if that is not applicable or not reliable. */
+function estimateByRareEventSimulation(
+  { design: { model }, scenario }: ScenarioWithDesign,
+  level: number,
+  precision: number = STOPPING_RULE.precision,
+): ModelMetrics | null {
+  const run = new ImportanceSamplingRun(model, buildObservationSpec(scenario), scenario.seed);
+  const sample = run.runUntil({ ...STOPPING_RULE, precision, level });
+  if ("refused" in sample || sample.diagnostics.length > 0) return null;
+  return computeRareEventMetrics(model, sample, 0, level);
+}

@@ -1,0 +1,126 @@
+import { formatDurationEstimate, formatMoneyAmount } from "../../input/format/estimates.js";
+import { YEAR } from "../../input/units/time.js";
+import { scaleEstimate, shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { CandidateIdentity, CandidateResult } from "../../results/planResultSchema.js";
+import { type CandidateSet, estimateCandidateCost, estimateTotal } from "../candidates/findCheapestFeasible.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { sumPracticeAndExternalCost } from "../environment/practiceVariants.js";
+import {
+  type CandidateAssessment,
+  computeCandidateCost,
+  type PlanRequirements,
+} from "../evaluation/assessCandidate.js";
+import { withSimulatedConfidenceInterval } from "../evaluation/candidateEvaluator.js";
+
+const TIE_REASON = "a tie: what it costs in total cannot be told from the advice";
+
+/** No price is accurate to 1%, so smaller differences are ties. */
+const TIE_FACTOR = 1.01;
+
+/**
+ * Whether a candidate does not differ significantly from the recommendation in total cost nor, if downtime is not
+ * priced, in downtime.
+ */
+export const isTiedWithRecommendation = (
+  candidateSet: CandidateSet,
+  chosen: CandidateAssessment,
+  other: CandidateAssessment,
+  requirements: PlanRequirements,
+): boolean =>
+  hasSameCost(candidateSet, chosen, other, requirements) && (hasPrice(requirements) || isAsAvailable(chosen, other));
+
+const hasSameCost = (
+  candidateSet: CandidateSet,
+  chosen: CandidateAssessment,
+  other: CandidateAssessment,
+  requirements: PlanRequirements,
+): boolean =>
+  estimateCandidateCost(candidateSet, other.candidate, requirements).total.low <=
+  TIE_FACTOR * estimateCandidateCost(candidateSet, chosen.candidate, requirements).total.high -
+    (TIE_FACTOR - 1) * sumPracticeAndExternalCost(chosen.candidate, requirements);
+
+const hasPrice = ({ downtimeCost, slaCredit }: PlanRequirements): boolean => downtimeCost > 0 || slaCredit;
+
+const isAsAvailable = (chosen: CandidateAssessment, other: CandidateAssessment): boolean =>
+  other.metrics.unavailability.low <= TIE_FACTOR * chosen.metrics.unavailability.high;
+
+/** Builds the reported result of a candidate, compared with the recommendation if there is one. */
+export function buildCandidateResult(
+  candidateSet: CandidateSet,
+  assessment: CandidateAssessment,
+  chosen: CandidateAssessment | null,
+  requirements: PlanRequirements,
+): CandidateResult {
+  const { candidate, feasible, unclear, misses, byObjective } = assessment;
+  const metrics = withSimulatedConfidenceInterval(assessment.metrics);
+  const { infrastructure, outage, credits, dataLoss, total } = computeCandidateCost(candidate, metrics, requirements);
+  const isTied = chosen !== null && isTiedWithRecommendation(candidateSet, chosen, assessment, requirements);
+  const lost =
+    feasible && chosen && chosen !== assessment
+      ? [isTied ? TIE_REASON : explainWhyItLost(candidateSet, assessment, chosen, requirements)]
+      : [];
+  return {
+    ...extractCandidateIdentity(candidate),
+    strategy: candidate.strategy,
+    feasible,
+    unclear,
+    why: [...misses.map(({ text }) => text), ...lost],
+    infrastructure,
+    outageCost: requirements.downtimeCost > 0 ? outage : null,
+    credits,
+    dataLossCost: dataLoss,
+    total,
+    unavailability: metrics.unavailability,
+    downtimePerYear: scaleEstimate(metrics.unavailability, YEAR),
+    method: metrics.method,
+    underLoad: candidate.underLoad,
+    rto: byObjective.rto?.verdict ?? null,
+    rpo: byObjective.rpo?.verdict ?? null,
+    kept: byObjective.rto?.kept ?? null,
+    badYear: feasible ? estimateBadYear(candidateSet, candidate, requirements, chosen === assessment ? 1 : 0) : null,
+    safeguards: candidate.safeguards,
+    warnings: metrics.warnings,
+  };
+}
+
+/** The recommendation uses a later stage, with more years, than the other candidates. */
+function estimateBadYear(
+  { evaluator }: CandidateSet,
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+  stage: number,
+): CandidateResult["badYear"] {
+  const estimate = evaluator.badYear(candidate, stage);
+  if (!estimate) return null;
+  const { down, cost, years } = estimate;
+  const outageCost = requirements.downtimeCost > 0 || requirements.slaCredit ? cost : null;
+  return {
+    downtime: down,
+    outageCost,
+    total: outageCost && shiftEstimate(outageCost, candidate.infrastructure),
+    simulatedYears: years,
+  };
+}
+
+/** Explains why a feasible candidate was not recommended. */
+function explainWhyItLost(
+  candidateSet: CandidateSet,
+  assessment: CandidateAssessment,
+  chosen: CandidateAssessment,
+  requirements: PlanRequirements,
+): string {
+  const { candidate, metrics } = assessment;
+  if (hasSameCost(candidateSet, chosen, assessment, requirements)) {
+    const down = ({ unavailability }: typeof metrics) => formatDurationEstimate(scaleEstimate(unavailability, YEAR));
+    return `costs the same and is down ${down(metrics)} a year, the advice ${down(chosen.metrics)}`;
+  }
+  const more =
+    estimateTotal(candidateSet, candidate, requirements) - estimateTotal(candidateSet, chosen.candidate, requirements);
+  return `costs ${formatMoneyAmount(more, candidate.scenario.prices.currency)} a year more`;
+}
+
+/** Extracts the identifying fields of a candidate. */
+export function extractCandidateIdentity(candidate: CandidateIdentity): CandidateIdentity {
+  const { id, architecture, nodes, repairContract, copies, settings, practices } = candidate;
+  return { id, architecture, nodes, repairContract, settings, copies, ...(practices && { practices }) };
+}

@@ -1,0 +1,215 @@
+import { FIVE_NINES_UNAVAILABILITY, NO_COMMON_CAUSE_WARNING_CODE } from "../../cluster/node/commonCauseSection.js";
+import { unavailabilityToNines } from "../../kernel/statistics/estimateArithmetic.js";
+import type {
+  CandidateIdentity,
+  CandidateResult,
+  InfeasibilityReport,
+  OfferedOptionReason,
+  OfferedPlanOption,
+} from "../../results/planResultSchema.js";
+import type { CurrentDeployment } from "../candidates/currentDeployment.js";
+import {
+  type CandidateSet,
+  expandPracticeVariants,
+  MAX_SEARCHED_RTO,
+  rankByTotalCost,
+  withRto,
+} from "../candidates/findCheapestFeasible.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { formatOperatingPractices } from "../environment/operatingPractices.js";
+import { withOperatingPractices } from "../environment/practiceVariants.js";
+import {
+  assessCandidate,
+  assessEachObjective,
+  type PlanRequirements,
+  withOnlyObjective,
+} from "../evaluation/assessCandidate.js";
+import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import { formatAddedSafeguards } from "../safeguards/explainSafeguards.js";
+
+/** The inputs of the search for options, including the plan's results so far. */
+interface OptionSearch {
+  readonly candidateSet: CandidateSet;
+  readonly requirements: PlanRequirements;
+  readonly recommended: PlanCandidate | undefined;
+  readonly obstacle: InfeasibilityReport | null;
+  readonly today: CurrentDeployment | null;
+}
+
+/**
+ * Selects the options to offer, each candidate once with everything that it is best at: the recommendation, the least
+ * downtime within the budget, the smallest change from the current setup, and the current setup itself.
+ */
+export function selectOfferedOptions(search: OptionSearch): ReadonlyMap<PlanCandidate, readonly OfferedOptionReason[]> {
+  const options = new Map<PlanCandidate, OfferedOptionReason[]>();
+  for (const [kind, candidate] of findOptionsByKind(search)) {
+    if (candidate) options.set(candidate, [...(options.get(candidate) ?? []), kind]);
+  }
+  return options;
+}
+
+/** Builds the details that an option has beyond those of every candidate. */
+export function buildOfferedOptionDetails(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+  current: CurrentDeployment | null,
+): Omit<OfferedPlanOption, keyof CandidateResult | "is"> {
+  const { unavailability, phases, origins } = evaluator.measure(candidate);
+  return {
+    changes: current && [
+      ...listMigrationSteps(current.name, candidate).texts,
+      ...formatAddedSafeguards(candidate.safeguards),
+    ],
+    objectives: assessEachObjective(evaluator, candidate, requirements).flatMap((result) => result.rows()),
+    nines: unavailabilityToNines(unavailability),
+    downtimeByPhase: phases,
+    downtimeByOrigin: origins,
+  };
+}
+
+function findOptionsByKind({
+  candidateSet: clusters,
+  requirements,
+  recommended,
+  obstacle,
+  today: current,
+}: OptionSearch): [OfferedOptionReason, PlanCandidate | undefined][] {
+  const candidateSet = expandPracticeVariants(clusters);
+  const hasBudget = requirements.objectives.budget !== undefined;
+  return [
+    ["cheapest", recommended],
+    ["bestForBudget", hasBudget && recommended ? findMostAvailable(candidateSet, requirements) : undefined],
+    [
+      "nearestInBudget",
+      hasBudget && !recommended ? findNearestInBudget(candidateSet, requirements, obstacle) : undefined,
+    ],
+    [
+      "leastChange",
+      current && recommended
+        ? sortByMigrationStepCount(current, [...rankByTotalCost(candidateSet, requirements)]).find(
+            isFeasibleIn(candidateSet, requirements),
+          )
+        : undefined,
+    ],
+    [
+      "today",
+      current
+        ? (candidateSet.candidates.find(({ id }) => id === current.candidate?.id) ??
+          (current.candidate ? withOperatingPractices(current.candidate) : undefined))
+        : undefined,
+    ],
+  ];
+}
+
+const isFeasibleIn =
+  ({ evaluator }: CandidateSet, requirements: PlanRequirements) =>
+  (candidate: PlanCandidate): boolean =>
+    assessCandidate(evaluator, candidate, requirements, "thorough").feasible;
+
+/** No preset is accurate to 1%, so smaller differences in downtime are ties. */
+const TIE_FACTOR = 1.01;
+
+/**
+ * Finds the feasible candidate with the lowest upper bound on downtime; among ties, the cheapest in total. Without
+ * correlated failures in the model, everything beyond five nines is a tie.
+ */
+function findMostAvailable(candidateSet: CandidateSet, requirements: PlanRequirements): PlanCandidate | undefined {
+  const down = (candidate: PlanCandidate) => {
+    const { unavailability, warnings } = candidateSet.evaluator.measure(candidate);
+    const min = warnings.some(({ code }) => code === NO_COMMON_CAUSE_WARNING_CODE) ? FIVE_NINES_UNAVAILABILITY : 0;
+    return { low: Math.max(min, unavailability.low), high: Math.max(min, unavailability.high) };
+  };
+  const best = candidateSet.candidates
+    .toSorted((a, b) => down(a).high - down(b).high)
+    .find(isFeasibleIn(candidateSet, requirements));
+  if (!best) return undefined;
+  const tied = [...rankByTotalCost(candidateSet, requirements)].filter(
+    (candidate) => down(candidate).low <= TIE_FACTOR * down(best).high,
+  );
+  return tied.find(isFeasibleIn(candidateSet, requirements));
+}
+
+/**
+ * For an infeasible plan, finds the affordable candidate that comes closest, or else the one with the least downtime.
+ * With an RTO or RPO it prefers one that can recover at all.
+ */
+function findNearestInBudget(
+  candidateSet: CandidateSet,
+  requirements: PlanRequirements,
+  obstacle: InfeasibilityReport | null,
+): PlanCandidate | undefined {
+  const affordable = candidateSet.candidates.filter(
+    ({ infrastructure }) => infrastructure <= requirements.objectives.budget!,
+  );
+  const relaxations = (obstacle?.relaxations ?? []).filter(
+    ({ objective, after }) => ![objective, after?.objective].includes("budget"),
+  );
+  // A relaxation that drops a constraint leads to none of the listed candidates.
+  const [nearest] = relaxations.flatMap(({ to }) => affordable.find(({ id }) => id === to) ?? []);
+  const budgetOnly = withOnlyObjective(requirements, "budget");
+  const { rto, rpo } = requirements.objectives;
+  const recovering = rto === undefined && rpo === undefined ? budgetOnly : withRto(budgetOnly, MAX_SEARCHED_RTO);
+  const inBudget = { ...candidateSet, candidates: affordable };
+  return nearest ?? findMostAvailable(inBudget, recovering) ?? findMostAvailable(inBudget, budgetOnly);
+}
+
+/** Sorts candidates by the number of changes from the current setup. The sort is stable. */
+export function sortByMigrationStepCount(
+  { name }: CurrentDeployment,
+  candidates: readonly PlanCandidate[],
+): PlanCandidate[] {
+  const changes = new Map(candidates.map((candidate) => [candidate, listMigrationSteps(name, candidate).count]));
+  return candidates.toSorted((a, b) => changes.get(a)! - changes.get(b)!);
+}
+
+type BillOfMaterialsItem = Omit<CandidateIdentity, "id">;
+
+/** The steps from one setup to another; none if they are the same. */
+interface MigrationSteps {
+  readonly texts: readonly string[];
+  /** Each added or removed node counts as one change, and so does each changed design choice. */
+  readonly count: number;
+}
+
+/**
+ * Lists the steps from one setup to another.
+ * @param from if its repair contract is null (unspecified), the contract does not count as a change.
+ */
+function listMigrationSteps(from: BillOfMaterialsItem, to: BillOfMaterialsItem): MigrationSteps {
+  const nodes = to.copies * to.nodes - from.copies * from.nodes;
+  const [removed, added] = [subtractSettings(from.settings, to.settings), subtractSettings(to.settings, from.settings)];
+  const isNewDesign = to.architecture !== from.architecture;
+  const contracts = [to.repairContract, from.repairContract].flatMap((name) => name ?? []);
+  const isNewContract = new Set(contracts).size > 1;
+  const { practices = [] } = to;
+  const texts = [
+    formatNodeChange(nodes),
+    formatReplacement(to.architecture, from.architecture),
+    formatReplacement(added.join(", "), removed.join(", ")),
+    isNewContract ? contracts.join(" repair instead of ") : "",
+    practices.length > 0 ? `adopt ${formatOperatingPractices(practices)}` : "",
+  ].filter((text) => text !== "");
+  const settingChanges = Math.max(removed.length, added.length);
+  return {
+    texts,
+    count: Math.abs(nodes) + Number(isNewDesign) + Number(isNewContract) + settingChanges + practices.length,
+  };
+}
+
+function formatNodeChange(nodes: number): string {
+  const count = Math.abs(nodes);
+  return count === 0 ? "" : `${count === 1 ? "one node" : `${count} nodes`} ${nodes > 0 ? "more" : "fewer"}`;
+}
+
+/** Returns the comma-separated settings that `others` lacks. */
+function subtractSettings(settings: string | null, others: string | null): string[] {
+  const labels = others?.split(", ") ?? [];
+  return (settings?.split(", ") ?? []).filter((label) => !labels.includes(label));
+}
+
+function formatReplacement(to: string, from: string): string {
+  if (to === from) return "";
+  if (to === "") return `without ${from}`;
+  return from === "" ? to : `${to} instead of ${from}`;
+}

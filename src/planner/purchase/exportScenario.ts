@@ -1,0 +1,82 @@
+import { omitUndefined } from "../../kernel/collections.js";
+import { p99LatencyObjective } from "../../objectives/latencyP99.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { addEnvironmentToScenario } from "../environment/summary.js";
+import { getRequestServiceTime } from "../evaluation/peakLoadLatency.js";
+import { computeRestoreTime } from "../inferScenarioFields.js";
+import { loadToScenarioFields, type ParsedPlanRequest } from "../planRequest.js";
+import type { RawScenarioFields } from "../rawScenarioFields.js";
+
+/**
+ * Exports a candidate as a standalone scenario in the request's own notation. Fields under `needs:` move to where a
+ * scenario has them, so that `run` checks the same objectives and reproduces the plan's metrics.
+ */
+export function exportCandidateScenario(context: ParsedPlanRequest, candidate: PlanCandidate): RawScenarioFields {
+  const { changes, scenario } = candidate;
+  const { needs: stated = {}, expect: _, ...document } = context.document as RawScenarioFields & { needs?: RawNeeds };
+  const { data, downtimeCost, slaCredit, horizon, objectives } = stated;
+  const cluster = omitUndefined({
+    ...document,
+    ...changes,
+    state: scenario.state,
+    service: omitIfEmpty({
+      ...asSection(document.service),
+      ...asSection(changes.service),
+      ...exportLoad(context),
+      need: scenario.spec.need,
+    }),
+    backup: omitIfEmpty({
+      ...asSection(document.backup),
+      ...stated.backup,
+      ...asSection(changes.backup),
+      restore: exportRestoreTime(context) ?? asSection(document.backup).restore,
+    }),
+    objectives: omitIfEmpty({ ...asSection(document.objectives), ...objectives }),
+    requests: exportRequests(context),
+    needs: omitIfEmpty({ data, safeguards: scenario.needs?.safeguards }),
+    downtimeCost: downtimeCost ?? document.downtimeCost,
+    slaCredit: slaCredit ?? document.slaCredit,
+    horizon: horizon ?? document.horizon,
+  });
+  return addEnvironmentToScenario(cluster, candidate);
+}
+
+/** The raw `needs:` section. */
+interface RawNeeds {
+  readonly objectives?: RawScenarioFields;
+  readonly backup?: RawScenarioFields;
+  readonly data?: RawScenarioFields;
+  readonly downtimeCost?: unknown;
+  readonly slaCredit?: unknown;
+  readonly horizon?: unknown;
+}
+
+/** Returns the load that the plan is sized for, including growth. */
+function exportLoad({ needs, base }: ParsedPlanRequest): RawScenarioFields {
+  const { load } = base.spec;
+  if (!needs.services || !load) return {};
+  return loadToScenarioFields(load);
+}
+
+/** Returns the latency target, with the service time that it was computed from. */
+function exportRequests(context: ParsedPlanRequest): RawScenarioFields | undefined {
+  const { document, base } = context;
+  const { load } = base.spec;
+  const p99 = p99LatencyObjective.readTarget({ needs: context.needs, spec: context.base.spec });
+  if (!load || p99 === undefined) return document.requests as RawScenarioFields | undefined;
+  return { takes: `${getRequestServiceTime(base.spec, load)}s`, p99: `${p99}s` };
+}
+
+/** Returns the restore time, if the data size and restore rate are specified. */
+function exportRestoreTime({ needs }: ParsedPlanRequest): string | undefined {
+  const seconds = computeRestoreTime(needs);
+  return seconds === undefined ? undefined : `${seconds}s`;
+}
+
+const asSection = (value: unknown): RawScenarioFields => (value ?? {}) as RawScenarioFields;
+
+/** Drops undefined fields, and returns undefined if none remain. */
+function omitIfEmpty(fields: RawScenarioFields): RawScenarioFields | undefined {
+  const present = omitUndefined(fields);
+  return Object.keys(present).length === 0 ? undefined : present;
+}

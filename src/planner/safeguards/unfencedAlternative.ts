@@ -1,0 +1,38 @@
+import type { InfeasibilityReport } from "../../results/planResultSchema.js";
+import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
+import { formatCandidate } from "../candidates/candidateNames.js";
+import { findCheapestFeasible } from "../candidates/findCheapestFeasible.js";
+import { generateCandidates, type RejectedDesign } from "../candidates/generateCandidates.js";
+import type { PlanRequirements } from "../evaluation/assessCandidate.js";
+import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import type { ParsedPlanRequest } from "../planRequest.js";
+import { shortlistCandidates } from "../selection/shortlist.js";
+import { planRequestIfTuningAllowed } from "../settings/tuneSettings.js";
+import { findRequiredSafeguards } from "./requiredSafeguards.js";
+import { isSplitBrainReason } from "./splitBrainRisk.js";
+
+/**
+ * Finds the design that would meet the requirements if fencing were waived. It searches only if a constraint rules out
+ * a witness or a design, because a waiver is bad advice for an objective that is merely tight.
+ */
+export function findUnfencedAlternative(
+  context: ParsedPlanRequest,
+  unfit: readonly RejectedDesign[],
+  requirements: PlanRequirements,
+): Pick<InfeasibilityReport, "waiver"> {
+  const required = findRequiredSafeguards(context);
+  const isConstrained = context.needs.sites?.third === false || unfit.some(({ why }) => isSplitBrainReason(why));
+  if (!requiresDataSafeguard(required, "fencing") || !isConstrained) return {};
+  const safeguards = { ...required, waive: [...(required?.waive ?? []), "fencing" as const] };
+  const waived = { ...context, needs: { ...context.needs, safeguards } };
+  const { candidates, level } = shortlistCandidates(generateCandidates(waived).candidates, requirements, () => {});
+  const candidateSet = {
+    candidates,
+    evaluator: createCandidateEvaluator(level),
+    tuningContext: planRequestIfTuningAllowed(waived),
+  };
+  const best = findCheapestFeasible(candidateSet, requirements, "thorough")?.candidate;
+  if (!best) return {};
+  const text = `--waive fencing, with ${formatCandidate(best)}: a network partition can then make two writers`;
+  return { waiver: { safeguard: "fencing", to: best.id, text } };
+}

@@ -1,0 +1,84 @@
+import { formatPercentEstimate } from "../../input/format/estimates.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { BreakEvenPoint } from "../../results/planResultSchema.js";
+import {
+  type CandidateSet,
+  estimateTotal,
+  expandPracticeVariants,
+  findCheapestFeasible,
+  formatReplacementCandidate,
+} from "../candidates/findCheapestFeasible.js";
+import {
+  assessCandidate,
+  type CandidateAssessment,
+  type PlanRequirements,
+  withObjective,
+} from "../evaluation/assessCandidate.js";
+
+/** The relative offset in unavailability at which the near side of a break-even point is checked. */
+const NEAR_SIDE_OFFSET = 1e-6;
+/** A change of recommendation must hold 1% beyond the break-even point; smaller differences do not matter. */
+const CONFIRMATION_FACTOR = 1.01;
+
+/**
+ * Finds the availability targets at which the recommendation changes: where a cheaper candidate is enough, and where
+ * the chosen one no longer is.
+ */
+export function findAvailabilityBreakEvens(
+  candidateSet: CandidateSet,
+  chosen: CandidateAssessment,
+  requirements: PlanRequirements,
+): (BreakEvenPoint | null)[] {
+  const { availability } = requirements.objectives;
+  if (availability === undefined) return [];
+  const own = estimateTotal(candidateSet, chosen.candidate, requirements);
+  const relaxed = withObjective(requirements, "availability", 0);
+  const cheaper = expandPracticeVariants(candidateSet).candidates.filter(
+    (candidate) => candidate.infrastructure < own && estimateTotal(candidateSet, candidate, requirements) < own,
+  );
+  const attainable = cheaper
+    .filter((candidate) => assessCandidate(candidateSet.evaluator, candidate, relaxed, "thorough").feasible)
+    .map((candidate) => candidateSet.evaluator.measure(candidate).unavailability.high);
+  return [
+    attainable.length === 0
+      ? null
+      : confirmBreakEven(candidateSet, chosen, requirements, Math.min(...attainable), "below"),
+    confirmBreakEven(candidateSet, chosen, requirements, chosen.metrics.unavailability.high, "above"),
+  ];
+}
+
+/**
+ * Returns the break-even point at an unavailability, if the recommendation holds on the near side and changes on the
+ * far side. For a stricter target, the far side lies beyond the chosen candidate's whole confidence interval.
+ */
+function confirmBreakEven(
+  candidateSet: CandidateSet,
+  { candidate, metrics }: CandidateAssessment,
+  requirements: PlanRequirements,
+  unavailability: number,
+  direction: BreakEvenPoint["direction"],
+): BreakEvenPoint | null {
+  const recommendAt = (down: number) =>
+    findCheapestFeasible(candidateSet, withObjective(requirements, "availability", 1 - down), "thorough")?.candidate;
+  const [near, far] =
+    direction === "below"
+      ? [unavailability * (1 - NEAR_SIDE_OFFSET), unavailability * CONFIRMATION_FACTOR]
+      : [
+          unavailability * (1 + NEAR_SIDE_OFFSET),
+          Math.min(unavailability, metrics.unavailability.low) / CONFIRMATION_FACTOR,
+        ];
+  const next = recommendAt(far);
+  if (next?.id === candidate.id || recommendAt(near)?.id !== candidate.id) return null;
+  const value = 1 - unavailability;
+  const replacement = formatReplacementCandidate(candidateSet, next, candidate);
+  const target = formatPercentEstimate(exactEstimate(value));
+  const caveat =
+    unavailability / far < CONFIRMATION_FACTOR * CONFIRMATION_FACTOR
+      ? ""
+      : ` (up to ${formatPercentEstimate(exactEstimate(1 - Number(far.toPrecision(2))))} it is too close to tell)`;
+  const text =
+    direction === "below"
+      ? `${target} available is enough: then ${replacement}`
+      : `more than ${target} available is asked${caveat}: then ${replacement}`;
+  return { input: "availability", direction, value, surelyAt: 1 - far, to: next?.id ?? null, text };
+}

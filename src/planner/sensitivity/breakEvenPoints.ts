@@ -1,0 +1,38 @@
+import type { BreakEvenPoint } from "../../results/planResultSchema.js";
+import type { CandidateSet } from "../candidates/findCheapestFeasible.js";
+import type { CandidateAssessment, PlanRequirements } from "../evaluation/assessCandidate.js";
+import { findAvailabilityBreakEvens } from "./availabilityBreakEvens.js";
+import { findDowntimeCostBreakEvens } from "./downtimeCostBreakEvens.js";
+import { findMachinePriceBreakEvens } from "./machinePriceBreakEvens.js";
+import { findParameterBreakEvens } from "./parameterBreakEvens.js";
+import { findRtoBreakEvens } from "./rtoBreakEvens.js";
+
+/**
+ * Finds the input values at which the recommendation changes. Each is found by search and confirmed by choosing again
+ * on both sides.
+ * @param variesModel whether to vary the model's parameters too; each step of that solves every candidate again.
+ * @param onProgress called before each kind of search, as these may be slow.
+ */
+export function findBreakEvenPoints(
+  candidateSet: CandidateSet,
+  chosen: CandidateAssessment,
+  others: readonly CandidateAssessment[],
+  requirements: PlanRequirements,
+  variesModel: boolean,
+  onProgress: (done: number, total: number) => void = () => {},
+): BreakEvenPoint[] {
+  const { candidate } = chosen;
+  const searches = [
+    () => findDowntimeCostBreakEvens(candidateSet, candidate, requirements),
+    () => findAvailabilityBreakEvens(candidateSet, chosen, requirements),
+    () => findMachinePriceBreakEvens(candidateSet, candidate, requirements),
+    () => findRtoBreakEvens(candidateSet, candidate, requirements),
+    () => (variesModel ? findParameterBreakEvens(candidateSet, [chosen, ...others], requirements) : []),
+  ];
+  return searches
+    .flatMap((find, i) => {
+      onProgress(i, searches.length);
+      return find();
+    })
+    .filter((point) => point !== null);
+}

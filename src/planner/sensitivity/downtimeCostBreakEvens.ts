@@ -1,0 +1,131 @@
+import { HOUR } from "../../input/units/time.js";
+import {
+  type BillingPeriod,
+  DAILY_BILLING_PERIOD,
+  formatMoneyPerPeriod,
+  HOURLY_BILLING_PERIOD,
+  YEARLY_BILLING_PERIOD,
+} from "../../objectives/billingPeriod.js";
+import type { BreakEvenPoint } from "../../results/planResultSchema.js";
+import { formatAlternativeCandidate } from "../candidates/candidateNames.js";
+import {
+  type CandidateSet,
+  estimateCandidateCost,
+  expandPracticeVariants,
+  findCheapestFeasible,
+} from "../candidates/findCheapestFeasible.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
+import { assessCandidate, type PlanRequirements } from "../evaluation/assessCandidate.js";
+import { costWeightedDowntime } from "../evaluation/candidateEvaluator.js";
+
+/**
+ * Break-even points at which an hour of downtime costs more than this many years of infrastructure are unrealistic and
+ * not reported.
+ */
+const MAX_HOURLY_COST_FACTOR = 1000;
+/** The relative offset at which both sides of a break-even price are checked. */
+const CHECK_OFFSET = 1e-4;
+
+/** Finds the downtime costs at which another candidate becomes cheapest in total. */
+export const findDowntimeCostBreakEvens = (
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): (BreakEvenPoint | null)[] => [
+  findUpperBreakEven(candidateSet, chosen, requirements),
+  findLowerBreakEven(candidateSet, chosen, requirements),
+];
+
+/** Total cost is linear in the downtime cost, so the first line to cross from above takes over. */
+function findUpperBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): BreakEvenPoint | null {
+  const max = (MAX_HOURLY_COST_FACTOR * chosen.infrastructure) / HOUR;
+  const crossings = listCrossings(candidateSet, chosen, requirements).filter(
+    ({ at, steeper }) => !steeper && at > requirements.downtimeCost && at < max,
+  );
+  crossings.sort((a, b) => a.at - b.at);
+  return confirmBreakEven(candidateSet, chosen, requirements, crossings, "above");
+}
+
+function findLowerBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): BreakEvenPoint | null {
+  const crossings = listCrossings(candidateSet, chosen, requirements).filter(
+    ({ at, steeper }) => steeper && at > 0 && at < requirements.downtimeCost,
+  );
+  crossings.sort((a, b) => b.at - a.at);
+  return confirmBreakEven(candidateSet, chosen, requirements, crossings, "below");
+}
+
+interface Crossing {
+  readonly other: PlanCandidate;
+  /** The cost per second of downtime at which both have the same total. */
+  readonly at: number;
+  /** True if the other candidate has more cost-weighted downtime. */
+  readonly steeper: boolean;
+}
+
+function listCrossings(candidateSet: CandidateSet, chosen: PlanCandidate, requirements: PlanRequirements): Crossing[] {
+  const unpriced = { ...requirements, downtimeCost: 0 };
+  const line = (candidate: PlanCandidate) => {
+    const metrics = candidateSet.evaluator.measure(candidate);
+    return {
+      fixed: estimateCandidateCost(candidateSet, candidate, unpriced).total.low,
+      down: costWeightedDowntime(metrics),
+      ...metrics.costWeighted,
+    };
+  };
+  const own = line(chosen);
+  return expandPracticeVariants(candidateSet).candidates.flatMap((other) => {
+    const { fixed, down, low, high } = line(other);
+    // If the slopes do not differ significantly, the crossing is meaningless. Variants of one cluster share its
+    // sampling error.
+    const isAlike =
+      getCandidateBeforePractices(other) === getCandidateBeforePractices(chosen)
+        ? down === own.down
+        : low <= own.high && own.low <= high;
+    if (isAlike) return [];
+    return [{ other, at: (fixed - own.fixed) / (own.down - down), steeper: down > own.down }];
+  });
+}
+
+function confirmBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+  crossings: Crossing[],
+  direction: BreakEvenPoint["direction"],
+): BreakEvenPoint | null {
+  const crossing = crossings.find(
+    ({ other }) => assessCandidate(candidateSet.evaluator, other, requirements, "thorough").feasible,
+  );
+  if (!crossing) return null;
+  const { at, other } = crossing;
+  const recommendAt = (downtimeCost: number) =>
+    findCheapestFeasible(candidateSet, { ...requirements, downtimeCost }, "thorough")?.candidate.id;
+  const [near, far] =
+    direction === "above" ? [1 - CHECK_OFFSET, 1 + CHECK_OFFSET] : [1 + CHECK_OFFSET, 1 - CHECK_OFFSET];
+  if (recommendAt(at * near) !== chosen.id || recommendAt(at * far) !== other.id) return null;
+  const { prices, downtimeCost: cost } = chosen.scenario;
+  const price = `${formatCostRate(at, prices.currency, chosen.inputPeriods.downtimeCost)}${cost?.profile ? " on average over all hours" : ""}${cost?.later ? " at first, and later in proportion" : ""}`;
+  const text = `downtime ${direction === "above" ? "costs more" : "costs less"} than ${price}: then ${formatAlternativeCandidate(other, chosen)}`;
+  return { input: "downtimeCost", direction, value: at, surelyAt: at * far, to: other.id, text };
+}
+
+/**
+ * Formats a cost per second in the period that the request used. If there is none, or the amount would be below 1, it
+ * uses the shortest period in which the amount is at least 100.
+ */
+function formatCostRate(perSecond: number, currency: string, inputPeriod: BillingPeriod | undefined): string {
+  const fallback =
+    [HOURLY_BILLING_PERIOD, DAILY_BILLING_PERIOD].find(({ seconds }) => perSecond * seconds >= 100) ??
+    YEARLY_BILLING_PERIOD;
+  const period = inputPeriod && perSecond * inputPeriod.seconds >= 1 ? inputPeriod : fallback;
+  return formatMoneyPerPeriod(perSecond * period.seconds, currency, period);
+}

@@ -1,0 +1,78 @@
+import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
+import type { PlanConstraintPath, RequirementRelaxation } from "../../results/planResultSchema.js";
+import { formatCandidate } from "../candidates/candidateNames.js";
+import { type CandidateSet, findCheapestFeasible } from "../candidates/findCheapestFeasible.js";
+import { generateCandidates, type PlanCandidate } from "../candidates/generateCandidates.js";
+import { type PlanRequirements, withObjective, withOnlyObjective } from "../evaluation/assessCandidate.js";
+import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import type { ParsedPlanRequest } from "../planRequest.js";
+import { shortlistCandidates } from "../selection/shortlist.js";
+import { planRequestIfTuningAllowed } from "../settings/tuneSettings.js";
+
+/**
+ * For each constraint, describes what the newly feasible candidate needs to be allowed, and how many sites or nodes
+ * that is.
+ */
+const DESCRIBERS: Readonly<
+  Record<PlanConstraintPath, (best: PlanCandidate) => readonly [words: string, value: number]>
+> = {
+  "sites.max": ({ scenario }) => {
+    const sites = listSitesWithNodes(scenario.spec.sites ?? []).length;
+    return [sites === 2 ? "a second site" : `${sites} sites`, sites];
+  },
+  "sites.third": () => ["a third place for a vote", 1],
+  "constraints.maxNodes": ({ copies, nodes }) => [`${copies * nodes} nodes`, copies * nodes],
+  "constraints.repairContracts": () => ["another repair contract", 1],
+  "constraints.architectures": () => ["another design", 1],
+  "constraints.platforms": () => ["other cluster software", 1],
+  "constraints.cloud": () => ["a cloud", 1],
+  "constraints.settings": ({ tuning }) => [tuning?.label ?? "other settings", 1],
+  "constraints.automaticSiteFailover": () => ["a failover between sites that nobody has to declare", 1],
+};
+
+/** Finds each constraint whose removal alone makes a candidate feasible. */
+export function findConstraintRelaxations(
+  context: ParsedPlanRequest,
+  considered: readonly PlanCandidate[],
+  evaluated: CandidateSet,
+  requirements: PlanRequirements,
+): RequirementRelaxation[] {
+  const knownIds = new Set(considered.map(({ id }) => id));
+  return (Object.keys(DESCRIBERS) as PlanConstraintPath[]).flatMap((constraint): RequirementRelaxation[] => {
+    const relaxed = withoutConstraint(context, constraint);
+    if (!relaxed || (constraint === "constraints.repairContracts" && isRpoUnreachable(evaluated, requirements)))
+      return [];
+    // Allowing other settings adds no candidates; it tunes the existing ones.
+    const addsCandidates = constraint !== "constraints.settings";
+    const more = addsCandidates
+      ? generateCandidates(relaxed).candidates.filter(({ id }) => !knownIds.has(id))
+      : considered;
+    const { candidates, level } = shortlistCandidates(more, requirements, () => {});
+    const candidateSet = {
+      candidates,
+      evaluator: createCandidateEvaluator(level),
+      tuningContext: planRequestIfTuningAllowed(relaxed),
+    };
+    const best = findCheapestFeasible(candidateSet, requirements, "thorough")?.candidate;
+    if (!best) return [];
+    const [text, value] = DESCRIBERS[constraint](best);
+    return [{ objective: constraint, value, to: best.id, text: `${text}, with ${formatCandidate(best)}` }];
+  });
+}
+
+/** Whether no candidate meets both the RPO and the write latency. No repair contract makes a copy newer or nearer. */
+const isRpoUnreachable = (evaluated: CandidateSet, requirements: PlanRequirements): boolean =>
+  !evaluated.isShortlist &&
+  findCheapestFeasible(
+    evaluated,
+    withObjective(withOnlyObjective(requirements, "rpo"), "latency", requirements.objectives.latency),
+    "thorough",
+  ) === null;
+
+/** Returns the context without a constraint; null if that constraint is not in force. */
+function withoutConstraint(context: ParsedPlanRequest, constraint: PlanConstraintPath): ParsedPlanRequest | null {
+  const [section, field] = constraint.split(".") as ["sites" | "constraints", string];
+  const stated = (context.needs[section] ?? {}) as Readonly<Record<string, unknown>>;
+  if (stated[field] === undefined || stated[field] === true) return null;
+  return { ...context, needs: { ...context.needs, [section]: { ...stated, [field]: undefined } } };
+}

@@ -1,0 +1,118 @@
+import { formatDuration } from "../../input/units/duration.js";
+import { roundDurationDown, roundDurationUp } from "../../input/units/roundDuration.js";
+import type { BreakEvenPoint } from "../../results/planResultSchema.js";
+import { formatCandidate } from "../candidates/candidateNames.js";
+import {
+  type CandidateSet,
+  estimateCandidateCost,
+  findThresholdByBisection,
+  formatReplacementCandidate,
+  listCandidatesWithBestPractices,
+  MAX_SEARCHED_RTO,
+  MIN_SEARCHED_RTO,
+  recommendForRto,
+  withRto,
+} from "../candidates/findCheapestFeasible.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { assessCandidate, type PlanRequirements } from "../evaluation/assessCandidate.js";
+import type { VerdictSimulationEffort } from "../evaluation/measuredCandidate.js";
+
+/** A change of recommendation must hold 1% beyond the break-even RTO. */
+const CONFIRMATION_FACTOR = 1.01;
+
+/** Finds the RTOs at which the recommendation changes. */
+export function findRtoBreakEvens(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): (BreakEvenPoint | null)[] {
+  const { rto } = requirements.objectives;
+  // Only a single RTO can be searched. With one per class, each break-even point would depend on the others.
+  if (typeof rto === "object") return [];
+  return [
+    findLowerBreakEven(candidateSet, chosen, requirements, rto),
+    findUpperBreakEven(candidateSet, chosen, requirements, rto),
+  ];
+}
+
+/**
+ * Finds the shortest RTO that the chosen candidate is known to meet, the longest that it is known to miss, and the
+ * recommendation there.
+ */
+function findLowerBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+  rto: number | undefined,
+): BreakEvenPoint | null {
+  const assess = (seconds: number, effort: VerdictSimulationEffort) =>
+    assessCandidate(candidateSet.evaluator, chosen, withRto(requirements, seconds), effort);
+  const bracket = findThresholdByBisection(
+    (seconds) => assess(seconds, "thorough").feasible,
+    MIN_SEARCHED_RTO,
+    rto ?? MAX_SEARCHED_RTO,
+  );
+  if (!bracket)
+    return rto === undefined
+      ? describeAnyRto(candidateSet, chosen, recommendForRto(candidateSet, requirements, MAX_SEARCHED_RTO))
+      : null;
+  if (bracket.below === null) return null;
+  const value = Math.min(roundDurationUp(bracket.at), rto ?? MAX_SEARCHED_RTO);
+  // Go low enough for a quick assessment to be conclusive, so that candidates of similar speed are also cheap to
+  // decide.
+  const isPossible = (seconds: number) => assess(seconds, "short").byObjective.rto?.verdict !== "missed";
+  const missed = findThresholdByBisection(isPossible, MIN_SEARCHED_RTO, bracket.at)?.below ?? MIN_SEARCHED_RTO;
+  const surelyAt = roundDurationDown(Math.min(missed, value / CONFIRMATION_FACTOR));
+  const next = recommendForRto(candidateSet, requirements, surelyAt);
+  const text = `the RTO is below ${formatThreshold(value, surelyAt)}: then ${formatReplacementCandidate(candidateSet, next, chosen)}`;
+  return { input: "rto", direction: "below", value, surelyAt, to: next?.id ?? null, text };
+}
+
+/** Formats a break-even time, with its inconclusive range if that is wider than about 2%. */
+function formatThreshold(value: number, surelyAt: number): string {
+  const text = `about ${formatDuration(value)}`;
+  return value / surelyAt < CONFIRMATION_FACTOR * CONFIRMATION_FACTOR
+    ? text
+    : `${text} (down to ${formatDuration(surelyAt)} it is too close to tell)`;
+}
+
+function describeAnyRto(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  next: PlanCandidate | undefined,
+): BreakEvenPoint | null {
+  if (next?.id === chosen.id) return null;
+  const text = `a recovery time is asked at all, were it months: then ${formatReplacementCandidate(candidateSet, next, chosen)}`;
+  return { input: "rto", direction: "below", value: null, surelyAt: null, to: next?.id ?? null, text };
+}
+
+/** Finds the shortest RTO that a cheaper candidate is known to meet, and the recommendation just above it. */
+function findUpperBreakEven(
+  candidateSet: CandidateSet,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+  rto: number | undefined,
+): BreakEvenPoint | null {
+  if (rto === undefined) return null;
+  const own = estimateCandidateCost(candidateSet, chosen, requirements).total;
+  let enough: number | null = null;
+  for (const candidate of listCandidatesWithBestPractices(candidateSet, requirements)) {
+    if (estimateCandidateCost(candidateSet, candidate, requirements).total.low >= own.low || candidate.id === chosen.id)
+      continue;
+    const meets = (seconds: number) =>
+      assessCandidate(candidateSet.evaluator, candidate, withRto(requirements, seconds), "thorough").feasible;
+    enough = findThresholdByBisection(meets, rto, enough ?? MAX_SEARCHED_RTO)?.at ?? enough;
+  }
+  if (enough === null) return null;
+  const value = roundDurationUp(enough);
+  const surelyAt = roundDurationUp(value * CONFIRMATION_FACTOR);
+  const next = recommendForRto(candidateSet, requirements, surelyAt);
+  if (
+    !next ||
+    next.id === chosen.id ||
+    recommendForRto(candidateSet, requirements, enough / CONFIRMATION_FACTOR)?.id !== chosen.id
+  )
+    return null;
+  const text = `an RTO of about ${formatDuration(value)} is enough: then ${formatCandidate(next)}`;
+  return { input: "rto", direction: "above", value, surelyAt, to: next.id, text };
+}

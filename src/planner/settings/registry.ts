@@ -1,0 +1,16 @@
+import { backupIntervalSetting, logShippingSetting, offsiteBackupSetting, snapshotSetting } from "./backups.js";
+import { failoverDrillSetting } from "./failoverDrills.js";
+import { fastDisasterDeclarationSetting } from "./fastDisasterDeclaration.js";
+import { shortTimeoutsSetting } from "./timeouts.js";
+import type { TunableSetting } from "./tunableSetting.js";
+
+/** Every setting that a plan may tune, cheapest first. */
+export const TUNABLE_SETTINGS: readonly TunableSetting[] = [
+  backupIntervalSetting,
+  offsiteBackupSetting,
+  shortTimeoutsSetting,
+  snapshotSetting,
+  logShippingSetting,
+  fastDisasterDeclarationSetting,
+  failoverDrillSetting,
+];

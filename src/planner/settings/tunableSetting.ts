@@ -1,0 +1,31 @@
+import type { DesignChoice } from "../candidates/choices/designChoice.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import type { PlanRequirements } from "../evaluation/assessCandidate.js";
+import type { ParsedPlanRequest } from "../planRequest.js";
+import type { RawScenarioFields } from "../rawScenarioFields.js";
+
+/** The candidate that a setting is tried on, with its context. */
+export interface CandidateBeingTuned {
+  readonly context: ParsedPlanRequest;
+  readonly requirements: PlanRequirements;
+  /** The untuned candidate. */
+  readonly candidate: PlanCandidate;
+  /** Its raw scenario, including the settings applied so far. */
+  readonly document: RawScenarioFields;
+}
+
+/** A configuration change or inexpensive add-on that a plan tries before buying more hardware. */
+export interface TunableSetting {
+  /** What is varied and what it costs, for a row in the docs. */
+  readonly varies: string;
+  readonly costs: string;
+  /** What it can improve: the recovery point or the downtime. */
+  readonly helps: "data" | "downtime";
+  /** Returns the change to make; undefined if the setting does not apply or is already in effect. */
+  apply(target: CandidateBeingTuned): DesignChoice | undefined;
+}
+
+/** Returns the change that adds staff hours per year to those already in a document. */
+export const addStaffHours = ({ staffHours = 0 }: RawScenarioFields, hours: number): RawScenarioFields => ({
+  staffHours: Number((Number(staffHours) + hours).toPrecision(4)),
+});

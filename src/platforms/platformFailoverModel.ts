@@ -1,0 +1,95 @@
+import type { MassEvictionGuardSpec } from "../cluster/failover/massEvictionGuard.js";
+import type { Model } from "../kernel/stochasticModel.js";
+import type { ClientRecoverySpec } from "./shared/clients/clientRecovery.js";
+import type { WithClientSettings } from "./shared/clients/clientSettings.js";
+import type { DiskFault } from "./shared/incident/diskFaults.js";
+import type { OtherMemberOutage } from "./shared/incident/otherMemberOutages.js";
+
+/**
+ * A fault of the node that leads or serves. After `kill`, the host stays up and refuses connections at once. After
+ * `hostLoss`, nothing responds. `partition` cuts off a node that keeps running, `freeze` pauses a process with its
+ * connections open, and `stop` is a graceful shutdown. Where one process supervises another, the database alone may be
+ * killed or frozen, the agent alone may be killed, or the parent may be killed first. `dcsCut` cuts the link between a
+ * healthy node and the store that holds its lease.
+ */
+export type FaultKind =
+  | "kill"
+  | "hostLoss"
+  | "partition"
+  | "stop"
+  | "freeze"
+  | "linkDown"
+  | "databaseKill"
+  | "databaseFreeze"
+  | "agentKill"
+  | "parentKill"
+  | "dcsCut"
+  | DiskFault;
+
+/** The faults of a whole node, which most platforms support, in the order in which messages list them. */
+export const NODE_FAULTS: readonly FaultKind[] = ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"];
+
+/** The other members that may be down during an incident, and the faults that can take them down. */
+export interface FaultableClusterMembers {
+  readonly names: readonly string[];
+  readonly faults: readonly OtherMemberOutage["kind"][];
+}
+
+/**
+ * What a platform does between a fault and the restoration of service, as a small model of its own. Drills simulate
+ * this model directly, and long-run simulations use distributions sampled from it.
+ */
+export interface PlatformFailoverModel<Settings> {
+  readonly faults: readonly FaultKind[];
+  /**
+   * Faults that affect no node, last as long as the drill specifies, and may be tolerated. The service stays up until
+   * they take effect.
+   */
+  readonly passing?: readonly FaultKind[];
+  /**
+   * The subset of `faults` that may be transient: they end after `faultDuration` seconds, and the target resumes where
+   * it stopped.
+   */
+  readonly ending?: readonly FaultKind[];
+  /** Faults after which the service is restored on the same node. */
+  readonly inPlace?: readonly FaultKind[];
+  /**
+   * A fault whose recovery after detection is only a start. That start time also applies to work that was waiting for a
+   * node. Omit it to use the scenario's time.
+   */
+  readonly startsAsAfter?: FaultKind;
+  /** Settings that apply when planned work stops a node, such as a switchover in place of a deleted pod. */
+  readonly plannedWork?: Partial<Settings>;
+  /** True if planned work migrates a node's workload live. */
+  readonly movesRunning?: boolean;
+  /** When the platform limits evictions from a zone that has lost many nodes. Omit it if the platform always evicts. */
+  readonly evictions?: MassEvictionGuardSpec;
+  /**
+   * Builds the model of one incident. It starts in steady state at the moment of the fault, marks `DETECTED` when the
+   * cluster declares the failure, and is down until it marks `RESTORED`. All times are in seconds.
+   * @param faultDuration when a fault listed in `passing` or `ending` ends. Default: never.
+   * @param absences other members that are down during the incident.
+   */
+  incident(
+    settings: Settings,
+    fault: FaultKind,
+    faultDuration?: number,
+    absences?: readonly OtherMemberOutage[],
+  ): Model;
+  /** Returns the named members that may be down during recovery. Omit it if no other member affects recovery. */
+  members?(settings: Settings): FaultableClusterMembers;
+  /** Returns how clients recover, if that depends on more than `settings.clients`. */
+  clients?(settings: Settings & WithClientSettings, fault: FaultKind): ClientRecoverySpec;
+}
+
+const SILENT_FAULTS: readonly FaultKind[] = [
+  "hostLoss",
+  "partition",
+  "linkDown",
+  "freeze",
+  "databaseFreeze",
+  "diskSlow",
+];
+
+/** Returns whether the fault leaves its target unresponsive, without even refusing connections. */
+export const isUnresponsiveFault = (fault: FaultKind): boolean => SILENT_FAULTS.includes(fault);

@@ -1,0 +1,10 @@
+import { deterministic } from "../../../kernel/distributions/deterministic.js";
+import type { DiskFaultReaction } from "../incident/diskFaults.js";
+
+/** How a Redis server reacts to a hung disk, under Sentinel or in a cluster. */
+export const REDIS_SLOW_DISK_REACTION: DiskFaultReaction<"freeze"> = {
+  as: "freeze",
+  after: deterministic({ value: 2 }),
+  does: "with appendonly the master puts its writes off for 2 s, and then stands still in one",
+  source: "redis aof.c",
+};

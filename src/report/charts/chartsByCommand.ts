@@ -1,0 +1,103 @@
+import type { ChaosExperimentResult, PlatformDrillResult } from "../../results/drillResult.js";
+import type { OutageHistoryFitResult } from "../../results/fitResult.js";
+import { toNamedRunResults } from "../../results/resultRows.js";
+import type { RunResult } from "../../results/runResult.js";
+import type { StackResult } from "../../results/serviceStackResult.js";
+import type { SweepResult } from "../../results/sweep.js";
+import { rankDesignsByForecast } from "../forecast/designComparison.js";
+import { createDependencyChart } from "./dependencyChart.js";
+import {
+  type ComparisonChartInput,
+  createCostComparisonChart,
+  createDowntimeComparisonChart,
+} from "./designComparisonCharts.js";
+import { createRecoveryTimeHistogram } from "./drill/recoveryTimeHistogram.js";
+import { createDrillTimelineChart } from "./drill/timelineChart.js";
+import { createMonthlyDowntimeChart } from "./monthlyDowntimeChart.js";
+import {
+  type CapacityChartData,
+  createNodeCountGrowthChart,
+  createParetoChart,
+  type PlanChartData,
+} from "./planCharts.js";
+import {
+  createCheckpointIntervalChart,
+  createDowntimeCausesChart,
+  createDowntimeExceedanceChart,
+  createForecastCausesChart,
+  createOutageDurationChart,
+  createSensitivityChart,
+  createSiteFailoverChart,
+} from "./runResultCharts.js";
+import { createSweepChart } from "./sweepChart.js";
+import { createTopologyChart } from "./topologyChart.js";
+import type { Chart } from "./vegaLitePrimitives.js";
+
+/** The charts of a result, by name. The first is the main one. */
+export type ChartsByName = ReadonlyMap<string, Chart>;
+
+/** Creates the charts of `run` and `solve`, omitting those for which the result has no data. */
+export function createResultCharts(result: RunResult): ChartsByName {
+  const { insight, layout, siteFailover, checkpoints } = result;
+  return collectCharts({
+    causes: createDowntimeCausesChart(result),
+    ...createOutageCharts(result),
+    levers: insight && insight.sensitivity.length > 0 && createSensitivityChart(insight),
+    layout: layout && createTopologyChart(result, layout),
+    failover: siteFailover && createSiteFailoverChart(siteFailover, result.rto, layout),
+    checkpoints: checkpoints && createCheckpointIntervalChart(checkpoints),
+    forecast: result.forecast && createForecastCausesChart(result, result.forecast),
+  });
+}
+
+/** Creates the charts of `run` and `solve` for a stack of dependent services. */
+export const createServiceStackCharts = (result: StackResult): ChartsByName =>
+  collectCharts({
+    services: createDependencyChart(result),
+    ...createOutageCharts(result),
+    forecast: result.forecast && createForecastCausesChart(result, result.forecast),
+  });
+
+const createOutageCharts = (result: RunResult | StackResult) => ({
+  outages: result.outageDuration && createOutageDurationChart(result),
+  years: result.yearlyDowntime && createDowntimeExceedanceChart(result.yearlyDowntime),
+});
+
+/** Creates the charts of `compare`. The forecast chart shows the design that does best in production. */
+export function createComparisonCharts(comparison: ComparisonChartInput): ChartsByName {
+  const [best] = rankDesignsByForecast(toNamedRunResults(comparison));
+  return collectCharts({
+    downtime: createDowntimeComparisonChart(comparison),
+    cost: createCostComparisonChart(comparison),
+    forecast: best && createForecastCausesChart(best, best.forecast, best.name),
+  });
+}
+
+/** Creates the charts of `plan`. The sensitivity chart shows the recommended design. */
+export function createPlanCharts(plan: PlanChartData): ChartsByName {
+  const insight = plan.recommendation?.insight;
+  return collectCharts({
+    front: createParetoChart(plan),
+    levers: insight && insight.sensitivity.length > 0 && createSensitivityChart(insight),
+  });
+}
+
+export const createCapacityCharts = (growth: CapacityChartData): ChartsByName =>
+  collectCharts({ growth: createNodeCountGrowthChart(growth) });
+
+export const createOutageHistoryCharts = (fit: OutageHistoryFitResult): ChartsByName =>
+  collectCharts({ months: createMonthlyDowntimeChart(fit) });
+
+export const createSweepCharts = (sweep: SweepResult): ChartsByName =>
+  collectCharts({ sweep: createSweepChart(sweep) });
+
+/** Creates the charts of a drill on a cluster or on a platform. */
+export const createDrillCharts = (result: ChaosExperimentResult | PlatformDrillResult): ChartsByName =>
+  collectCharts(
+    "lanes" in result
+      ? { timeline: createDrillTimelineChart(result) }
+      : { recovery: createRecoveryTimeHistogram(result) },
+  );
+
+const collectCharts = (candidates: Readonly<Record<string, Chart | null | undefined | false>>): ChartsByName =>
+  new Map(Object.entries(candidates).filter((entry): entry is [string, Chart] => Boolean(entry[1])));

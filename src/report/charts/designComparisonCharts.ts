@@ -1,0 +1,220 @@
+import { formatMoneyAmount } from "../../input/format/estimates.js";
+import { pluralize } from "../../input/format/wordingHelpers.js";
+import type { ComparisonResult, DesignWithClusterCount } from "../../results/comparison.js";
+import type { RunResult } from "../../results/runResult.js";
+import { getMeanTotalCost } from "../run/costText.js";
+import { listDowntimeCauseShares } from "../run/downtimeCauses.js";
+import { truncateToPixels } from "./style/textWidth.js";
+import { CHART_COLORS, createDowntimePhaseColorScale } from "./style/theme.js";
+import { clampErrorBarsToLogAxis, createLogTimeAxis, formatDowntimeLabel } from "./style/timeAxis.js";
+import {
+  type Chart,
+  createCategoryAxisEncoding,
+  createChartRowLabelLayer,
+  createChartTitle,
+  createErrorBars,
+  createStackedBarLayers,
+  createVegaLiteLayer,
+  encodeCategory,
+  layOutRows,
+  MAX_CHART_WIDTH,
+  measureWidestLabel,
+  SMALL_FONT_SIZE,
+  type StackedBarSegment,
+} from "./vegaLitePrimitives.js";
+
+const ROW_HEIGHT = { step: 28 };
+const PHASE_PANEL_WIDTH = 180;
+
+/**
+ * Creates a chart of each design's annual downtime per service, with confidence intervals, next to its breakdown by
+ * phase.
+ */
+export function createDowntimeComparisonChart({ results }: Pick<ComparisonResult, "results">): Chart {
+  const names = labelComparedDesigns(results);
+  const labels = results.map((result, i) => ({
+    row: names[i]!,
+    text: formatDowntimeLabel(result.perService.downtimePerYear),
+  }));
+  const segments = results.flatMap((result, i) => listPhaseSegments(result, names[i]!));
+  const width =
+    MAX_CHART_WIDTH -
+    PHASE_PANEL_WIDTH -
+    measureWidestLabel(names) -
+    measureWidestLabel(labels.map(({ text }) => text)) -
+    60;
+  return {
+    title: createChartTitle(
+      "Downtime per year and service",
+      `with ${formatConfidenceLevel(results)} intervals, on a logarithmic scale`,
+    ),
+    spacing: 24,
+    hconcat: [downtimePanel(results, names, labels, width), phasePanel(segments, names)],
+  };
+}
+
+const formatConfidenceLevel = (results: readonly RunResult[]): string =>
+  `${100 * Math.min(...results.map(({ perService }) => perService.downtimePerYear.level))} %`;
+
+function downtimePanel(
+  results: readonly RunResult[],
+  names: string[],
+  labels: { row: string; text: string }[],
+  width: number,
+) {
+  const downtimes = results.map(({ perService }, i) => ({ row: names[i]!, ...perService.downtimePerYear }));
+  const { domain, ...time } = createLogTimeAxis(
+    downtimes.flatMap(({ mean, low, high }) => [mean ?? high / 10, low, high]),
+  );
+  const clamped = clampErrorBarsToLogAxis(domain, downtimes);
+  const y = createCategoryAxisEncoding(names);
+  const x = { type: "quantitative", title: "downtime per year", ...time };
+  return {
+    width,
+    height: ROW_HEIGHT,
+    layer: [
+      createErrorBars(
+        clamped.filter(({ mean, high }) => mean !== 0 && high > domain[0]),
+        y,
+        x,
+      ),
+      createVegaLiteLayer(
+        clamped.filter(({ mean }) => mean !== null && mean > 0),
+        { type: "point", filled: true, size: 70, opacity: 1, style: "ink" },
+        { y, x: { ...x, field: "mean" } },
+      ),
+      createChartRowLabelLayer(labels, y, width),
+    ],
+  };
+}
+
+/** Shares narrower than half a pixel are not drawn. */
+const MIN_VISIBLE_SHARE = 0.5 / PHASE_PANEL_WIDTH;
+
+/** Lists the phases of a design's downtime as consecutive bar segments. */
+function listPhaseSegments({ downtimeByPhase }: RunResult, row: string): StackedBarSegment[] {
+  const visible = listDowntimeCauseShares(downtimeByPhase).filter(({ share }) => share > MIN_VISIBLE_SHARE);
+  let to = 0;
+  return createDowntimePhaseColorScale(visible.map(({ name }) => name)).domain.map((name) => {
+    const from = to;
+    to += visible.find((share) => share.name === name)!.share;
+    return { row, name, from, to };
+  });
+}
+
+function phasePanel(segments: readonly StackedBarSegment[], names: string[]) {
+  const { domain, range } = createDowntimePhaseColorScale(segments.map(({ name }) => name));
+  const y = { ...createCategoryAxisEncoding(names), axis: null };
+  const axis = { format: ".0%", values: [0, 0.5, 1], grid: false };
+  const x = { type: "quantitative", title: "share of it, by phase", scale: { domain: [0, 1] }, axis };
+  const color = encodeCategory("name", domain, range);
+  return {
+    width: PHASE_PANEL_WIDTH,
+    height: ROW_HEIGHT,
+    layer: createStackedBarLayers(segments, y, x, PHASE_PANEL_WIDTH, color),
+  };
+}
+
+const COST_KINDS = ["infrastructure", "outages"];
+
+/** A comparison, or only a list of results, in which case each design counts as bought once. */
+export type ComparisonChartInput = Pick<ComparisonResult, "results"> &
+  Partial<Pick<ComparisonResult, "purchases" | "unit">>;
+
+interface CostRow {
+  readonly row: string;
+  readonly cost: DesignWithClusterCount["cost"];
+}
+
+/**
+ * Lists the cost of each design, multiplied by the copies needed for the same workload. Omits alternatives that carry a
+ * smaller workload.
+ */
+function listCostRows({ results, purchases }: ComparisonChartInput): CostRow[] {
+  if (!purchases) return labelComparedDesigns(results).map((row, i) => ({ row, cost: results[i]!.cost }));
+  const bought = purchases.filter(({ alternative }) => !alternative);
+  const names = labelComparedDesigns(bought.map(({ design }) => results[design]!));
+  return bought.map(({ copies, cost }, i) => ({ row: `${copies > 1 ? `${copies} × ` : ""}${names[i]}`, cost }));
+}
+
+/**
+ * Creates a chart of each design's annual cost for the same workload: infrastructure, plus outages if downtime has a
+ * price.
+ */
+export function createCostComparisonChart(comparison: ComparisonChartInput): Chart {
+  const costs = listCostRows(comparison);
+
+  const { currency } = costs[0]!.cost;
+  const services = comparison.unit?.services ?? 1;
+  const labels = costs.map(({ row, cost }) => ({ row, text: formatMoneyAmount(getMeanTotalCost(cost), currency) }));
+  const { y, width } = layOutRows(labels);
+  const totals = costs.flatMap(({ row, cost: { total } }) => (total ? [{ row, ...total }] : []));
+  const max = Math.max(
+    ...costs.map(({ cost }) => cost.infrastructure),
+    ...totals.map(({ high }) => finiteOrZero(high)),
+  );
+
+  const x = {
+    type: "quantitative",
+    title: `${currency} per year`,
+    scale: { domain: [0, max] },
+    axis: { format: ",.0f" },
+  };
+  const isPriced = costs.every(({ cost }) => cost.total !== null);
+  const domain = isPriced ? COST_KINDS : COST_KINDS.slice(0, 1);
+  const color = encodeCategory("name", domain, CHART_COLORS.slice(0, 2));
+  return {
+    title: createChartTitle(
+      `Cost per year${services > 1 ? ` for ${services} services` : ""}`,
+      isPriced ? undefined : "outages are not priced: say what downtime costs",
+    ),
+    width,
+    height: { step: 28 },
+    layer: [
+      ...createStackedBarLayers(costs.flatMap(listCostSegments), y, x, width / max, color),
+      createErrorBars(
+        totals.map((total) => ({ ...total, high: Math.min(max, total.high) })),
+        y,
+        x,
+      ),
+      createChartRowLabelLayer(labels, y, width),
+    ],
+  };
+}
+
+const finiteOrZero = (value: number): number => (Number.isFinite(value) ? value : 0);
+
+function listCostSegments({ row, cost }: CostRow): StackedBarSegment[] {
+  const { infrastructure } = cost;
+  const base = { row, name: COST_KINDS[0]!, from: 0, to: infrastructure };
+  const outageCost = getMeanTotalCost(cost) - infrastructure;
+  return outageCost > 0
+    ? [base, { row, name: COST_KINDS[1]!, from: infrastructure, to: infrastructure + outageCost }]
+    : [base];
+}
+
+/** The maximum width of a design's label, in pixels. */
+const MAX_LABEL_WIDTH = 190;
+
+/**
+ * Returns a distinct label for each compared design: its architecture or, if architectures repeat, its scenario title
+ * or else its node count.
+ */
+export function labelComparedDesigns(results: readonly RunResult[]): string[] {
+  const differ = (key: "architecture" | "scenario") =>
+    new Set(results.map((result) => result[key])).size === results.length;
+  const isTitled = !differ("architecture") && differ("scenario");
+  const full = results.map((result, i) => (isTitled ? result.scenario : labelDesign(results, result, i)));
+  const short = full.map((name) => truncateToPixels(name, MAX_LABEL_WIDTH, SMALL_FONT_SIZE));
+  // Labels that become identical when truncated are numbered.
+  return short.map((name, i) => (short.indexOf(name) === short.lastIndexOf(name) ? name : `${i + 1}. ${name}`));
+}
+
+function labelDesign(results: readonly RunResult[], { architecture, nodes }: RunResult, i: number): string {
+  const similar = results.filter((other) => other.architecture === architecture);
+  if (similar.length === 1) return architecture;
+  const isSame = (other: RunResult) => other.architecture === architecture && other.nodes === nodes;
+  const rank = results.slice(0, i + 1).filter(isSame).length;
+  const isOnly = results.filter(isSame).length === 1;
+  return `${architecture}, ${pluralize(nodes, "node")}${isOnly ? "" : ` (${rank})`}`;
+}

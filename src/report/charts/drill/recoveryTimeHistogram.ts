@@ -1,0 +1,68 @@
+import { formatDuration } from "../../../input/units/duration.js";
+import type { PlatformDrillResult } from "../../../results/drillResult.js";
+import { PRIMARY_CHART_COLOR } from "../style/theme.js";
+import {
+  type Chart,
+  createChartTitle,
+  createVegaLiteLayer,
+  drawLabels,
+  MAX_CHART_WIDTH,
+} from "../vegaLitePrimitives.js";
+
+const PLOT_WIDTH = MAX_CHART_WIDTH - 70;
+/** An RTO greater than this multiple of the longest recovery is not marked, because it would squeeze the histogram. */
+const MAX_MARKER_RATIO = 3;
+
+/** Creates a histogram of the time to recover in a platform drill's trials, with the median, p95 and RTO marked. */
+export function createRecoveryTimeHistogram(result: PlatformDrillResult): Chart {
+  const { scenario, platform, fault, lasts, histogram, timeToRecover, trials, notRecovered, rto } = result;
+  const bins = histogram.map(widenBin);
+  const longest = Math.max(...bins.map(({ to }) => to));
+  const marks = [
+    { at: timeToRecover.p50.mean, text: "half" },
+    { at: timeToRecover.p95.mean, text: "95 %" },
+    { at: rto?.at === "server" ? rto.objective : null, text: "RTO" },
+  ].flatMap(({ at, text }) =>
+    at !== null && at <= MAX_MARKER_RATIO * longest ? [{ at, text: `${text} ${formatDuration(at)}` }] : [],
+  );
+  const max = Math.max(longest, ...marks.map(({ at }) => at));
+  const drillName = `${platform}, ${fault}`;
+  const duration = lasts === null ? "" : `over after ${formatDuration(lasts)}, `;
+  const prefix = scenario === drillName ? duration : `${drillName}: ${duration}`;
+  const unrecovered = notRecovered > 0 ? `, ${notRecovered} of which never recovered` : "";
+  const title = "seconds from the fault to being served";
+  const x = { type: "quantitative", title, scale: { domain: [0, max], nice: false } };
+  return {
+    title: createChartTitle(scenario, `${prefix}${trials.count} trials${unrecovered}`),
+    width: PLOT_WIDTH,
+    height: 220,
+    layer: [
+      createVegaLiteLayer(
+        bins,
+        { type: "bar", color: PRIMARY_CHART_COLOR, binSpacing: 1 },
+        {
+          x: { ...x, field: "from", bin: "binned" },
+          x2: { field: "to" },
+          y: { field: "count", type: "quantitative", title: "trials", axis: { grid: true } },
+        },
+      ),
+      ...marks.flatMap((mark, row) => createMarker(mark, row, x, mark.at > max / 2)),
+    ],
+  };
+}
+
+/** Creates a vertical line with a label at its top. Each label is one row lower than the last, so that none overlap. */
+function createMarker(mark: { readonly at: number; readonly text: string }, row: number, x: object, isRight: boolean) {
+  const position = { ...x, field: "at" };
+  const side = isRight ? { align: "right", dx: -4 } : { align: "left", dx: 4 };
+  return [
+    createVegaLiteLayer([mark], { type: "rule", style: "ink", strokeDash: [4, 3], strokeWidth: 1.5 }, { x: position }),
+    drawLabels([mark], { baseline: "top", ...side }, position, { value: 2 + 16 * row }),
+  ];
+}
+
+/** Widens a zero-width bin, which occurs when all times are equal, to 1% of its value. */
+function widenBin({ from, to, count }: PlatformDrillResult["histogram"][number]) {
+  const margin = from === to ? from / 200 : 0;
+  return { from: from - margin, to: to + margin, count };
+}

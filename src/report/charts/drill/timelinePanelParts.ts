@@ -1,0 +1,65 @@
+import { formatDuration } from "../../../input/units/duration.js";
+import { estimateTextWidth } from "../style/textWidth.js";
+import { CHART_COLORS } from "../style/theme.js";
+import { createVegaLiteLayer, drawLabels, LARGE_FONT_SIZE } from "../vegaLitePrimitives.js";
+
+/** The time range, size and axis unit shared by all panels of a drill's timeline chart. */
+export interface TimelinePanelLayout {
+  readonly from: number;
+  readonly to: number;
+  readonly width: number;
+  /** The width reserved for row labels to the left of the plot, in pixels. */
+  readonly labelWidth: number;
+  readonly unit: { readonly name: string; readonly seconds: number };
+  /** The periods in which two nodes accepted writes at once. */
+  readonly splitBrains: readonly { readonly from: number; readonly to: number }[];
+}
+
+/** Creates the time axis encoding of a timeline panel. Only the last panel shows the labels and title. */
+export const createTimelineAxis = ({ from, to, unit }: TimelinePanelLayout, isLast: boolean) => ({
+  type: "quantitative",
+  title: isLast ? `${unit.name} from the start` : null,
+  scale: { domain: [from / unit.seconds, to / unit.seconds], nice: false },
+  axis: isLast ? {} : { labels: false, ticks: false, domain: false },
+});
+
+/**
+ * The state name for a node that writes during split brain. It is drawn in `SPLIT_BRAIN_COLOR`, which nothing else
+ * uses.
+ */
+export const SPLIT_BRAIN_STATE_LABEL = "one of two writers";
+export const SPLIT_BRAIN_COLOR = CHART_COLORS[2];
+
+const clipSplitBrains = ({ splitBrains, unit, from, to }: TimelinePanelLayout) =>
+  splitBrains.map((span) => ({
+    from: Math.max(from, span.from) / unit.seconds,
+    to: Math.min(to, span.to) / unit.seconds,
+  }));
+
+/** Creates full-height lines at the start and end of each split brain. */
+export function createSplitBrainMarkers(window: TimelinePanelLayout, x: object) {
+  const values = clipSplitBrains(window);
+  const edge = (field: string) =>
+    createVegaLiteLayer(values, { type: "rule", style: "alarm", strokeWidth: 3 }, { x: { ...x, field } });
+  return [edge("from"), edge("to")];
+}
+
+/** Creates a prominent label above a panel that gives the total duration of split brain. */
+export function createSplitBrainDurationLabel(window: TimelinePanelLayout, x: object) {
+  const { splitBrains, from, to, width, unit } = window;
+  if (splitBrains.length === 0) return [];
+  const text = `TWO WRITERS AT ONCE, ${formatDuration(splitBrains.reduce((sum, span) => sum + span.to - span.from, 0))}`;
+  const values = clipSplitBrains(window);
+  const middle = (values[0]!.from + values.at(-1)!.to) / 2;
+  // Keeps the label inside the panel.
+  const half = (estimateTextWidth(text, LARGE_FONT_SIZE, true) / 2 / width) * ((to - from) / unit.seconds);
+  const at = Math.min(to / unit.seconds - half, Math.max(from / unit.seconds + half, middle));
+  return [
+    drawLabels(
+      [{ at, text }],
+      { style: "alarm", fontSize: LARGE_FONT_SIZE, fontWeight: "bold", baseline: "bottom", dy: -4 },
+      { ...x, field: "at" },
+      { value: 0 },
+    ),
+  ];
+}

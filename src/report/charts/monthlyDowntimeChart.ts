@@ -1,0 +1,40 @@
+import { pluralize } from "../../input/format/wordingHelpers.js";
+import type { OutageHistoryFitResult } from "../../results/fitResult.js";
+import { describeOutageHistoryPeriod, formatAvailabilityPercent } from "../outageHistoryText.js";
+import { PRIMARY_CHART_COLOR } from "./style/theme.js";
+import {
+  type Chart,
+  createChartRowLabelLayer,
+  createChartTitle,
+  createVegaLiteLayer,
+  layOutRows,
+} from "./vegaLitePrimitives.js";
+
+const MAX_MONTHS = 36;
+
+/** Creates a chart of the unavailability in each month of an outage history, with a line for the whole period. */
+export function createMonthlyDowntimeChart(fit: OutageHistoryFitResult): Chart {
+  const values = fit.months.slice(-MAX_MONTHS).map(({ month, outages, availability: { mean } }) => ({
+    row: month,
+    down: 1 - mean!,
+    text: outages === 0 ? "no outage" : `${formatAvailabilityPercent(mean!)} % up, ${pluralize(outages, "outage")}`,
+  }));
+  const { y, width } = layOutRows(values);
+  const overall = 1 - fit.availability.mean!;
+  const domain = [0, Math.max(overall, ...values.map(({ down }) => down)) || 0.001];
+  const axis = { format: "~%", tickCount: 5 };
+  const x = { field: "down", type: "quantitative", title: "share of the time down", scale: { domain }, axis };
+  return {
+    title: createChartTitle(
+      fit.months.length > MAX_MONTHS ? `Downtime of the last ${MAX_MONTHS} months` : "Downtime by month",
+      `${describeOutageHistoryPeriod(fit)}; the line is the whole period, ${formatAvailabilityPercent(1 - overall)} % up`,
+    ),
+    width,
+    height: { step: 20 },
+    layer: [
+      createVegaLiteLayer(values, { type: "bar", color: PRIMARY_CHART_COLOR }, { y, x }),
+      createVegaLiteLayer([{ down: overall }], { type: "rule", style: "ink", strokeDash: [4, 3] }, { x }),
+      createChartRowLabelLayer(values, y, width),
+    ],
+  };
+}

@@ -1,0 +1,420 @@
+import { DISRUPTION_CLASS_BY_DOMAIN_KIND, type FailureDomainKind } from "../../cluster/failureDomains/sitesSpec.js";
+import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
+import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
+import { complementEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { ProductionForecast } from "../../results/productionForecast.js";
+import type {
+  DurationQuantiles,
+  Estimate,
+  GoodputByCheckpointInterval,
+  MarkovSensitivityAnalysis,
+  RunResult,
+  SiteFailoverStep,
+  YearlyDowntimeStats,
+} from "../../results/runResult.js";
+import {
+  describeProductionDowntime,
+  type ForecastableResult,
+  formatOpsEnvironmentName,
+  formatPerServiceSuffix,
+  listForecastCauses,
+  nameStackOrCluster,
+} from "../forecast/phrases.js";
+import { formatWholePercent, listDowntimeCauseShares } from "../run/downtimeCauses.js";
+import { truncateToPixels } from "./style/textWidth.js";
+import { CHART_COLORS, PRIMARY_CHART_COLOR } from "./style/theme.js";
+import { chooseAxisTimeUnit, createLogTimeAxis } from "./style/timeAxis.js";
+import {
+  type Chart,
+  createCategoryAxisEncoding,
+  createChartRowLabelLayer,
+  createChartTitle,
+  createErrorBars,
+  createVegaLiteLayer,
+  drawLabels,
+  layOutRows,
+  MAX_CHART_WIDTH,
+  measureWidestLabel,
+  SMALL_FONT_SIZE,
+} from "./vegaLitePrimitives.js";
+
+/**
+ * Creates a chart of a cluster's downtime by phase and by initiating fault, with confidence intervals. The downtime of
+ * its services is summed.
+ */
+export function createDowntimeCausesChart(result: RunResult): Chart {
+  const { architecture, understood, downtimeByPhase, downtimeByOrigin, perService } = result;
+  const title = createChartTitle("What the downtime comes from", `${architecture}: ${understood}`);
+  const panels = [
+    { name: "while in", causes: listCauseBars(downtimeByPhase) },
+    { name: "begun by", causes: listCauseBars(downtimeByOrigin) },
+  ].filter(({ causes }) => causes.length > 0);
+  return drawCauses(title, panels, perService.services > 1 ? `, ${perService.services} services added up` : "");
+}
+
+/** Creates a chart of the causes of one service's downtime in production. */
+export function createForecastCausesChart(
+  result: ForecastableResult,
+  forecast: ProductionForecast,
+  design = result.understood,
+): Chart {
+  const title = createChartTitle(
+    "What the downtime in production comes from",
+    `${design}, in a typical ${formatOpsEnvironmentName(forecast)}: ${describeProductionDowntime(forecast)}`,
+  );
+  const causes = listForecastCauses(forecast, nameStackOrCluster(result)).map(
+    ({ name, downtimePerYear: mean, share }) => ({
+      row: name,
+      mean,
+      low: mean,
+      high: mean,
+      text: `${share}, ${formatRoughDuration(mean)}`,
+    }),
+  );
+  return drawCauses(
+    title,
+    causes.length > 0 ? [{ name: "", causes }] : [],
+    formatPerServiceSuffix(result) && ", per service",
+  );
+}
+
+/** One bar of a causes chart, in seconds per year, with its confidence interval and label. */
+interface CauseBar {
+  readonly row: string;
+  readonly mean: number;
+  readonly low: number;
+  readonly high: number;
+  readonly text: string;
+}
+
+/**
+ * Draws panels of causes on a common scale.
+ * @param axisNote text that follows the unit in the axis title.
+ */
+function drawCauses(
+  title: Chart["title"],
+  panels: readonly { readonly name: string; readonly causes: readonly CauseBar[] }[],
+  axisNote: string,
+): Chart {
+  if (panels.length === 0) return { title, ...placeholder("no downtime was seen") };
+  const bars = panels.flatMap(({ causes }) => causes);
+  const names = measureWidestLabel(bars.map(({ row }) => row));
+  const width = MAX_CHART_WIDTH - names - measureWidestLabel(bars.map(({ text }) => text)) - 40;
+  const unit = chooseAxisTimeUnit(Math.max(...bars.map(({ mean }) => mean)));
+  const max = Math.max(...bars.map(({ mean, high }) => (Number.isFinite(high) ? high : mean))) / unit.seconds;
+  const panel = ({ name, causes }: (typeof panels)[number], i: number) => {
+    const y = { ...createCategoryAxisEncoding(causes.map(({ row }) => row)), axis: { minExtent: names + 8 } };
+    const title = i === panels.length - 1 ? `${unit.name} per year${axisNote}` : null;
+    const x = { type: "quantitative", title, scale: { domain: [0, max] } };
+    const values = causes.map(({ row, mean, low, high, text }) => ({
+      row,
+      text,
+      mean: mean / unit.seconds,
+      low: low / unit.seconds,
+      high: Math.min(max, high / unit.seconds),
+    }));
+    return {
+      title: { text: name, fontSize: 12, fontWeight: "normal", frame: "group", offset: 6 },
+      width,
+      height: { step: 26 },
+      layer: [
+        createVegaLiteLayer(values, { type: "bar", color: PRIMARY_CHART_COLOR }, { y, x: { ...x, field: "mean" } }),
+        createErrorBars(values, y, x),
+        createChartRowLabelLayer(values, y, width),
+      ],
+    };
+  };
+  return { title, spacing: 14, vconcat: panels.map(panel) };
+}
+
+/** Causes with a smaller share of the downtime appear only with `--details`. */
+const MIN_SHARE = 0.002;
+
+function listCauseBars(causes: Readonly<Record<string, Estimate>>) {
+  return listDowntimeCauseShares(causes)
+    .filter(({ share }) => share >= MIN_SHARE)
+    .map(({ name, downtime: { mean, low, high }, share }) => ({
+      row: name,
+      mean: mean ?? 0,
+      low,
+      high,
+      text: share >= 1 ? "all of it" : formatWholePercent(share),
+    }));
+}
+
+/** Returns a text to show in place of a chart that has no data. */
+function placeholder(text: string) {
+  return { width: 480, height: 40, data: { values: [{ text }] }, mark: "text", encoding: { text: { field: "text" } } };
+}
+
+type OutageTimes = Pick<RunResult, "outageDuration" | "rto"> &
+  Partial<Pick<RunResult, "timeToDetect" | "timeToRecover">>;
+
+/** Creates a chart of the quantiles of outage duration, time to detect and time to recover, with the RTO marked. */
+export function createOutageDurationChart({
+  timeToDetect = null,
+  timeToRecover = null,
+  outageDuration,
+  rto,
+}: OutageTimes): Chart {
+  const durations = { "to detect": timeToDetect, "to recover": timeToRecover, "the outage": outageDuration };
+  const values = Object.entries(durations).flatMap(([row, times]) => (times ? [quantileRow(row, times)] : []));
+  const { y, width } = layOutRows(values);
+  const objective = rto?.objective ?? null;
+  const { domain, ...time } = createLogTimeAxis([
+    ...values.flatMap(({ p5, max }) => [p5, max]),
+    ...(objective ? [objective] : []),
+  ]);
+  const clamped = values.map((value) => ({ ...value, p5: Math.max(domain[0], value.p5) }));
+  const x = { type: "quantitative", title: null, ...time };
+  const bar = (from: string, to: string, size: number) =>
+    createVegaLiteLayer(
+      clamped,
+      { type: "bar", color: PRIMARY_CHART_COLOR, size },
+      { y, x: { ...x, field: from }, x2: { field: to } },
+    );
+  const point = (field: string, mark: object) =>
+    createVegaLiteLayer(clamped, { style: "ink", ...mark }, { y, x: { ...x, field } });
+  return {
+    title: createChartTitle(
+      "How long outages last",
+      "thick: 90 of 100; its line: half are shorter; thin: up to 99 of 100; dot: the longest seen",
+    ),
+    width,
+    height: { step: 34 },
+    layer: [
+      bar("p5", "p99", 4),
+      bar("p5", "p95", 16),
+      point("p50", { type: "tick", thickness: 2.5, size: 20 }),
+      point("max", { type: "point", filled: true, size: 40, opacity: 1 }),
+      createChartRowLabelLayer(values, y, width),
+      ...(objective === null ? [] : rtoMarker(objective, x)),
+    ],
+  };
+}
+
+function quantileRow(row: string, { p5, p50, p95, p99, max }: DurationQuantiles) {
+  const at = ({ mean }: DurationQuantiles["p5"]) => (mean !== null && Number.isFinite(mean) ? mean : max);
+  const median = at(p50);
+  return {
+    row,
+    p5: at(p5),
+    p50: median,
+    p95: at(p95),
+    p99: at(p99),
+    max,
+    text: `half within ${formatDuration(median)}`,
+  };
+}
+
+/** Creates a vertical line for the RTO, with a label above it. `unit` is the number of seconds per axis unit. */
+function rtoMarker(seconds: number, x: object, unit = 1) {
+  const values = [{ at: seconds / unit, text: `RTO ${formatDuration(seconds)}` }];
+  const at = { ...x, field: "at" };
+  return [
+    createVegaLiteLayer(values, { type: "rule", style: "alarm", strokeWidth: 2, strokeDash: [5, 3] }, { x: at }),
+    drawLabels(values, { style: "alarm", baseline: "bottom", dy: -3 }, at, { value: 0 }),
+  ];
+}
+
+/** Creates a chart of how bad a single year can be: the fraction of years whose downtime exceeds each threshold. */
+export function createDowntimeExceedanceChart({ without, within }: YearlyDowntimeStats): Chart {
+  const limits = within.toSorted((a, b) => a.seconds - b.seconds);
+  const values = [
+    probabilityBar("any at all", complementEstimate(without)),
+    ...limits.map(({ seconds, probability }) =>
+      probabilityBar(`more than ${formatDuration(seconds)}`, complementEstimate(probability)),
+    ),
+  ];
+  const { y, width } = layOutRows(values);
+  const max = Math.min(1, Math.max(0.01, ...values.map(({ high }) => high)));
+  const x = { type: "quantitative", title: "share of years", scale: { domain: [0, max] }, axis: { format: "~%" } };
+  const bars = values.filter(({ mean }) => mean !== null);
+  return {
+    title: createChartTitle("How bad a single year can be", "years with more downtime than this, for one service"),
+    width,
+    height: { step: 26 },
+    layer: [
+      createVegaLiteLayer(bars, { type: "bar", color: PRIMARY_CHART_COLOR }, { y, x: { ...x, field: "mean" } }),
+      createErrorBars(values, y, x),
+      createChartRowLabelLayer(values, y, width),
+    ],
+  };
+}
+
+/**
+ * Builds the bar for a probability. For an event observed in every year or in none, only a bound is known, and the bar
+ * extends to the lower bound.
+ */
+const probabilityBar = (row: string, estimate: Estimate) => {
+  const { mean, low } = estimate;
+  return { row, ...estimate, mean: mean ?? (low > 0 ? low : null), text: formatProbability(estimate) };
+};
+
+/** Formats a probability without its confidence interval, which is drawn as an error bar. */
+function formatProbability({ mean, low, high }: Estimate): string {
+  if (mean === null && low > 0) return `at least ${Number((100 * low).toPrecision(3))} %`;
+  if (mean === null) return `at most ${Number((100 * high).toPrecision(2))} %`;
+  return mean === 0 ? "none" : `${Number((100 * mean).toPrecision(3))} %`;
+}
+
+/**
+ * The maximum number of bars in the sensitivity chart. Parameters with an elasticity below `MIN_CHANGE` are omitted.
+ */
+const MAX_BARS = 12;
+const MIN_CHANGE = 0.005;
+const MAX_LABEL_WIDTH = 260;
+
+/**
+ * Creates a tornado chart of elasticities: the percent change in downtime when a duration or probability in the model
+ * grows by 1%.
+ */
+export function createSensitivityChart({ sensitivity }: MarkovSensitivityAnalysis): Chart {
+  const values = sensitivity
+    .filter(({ elasticity }) => Math.abs(elasticity) >= MIN_CHANGE)
+    .slice(0, MAX_BARS)
+    .map(({ parameter, elasticity }) => ({
+      row: truncateToPixels(parameter, MAX_LABEL_WIDTH, SMALL_FONT_SIZE),
+      elasticity,
+      text: `${elasticity > 0 ? "+" : "−"}${Math.abs(elasticity).toFixed(2)} %`,
+    }));
+  const { y, width } = layOutRows(values);
+  const max = Math.max(...values.map(({ elasticity }) => Math.abs(elasticity)));
+  const x = {
+    field: "elasticity",
+    type: "quantitative",
+    title: "change of the downtime, per cent",
+    scale: { domain: [-max, max] },
+  };
+  return {
+    title: createChartTitle("What moves the downtime", "if each of these were one per cent longer, or more likely"),
+    width,
+    height: { step: 26 },
+    layer: [
+      createVegaLiteLayer(values, { type: "bar", color: PRIMARY_CHART_COLOR }, { y, x }),
+      createChartRowLabelLayer(values, y, width),
+    ],
+  };
+}
+
+const QUANTILES = [
+  ["p5", 0.05],
+  ["p50", 0.5],
+  ["p95", 0.95],
+  ["p99", 0.99],
+] as const;
+
+/**
+ * Creates a chart of a site failover's steps: for each, the probability that it and all earlier steps have finished by
+ * a given time.
+ */
+export function createSiteFailoverChart(
+  steps: readonly SiteFailoverStep[],
+  rto: RunResult["rto"],
+  layout: RunResult["layout"] = null,
+): Chart {
+  const last = steps.at(-1)!.done;
+  const unit = chooseAxisTimeUnit(last.p99.mean ?? last.max);
+  const names = steps.map(({ step }, i) => `${i + 1}. ${camelCaseToWords(step)}`);
+  const values = steps.flatMap(({ done }, i) =>
+    [
+      { at: 0, share: 0 },
+      ...QUANTILES.map(([name, share]) => ({ at: (done[name].mean ?? done.max) / unit.seconds, share })),
+    ].map((point) => ({ ...point, step: names[i] })),
+  );
+  const site = layout?.places.find(({ within, first, last }) => within === null && last >= first);
+  const siteRto = rto?.byClass?.[DISRUPTION_CLASS_BY_DOMAIN_KIND[(site?.kind ?? "region") as FailureDomainKind]];
+  // The axis starts at the loss of the site, so an RTO measured from the declaration cannot be marked on it.
+  const objective = rto?.from === "disruption" ? (siteRto?.objective ?? rto.objective) : null;
+  const max = Math.max(...values.map(({ at }) => at));
+  const x = {
+    type: "quantitative",
+    title: `${unit.name} from the loss of the site`,
+    scale: { domain: [0, max], nice: false },
+  };
+  const step = { field: "step", type: "nominal", title: null };
+  const isNear = objective !== null && objective / unit.seconds <= max;
+  return {
+    title: createChartTitle(
+      "Where the time of a site failover goes",
+      `half are over within ${formatDuration(last.p50.mean ?? last.max)}, 95 of 100 within ${formatDuration(last.p95.mean ?? last.max)}`,
+    ),
+    width: MAX_CHART_WIDTH - 80,
+    height: 300,
+    layer: [
+      createVegaLiteLayer(
+        values,
+        { type: "line", interpolate: "monotone", strokeWidth: 2.5, point: { size: 45, filled: true } },
+        {
+          x: { ...x, field: "at" },
+          y: {
+            field: "share",
+            type: "quantitative",
+            title: "done",
+            scale: { domain: [0, 1] },
+            axis: { format: "~%", grid: true },
+          },
+          color: {
+            ...step,
+            scale: { domain: names, range: names.map((_, i) => CHART_COLORS[i % CHART_COLORS.length]) },
+          },
+          shape: { ...step, scale: { domain: names } },
+        },
+      ),
+      ...(isNear ? rtoMarker(objective, x, unit.seconds) : []),
+    ],
+  };
+}
+
+/**
+ * Creates a chart of the fraction of a job's running time that is useful work, by checkpoint interval. The requested
+ * and the optimal interval are marked.
+ */
+export function createCheckpointIntervalChart({ asked, best, curve }: GoodputByCheckpointInterval): Chart {
+  const points = [
+    { ...best, text: `best: ${formatDuration(best.every)}, ${formatPercent(best.kept)}`, offset: { dy: -12 } },
+    ...(asked && asked.every !== best.every
+      ? [
+          {
+            ...asked,
+            text: `asked for: ${formatDuration(asked.every)}, ${formatPercent(asked.kept)}`,
+            offset: labelBelowCurve(asked, best),
+          },
+        ]
+      : []),
+  ];
+  const line = asked && !curve.some(({ every }) => every >= asked.every) ? [...curve, asked] : curve;
+  const { domain: _, ...time } = createLogTimeAxis(line.map(({ every }) => every));
+  const x = { field: "every", type: "quantitative", title: "work from one checkpoint to the next", ...time };
+  const axis = { format: "~%", grid: true };
+  const y = {
+    field: "kept",
+    type: "quantitative",
+    title: "running time kept as work",
+    scale: { domain: [0, 1.06] },
+    axis: { ...axis, values: [0, 0.25, 0.5, 0.75, 1] },
+  };
+  return {
+    title: createChartTitle(
+      "How often to save",
+      "too often: the job stands still; too seldom: each interruption undoes more",
+    ),
+    width: MAX_CHART_WIDTH - 80,
+    height: 260,
+    layer: [
+      createVegaLiteLayer(line, { type: "line", color: PRIMARY_CHART_COLOR, strokeWidth: 3 }, { x, y }),
+      createVegaLiteLayer(points, { type: "point", style: "ink", filled: true, size: 80, opacity: 1 }, { x, y }),
+      ...points.map((point) =>
+        createVegaLiteLayer([point], { type: "text", ...point.offset }, { x, y, text: { field: "text" } }),
+      ),
+    ],
+  };
+}
+
+/** Positions a label below the curve, on the side facing its peak. */
+const labelBelowCurve = (asked: { readonly every: number }, best: { readonly every: number }) => ({
+  dy: 18,
+  align: asked.every > best.every ? "right" : "left",
+});
+
+const formatPercent = (share: number): string => `${(100 * share).toFixed(1)} %`;

@@ -1,0 +1,63 @@
+import { escapeXml } from "../../format/textLayout.js";
+import type { ChartsByName } from "../chartsByCommand.js";
+import type { Chart } from "../vegaLitePrimitives.js";
+import { renderChartSvg } from "./svg.js";
+import type { ChartTheme } from "./theme.js";
+
+/**
+ * CSS for `figure` elements: shows the light or dark version of a chart to match the screen, and prints the light one.
+ */
+const FIGURE_CSS = `figure { margin: 2rem 0; }
+figure svg { max-width: 100%; height: auto; }
+.dark { display: none; }
+@media screen and (prefers-color-scheme: dark) { .light { display: none; } .dark { display: block; } }`;
+
+/** Renders a chart as an HTML figure with a light and a dark version. */
+async function renderFigure(name: string, chart: Chart): Promise<string> {
+  const render = async (theme: ChartTheme) =>
+    `<div class="${theme}">${(await renderChartSvg(chart, theme)).trim()}</div>`;
+  return `<figure id="${name}">\n${await render("light")}\n${await render("dark")}\n</figure>`;
+}
+
+/** Renders charts as a self-contained HTML page. */
+export async function renderChartsPage(title: string, charts: ChartsByName): Promise<string> {
+  return renderHtmlPage(title, await renderChartFigures(charts));
+}
+
+/**
+ * Renders charts as HTML figures, each with a light and a dark version.
+ * @public used by the gallery, which puts several sets on one page.
+ */
+export async function renderChartFigures(charts: ChartsByName): Promise<string> {
+  const rendered: string[] = [];
+  for (const [name, chart] of charts) rendered.push(await renderFigure(name, chart));
+  return rendered.join("\n");
+}
+
+/**
+ * Wraps content in a self-contained HTML page for light and dark screens.
+ * @public used by the gallery.
+ */
+export function renderHtmlPage(title: string, content: string, extraCss = ""): string {
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<link rel="icon" href="data:,">
+<title>${escapeXml(title)}</title>
+<style>
+body { margin: 2rem auto; padding: 0 1rem; max-width: 720px; font-family: Verdana, Arial, sans-serif; background: #fff; color: #1f2328; }
+@media screen and (prefers-color-scheme: dark) { body { background: #1b1e23; color: #e6e8eb; } }
+${FIGURE_CSS}${extraCss}
+</style>
+</head>
+<body>
+<main>
+<h1>${escapeXml(title)}</h1>
+${content}
+</main>
+</body>
+</html>
+`;
+}

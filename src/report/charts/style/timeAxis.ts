@@ -1,0 +1,56 @@
+import { formatDuration, secondsPerTimeUnit } from "../../../input/units/duration.js";
+import { DAY, HOUR, MINUTE, YEAR } from "../../../input/units/time.js";
+import type { Estimate } from "../../../results/runResult.js";
+
+/** Familiar durations for axis ticks, each several times the previous one. */
+const TICK_DURATIONS = [
+  ...[1e-6, 1e-5, 1e-4, 1e-3, 0.01, 0.1, 1, 10],
+  ...[MINUTE, 10 * MINUTE, HOUR, 8 * HOUR, 3 * DAY, 30 * DAY, YEAR, 10 * YEAR, 100 * YEAR],
+];
+
+/** Creates a logarithmic time axis that covers all of `seconds`, with ticks at familiar durations. */
+export function createLogTimeAxis(seconds: readonly number[]) {
+  const times = seconds.filter((time) => time > 0 && Number.isFinite(time));
+  const longest = times.reduce((a, b) => Math.max(a, b), 0);
+  const min = TICK_DURATIONS.findLastIndex((time, i) => i === 0 || times.every((value) => time <= value));
+  const max = TICK_DURATIONS.findIndex((time) => time >= longest);
+  const values = TICK_DURATIONS.slice(min, Math.max(min + 2, max < 0 ? TICK_DURATIONS.length : max + 1));
+  const domain = [values[0]!, Math.max(values.at(-1)!, longest)] as const;
+  const labels = JSON.stringify(Object.fromEntries(values.map((time) => [time, formatDuration(time)])));
+  return {
+    domain,
+    scale: { type: "log", domain, nice: false },
+    axis: { values, tickCount: values.length, labelExpr: `${labels}[datum.value]`, grid: true },
+  };
+}
+
+/**
+ * Clamps confidence intervals to the domain of a logarithmic axis. An interval that includes zero extends to the edge.
+ */
+export function clampErrorBarsToLogAxis<T extends Estimate>(
+  [from, to]: readonly [number, number],
+  estimates: readonly T[],
+): T[] {
+  const clamp = (seconds: number) => Math.min(to, Math.max(from, seconds));
+  return estimates.map((estimate) => ({ ...estimate, low: clamp(estimate.low), high: clamp(estimate.high) }));
+}
+
+const UNIT_NAMES: Readonly<Record<string, string>> = {
+  s: "seconds",
+  min: "minutes",
+  h: "hours",
+  d: "days",
+  y: "years",
+};
+
+/** Chooses the natural time unit for a linear axis from zero to `largest` seconds. */
+export function chooseAxisTimeUnit(largest: number): { readonly name: string; readonly seconds: number } {
+  const unit = formatDuration(largest).split(" ")[1] ?? "s";
+  return { name: UNIT_NAMES[unit] ?? unit, seconds: secondsPerTimeUnit(unit) ?? 1 };
+}
+
+/** Formats a downtime as a chart label, without its confidence interval. An upper bound is labeled as such. */
+export function formatDowntimeLabel({ mean, high }: Pick<Estimate, "mean" | "high">): string {
+  if (mean === null) return Number.isFinite(high) ? `at most ${formatDuration(high)}` : "not known";
+  return mean === 0 ? "none" : formatDuration(mean);
+}

@@ -1,0 +1,55 @@
+import { foldSpelling } from "../input/document/foldSpelling.js";
+import { parseEventRate } from "../input/units/eventRate.js";
+import { groupBy } from "../kernel/collections.js";
+import { formatSweepPoint } from "../results/resultRows.js";
+import type { SloResult } from "../results/slo.js";
+import type { SweepCoordinates } from "../results/sweep.js";
+import { ALLOWED_SLO_MISS_SHARE } from "../study/slo/estimateSlo.js";
+import { formatSloProbability, formatSloTarget, selectProductionSloMetrics } from "./sloNumberFormat.js";
+
+/** The SLO result at one point of a sweep. */
+interface SloPoint {
+  readonly at: SweepCoordinates;
+  readonly slo: SloResult;
+}
+
+/** With more combinations of the other varied parameters than this, the table is clearer than sentences. */
+const MAX_SENTENCES = 6;
+
+/**
+ * Describes how often a team can deploy and still meet its SLO in 95% of windows, with one sentence for each
+ * combination of the other varied parameters. Returns no sentences unless `changes.deploys` is varied and there is a
+ * target.
+ */
+export function describeDeployFrequencyForSlo(varied: readonly string[], points: readonly SloPoint[]): string[] {
+  const name = varied.find((candidate) =>
+    [foldSpelling("changes.deploys"), "deploys"].includes(foldSpelling(candidate)),
+  );
+  if (name === undefined) return [];
+  const withTarget = points.filter(({ slo }) => slo.target !== null);
+  const groups = groupBy(withTarget, ({ at: { [name]: _, ...others } }) => formatSweepPoint(others));
+  if (groups.size > MAX_SENTENCES) return [];
+  return [...groups].map(([others, group]) => {
+    const sentence = describeGroup(name, group);
+    return others === "" ? sentence[0]!.toUpperCase() + sentence.slice(1) : `With ${others}: ${sentence}`;
+  });
+}
+
+function describeGroup(name: string, group: readonly SloPoint[]): string {
+  const sorted = group.toSorted((a, b) => readRate(a.at[name]!) - readRate(b.at[name]!));
+  const miss = ({ slo }: SloPoint) => selectProductionSloMetrics(slo).intervals.missProbability!;
+  const failing = sorted.findIndex((point) => miss(point).mean! > ALLOWED_SLO_MISS_SHARE);
+  const [allowed, tooMany] = failing < 0 ? [sorted.at(-1), undefined] : [sorted[failing - 1], sorted[failing]];
+  const { target, inProduction } = sorted[0]!.slo;
+  const goal = `${formatSloTarget(target!)} in ${100 * (1 - ALLOWED_SLO_MISS_SHARE)}% of windows${inProduction ? " in production" : ""}`;
+  const missedAt = (point: SloPoint) => `at ${point.at[name]} it is missed in ${formatSloProbability(miss(point))}`;
+  if (!allowed) return `no deploy rate tried keeps ${goal}; even ${missedAt(tooMany!)}.`;
+  if (!tooMany) return `every deploy rate tried keeps ${goal}; even ${missedAt(allowed)}.`;
+  const caution = miss(allowed).high > ALLOWED_SLO_MISS_SHARE ? " (borderline)" : "";
+  return `you can deploy up to ${allowed.at[name]}${caution} and keep ${goal}; ${missedAt(tooMany)}.`;
+}
+
+function readRate(text: string): number {
+  const parsed = parseEventRate(text);
+  return "value" in parsed ? parsed.value : Number.parseFloat(text);
+}

@@ -1,0 +1,159 @@
+import { z } from "zod";
+import { attempt } from "../../kernel/attempt.js";
+import {
+  type ChaosExperimentResult,
+  type DrillThresholdCheck,
+  drillResultSchema,
+  type PlatformDrillResult,
+} from "../../results/drillResult.js";
+import {
+  FILE_FORMAT_VERSION_HISTORY,
+  getVersionedFormatName,
+  upgradeToCurrentFormat,
+} from "../../results/formatVersions.js";
+import { toPublicJson } from "../../results/json.js";
+import { formatThresholdValue } from "../../scenario/drill/passThresholds.js";
+import { escapeXml } from "../format/textLayout.js";
+
+/** How a drill was run: the facts for an audit record that its result does not contain. */
+export interface DrillProvenance {
+  readonly version: string;
+  /** The SHA-256 hash of the scenario text as it was read, in hexadecimal. */
+  readonly scenarioHash: string;
+  /** The scenario fields that flags overrode. */
+  readonly overrides: Readonly<Record<string, string>>;
+  /** The scenario text, or `{}` if flags specified everything. It makes the record self-contained. */
+  readonly scenarioText: string;
+  /** When the drill was run (ISO 8601). It does not affect the result. */
+  readonly playedAt: string;
+}
+
+/**
+ * Creates a self-contained audit record of a drill: the hasim version, the scenario, the time, the outcome and how to
+ * reproduce it.
+ */
+export function createDrillAuditRecord(
+  result: ChaosExperimentResult | PlatformDrillResult,
+  provenance: DrillProvenance,
+): object {
+  const { version, scenarioHash, overrides, scenarioText, playedAt } = provenance;
+  const flags = Object.entries(overrides).map(([field, value]) => `${field} = ${value}`);
+  return {
+    formatVersion: "1.0",
+    format: getVersionedFormatName("evidence"),
+    record: "hasim drill evidence",
+    playedAt,
+    hasim: version,
+    scenario: { sha256: scenarioHash, overrides, text: scenarioText },
+    seed: result.seed,
+    trials: result.trials?.count ?? 1,
+    passed: result.passed,
+    thresholds: listDrillThresholds(result),
+    replay: `hasim ${version}, hasim drill on the scenario text above with seed ${JSON.stringify(result.seed)}${flags.length > 0 ? `, and ${flags.join(", ")}` : ""}: the same result, byte for byte`,
+    result: toPublicJson(drillResultSchema, result),
+  };
+}
+
+/** Lists all thresholds of a drill, including an experiment's steady-state thresholds. */
+export const listDrillThresholds = (
+  result: ChaosExperimentResult | PlatformDrillResult,
+): readonly DrillThresholdCheck[] =>
+  "steadyState" in result ? [...result.steadyState, ...result.thresholds] : result.thresholds;
+
+const historyEntrySchema = z.object({
+  format: z.string().optional(),
+  playedAt: z.string(),
+  hasim: z.string(),
+  scenario: z.string(),
+  sha256: z.string(),
+  overrides: z.record(z.string(), z.string()).default({}),
+  seed: z.string(),
+  passed: z.boolean(),
+  ttd: z.number().nullable(),
+  ttr: z.number().nullable(),
+  errorRate: z.number().nullable(),
+  latencyP99: z.number().nullable(),
+});
+
+/**
+ * One entry of a drill history file. Times are in seconds and rates are fractions; null means that the event never
+ * occurred or was not measured.
+ */
+export type DrillHistoryEntry = z.output<typeof historyEntrySchema>;
+
+/** Creates the history entry for a drill. `ttd` and `ttr` are the longest time to detect and time to recover. */
+export function createDrillHistoryEntry(
+  result: ChaosExperimentResult | PlatformDrillResult,
+  provenance: DrillProvenance,
+): DrillHistoryEntry {
+  const { version, scenarioHash, overrides, playedAt } = provenance;
+  const finite = (value: number | null | undefined) => (value !== undefined && Number.isFinite(value) ? value : null);
+  return {
+    format: getVersionedFormatName("history"),
+    playedAt,
+    hasim: version,
+    scenario: result.scenario,
+    sha256: scenarioHash,
+    overrides,
+    seed: result.seed,
+    passed: result.passed,
+    ttd: finite(result.timeToDetect?.max),
+    ttr: finite(result.timeToRecover?.max),
+    errorRate: "errorRate" in result ? (result.errorRate.mean ?? 0) : null,
+    latencyP99: "latency" in result ? finite(result.latency?.p99.mean) : null,
+  };
+}
+
+/**
+ * A parsed drill history: its entries, and the number (from 1) of the first unrecognized line, with its format version
+ * if a newer hasim wrote it.
+ */
+interface DrillHistory {
+  readonly entries: readonly DrillHistoryEntry[];
+  readonly invalid?: { readonly line: number; readonly newer?: string } | undefined;
+}
+
+/** Parses a drill history in JSON Lines format, written by this or an earlier version. */
+export function parseDrillHistory(text: string): DrillHistory {
+  const entries: DrillHistoryEntry[] = [];
+  let invalid: DrillHistory["invalid"];
+  for (const [i, line] of text.split("\n").entries()) {
+    if (line.trim() === "") continue;
+    const upgrade = upgradeToCurrentFormat(
+      anyObject.safeParse(attempt(() => JSON.parse(line))).data ?? {},
+      FILE_FORMAT_VERSION_HISTORY.history,
+    );
+    const entry = "newer" in upgrade ? undefined : historyEntrySchema.safeParse(upgrade.document).data;
+    if (entry) entries.push(entry);
+    else invalid ??= { line: i + 1, ...("newer" in upgrade && { newer: upgrade.newer }) };
+  }
+  return { entries, invalid };
+}
+
+const anyObject = z.record(z.string(), z.unknown());
+
+/**
+ * Formats a drill as JUnit XML, with one test case per threshold and the drill's target as the class name. It has no
+ * timestamp, so the output is deterministic.
+ */
+export function formatJunitXml(result: ChaosExperimentResult | PlatformDrillResult): string {
+  const { scenario, thresholds } = result;
+  const className = "lanes" in result ? result.experiment.architecture : `${result.platform}.${result.fault}`;
+  const failures = thresholds.filter(({ passed }) => !passed).length;
+  const counts = `tests="${thresholds.length}" failures="${failures}" errors="0" skipped="0"`;
+  const cases = thresholds.flatMap(({ expression, metric, value, passed }) => {
+    const openTag = `    <testcase classname="${escapeXml(className)}" name="${escapeXml(expression)}"`;
+    if (passed) return [`${openTag}/>`];
+    const message = escapeXml(`${expression}: got ${formatThresholdValue(metric, value)}`);
+    return [`${openTag}>`, `      <failure message="${message}" type="threshold"/>`, "    </testcase>"];
+  });
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites ${counts}>`,
+    `  <testsuite name="${escapeXml(scenario)}" ${counts}>`,
+    ...cases,
+    "  </testsuite>",
+    "</testsuites>",
+    "",
+  ].join("\n");
+}

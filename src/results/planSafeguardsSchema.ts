@@ -1,0 +1,24 @@
+import { z } from "zod";
+import { type InferReadonlySchemaType, stringSchema } from "../kernel/statistics/schemas.js";
+import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
+
+const name = z.enum(DATA_SAFEGUARD_KINDS).describe("fencing includes a witness, and storage a replica.");
+
+/** The safeguards of a design in a plan. */
+export const safeguardSummarySchema = z
+  .object({
+    required: z.boolean().describe("False for a stateless service, and where all safeguards are waived."),
+    included: z.array(
+      z.object({
+        name,
+        text: stringSchema,
+        added: z.boolean().describe("True if the plan added it; false if the scenario or the architecture has it."),
+      }),
+    ),
+    waived: z
+      .array(z.object({ name, risk: stringSchema }))
+      .describe("Safeguards that the design lacks, and the risk of each."),
+  })
+  .meta({ id: "Safeguards" });
+
+export type SafeguardSummary = InferReadonlySchemaType<typeof safeguardSummarySchema>;

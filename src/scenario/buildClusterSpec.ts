@@ -1,0 +1,213 @@
+import { createArchitectureLookup } from "../architectures/registry.js";
+import type {
+  ClusterSpec,
+  ComponentRedundancySpec,
+  DemandAndCapacitySpec,
+  FailureModeSpec,
+  NodeClassSpec,
+} from "../cluster/clusterSpec.js";
+import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
+import { buildDetectionDistribution, getHeartbeatConfig } from "../cluster/network/section/heartbeatLoss.js";
+import { resolveDefaultBetaFactor } from "../cluster/node/commonCauseSection.js";
+import type { RepairSpec } from "../cluster/node/repairSpec.js";
+import { resolveRestartAttempts } from "../cluster/repair/restartSchema.js";
+import type { ScenarioSectionDefaultsContext } from "../cluster/scenarioSection.js";
+import { type ResolvedScenarioSections, SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
+import { buildDistribution, buildLifetimeDistribution } from "../input/distributions/buildFromNotation.js";
+import type { DistributionNotation } from "../input/distributions/notationSchema.js";
+import type { PresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
+import { markForTailOversampling } from "../kernel/distributions/lognormal.js";
+import type { RawFailureMode } from "./clusterSchema.js";
+import type { RawScenario } from "./schema.js";
+
+/** The sources of a cluster's defaults, apart from the raw scenario. */
+export interface ClusterSpecDefaultSources {
+  readonly defaults: PresetDefaultsTracker;
+  /** The failure modes of a node that specifies none. */
+  readonly defaultModes: readonly string[];
+  /**
+   * Returns the repair contract's name. Called only when its repair time or crews are needed, so that an unused
+   * contract is not listed as an assumption.
+   */
+  readonly contract: () => string;
+}
+
+/** Builds the cluster specification of a validated scenario, filling in defaults. `nodes` is the total node count. */
+export function buildClusterSpec(raw: RawScenario, nodes: number, context: ClusterSpecDefaultSources): ClusterSpec {
+  const { defaults } = context;
+  const takeoverFailed = () => raw.takeoverFailed ?? defaults.word("takeoverFailed", "operations.takeoverFailed");
+  return {
+    nodes,
+    classes: buildNodeClasses(raw, nodes, context),
+    need: raw.service?.need,
+    spares: raw.service?.spares,
+    load: buildLoad(raw.service, defaults),
+    crews: resolveCrews(raw, context),
+    takeover: {
+      law: buildDistribution(raw.takeover ?? defaults.law("takeover", "operations.takeover")),
+      coverage: raw.coverage ?? defaults.fraction("coverage", "operations.coverage"),
+      manual: buildDistribution(resolveManualRecovery(raw, defaults)),
+      ...(takeoverFailed() === "waits for a person" && { waitsForPerson: true }),
+    },
+    survivorsFailWhileDown:
+      raw.survivorsFailWhileDown ?? defaults.flag("survivorsFailWhileDown", "operations.survivorsFailWhileDown"),
+    ...buildSectionSpecs(raw, buildSectionContext(raw, nodes, context)),
+  };
+}
+
+function buildSectionContext(
+  raw: RawScenario,
+  nodes: number,
+  context: ClusterSpecDefaultSources,
+): ScenarioSectionDefaultsContext {
+  const { defaults } = context;
+  return {
+    design: createArchitectureLookup(raw.architecture).design,
+    nodes,
+    defaults,
+    detection: (own) => buildDetectionDistribution(own ?? resolveDefaultDetectionTime(raw, defaults), raw.network),
+    repair: (own) => buildRepair(own, raw, context),
+    manualRecovery: () => buildDistribution(resolveManualRecovery(raw, defaults)),
+    heartbeatConfig: () => getHeartbeatConfig(resolveDefaultDetectionTime(raw, defaults)),
+  };
+}
+
+function buildSectionSpecs(raw: RawScenario, context: ScenarioSectionDefaultsContext): ResolvedScenarioSections {
+  const entries = Object.entries(SCENARIO_SECTIONS).map(([name, { spec }]) => [name, spec(raw, context)]);
+  return Object.fromEntries(entries) as ResolvedScenarioSections;
+}
+
+function resolveManualRecovery(raw: RawScenario, defaults: PresetDefaultsTracker): DistributionNotation {
+  return raw.manualRecovery ?? defaults.law("manualRecovery", "operations.manualRecovery");
+}
+
+function buildNodeClasses(raw: RawScenario, nodes: number, context: ClusterSpecDefaultSources): NodeClassSpec[] {
+  const classes = raw.nodeClasses ?? [{ name: "node", count: nodes, failures: raw.node?.failures }];
+  return classes.map(({ name, count, failures }) => ({
+    name,
+    count,
+    modes: buildFailureModes(raw, failures, context),
+  }));
+}
+
+function buildFailureModes(
+  raw: RawScenario,
+  failures: Record<string, RawFailureMode> | undefined,
+  context: ClusterSpecDefaultSources,
+): FailureModeSpec[] {
+  const named: [string, RawFailureMode][] = Object.entries(failures ?? {});
+  const modes =
+    failures === undefined ? context.defaultModes.map((name): [string, RawFailureMode] => [name, {}]) : named;
+  return modes.map(([name, mode]) => buildFailureMode(raw, name, mode, context));
+}
+
+function buildFailureMode(
+  raw: RawScenario,
+  name: string,
+  mode: RawFailureMode,
+  context: ClusterSpecDefaultSources,
+): FailureModeSpec {
+  const { defaults } = context;
+  const preset = (field: string) => `failures.${name}.${field}`;
+  // A preset measured on one fleet is dropped as soon as the scenario gives its own failure rate or repairs.
+  const isReplaced =
+    defaults.has(preset("customIfLifeGiven")) &&
+    (mode.life ?? mode.every ?? raw.repair ?? raw.repairContract) !== undefined;
+  const hasPreset = (field: string): boolean => !isReplaced && defaults.has(preset(field));
+  const own = (field: "detection" | "repair"): DistributionNotation | undefined =>
+    mode[field] ?? (hasPreset(field) ? defaults.law(preset(field), preset(field)) : undefined);
+  const crew = () => defaults.flag(preset("crew"), hasPreset("crew") ? preset("crew") : "operations.needsCrew");
+  const recovery = () =>
+    defaults.has(preset("recovery")) ? defaults.word(preset("recovery"), preset("recovery")) : "failover";
+  const restarts = typeof mode.recovery === "object" ? mode.recovery : undefined;
+  return {
+    name,
+    disruption: mode.class ?? toDisruptionClass(defaults.rawValue(preset("class"))),
+    life: buildLifetimeDistribution(mode.life ?? mode.every ?? defaults.life(preset("life"), preset("life"))),
+    beta: (mode.beta ?? resolveDefaultBetaFactor(raw, defaults)) || undefined,
+    repeats: buildFlapping(mode.repeats, preset("repeats"), defaults),
+    detection: buildDetectionDistribution(own("detection") ?? resolveDefaultDetectionTime(raw, defaults), raw.network),
+    ...buildRepair(own("repair"), raw, context),
+    needsCrew: mode.crew ?? (mode.crews !== undefined || crew()),
+    crews: mode.crews,
+    recovery: (mode.recovery ?? recovery()) === "in-place" ? "in-place" : "failover",
+    parts: buildComponents(mode.parts, preset("parts.swap"), defaults),
+    ...(restarts && { restarts: resolveRestartAttempts(restarts, preset("recovery"), defaults) }),
+  };
+}
+
+const toDisruptionClass = (word: unknown): DisruptionClass =>
+  DISRUPTION_CLASSES.find((name) => name === word) ?? "node";
+
+/** Returns a failure mode's flapping behavior, if the mode or its preset specifies any. */
+function buildFlapping(
+  raw: RawFailureMode["repeats"],
+  preset: string,
+  defaults: PresetDefaultsTracker,
+): FailureModeSpec["repeats"] {
+  const from = defaults.has(`${preset}.probability`) ? preset : "failures.flapping.repeats";
+  if (raw === undefined && from !== preset) return undefined;
+  const { probability, after } = raw ?? {};
+  return {
+    probability: probability ?? defaults.fraction(`${preset}.probability`, `${from}.probability`),
+    after: buildLifetimeDistribution(after ?? defaults.life(`${preset}.after`, `${from}.after`)),
+  };
+}
+
+function buildComponents(
+  parts: RawFailureMode["parts"],
+  what: string,
+  defaults: PresetDefaultsTracker,
+): ComponentRedundancySpec {
+  if (parts === undefined) return { count: 1, need: 1, swap: buildDistribution("immediate") };
+  const need = parts.need ?? 1;
+  const redundant = parts.count > need;
+  const swap = parts.swap ?? (redundant ? defaults.law(what, "operations.swap") : "immediate");
+  return {
+    count: parts.count,
+    need,
+    swap: buildDistribution(swap),
+    ...(parts.nodeDown && { nodeDown: buildDistribution(parts.nodeDown) }),
+  };
+}
+
+/** Returns the detection time for failure modes that do not specify their own. */
+export function resolveDefaultDetectionTime(raw: RawScenario, defaults: PresetDefaultsTracker): DistributionNotation {
+  return raw.detection ?? defaults.law("detection", "operations.detection");
+}
+
+/**
+ * Repair times in a scenario count in its working hours, if it has any. A contract specifies whether it is limited to
+ * them.
+ */
+function buildRepair(
+  own: DistributionNotation | undefined,
+  raw: RawScenario,
+  { defaults, contract }: ClusterSpecDefaultSources,
+): RepairSpec {
+  const given = own ?? raw.repair;
+  if (given !== undefined) return { repair: buildDistribution(given) };
+  const preset = (field: string) => `repair.${contract()}.${field}`;
+  const isWorking = raw.workingHours !== undefined && defaults.has(preset("working"));
+  const distribution = buildDistribution(defaults.law("repair", preset(isWorking ? "working" : "law")));
+  const repair = Object.hasOwn(raw.repairContracts ?? {}, contract())
+    ? distribution
+    : markForTailOversampling(distribution);
+  if (raw.workingHours === undefined) return { repair };
+  return { repair, aroundTheClock: defaults.word("repair.hours", preset("hours")) === "around the clock" };
+}
+
+function resolveCrews(raw: RawScenario, { defaults, contract }: ClusterSpecDefaultSources): number {
+  if (raw.crews !== undefined) return raw.crews;
+  const withContract = raw.repairContract !== undefined || raw.repair === undefined;
+  return defaults.crews("crews", withContract ? `repair.${contract()}.crews` : "operations.crews");
+}
+
+function buildLoad(
+  service: RawScenario["service"],
+  defaults: PresetDefaultsTracker,
+): DemandAndCapacitySpec | undefined {
+  if (service?.demand === undefined || service.capacityPerNode === undefined) return undefined;
+  const minimum = service.minimum ?? defaults.fraction("service.minimum", "operations.minimum");
+  return { demand: service.demand, capacityPerNode: service.capacityPerNode, minimum };
+}

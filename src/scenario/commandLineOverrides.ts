@@ -1,0 +1,163 @@
+import { type FieldPathSegment, type Problem, quoteValue } from "../input/diagnostics/inputProblem.js";
+import { foldSpelling } from "../input/document/foldSpelling.js";
+import { parseYaml } from "../input/yaml/parseYaml.js";
+import { isObject, listEntries } from "../kernel/collections.js";
+
+/**
+ * Fields set on the command line, in the file's notation: `{ "objectives.rto": "60s", nodes: "6" }`. List items are
+ * indexed from 0: `needs.services.0.growth`.
+ */
+export type ScenarioOverrides = Readonly<Record<string, string>>;
+
+const FLAG_NAMES: Readonly<Record<string, string>> = {
+  architecture: "--arch",
+  "slo.target": "--slo",
+  "drill.thresholds": "--threshold",
+  "platform.name": "--platform",
+  "experiment.thresholds": "--threshold",
+  "needs.prices": "--price-lists",
+  "needs.data.size": "--data-size",
+  "needs.sites.max": "--max-sites",
+  "needs.sites.third": "--third-site",
+  "needs.backup.every": "--backup-every",
+  "needs.backup.takes": "--backup-takes",
+};
+
+/**
+ * Returns the flag that sets a field, usually its last key in kebab case: `downtimeCost` → `--downtime-cost`.
+ * Exceptions include `--arch` for the architecture and `--set` for platform settings.
+ */
+export function getCliFlagForField(path: string): string {
+  if (/^(drill|platform)\.settings(\.|$)/.test(path)) return "--set";
+  const word = path.split(".").pop() ?? path;
+  return FLAG_NAMES[path] ?? `--${word.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
+
+/** The paths of the fields that can appear in a suggestion and also have a flag. */
+const SUGGESTED_FIELD_PATHS: Readonly<Record<string, string>> = {
+  architecture: "architecture",
+  horizon: "horizon",
+  nodes: "nodes",
+  max: "needs.sites.max",
+};
+
+/** Rewrites a suggestion for a file as a flag: `horizon: 3y` becomes `--horizon 3y`. */
+export function toFlagSuggestion(suggestion: string): string {
+  const [, field = "", value] = /^(\w+): (.+)$/.exec(suggestion) ?? [];
+  return Object.hasOwn(SUGGESTED_FIELD_PATHS, field)
+    ? `${getCliFlagForField(SUGGESTED_FIELD_PATHS[field]!)} ${value}`
+    : suggestion;
+}
+
+const MONEY_FIELD = /^(needs\.)?(downtimeCost|budget|dataLossCost)(\.|$)/;
+
+/**
+ * Returns a hint about quoting if an amount looks like what remains of "$5000/min" after a shell has expanded `$5` to
+ * nothing; otherwise "".
+ */
+export function getShellQuotingHint(path: string, text: string): string {
+  if (!MONEY_FIELD.test(path) || !/^[\d.,]+\s*[kKmM]?\s*(\/|$)/.test(text.trim())) return "";
+  return `; in double quotes a shell takes "$5" for a word of its own: write ${getCliFlagForField(path)} '$5000/min' in single quotes`;
+}
+
+/**
+ * Applies the overrides to a document. Also returns the problems in the flags' own text, each attributed to its flag.
+ */
+export function applyScenarioOverrides(
+  document: unknown,
+  overrides: ScenarioOverrides,
+): { readonly data: unknown; readonly problems: readonly Problem[] } {
+  let data = document;
+  const orphans = findOrphanSettings(document, overrides);
+  const problems = orphans.map((path): Problem => {
+    const message = `${quoteValue(path.replace(/^\w+\.settings\./, ""))} is a setting of a platform, and none is named`;
+    return { file: getCliFlagForField(path), path: "", message, suggestion: "--platform etcd" };
+  });
+  for (const [path, text] of Object.entries(overrides)) {
+    if (orphans.includes(path)) continue;
+    if (path.startsWith("slo.")) data = expandSloShorthand(data);
+    const parsed = parseYaml(text, getCliFlagForField(path));
+    const shellHint = getShellQuotingHint(path, text);
+    const reported = shellHint === "" ? parsed.problems : parsed.problems.slice(0, 1);
+    problems.push(
+      ...reported.map(({ file, message, suggestion }) => ({
+        file,
+        path: "",
+        message: message + shellHint,
+        suggestion,
+      })),
+    );
+    if (parsed.problems.length === 0) data = withField(data, path.split("."), text.trim() === "" ? "" : parsed.data);
+  }
+  return { data, problems };
+}
+
+/** Rewrites `slo: 99.9%` as `slo: {target: 99.9%}`, so that a flag for another of its keys leaves the target in place. */
+function expandSloShorthand(document: unknown): unknown {
+  const slo = getField(document, "slo");
+  return typeof slo === "string" || typeof slo === "number" ? withField(document, ["slo", "target"], slo) : document;
+}
+
+/** Returns the paths of platform settings that flags set although no platform is named. */
+function findOrphanSettings(document: unknown, overrides: ScenarioOverrides): string[] {
+  return (
+    [
+      ["platform", "name"],
+      ["drill", "platform"],
+    ] as const
+  ).flatMap(([block, name]) => {
+    const isNamed = `${block}.${name}` in overrides || getField(getField(document, block), name) !== undefined;
+    return isNamed ? [] : Object.keys(overrides).filter((path) => path.startsWith(`${block}.settings.`));
+  });
+}
+
+function getField(block: unknown, name: string): unknown {
+  return isObject(block) ? (block as Record<string, unknown>)[name] : undefined;
+}
+
+/** Finds the override at, above or below a path. Problems at that path are attributed to its flag. */
+export function findOverrideForPath(
+  path: readonly FieldPathSegment[],
+  overrides: ScenarioOverrides,
+): string | undefined {
+  const text = foldSpelling(path.join("."));
+  const keys = Object.keys(overrides);
+  const ancestor = keys.find((key) => text === foldSpelling(key) || text.startsWith(`${foldSpelling(key)}.`));
+  return ancestor ?? keys.find((key) => foldSpelling(key).startsWith(`${text}.`));
+}
+
+/** Checks whether a path has a value, ignoring how its keys are spelled. */
+const hasPath = (data: unknown, path: readonly string[]): boolean =>
+  path.reduce((block: unknown, segment) => {
+    const entries = listEntries(block);
+    return entries.find(([key]) => foldSpelling(key) === foldSpelling(segment))?.[1];
+  }, data) !== undefined;
+
+/**
+ * Expands dotted top-level keys such as `objectives.rto: 30s`, the form that messages and overrides use, into nested
+ * blocks.
+ */
+export function expandDottedKeys(data: unknown): unknown {
+  const entries = listEntries(data);
+  const paths = entries.filter(([key]) => /^\w+(\.\w+)+$/.test(key));
+  if (paths.length === 0) return data;
+  const others = Object.fromEntries(entries.filter((entry) => !paths.includes(entry)));
+  return paths.reduce((result: unknown, [key, value]) => {
+    const path = key.split(".");
+    return withField(result, hasPath(result, path) ? [key] : path, value);
+  }, others);
+}
+
+function withField(data: unknown, [segment, ...rest]: readonly string[], value: unknown): unknown {
+  if (segment === undefined) return value;
+  if (/^\d+$/.test(segment)) {
+    const list: unknown[] = Array.isArray(data) ? data : [];
+    return list.toSpliced(Number(segment), 1, withField(list[Number(segment)], rest, value));
+  }
+  const block: Record<string, unknown> = isObject(data) && !Array.isArray(data) ? { ...data } : {};
+  // Keep the spelling of an existing key.
+  const name = Object.hasOwn(block, segment)
+    ? segment
+    : (Object.keys(block).find((key) => foldSpelling(key) === foldSpelling(segment)) ?? segment);
+  return { ...block, [name]: withField(block[name], rest, value) };
+}

@@ -1,0 +1,122 @@
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { formatDuration, parseDuration } from "../../input/units/duration.js";
+import { formatPercent, parseFraction } from "../../input/units/fraction.js";
+import { parseWithLegacyFallback, type QuantityParseResult } from "../../input/units/quantityParser.js";
+
+/** A condition that a drill must meet: "ttr p95 < 30s", "errorRate == 0", "p99 latency < 500ms". */
+export interface DrillThreshold {
+  readonly expression: string;
+  readonly metric: DrillThresholdMetric;
+  /**
+   * The statistic over all faults or trials; for latency, over the requests of one trial. If undefined, every value
+   * must meet the limit.
+   */
+  readonly statistic?: ThresholdStatistic | undefined;
+  readonly operator: Operator;
+  /** The limit, in seconds or as a fraction. */
+  readonly limit: number;
+}
+
+/**
+ * The metrics that a threshold can test, with their units.
+ * - ttd, ttr: seconds from a fault to its detection, and to the service's recovery.
+ * - ttrClients: seconds until clients are served again; distinct only for a fault on a platform.
+ * - latency: seconds per request. errorRate: the share of requests that fail.
+ * - availability: the share of time in which the service is not down.
+ * - splitBrain: seconds with two writers. dataLoss: seconds of lost writes.
+ */
+const METRICS = {
+  ttd: "duration",
+  ttr: "duration",
+  ttrClients: "duration",
+  latency: "duration",
+  errorRate: "share",
+  availability: "share",
+  splitBrain: "duration",
+  dataLoss: "duration",
+} as const;
+export type DrillThresholdMetric = keyof typeof METRICS;
+
+export type ThresholdStatistic = "mean" | "p5" | "p50" | "p95" | "p99" | "max";
+const STATISTICS: readonly ThresholdStatistic[] = ["mean", "p5", "p50", "p95", "p99", "max"];
+type Operator = "<" | "<=" | ">" | ">=" | "==";
+const OPERATORS: Readonly<Record<string, Operator>> = { "≤": "<=", "≥": ">=" };
+
+const THRESHOLD_PATTERN = /^([\w\s./()-]+?) *(<=?|>=?|==|≤|≥)(?![<>=]) *([^<>=\s].*)$/;
+const SYNTAX_HELP = `${Object.keys(METRICS).join(", ")}; mean, p5, p50, p95, p99 or max; <, <=, >, >= or ==; a duration or a share`;
+
+/** Parses a threshold: a metric, an optional statistic, an operator and a limit. */
+export function parseDrillThreshold(text: string): QuantityParseResult<DrillThreshold> {
+  const [, subject = "", operator = "", limit = ""] = THRESHOLD_PATTERN.exec(text.trim().slice(0, 100)) ?? [];
+  const known = METRICS_BY_SPELLING.get(foldSpelling(subject.replace(/[()]/g, "")));
+  if (known === undefined)
+    return { message: `${quoteValue(text)} is not a threshold, such as ttr p95 < 30s (${SYNTAX_HELP})` };
+  const { metric, statistic } = known;
+  if (metric === "latency" && statistic === undefined) {
+    return { message: `${quoteValue(text)} does not say which latency: write p99, p95, p50, mean or max before it` };
+  }
+  const parsed = parseWithLegacyFallback(METRICS[metric] === "share" ? parseFraction : parseDuration, limit);
+  const comparison = OPERATORS[operator] ?? (operator as Operator);
+  if (!("value" in parsed)) return parsed;
+  return { ...parsed, value: createThreshold(metric, statistic, comparison, parsed.value) };
+}
+
+/** Maps every spelling to its metric and statistic: "ttr", "p95 ttr", "TTR p95". */
+const METRICS_BY_SPELLING: ReadonlyMap<string, Pick<DrillThreshold, "metric" | "statistic">> = new Map(
+  (Object.keys(METRICS) as DrillThresholdMetric[]).flatMap((metric) => [
+    [foldSpelling(metric), { metric }] as const,
+    ...STATISTICS.flatMap((statistic) =>
+      [statistic + metric, metric + statistic].map((word) => [foldSpelling(word), { metric, statistic }] as const),
+    ),
+  ]),
+);
+
+/** Creates the drill threshold for a recovery time objective given in seconds. */
+export function createRtoThreshold(rto: number, metric: "ttr" | "ttrClients" = "ttr"): DrillThreshold {
+  return createThreshold(metric, "p95", "<", rto);
+}
+
+function createThreshold(
+  metric: DrillThresholdMetric,
+  statistic: ThresholdStatistic | undefined,
+  operator: Operator,
+  limit: number,
+): DrillThreshold {
+  const text = METRICS[metric] === "share" ? `${Number((100 * limit).toPrecision(15))}%` : formatLimit(limit);
+  const expression = [metric, ...(statistic ? [statistic] : []), operator, text].join(" ");
+  return { expression, metric, ...(statistic && { statistic }), operator, limit };
+}
+
+/** Checks whether a value meets a threshold. */
+export function meetsThreshold(value: number, { operator, limit }: DrillThreshold): boolean {
+  switch (operator) {
+    case "<":
+      return value < limit;
+    case "<=":
+      return value <= limit;
+    case ">":
+      return value > limit;
+    case ">=":
+      return value >= limit;
+    case "==":
+      return value === limit;
+  }
+}
+
+/** Checks whether greater values are worse under a threshold. */
+export const isUpperLimitThreshold = ({ operator, metric }: DrillThreshold): boolean =>
+  operator.startsWith("<") || (operator === "==" && metric !== "availability");
+
+/** Formats a value in the unit of a threshold's metric. */
+export function formatThresholdValue(metric: DrillThresholdMetric, value: number): string {
+  if (METRICS[metric] === "duration") return formatDuration(value);
+  return formatPercent(value).replace("%", " %");
+}
+
+/** Formats a duration in short form if that is exact, otherwise in seconds with all digits. */
+function formatLimit(limit: number): string {
+  const short = formatDuration(limit).replace(" ", "");
+  const parsed = parseDuration(short);
+  return "value" in parsed && parsed.value === limit ? short : `${limit}s`;
+}

@@ -1,0 +1,137 @@
+import { createArchitectureLookup } from "../../architectures/registry.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
+import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
+import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
+import type { RawScenario } from "../schema.js";
+import { serviceHasOwnCluster } from "../stack/stackSpec.js";
+import { type HostingEnvironment, NO_HOSTING_ENVIRONMENT } from "./hostingEnvironment.js";
+import { type EnvironmentNameExceptNone, listClusterSites, placeNodesInEnvironment } from "./nodePlacement.js";
+import { scaleOutageRateAndDuration } from "./outageCalibration.js";
+import {
+  buildEnclosingDomainOutage,
+  buildPresetEnvironmentOutage,
+  TYPICAL_OUTAGE_KINDS,
+  type TypicalOutageKind,
+} from "./typicalOutages.js";
+
+/** An environment, expressed in terms of the other scenario sections. */
+export interface EnvironmentAsScenarioSections {
+  readonly environment: HostingEnvironment;
+  /** The scenario's `sites:` and `network:` with the environment's additions. A key is absent if nothing is added. */
+  readonly sections: Pick<RawScenario, "sites" | "network">;
+  /** The presets behind `modeledOutages`. */
+  readonly assumptions: readonly AssumedDefault[];
+}
+
+/** Facts about a scenario that are derived and not in its text. */
+interface ClusterFacts {
+  readonly nodes: number;
+  readonly isStateful: boolean;
+  readonly isRented: boolean;
+}
+
+/** Expands `environment:`, `changes:` and `practices:`. Whatever the scenario describes itself replaces the preset of the same kind. */
+export function expandEnvironmentToSections(
+  raw: RawScenario,
+  facts: ClusterFacts,
+  catalog: PresetCatalog,
+): EnvironmentAsScenarioSections {
+  const name = raw.environment ?? (facts.isRented ? "cloud" : "datacenter");
+  const isModeled = raw.environment !== undefined;
+  const [modeled, other] = [createPresetDefaultsTracker(catalog), createPresetDefaultsTracker(catalog)];
+  const defaults = isModeled ? modeled : other;
+  const calibrate = (outage: DisruptionSpec) => scaleOutageRateAndDuration(outage, raw.calibration);
+  const releases = raw.changes ? [calibrate(buildPresetEnvironmentOutage("release", raw, modeled))] : [];
+  if (name === "none") {
+    const environment = { ...NO_HOSTING_ENVIRONMENT, modeledOutages: releases };
+    return { environment, sections: {}, assumptions: modeled.assumptions };
+  }
+  const { kinds, enclosures, sections, simulatedCauses } = listAdditions(raw, facts, name);
+  const outages = [
+    ...kinds.map((kind) => buildPresetEnvironmentOutage(kind, raw, defaults)),
+    ...enclosures.map((enclosure) => buildEnclosingDomainOutage(enclosure, defaults)),
+  ].map(calibrate);
+  const environment: HostingEnvironment = {
+    name,
+    isModeled,
+    modeledOutages: isModeled ? [...releases, ...outages] : releases,
+    otherOutages: isModeled ? [] : outages,
+    simulatedCauses,
+    calibration: raw.calibration,
+    rangeFactor: Number(other.rawValue("environment.rangeFactor")),
+    assumptions: other.assumptions,
+  };
+  return { environment, sections, assumptions: modeled.assumptions };
+}
+
+/** The keys of one cluster: of a scenario, or of a service in a stack. */
+type Cluster = Pick<
+  RawScenario,
+  "architecture" | "state" | "sites" | "network" | "storage" | "replication" | "disruptions" | "platform"
+>;
+
+function listAdditions(raw: RawScenario, facts: ClusterFacts, name: EnvironmentNameExceptNone) {
+  const { stack } = raw;
+  const { design } = createArchitectureLookup(raw.architecture);
+  const services = Object.values(stack?.services ?? {});
+  const clusters: readonly Cluster[] = stack ? services.filter(serviceHasOwnCluster) : [raw];
+  const described = [raw, ...clusters].flatMap(({ disruptions = [] }) => disruptions.map(({ kind }): string => kind));
+  const sites = stack ? listStackSites(raw, clusters) : listClusterSites(raw, design, facts.nodes, name);
+  const placement = placeNodesInEnvironment(name, sites, described);
+  const takesRequests = !runsSingleJob(design);
+  const applies: Readonly<Record<TypicalOutageKind, boolean>> = {
+    release: takesRequests && !raw.changes,
+    configuration: takesRequests,
+    overload: takesRequests,
+    dependency: takesRequests && !services.some(({ availability }) => availability !== undefined),
+    network:
+      !placement.isSpread &&
+      !clusters.some(({ network }) => network?.switch) &&
+      !described.some((kind) => kind === "first-year" || kind === "router-failure"),
+    storage: clusters.some((cluster) => hasUndescribedStorage(cluster, facts.isStateful)),
+  };
+  const addsPartitions = !stack && facts.isStateful && isExposedToPartitions(raw, facts.nodes);
+  const nested = stack ? undefined : placement.sites;
+  return {
+    kinds: TYPICAL_OUTAGE_KINDS.filter((kind) => applies[kind] && !described.includes(kind)),
+    enclosures: placement.enclosures,
+    sections: {
+      ...(nested && { sites: [...nested] }),
+      ...(addsPartitions && { network: { ...raw.network, partitions: [{ kind: "one" as const }] } }),
+    },
+    simulatedCauses: [
+      ...(nested ? [name === "server-room" ? "room" : "zone"] : []),
+      ...(nested && !raw.sites && name === "cloud" ? ["region"] : []),
+      ...(addsPartitions ? ["partition"] : []),
+    ],
+  };
+}
+
+/** Lists a stack's failure domains: the shared ones, or else those of the service that has the most. */
+function listStackSites({ stack }: RawScenario, clusters: readonly Cluster[]): readonly RawFailureDomain[] {
+  const own = clusters.map(({ sites = [] }) => sites);
+  return stack?.sites ?? own.reduce((max, sites) => (sites.length > max.length ? sites : max), []);
+}
+
+/** Checks whether a cluster keeps its data on one volume or array that the scenario does not describe. */
+function hasUndescribedStorage(cluster: Cluster, isStatefulByDefault: boolean): boolean {
+  const { design } = createArchitectureLookup(cluster.architecture);
+  const isStateful = cluster.state === undefined ? isStatefulByDefault : cluster.state === "stateful";
+  const hasReplicas = cluster.replication !== undefined || design.majorityDecides || isMultiSiteArchitecture(design);
+  return isStateful && !hasReplicas && cluster.storage === undefined;
+}
+
+/**
+ * Checks whether an undescribed partition can matter. It can in a pair, and where the scenario specifies how nodes
+ * agree. Any other cluster is assumed to have a majority quorum, where partitions cost one extra failover in several
+ * years.
+ */
+function isExposedToPartitions({ architecture, network, quorum, fencing }: RawScenario, nodes: number): boolean {
+  const { design } = createArchitectureLookup(architecture);
+  if (nodes < 2 || isMultiSiteArchitecture(design) || design.placesPods || runsSingleJob(design)) return false;
+  if (network?.partitions || network?.nic || (network?.racks?.length ?? 1) > 1) return false;
+  return (nodes === 2 && design.failsOver === true) || (network ?? quorum ?? fencing) !== undefined;
+}

@@ -1,0 +1,38 @@
+import { z } from "zod";
+import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { scaleDistribution } from "../../kernel/distributions/composite/scaled.js";
+
+/** The largest calibration factor. Its inverse is the smallest. */
+export const MAX_CALIBRATION_FACTOR = 10_000;
+
+const factor = z
+  .number()
+  .min(1 / MAX_CALIBRATION_FACTOR)
+  .max(MAX_CALIBRATION_FACTOR)
+  .optional();
+
+/** Schema of `calibration:`, which adjusts an environment to a service's own outage history. */
+export const outageCalibrationSchema = strictObjectSchema({
+  outageRate: factor.describe("Multiplies the rate of the environment's outages. Default: 1."),
+  outageDuration: factor.describe("Multiplies their durations. Default: 1."),
+}).describe(
+  "Adjusts the outages of the environment, bad releases included, to your own record. hasim run --history prints it.",
+);
+
+export type OutageCalibrationFactors = z.output<typeof outageCalibrationSchema>;
+
+/** Scales the rate and the duration of an environment's outage. */
+export function scaleOutageRateAndDuration(
+  outage: DisruptionSpec,
+  factors: OutageCalibrationFactors | undefined,
+): DisruptionSpec {
+  if (!factors) return outage;
+  const { outageRate = 1, outageDuration = 1 } = factors;
+  return {
+    ...outage,
+    every: scaleDistribution(outage.every, 1 / outageRate),
+    found: scaleDistribution(outage.found, outageDuration),
+    mended: scaleDistribution(outage.mended, outageDuration),
+  };
+}

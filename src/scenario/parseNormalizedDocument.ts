@@ -1,0 +1,170 @@
+import { ARCHITECTURE_ALIASES, ARCHITECTURES } from "../architectures/registry.js";
+import {
+  type FieldPathSegment,
+  formatFieldPath,
+  MAX_REPORTED_INPUT_ERRORS,
+  type Problem,
+  type ValidationFinding,
+} from "../input/diagnostics/inputProblem.js";
+import { foldSpelling } from "../input/document/foldSpelling.js";
+import { type CanonicalSpellingsByField, normalizeInputSpelling } from "../input/document/normalizeSpelling.js";
+import { mapSpellingsToEnumValues } from "../input/document/synonyms.js";
+import { listPresetNames, type PresetCatalog } from "../input/presets/catalog.js";
+import { getOrCompute } from "../kernel/memoize.js";
+import {
+  applyScenarioOverrides,
+  expandDottedKeys,
+  findOverrideForPath,
+  getCliFlagForField,
+  getShellQuotingHint,
+  type ScenarioOverrides,
+  toFlagSuggestion,
+} from "./commandLineOverrides.js";
+import {
+  listFailureModesSpelledAlike,
+  listReservedFailureModes,
+  warnOfMisspelledFailureModes,
+} from "./customFailureModes.js";
+import { withCustomRepairContracts } from "./prices/customRepairContracts.js";
+import { BASE_PRICE_LIST_KEY, PRICES_EXCHANGE_RATE_KEY } from "./prices/priceLists.js";
+import { scenarioSchema } from "./schema.js";
+import { parseScenarioYaml } from "./sizeLimits.js";
+import { expandSparesShorthand } from "./sparesShorthand.js";
+
+/** A scenario's text as plain data, normalized to the schema's spelling, with command-line overrides applied. */
+export interface NormalizedScenarioData {
+  /** Undefined if the text cannot be parsed; `problems` then has at least one entry. */
+  readonly data: unknown;
+  readonly problems: readonly Problem[];
+  /** Values and names that are accepted but may not mean what their author meant. */
+  readonly warnings: readonly Problem[];
+  /** Converts a finding to a problem located in the source text, or attributed to the flag that set the field. */
+  toProblem(finding: ValidationFinding): Problem;
+}
+
+/** Parses a scenario's text and normalizes the spelling of its keys and keywords. Never throws on bad input. */
+export function parseAndNormalizeScenario(
+  text: string,
+  fileName: string,
+  catalog: PresetCatalog,
+  overrides: ScenarioOverrides = {},
+): NormalizedScenarioData {
+  const yaml = parseScenarioYaml(text, fileName);
+  const sourcePath = (path: readonly FieldPathSegment[]) => toSourcePath(yaml.data, path);
+  const locate = (finding: ValidationFinding) => yaml.locate({ ...finding, path: sourcePath(finding.path) });
+  const presetNames = getKnownNames(withCustomRepairContracts(catalog, yaml.data));
+  const names = keepModeNames(presetNames, listFailureModesSpelledAlike(yaml.data));
+  const textInFile = (path: readonly FieldPathSegment[], value: unknown, isQuantity: boolean) =>
+    isQuantity && JSON_START.test(text) ? "1.0" : (yaml.textAt(sourcePath(path)) ?? String(value));
+  const file = normalizeInputSpelling(scenarioSchema, expandDottedKeys(withoutTemplates(yaml.data)), names, textInFile);
+  const flags = applyScenarioOverrides(file.data, overrides);
+  const hasFlags = Object.keys(overrides).length > 0;
+  const textInFlag = (path: readonly FieldPathSegment[], value: unknown) =>
+    findFlagText(path, overrides) ?? String(value);
+  const merged = hasFlags ? normalizeInputSpelling(scenarioSchema, flags.data, names, textInFlag) : undefined;
+  const { data, findings } = expandSparesShorthand(merged ? merged.data : flags.data);
+  const toProblem = (found: ValidationFinding): Problem => {
+    const finding = withExample(found, findOverrideForPath(found.path, overrides) !== undefined);
+    const flag = findOverrideForPath(finding.path, overrides);
+    const value = getValueAtPath(data, finding.path);
+    const rawPath = merged?.sourcePath(finding.path) ?? finding.path;
+    if (flag === undefined) return { ...locate({ ...finding, path: file.sourcePath(rawPath) }), value };
+    const shellHint = getShellQuotingHint(flag, overrides[flag]!);
+    const message = finding.message + shellHint;
+    const suggestion =
+      finding.suggestion === undefined || shellHint !== "" ? undefined : toFlagSuggestion(finding.suggestion);
+    return { file: getCliFlagForField(flag), path: formatFieldPath(finding.path), value, message, suggestion };
+  };
+  const problems = [
+    ...flags.problems,
+    ...yaml.problems,
+    ...file.findings.map(locate),
+    ...[...(merged?.findings ?? []), ...findings].map(toProblem),
+  ];
+  const isFlag = ({ path }: ValidationFinding) => findOverrideForPath(path, overrides) !== undefined;
+  const warnings = [
+    ...file.warnings.filter((finding) => !isFlag(finding)),
+    ...(merged?.warnings.filter(isFlag) ?? []),
+    ...warnOfMisspelledFailureModes(data, listReservedFailureModes(catalog)),
+  ];
+  return { data, problems, warnings: warnings.slice(0, MAX_REPORTED_INPUT_ERRORS).map(toProblem), toProblem };
+}
+
+/** Keys that hold names of failure modes. */
+const MODE_KEYS = ["failures", "faults", "failsWith", "replaces"];
+
+/** Adds failure mode names whose spelling must not be normalized. */
+function keepModeNames(names: CanonicalSpellingsByField, modes: readonly string[]): CanonicalSpellingsByField {
+  if (modes.length === 0) return names;
+  const spellings = new Map([...modes.map((name) => [name, name] as const), ...names.failures!]);
+  return { ...names, ...Object.fromEntries(MODE_KEYS.map((key) => [key, spellings])) };
+}
+
+/** Returns the text of the flag that sets exactly this field, if any. */
+function findFlagText(path: readonly FieldPathSegment[], overrides: ScenarioOverrides): string | undefined {
+  const flag = findOverrideForPath(path, overrides);
+  return flag !== undefined && foldSpelling(flag) === foldSpelling(path.join("."))
+    ? overrides[flag]!.trim()
+    : undefined;
+}
+
+/** Appends a finding's example to its message. An example is not a suggestion of what the author meant. */
+function withExample({ example, ...finding }: ValidationFinding, isFlag: boolean): ValidationFinding {
+  if (example === undefined) return finding;
+  return { ...finding, message: `${finding.message} (such as ${isFlag ? toFlagSuggestion(example) : example})` };
+}
+
+/** Converts a path to its form in the source, which may use a dotted top-level key such as `objectives.rto`. */
+function toSourcePath(data: unknown, path: readonly FieldPathSegment[]): readonly FieldPathSegment[] {
+  const last = path.findLastIndex((_, i) => i > 0 && Object.hasOwn(Object(data), path.slice(0, i + 1).join(".")));
+  return last < 0 ? path : [path.slice(0, last + 1).join("."), ...path.slice(last + 1)];
+}
+
+/**
+ * Matches JSON input. Programs write it, including the library's callers, so there 1 means 100%, just as 0.95 means
+ * 95%.
+ */
+const JSON_START = /^\s*\{\s*"/;
+
+/**
+ * Removes top-level keys that only hold YAML anchors (`x-base: &base`), a convention of container and pipeline files.
+ */
+function withoutTemplates(data: unknown): unknown {
+  if (typeof data !== "object" || data === null || !Object.keys(data).some((key) => TEMPLATE_KEY.test(key)))
+    return data;
+  return Object.fromEntries(Object.entries(data).filter(([key]) => !TEMPLATE_KEY.test(key)));
+}
+
+const TEMPLATE_KEY = /^(x-|\.)/;
+
+/** Returns the value at a path of a document, or undefined if there is none. */
+export function getValueAtPath(data: unknown, path: readonly FieldPathSegment[]): unknown {
+  return path.reduce((block: unknown, key) => {
+    const hasKey = typeof block === "object" && block !== null && Object.hasOwn(block, key);
+    return hasKey ? (block as Record<FieldPathSegment, unknown>)[key] : undefined;
+  }, data);
+}
+
+const namesCache = new WeakMap<PresetCatalog, CanonicalSpellingsByField>();
+
+/** Returns the preset names for the keys that also accept custom names. Cached per catalog. */
+function getKnownNames(catalog: PresetCatalog): CanonicalSpellingsByField {
+  const names = getOrCompute(namesCache, catalog, () => {
+    const failures = listReservedFailureModes(catalog);
+    const [contracts, like] = [listPresetNames(catalog, "repair"), listPresetNames(catalog, "prices")];
+    const prices = [
+      ...like,
+      ...like.flatMap((list) => listPresetNames(catalog, `prices.${list}`)),
+      BASE_PRICE_LIST_KEY,
+      PRICES_EXCHANGE_RATE_KEY,
+    ];
+    const lists = {
+      ...Object.fromEntries(MODE_KEYS.map((key) => [key, failures])),
+      ...{ repairContract: contracts, repairContracts: contracts, like, prices: [...prices, ...contracts] },
+    };
+    return Object.fromEntries(Object.entries(lists).map(([key, list]) => [key, mapSpellingsToEnumValues(list)]));
+  });
+  const architectures = ARCHITECTURES.map(({ name }) => name);
+  const designs = mapSpellingsToEnumValues(architectures, ARCHITECTURE_ALIASES);
+  return { ...names, architecture: designs, architectures: designs };
+}

@@ -1,0 +1,264 @@
+import { findArchitecture } from "../architectures/registry.js";
+import { SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
+import {
+  compareBySourcePosition,
+  type FieldPathSegment,
+  formatFieldPath,
+  type Problem,
+  quoteValue,
+  type ValidationFinding,
+} from "../input/diagnostics/inputProblem.js";
+import { zodIssuesToFindings } from "../input/diagnostics/zodIssues.js";
+import { findPathToSkipAfterError, removeMalformedInputParts } from "../input/document/skipMalformedParts.js";
+import type { PresetCatalog } from "../input/presets/catalog.js";
+import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
+import { buildClusterSpec, resolveDefaultDetectionTime } from "./buildClusterSpec.js";
+import type { ScenarioOverrides } from "./commandLineOverrides.js";
+import { resolveDrillSpec } from "./drill/drillSection.js";
+import { resolveChaosExperimentSpec } from "./drill/experimentSpec.js";
+import { expandEnvironmentToSections } from "./environment/expandIntoSections.js";
+import { getValueAtPath, parseAndNormalizeScenario } from "./parseNormalizedDocument.js";
+import { resolvePlatformSection } from "./platformSection.js";
+import { withCustomRepairContracts } from "./prices/customRepairContracts.js";
+import { resolveMetricExpectation } from "./prices/expectedMetricSchema.js";
+import {
+  findPriceListOfRepairContract,
+  getPriceListName,
+  resolvePriceList,
+  resolveRepairContract,
+} from "./prices/priceLists.js";
+import { redactSecretsInProblems } from "./redactSecrets.js";
+import type { Scenario } from "./resolvedScenarioTypes.js";
+import { type RawScenario, scenarioSchema } from "./schema.js";
+import { findSchemaPathsForKey } from "./schemaKeyPaths.js";
+import {
+  checkScenarioSemantics,
+  countTotalNodes,
+  listDefaultFailureModes,
+  resolveArchitectureName,
+  withDefaultServiceNodeCounts,
+} from "./semanticChecks.js";
+import { resolveSlo } from "./sloSection.js";
+import { resolveServiceStackSpec } from "./stack/stackSpec.js";
+
+/**
+ * The result of parsing: a scenario with a function that locates later findings in its text, or all problems in the
+ * text.
+ */
+export type ScenarioParseResult =
+  | {
+      readonly scenario: Scenario;
+      readonly toProblem: (finding: ValidationFinding) => Problem;
+      /** True if the scenario has `needs` and no design, so that only the planner can answer it. */
+      readonly isForPlan: boolean;
+      /** Rebuilds the scenario with other presets without parsing the text again. */
+      withPresets(catalog: PresetCatalog): ScenarioParseResult;
+    }
+  | { readonly problems: readonly Problem[] };
+
+/**
+ * Reads a scenario from YAML or JSON text, with what flags override, and fills every default from the catalogue.
+ * Returns all problems at once: those in flags first, then the others in file order. Never throws on invalid input.
+ */
+export function parseScenario(
+  text: string,
+  fileName: string,
+  catalog: PresetCatalog,
+  overrides: ScenarioOverrides = {},
+): ScenarioParseResult {
+  const {
+    data,
+    problems: unreadable,
+    warnings,
+    toProblem,
+  } = parseAndNormalizeScenario(text, fileName, catalog, overrides);
+  if (data === undefined) return { problems: redactSecretsInProblems(unreadable, text, fileName, catalog) };
+  const withOwn = (presets: PresetCatalog) => withCustomRepairContracts(presets, data);
+  const { raw, found } = validateDocument(data, withOwn(catalog));
+  const problems = dedupeByLocation([...unreadable, ...dropMisnamedAsMissing(found, data).map(toProblem)]);
+  if (problems.length > 0 || raw === undefined)
+    return { problems: redactSecretsInProblems(problems, text, fileName, catalog) };
+  const { architecture, needs, drill, stack } = raw;
+  const isForPlan = needs !== undefined && [architecture, drill, stack].every((other) => other === undefined);
+  const buildWith = (presets: PresetCatalog): ScenarioParseResult => ({
+    scenario: {
+      ...buildScenario(raw, fileName, presets),
+      ...(warnings.length > 0 && { inputWarnings: warnings }),
+    },
+    toProblem,
+    isForPlan,
+    withPresets(presets) {
+      const others = withOwn(presets);
+      const errors = checkScenarioSemantics(raw, others);
+      return errors.length > 0 ? { problems: dedupeByLocation(errors.map(toProblem)) } : buildWith(others);
+    },
+  });
+  return buildWith(withOwn(catalog));
+}
+
+/** Validates a document, returning the raw scenario (if well formed) and all findings. */
+function validateDocument(data: unknown, catalog: PresetCatalog): { raw?: RawScenario; found: ValidationFinding[] } {
+  const parsed = scenarioSchema.safeParse(data, { reportInput: true });
+  if (parsed.success) {
+    const raw = withDefaultServiceNodeCounts(parsed.data);
+    return { raw, found: checkScenarioSemantics(raw, catalog) };
+  }
+  const malformed = zodIssuesToFindings(parsed.error.issues, [], findSchemaPathsForKey).map((finding) =>
+    explainTooFewNodes(finding, data),
+  );
+  // Check the well-formed remainder too, so that the user sees all errors at once. If a block is invalid without its
+  // malformed field, remove the whole block.
+  const without = (part: (path: readonly FieldPathSegment[]) => readonly FieldPathSegment[]) => {
+    const parts = new Map(malformed.map(({ path }) => [formatFieldPath(part(path)), part(path)]));
+    return {
+      parts,
+      rest: scenarioSchema.safeParse(removeMalformedInputParts(data, [...parts.values()]), { reportInput: true }),
+    };
+  };
+  const minimal = without(findPathToSkipAfterError);
+  const { parts, rest } = minimal.rest.success ? minimal : without((path) => path.slice(0, 1));
+  if (!rest.success) return { found: malformed };
+  const errors = checkScenarioSemantics(withDefaultServiceNodeCounts(rest.data), catalog);
+  const isIndependent = ({ path, dependsOn = [] }: ValidationFinding) =>
+    [formatFieldPath(findPathToSkipAfterError(path)), ...listCheckDependencies(path), ...dependsOn].every(
+      (part) => !parts.has(part),
+    ) && !hasRemovedChild(path, parts);
+  return { found: [...malformed, ...errors.filter(isIndependent)] };
+}
+
+/**
+ * Checks whether a malformed field was removed from the block at this path, which would explain why something is
+ * missing there.
+ */
+function hasRemovedChild(path: readonly FieldPathSegment[], parts: ReadonlyMap<string, unknown>): boolean {
+  return [...parts.keys()].some((part) => part.startsWith(`${formatFieldPath(path)}.`));
+}
+
+/**
+ * Rewrites an error about a node count below 1 to suggest the named architecture's default, since no count suits every
+ * design.
+ */
+function explainTooFewNodes(finding: ValidationFinding, data: unknown): ValidationFinding {
+  const { architecture = "", nodes } = data as { architecture?: unknown; nodes?: unknown };
+  const defaultCount = findArchitecture(String(architecture))?.defaultNodes;
+  if (formatFieldPath(finding.path) !== "nodes" || defaultCount === undefined || !(Number(nodes) < 1)) return finding;
+  return {
+    ...finding,
+    message: `${quoteValue(nodes)} is too few for ${architecture}`,
+    suggestion: String(defaultCount),
+  };
+}
+
+/**
+ * The fields that each block's checks read. While one of them is malformed, those checks would only report follow-on
+ * errors.
+ */
+const CHECK_DEPENDENCIES: Readonly<Record<string, readonly string[]>> = {
+  nodes: ["nodes", "nodeClasses", "architecture", "needs", "drill", "stack"],
+  architecture: ["architecture", "needs", "drill", "stack"],
+  experiment: ["experiment", "nodes", "nodeClasses", "architecture", "service", "drill"],
+  ...Object.fromEntries(Object.entries(SCENARIO_SECTIONS).map(([name, { reads = [] }]) => [name, [name, ...reads]])),
+  service: ["service", "nodes", "nodeClasses", "architecture"],
+};
+
+/**
+ * Lists the fields that the checks of this path read. For a service of a stack, these are the service's own fields and
+ * the shared ones.
+ */
+function listCheckDependencies([block = "", , service, field = ""]: readonly FieldPathSegment[]): readonly string[] {
+  if (block !== "stack") return CHECK_DEPENDENCIES[block] ?? [];
+  const fields = CHECK_DEPENDENCIES[field] ?? [];
+  return [...fields, ...fields.map((part) => `stack.services.${service}.${part}`)];
+}
+
+/** Drops "is missing" findings for keys that are present but misspelled or misplaced. */
+function dropMisnamedAsMissing(found: readonly ValidationFinding[], data: unknown): readonly ValidationFinding[] {
+  const intended = found.flatMap(({ path, suggestion, at }) => {
+    if (at !== "key" || suggestion === undefined) return [];
+    return suggestion.includes(".") ? [suggestion] : [formatFieldPath([...path.slice(0, -1), suggestion])];
+  });
+  return found.filter(
+    ({ path }) => !intended.includes(formatFieldPath(path)) || getValueAtPath(data, path) !== undefined,
+  );
+}
+
+/** Keeps the first problem at each source location, sorted in text order. */
+function dedupeByLocation(problems: readonly Problem[]): Problem[] {
+  const seen = new Set<string>();
+  const first = problems.filter((problem) => {
+    const location = `${problem.file}:${problem.line}:${problem.column} ${problem.path}`;
+    return !seen.has(location) && seen.add(location);
+  });
+  return first.sort(compareBySourcePosition);
+}
+
+function buildScenario(raw: RawScenario, fileName: string, catalog: PresetCatalog): Scenario {
+  const defaults = createPresetDefaultsTracker(catalog);
+  let contract = raw.repairContract;
+  // The repair contract and the price list imply each other: no technician comes to repair a rented machine.
+  const implied = contract === undefined ? undefined : findPriceListOfRepairContract(catalog, contract);
+  const rented = raw.environment === "cloud" ? "cloud" : undefined;
+  const prices = raw.prices ?? implied ?? rented ?? defaults.word("prices", "operations.prices");
+  const list = getPriceListName(prices);
+  const getContract = () => (contract ??= defaults.word("repairContract", `operations.repairContract.${list}`));
+  const nodes = countTotalNodes(raw) ?? 1;
+  const isStateful = (raw.state ?? defaults.rawValue("operations.state")) !== "stateless";
+  const expansion = expandEnvironmentToSections(raw, { nodes, isStateful, isRented: list === "cloud" }, catalog);
+  const { isModeled, modeledOutages, simulatedCauses } = expansion.environment;
+  const buildSpec = (withAdditions: boolean, from: PresetDefaultsTracker) =>
+    buildClusterSpec(withAdditions ? { ...raw, ...expansion.sections } : raw, nodes, {
+      defaults: from,
+      defaultModes: listDefaultFailureModes(catalog),
+      contract: getContract,
+    });
+  const spec = buildSpec(isModeled, defaults);
+  const otherSpec =
+    simulatedCauses.length > 0 ? buildSpec(!isModeled, createPresetDefaultsTracker(catalog)) : undefined;
+  /** A field is used if omitting it would make the model need its default. */
+  const isUsed = (field: "detection" | "repair") => {
+    const others = createPresetDefaultsTracker(catalog);
+    const contract = () => others.word("repairContract", `operations.repairContract.${list}`);
+    buildClusterSpec({ ...raw, [field]: undefined }, nodes, {
+      defaults: others,
+      defaultModes: listDefaultFailureModes(catalog),
+      contract,
+    });
+    return others.assumptions.some(({ what }) => what === field);
+  };
+  return {
+    title: raw.title ?? fileName,
+    description: raw.description,
+    architecture: resolveArchitectureName(raw),
+    spec: modeledOutages.length > 0 ? { ...spec, disruptions: [...(spec.disruptions ?? []), ...modeledOutages] } : spec,
+    environment: { ...expansion.environment, otherSpec },
+    seed: String(raw.seed ?? "1"),
+    horizon: raw.horizon ?? defaults.seconds("horizon", "operations.horizon"),
+    warmup: raw.warmup,
+    objectives: {
+      ...raw.objectives,
+      rtoFrom: raw.objectives?.rtoFrom ?? "disruption",
+      rtoAt: raw.objectives?.rtoAt ?? "clients",
+      compliance: raw.objectives?.compliance ?? defaults.fraction("objectives.compliance", "operations.compliance"),
+    },
+    slo: resolveSlo(raw.slo, raw.objectives?.availability),
+    downtimeCost: raw.downtimeCost,
+    slaCredit: raw.slaCredit,
+    state: raw.state ?? (defaults.word("state", "operations.state") === "stateless" ? "stateless" : "stateful"),
+    contract: contract === undefined ? undefined : resolveRepairContract(catalog, contract, prices),
+    prices: resolvePriceList(catalog, prices),
+    staffHours: raw.staffHours,
+    needs: raw.needs,
+    drill: resolveDrillSpec(raw, catalog),
+    platform: resolvePlatformSection(raw, catalog),
+    experiment: resolveChaosExperimentSpec(raw, () => resolveDefaultDetectionTime(raw, defaults)),
+    stack:
+      raw.stack &&
+      resolveServiceStackSpec(raw, raw.stack, catalog, (service) => buildScenario(service, fileName, catalog)),
+    expect: (raw.expect ?? []).map(resolveMetricExpectation),
+    assumptions: [...defaults.assumptions, ...expansion.assumptions],
+    general: {
+      ...(raw.detection !== undefined && { detection: isUsed("detection") }),
+      ...(raw.repair !== undefined && { repair: isUsed("repair") }),
+    },
+  };
+}

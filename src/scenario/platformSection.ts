@@ -1,0 +1,150 @@
+import { z } from "zod";
+import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
+import { quoteValue, type ValidationFinding } from "../input/diagnostics/inputProblem.js";
+import { createKnownKeysErrorMap, lazySchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { attachSchemaSynonyms } from "../input/document/synonyms.js";
+import type { PresetCatalog } from "../input/presets/catalog.js";
+import { memoize } from "../kernel/memoize.js";
+import { MAX_COROSYNC_RING_NODES } from "../platforms/corosync.js";
+import type { FaultKind } from "../platforms/platformFailoverModel.js";
+import { getPlatform, PLATFORM_ALIASES, PLATFORM_REGISTRY, type PlatformName } from "../platforms/registry.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/inputSchemas.js";
+import {
+  listDefaultedPlatformSettings,
+  listSettingPaths,
+  resolvePlatformSettings,
+} from "../platforms/shared/settings/platformDefaults.js";
+import { validatePlatformSettings } from "../platforms/shared/settings/validation.js";
+import { warnOfClientSettingsUnusedInRun } from "../platforms/shared/settings/warnings.js";
+import type { ResolvedPlatform } from "./resolvedScenarioTypes.js";
+
+/** The fault that the platform sees for each failure mode that has a preset. */
+const DEFAULT_FAULT_BY_MODE: Readonly<Record<string, FaultKind>> = {
+  hardware: "hostLoss",
+  os: "hostLoss",
+  application: "kill",
+};
+
+/**
+ * Returns the schema of a platform's `settings:`. It is lazy: there are hundreds of settings, and only the named
+ * platform's are needed.
+ */
+export const getPlatformSettingsSchema = memoize((name: PlatformName) =>
+  z
+    .lazy(() => PLATFORM_SETTING_SCHEMAS[name])
+    .optional()
+    .describe("Those that differ from the software's defaults."),
+);
+
+function buildPlatformSchema(name: PlatformName) {
+  const faults = PLATFORM_REGISTRY[name].faults as [FaultKind, ...FaultKind[]];
+  return strictObjectSchema({
+    name: attachSchemaSynonyms(z.literal(name), PLATFORM_ALIASES),
+    settings: getPlatformSettingsSchema(name),
+    faults: z
+      .record(z.string(), z.enum(faults))
+      .optional()
+      .describe("What a failure mode is to the platform: {nic: linkDown}. hardware, os: hostLoss; application: kill."),
+  });
+}
+
+type PlatformSchema = ReturnType<typeof buildPlatformSchema>;
+const buildPlatformSchemas = () =>
+  (Object.keys(PLATFORM_REGISTRY) as PlatformName[]).map(buildPlatformSchema) as [PlatformSchema, ...PlatformSchema[]];
+
+/** Schema of a scenario's `platform:` section: the software that detects failures and fails over. */
+export const platformSectionSchema = lazySchema(() =>
+  z.discriminatedUnion("name", buildPlatformSchemas(), { error: createKnownKeysErrorMap(["name"]) }),
+)
+  .describe("The cluster software: its own detection and takeover replace those of the failure modes it can tell.")
+  .meta({ id: "platform" });
+
+/** The fields of a raw scenario that concern its platform. */
+interface PlatformInput {
+  readonly platform?: z.output<typeof platformSectionSchema> | undefined;
+  readonly objectives?: { readonly rtoAt?: string | undefined } | undefined;
+  readonly drill?: unknown;
+  readonly stalls?: { readonly kind?: FaultKind | undefined } | undefined;
+  readonly node?: { readonly failures: object } | undefined;
+  readonly nodeClasses?: readonly { readonly failures?: object | undefined }[] | undefined;
+}
+
+/** Resolves the platform of a validated scenario, filling in default settings. */
+export function resolvePlatformSection(
+  { platform: raw, objectives }: PlatformInput,
+  catalog: PresetCatalog,
+): ResolvedPlatform | undefined {
+  if (raw === undefined) return undefined;
+  const { name, settings = {}, faults } = raw;
+  const { settings: used, changes } = resolvePlatformSettings(name, settings, catalog);
+  return {
+    name,
+    settings: used,
+    changes,
+    warnings: warnOfClientSettingsUnusedInRun(
+      { name, settings: used, given: listSettingPaths(settings) },
+      objectives?.rtoAt,
+    ),
+    faults: { ...DEFAULT_FAULT_BY_MODE, ...faults },
+    assumptions: listDefaultedPlatformSettings(name, settings, catalog).map((assumption) => ({
+      ...assumption,
+      what: `platform.settings.${assumption.what}`,
+    })),
+  };
+}
+
+/** Rejects `rtoAt` without a platform: only a platform distinguishes service recovery from client recovery. */
+function checkRtoAtNeedsPlatform({ objectives, drill }: PlatformInput): ValidationFinding[] {
+  if (objectives?.rtoAt === undefined || drill !== undefined) return [];
+  const message =
+    "belongs to a platform; without one an outage is over when the takeover is, which is as long as you say";
+  return [{ path: ["objectives", "rtoAt"], message, at: "key" }];
+}
+
+/** Finds contradictory platform settings and references to unknown failure modes. */
+export function checkPlatformSection(
+  input: PlatformInput,
+  presetModes: readonly string[],
+  catalog: PresetCatalog,
+  nodes?: number,
+): ValidationFinding[] {
+  const { platform: raw } = input;
+  if (raw === undefined) return checkRtoAtNeedsPlatform(input);
+  const { name, faults = {} } = raw;
+  const modes = listFailureModeNames(input, presetModes);
+  const unknown = Object.keys(faults).filter((mode) => !modes.includes(mode));
+  return [
+    ...validatePlatformSettings(raw, getPlatform(name).faults[0]!, ["platform", "settings"], catalog),
+    ...checkStalls(name, input),
+    ...checkRingSize(name, nodes),
+    ...unknown.map((mode): ValidationFinding => {
+      const message = `no node fails by ${quoteValue(mode)}; failure modes here: ${modes.join(", ")}`;
+      return { path: ["platform", "faults", mode], message, suggestion: findClosestMatch(mode, modes), at: "key" };
+    }),
+  ];
+}
+
+const COROSYNC_PLATFORMS: readonly PlatformName[] = ["corosync", "pacemaker", "proxmox"];
+
+function checkRingSize(name: PlatformName, nodes = 0): ValidationFinding[] {
+  if (nodes <= MAX_COROSYNC_RING_NODES || !COROSYNC_PLATFORMS.includes(name)) return [];
+  const message = `${name} runs on a Corosync ring, which has at most ${MAX_COROSYNC_RING_NODES} nodes, not ${nodes}`;
+  return [{ path: ["platform"], message }];
+}
+
+function checkStalls(name: PlatformName, { stalls }: PlatformInput): ValidationFinding[] {
+  const { kind = "freeze" } = stalls ?? {};
+  const { ending = [] } = getPlatform(name);
+  if (!stalls || ending.includes(kind)) return [];
+  return [{ path: ["stalls", "kind"], message: `${name} knows no ${kind} that passes`, suggestion: ending[0] }];
+}
+
+/**
+ * Lists the names of the failure modes that a scenario's nodes have, including the presets where none are specified.
+ */
+export function listFailureModeNames({ node, nodeClasses }: PlatformInput, presetModes: readonly string[]): string[] {
+  const raw = [node?.failures, ...(nodeClasses ?? []).map(({ failures }) => failures)];
+  const named = raw.flatMap((failures) => Object.keys(failures ?? {}));
+  const usesPresets = nodeClasses ? nodeClasses.some(({ failures }) => !failures) : node === undefined;
+  return [...new Set([...named, ...(usesPresets ? presetModes : [])])];
+}

@@ -1,0 +1,96 @@
+import { z } from "zod";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { createQuantitySchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { parseDuration } from "../../input/units/duration.js";
+import { parseEventRate } from "../../input/units/eventRate.js";
+import { parseFraction } from "../../input/units/fraction.js";
+import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
+import {
+  parseWithFirstMatch,
+  type QuantityParseResult,
+  startsWithComparator,
+} from "../../input/units/quantityParser.js";
+import { YEAR } from "../../input/units/time.js";
+
+/**
+ * Parses an expected value into the unit that metrics are printed in. A duration becomes seconds, a rate (`1.96e-5/h`)
+ * events per year, money an amount, a money rate an amount per year, and a share a fraction. A bare number is
+ * unchanged.
+ */
+export function parseExpectedMetricValue(text: string): QuantityParseResult<number> {
+  if (/^[+-]?[\d.]+([eE][+-]?\d+)?$/.test(text) && Number.isFinite(Number(text))) return { value: Number(text) };
+  if (startsWithComparator(text))
+    return { message: `${quoteValue(text)} is a bound, not a figure; write between: [1.1s, 1.4s]` };
+  return parseWithFirstMatch(text, [
+    parseFraction,
+    mapParser(parseEventRate, (perSecond) => perSecond * YEAR),
+    mapParser(parseMoney, ({ amount }) => amount),
+    mapParser(parseMoneyRate, ({ perSecond }) => perSecond * YEAR),
+    parseDuration,
+  ]);
+}
+
+const mapParser =
+  <T>(parse: (text: string) => QuantityParseResult<T>, convert: (value: T) => number) =>
+  (text: string): QuantityParseResult<number> => {
+    const parsed = parse(text);
+    return "value" in parsed ? { value: convert(parsed.value) } : parsed;
+  };
+
+/** One bound of a range; `unlimited` is +Infinity. */
+const rangeBound = createQuantitySchema(
+  (text): QuantityParseResult<number> =>
+    text === "unlimited" ? { value: Number.POSITIVE_INFINITY } : parseExpectedMetricValue(text),
+  "figure",
+  ["string", "number"],
+  "1.4s",
+);
+
+const expectedValue = createQuantitySchema(parseExpectedMetricValue, "figure", ["string", "number"], "276.26s");
+
+/** Schema of one entry of `expect:`. */
+export const metricExpectationSchema = strictObjectSchema({
+  figure: z.string().min(1).describe("The figure's path in --json: mission.downtime."),
+  value: expectedValue
+    .optional()
+    .describe("A duration (seconds), a rate per time (a year), a share, money, or a bare number."),
+  equals: z.string().optional().describe("For a figure that is a word."),
+  between: z
+    .array(rangeBound)
+    .length(2, "needs two figures, the least and the greatest")
+    .refine(([low, high]) => low <= high && low < Number.POSITIVE_INFINITY, "goes from the least to the greatest")
+    .optional()
+    .describe("A figure or an estimate's mean must lie here: [1.1s, 1.4s]; [1.1s, unlimited] has no upper end."),
+  within: z
+    .union([
+      z.number().positive(),
+      strictObjectSchema({ relative: z.number().positive().optional(), absolute: expectedValue.optional() }),
+    ])
+    .optional()
+    .describe("A relative difference (1e-9), or {relative, absolute}; either suffices."),
+  source: z.string().optional().describe("Where the value comes from."),
+}).refine(
+  ({ value, equals, between }) => [value, equals, between].filter((field) => field !== undefined).length === 1,
+  "needs a value, equals or between, one of them",
+);
+
+export type RawMetricExpectation = z.output<typeof metricExpectationSchema>;
+
+/** A metric value that the program must reproduce, in the unit that metrics are printed in. */
+export interface MetricExpectation {
+  readonly figure: string;
+  readonly value?: number | undefined;
+  readonly equals?: string | undefined;
+  /** The lower and upper bound; the upper one may be +Infinity. */
+  readonly between?: readonly [low: number, high: number] | undefined;
+  readonly within?: { readonly relative?: number | undefined; readonly absolute?: number | undefined } | undefined;
+  readonly source?: string | undefined;
+}
+
+export function resolveMetricExpectation({ within, between, ...rest }: RawMetricExpectation): MetricExpectation {
+  return {
+    ...rest,
+    ...(between && { between: [between[0], between[1]] }),
+    within: typeof within === "number" ? { relative: within } : within,
+  };
+}

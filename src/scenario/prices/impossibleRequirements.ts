@@ -1,0 +1,50 @@
+import { findArchitecture } from "../../architectures/registry.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { findImpossibleTargets } from "../../objectives/registry.js";
+import type { RawScenario } from "../schema.js";
+import { checkSiteRequirements } from "./siteRequirementsSchema.js";
+
+/** Finds requirements that no design could ever meet, so that a plan does not search in vain. */
+export function findImpossibleRequirements(raw: RawScenario): ValidationFinding[] {
+  const { needs = {}, recovery, service: stated } = raw;
+  const { objectives = {}, constraints = {}, budget } = needs;
+  const findings: ValidationFinding[] = checkSiteRequirements(raw);
+  if (constraints.automaticSiteFailover === false && recovery?.declare === "automatic") {
+    const message = "stands against needs.constraints, by which a person declares that a site is lost";
+    findings.push({ path: ["recovery", "declare"], message, example: "45min" });
+  }
+  const { architectures } = constraints;
+  const isSingleNode =
+    constraints.maxNodes === 1 || (architectures?.every((name) => findArchitecture(name)?.defaultNodes === 1) ?? false);
+  for (const [name, finding] of findImpossibleTargets(objectives, isSingleNode))
+    findings.push({ path: ["needs", "objectives", name], ...finding });
+  if (budget && budget.perSecond <= 0)
+    findings.push({ path: ["needs", "budget"], message: "buys nothing (such as $20k/y)" });
+  const isJob = ({ kind }: { readonly kind?: string | undefined }) => kind === "training";
+  const services = needs.services ?? [];
+  if (services.some(isJob) && !services.every(isJob)) {
+    const message =
+      "is a job, and what else is asked for is a service: they are bought apart, so ask for each by itself";
+    findings.push({ path: ["needs", "services", services.findIndex(isJob), "kind"], message });
+  }
+  for (const [i, service] of services.entries()) {
+    for (const field of ["demand", "capacityPerNode"] as const) {
+      if (service[field] !== 0) continue;
+      findings.push({ path: ["needs", "services", i, field], message: "must be more than nothing (such as 4000/s)" });
+    }
+    const { growth, latencyP99 } = service;
+    const hasLoad = (service.demand ?? stated?.demand) && (service.capacityPerNode ?? stated?.capacityPerNode);
+    if (latencyP99 !== undefined && !hasLoad) {
+      const message = "depends on how busy nodes are: say demand and capacityPerNode beside it";
+      findings.push({
+        path: ["needs", "services", i, "latencyP99"],
+        message,
+        example: "demand: 4000/s, capacityPerNode: 1500/s",
+      });
+    }
+    if (!growth || needs.horizon !== undefined) continue;
+    const message = "goes on until when? Say for how long it must be enough";
+    findings.push({ path: ["needs", "services", i, "growth"], message, example: "horizon: 3y" });
+  }
+  return findings;
+}

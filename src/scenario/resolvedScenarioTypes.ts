@@ -1,0 +1,180 @@
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import type { ScenarioWarning } from "../cluster/scenarioSection.js";
+import type { ServiceDependencyGraph } from "../cluster/stack/serviceDependencies.js";
+import type { Problem } from "../input/diagnostics/inputProblem.js";
+import type { AssumedDefault } from "../input/presets/assumedDefault.js";
+import type { PresetEvidenceGrade, PricingUnit } from "../input/presets/catalog.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
+import type { Objectives } from "../objectives/objectivesSchema.js";
+import type { FaultKind } from "../platforms/platformFailoverModel.js";
+import type { PlatformName } from "../platforms/registry.js";
+import type { OtherMemberOutage } from "../platforms/shared/incident/otherMemberOutages.js";
+import type { PlatformAdjustedSetting } from "../platforms/shared/settings/effectiveSettings.js";
+import type { ClientSettingDefault } from "../platforms/shared/settings/warnings.js";
+import type { ChaosExperimentSpec } from "./drill/experimentSpec.js";
+import type { DrillThreshold } from "./drill/passThresholds.js";
+import type { HostingEnvironment } from "./environment/hostingEnvironment.js";
+import type { DowntimeCostRates } from "./prices/escalatingDowntimeCost.js";
+import type { MetricExpectation } from "./prices/expectedMetricSchema.js";
+import type { PlanRequirementsSection } from "./prices/planRequirementsSchema.js";
+import type { SlaCreditTerms } from "./prices/slaCredit.js";
+import type { SloSpec } from "./sloSection.js";
+
+/**
+ * A scenario ready to run: durations are in seconds, shares are fractions, and every default is filled in and listed.
+ */
+export interface Scenario {
+  readonly title: string;
+  readonly description?: string | undefined;
+  /** The name of the architecture. The registry decides whether it exists. */
+  readonly architecture: string;
+  readonly spec: ClusterSpec;
+  /** The environment that the cluster runs in. Its modeled part is also in `spec`. */
+  readonly environment: HostingEnvironment;
+  readonly seed: string;
+  /** Values and names in the text or flags that were accepted but may not mean what their author meant. */
+  readonly inputWarnings?: readonly Problem[] | undefined;
+  /** Length of the mission, in seconds. */
+  readonly horizon: number;
+  /** The warm-up period that steady-state metrics exclude, in seconds. If undefined, the study chooses it. */
+  readonly warmup?: number | undefined;
+  readonly objectives: Objectives;
+  /** The SLO to assess; undefined if there is none. */
+  readonly slo?: SloSpec | undefined;
+  readonly downtimeCost?: DowntimeCostRates | undefined;
+  /** The SLA credits paid to customers; undefined if there are none. */
+  readonly slaCredit?: SlaCreditTerms | undefined;
+  readonly state: "stateless" | "stateful";
+  /** The repair contract in effect; undefined if the scenario specifies its own repair times. */
+  readonly contract?: RepairContract | undefined;
+  readonly prices: PriceList;
+  /** Staff hours per year, in addition to those that the design requires. */
+  readonly staffHours?: number | undefined;
+  /** The requirements for a plan. */
+  readonly needs?: PlanRequirementsSection | undefined;
+  /** The fault to inject into a platform. A scenario with a drill needs no architecture. */
+  readonly drill?: DrillSpec | undefined;
+  /** The software that detects failures and fails over. If undefined, only the failure modes' distributions apply. */
+  readonly platform?: ResolvedPlatform | undefined;
+  /** The faults to inject into the cluster itself. */
+  readonly experiment?: ChaosExperimentSpec | undefined;
+  /** Interdependent services instead of a single cluster. If set, the cluster fields are meaningless. */
+  readonly stack?: ServiceStackSpec | undefined;
+  readonly expect: readonly MetricExpectation[];
+  /** Every default that was used. */
+  readonly assumptions: readonly AssumedDefault[];
+  /**
+   * For each of `detection` and `repair` that is given for all failure modes: true if any mode uses it, false if all
+   * have their own.
+   */
+  readonly general: Readonly<Partial<Record<"detection" | "repair", boolean>>>;
+}
+
+/** A stack of interdependent services, with every default filled in. */
+export interface ServiceStackSpec extends ServiceDependencyGraph {
+  /** The services, indexed in the order they are written. */
+  readonly members: readonly StackServiceSpec[];
+  /** The defaults used for external services. Each cluster lists its own. */
+  readonly assumptions: readonly AssumedDefault[];
+}
+
+export interface StackServiceSpec {
+  readonly name: string;
+  /** The part of the service that can fail by itself; null if the service only combines its dependencies. */
+  readonly own: ClusterService | ExternalService | null;
+}
+
+/** A service that is a cluster, described by a standalone scenario. */
+interface ClusterService {
+  readonly kind: "cluster";
+  readonly scenario: Scenario;
+  /**
+   * True if its failure domains are the stack's, so that a domain with the same name fails for all services at once.
+   */
+  readonly sharesSites: boolean;
+}
+
+/** A third-party service, known only by its unavailability and outage duration. */
+export interface ExternalService {
+  readonly kind: "external";
+  /** The fraction of time that it is down, in [0, 1). */
+  readonly unavailability: number;
+  readonly outage: Distribution;
+  /** True if it stands for the outages of the environment, and not for a service of the scenario. */
+  readonly isEnvironment?: boolean;
+}
+
+/**
+ * A drill: one fault, injected many times into the leader or active node of a platform, while other members may be
+ * unavailable.
+ */
+export interface DrillSpec {
+  readonly platform: PlatformName;
+  readonly fault: FaultKind;
+  /** The duration of a transient fault in seconds; undefined if it is permanent. */
+  readonly lasts: number | undefined;
+  /** The members that are unavailable during the drill, with their names. */
+  readonly absences: readonly (OtherMemberOutage & { readonly target: string })[];
+  /** The platform's complete effective settings, in seconds and counts. */
+  readonly settings: object;
+  /** The settings that the platform does not use as given. */
+  readonly changes: readonly PlatformAdjustedSetting[];
+  /**
+   * Warnings about given settings that have no effect on this fault, and about assumed configuration that decides the
+   * result.
+   */
+  readonly warnings: readonly ScenarioWarning[];
+  /** The defaults of the other client settings that were given, used to find those that make no difference. */
+  readonly clientDefaults: readonly ClientSettingDefault[];
+  readonly trials: number;
+  readonly thresholds: readonly DrillThreshold[];
+  /** True if the scenario names no architecture, so that it can only be drilled. */
+  readonly alone: boolean;
+  /** The settings that were left at their defaults. */
+  readonly assumptions: readonly AssumedDefault[];
+}
+
+/** The platform that a design runs on, with its settings resolved. */
+export interface ResolvedPlatform {
+  readonly name: PlatformName;
+  /** The platform's complete effective settings, in seconds and counts. */
+  readonly settings: object;
+  /** The settings that the platform does not use as given. */
+  readonly changes: readonly PlatformAdjustedSetting[];
+  /** Warnings about given client settings that have no effect on any fault of the scenario. */
+  readonly warnings?: readonly ScenarioWarning[];
+  /**
+   * Maps each failure mode to the fault that the platform sees. The platform does not handle modes that are not listed.
+   */
+  readonly faults: Readonly<Record<string, FaultKind>>;
+  /** The settings that were left at their defaults. */
+  readonly assumptions: readonly AssumedDefault[];
+  /** Notes on which parts of the scenario the platform's distributions replaced. Set once they have been applied. */
+  readonly notes?: readonly string[] | undefined;
+}
+
+/** When an outage on a platform counts as over: when the server is back, or when its clients are served again. */
+export type RtoMeasurementPoint = Objectives["rtoAt"];
+
+export interface RepairContract {
+  readonly name: string;
+  readonly price: PriceListItem;
+  /** True if the contract costs more for a more expensive server. */
+  readonly risesWithServer: boolean;
+}
+
+export interface PriceList {
+  readonly name: string;
+  readonly currency: string;
+  /** Prices by item name: `server`, `power`, `loadBalancer`… */
+  readonly items: Readonly<Record<string, PriceListItem>>;
+}
+
+export interface PriceListItem {
+  /** Money, money per year, or (for `writtenOff`) seconds, as `unit` specifies. */
+  readonly amount: number;
+  readonly unit: "money" | "money/year" | "seconds";
+  readonly per: PricingUnit;
+  readonly grade: PresetEvidenceGrade | "given";
+  readonly source: string;
+}

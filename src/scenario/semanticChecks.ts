@@ -1,0 +1,305 @@
+import {
+  ARCHITECTURES,
+  createArchitectureLookup,
+  DEFAULT_ARCHITECTURE,
+  findArchitecture,
+} from "../architectures/registry.js";
+import { countNodesInDomain } from "../cluster/failureDomains/sitesSection.js";
+import type { SectionValidationContext } from "../cluster/scenarioSection.js";
+import { SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
+import {
+  type FieldPathSegment,
+  MAX_REPORTED_INPUT_ERRORS,
+  quoteValue,
+  type ValidationFinding,
+} from "../input/diagnostics/inputProblem.js";
+import { reportUnknownName } from "../input/diagnostics/undefinedNameCheck.js";
+import { buildLifetimeDistribution } from "../input/distributions/buildFromNotation.js";
+import { listPresetNames, type PresetCatalog } from "../input/presets/catalog.js";
+import { createPresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
+import { YEAR } from "../input/units/time.js";
+import { sum } from "../kernel/collections.js";
+import type { RawFailureMode } from "./clusterSchema.js";
+import { findSimilarFailureMode } from "./customFailureModes.js";
+import { validateDrillSection } from "./drill/drillSection.js";
+import { validateChaosExperiment } from "./drill/experimentChecks.js";
+import { checkBadReleasesDefinedTwice } from "./environment/environmentSchema.js";
+import { checkPlatformSection, listFailureModeNames } from "./platformSection.js";
+import { checkCustomRepairContracts } from "./prices/customRepairContracts.js";
+import { findImpossibleRequirements } from "./prices/impossibleRequirements.js";
+import { checkNoCloudConstraint } from "./prices/noCloudConstraint.js";
+import { validatePricesSection } from "./prices/priceChecks.js";
+import type { RawScenario } from "./schema.js";
+import { validateServiceStack } from "./stack/stackChecks.js";
+import { serviceHasOwnCluster } from "./stack/stackSpec.js";
+
+/**
+ * Returns the total number of nodes: `nodes` if given, else the sum over node classes, sites or racks, else the
+ * architecture's default. Returns undefined if that architecture is unknown.
+ */
+export function countTotalNodes(
+  raw: Pick<RawScenario, "nodes" | "nodeClasses" | "sites" | "network" | "architecture">,
+): number | undefined {
+  if (raw.nodes !== undefined) return raw.nodes;
+  if (raw.nodeClasses !== undefined) return sum(raw.nodeClasses.map(({ count }) => count));
+  const { sites = [], network } = raw;
+  const placed = sum(sites.map(countNodesInDomain)) || sum((network?.racks ?? []).map(({ nodes }) => nodes));
+  if (placed > 0) return placed;
+  return findArchitecture(resolveArchitectureName(raw))?.defaultNodes;
+}
+
+/**
+ * Returns the name of the scenario's architecture. A scenario with only `needs` (a plan) or only `drill` names none and
+ * counts as a single node.
+ */
+export function resolveArchitectureName(raw: Pick<RawScenario, "architecture">): string {
+  return raw.architecture ?? DEFAULT_ARCHITECTURE.name;
+}
+
+/**
+ * Gives each cluster service of a stack its architecture's default node count, if that is enough for all the failure
+ * domains it is in.
+ */
+export function withDefaultServiceNodeCounts(raw: RawScenario): RawScenario {
+  if (!raw.stack) return raw;
+  const services = Object.entries(raw.stack.services).map(([name, service]) => {
+    const nodes = Array.isArray(service.in) && serviceHasOwnCluster(service) ? countTotalNodes(service) : undefined;
+    return [name, nodes !== undefined && nodes >= service.in!.length ? { ...service, nodes } : service] as const;
+  });
+  return { ...raw, stack: { ...raw.stack, services: Object.fromEntries(services) } };
+}
+
+/**
+ * Finds errors in a scenario that matches the schema: counts that do not add up, unknown names, redundancy that has no
+ * effect.
+ */
+export function checkScenarioSemantics(raw: RawScenario, catalog: PresetCatalog): ValidationFinding[] {
+  if (raw.stack) {
+    const checkService = (service: RawScenario) => checkScenarioSemantics(service, catalog);
+    return [
+      ...validateServiceStack(raw, raw.stack, checkService),
+      ...validatePricesSection(raw, catalog),
+      ...checkHorizons(raw),
+      ...checkBadReleasesDefinedTwice(raw),
+    ];
+  }
+  return [
+    ...checkNames(raw, catalog),
+    ...checkNodeCounts(raw),
+    ...checkLoad(raw, countTotalNodes(raw)),
+    ...checkFailureModes(raw, listPresetNames(catalog, "failures")),
+    ...checkHorizons(raw),
+    ...checkSections(raw, countTotalNodes(raw), catalog),
+    ...validatePricesSection(raw, catalog),
+    ...checkBadReleasesDefinedTwice(raw),
+    ...findImpossibleRequirements(raw),
+    ...checkNoCloudConstraint(raw, catalog),
+    ...validateDrillSection(raw, catalog),
+    ...checkPlatformSection(raw, listDefaultFailureModes(catalog), catalog, countTotalNodes(raw)),
+    ...validateChaosExperiment(raw, countTotalNodes(raw)),
+  ].slice(0, MAX_REPORTED_INPUT_ERRORS);
+}
+
+/** Lists a node's default failure modes: those with presets, except the ones that apply only if named. */
+export const listDefaultFailureModes = (catalog: PresetCatalog): string[] =>
+  listPresetNames(catalog, "failures").filter((name) => !catalog.presets.has(`failures.${name}.onlyIfNamed`));
+
+function checkSections(raw: RawScenario, nodes: number | undefined, catalog: PresetCatalog): ValidationFinding[] {
+  const modes = listFailureModeNames(raw, listDefaultFailureModes(catalog));
+  const context: SectionValidationContext = {
+    ...createArchitectureLookup(raw.architecture),
+    nodes,
+    modes,
+    defaults: createPresetDefaultsTracker(catalog),
+  };
+  const { demand, capacityPerNode } = raw.needs?.services?.[0] ?? {};
+  // A plan request gives the load under `needs`.
+  const isPlanRequest = raw.architecture === undefined && raw.service?.demand === undefined;
+  const withLoad = isPlanRequest ? { ...raw, service: { ...raw.service, demand, capacityPerNode } } : raw;
+  return Object.values(SCENARIO_SECTIONS).flatMap((section) => section.findings?.(withLoad, context) ?? []);
+}
+
+function checkNames(raw: RawScenario, catalog: PresetCatalog): ValidationFinding[] {
+  const findings: ValidationFinding[] = [];
+  const checkName = (
+    path: FieldPathSegment[],
+    name: string | undefined,
+    names: readonly string[],
+    dependsOn?: readonly string[],
+  ) => {
+    if (name === undefined || names.includes(name)) return;
+    findings.push({ ...reportUnknownName(path, name, names), dependsOn });
+  };
+  const contracts = listPresetNames(catalog, "repair");
+  const checkContract = (path: FieldPathSegment[], name: string | undefined) =>
+    checkName(path, name, contracts, ["repairContracts"]);
+  if ([raw.architecture, raw.needs, raw.drill].every((field) => field === undefined)) {
+    findings.push({
+      path: ["architecture"],
+      message: "is missing: a scenario names its design",
+      example: "architecture: n+1",
+    });
+  }
+  const designs = ARCHITECTURES.map(({ name }) => name);
+  checkName(["architecture"], raw.architecture, designs);
+  findings.push(...checkCustomRepairContracts(raw.repairContracts, catalog));
+  checkContract(["repairContract"], raw.repairContract);
+  const { constraints = {}, today } = raw.needs ?? {};
+  const { repairContracts = [], architectures: considered = [] } = constraints;
+  checkContract(["needs", "today", "repairContract"], today?.repairContract);
+  checkName(["needs", "today", "architecture"], today?.architecture, designs);
+  for (const [i, name] of repairContracts.entries())
+    checkContract(["needs", "constraints", "repairContracts", i], name);
+  for (const [i, name] of considered.entries()) {
+    checkName(["needs", "constraints", "architectures", i], name, designs);
+  }
+  return findings;
+}
+
+function checkNodeCounts(raw: RawScenario): ValidationFinding[] {
+  const nodes = countTotalNodes(raw);
+  const findings: ValidationFinding[] = [];
+  const { nodeClasses, service } = raw;
+  // The architecture is unknown, so there is no node count to check yet.
+  if (nodes === undefined) return [];
+  const sum = nodeClasses?.reduce((total, { count }) => total + count, 0);
+  if (sum !== undefined && sum !== nodes) {
+    findings.push({
+      path: ["nodes"],
+      message: `${nodes} nodes, but the classes add up to ${sum}`,
+      suggestion: `nodes: ${sum}`,
+    });
+  }
+  if (nodeClasses !== undefined && raw.node !== undefined) {
+    findings.push({
+      path: ["node"],
+      message: "stands beside nodeClasses; say how nodes fail in one of them",
+      at: "key",
+    });
+  }
+  const names = nodeClasses?.map(({ name }) => name) ?? [];
+  for (const [i, name] of names.entries()) {
+    if (names.indexOf(name) < i)
+      findings.push({ path: ["nodeClasses", i, "name"], message: `${quoteValue(name)} names two classes` });
+  }
+  const spares = service?.spares ?? 0;
+  const need = service?.need ?? 1;
+  if (spares >= nodes)
+    findings.push({ path: ["service", "spares"], message: `${spares} spares of ${nodes} nodes leave none to serve` });
+  else if (need > nodes)
+    findings.push({ path: ["service", "need"], message: `${need} nodes must serve, but there are only ${nodes}` });
+  else if (need > nodes - spares) {
+    findings.push({
+      path: ["service", "need"],
+      message: `${need} nodes must serve, but with ${spares} spares only ${nodes - spares} can`,
+    });
+  }
+  return findings;
+}
+
+function checkLoad({ service, pattern }: RawScenario, nodes: number | undefined): ValidationFinding[] {
+  const { demand, capacityPerNode, minimum = 1 } = service ?? {};
+  const requires = (field: string, partner: string): ValidationFinding[] => [
+    { path: ["service", field], message: `needs ${partner} beside it, in the same unit of work` },
+  ];
+  if (demand !== undefined && capacityPerNode === undefined) return requires("demand", "capacityPerNode");
+  if (demand === undefined && capacityPerNode !== undefined) return requires("capacityPerNode", "demand");
+  if (demand === undefined || capacityPerNode === undefined || nodes === undefined) return [];
+  if (demand === 0) return [{ path: ["service", "demand"], message: "must be more than nothing" }];
+  if (nodes * capacityPerNode >= minimum * demand) return [];
+  const when = pattern ? "be down each busiest hour" : "never be up";
+  const message = `${nodes} nodes carry ${nodes * capacityPerNode}/s at most: the service would ${when}`;
+  return [{ path: ["service", "capacityPerNode"], message }];
+}
+
+function checkFailureModes(raw: RawScenario, known: readonly string[]): ValidationFinding[] {
+  const modes = (path: FieldPathSegment[], failures: Record<string, RawFailureMode> | undefined) =>
+    Object.entries(failures ?? {}).flatMap(([name, mode]) => [
+      ...checkFailureMode([...path, "failures", name], name, mode, known),
+      ...checkBetaFactor([...path, "failures", name], mode, raw.commonCause),
+    ]);
+  const classes = raw.nodeClasses ?? [];
+  return [
+    ...modes(["node"], raw.node?.failures),
+    ...classes.flatMap((nodeClass, i) => modes(["nodeClasses", i], nodeClass.failures)),
+  ];
+}
+
+function checkFailureMode(
+  path: FieldPathSegment[],
+  name: string,
+  mode: RawFailureMode,
+  known: readonly string[],
+): ValidationFinding[] {
+  const findings: ValidationFinding[] = [];
+  if (mode.life !== undefined && mode.every !== undefined) {
+    findings.push({ path: [...path, "every"], message: "says the same as life; keep one of them", at: "key" });
+  }
+  if (!known.includes(name)) findings.push(...checkCustomMode(path, name, mode, known));
+  if (mode.crew === false && mode.crews !== undefined) {
+    findings.push({
+      path: [...path, "crews"],
+      message: "stands beside crew: false, which says that nobody is needed",
+      at: "key",
+    });
+  }
+  const { count = 1, need = 1, swap, nodeDown } = mode.parts ?? {};
+  if (mode.repeats !== undefined && count > 1) {
+    const message =
+      "stands beside redundant parts, of which a single one would flap unnoticed; say it of a mode without";
+    findings.push({ path: [...path, "repeats"], message, at: "key" });
+  }
+  if (need > count) findings.push({ path: [...path, "parts", "need"], message: `${need} parts needed of ${count}` });
+  if (need === count && swap !== undefined) {
+    const message = "nothing can be swapped while the node runs: it needs every part it has";
+    findings.push({ path: [...path, "parts", "swap"], message, suggestion: `count: ${need + 1}`, at: "key" });
+  }
+  if (need === count && nodeDown !== undefined) {
+    const message = "is for parts of which one more is there than needed; without that the node is down for its repair";
+    findings.push({ path: [...path, "parts", "nodeDown"], message, suggestion: `count: ${need + 1}`, at: "key" });
+  }
+  return findings;
+}
+
+/** A custom failure mode has no preset, so it must say how often it happens. */
+function checkCustomMode(
+  path: FieldPathSegment[],
+  name: string,
+  mode: RawFailureMode,
+  known: readonly string[],
+): ValidationFinding[] {
+  if (mode.life !== undefined || mode.every !== undefined) return [];
+  const similar = findSimilarFailureMode(name, known);
+  const message = `needs a life: only ${known.join(", ")} have presets`;
+  return [{ path, message, suggestion: similar, example: similar === undefined ? "life: 5y" : undefined, at: "key" }];
+}
+
+/**
+ * Rejects a beta factor on a non-exponential lifetime, whose rate cannot be split into common-cause and independent
+ * shares.
+ */
+function checkBetaFactor(
+  path: FieldPathSegment[],
+  mode: RawFailureMode,
+  commonCause: RawScenario["commonCause"],
+): ValidationFinding[] {
+  const life = mode.life ?? mode.every;
+  const shared = mode.beta ?? commonCause?.beta ?? (commonCause && commonCause.every === undefined ? 1 : 0);
+  if (life === undefined || shared === 0 || buildLifetimeDistribution(life).kind === "exponential") return [];
+  const message = "has a memory, and only failures without one can be shared between nodes (beta)";
+  return [{ path: [...path, mode.life === undefined ? "every" : "life"], message, suggestion: "beta: 0%" }];
+}
+
+/** The longest allowed horizon, in seconds. It is limited because downtime is stored for each year of the horizon. */
+export const MAX_HORIZON_SECONDS = 1e6 * YEAR;
+
+function checkHorizons({ horizon, needs }: RawScenario): ValidationFinding[] {
+  const findings: ValidationFinding[] = [];
+  if (horizon === 0) findings.push({ path: ["horizon"], message: "must be longer than nothing", example: "10y" });
+  const checkLength = (path: FieldPathSegment[], time = 0) => {
+    if (time > MAX_HORIZON_SECONDS) findings.push({ path, message: "is longer than a million years", example: "10y" });
+  };
+  checkLength(["horizon"], horizon);
+  checkLength(["needs", "horizon"], needs?.horizon);
+  return findings;
+}

@@ -1,0 +1,411 @@
+import type { MixtureDistribution } from "../../kernel/distributions/composite/mixture.js";
+import type { ShiftedDistribution } from "../../kernel/distributions/composite/shifted.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { LognormalDistribution } from "../../kernel/distributions/lognormal.js";
+import { exp, log, log1p } from "../../kernel/math/deterministicMath.js";
+import { memoize } from "../../kernel/memoize.js";
+import type { RandomStream } from "../../kernel/random/randomStream.js";
+import { pickWeightedBranch } from "../simulation/pickWeightedBranch.js";
+import { createLengthBiasedSampler, type DurationSampler } from "./lengthBiasedSampler.js";
+import { isRareOutcome, type SamplingStrategy } from "./samplingStrategy.js";
+import type { SplittableSamplePath } from "./splittableSamplePath.js";
+
+/**
+ * How strongly a branch is biased toward further faults. All values give unbiased results; they affect only the
+ * variance.
+ */
+export interface FailureBiasingOptions {
+  /** The probability, in (0, 1), of forcing another fault before the next repair ends, if that takes long. */
+  readonly force: number;
+  /**
+   * The fraction of that probability that is spread evenly over the clocks (balanced failure biasing). The rest is
+   * proportional to their hazards.
+   */
+  readonly balance: number;
+  /**
+   * A factor on the likelihood ratio of each forced fault. Only 1 is correct; tests use other values to check that the
+   * bias is detected.
+   */
+  readonly misweight?: number;
+}
+
+export const DEFAULT_FAILURE_BIASING: FailureBiasingOptions = { force: 0.9, balance: 0.5 };
+
+/**
+ * An activity counts as long, and so can end a forcing window, if its mean is at least the longest mean divided by
+ * this.
+ */
+const LONG_ACTIVITY_RATIO = 16;
+
+/**
+ * The time outside the current window in which an outage may also arise, as a fraction of the mean excursion. Tuned
+ * empirically.
+ */
+const OUTSIDE_WINDOW_FRACTION = 0.3;
+
+/**
+ * The relative strength of the bias once a branch has reached its outage. What may follow is a different, minor cause.
+ */
+const INTENSITY_AFTER_OUTAGE = 0.05;
+
+/** A clock expected to fire at least this often before the next repair ends is not biased. */
+const FREQUENT_HAZARD = 0.5;
+
+/**
+ * Importance sampling for branches, by forcing and balanced failure biasing. With a set probability another fault
+ * occurs before the next long repair ends; long repairs are drawn half from their distribution and half from its
+ * length-biased version; and rare outcomes of choices, such as a failed failover, are taken more often. The weight is
+ * the likelihood ratio of the path so far. Timers that are short compared with an excursion are never biased.
+ *
+ * Windows that are short compared with an excursion are forced less. Otherwise a branch that passes one without a
+ * fault, as nearly all do, would weigh ten times as much, and so would every consequence of a failover that then fails.
+ * This matters less the more has already failed.
+ *
+ * A plan is made at an event and kept until a long repair ends or a clock changes, so it never depends on the future.
+ * With probability b it fires clock j, chosen with probability pⱼ, at an age drawn by its own hazard within the window;
+ * otherwise nothing fires in the window. Let Hⱼ be clock j's hazard since the plan was made, Wⱼ its hazard over the
+ * window, and H = ΣHⱼ. The ratio is e^(−H)·Wⱼ/(b·pⱼ) when j fires, whether early or late, and e^(−H)/(1 − b·Σpⱼ·Hⱼ/Wⱼ)
+ * while nothing has fired.
+ *
+ * Sources: forcing, E. E. Lewis, F. Böhm, Nuclear Engineering and Design 77, 1984; branches for the numerator, Nicola,
+ * Shahabuddin, Heidelberger, Glynn, FTCS-23, 1993; balancing, P. Shahabuddin, Management Science 40, 1994.
+ */
+export class FailureBiasing implements SamplingStrategy {
+  isActive = false;
+  /** The time at which the plan ends; +Infinity if nothing is biased. */
+  until = 0;
+
+  private readonly path: SplittableSamplePath;
+  private readonly stream: RandomStream;
+  private readonly reach: number;
+  private readonly biasing: FailureBiasingOptions;
+  /** If at least this many faults are expected before the next repair ends, nothing is biased. */
+  private readonly maxHazard: number;
+  /** The probability that the plan fires a clock. */
+  private force = 0;
+  /** The log likelihood ratio when the plan was made, and now. */
+  private logBefore = 0;
+  private logRatio = 0;
+  /** The most recently computed ratio and its logarithm, as a cache. */
+  private ratio = 1;
+  private logOfRatio = 0;
+  /**
+   * The clocks in the plan: their number, ids, cumulative hazards at planning time, hazards over the window, and
+   * selection probabilities.
+   */
+  private planned = 0;
+  private readonly ids: Int32Array;
+  private readonly hazard: Float64Array;
+  private readonly windowHazard: Float64Array;
+  private readonly pickProbability: Float64Array;
+  /** The index in the plan of the clock that will fire; −1 if none. */
+  private forcedIndex = -1;
+  private end = 0;
+  private changes = -1;
+  /**
+   * Whether the current event has drawn a length-biased delay. One is enough; many at once, as after a common cause,
+   * would only add variance.
+   */
+  private hasBiasedDelay = false;
+  /** The current strength of the bias, from 0 to 1. */
+  private intensity = 1;
+  /** Number of choices with a rare outcome that the branch has encountered. */
+  private choices = 0;
+  /** The current choice's weights, conditional on whether its outcome is rare. */
+  private readonly outcomeWeights: number[] = [];
+  private readonly biasedSampler: (distribution: Distribution) => DurationSampler | null = memoize((distribution) =>
+    distribution.variance > 0 ? createLengthBiasedSampler(distribution) : null,
+  );
+  private readonly hasHazard: (distribution: Distribution) => boolean = memoize(hasScalableHazard);
+
+  /**
+   * `reach` is the mean length of an excursion in seconds. It is the forcing window while no long activity is pending.
+   */
+  constructor(path: SplittableSamplePath, stream: RandomStream, reach: number, biasing: FailureBiasingOptions) {
+    this.path = path;
+    this.stream = stream;
+    this.reach = reach;
+    this.biasing = biasing;
+    this.maxHazard = -log1p(-biasing.force);
+    const size = path.distribution.length;
+    this.ids = new Int32Array(size);
+    this.hazard = new Float64Array(size);
+    this.windowHazard = new Float64Array(size);
+    this.pickProbability = new Float64Array(size);
+  }
+
+  /** The likelihood ratio of the branch so far. */
+  get weight(): number {
+    if (this.logRatio !== this.logOfRatio) {
+      this.logOfRatio = this.logRatio;
+      this.ratio = exp(this.logRatio);
+    }
+    return this.ratio;
+  }
+
+  /** Starts a new branch. The path must be just before its first fault. */
+  begin(): void {
+    this.isActive = true;
+    this.logBefore = 0;
+    this.logRatio = 0;
+    this.planned = 0;
+    this.changes = -1;
+    this.hasBiasedDelay = false;
+    this.intensity = 1;
+    this.choices = 0;
+    const { path } = this;
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (!this.isSmooth(id)) path.redraw(id);
+    }
+  }
+
+  delay(distribution: Distribution): number {
+    if (
+      !this.isActive ||
+      this.hasBiasedDelay ||
+      this.intensity < 1 ||
+      distribution.mean * LONG_ACTIVITY_RATIO < this.reach
+    )
+      return distribution.sample(this.stream);
+    const biased = this.biasedSampler(distribution);
+    if (biased === null) return distribution.sample(this.stream);
+    this.hasBiasedDelay = true;
+    if (favorsTail(distribution)) return this.sampleHeavyTail(distribution);
+    const seconds = this.stream.uniform() < 0.5 ? distribution.sample(this.stream) : biased(this.stream);
+    this.multiplyRatio(1 / (0.5 + (0.5 * seconds) / distribution.mean));
+    return seconds;
+  }
+
+  /**
+   * Samples a repair time with a heavy tail. The downtime from a second fault grows with the square of that time, since
+   * the fault is both more likely and waits longer. So 75% of the samples have the density x²·g(x)/E[X²], 10% are
+   * length-biased and 15% follow g.
+   */
+  private sampleHeavyTail(distribution: LognormalDistribution): number {
+    const shift = exp(distribution.sigma * distribution.sigma);
+    const u = this.stream.uniform();
+    const seconds = distribution.sample(this.stream) * (u < 0.15 ? 1 : u < 0.25 ? shift : shift * shift);
+    const relative = seconds / distribution.mean;
+    this.multiplyRatio(1 / (0.15 + 0.1 * relative + (0.75 * relative * relative) / shift));
+    return seconds;
+  }
+
+  private isSmooth(id: number): boolean {
+    return this.path.isLiveGroup(id) || this.hasHazard(this.path.distribution[id]!);
+  }
+
+  private multiplyRatio(ratio: number): void {
+    const gain = log(ratio);
+    this.logRatio += gain;
+    this.logBefore += gain;
+  }
+
+  residualLife(id: number, distribution: Distribution, age: number): number {
+    if (!this.isActive || !this.isSmooth(id)) return distribution.residual(age, this.stream);
+    return Number.POSITIVE_INFINITY;
+  }
+
+  /**
+   * The k-th choice of a branch takes a rare outcome with probability at least 1/2k. A constant 1/2 would halve the
+   * surviving branches at every choice.
+   */
+  branch(weights: readonly number[], rare: number): number {
+    const { stream } = this;
+    if (!this.isActive) return pickWeightedBranch(stream.uniform(), weights);
+    const probability = Math.max(rare, this.intensity / (2 * ++this.choices));
+    const isRare = stream.uniform() < probability;
+    this.multiplyRatio(isRare ? rare / probability : (1 - rare) / (1 - probability));
+    const share = isRare ? rare : 1 - rare;
+    const { outcomeWeights } = this;
+    outcomeWeights.length = weights.length;
+    for (let i = 0; i < outcomeWeights.length; i++)
+      outcomeWeights[i] = isRareOutcome(weights[i]!) === isRare ? weights[i]! / share : 0;
+    return pickWeightedBranch(stream.uniform(), outcomeWeights);
+  }
+
+  uniform(): number {
+    return this.stream.uniform();
+  }
+
+  /** Updates the likelihood ratio to the current time, just before activity `next` fires (−1 for none). */
+  updateRatio(next: number): void {
+    this.hasBiasedDelay = false;
+    if (this.planned === 0) return;
+    const { path, ids, hazard, windowHazard, pickProbability, forcedIndex } = this;
+    let total = 0;
+    let passed = 0;
+    for (let k = 0; k < this.planned; k++) {
+      const id = ids[k]!;
+      const since = Math.max(0, path.hazardAt(id, path.now) - hazard[k]!);
+      total += since;
+      passed += (pickProbability[k]! * since) / windowHazard[k]!;
+    }
+    const { force } = this;
+    const { misweight = 1 } = this.biasing;
+    this.logRatio =
+      this.logBefore -
+      total +
+      (forcedIndex >= 0 && next === ids[forcedIndex]
+        ? log((misweight * windowHazard[forcedIndex]!) / (force * pickProbability[forcedIndex]!))
+        : -log1p(-force * Math.min(1, passed)));
+  }
+
+  /**
+   * Called after each event, `faults` faults into the excursion. Makes a new plan if the window's end has moved or a
+   * clock has changed.
+   */
+  replan(faults: number): void {
+    const end = this.endOfWindow();
+    const { path } = this;
+    if (path.clockChanges === this.changes && end === this.end && path.now < this.until) return;
+    this.changes = path.clockChanges;
+    this.end = end;
+    this.logBefore = this.logRatio;
+    this.plan(end < Number.POSITIVE_INFINITY ? end : path.now + this.reach, faults);
+  }
+
+  /** Notes that the branch has reached its outage. Once the outage will last, the bias is mostly switched off. */
+  noteOutage(): void {
+    if (this.intensity < 1 || !this.isOutageLasting()) return;
+    this.intensity = INTENSITY_AFTER_OUTAGE;
+    this.changes = -1;
+  }
+
+  /** Returns whether every pending timer is long and none is a reaction, in which case whatever is down stays down. */
+  private isOutageLasting(): boolean {
+    const { path } = this;
+    const min = this.longestMean() / LONG_ACTIVITY_RATIO;
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 0 && (path.isReaction(id) || path.mean[id]! < min)) return false;
+    }
+    return true;
+  }
+
+  /** Stops biasing: from now on everything follows its true distribution, and the ratio stays fixed. */
+  stop(): void {
+    const { path } = this;
+    this.isActive = false;
+    this.planned = 0;
+    this.until = Number.POSITIVE_INFINITY;
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 1) path.redraw(id);
+    }
+  }
+
+  private longestMean(): number {
+    const { path } = this;
+    let longest = this.reach;
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 0) longest = Math.max(longest, path.mean[id]!);
+    }
+    return longest;
+  }
+
+  /** Returns the time at which the next long activity ends; +Infinity if none is pending. */
+  private endOfWindow(): number {
+    const { path } = this;
+    const min = this.longestMean() / LONG_ACTIVITY_RATIO;
+    let end = Number.POSITIVE_INFINITY;
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 0 && path.mean[id]! >= min) end = Math.min(end, path.dueAt[id]!);
+    }
+    return end;
+  }
+
+  private plan(until: number, faults: number): void {
+    const { path, ids, hazard, windowHazard, pickProbability } = this;
+    this.until = until;
+    this.forcedIndex = -1;
+    let total = 0;
+    let count = 0;
+    for (let i = 0; i < path.runningCount; i++) {
+      const id = path.running[i]!;
+      if (path.isClock[id] === 0 || path.speed[id] === 0 || !this.isSmooth(id)) continue;
+      path.dueAt[id] = Number.POSITIVE_INFINITY;
+      const reached = path.hazardAt(id, path.now);
+      const increment = path.hazardAt(id, until) - reached;
+      if (!(increment > 0)) continue;
+      if (increment >= FREQUENT_HAZARD) {
+        this.drawUnbiased(id);
+        continue;
+      }
+      ids[count] = id;
+      hazard[count] = reached;
+      windowHazard[count] = increment;
+      total += increment;
+      count++;
+    }
+    if (total >= this.maxHazard) {
+      this.until = Number.POSITIVE_INFINITY;
+      for (let k = 0; k < count; k++) this.drawUnbiased(ids[k]!);
+      count = 0;
+    }
+    this.planned = count;
+    const { balance } = this.biasing;
+    const force = this.intensity * this.biasing.force;
+    const window = until - path.now;
+    // Never force with much less than the natural probability, since suppressed faults would get large weights.
+    this.force = Math.max(
+      total / (1 + total),
+      (force * window) / (window + (OUTSIDE_WINDOW_FRACTION * this.reach) / faults),
+    );
+    for (let k = 0; k < count; k++) pickProbability[k] = balance / count + ((1 - balance) * windowHazard[k]!) / total;
+    if (count > 0 && this.stream.uniform() < this.force) this.forceFault();
+  }
+
+  /** Lets a clock that already fires often enough follow its true distribution until the next plan. */
+  private drawUnbiased(id: number): void {
+    const { path } = this;
+    const age = path.ageAt(id, path.now);
+    path.dueAt[id] = path.now + path.distribution[id]!.residual(age, this.stream) / path.speed[id]!;
+  }
+
+  private forceFault(): void {
+    const { path, ids, hazard, windowHazard, pickProbability, stream } = this;
+    let left = stream.uniform();
+    let k = 0;
+    while (k < this.planned - 1 && left >= pickProbability[k]!) left -= pickProbability[k++]!;
+    const id = ids[k]!;
+    const age = path.ageAt(id, path.now);
+    const reached = path.distribution[id]!.inverseHazard(hazard[k]! + stream.uniform() * windowHazard[k]!);
+    this.forcedIndex = k;
+    path.dueAt[id] = Math.min(this.until, path.now + Math.max(0, reached - age) / path.speed[id]!);
+  }
+}
+
+const favorsTail = (distribution: Distribution): distribution is LognormalDistribution =>
+  (distribution as LognormalDistribution).favorsTail === true;
+
+/**
+ * On a lattice this fine relative to the mean, as with heartbeats, each point has so little probability that the
+ * stepwise hazard equals a smooth one to that many digits.
+ */
+const MAX_LATTICE_FRACTION = 1e-4;
+
+/**
+ * Returns whether a distribution has a hazard rate that can be scaled. It has none if a single value has positive
+ * probability, or if its support is bounded (uniform): the hazard is then unbounded, and so would be the variance of
+ * the weights.
+ */
+export function hasScalableHazard(distribution: Distribution): boolean {
+  switch (distribution.kind) {
+    case "exponential":
+      return Number.isFinite(distribution.mean);
+    case "weibull":
+    case "lognormal":
+    case "gamma":
+    case "hyperexponential":
+      return true;
+    case "mixture":
+      return (distribution as MixtureDistribution).parts.every((u) => hasScalableHazard(u.distribution));
+    case "shifted":
+      return hasScalableHazard((distribution as ShiftedDistribution).distribution);
+    default:
+      return distribution.lattice !== undefined && distribution.lattice < MAX_LATTICE_FRACTION * distribution.mean;
+  }
+}

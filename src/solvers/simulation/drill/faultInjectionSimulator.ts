@@ -1,0 +1,247 @@
+import { ObserverEventKind } from "../../../cluster/nodeRolesAndEventKinds.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import { haveEqualElements } from "../../../kernel/collections.js";
+import { ComputationTooLargeError } from "../../../kernel/computationTooLargeError.js";
+import type { Model } from "../../../kernel/stochasticModel.js";
+import type { WorldState } from "../../../kernel/worldStateLayout.js";
+import { StepwiseSimulation } from "../stepwiseSimulation.js";
+import { type ActivityListener, withActivityListener } from "./activityListener.js";
+import { type ScheduledActivity, withoutRandomFailures, withScheduledActivities } from "./scheduledActivities.js";
+
+/** What happened to one injected fault of an experiment. Times are in seconds from the start; +Infinity means never. */
+export interface InjectedFaultResult {
+  /** Index of the fault injection. */
+  readonly injection: number;
+  readonly at: number;
+  /** The members that were hit, and how many of them it took down. */
+  readonly hit: readonly number[];
+  readonly downed: number;
+  /**
+   * When the last member it took down was detected; or, if it took none down, when the members split into different
+   * groups.
+   */
+  readonly detected: number;
+  /**
+   * When the service carried as much as just before the fault; at once if nothing was lost. A later loss (such as a
+   * partition being noticed) is attributed to the latest fault, once.
+   */
+  readonly recovered: number;
+}
+
+/** The rewards of a model over time: `rows[i]` holds from `times[i]` until `times[i + 1]`. */
+export interface RewardTrajectory {
+  readonly times: readonly number[];
+  readonly rows: readonly Float64Array[];
+  /** The time at which the last row ends. */
+  readonly end: number;
+}
+
+/** The outcome of one simulated trial of a fault-injection experiment. */
+export interface FaultInjectionTrialResult {
+  readonly faults: readonly InjectedFaultResult[];
+  readonly trajectory: RewardTrajectory;
+  /** The times at which data was lost during the experiment. */
+  readonly dataLosses: readonly number[];
+  /** False if a recovery was still outstanding when the trial hit the event limit. */
+  readonly isComplete: boolean;
+}
+
+/** A fault-injection experiment on a model, which need not be a cluster. */
+export interface FaultInjectionSpec<W extends WorldState> {
+  readonly model: Model<W>;
+  /** The activity whose subjects are the fault injections. */
+  readonly injection: number;
+  /** Index of the reward that measures how much load the service carries. */
+  readonly carried: number;
+  readonly appointments: readonly ScheduledActivity[];
+  /** Length of the experiment in seconds. Recoveries that finish later are still followed to their end. */
+  readonly duration: number;
+  /** Whether random failure clocks also run. */
+  readonly background: boolean;
+}
+
+interface OpenFault {
+  readonly injection: number;
+  readonly at: number;
+  readonly hit: number[];
+  /** Members that are down and not yet detected. */
+  readonly undetected: Set<number>;
+  readonly before: number;
+  downed: number;
+  detected: number;
+  recovered: number;
+  /** True once a delayed loss has been attributed to this fault. */
+  late: boolean;
+}
+
+const NEVER = Number.POSITIVE_INFINITY;
+const MAX_EVENTS = 1_000_000;
+
+/**
+ * Simulates trials of a model under a schedule of injected faults, optionally with a listener for tracing. It knows
+ * only marks and rewards, nothing about clusters.
+ */
+export class FaultInjectionSimulator<W extends WorldState> {
+  readonly simulation: StepwiseSimulation<W>;
+  private readonly setup: FaultInjectionSpec<W>;
+  private readonly row: Float64Array;
+  private faults: OpenFault[] = [];
+  private dataLosses: number[] = [];
+  private times: number[] = [];
+  private rows: Float64Array[] = [];
+  /** The fault whose handler is running. */
+  private injecting: OpenFault | undefined;
+  private listener: ActivityListener<W> = {};
+  /** Whether the current step changed anything. Most heartbeats do not. */
+  private hasChanged = false;
+
+  constructor(setup: FaultInjectionSpec<W>, master: Int32Array) {
+    this.setup = setup;
+    this.row = new Float64Array(setup.model.levels.length);
+    const model = withActivityListener(setup.background ? setup.model : withoutRandomFailures(setup.model), {
+      before: (activity, subject, world) => {
+        if (activity === setup.injection) this.begin(subject);
+        this.listener.before?.(activity, subject, world);
+      },
+      after: (activity, subject, world, changed) => {
+        this.injecting = undefined;
+        this.hasChanged ||= changed;
+        this.listener.after?.(activity, subject, world, changed);
+      },
+    });
+    this.simulation = new StepwiseSimulation(withScheduledActivities(model, setup.appointments), master);
+    this.simulation.listener = { onMark: (mark, subject) => this.onMark(mark, subject) };
+  }
+
+  /** Runs one trial. `onSettled` is called before time advances after any observable change. */
+  runTrial(
+    replication: number,
+    listener: ActivityListener<W> = {},
+    onSettled: () => void = () => {},
+  ): FaultInjectionTrialResult {
+    const { simulation, setup } = this;
+    this.faults = [];
+    this.dataLosses = [];
+    this.times = [];
+    this.rows = [];
+    this.listener = listener;
+    simulation.reset(replication);
+    this.recordRewards();
+    onSettled();
+    while (simulation.due < setup.duration && simulation.events < MAX_EVENTS) {
+      if (!this.step()) continue;
+      this.recordRewards();
+      onSettled();
+    }
+    if (simulation.due < setup.duration) this.requireSettled();
+    const trajectory = { times: this.times, rows: this.rows, end: setup.duration };
+    this.followRecoveries(onSettled);
+    return { faults: this.faults, trajectory, dataLosses: this.dataLosses, isComplete: this.isOver() };
+  }
+
+  /**
+   * At the event limit, the last state may stand for the rest of the experiment only if no fault is still to be
+   * injected and nothing has changed for a long time, as when only heartbeats are left. Otherwise thresholds would be
+   * judged on an incomplete run.
+   * @throws TooLargeError
+   */
+  private requireSettled(): void {
+    const { appointments, background, duration } = this.setup;
+    const { now } = this.simulation;
+    const isDue = appointments.some(({ at, every }) => every !== undefined || at > now);
+    if (!isDue && !background && this.times.at(-1)! <= now / 2) return;
+    throw new ComputationTooLargeError(
+      `the experiment reaches the limit of ${MAX_EVENTS} events after ${formatDuration(Number(now.toPrecision(2)))} of ` +
+        `${formatDuration(duration)}; shorten experiment.lasts, or repeat faults and heartbeats less often`,
+    );
+  }
+
+  /** Continues after the end of the experiment, when new faults no longer count but earlier ones may still recover. */
+  private followRecoveries(onSettled: () => void): void {
+    const { simulation } = this;
+    while (!this.isOver() && simulation.events < MAX_EVENTS) {
+      if (!this.step()) continue;
+      this.checkRecoveries();
+      onSettled();
+    }
+  }
+
+  /** Fires the next activities. Returns false if nothing changed. */
+  private step(): boolean {
+    this.hasChanged = false;
+    this.simulation.step();
+    return this.hasChanged;
+  }
+
+  private isOver(): boolean {
+    return this.simulation.due === NEVER || this.faults.every((fault) => fault.recovered < NEVER);
+  }
+
+  private begin(injection: number): void {
+    const { now } = this.simulation;
+    const before = this.row[this.setup.carried]!;
+    this.injecting = {
+      injection,
+      at: now,
+      hit: [],
+      undetected: new Set(),
+      before,
+      downed: 0,
+      detected: NEVER,
+      recovered: NEVER,
+      late: false,
+    };
+    if (now < this.setup.duration) this.faults.push(this.injecting);
+  }
+
+  private onMark(mark: number, subject: number): void {
+    const { now } = this.simulation;
+    if (mark === ObserverEventKind.FAULT_INJECTED) this.injecting?.hit.push(subject);
+    else if (mark === ObserverEventKind.FAULT) this.onMemberDown(subject);
+    else if (mark === ObserverEventKind.REGROUPED) this.onRegrouped();
+    else if (mark >= ObserverEventKind.DATA_LOST && now < this.setup.duration) this.dataLosses.push(now);
+    else if (mark === ObserverEventKind.DETECTED) for (const fault of this.faults) noteDetection(fault, subject, now);
+  }
+
+  private onRegrouped(): void {
+    const latest = this.faults.at(-1);
+    if (latest && latest.downed === 0 && latest.detected === NEVER) latest.detected = this.simulation.now;
+  }
+
+  private onMemberDown(member: number): void {
+    if (!this.injecting) return;
+    this.injecting.downed++;
+    this.injecting.undetected.add(member);
+  }
+
+  /** Records the rewards after all events of one instant. */
+  private recordRewards(): void {
+    this.checkRecoveries();
+    const { row, times, rows, simulation } = this;
+    if (rows.length > 0 && haveEqualElements(row, rows[rows.length - 1]!)) return;
+    if (times.at(-1) === simulation.now) {
+      times.pop();
+      rows.pop();
+    }
+    times.push(simulation.now);
+    rows.push(row.slice());
+  }
+
+  private checkRecoveries(): void {
+    const { simulation, row, setup } = this;
+    simulation.model.measure(simulation.world, row);
+    const carried = row[setup.carried]!;
+    const latest = this.faults.at(-1);
+    if (latest && carried < latest.before && latest.recovered === latest.at && !latest.late) {
+      latest.late = true;
+      latest.recovered = NEVER;
+    }
+    for (const fault of this.faults) {
+      if (fault.recovered === NEVER && carried >= fault.before) fault.recovered = simulation.now;
+    }
+  }
+}
+
+function noteDetection(fault: OpenFault, subject: number, now: number): void {
+  if (fault.undetected.delete(subject) && fault.undetected.size === 0) fault.detected = now;
+}

@@ -1,0 +1,154 @@
+import { DATA_LOSS_KIND_COUNT, listDataLossKindIndices } from "../../../cluster/disruption/dataLossCauses.js";
+import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../../cluster/disruption/disruptionClass.js";
+import { INCIDENT_IMPACT_BUCKET_COUNT } from "../../../cluster/disruption/incidentImpact.js";
+import type { WorkloadTracker } from "./workloadTracker.js";
+
+/** The duration in seconds assumed for an outage that was never observed, if nothing is known about repairs. */
+export const UNOBSERVED_OUTAGE_SECONDS = 3600;
+
+/** What a replication should observe and measure. Times are in seconds. */
+export interface SimulationMeasurementSpec {
+  /** The time discarded before the steady-state observation period begins. */
+  readonly warmup: number;
+  /** The longest period of any recurring event (see `getMeasurementStartTime`); absent if there is none. */
+  readonly cycle?: number;
+  /**
+   * True if components that start new together would age together for longer than any warm-up. The steady-state run
+   * then starts with random ages, and the mission is simulated separately.
+   */
+  readonly randomAges?: boolean;
+  /** Length of the observation period, and of the mission that starts with everything new. */
+  readonly horizon: number;
+  /**
+   * The duration to assume for an outage that has not been observed: the mean of the longest repair. Defaults to
+   * `UNOBSERVED_OUTAGE_SECONDS`.
+   */
+  readonly unseenOutage?: number;
+  /** True if such an outage affects one service, as a node failure does; otherwise it may affect all. */
+  readonly unseenHitsOneService?: boolean;
+  /** The recovery time objective, either one value or one per disruption class; +Infinity if there is none. */
+  readonly rto: number | readonly number[];
+  readonly rtoFrom: "disruption" | "declaration";
+  /** The fraction of disruptions for which the RTO must be met; absent if there is no such target. */
+  readonly rtoTargetShare?: number | undefined;
+  /** Additional accounts to track; none by default. */
+  readonly accounts?: readonly WorkloadTracker[];
+  /** The cost of outages; absent if costs are not needed. */
+  readonly charges?: OutageCostModel | undefined;
+}
+
+/** 1 / golden ratio. The fractional parts of its multiples are evenly spread over (0, 1), however many are taken. */
+const GOLDEN_RATIO_STEP = 0.6180339887498949;
+
+/**
+ * Returns when a replication's observation period begins. An event that recurs every eight years occurs once or twice
+ * in ten, and equally often in all replications if they start at the same phase. So each starts at a different phase of
+ * the cycle, which gives the correct average of 1.25.
+ */
+export const getMeasurementStartTime = (
+  { warmup, cycle = 0 }: SimulationMeasurementSpec,
+  replication: number,
+): number => warmup + cycle * ((replication * GOLDEN_RATIO_STEP) % 1);
+
+/** The monetary cost of outages. One of five services being down costs a fifth of it. */
+export interface OutageCostModel {
+  readonly perSecond: number;
+  /** Returns what an outage of this length costs on top of the per-second price (≥ 0). */
+  surcharge(seconds: number): number;
+  /**
+   * Service credits: the amount paid per service for each period of `period` seconds, given its downtime in that
+   * period; absent if there are none.
+   */
+  readonly credits?: { readonly period: number; amount(seconds: number): number } | undefined;
+}
+
+export const DISRUPTION_CLASS_COUNT = DISRUPTION_CLASSES.length;
+/** The number of incident kinds that are counted: each disruption class with each impact. */
+const INCIDENT_KINDS = INCIDENT_IMPACT_BUCKET_COUNT * DISRUPTION_CLASS_COUNT;
+/** The disruption class assumed for a model that does not mark any. */
+export const NODE_DISRUPTION_CLASS = disruptionClassIndex("node");
+/** By kind of data loss: 1 if the data is lost together with its storage. */
+export const STORAGE_LOSS_FLAG_BY_KIND = new Int32Array(DATA_LOSS_KIND_COUNT);
+for (const kind of [...listDataLossKindIndices("storage"), ...listDataLossKindIndices("everything")])
+  STORAGE_LOSS_FLAG_BY_KIND[kind] = 1;
+
+/** The indices of the duration histograms that are collected over replications. */
+export const DurationHistogramIndex = {
+  DETECTION: 0,
+  RECOVERY: 1,
+  OUTAGE: 2,
+  /** The first of the histograms, one per incident kind, of recovery time as the RTO counts it. */
+  RECOVERY_BY_KIND: 3,
+  /** Downtime in each whole year of the observation period, averaged over the services. */
+  YEARLY: 3 + INCIDENT_KINDS,
+  /** The cost of the outages in each whole year; empty if no costs are given. */
+  YEARLY_COST: 4 + INCIDENT_KINDS,
+} as const;
+
+/** The first of the columns by disruption class. */
+const BY_CLASS = 24;
+/** The first of the columns by incident kind, and the first column after them. */
+const BY_KIND = BY_CLASS + 4 * DISRUPTION_CLASS_COUNT;
+const AFTER_KINDS = BY_KIND + 3 * INCIDENT_KINDS;
+
+/** The columns of a replication's row of sums. Values are in seconds unless they are counts. */
+export const ReplicationResultColumn = {
+  EVENTS: 0,
+  /**
+   * Outages of the whole system that began in the observation period: their count, total length and sum of squared
+   * lengths.
+   */
+  OUTAGES: 1,
+  OUTAGE_SECONDS: 2,
+  OUTAGE_SQUARES: 3,
+  /** Outages of individual services, over all services: their count, total length and sum of squared lengths. */
+  SERVICE_OUTAGES: 4,
+  SERVICE_SECONDS: 5,
+  SERVICE_SQUARES: 6,
+  DETECTIONS: 7,
+  DETECTION_SECONDS: 8,
+  RECOVERIES: 9,
+  RECOVERY_SECONDS: 10,
+  /** Service outages longer than the RTO, and whole service-years with at least one. */
+  VIOLATIONS: 11,
+  YEARS_VIOLATED: 12,
+  /**
+   * The measure, in years, of the moments from which a service violates the RTO within one year. The first violation
+   * adds a year; each later one adds the time since the previous one, up to a year.
+   */
+  VIOLATION_AHEAD: 13,
+  /** Number of split-brain events in the observation period: a second node began to write the same data as another. */
+  SPLIT_BRAINS: 14,
+  /** Downtime in the first half of the observation period. It is half of the total if the warm-up was long enough. */
+  FIRST_HALF_DOWN: 15,
+  MISSION_DOWN: 16,
+  MISSION_OUTAGES: 17,
+  MISSION_FAILED: 18,
+  /** When the replication's first outage began; +Infinity if there was none. */
+  FIRST_OUTAGE: 19,
+  /** Site failovers in the observation period and in the mission, and 1 if the mission had any. */
+  SITE_FAILOVERS: 20,
+  MISSION_SITE_FAILOVERS: 21,
+  MISSION_SITE_FAILED_OVER: 22,
+  /** 1 if data was lost together with its storage during the mission. */
+  MISSION_DATA_LOST: 23,
+  /** The first of the columns, one per disruption class, that break down the outages and violations. */
+  OUTAGES_BY_CLASS: BY_CLASS,
+  VIOLATIONS_BY_CLASS: BY_CLASS + DISRUPTION_CLASS_COUNT,
+  YEARS_VIOLATED_BY_CLASS: BY_CLASS + 2 * DISRUPTION_CLASS_COUNT,
+  VIOLATION_AHEAD_BY_CLASS: BY_CLASS + 3 * DISRUPTION_CLASS_COUNT,
+  /** Incidents that hit a service, by incident kind (`impactAndDisruptionIndex`). */
+  INCIDENTS_BY_KIND: BY_KIND,
+  /** The distinct moments at which incidents occurred, by kind. One fault may hit several services at once. */
+  FAULTS_BY_KIND: BY_KIND + INCIDENT_KINDS,
+  /** Incidents after which the service was down for longer than the RTO, by incident kind. */
+  LATE_BY_KIND: BY_KIND + 2 * INCIDENT_KINDS,
+  /** The first of the columns, one per kind of loss, that count incidents with data loss. */
+  DATA_LOSSES: AFTER_KINDS,
+  /** The cost of service outages on top of the per-second price. */
+  SURCHARGES: AFTER_KINDS + DATA_LOSS_KIND_COUNT,
+  /** Service credits paid for whole periods, based on their downtime. */
+  CREDITS: AFTER_KINDS + DATA_LOSS_KIND_COUNT + 1,
+  /** The first of the columns with the time integral of each reward and cause over the observation period. */
+  REWARDS: AFTER_KINDS + DATA_LOSS_KIND_COUNT + 2,
+} as const;

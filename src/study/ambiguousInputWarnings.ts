@@ -1,0 +1,35 @@
+import type { ScenarioWarning } from "../cluster/scenarioSection.js";
+import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
+import type { RpoResult, RtoResult } from "../objectives/resultTypes.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+
+/** The warning code for values and names that have two meanings. */
+export const AMBIGUOUS_INPUT_WARNING_CODE = "ambiguous-input";
+
+/** Converts a scenario's input warnings to result warnings, each prefixed with the path of its field. */
+export const listInputWarnings = ({ inputWarnings = [] }: Scenario): ScenarioWarning[] =>
+  inputWarnings.map(({ path, message }) => ({ code: AMBIGUOUS_INPUT_WARNING_CODE, text: `${path}: ${message}` }));
+
+/**
+ * Warns if an RTO or RPO is not met in the given share of incidents but is met in that share of years. Release 0.1.0 read
+ * `compliance: 95%` as a share of years, so an older scenario may mean that.
+ */
+export function warnIfRtoRpoMetOnlyPerYear(
+  { objectives: { compliance }, assumptions }: Scenario,
+  rto: RtoResult | null,
+  rpo: RpoResult | null = null,
+): ScenarioWarning[] {
+  if (typeof compliance !== "number" || assumptions.some(({ what }) => what === "objectives.compliance")) return [];
+  const wouldChange = (result: RtoResult | RpoResult | null): boolean =>
+    result !== null &&
+    result.verdict !== "met" &&
+    (result.byClass ? Object.values(result.byClass) : [result]).every(
+      ({ objective, yearWithout, fewObservations }) =>
+        objective !== 0 && yearWithout.low >= compliance && !fewObservations,
+    );
+  const names = flattenAndDropFalsy(wouldChange(rto) && "the RTO", wouldChange(rpo) && "the RPO");
+  if (names.length === 0) return [];
+  const share = `${Number((100 * compliance).toPrecision(12))}%`;
+  const text = `compliance: ${share} is a share of incidents. As a share of years, ${names.join(" and ")} would be met: write compliance: {years: ${share}} if you mean that`;
+  return [{ code: "compliance-by-years", text }];
+}

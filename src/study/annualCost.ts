@@ -1,0 +1,193 @@
+import type { ClusterDesign } from "../architectures/architecture.js";
+import { createArchitectureLookup } from "../architectures/registry.js";
+import { domainHoldsAllData, type FailureDomainKind, listSitesWithNodes } from "../cluster/failureDomains/sitesSpec.js";
+import { YEAR } from "../input/units/time.js";
+import { sumBy } from "../kernel/collections.js";
+import { shiftEstimate } from "../kernel/statistics/estimateArithmetic.js";
+import type { ModelMetrics } from "../metrics/modelMetrics.js";
+import type { CostResult } from "../results/runResult.js";
+import type { PriceListItem, Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { countDataSafeguardPurchases } from "./dataSafeguardCosts.js";
+import {
+  BAD_YEAR_QUANTILE,
+  computeOutageCosts,
+  estimateCostWeightedDowntime,
+  estimateTrainingTimeLostShare,
+  expectedShortfall,
+} from "./outageCost.js";
+
+const TERABYTE = 1e12;
+/** The default amount of data on backup storage, in terabytes. */
+const DEFAULT_DATA_TB = 1;
+
+type CostLine = CostResult["lines"][number];
+
+/**
+ * Computes the annual cost of a design's infrastructure and outages. The downtime rate applies when all services are
+ * down; one of five costs a fifth. `total95` is the 95th percentile of a year's cost, and `shortfall95` the mean of the
+ * worse years (expected shortfall).
+ */
+export function computeAnnualCost(
+  scenario: Scenario,
+  design: PricedDesign,
+  metrics: ModelMetrics,
+  level: number,
+): CostResult {
+  const lines = listInfrastructureCosts(scenario, design);
+  const infrastructure = lines.reduce((sum, line) => sum + line.perYear, 0);
+  const { downtimeCost } = scenario;
+  const { outage, credits, both } = computeOutageCosts(
+    scenario,
+    estimateCostWeightedDowntime(scenario, metrics),
+    metrics,
+  );
+  // Single years count downtime only. A job's lost work is the sum of many small losses, and is added at its mean.
+  const everyYear = infrastructure + estimateTrainingTimeLostShare(metrics) * YEAR * (downtimeCost?.perSecond ?? 0);
+  const years = metrics.yearlyCost !== null && metrics.yearlyCost.count > 0 ? metrics.yearlyCost : null;
+  return {
+    infrastructure,
+    outage,
+    credits,
+    total: both && shiftEstimate(both, infrastructure),
+    total95: years && shiftEstimate(years.quantileInterval(BAD_YEAR_QUANTILE, level), everyYear),
+    shortfall95: years && shiftEstimate(expectedShortfall(years, level), everyYear),
+    perMinuteDown: downtimeCost ? 60 * downtimeCost.perSecond : null,
+    laterPerMinute: (downtimeCost?.later ?? []).map(({ after, perSecond }) => ({ after, costs: 60 * perSecond })),
+    currency: scenario.prices.currency,
+    lines,
+  };
+}
+
+/** Something that a design must buy, with its quantity and price. */
+export interface PricedInfrastructureItem {
+  readonly name: string;
+  readonly quantity: number;
+  readonly price: PriceListItem;
+  /** Seconds until it must be replaced; absent for a recurring cost. */
+  readonly lifetime?: number | undefined;
+  /** True if its price scales with the price of a machine. */
+  readonly risesWithMachine: boolean;
+}
+
+/** The fields of a design that determine its cost. */
+type PricedDesign = Pick<ClusterDesign, "buys" | "recoveryPoint">;
+
+/** Checks whether any failure in the model ends with a restore from backup, regardless of other copies of the data. */
+export function anyFailureNeedsBackupRestore(
+  { spec, state }: Scenario,
+  { recoveryPoint }: Pick<ClusterDesign, "recoveryPoint">,
+): boolean {
+  if (spec.corruption !== undefined) return true;
+  if (state !== "stateful") return false;
+  if (recoveryPoint === "none") return spec.backup.isKept === true;
+  const isDestroyed = spec.sites?.some(
+    ({ fails }, domain) => fails?.destroys && domainHoldsAllData(spec, spec.nodes, domain),
+  );
+  return spec.storage !== undefined || isDestroyed === true;
+}
+
+/** Lists everything that a design must pay for whether or not anything fails. */
+export function listInfrastructureItems(scenario: Scenario, design: PricedDesign): PricedInfrastructureItem[] {
+  const { prices, spec, contract, needs, state, staffHours = 0 } = scenario;
+  const { buys } = design;
+  const { writtenOff, ...items } = prices.items;
+  const { size = DEFAULT_DATA_TB * TERABYTE, writeRate = 0 } = needs?.data ?? {};
+  const writtenTbPerYear = (writeRate * YEAR) / TERABYTE;
+  const quantities: Readonly<Record<string, number>> = {
+    clusterLicence: buys.clusteredNodes,
+    servingLicence: buys.servingNodes ?? spec.nodes,
+    instance: buys.runningNodes ?? spec.nodes,
+    loadBalancer: buys.loadBalancers,
+    dataStorage: state === "stateful" && needs?.data?.size ? (size / TERABYTE) * buys.dataCopies : 0,
+    backupStorage:
+      buys.backup || (state === "stateful" && anyFailureNeedsBackupRestore(scenario, design)) ? size / TERABYTE : 0,
+    witness: spec.quorum?.witness || spec.recovery?.automatic || needsImplicitWitness(scenario) ? 1 : 0,
+    rack: countRemoteCopies("rack", spec),
+    siteLine: Math.max(0, countSeparateSites(spec) - 1),
+    crossZoneTraffic: writtenTbPerYear * countRemoteCopies("zone", spec),
+    crossRegionTraffic: writtenTbPerYear * countRemoteCopies("region", spec),
+    staffHour: buys.staffHours + staffHours,
+    logArchive: spec.backup.logs ? 1 : 0,
+    snapshots: spec.backup.snapshots ? size / TERABYTE : 0,
+    ...countDataSafeguardPurchases(scenario, design, size / TERABYTE),
+  };
+  const defaultQuantity = ({ per }: PriceListItem): number => (per === "node" ? spec.nodes : 1);
+  const result = Object.entries(items).map(([name, price]): PricedInfrastructureItem => {
+    const quantity = quantities[name] ?? defaultQuantity(price);
+    const lifetime = price.unit === "money" && price.per === "node" ? writtenOff?.amount : undefined;
+    return { name, quantity, price, lifetime, risesWithMachine: name === getMachinePriceListKey(prices) };
+  });
+  if (contract) {
+    const { name, price, risesWithServer } = contract;
+    result.push({
+      name: `repair contract ${name}`,
+      quantity: defaultQuantity(price),
+      price,
+      risesWithMachine: risesWithServer,
+    });
+  }
+  return result.filter(({ quantity, price }) => quantity * price.amount > 0);
+}
+
+/** The kinds of failure domain that need a leased WAN link between them. */
+const SEPARATE_SITE_KINDS: readonly FailureDomainKind[] = ["region", "zone", "site"];
+
+const countSeparateSites = ({ sites = [] }: Scenario["spec"]): number =>
+  listSitesWithNodes(sites).filter(({ kind }) => SEPARATE_SITE_KINDS.includes(kind)).length;
+
+/**
+ * Checks whether a design fails over automatically between two sites without specifying who decides in a partition. A
+ * witness at a third site is then assumed; without it, each site would mistake a cut link for the loss of the other.
+ */
+export function needsImplicitWitness({ spec, architecture, state }: Scenario): boolean {
+  const isDecided = spec.quorum ?? spec.fencing ?? spec.network;
+  return (
+    state === "stateful" &&
+    !isDecided &&
+    countSeparateSites(spec) === 2 &&
+    !!createArchitectureLookup(architecture).design.failsOver
+  );
+}
+
+/** Counts the failure domains of a kind that receive a copy of everything written in the first one. */
+const countRemoteCopies = (wanted: FailureDomainKind, { sites = [] }: Scenario["spec"]): number =>
+  Math.max(0, listSitesWithNodes(sites).filter(({ kind }) => kind === wanted).length - 1);
+
+/** Returns the price list's item for a node: a purchased server or a rented instance. */
+export const getMachinePriceListKey = ({ items }: Scenario["prices"]): "server" | "instance" =>
+  items.server ? "server" : "instance";
+
+/** Returns an item's annual cost, depreciating a purchase over its lifetime. */
+const annualize = ({ quantity, price, lifetime = YEAR }: PricedInfrastructureItem): number =>
+  (price.amount * quantity) / (lifetime / YEAR);
+
+/** Lists the annual costs that are paid whether or not anything fails. */
+export function listInfrastructureCosts(scenario: Scenario, design: PricedDesign): CostLine[] {
+  return listInfrastructureItems(scenario, design).map((item) => ({
+    what: item.quantity === 1 ? item.name : `${item.quantity} × ${item.name}`,
+    perYear: annualize(item),
+    source: item.price.source,
+    grade: item.price.grade,
+  }));
+}
+
+/**
+ * Returns the annual cost of one more node: its machine, power, rack space and repair contract. Licenses and staff are
+ * not included.
+ */
+export function computeAnnualNodeCost(scenario: Scenario): number {
+  const buys = { clusteredNodes: 0, servingNodes: 0, loadBalancers: 0, dataCopies: 0, backup: false, staffHours: 0 };
+  const total = (nodes: number): number =>
+    sumBy(
+      listInfrastructureItems({ ...scenario, spec: { ...scenario.spec, nodes } }, { buys, recoveryPoint: "replicas" }),
+      annualize,
+    );
+  return total(scenario.spec.nodes + 1) - total(scenario.spec.nodes);
+}
+
+/** Returns the part of the annual infrastructure cost that is proportional to the price of a machine. */
+export const sumCostTiedToMachinePrice = (scenario: Scenario, design: PricedDesign): number =>
+  listInfrastructureItems(scenario, design).reduce(
+    (sum, item) => sum + (item.risesWithMachine ? annualize(item) : 0),
+    0,
+  );

@@ -1,0 +1,338 @@
+import type {
+  ClusterSpec,
+  FailoverTimingVariant,
+  FailureModeSpec,
+  PlatformFaultTiming,
+  PlatformTimingByNodeLossKind,
+} from "../cluster/clusterSpec.js";
+import { INFINITE_TIME_DISTRIBUTION } from "../cluster/faultInjection/injectedFault.js";
+import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
+import { formatDuration } from "../input/units/duration.js";
+import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
+import { mixture } from "../kernel/distributions/composite/mixture.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import { BoundedCache, getOrCompute } from "../kernel/memoize.js";
+import type { FaultKind, PlatformFailoverModel } from "../platforms/platformFailoverModel.js";
+import { getPlatform } from "../platforms/registry.js";
+import { isDiskFault } from "../platforms/shared/incident/diskFaults.js";
+import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenario/resolvedScenarioTypes.js";
+import {
+  deriveFailoverTiming,
+  type FailoverTiming,
+  type FaultNeverDetected,
+} from "../solvers/simulation/drill/failoverTiming.js";
+import { buildModels, listNetworkFaults } from "./networkFaultTiming.js";
+import { derivePlatformPartitionBehavior, findPlatformImpliedQuorum } from "./platformPartitions.js";
+import { addStallFailureModes } from "./stallFailureModes.js";
+
+/** A failure mode as the platform changes it, with a note that explains the change. */
+interface ModeReplacement {
+  readonly mode: FailureModeSpec;
+  /** The fields of the mode that the platform now determines. */
+  readonly fields: readonly ("detection" | "repair" | "crew" | "recovery")[];
+  readonly note: string;
+}
+
+/** Merges the failure modes that have the same note into one line. */
+function groupNotes(replacements: readonly ModeReplacement[]): string[] {
+  const modes = (text: string) => replacements.filter(({ note }) => note === text).map(({ mode }) => mode.name);
+  return [...new Set(replacements.map(({ note }) => note))].map(
+    (text) => `${[...new Set(modes(text))].join(", ")}: ${text}`,
+  );
+}
+
+/**
+ * Applies the platform's detection and failover to a scenario's failure modes, and adds its stalls as failure modes.
+ */
+export const applyPlatformFailoverTiming = (scenario: Scenario): Scenario =>
+  addStallFailureModes(applyPlatformDistributions(scenario));
+
+/**
+ * Replaces each failure mode's detection and failover times with distributions distilled from the platform's protocol.
+ * Whatever the platform does not model is kept and listed in the notes.
+ */
+function applyPlatformDistributions(scenario: Scenario): Scenario {
+  const { platform, spec } = scenario;
+  if (platform === undefined || platform.notes !== undefined) return scenario;
+  if (spec.nodes < 2)
+    return {
+      ...scenario,
+      platform: { ...platform, notes: [`platform ${platform.name}: has nothing to do on one node`] },
+    };
+  const replace = (mode: FailureModeSpec) => replaceMode(scenario, platform, mode);
+  const replacements = spec.classes.flatMap(({ modes }) => modes.map(replace));
+  const protocol = getPlatform(platform.name);
+  const networkFaults = listNetworkFaults(spec);
+  const partitionHandling =
+    networkFaults.length > 0 ? derivePlatformPartitionBehavior(scenario, platform, networkFaults) : undefined;
+  const voting = partitionHandling ? undefined : findPlatformImpliedQuorum(scenario, platform);
+  const notes = flattenAndDropFalsy(
+    groupNotes(replacements),
+    (partitionHandling ?? voting)?.note,
+    describeUnchanged(protocol),
+  ).map((note) => `platform ${platform.name}: ${note}`);
+  return {
+    ...scenario,
+    spec: {
+      ...spec,
+      evictions: protocol.evictions,
+      byPlatform: buildPlatformResponses(scenario, platform),
+      partitionHandling,
+      platformQuorum: voting?.quorum,
+      takeover: { ...spec.takeover, law: getStartupTime(scenario, platform) },
+      classes: spec.classes.map((kind) => ({ ...kind, modes: kind.modes.map((mode) => replace(mode).mode) })),
+    },
+    platform: { ...platform, notes },
+    assumptions: [...platform.assumptions, ...filterAssumptions(scenario, protocol, replacements)],
+    general: updateGeneralUsage(scenario, replacements),
+  };
+}
+
+/** Marks the general `detection` as unused if the platform replaces it in every failure mode. */
+const updateGeneralUsage = ({ general }: Scenario, replacements: readonly ModeReplacement[]): Scenario["general"] =>
+  general.detection && replacements.every(({ fields }) => fields.includes("detection"))
+    ? { ...general, detection: false }
+    : general;
+
+/**
+ * Returns a failure mode with the platform's detection and failover for a fault; unchanged if the platform does not
+ * model that fault.
+ */
+export function applyPlatformToFailureMode(
+  scenario: Scenario,
+  mode: FailureModeSpec,
+  fault: FaultKind,
+): FailureModeSpec {
+  const { platform, spec, objectives } = scenario;
+  if (platform === undefined || spec.nodes < 2 || !getPlatform(platform.name).faults.includes(fault)) return mode;
+  const distributions = distillFault(platform, fault, objectives.rtoAt);
+  return typeof distributions === "string"
+    ? { ...mode, detection: INFINITE_TIME_DISTRIBUTION }
+    : withPlatformFailover(mode, distributions, spec);
+}
+
+/** Returns the failure mode with the platform's failover as its recovery. */
+const withPlatformFailover = (
+  mode: FailureModeSpec,
+  distributions: FailoverTiming,
+  spec: ClusterSpec,
+): FailureModeSpec => ({
+  ...mode,
+  ...toFaultResponse(distributions, spec),
+  recovery: "failover",
+});
+
+/**
+ * Returns the detection and failover of a fault. If the platform never recovers by itself an operator does, as after a
+ * failed failover.
+ */
+function toFaultResponse({ detection, classes }: FailoverTiming, { takeover }: ClusterSpec): PlatformFaultTiming {
+  const byPerson = [{ share: 1, detection, recovery: takeover.manual }];
+  return { detection, incidents: classes.length > 0 ? classes : byPerson };
+}
+
+/**
+ * Builds the platform's response to any other loss of a node: a lost host or a graceful shutdown. A shutdown is known
+ * at once, so the whole incident counts as failover.
+ */
+function buildPlatformResponses(
+  { spec, objectives }: Scenario,
+  platform: ResolvedPlatform,
+): PlatformTimingByNodeLossKind {
+  const protocol = getPlatform(platform.name);
+  const lost = distillFault(platform, "hostLoss", objectives.rtoAt);
+  const planned = { ...platform, settings: { ...platform.settings, ...protocol.plannedWork } };
+  const stopped = movesOnStop(protocol) ? listIncidentClasses(planned, "stop", objectives.rtoAt) : [];
+  const recovery = stopped.length > 0 ? mixIncidentTimes(stopped) : spec.takeover.law;
+  const detection = immediate();
+  return {
+    hostLoss:
+      typeof lost === "string"
+        ? undefined
+        : launchesNodes(protocol)
+          ? { detection: lost.detection }
+          : toFaultResponse(lost, spec),
+    stop: {
+      detection,
+      incidents: [{ share: 1, detection, recovery }],
+      moves: protocol.movesRunning ? immediate() : undefined,
+    },
+  };
+}
+
+/** Checks whether a platform moves the workload off a node that is shut down gracefully. */
+const movesOnStop = ({ faults, inPlace = [] }: PlatformFailoverModel<object>): boolean =>
+  faults.includes("stop") && !inPlace.includes("stop");
+
+/** Returns the time that work waiting for a node takes to start on one. */
+function getStartupTime({ spec, objectives }: Scenario, platform: ResolvedPlatform): Distribution {
+  const { startsAsAfter: fault } = getPlatform(platform.name);
+  const started = fault ? listIncidentClasses(platform, fault, objectives.rtoAt) : [];
+  return started.length > 0 ? mixRecoveryTimes(started) : spec.takeover.law;
+}
+
+/** Lists the classes of incident from which a platform recovers by itself. */
+function listIncidentClasses(
+  platform: ResolvedPlatform,
+  fault: FaultKind,
+  at: RtoMeasurementPoint,
+): readonly FailoverTimingVariant[] {
+  const distributions = distillFault(platform, fault, at);
+  return typeof distributions === "string" ? [] : distributions.classes;
+}
+
+const distilledCache = new BoundedCache<FailoverTiming | FaultNeverDetected>();
+
+function distillFault(
+  platform: ResolvedPlatform,
+  fault: FaultKind,
+  at: RtoMeasurementPoint,
+): FailoverTiming | FaultNeverDetected {
+  const { whole, end } = buildModels(platform, at, fault);
+  const key = JSON.stringify([platform.name, platform.settings, fault, at]);
+  return getOrCompute(distilledCache, key, () => deriveFailoverTiming(whole(), end));
+}
+
+function replaceMode(scenario: Scenario, platform: ResolvedPlatform, mode: FailureModeSpec): ModeReplacement {
+  const { name, faults } = platform;
+  const fault = Object.hasOwn(faults, mode.name) ? faults[mode.name] : undefined;
+  const protocol = getPlatform(name);
+  const unchanged = (why: string): ModeReplacement => ({
+    mode,
+    fields: [],
+    note: `detection and takeover stay the scenario's, for ${why}`,
+  });
+  if (fault === undefined)
+    return unchanged(`nobody says what it is to ${name} (platform.faults: {${mode.name}: ${protocol.faults[0]}})`);
+  if (!protocol.faults.includes(fault)) return unchanged(`${name} knows no ${fault}`);
+  const { rtoAt } = scenario.objectives;
+  const distributions = distillFault(platform, fault, rtoAt);
+  if (typeof distributions === "string" && isDiskFault(fault)) {
+    return {
+      mode: withPlatformFailover(mode, { detection: mode.detection, classes: [], sampled: 0 }, scenario.spec),
+      fields: ["recovery"],
+      note: `${fault} is ${distributions} by ${name}: a person takes over (manualRecovery), after the scenario's detection`,
+    };
+  }
+  if (typeof distributions === "string") {
+    return {
+      mode: { ...mode, detection: sumDistributions([mode.detection, scenario.spec.takeover.manual]) },
+      fields: [],
+      note: `${fault} is ${distributions} by ${name}: recovery begins when an operator acts (manualRecovery), after the scenario's detection`,
+    };
+  }
+  const { detection, classes, sampled } = distributions;
+  const how = sampled === 0 ? "exactly" : `from ${sampled} incidents played`;
+  const describe = (what: string) => `${what} are those after ${fault}, distilled ${how}`;
+  const until = describeOutageEnd(platform, fault, rtoAt);
+  const isInPlace = protocol.inPlace?.includes(fault) === true && classes.length > 0;
+  if (isInPlace && scenario.spec.autoscaling && launchesNodes(protocol) && !mode.restarts) {
+    return {
+      mode: { ...mode, detection, needsCrew: true, recovery: "failover" },
+      fields: ["detection", "repair", "crew", "recovery"],
+      note: `${describe("times of detection")}; a new node comes as autoscaling: says`,
+    };
+  }
+  if (isInPlace && !mode.restarts) {
+    const repair = mixRecoveryTimes(classes);
+    return {
+      mode: { ...mode, detection, repair, needsCrew: false, recovery: "in-place" },
+      fields: ["detection", "repair", "crew", "recovery"],
+      note: `${describe("detection and restart in place")}, ${until}`,
+    };
+  }
+  if (isInPlace || (mode.recovery === "in-place" && !isDefaulted(scenario, mode, "recovery"))) {
+    const stays = isInPlace ? "begins with the restarts that the scenario says" : "stays in place";
+    return {
+      mode: { ...mode, detection },
+      fields: ["detection"],
+      note: describe(`detection, not recovery (which ${stays}),`),
+    };
+  }
+  return {
+    mode: withPlatformFailover(mode, distributions, scenario.spec),
+    fields: ["detection", "recovery"],
+    note:
+      classes.length > 0
+        ? `${describe("detection and takeover")}, ${until}`
+        : `${fault} is never recovered from by ${name} itself: a person does it (manualRecovery)`,
+  };
+}
+
+/**
+ * Checks whether a platform launches a new machine after any fault, as it does if it recovers a lost host "in place".
+ */
+const launchesNodes = ({ inPlace = [] }: PlatformFailoverModel<object>): boolean => inPlace.includes("hostLoss");
+
+/**
+ * Returns the recovery time over all incident classes: a restart in place does not depend on how soon the fault was
+ * detected.
+ */
+const mixRecoveryTimes = (classes: readonly FailoverTimingVariant[]): Distribution =>
+  mixOverClasses(classes, ({ recovery }) => recovery);
+
+/** Returns the time from the fault to the end of the incident, over all incident classes. */
+const mixIncidentTimes = (classes: readonly FailoverTimingVariant[]): Distribution =>
+  mixOverClasses(classes, ({ detection, held, recovery }) =>
+    sumDistributions([detection, ...(held ? [held] : []), recovery]),
+  );
+
+function mixOverClasses(
+  classes: readonly FailoverTimingVariant[],
+  distributionOf: (incident: FailoverTimingVariant) => Distribution,
+): Distribution {
+  const parts = classes.map((incident) => ({ weight: incident.share, distribution: distributionOf(incident) }));
+  return parts.length === 1 ? parts[0]!.distribution : mixture({ parts });
+}
+
+/** Describes when an outage counts as over, with the mean times until the server and the clients are back. */
+function describeOutageEnd(platform: ResolvedPlatform, fault: FaultKind, at: RtoMeasurementPoint): string {
+  const [server, clients] = (["server", "clients"] as const).map((end) =>
+    meanIncidentTime(distillFault(platform, fault, end)),
+  );
+  if (server === undefined || clients === undefined) return "until a person has done it";
+  const means = `it serves again after ${formatDuration(server)}, its clients are back after ${formatDuration(clients)}, on average`;
+  return at === "clients" ? `until the clients are back (${means})` : `until it serves again, as rtoAt says (${means})`;
+}
+
+/** Returns the mean time from the fault to the end of an incident, in seconds. */
+function meanIncidentTime(distributions: FailoverTiming | FaultNeverDetected): number | undefined {
+  if (typeof distributions === "string" || distributions.classes.length === 0) return undefined;
+  const meanTime = ({ detection, held, recovery }: FailoverTimingVariant) =>
+    detection.mean + (held?.mean ?? 0) + recovery.mean;
+  return distributions.classes.reduce((sum, incident) => sum + incident.share * meanTime(incident), 0);
+}
+
+/** Describes how the platform handles events other than failure modes, and which settings it leaves unchanged. */
+function describeUnchanged(protocol: PlatformFailoverModel<object>): string {
+  const own = ["coverage"];
+  if (!protocol.startsAsAfter) own.push("takeover of work that had to wait for a repaired node");
+  if (!movesOnStop(protocol) && !protocol.movesRunning) own.push("takeover from planned work");
+  const stop = protocol.movesRunning
+    ? "; planned work moves what runs without a stop (unless maintenance.moves says how long)"
+    : movesOnStop(protocol)
+      ? ", planned work as stop"
+      : "";
+  const otherLosses = `whatever else takes a node (its site, a common cause) is met as hostLoss${stop}`;
+  return `${otherLosses}; ${own.join(", ")} stay the scenario's; start and warm-up of what runs on top of the platform are left out`;
+}
+
+/** Returns the scenario's defaults that the platform has not replaced. */
+function filterAssumptions(
+  scenario: Scenario,
+  protocol: PlatformFailoverModel<object>,
+  replacements: readonly ModeReplacement[],
+): Scenario["assumptions"] {
+  const superseded = new Set(
+    replacements.flatMap(({ mode, fields }) => fields.map((field) => `failures.${mode.name}.${field}`)),
+  );
+  if (replacements.every(({ fields }) => fields.includes("detection"))) superseded.add("detection");
+  if (protocol.startsAsAfter && movesOnStop(protocol)) superseded.add("takeover");
+  return scenario.assumptions.filter(({ what }) => !superseded.has(what));
+}
+
+/** Checks whether a field of a failure mode was left at its default, in which case the platform decides. */
+function isDefaulted({ assumptions }: Scenario, { name }: FailureModeSpec, field: string): boolean {
+  return assumptions.some(({ what }) => what === `failures.${name}.${field}`);
+}

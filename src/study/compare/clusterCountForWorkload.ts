@@ -1,0 +1,144 @@
+import { isClusterModel } from "../../cluster/clusterModel.js";
+import { YEAR } from "../../input/units/time.js";
+import { exp, expm1, log1p } from "../../kernel/math/deterministicMath.js";
+import { scaleEstimate, shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { Model } from "../../kernel/stochasticModel.js";
+import type { DesignWithClusterCount } from "../../results/comparison.js";
+import type { Estimate, RunResult } from "../../results/runResult.js";
+import type { ScenarioWithDesign } from "../evaluateDesign.js";
+import type { HostingEnvironmentOutage } from "../forecast/environmentOutages.js";
+
+/** The number of copies of one design: enough to carry the common workload, or as many as the requested nodes allow. */
+export interface ClusterCountForWorkload {
+  /** The index of the design. */
+  readonly design: number;
+  readonly copies: number;
+  /** The number of services that one copy carries. */
+  readonly servicesPerCopy: number;
+  readonly alternative: boolean;
+}
+
+/** The workload that all designs are compared on, in services, and the copies bought to carry it. */
+export interface SharedComparisonWorkload {
+  readonly services: number;
+  /** The reason for that number, as text: "what n+1 of 6 nodes carries". */
+  readonly because: string;
+  readonly bought: readonly ClusterCountForWorkload[];
+}
+
+/** Gives every design enough copies to carry as many services as the largest one does. */
+export function scaleDesignsToLargestWorkload(contenders: readonly ScenarioWithDesign[]): SharedComparisonWorkload {
+  const services = Math.max(...contenders.map(({ design }) => design.model.services.count));
+  return {
+    services,
+    because: "what the largest of them carries",
+    bought: contenders.map((cause, design) => ({
+      design,
+      ...countClustersForWorkload(services, cause),
+      alternative: false,
+    })),
+  };
+}
+
+/**
+ * Returns how many copies carry a number of services, and how many one copy carries. Separate services have one node
+ * each. Nodes that share one service, k of which are needed, count as k services. If the demand is given, one copy is
+ * sized for all of it.
+ */
+export function countClustersForWorkload(
+  services: number,
+  { scenario, design: { model } }: ScenarioWithDesign,
+): Pick<ClusterCountForWorkload, "copies" | "servicesPerCopy"> {
+  const needed = scenario.spec.load ? services : neededNodes(model);
+  const servicesPerCopy = model.services.marked ? model.services.count : Math.min(services, needed);
+  return { copies: Math.ceil(services / servicesPerCopy), servicesPerCopy };
+}
+
+const neededNodes = (model: Model): number => (isClusterModel(model) ? model.cluster.config.need : 1);
+
+/**
+ * Computes the availability and cost of several copies of a design. They are independent except for the `shared`
+ * outages of a modeled environment.
+ */
+export function evaluateIdenticalClusters(
+  { design, copies, servicesPerCopy, alternative }: ClusterCountForWorkload,
+  results: readonly RunResult[],
+  shared: readonly HostingEnvironmentOutage[] = [],
+): DesignWithClusterCount {
+  const result = results[design]!;
+  const { cost } = result;
+  const infrastructure = copies * cost.infrastructure;
+  return {
+    design,
+    copies,
+    alternative,
+    nodes: copies * result.nodes,
+    services: copies * servicesPerCopy,
+    allUp:
+      shared.length > 0 && result.forecast?.isModeled
+        ? combineInEnvironment(result, copies, shared)
+        : combineInSeries(result, copies),
+    // One of five services down costs a fifth of all five down, so the outage cost does not depend on the number of
+    // copies.
+    cost: {
+      infrastructure,
+      outage: cost.outage,
+      total: cost.total && shiftEstimate(cost.total, infrastructure - cost.infrastructure),
+      currency: cost.currency,
+    },
+  };
+}
+
+/**
+ * Combines copies in series, down when any of them is: U = 1 − (1 − u)^c, where u and f₁ are one copy's unavailability
+ * and outage frequency. An outage starts when one goes down while the others are up: f = c·f₁·(1 − u)^(c−1). Source: M.
+ * Rausand and A. Høyland, System Reliability Theory, 2nd ed., Wiley 2004, section 9.5 (system failure frequency from
+ * Birnbaum's measure).
+ */
+function combineInSeries(
+  { unavailability, outagesPerYear }: RunResult,
+  copies: number,
+): DesignWithClusterCount["allUp"] {
+  const inSeries = (u: number) => -expm1(copies * log1p(-u));
+  const combined = mapEstimate(unavailability, inSeries);
+  const othersUp = (u: number) => exp((copies - 1) * log1p(-Math.min(u, 1)));
+  const frequency = (f: number, u: number) => (f === 0 ? 0 : copies * f * othersUp(u));
+  const { mean, low, high, level } = outagesPerYear;
+  return {
+    unavailability: combined,
+    downtimePerYear: scaleEstimate(combined, YEAR),
+    outagesPerYear: {
+      mean: mean === null ? null : frequency(mean, unavailability.mean ?? unavailability.high),
+      low: frequency(low, unavailability.high),
+      high: frequency(high, unavailability.low),
+      level,
+    },
+  };
+}
+
+/**
+ * Combines copies in series within one environment: the first has all of the environment's outages, and each further
+ * one adds only its own.
+ */
+function combineInEnvironment(
+  { unavailability, outagesPerYear, perService, forecast }: RunResult,
+  copies: number,
+  shared: readonly HostingEnvironmentOutage[],
+): DesignWithClusterCount["allUp"] {
+  const ownCauses = forecast!.causes.filter(({ cause }) => !shared.some((outage) => outage.cause === cause));
+  const own = (perService.services * ownCauses.reduce((sum, cause) => sum + cause.downtimePerYear, 0)) / YEAR;
+  const othersUp = copies === 1 ? 1 : exp((copies - 1) * log1p(-Math.min(own, 1)));
+  const sharedPerYear = YEAR * shared.reduce((sum, { rate }) => sum + rate, 0);
+  const combined = mapEstimate(unavailability, (u) => u + (1 - u) * (1 - othersUp));
+  const frequency = (f: number) => (copies === 1 ? f : othersUp * (f + (copies - 1) * Math.max(0, f - sharedPerYear)));
+  const { mean, low, high, level } = outagesPerYear;
+  return {
+    unavailability: combined,
+    downtimePerYear: scaleEstimate(combined, YEAR),
+    outagesPerYear: { mean: mean === null ? null : frequency(mean), low: frequency(low), high: frequency(high), level },
+  };
+}
+
+function mapEstimate({ mean, low, high, level }: Estimate, f: (x: number) => number): Estimate {
+  return { mean: mean === null ? null : f(mean), low: f(low), high: f(Math.min(high, 1)), level };
+}

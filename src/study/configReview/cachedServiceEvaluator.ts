@@ -1,0 +1,82 @@
+import { getImportedPlatformSettings } from "../../importers/effectiveSettings.js";
+import type { ImportedService } from "../../importers/shared/importedService.js";
+import { serviceToScenarioValues } from "../../importers/toScenario.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { BoundedCache, memoize } from "../../kernel/memoize.js";
+import { summarizeDurations } from "../../metrics/durationStatistics.js";
+import type { FaultKind } from "../../platforms/platformFailoverModel.js";
+import type { DurationQuantiles, Estimate } from "../../results/runResult.js";
+import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { simulatePlatformDrill } from "../drill/simulatePlatformDrill.js";
+import { buildDesignFromScenario, evaluateDesign } from "../evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/runOptions.js";
+
+/** Rough run options: a finding needs only two digits, and there may be dozens of findings. */
+const QUICK_OPTIONS: SolverRunOptions = { ...DEFAULT_RUN_OPTIONS, precision: 0.1, maxEvents: 250_000, mttfEvents: 1 };
+
+/** The failover time if every failover waits for an operator. */
+const NO_AUTOMATIC_FAILOVER = summarizeDurations(Float64Array.of(Number.POSITIVE_INFINITY), DEFAULT_RUN_OPTIONS.level);
+
+/**
+ * Evaluates services in isolation, caching identical ones. Each method returns undefined if the service cannot be
+ * evaluated.
+ */
+export interface ImportedServiceEvaluator {
+  /** Returns the downtime in seconds per year. `splitBrains` returns incidents per year. */
+  downtime(service: ImportedService): Estimate | undefined;
+  splitBrains(service: ImportedService): Estimate | undefined;
+  /** Returns the seconds until the clients recover. */
+  failover(service: ImportedService, fault?: FaultKind): DurationQuantiles | undefined;
+}
+
+/**
+ * With more services than this, they share the event budget and use plain Monte Carlo: choosing a method would take
+ * longer.
+ */
+const MANY_SERVICES = 8;
+
+export function createImportedServiceEvaluator(catalog: PresetCatalog, services: number): ImportedServiceEvaluator {
+  const shared: SolverRunOptions = {
+    ...QUICK_OPTIONS,
+    method: "crude",
+    maxEvents: (QUICK_OPTIONS.maxEvents * MANY_SERVICES) / services,
+  };
+  const cached = <T>(find: (scenario: Scenario) => T | undefined) => {
+    const evaluate = memoize((text: string) => {
+      const parsed = parseScenario(text, "service", catalog);
+      return "problems" in parsed ? undefined : find(parsed.scenario);
+    }, new BoundedCache());
+    return (raw: object): T | undefined => evaluate(JSON.stringify(raw));
+  };
+  const createEvaluation = (options: SolverRunOptions) =>
+    cached((scenario) => {
+      const query = buildDesignFromScenario({ ...scenario, environment: NO_HOSTING_ENVIRONMENT });
+      return "validationErrors" in query ? undefined : evaluateDesign(query.scenario, query.design, options);
+    });
+  // Rare-event simulation favors only what leads to downtime, so split-brain incidents are counted at their natural
+  // rate.
+  const split = createEvaluation({ ...shared, maxEvents: 100_000 });
+  const down = createEvaluation(services > MANY_SERVICES ? shared : QUICK_OPTIONS);
+  const drill = cached((scenario) => {
+    try {
+      return simulatePlatformDrill(scenario, scenario.drill!);
+    } catch (error) {
+      if (error instanceof RangeError) return undefined;
+      throw error;
+    }
+  });
+  return {
+    downtime: (service) => down(serviceToScenarioValues(service))?.downtimePerYear,
+    splitBrains: (service) => split(serviceToScenarioValues(service))?.splitBrain.incidentsPerYear,
+    failover(service, fault = "hostLoss") {
+      const { fields, othersServe } = service;
+      if (fields.coverage?.value === "0%") return NO_AUTOMATIC_FAILOVER;
+      const result = drill({
+        drill: { platform: fields["platform.name"]?.value, fault, settings: getImportedPlatformSettings(service) },
+      });
+      return othersServe ? result?.timeToDetect : result?.timeToClients;
+    },
+  };
+}

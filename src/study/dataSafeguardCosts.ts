@@ -1,0 +1,41 @@
+import type { ClusterDesign } from "../architectures/architecture.js";
+import { createArchitectureLookup } from "../architectures/registry.js";
+import { getPartitionServingRules } from "../platforms/partitionServingRules.js";
+import { getPlatform } from "../platforms/registry.js";
+import { type DataSafeguardKind, requiresDataSafeguard } from "../scenario/prices/dataSafeguardsSchema.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+
+/**
+ * Checks whether the nodes have fence devices: through `fencing:`, as part of their platform, or for a scheduler that
+ * restarts their work.
+ */
+export function hasFenceDevices({ spec, platform, architecture }: Scenario): boolean {
+  const { design } = createArchitectureLookup(architecture);
+  if (spec.nodes < 2 || design.majorityDecides) return false;
+  const rules = platform && getPartitionServingRules(platform.name, platform.settings, spec.nodes);
+  return spec.fencing !== undefined || design.placesPods === true || rules?.usesFenceDevices === true;
+}
+
+/**
+ * Returns the quantities of the price items that safeguards need. They are paid for only if `needs.safeguards` requires
+ * them; otherwise the result holds only zeros.
+ * @param terabytes the size of one service's data.
+ */
+export function countDataSafeguardPurchases(
+  scenario: Scenario,
+  { buys, recoveryPoint }: Pick<ClusterDesign, "buys" | "recoveryPoint">,
+  terabytes: number,
+): Readonly<Record<string, number>> {
+  const { spec, state, needs, platform } = scenario;
+  const requires = (safeguard: DataSafeguardKind): boolean =>
+    state === "stateful" && requiresDataSafeguard(needs?.safeguards, safeguard);
+  const copies = platform && getPlatform(platform.name).writtenEverywhere ? spec.nodes : buys.dataCopies;
+  // On shared storage each copy belongs to another service, and has a backup of its own.
+  const services = recoveryPoint === "shared" ? buys.dataCopies : 1;
+  return {
+    fencing: requires("fencing") && hasFenceDevices(scenario) ? spec.nodes : 0,
+    sharedStorage: requires("storage") && spec.storage && spec.nodes > 1 ? 1 : 0,
+    ...(requires("storage") && { dataStorage: terabytes * copies }),
+    ...(requires("backup") && { backupStorage: terabytes * services }),
+  };
+}

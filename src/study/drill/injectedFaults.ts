@@ -1,0 +1,132 @@
+import { createArchitectureLookup } from "../../architectures/registry.js";
+import type { FailureModeSpec } from "../../cluster/clusterSpec.js";
+import type { InjectedFault, InjectedFaultKind } from "../../cluster/faultInjection/injectedFault.js";
+import { createInjectedFailureMode, INFINITE_TIME_DISTRIBUTION } from "../../cluster/faultInjection/injectedFault.js";
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import type { FaultKind } from "../../platforms/platformFailoverModel.js";
+import { getPlatform } from "../../platforms/registry.js";
+import type { ChaosExperimentSpec, ExperimentFault } from "../../scenario/drill/experimentSpec.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { applyPlatformToFailureMode } from "../applyPlatformTiming.js";
+import { NOT_MODELED_WARNING_CODE } from "../platformPartitions.js";
+
+/**
+ * Builds the faults that an experiment injects into a scenario's cluster, with how each is detected, failed over and
+ * repaired.
+ */
+export function buildInjectedFaults(scenario: Scenario, experiment: ChaosExperimentSpec): InjectedFault[] {
+  return experiment.faults.map((fault) => {
+    const { kind, whom, shape, speed, loss, delay } = fault;
+    const takesDown = kind === "partition" ? treatsPartitionAsNodeLoss(scenario) : !DEGRADING_FAULTS.includes(kind);
+    const mode = takesDown ? buildFailureMode(scenario, experiment, fault) : createInjectedFailureMode(kind, {});
+    return { kind, target: whom, shape, mode, takesDown, silences: kind !== "storageDisconnect", speed, loss, delay };
+  });
+}
+
+/** Faults that leave a node running. */
+const DEGRADING_FAULTS: readonly InjectedFaultKind[] = ["slow", "latency", "loss"];
+
+/**
+ * Checks whether a partition is simulated as the loss of the nodes it cuts off, with the platform's timing. This
+ * applies where a scheduler or a site decides, rather than groups of nodes.
+ */
+export function treatsPartitionAsNodeLoss({ platform, architecture }: Scenario): boolean {
+  const { placesPods, secondSite } = createArchitectureLookup(architecture).design;
+  return platform !== undefined && (placesPods ?? secondSite) !== undefined;
+}
+
+/** Warns of an experiment's faults that the platform's model does not cover, or covers only in part. */
+export function warnOfUnmodeledFaults(scenario: Scenario, { faults }: ChaosExperimentSpec): ScenarioWarning[] {
+  const { platform, spec, architecture } = scenario;
+  if (!platform || spec.nodes < 2) return [];
+  const { name } = platform;
+  const kinds = new Set(faults.filter(({ detection }) => !detection).map(({ kind }) => kind));
+  const texts = [...kinds].flatMap((kind) => {
+    const fault = PLATFORM_FAULT[kind];
+    if (fault === undefined)
+      return [
+        `the model of ${name} does not cover ${kind}: requests feel it here, but it never causes a failover, which it might in ${name}`,
+      ];
+    if (!getPlatform(name).faults.includes(fault))
+      return [
+        `the model of ${name} does not cover ${kind}: detection and failover take the scenario's times, not those of ${name}`,
+      ];
+    if (kind === "partition" && treatsPartitionAsNodeLoss(scenario))
+      return [
+        `in the architecture ${architecture} a node that is cut off counts as lost, at the times of ${name}: two writers are not modeled`,
+      ];
+    return [];
+  });
+  return texts.map((text) => ({ code: NOT_MODELED_WARNING_CODE, text }));
+}
+
+/**
+ * The failure mode that an injected fault resembles. If the scenario has that mode, the fault is detected and repaired
+ * like it.
+ */
+const SIMILAR_MODE: Readonly<Partial<Record<InjectedFaultKind, string>>> = {
+  kill: "application",
+  freeze: "application",
+  shutdown: "hardware",
+  zoneDown: "hardware",
+};
+
+/** The fault that a platform sees for each kind of injected fault. */
+const PLATFORM_FAULT: Readonly<Partial<Record<InjectedFaultKind, FaultKind>>> = {
+  kill: "kill",
+  freeze: "freeze",
+  stop: "stop",
+  shutdown: "hostLoss",
+  zoneDown: "hostLoss",
+  storageDisconnect: "diskLoss",
+  partition: "partition",
+};
+
+function buildFailureMode(
+  scenario: Scenario,
+  experiment: ChaosExperimentSpec,
+  fault: ExperimentFault,
+): FailureModeSpec {
+  const { kind, lasts } = fault;
+  const modes = scenario.spec.classes.flatMap((nodes) => nodes.modes);
+  const similar = modes.find(({ name }) => name === SIMILAR_MODE[kind]);
+  const repaired = lasts === undefined && kind !== "stop" && kind !== "partition" ? (similar ?? modes[0]) : undefined;
+  const own = createInjectedFailureMode(kind, {
+    detection: resolveDetection(experiment, fault, similar),
+    ...(repaired && pickRepairFields(repaired)),
+  });
+  const platformFault = PLATFORM_FAULT[kind];
+  if (fault.detection || platformFault === undefined) return own;
+  return applyPlatformToFailureMode(scenario, own, platformFault);
+}
+
+const pickRepairFields = ({ repair, aroundTheClock, needsCrew, recovery, restarts }: FailureModeSpec) => ({
+  repair,
+  aroundTheClock,
+  needsCrew,
+  recovery,
+  restarts,
+});
+
+/**
+ * Returns the detection time of an injected fault. A graceful stop is known at once. Lost storage is found by a
+ * monitor, since heartbeats continue. A frozen process is silent, so only heartbeats or a check find it, not a closed
+ * connection. `INFINITE_TIME_DISTRIBUTION` means that individually simulated heartbeats detect it.
+ */
+function resolveDetection(
+  experiment: ChaosExperimentSpec,
+  { kind, detection }: ExperimentFault,
+  similar?: FailureModeSpec,
+): Distribution {
+  const { detection: general, heartbeats } = experiment;
+  if (detection !== undefined) return detection;
+  if (kind === "stop") return immediate();
+  if (kind === "storageDisconnect") return general;
+  if (kind !== "freeze" && similar && !isSameDistribution(similar.detection, general)) return similar.detection;
+  return heartbeats ? INFINITE_TIME_DISTRIBUTION : general;
+}
+
+const isSameDistribution = (a: Distribution, b: Distribution): boolean =>
+  a.kind === b.kind && a.mean === b.mean && a.variance === b.variance;

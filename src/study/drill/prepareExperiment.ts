@@ -1,0 +1,151 @@
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import type { ClusterConfig } from "../../cluster/clusterConfig.js";
+import { isClusterModel } from "../../cluster/clusterModel.js";
+import type { ClusterWorld } from "../../cluster/clusterWorld.js";
+import { SERVED_LOAD_REWARD_NAME } from "../../cluster/faultInjection/servedLoadRewards.js";
+import { buildFaultInjectionModel, type FaultInjectionModel } from "../../cluster/faultInjectionModel.js";
+import {
+  createSingleRackNetwork,
+  NO_QUORUM_SPEC,
+  withPlatformPartitionBehavior,
+} from "../../cluster/membership/membershipConfig.js";
+import { describeNodeStatuses } from "../../cluster/trace/clusterStatus.js";
+import {
+  FaultInjectionTracer,
+  HEARTBEAT_HEARD_EVENT,
+  HEARTBEAT_MISSED_EVENT,
+} from "../../cluster/trace/faultInjectionTracer.js";
+import type { ClusterTraceEvent } from "../../cluster/trace/traceEvent.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import type { ComponentStateTimeline } from "../../results/drillResult.js";
+import type { ChaosExperimentSpec, ExperimentFault } from "../../scenario/drill/experimentSpec.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { CompactEventLog, type EventLogEntry } from "../../solvers/simulation/drill/eventLog.js";
+import {
+  FaultInjectionSimulator,
+  type FaultInjectionTrialResult,
+} from "../../solvers/simulation/drill/faultInjectionSimulator.js";
+import { listNetworkFaults, type NetworkFault } from "../networkFaultTiming.js";
+import { derivePlatformPartitionBehavior } from "../platformPartitions.js";
+import { buildInjectedFaults, treatsPartitionAsNodeLoss } from "./injectedFaults.js";
+import { ClusterStateTimelineRecorder } from "./timelineRecorder.js";
+
+/** An experiment on a design's cluster, ready to run. */
+export interface PreparedChaosExperiment {
+  readonly model: FaultInjectionModel;
+  readonly solver: FaultInjectionSimulator<ClusterWorld>;
+}
+
+/**
+ * Builds the model and fault schedule of an experiment.
+ * @throws RangeError if the design is not a cluster of nodes.
+ */
+export function prepareChaosExperiment(
+  scenario: Scenario,
+  design: ClusterDesign,
+  experiment: ChaosExperimentSpec,
+): PreparedChaosExperiment {
+  // A platform has its own heartbeats, whose effect is already in its distributions.
+  const effective = scenario.platform ? { ...experiment, heartbeats: undefined } : experiment;
+  if (!isClusterModel(design.model)) throw new RangeError("this design has no nodes that an experiment could strike");
+  const { faults, heartbeats, lasts: duration, background } = effective;
+  const model = buildFaultInjectionModel(withPartitionSupport(design.model.cluster.config, scenario, effective), {
+    strikes: buildInjectedFaults(scenario, effective),
+    heartbeats,
+  });
+  const appointments = faults.map(({ at, every, lasts: delay }, subject) => ({
+    activity: model.INJECT,
+    subject,
+    at,
+    every,
+    until: duration,
+    ...(delay !== undefined && { after: { activity: model.CLEAR, delay } }),
+  }));
+  const carried = model.levels.indexOf(SERVED_LOAD_REWARD_NAME);
+  const plan = { model, injection: model.INJECT, carried, appointments, duration, background };
+  return { model, solver: new FaultInjectionSimulator(plan, deriveRngKeyFromSeed(scenario.seed)) };
+}
+
+/**
+ * Adds a network to the cluster configuration if the experiment injects a partition. A scenario without one gets a
+ * network that never fails, in which a partition is detected like a failure; without a quorum, each side keeps serving.
+ * A platform decides all of that itself.
+ */
+function withPartitionSupport(
+  config: ClusterConfig,
+  scenario: Scenario,
+  { faults, detection }: ChaosExperimentSpec,
+): ClusterConfig {
+  const { spec, platform } = scenario;
+  const partitions = faults.filter(({ kind }) => kind === "partition").map(toNetworkFault);
+  if (partitions.length === 0 || treatsPartitionAsNodeLoss(scenario)) return config;
+  const own = config.membership ?? {
+    network: createSingleRackNetwork(spec.nodes),
+    quorum: NO_QUORUM_SPEC,
+    fencing: undefined,
+  };
+  const network = spec.network ? own.network : { ...own.network, detection };
+  const handling =
+    platform && derivePlatformPartitionBehavior(scenario, platform, [...partitions, ...listNetworkFaults(spec)]);
+  return { ...config, membership: withPlatformPartitionBehavior({ ...own, network }, handling) };
+}
+
+const toNetworkFault = ({ whom, shape, lasts }: ExperimentFault): NetworkFault => ({
+  kind: "partition",
+  shape: whom === "majorities-ring" ? "ring" : shape,
+  duration: lasts === undefined ? undefined : deterministic({ value: lasts }),
+});
+
+/** A trial with its event log and the status of every component before and after. */
+interface RecordedTrial {
+  readonly trial: FaultInjectionTrialResult;
+  readonly before: readonly ClusterTraceEvent[];
+  readonly log: readonly EventLogEntry<ClusterTraceEvent>[];
+  readonly after: readonly ClusterTraceEvent[];
+  readonly lanes: readonly ComponentStateTimeline[];
+}
+
+/** Runs one trial and records its events. */
+export function runAndRecordExperimentTrial(
+  { model, solver }: PreparedChaosExperiment,
+  replication: number,
+): RecordedTrial {
+  const { simulation } = solver;
+  const narrator = new FaultInjectionTracer(model);
+  const log = new CompactEventLog<ClusterTraceEvent>(HEARTBEAT_HEARD_EVENT, HEARTBEAT_MISSED_EVENT);
+  const levels = new Float64Array(model.levels.length);
+  const { cluster } = model;
+  const lanes = new ClusterStateTimelineRecorder(cluster);
+  let state = "";
+  let before: readonly ClusterTraceEvent[] | undefined;
+  const settled = () => {
+    before ??= describeNodeStatuses(cluster, simulation.world);
+    lanes.record(simulation.now, simulation.world);
+    model.measure(simulation.world, levels);
+    const now = describeServiceState(model, levels);
+    if (state !== "" && now !== state)
+      log.write(simulation.now, { what: "service", subject: "the service", detail: now });
+    state = now;
+  };
+  const listener = {
+    before: (_activity: number, _subject: number, world: ClusterWorld) => narrator.before(world),
+    after: (activity: number, subject: number, world: ClusterWorld, stirs: boolean) => {
+      for (const event of narrator.after(activity, subject, world, stirs)) log.write(simulation.now, event);
+    },
+  };
+  const trial = solver.runTrial(replication, listener, settled);
+  return {
+    trial,
+    before: before ?? [],
+    log: log.sortedEntries(),
+    after: describeNodeStatuses(cluster, simulation.world),
+    lanes: lanes.buildLanes(Math.max(simulation.now, trial.trajectory.end)),
+  };
+}
+
+function describeServiceState(model: FaultInjectionModel, levels: Float64Array): string {
+  if (levels[SYSTEM_DOWN_REWARD_INDEX]! > 0) return "is down";
+  return levels[model.levels.indexOf("degraded")]! > 0 ? "is degraded" : "is up, in full";
+}

@@ -1,0 +1,261 @@
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { type ClusterTraceEvent, formatNodeName } from "../../cluster/trace/traceEvent.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { memoize } from "../../kernel/memoize.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { meanConfidenceInterval } from "../../kernel/statistics/means/meanInterval.js";
+import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
+import { countInfiniteDurations, summarizeDurations } from "../../metrics/durationStatistics.js";
+import { getRtoRpoForDisruption } from "../../objectives/rtoRpoTargets.js";
+import { formatAdjustedSetting } from "../../platforms/shared/settings/validation.js";
+import type { ChaosExperimentResult, InjectedFaultOutcome, NodeStatusEntry } from "../../results/drillResult.js";
+import type { DurationQuantiles, Estimate } from "../../results/runResult.js";
+import type { ChaosExperimentSpec } from "../../scenario/drill/experimentSpec.js";
+import { createRtoThreshold, type DrillThreshold } from "../../scenario/drill/passThresholds.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type {
+  FaultInjectionTrialResult,
+  InjectedFaultResult,
+} from "../../solvers/simulation/drill/faultInjectionSimulator.js";
+import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
+import type { ProgressCallback } from "../method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
+import type { LatencyStats } from "../requests/latency.js";
+import { buildRequestTimeline } from "../requests/requestTimeline.js";
+import { warnOfUnmodeledFaults } from "./injectedFaults.js";
+import { runTrialsInParallelBatches } from "./parallelTrials.js";
+import { prepareChaosExperiment, runAndRecordExperimentTrial } from "./prepareExperiment.js";
+import {
+  buildExperimentRequestLoad,
+  checkThresholdAcrossTrials,
+  computeExperimentTrialMetrics,
+  computePreFaultMetrics,
+  computeServedRequests,
+  type ExperimentTrialMetrics,
+  splitIntoFaultPhases,
+} from "./trialMetrics.js";
+
+/**
+ * Runs a scenario's chaos experiment on its own cluster, once or many times. The timeline is that of the first trial.
+ * @throws RangeError if the design has no cluster of nodes to inject faults into.
+ */
+export function simulateChaosExperiment(
+  scenario: Scenario,
+  design: ClusterDesign,
+  experiment: ChaosExperimentSpec,
+  level = DEFAULT_RUN_OPTIONS.level,
+  progress: ProgressCallback = () => {},
+): ChaosExperimentResult {
+  const input = { scenario, design, experiment };
+  const setup = getSetup(input);
+  const requests = buildExperimentRequestLoad(scenario, experiment);
+  const { trial: first, before, log, after, lanes } = runAndRecordExperimentTrial(setup, 0);
+  const served = computeServedRequests(first, setup.model, requests);
+  const metrics = [
+    computeExperimentTrialMetrics(scenario, design, first, served, requests, setup.model),
+    ...runTrialsInParallelBatches(
+      1,
+      experiment.trials,
+      (from, count) => runTrialsTask(input, from, count),
+      progress,
+    ).flat(),
+  ];
+  const steady = computePreFaultMetrics(first, served, requests, Math.min(...experiment.faults.map(({ at }) => at)));
+  const steadyState = experiment.steadyState.map((threshold) => checkThresholdAcrossTrials(threshold, [steady]));
+  const thresholds = listThresholds(scenario, experiment).map((threshold) =>
+    checkThresholdAcrossTrials(threshold, metrics),
+  );
+  const { handling } = setup.model.cluster.config.membership ?? {};
+  const warnings = [...(handling?.warnings ?? []), ...warnOfUnmodeledFaults(scenario, experiment)];
+  return {
+    formatVersion: "1.0",
+    scenario: scenario.title,
+    experiment: describeExperiment(scenario, design, experiment),
+    seed: scenario.seed,
+    passed: [...steadyState, ...thresholds].every(({ passed }) => passed),
+    steadyState,
+    thresholds,
+    faults: first.faults.map((fault) => buildFaultResult(fault, experiment)),
+    status: { before: before.map(toStatus), after: after.map(toStatus) },
+    timeline: log.map(({ at, event }) => ({ at, ...event })),
+    lanes,
+    phases: splitIntoFaultPhases(first, served, requests),
+    requests: buildRequestTimeline(served.segments, requests),
+    ...aggregateTrials(metrics, level),
+    assumptions: listRelevantAssumptions(scenario, design, experiment),
+    notes: flattenAndDropFalsy(
+      handling && `platform ${handling.platform}: ${handling.note}`,
+      listNotes(scenario, experiment, first, metrics),
+    ),
+    ...(warnings.length > 0 && { warnings }),
+  };
+}
+
+interface ExperimentInput {
+  readonly scenario: Scenario;
+  readonly design: ClusterDesign;
+  readonly experiment: ChaosExperimentSpec;
+}
+
+const getSetup = memoize(
+  ({ scenario, design, experiment }: ExperimentInput) => prepareChaosExperiment(scenario, design, experiment),
+  new WeakMap(),
+);
+
+const runTrialsTask = registerTaskFunction(
+  "playings",
+  (input: ExperimentInput, from: number, count: number): ExperimentTrialMetrics[] => {
+    const { scenario, design, experiment } = input;
+    const { solver, model } = getSetup(input);
+    const requests = buildExperimentRequestLoad(scenario, experiment);
+    return Array.from({ length: count }, (_, i) => {
+      const trial = solver.runTrial(from + i);
+      return computeExperimentTrialMetrics(
+        scenario,
+        design,
+        trial,
+        computeServedRequests(trial, model, requests),
+        requests,
+        model,
+      );
+    });
+  },
+);
+
+const toStatus = ({ subject, detail }: ClusterTraceEvent): NodeStatusEntry => ({ subject, detail });
+
+function describeExperiment({ architecture, spec }: Scenario, design: ClusterDesign, experiment: ChaosExperimentSpec) {
+  const { lasts, background, faults } = experiment;
+  const described = faults.map(({ at, kind, target, told }) => ({ at, kind, target, told }));
+  return { architecture, nodes: spec.nodes, understood: design.understood, lasts, background, faults: described };
+}
+
+function listThresholds({ objectives }: Scenario, { thresholds }: ChaosExperimentSpec): DrillThreshold[] {
+  const rto = getRtoRpoForDisruption(objectives.rto, "node");
+  return [...(rto === undefined ? [] : [createRtoThreshold(rto)]), ...thresholds];
+}
+
+function buildFaultResult(
+  { injection, at, hit, detected, recovered }: InjectedFaultResult,
+  { faults }: ChaosExperimentSpec,
+): InjectedFaultOutcome {
+  const after = (time: number) => (time < Number.POSITIVE_INFINITY ? time - at : null);
+  return {
+    at,
+    kind: faults[injection]!.kind,
+    target: hit.map(formatNodeName).join(", "),
+    detectedAfter: after(detected),
+    recoveredAfter: after(recovered),
+  };
+}
+
+/** Aggregates the metrics of all trials. */
+function aggregateTrials(metrics: readonly ExperimentTrialMetrics[], level: number) {
+  const ttd = Float64Array.from(metrics.flatMap((metrics) => metrics.ttd));
+  const ttr = Float64Array.from(metrics.flatMap((metrics) => metrics.ttr));
+  const latencies = metrics.flatMap(({ latency }) => (latency ? [latency] : []));
+  const errorRates = metrics.map(({ errorRate }) => errorRate);
+  const spread = (values: ArrayLike<number>) =>
+    values.length === 0 ? null : summarizeDurations(Float64Array.from(values), level);
+  return {
+    errorRate: averageOverTrials(errorRates, level),
+    availability: averageOverTrials(
+      metrics.map(({ availability }) => availability),
+      level,
+    ),
+    latency: latencies.length === 0 ? null : averageLatency(latencies, level),
+    splitBrainSeconds: metrics.reduce((max, { splitBrain }) => Math.max(max, splitBrain), 0),
+    dataLossSeconds: metrics.reduce((max, { dataLoss }) => Math.max(max, dataLoss), 0),
+    timeToDetect: spread(ttd),
+    timeToRecover: spread(ttr),
+    notDetected: countInfiniteDurations(ttd),
+    notRecovered: countInfiniteDurations(ttr),
+    ...(metrics.length > 1 && {
+      trials: {
+        count: metrics.length,
+        ttd: spread(ttd),
+        ttr: spread(ttr),
+        errorRate: summarizeDurations(Float64Array.from(errorRates), level),
+        latencyMean: spread(latencies.map(({ mean }) => mean)),
+        latencyP99: spread(latencies.map(({ p99 }) => p99)),
+      },
+    }),
+  };
+}
+
+/**
+ * Returns the mean over trials with its confidence interval clamped to [0, `max`]. A single trial is returned as exact.
+ */
+function averageOverTrials(values: readonly number[], level: number, max = 1): Estimate {
+  if (values.length === 1) return exactEstimate(values[0]!);
+  const { mean, low, high } = meanConfidenceInterval(values, level);
+  return { mean, low: Math.max(0, low), high: Math.min(max, high), level };
+}
+
+/** Averages latency quantiles over trials. Latency is unbounded, so the maximum is infinite. */
+function averageLatency(latencies: readonly LatencyStats[], level: number): DurationQuantiles {
+  const average = (name: keyof LatencyStats) =>
+    averageOverTrials(
+      latencies.map((latency) => latency[name]),
+      level,
+      Number.POSITIVE_INFINITY,
+    );
+  const max = Number.POSITIVE_INFINITY;
+  return {
+    mean: average("mean"),
+    p5: average("p5"),
+    p50: average("p50"),
+    p95: average("p95"),
+    p99: average("p99"),
+    max,
+    count: latencies.length,
+  };
+}
+
+/** Lists the defaults that an experiment uses. Without background failures, lifetimes and prices do not matter. */
+function listRelevantAssumptions(
+  scenario: Scenario,
+  design: ClusterDesign,
+  { faults, background }: ChaosExperimentSpec,
+) {
+  const unlifted = faults.filter(({ lasts }) => lasts === undefined).map(({ kind }) => kind);
+  const relevant = ["detection", "takeover", "coverage", "manualRecovery", "standby", "service."];
+  if (design.recoveryPoint === "backup") relevant.push("backup");
+  const repairs = unlifted.length > 0 ? ["repair", "crews"] : [];
+  const modes = unlifted.length > 0 || background ? ["failures."] : ["failures.application.detection"];
+  return listDefaultsUsedByDesign(scenario, design).filter(
+    ({ what }) =>
+      background ||
+      (!/\.life$/.test(what) && [...relevant, ...repairs, ...modes].some((name) => what.startsWith(name))),
+  );
+}
+
+function listNotes(
+  { objectives, spec, platform }: Scenario,
+  { faults, requests, background }: ChaosExperimentSpec,
+  { isComplete, faults: played }: FaultInjectionTrialResult,
+  metrics: readonly ExperimentTrialMetrics[],
+): string[] {
+  const idle = faults.filter((_, i) => played.some(({ injection, hit }) => injection === i && hit.length === 0));
+  const unjudged = (["availability", "rpo"] as const).filter((name) => objectives[name] !== undefined);
+  const hasDemand = spec.load !== undefined;
+  return flattenAndDropFalsy(
+    (platform?.changes ?? []).map((change) => `platform ${platform?.name}: ${formatAdjustedSetting(change)}`),
+    "times run from the fault; what was never detected or restored counts as infinitely late",
+    hasDemand ? [LATENCY_NOTE] : ["without service.demand nothing can be said of latency; requests come evenly"],
+    hasDemand &&
+      requests.patience === Number.POSITIVE_INFINITY &&
+      "no request gives up waiting; experiment.requests.timeout changes that",
+    spec.pattern && "pattern: the experiment is made at the busiest hour",
+    !background && "nodes do not fail by themselves meanwhile; background: true changes that",
+    idle.map(({ kind, target }) => `${kind} found no ${target} to strike, in the first playing at least`),
+    !isComplete && "not everything was mended when the first playing was given up",
+    metrics.some(({ dataLoss }) => dataLoss > 0) &&
+      "data loss is the worst case: the age a backup can have, and what two writers wrote apart",
+    unjudged.map((name) => `objectives.${name} is not judged by a drill`),
+  );
+}
+
+const LATENCY_NOTE =
+  "latency: a steady M/M/c queue (Erlang C) of the servers left, at once after every change; overload is a fluid that " +
+  "piles up and is worked off; requests to a node whose failure is unseen fail";

@@ -1,0 +1,198 @@
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { countRequestStreams, SERVED_LOAD_REWARD_NAME } from "../../cluster/faultInjection/servedLoadRewards.js";
+import type { FaultInjectionModel } from "../../cluster/faultInjectionModel.js";
+import { findRestoreSourceAfterLoss, maxBackupAge } from "../../cluster/repair/backupSection.js";
+import { SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { summarizeDurations } from "../../metrics/durationStatistics.js";
+import type { DrillPhaseRequestMetrics, DrillThresholdCheck } from "../../results/drillResult.js";
+import type { ChaosExperimentSpec } from "../../scenario/drill/experimentSpec.js";
+import {
+  type DrillThreshold,
+  isUpperLimitThreshold,
+  meetsThreshold,
+  type ThresholdStatistic,
+} from "../../scenario/drill/passThresholds.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { FaultInjectionTrialResult } from "../../solvers/simulation/drill/faultInjectionSimulator.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
+import {
+  computeTrialRequestOutcomes,
+  countRequests,
+  type FluidQueueSegment,
+  type RequestRateAndNodeCapacity,
+  type TrialRequestOutcomes,
+} from "../requests/fluidQueue.js";
+import type { LatencyStats } from "../requests/latency.js";
+import { computeLatencyIfKnown, matchInFolder, UNLIMITED_NODE_CAPACITY } from "../requests/requestTimeline.js";
+
+/**
+ * The metrics of one trial of an experiment. Times are in seconds, +Infinity for events that never occurred; shares are
+ * fractions.
+ */
+export interface ExperimentTrialMetrics {
+  /**
+   * `ttd`: time to detection of each fault that took a node down or was detected anyway. `ttr`: time to full service
+   * after each fault that hit a node.
+   */
+  readonly ttd: readonly number[];
+  readonly ttr: readonly number[];
+  readonly errorRate: number;
+  readonly availability: number;
+  readonly latency: LatencyStats | null;
+  readonly dataLoss: number;
+  readonly splitBrain: number;
+}
+
+/**
+ * Builds the request load of one lane. If no demand is given it uses one request per second, since shares do not depend
+ * on the rate.
+ */
+export function buildExperimentRequestLoad(
+  { spec }: Scenario,
+  { requests }: ChaosExperimentSpec,
+): RequestRateAndNodeCapacity {
+  const { demand = 1, capacityPerNode = UNLIMITED_NODE_CAPACITY } = spec.load ?? {};
+  return { rate: demand, perNode: capacityPerNode, ...requests };
+}
+
+/** Computes how the requests were served over the course of a trial. */
+export function computeServedRequests(
+  { trajectory }: FaultInjectionTrialResult,
+  { levels, cluster }: FaultInjectionModel,
+  requests: RequestRateAndNodeCapacity,
+): TrialRequestOutcomes {
+  return computeTrialRequestOutcomes(
+    trajectory,
+    { first: levels.indexOf(SERVED_LOAD_REWARD_NAME) + 1, count: countRequestStreams(cluster.config) },
+    requests,
+  );
+}
+
+export function computeExperimentTrialMetrics(
+  scenario: Scenario,
+  { recoveryPoint }: ClusterDesign,
+  trial: FaultInjectionTrialResult,
+  served: TrialRequestOutcomes,
+  requests: RequestRateAndNodeCapacity,
+  model: FaultInjectionModel,
+): ExperimentTrialMetrics {
+  const { faults, trajectory, dataLosses } = trial;
+  const splitBrain = sumNonzeroTime(trial, model.levels.indexOf("twoWriters"), 0, trajectory.end);
+  const isStateful = scenario.state === "stateful";
+  const effective = faults.filter(({ hit }) => hit.length > 0);
+  return {
+    ttd: effective
+      .filter(({ downed, detected }) => downed > 0 || detected < Number.POSITIVE_INFINITY)
+      .map(({ at, detected }) => detected - at),
+    ttr: effective.map(({ at, recovered }) => recovered - at),
+    errorRate: served.failed / served.offered,
+    availability: 1 - sumNonzeroTime(trial, SYSTEM_DOWN_REWARD_INDEX, 0, trajectory.end) / trajectory.end,
+    latency: computeLatencyIfKnown(served.segments, requests),
+    // The divergent writes of two writers cannot both be kept.
+    dataLoss:
+      splitBrain + (recoveryPoint === "backup" && isStateful ? computeWorstDataLoss(scenario, dataLosses.length) : 0),
+    splitBrain,
+  };
+}
+
+/** Computes the metrics of a trial for the time before its first fault. */
+export function computePreFaultMetrics(
+  trial: FaultInjectionTrialResult,
+  { segments }: TrialRequestOutcomes,
+  requests: RequestRateAndNodeCapacity,
+  until: number,
+): ExperimentTrialMetrics {
+  const before = matchInFolder(segments, 0, until);
+  return {
+    ttd: [],
+    ttr: [],
+    errorRate: computeErrorRate(before),
+    availability: until > 0 ? 1 - sumNonzeroTime(trial, SYSTEM_DOWN_REWARD_INDEX, 0, until) / until : 1,
+    latency: computeLatencyIfKnown(before, requests),
+    dataLoss: 0,
+    splitBrain: 0,
+  };
+}
+
+/** Splits a trial into phases: before the first fault, until the last recovery, and after. Empty phases are omitted. */
+export function splitIntoFaultPhases(
+  { faults, trajectory }: FaultInjectionTrialResult,
+  { segments }: TrialRequestOutcomes,
+  requests: RequestRateAndNodeCapacity,
+): DrillPhaseRequestMetrics[] {
+  const { end } = trajectory;
+  const begin = Math.min(end, ...faults.map(({ at }) => at));
+  const recoveredAt = Math.min(end, Math.max(begin, ...faults.map(({ recovered }) => recovered)));
+  const phase = (name: DrillPhaseRequestMetrics["phase"], from: number, to: number): DrillPhaseRequestMetrics[] => {
+    if (to <= from) return [];
+    const clipped = matchInFolder(segments, from, to);
+    return [
+      {
+        phase: name,
+        from,
+        to,
+        errorRate: computeErrorRate(clipped),
+        latency: computeLatencyIfKnown(clipped, requests),
+      },
+    ];
+  };
+  return [...phase("before", 0, begin), ...phase("during", begin, recoveredAt), ...phase("after", recoveredAt, end)];
+}
+
+function computeErrorRate(stretches: readonly FluidQueueSegment[]): number {
+  const offered = countRequests(stretches, "offered");
+  return offered > 0 ? countRequests(stretches, "failed") / offered : 0;
+}
+
+/** Returns the seconds in which a reward variable is nonzero; 0 if the model lacks it. */
+function sumNonzeroTime(
+  { trajectory: { times, rows, end } }: FaultInjectionTrialResult,
+  reward: number,
+  from: number,
+  to: number,
+): number {
+  return times.reduce((seconds, time, i) => {
+    const lasts = Math.min(to, times[i + 1] ?? end) - Math.max(from, time);
+    return (rows[i]![reward] ?? 0) > 0 && lasts > 0 ? seconds + lasts : seconds;
+  }, 0);
+}
+
+/** Returns the worst-case age of the newest surviving backup, times the number of incidents. */
+function computeWorstDataLoss({ spec: { backup } }: Scenario, incidents: number): number {
+  return incidents * maxBackupAge(findRestoreSourceAfterLoss(backup));
+}
+
+/**
+ * Judges a threshold against all trials. With a statistic, it uses that statistic over the faults or trials; without
+ * one, every value must pass and the worst is reported. A latency statistic is over the requests of the worst trial.
+ */
+export function checkThresholdAcrossTrials(
+  threshold: DrillThreshold,
+  trials: readonly ExperimentTrialMetrics[],
+): DrillThresholdCheck {
+  const { expression, metric, statistic } = threshold;
+  const values = collectValues(threshold, trials);
+  const value =
+    statistic === undefined || metric === "latency"
+      ? findWorst(values, threshold)
+      : computeStatistic(values, statistic);
+  return { expression, metric, value, passed: values.length === 0 || meetsThreshold(value, threshold) };
+}
+
+function collectValues({ metric, statistic }: DrillThreshold, trials: readonly ExperimentTrialMetrics[]): number[] {
+  if (metric === "ttrClients") return [];
+  if (metric === "ttd" || metric === "ttr") return trials.flatMap((metrics) => [...metrics[metric]]);
+  if (metric !== "latency") return trials.map((metrics) => metrics[metric]);
+  return trials.flatMap(({ latency }) => (latency ? [latency[statistic as keyof typeof latency]] : []));
+}
+
+function findWorst(values: readonly number[], threshold: DrillThreshold): number {
+  if (values.length === 0) return 0;
+  return isUpperLimitThreshold(threshold) ? Math.max(...values) : Math.min(...values);
+}
+
+function computeStatistic(values: readonly number[], statistic: ThresholdStatistic): number {
+  if (values.length === 0) return 0;
+  const value = summarizeDurations(Float64Array.from(values), DEFAULT_RUN_OPTIONS.level)[statistic];
+  return (typeof value === "number" ? value : value.mean) ?? Number.POSITIVE_INFINITY;
+}

@@ -1,0 +1,447 @@
+import type { ClusterDesign, DesignValidationError } from "../architectures/architecture.js";
+import { buildClusterDesign, findArchitecture } from "../architectures/registry.js";
+import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
+import { automaticFailoverProbability } from "../cluster/replication/replicationSection.js";
+import { UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
+import { countApproximationNotes } from "../metrics/approximationNotes.js";
+import { computeExactMetrics, type ExactSolverOptions } from "../metrics/fromMarkovChain.js";
+import { computeMonteCarloMetrics } from "../metrics/fromMonteCarlo.js";
+import { computeRareEventMetrics } from "../metrics/fromRareEventSample.js";
+import { withDerivedMetrics } from "../metrics/metricRegistry.js";
+import { type ModelMetrics, mergeExactAndSimulated } from "../metrics/modelMetrics.js";
+import type { MonteCarloSample } from "../metrics/monteCarloSample.js";
+import { estimateYearlySlaCredits } from "../metrics/outageCosts.js";
+import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../metrics/workloadMetrics.js";
+import { estimateYearlyDowntime } from "../metrics/yearlyDowntime.js";
+import { resolveServiceHours } from "../objectives/availability.js";
+import { computeClientReroutingTimes, explainSlowRerouting } from "../objectives/clientRerouting.js";
+import { collectMeasuredRecoveryTimes } from "../objectives/recoveryMeasurements.js";
+import { listObjectiveRows } from "../objectives/registry.js";
+import { computeRtoResult } from "../objectives/rtoResult.js";
+import { getRtoRpoForDisruption } from "../objectives/rtoRpoTargets.js";
+import { warnOfSmallSample } from "../objectives/smallSampleVerdicts.js";
+import { listModeledDisruptionClasses } from "../objectives/verdict.js";
+import type { RunResult } from "../results/runResult.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/measurementSpec.js";
+import { warnIfRtoRpoMetOnlyPerYear } from "./ambiguousInputWarnings.js";
+import { anyFailureNeedsBackupRestore, computeAnnualCost } from "./annualCost.js";
+import { applyPlatformFailoverTiming } from "./applyPlatformTiming.js";
+import { evaluateRpo } from "./evaluateRpo.js";
+import { forecastClusterDowntime } from "./forecast/clusterForecast.js";
+import { listModeledEnvironmentOutages } from "./forecast/environmentOutages.js";
+import {
+  removeEnvironmentOutages,
+  rtoAndRpoExcludeEnvironment,
+  withoutHostingEnvironment,
+} from "./forecast/removeEnvironmentOutages.js";
+import { chooseSolverMethod, type SolverMethodChoice } from "./method/chooseSolverMethod.js";
+import { ImportanceSamplingRun } from "./method/rareEventRun.js";
+import { explainShortenedRun, getShortenedObservationLength } from "./method/replicationLengthLimits.js";
+import { runMonteCarloReplications, type SequentialMonteCarloRun } from "./method/runMonteCarlo.js";
+import { type SolverRunOptions, withShareOfRemainingTime } from "./method/runOptions.js";
+import { measureModelForSolverChoice } from "./method/solverSelectionMetrics.js";
+import { estimateMttfFromSample, simulateMttf } from "./method/timeToFirstOutage.js";
+import {
+  computeDefaultWarmup,
+  findLongestMeanRepair,
+  findLongestRecurrenceInterval,
+  hasOnlyNodeFailures,
+  hasSynchronizedAging,
+} from "./method/warmup.js";
+import { buildOutagePricingSpec } from "./outageCost.js";
+import { listModelingAssumptionNotes } from "./resultNotes.js";
+import { listResultWarnings, listUnmodeledEffects } from "./resultWarnings.js";
+import { buildSiteLayout, simulateSiteFailover } from "./siteLayoutAndFailover.js";
+import { buildCheckpointEfficiencyCurve } from "./workload/checkpoints/lostWork.js";
+import { repairsOnlyInWorkingHours, scaleDowntimeToServiceHours } from "./workload/serviceHoursDowntime.js";
+import { buildWorkloadTrackers } from "./workload/workloadTrackers.js";
+
+/** A scenario together with the design built from it: the input to an evaluation. */
+export interface ScenarioWithDesign {
+  readonly scenario: Scenario;
+  readonly design: ClusterDesign;
+}
+
+/**
+ * Builds the design that a scenario names and applies its platform's distributions to the scenario. Returns validation
+ * errors if the scenario does not fit the design.
+ * @throws RangeError if the architecture is not in the registry.
+ */
+export function buildDesignFromScenario(
+  given: Scenario,
+): ScenarioWithDesign | { validationErrors: DesignValidationError[] } {
+  const architecture = findArchitecture(given.architecture);
+  if (!architecture) throw new RangeError(`no architecture is called "${given.architecture}"`);
+  const validationErrors = architecture.complaints(given.spec);
+  if (validationErrors.length > 0) return { validationErrors };
+  const scenario = applyPlatformFailoverTiming(given);
+  return { scenario, design: buildClusterDesign(architecture.name, scenario.spec) };
+}
+
+/** Evaluates a design, returning everything that `run` and `solve` report. */
+export function evaluateDesign(scenario: Scenario, design: ClusterDesign, options: SolverRunOptions): RunResult {
+  return evaluateDesignWithSolver(resolveSolverMethod(scenario, design, options), scenario, design, options);
+}
+
+/** Returns the solution method: the one requested, or the one that `chooseSolverMethod` selects. */
+export function resolveSolverMethod(
+  scenario: Scenario,
+  { model }: ClusterDesign,
+  options: SolverRunOptions,
+): SolverMethodChoice {
+  switch (options.method) {
+    case "exact":
+      return { method: "exact", sampling: null, why: AS_REQUESTED };
+    case "crude":
+    case "accelerated":
+      return { method: options.method, sampling: options.method, why: AS_REQUESTED };
+    case "auto":
+      return chooseSolverMethod(
+        measureModelForSolverChoice(
+          model,
+          buildObservationSpec(scenario),
+          scenario.seed,
+          withShareOfRemainingTime(options, CHOICE_TIME_SHARE),
+        ),
+      );
+  }
+}
+
+/** The share of the time limit spent on choosing a method. */
+const CHOICE_TIME_SHARE = 0.3;
+
+const AS_REQUESTED = "as asked";
+/**
+ * The share of the event budget for a supplementary simulation: of single outages next to an exact solution, or of the
+ * workload next to a rare-event simulation.
+ */
+const SIDE_RUN_SHARE = 0.1;
+/** The share of the time limit that a rare-event simulation may use. */
+const RARE_EVENT_TIME_SHARE = 0.75;
+const withSideRunBudget = (options: SolverRunOptions): SolverRunOptions => ({
+  ...options,
+  maxEvents: options.maxEvents * SIDE_RUN_SHARE,
+});
+
+/** Evaluates a design with a method that has already been chosen. */
+export function evaluateDesignWithSolver(
+  choice: SolverMethodChoice,
+  scenario: Scenario,
+  design: ClusterDesign,
+  options: SolverRunOptions,
+): RunResult {
+  const { model } = design;
+  const { sampling, why } = choice;
+  const methodInfo = { asked: options.method, why, fellBack: false };
+  if (sampling === null) {
+    const goOn = options.method === "exact" ? options.goOn : undefined;
+    const metrics = solve(scenario, design, { ...options.exact, goOn });
+    const notes = [...metrics.notes, ...listUnsolvedNotes(scenario, metrics)];
+    return buildResult(
+      scenario,
+      design,
+      { ...metrics, notes, work: solveWorkloadMetrics(buildWorkloadTrackers(scenario, design), metrics) },
+      methodInfo,
+      options,
+    );
+  }
+  const budgeted = choice.method === "exact" ? withSideRunBudget(options) : options;
+  if (sampling === "crude") {
+    const started = choice.method === "exact" ? undefined : choice.started;
+    return buildResultFromMonteCarlo(
+      choice,
+      simulateDesign(scenario, design, budgeted, started),
+      scenario,
+      design,
+      options,
+    );
+  }
+  const run =
+    choice.run ?? new ImportanceSamplingRun(model, buildObservationSpec(scenario), scenario.seed, options.effort);
+  // Leave time for plain Monte Carlo in case the rare-event estimate cannot be trusted.
+  const sample = run.runUntil(withShareOfRemainingTime(budgeted, RARE_EVENT_TIME_SHARE), options.progress);
+  const doubts = "refused" in sample ? [sample.refused] : sample.diagnostics;
+  if ("refused" in sample || doubts.length > 0) return fallBack(doubts, choice, scenario, design, options);
+  const metrics = {
+    ...computeRareEventMetrics(model, sample, scenario.horizon, options.level),
+    ...simulateWorkAndCredits(scenario, design, options),
+  };
+  return buildResult(scenario, design, mergeWithExact(choice, metrics, scenario, design, options), methodInfo, options);
+}
+
+/**
+ * Estimates workload metrics and monthly SLA credits by plain Monte Carlo. The branches of a rare-event simulation
+ * carry no workload and do not form months.
+ */
+function simulateWorkAndCredits(
+  scenario: Scenario,
+  design: ClusterDesign,
+  options: SolverRunOptions,
+): Pick<ModelMetrics, "work" | "credits"> {
+  const accounts = buildWorkloadTrackers(scenario, design);
+  if (accounts.length === 0 && !scenario.slaCredit) return { work: {}, credits: UNKNOWN_ESTIMATE };
+  const sample = simulateDesign(scenario, design, withSideRunBudget(options));
+  const { services } = design.model;
+  return {
+    work: estimateWorkloadMetrics(sample, options.level),
+    credits: estimateYearlySlaCredits(sample, services.count, options.level),
+  };
+}
+
+/** Solves the Markov chain of a design. The outages of its environment are independent of it, and are added in closed form. */
+function solve(scenario: Scenario, { model }: ClusterDesign, options: ExactSolverOptions = {}): ModelMetrics {
+  if (scenario.environment.modeledOutages.length === 0) return computeExactMetrics(model, scenario.horizon, options);
+  const cluster = buildClusterDesign(scenario.architecture, removeEnvironmentOutages(scenario.spec));
+  return computeExactMetrics(cluster.model, scenario.horizon, {
+    ...options,
+    inSeries: listModeledEnvironmentOutages(scenario),
+  });
+}
+
+/** Returns notes on what the Markov solution cannot provide. */
+function listUnsolvedNotes(
+  { downtimeCost, slaCredit, environment }: Scenario,
+  { yearlyDowntime }: ModelMetrics,
+): string[] {
+  const costs = [
+    ...(downtimeCost?.later ? ["what long ones cost"] : []),
+    ...(slaCredit ? ["what customers are paid back"] : []),
+  ];
+  const costNote = costs.length > 0 ? `, and so does ${costs.join(" and ")}` : "";
+  const years = "single years: the chain is too large to be solved for them; simulate instead";
+  return [
+    `durations of single outages need a simulation${costNote}`,
+    ...(yearlyDowntime || environment.modeledOutages.length > 0 ? [] : [years]),
+  ];
+}
+
+const NO_OUTAGE_NOTE =
+  "no outage was met; the exact reading (solve) has figures, with exponential laws in the place of others";
+
+/** Falls back to plain Monte Carlo when the rare-event simulation cannot be trusted. */
+function fallBack(
+  doubts: readonly string[],
+  choice: SolverMethodChoice,
+  scenario: Scenario,
+  design: ClusterDesign,
+  options: SolverRunOptions,
+): RunResult {
+  const result = evaluateDesignWithSolver(
+    { ...choice, method: choice.method === "exact" ? "exact" : "crude", sampling: "crude" },
+    scenario,
+    design,
+    options,
+  );
+  const why = `${choice.why}; simulated without acceleration: ${doubts.join("; ")}`;
+  const notes = result.unavailability.mean === null ? [NO_OUTAGE_NOTE, ...result.notes] : result.notes;
+  return { ...result, notes, choice: { ...result.choice, why, fellBack: true } };
+}
+
+/** Builds the result of a design from plain Monte Carlo replications. */
+export function buildResultFromMonteCarlo(
+  choice: SolverMethodChoice,
+  sample: MonteCarloSample,
+  scenario: Scenario,
+  design: ClusterDesign,
+  options: SolverRunOptions,
+): RunResult {
+  const { model } = design;
+  const mttf =
+    choice.method === "exact"
+      ? null
+      : (estimateMttfFromSample(sample, options.level) ?? simulateMttf(model, scenario.seed, options));
+  const simulated = computeMonteCarloMetrics(model, sample, mttf, options.level, scenario.horizon);
+  const metrics = {
+    ...simulated,
+    notes: [...simulated.notes, ...explainShortenedRun(sample, buildObservationSpec(scenario), options)],
+  };
+  const cut = getShortenedObservationLength(sample.observation, buildObservationSpec(scenario));
+  const methodInfo = { asked: options.method, why: choice.why, fellBack: false, ...cut };
+  return buildResult(scenario, design, mergeWithExact(choice, metrics, scenario, design, options), methodInfo, options);
+}
+
+/** If the method is exact, solves the chain and lets its metrics take precedence over the sampled ones. */
+function mergeWithExact(
+  choice: SolverMethodChoice,
+  sampled: ModelMetrics,
+  scenario: Scenario,
+  design: ClusterDesign,
+  options: SolverRunOptions,
+): ModelMetrics {
+  if (choice.method !== "exact") return sampled;
+  const exact = solve(scenario, design, options.exact);
+  const suffix = sampled.method === "accelerated" ? ", rare failures drawn more often and weighted" : "";
+  return {
+    ...mergeExactAndSimulated(exact, sampled),
+    notes: [...exact.notes, `single outages are simulated${suffix}`],
+  };
+}
+
+/**
+ * Simulates replications of a design. It continues from `started` unless workload accounts are needed, which those
+ * replications lack.
+ */
+export function simulateDesign(
+  scenario: Scenario,
+  design: ClusterDesign,
+  options: SolverRunOptions,
+  started?: SequentialMonteCarloRun,
+): MonteCarloSample {
+  const observation = buildWorkloadObservationSpec(scenario, design);
+  const first = observation.accounts ? undefined : started;
+  return runMonteCarloReplications(
+    design.model,
+    observation,
+    { seed: scenario.seed, ...options },
+    options.progress,
+    first,
+  );
+}
+
+/** Builds a scenario's observation, including workload accounts if the scenario has a workload to track. */
+export function buildWorkloadObservationSpec(scenario: Scenario, design: ClusterDesign): SimulationMeasurementSpec {
+  const accounts = buildWorkloadTrackers(scenario, design);
+  return accounts.length === 0 ? buildObservationSpec(scenario) : { ...buildObservationSpec(scenario), accounts };
+}
+
+/** Builds the specification of what each replication of a scenario records. */
+export function buildObservationSpec(scenario: Scenario): SimulationMeasurementSpec {
+  const { spec, objectives } = scenario;
+  return {
+    warmup: scenario.warmup ?? computeDefaultWarmup(spec),
+    cycle: findLongestRecurrenceInterval(spec),
+    randomAges: hasSynchronizedAging(spec),
+    horizon: scenario.horizon,
+    unseenOutage: findLongestMeanRepair(spec),
+    unseenHitsOneService: hasOnlyNodeFailures(spec),
+    rto: DISRUPTION_CLASSES.map(
+      (disruption) => getRtoRpoForDisruption(objectives.rto, disruption) ?? Number.POSITIVE_INFINITY,
+    ),
+    rtoFrom: objectives.rtoFrom,
+    rtoTargetShare:
+      objectives.rto !== undefined && typeof objectives.compliance === "number" ? objectives.compliance : undefined,
+    charges: buildOutagePricingSpec(scenario),
+  };
+}
+
+function buildResult(
+  scenario: Scenario,
+  design: ClusterDesign,
+  metrics: ModelMetrics,
+  choice: RunResult["choice"],
+  options: SolverRunOptions,
+): RunResult {
+  const { level } = options;
+  const { splitBrain, figures: _, ...reported } = withDerivedMetrics(metrics);
+  const { outageDuration } = reported;
+  const hours = resolveServiceHours(scenario.objectives);
+  const inHours =
+    hours && !repairsOnlyInWorkingHours(scenario)
+      ? scaleDowntimeToServiceHours(hours, reported.perService.unavailability)
+      : {};
+  const extra = { ...metrics.figures, ...metrics.work, ...inHours };
+  const { rto, rpo } = judgeRecovery(scenario, design, metrics, options);
+  const objectives = listObjectiveRows({ ...metrics, figures: extra, rto, rpo }, scenario);
+  const forecast = forecastClusterDowntime(scenario, metrics, { objectives, rto }, buildObservationSpec);
+  return {
+    formatVersion: "1.0",
+    scenario: scenario.title,
+    architecture: scenario.architecture,
+    nodes: scenario.spec.nodes,
+    understood: scenario.platform ? `${design.understood}, on ${scenario.platform.name}` : design.understood,
+    seed: scenario.seed,
+    method: metrics.method,
+    choice,
+    replications: metrics.replications,
+    simulatedYears: metrics.simulatedYears,
+    cut: metrics.cut,
+    effectiveSampleSize: metrics.effectiveSampleSize,
+    ...reported,
+    rto,
+    rpo,
+    promise: { rto95: outageDuration?.p95.mean ?? null, rto99: outageDuration?.p99.mean ?? null },
+    objectives,
+    warnings: [
+      ...listResultWarnings(scenario, design, metrics),
+      ...warnOfSlowRerouting(scenario, design),
+      ...warnOfSmallSample(rto, rpo),
+      ...warnIfRtoRpoMetOnlyPerYear(scenario, rto, rpo),
+    ],
+    splitBrain,
+    figures: extra,
+    notes: [...metrics.notes, ...listModelingAssumptionNotes(scenario, design, metrics)],
+    assumptions: listDefaultsUsedByDesign(scenario, design),
+    settingChanges: scenario.platform?.changes ?? [],
+    notModelled: listUnmodeledEffects(scenario, design),
+    yearlyDowntime: metrics.yearlyDowntime ?? (metrics.yearly ? estimateYearlyDowntime(metrics.yearly, level) : null),
+    insight: metrics.insight ?? null,
+    layout: buildSiteLayout(scenario.spec),
+    siteFailover: simulateSiteFailover(scenario, level),
+    checkpoints: buildCheckpointEfficiencyCurve(scenario.spec.checkpoints, design.model),
+    inputUncertainty: null,
+    defaultsThatMatter: [],
+    cost: computeAnnualCost(scenario, design, metrics, level),
+    ...(forecast && { forecast }),
+  };
+}
+
+/**
+ * Judges the RTO and the RPO on these metrics, or on those of the cluster alone if the objectives do not cover the
+ * environment.
+ */
+function judgeRecovery(
+  scenario: Scenario,
+  design: ClusterDesign,
+  metrics: ModelMetrics,
+  options: SolverRunOptions,
+): Pick<RunResult, "rto" | "rpo"> {
+  if (rtoAndRpoExcludeEnvironment(scenario)) {
+    const cluster = withoutHostingEnvironment(scenario);
+    return evaluateDesign(cluster, buildClusterDesign(cluster.architecture, cluster.spec), {
+      ...options,
+      progress: undefined,
+    });
+  }
+  const rto = computeRtoResult(
+    scenario,
+    {
+      ...metrics,
+      isApproximate: countApproximationNotes(metrics.notes) > 0,
+      collectEvidence: (time) => collectMeasuredRecoveryTimes(design.model, time),
+      computeRerouting: (time) => computeClientReroutingTimes(design.model, time, scenario.objectives),
+    },
+    listModeledDisruptionClasses(design.model),
+  );
+  return { rto, rpo: evaluateRpo(scenario, design, metrics) };
+}
+
+function warnOfSlowRerouting({ objectives }: Scenario, { model }: ClusterDesign): RunResult["warnings"] {
+  return explainSlowRerouting(model, objectives.rto, objectives).map((text) => ({
+    code: "rerouting-exceeds-rto",
+    text,
+  }));
+}
+
+/** The backup defaults that are used only when a server is rebuilt from its backup. */
+const REBUILD_DEFAULTS = ["backup.declare", "backup.provision", "backup.restore"];
+
+/** Lists the defaults that this design actually uses. */
+export function listDefaultsUsedByDesign(
+  scenario: Scenario,
+  { recoveryPoint, model }: ClusterDesign,
+): Scenario["assumptions"] {
+  const { assumptions, spec } = scenario;
+  const hasSpares = model.services.marked && spec.nodes > model.services.count;
+  const unused = recoveryPoint === "backup" ? ["takeover", "coverage", "manualRecovery"] : [];
+  if (recoveryPoint !== "backup")
+    unused.push(...(anyFailureNeedsBackupRestore(scenario, { recoveryPoint }) ? REBUILD_DEFAULTS : ["backup"]));
+  if (!hasSpares) unused.push("standby");
+  // Voting members monitor one another continuously, so they have no latent failures.
+  if (recoveryPoint === "replicas") unused.push("standby.latent");
+  if (automaticFailoverProbability(spec) === 1) unused.push("manualRecovery");
+  if (unused.includes("manualRecovery") || spec.nodes === 1) unused.push("takeoverFailed");
+  if (spec.nodes === 1) unused.push("survivorsFailWhileDown");
+  if (scenario.state === "stateless") unused.push("site.destroys");
+  return assumptions.filter(({ what }) => !unused.some((name) => what === name || what.startsWith(`${name}.`)));
+}

@@ -1,0 +1,34 @@
+import type { ClusterDesign } from "../architectures/architecture.js";
+import type { ModelMetrics } from "../metrics/modelMetrics.js";
+import { computeRpoResult } from "../objectives/dataLoss/rpoResult.js";
+import type { DataLossRates } from "../objectives/objectiveDefinition.js";
+import type { RpoResult } from "../objectives/resultTypes.js";
+import { listModeledDisruptionClasses } from "../objectives/verdict.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { computeLostWorkDistribution } from "./workload/checkpoints/lostWork.js";
+
+/** Collects how often a design loses data and, for a job, how much. */
+const collectLossRates = (
+  { spec }: Pick<Scenario, "spec">,
+  { model }: ClusterDesign,
+  { incidents, dataLosses, splitBrain }: Pick<ModelMetrics, "incidents" | "dataLosses" | "splitBrain">,
+): DataLossRates => ({
+  incidents,
+  dataLosses,
+  splitBrains: splitBrain.incidentsPerYear,
+  lostWork: computeLostWorkDistribution(spec.checkpoints, model),
+});
+
+/** Evaluates the recovery point (RPO) of a design from its metrics. */
+export const evaluateRpo = (
+  scenario: Scenario,
+  design: ClusterDesign,
+  metrics: ModelMetrics,
+  onlyVerdict = false,
+): RpoResult | null =>
+  computeRpoResult(
+    { ...scenario, onlyVerdict },
+    design.recoveryPoint,
+    collectLossRates(scenario, design, metrics),
+    listModeledDisruptionClasses(design.model),
+  );

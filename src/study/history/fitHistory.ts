@@ -1,0 +1,148 @@
+import type { TimeSpan } from "../../importers/outages/historyTypes.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { HOUR, YEAR } from "../../input/units/time.js";
+import {
+  type FittedDistribution,
+  fitDistributions,
+  MIN_FIT_SAMPLE_SIZE,
+} from "../../kernel/statistics/durations/maximumLikelihood.js";
+import { complementEstimate, type Estimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { compoundPoissonInterval } from "../../kernel/statistics/means/compoundPoissonInterval.js";
+import { poissonRateInterval } from "../../kernel/statistics/means/poissonRate.js";
+import type { OutageHistoryFitResult } from "../../results/fitResult.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
+import { forecastDowntimeFromHistory } from "./downtimeForecast.js";
+import type { FilteredOutageHistory } from "./loadOutageHistory.js";
+import {
+  type OutageTimeline,
+  sumTimeSpanDurations,
+  tallyOutages,
+  tallyOutagesByCause,
+  timeSpanDuration,
+} from "./outageTimelines.js";
+import { serviceHoursShare } from "./serviceHoursClock.js";
+
+/**
+ * Analyzes an outage history: availability overall, by month and by service, and fitted distributions of time to
+ * failure and repair time.
+ */
+export function fitOutageHistory({
+  basis,
+  incidents,
+  tracks,
+  services,
+  months,
+  serviceHours,
+  horizon,
+}: FilteredOutageHistory): OutageHistoryFitResult {
+  const secondsPerYear = YEAR * serviceHoursShare(serviceHours);
+  const outages = tracks.flatMap((track) => track.outages);
+  const [observed, down] = [sumTimeSpanDurations(tracks), sumTimeSpanDurations(outages)];
+  const meanLength = down > 0 ? down / outages.length : HOUR;
+  const share = estimateUnavailability(outages, observed, meanLength);
+  const life = fitTimeBetweenOutages(tracks);
+  const lengths = (isCensored: boolean) =>
+    outages.filter((tally) => tally.isCensored === isCensored).map(timeSpanDuration);
+  const repair = fitDurations(lengths(false), lengths(true));
+  const isBursty =
+    life.laws.some(({ kind, shape }) => kind === "weibull" && shape < 0.8) && life.laws[0]!.kind !== "exponential";
+  return {
+    formatVersion: "1.0",
+    ...basis,
+    averagedOver: tracks.length,
+    incidents,
+    ...tallyOutages(outages),
+    open: outages.filter(({ isOpen }) => isOpen).length,
+    longest: outages.reduce((max, tally) => Math.max(max, timeSpanDuration(tally)), 0),
+    availability: complementEstimate(share),
+    downtimePerYear: scaleEstimate(share, secondsPerYear),
+    outagesPerYear: {
+      ...poissonRateInterval(outages.length, observed / secondsPerYear, DEFAULT_RUN_OPTIONS.level),
+      mean: (outages.length * secondsPerYear) / observed,
+    },
+    months: months.map(({ month, seconds, outages: own }) => ({
+      month,
+      seconds,
+      ...summarizeOutages(own, seconds, meanLength),
+    })),
+    services: [...services]
+      .map(([name, track]) => ({ name, ...summarizeOutages(track.outages, timeSpanDuration(track), meanLength) }))
+      .sort((a, b) => a.availability.mean! - b.availability.mean!),
+    causes: tallyOutagesByCause(outages).map((tally) => ({ ...tally, cause: tally.cause.name })),
+    life,
+    repair,
+    scenario:
+      down > 0 && down < observed
+        ? formatFailureSection(
+            formatBestFit(life, (observed - down) / outages.length),
+            formatBestFit(repair, meanLength),
+          )
+        : null,
+    ...(horizon !== undefined && { forecast: forecastDowntimeFromHistory({ tracks, serviceHours }, horizon) }),
+    notes: flattenAndDropFalsy(
+      basis.notes,
+      serviceHours &&
+        down > 0 &&
+        "all durations are in service hours, also in the lines for a scenario: those reproduce this availability, but not the outages at other hours",
+      down === 0 && "no downtime was seen: the intervals assume that an outage would last an hour",
+      down > 0 &&
+        life.ended < MIN_FIT_SAMPLE_SIZE &&
+        "so few outages tell their mean roughly, and nothing of the shape of a law",
+      isBursty && "outages come in bursts, and the intervals take them for independent: the true ones are wider",
+    ),
+  };
+}
+
+/**
+ * Estimates the share of time down, with a compound Poisson confidence interval.
+ * @param meanLength the outage duration to assume if there were no outages.
+ */
+function estimateUnavailability(outages: readonly TimeSpan[], observed: number, meanLength: number): Estimate {
+  const sum = sumTimeSpanDurations(outages);
+  const sumOfSquares = outages.reduce((total, tally) => total + timeSpanDuration(tally) * timeSpanDuration(tally), 0);
+  // A period that is one single outage says nothing about the long run.
+  if (sum >= observed) return { mean: 1, low: 0, high: 1, level: DEFAULT_RUN_OPTIONS.level };
+  const events = { count: outages.length, sum, sumOfSquares };
+  return {
+    ...compoundPoissonInterval([sum], observed, events, DEFAULT_RUN_OPTIONS.level, meanLength, 1),
+    mean: sum / observed,
+  };
+}
+
+const summarizeOutages = (outages: readonly TimeSpan[], observed: number, meanLength: number) => ({
+  ...tallyOutages(outages),
+  availability: complementEstimate(estimateUnavailability(outages, observed, meanLength)),
+});
+
+/** Fits the times between outages. The time before the first outage is excluded, because its start is unknown. */
+function fitTimeBetweenOutages(tracks: readonly OutageTimeline[]): OutageHistoryFitResult["life"] {
+  const between = tracks.flatMap(({ outages }) => outages.slice(1).map(({ from }, i) => from - outages[i]!.to));
+  const sinceLast = tracks.map(({ to, outages }) => to - (outages.at(-1)?.to ?? to)).filter((time) => time > 0);
+  return fitDurations(between, sinceLast);
+}
+
+function fitDurations(ended: readonly number[], unfinished: readonly number[]): OutageHistoryFitResult["life"] {
+  const step = [300, 60].find((seconds) => ended.every((time) => time % seconds === 0)) ?? 1;
+  const distributions = fitDistributions(ended, unfinished, step).map((distribution) => ({
+    ...distribution,
+    written: formatDistribution(distribution),
+  }));
+  return { ended: ended.length, unfinished: unfinished.length, laws: distributions };
+}
+
+/**
+ * Formats the best-fitting distribution with the observed mean. Availability depends on that mean, and a heavy-tailed
+ * fit's own can be far from it.
+ */
+const formatBestFit = ({ laws: [distribution] }: OutageHistoryFitResult["life"], mean: number): string =>
+  formatDistribution({ ...(distribution ?? { kind: "exponential", shape: 1 }), mean });
+
+function formatDistribution({ kind, mean, shape }: Pick<FittedDistribution, "kind" | "mean" | "shape">): string {
+  const time = formatDuration(mean).replace(" ", "");
+  if (kind === "exponential") return `{exponential: ${time}}`;
+  return `{${kind}: {mean: ${time}, ${kind === "weibull" ? "shape" : "sigma"}: ${Number(shape.toFixed(2))}}}`;
+}
+
+const formatFailureSection = (life: string, repair: string): string =>
+  `node:\n  failures:\n    observed:\n      life: ${life}\n      repair: ${repair}\n# These are in its repair already; leave them out of a cluster.\ndetection: immediate\ntakeover: immediate\n# The record includes the outages of its environment.\nenvironment: none\n`;

@@ -1,0 +1,68 @@
+import { type OutageIncident, STATUSPAGE_IMPACT_LEVELS } from "../../importers/outages/historyTypes.js";
+import { formatLabelList, isShortLabel } from "../../importers/outages/normalizeLabels.js";
+import type { ParsedOutageHistoryOptions } from "../../importers/outages/options.js";
+import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+
+/** Checks whether an incident is below the `--impact` threshold. One of unknown severity never is. */
+export const isBelowImpactThreshold = (
+  { impact }: OutageIncident,
+  { impact: min = "minor" }: ParsedOutageHistoryOptions,
+): boolean => impact !== undefined && STATUSPAGE_IMPACT_LEVELS.indexOf(impact) < STATUSPAGE_IMPACT_LEVELS.indexOf(min);
+
+/**
+ * Describes which planned, low-impact or open incidents were counted or excluded.
+ * @param downtime returns the downtime of a set of incidents, with overlaps merged.
+ */
+export function describeCountedIncidents(
+  downtime: (incidents: readonly OutageIncident[]) => number,
+  incidents: readonly OutageIncident[],
+  choices: ParsedOutageHistoryOptions,
+): string[] {
+  const describe = (subset: readonly OutageIncident[], what: string) =>
+    subset.length > 0 && `${pluralize(subset.length, "incident")}, ${formatDuration(downtime(subset))}: ${what}`;
+  const planned = incidents.filter(({ isPlanned }) => isPlanned);
+  const belowThreshold = incidents.filter(
+    (incident) => !incident.isPlanned && isBelowImpactThreshold(incident, choices),
+  );
+  const rest = incidents.filter((incident) => !incident.isPlanned && !isBelowImpactThreshold(incident, choices));
+  const [minor, open] = [rest.filter(({ impact }) => impact === "minor"), rest.filter(({ isOpen }) => isOpen)];
+  return flattenAndDropFalsy(
+    describe(planned, choices.planned ? "planned, and counted" : "planned, and not counted (--planned)"),
+    describe(belowThreshold, `less than ${choices.impact ?? "minor"}, and not counted (--impact)`),
+    describe(minor, "minor, and counted as down though much may have worked (--impact major)"),
+    open.length > 0 && `${pluralize(open.length, "incident")} still open, and counted to the end of the period`,
+  );
+}
+
+/**
+ * Describes how the history's own severity labels were interpreted, and which incidents `--impact` could not filter.
+ */
+export function describeSeverityMapping(
+  incidents: readonly OutageIncident[],
+  choices: ParsedOutageHistoryOptions,
+): string[] {
+  const show = (label: string): string => (isShortLabel(label) ? quoteValue(label) : "free text");
+  const translated = STATUSPAGE_IMPACT_LEVELS.toReversed().flatMap((level) => {
+    const labels = incidents.flatMap(({ impact, severity = level }) =>
+      impact === level && severity.toLowerCase() !== level ? [show(severity)] : [],
+    );
+    return labels.length > 0 ? [`${formatLabelList(labels.sort())} as ${level}`] : [];
+  });
+  const unrated = incidents.filter(({ impact, isPlanned }) => !impact && !isPlanned);
+  const unknown = unrated.flatMap(({ severity }) => severity ?? []);
+  const hasRatings = incidents.some(({ impact }) => impact);
+  const blank = unrated.length - unknown.length;
+  return flattenAndDropFalsy(
+    translated.length > 0 && `severity is read as follows: ${translated.join("; ")} (--severities changes that)`,
+    unknown.length > 0 &&
+      (choices.impact !== undefined || hasRatings) &&
+      `${pluralize(unknown.length, "incident")} of unknown severity counted as down (${formatLabelList(unknown.map(show))}): map such labels with --severities LABEL=minor`,
+    choices.impact &&
+      blank > 0 &&
+      (hasRatings || unknown.length > 0
+        ? `${pluralize(blank, "incident")} without a severity counted as down, whatever --impact says`
+        : "no entry says its impact, so --impact changes nothing; if a column does, add --columns impact=NAME"),
+  );
+}

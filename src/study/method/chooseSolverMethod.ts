@@ -1,0 +1,79 @@
+import type { SolverMethod } from "../../results/runResult.js";
+import { formatRoughCount, type ImportanceSamplingRun } from "./rareEventRun.js";
+import type { SequentialMonteCarloRun } from "./runMonteCarlo.js";
+
+/** Cheap advance measurements of a design, used to choose a method. Work is counted in activities. */
+export interface SolverSelectionMetrics {
+  /**
+   * The size of the Markov chain; null if it is too large, or was not generated because a distribution would have to be
+   * approximated.
+   */
+  readonly chain: { readonly states: number; readonly replacedDistributions: number } | null;
+  /** True if the user has specified which distributions may be approximated by phase-type ones. */
+  readonly phasesAccepted: boolean;
+  /**
+   * The activities that a pilot run predicts for the requested precision, or why rare-event simulation is not possible.
+   * `acceleratedEvents` is null if a plain run has shown it to be unnecessary.
+   */
+  readonly pilot:
+    | { readonly crudeEvents: number; readonly acceleratedEvents: number | null }
+    | { readonly refused: string };
+  /** The number of activities that may be simulated. */
+  readonly budget: number;
+  /** The rare-event replications run for the prediction. */
+  readonly run?: ImportanceSamplingRun;
+  /** The first plain replications of the result, if the prediction used them. */
+  readonly started?: SequentialMonteCarloRun | undefined;
+}
+
+/** The method chosen for a query, and the reason. */
+export interface SolverMethodChoice {
+  readonly method: SolverMethod;
+  /** How individual outages are sampled, which the exact solver does not track; null if they are not. */
+  readonly sampling: Exclude<SolverMethod, "exact"> | null;
+  readonly why: string;
+  /**
+   * Replications already started, to be continued: `run` for rare-event simulation, `started` for plain Monte Carlo.
+   */
+  readonly run?: ImportanceSamplingRun | undefined;
+  readonly started?: SequentialMonteCarloRun | undefined;
+}
+
+/** The fallback to plain Monte Carlo when the time limit is reached before a method is chosen. */
+export const FALLBACK_SOLVER_ON_TIMEOUT: SolverMethodChoice = {
+  method: "crude",
+  sampling: "crude",
+  why: "the time was over",
+};
+
+/**
+ * Chooses the method for `--method auto`. The first match wins:
+ * - exact, if the chain is small and needs no approximation or the user accepts phase-type ones;
+ * - plain Monte Carlo, if rare-event simulation is impossible or saw no outage, or the budget suffices without it;
+ * - otherwise the simulation that needs fewer activities.
+ * If the diagnostics of a rare-event run later fail, the result falls back to plain Monte Carlo.
+ */
+export function chooseSolverMethod(indicators: SolverSelectionMetrics): SolverMethodChoice {
+  const { chain, phasesAccepted, run, started } = indicators;
+  const sampled = { ...chooseSampling(indicators), run, started };
+  if (chain === null || (chain.replacedDistributions > 0 && !phasesAccepted))
+    return { method: sampled.sampling, ...sampled };
+  const reason = chain.replacedDistributions > 0 ? "phases stand in for laws, as asked" : "every law is its own";
+  return { ...sampled, method: "exact", why: `the chain is small (${chain.states} states) and ${reason}` };
+}
+
+function chooseSampling({ pilot, budget }: SolverSelectionMetrics): { sampling: "crude" | "accelerated"; why: string } {
+  if ("refused" in pilot) return { sampling: "crude", why: pilot.refused };
+  const { crudeEvents, acceleratedEvents } = pilot;
+  if (crudeEvents === Number.POSITIVE_INFINITY) return { sampling: "crude", why: "a pilot saw no outage" };
+  if (crudeEvents <= budget || acceleratedEvents === null) {
+    return {
+      sampling: "crude",
+      why: `outages are frequent: about ${formatRoughCount(crudeEvents)} events show enough of them`,
+    };
+  }
+  const needs = `an ordinary simulation needs about ${formatRoughCount(crudeEvents)} events, an accelerated one ${formatRoughCount(acceleratedEvents)}`;
+  return acceleratedEvents < crudeEvents
+    ? { sampling: "accelerated", why: `outages are rare: ${needs}` }
+    : { sampling: "crude", why: needs };
+}

@@ -1,0 +1,234 @@
+import type { ClusterDesign } from "../architectures/architecture.js";
+import { createArchitectureLookup } from "../architectures/registry.js";
+import { meanConcurrentRepairs } from "../cluster/repair/crewLoad.js";
+import type { ScenarioWarning, ScenarioWarningContext } from "../cluster/scenarioSection.js";
+import { SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
+import { formatDuration, serializeDuration } from "../input/units/duration.js";
+import { roundDurationDown } from "../input/units/roundDuration.js";
+import type { ModelMetrics } from "../metrics/modelMetrics.js";
+import { findCopyOlderThanRpo } from "../objectives/dataLoss/backupsOlderThanRpo.js";
+import { explainUnmodeledDisruption } from "../objectives/formatObjectives.js";
+import { getRtoRpoForDisruption, listRtoRpoTargets } from "../objectives/rtoRpoTargets.js";
+import { listModeledDisruptionClasses } from "../objectives/verdict.js";
+import { formatAdjustedSetting } from "../platforms/shared/settings/validation.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { listInputWarnings } from "./ambiguousInputWarnings.js";
+import { evaluateRpo } from "./evaluateRpo.js";
+import { suggestShorterTimeout } from "./suggestShorterTimeout.js";
+import { listWorkloadWarnings } from "./workload/workloadTrackers.js";
+
+const sections = Object.values(SCENARIO_SECTIONS);
+
+/** Lists the warnings about common mistakes that the scenario shows without any evaluation. */
+export const listPreEvaluationWarnings = (scenario: Scenario, design: ClusterDesign): ScenarioWarning[] => [
+  ...listInputWarnings(scenario),
+  ...warnOfChangedSettings(scenario),
+  ...(scenario.platform?.warnings ?? []),
+  ...warnOfRepairBacklog(scenario),
+  ...warnOfUnusedSettings(scenario),
+  ...warnOfSlowDetection(scenario),
+  ...warnOfUnjudgedClasses(scenario, design),
+  ...warnOfNoHeadroom(scenario),
+  ...warnOfNoDataCopy(scenario, design),
+  ...warnOfOrdinaryServers(scenario),
+];
+
+/** Lists all warnings of a result, which are printed before its metrics. */
+export function listResultWarnings(
+  scenario: Scenario,
+  design: ClusterDesign,
+  metrics: ModelMetrics,
+): ScenarioWarning[] {
+  return [
+    ...listPreEvaluationWarnings(scenario, design),
+    ...warnOfStaleBackup(scenario, design, metrics),
+    ...listScenarioSectionWarnings(scenario, metrics),
+    ...listWorkloadWarnings(scenario, design),
+    ...metrics.warnings,
+  ];
+}
+
+function warnOfChangedSettings({ platform }: Scenario): ScenarioWarning[] {
+  return (platform?.changes ?? []).map((change) => ({
+    code: "setting-not-as-given",
+    text: `platform ${platform?.name}: ${formatAdjustedSetting(change)}`,
+  }));
+}
+
+/** Warns that with too few crews a large cluster breaks down permanently, which no other metric would explain. */
+function warnOfRepairBacklog({ spec }: Scenario): ScenarioWarning[] {
+  const { crews, sites = [], network, autoscaling } = spec;
+  const domains = [...sites, ...(network?.racks ?? [])];
+  const concurrent = meanConcurrentRepairs(spec);
+  if (concurrent < crews || autoscaling || domains.some((domain) => domain.crews !== undefined)) return [];
+  const summary = `${Number(concurrent.toPrecision(2))} nodes would be in repair at a time, and there ${crews === 1 ? "is 1 crew" : `are ${crews} crews`}`;
+  return [
+    {
+      code: "repairs-pile-up",
+      text: `${summary}: broken nodes become more and more (crews: ${Math.floor(concurrent) + 1})`,
+    },
+  ];
+}
+
+/** The warning code for a general `detection` or `repair` that every failure mode overrides. */
+export const OVERRIDDEN_SETTING_WARNING_CODE = "said-in-vain";
+
+function warnOfUnusedSettings({ general, spec, platform }: Scenario): ScenarioWarning[] {
+  const mode = spec.classes[0]?.modes[0]?.name;
+  return Object.entries(general).flatMap(([field, isUsed]) => {
+    if (isUsed) return [];
+    const instead =
+      platform && field === "detection"
+        ? `${platform.name} finds failures as its settings say (platform.settings, --set)`
+        : `each failure here has its own; say it there: failures: {${mode}: {${field}: …}}`;
+    return [{ code: OVERRIDDEN_SETTING_WARNING_CODE, text: `${field}: changes nothing, as ${instead}` }];
+  });
+}
+
+function warnOfSlowDetection(scenario: Scenario): ScenarioWarning[] {
+  const { objectives, spec } = scenario;
+  if (objectives.rtoFrom === "declaration") return [];
+  const modesByText = new Map<string, string[]>();
+  for (const { name, detection, disruption = "node" } of spec.classes.flatMap((kind) => kind.modes)) {
+    const rto = getRtoRpoForDisruption(objectives.rto, disruption);
+    if (rto === undefined || detection.mean <= rto) continue;
+    const times = `takes ${formatDuration(detection.mean)}, longer than the whole RTO of ${formatDuration(rto)}; ${suggestFix(scenario, name, rto)}`;
+    modesByText.set(times, [...new Set([...(modesByText.get(times) ?? []), name])]);
+  }
+  return [...modesByText].map(([times, names]) => {
+    return { code: "detection-exceeds-rto", text: `detecting a failure of ${names.join(" or ")} ${times}` };
+  });
+}
+
+function suggestFix({ platform, spec, objectives }: Scenario, mode: string, rto: number): string {
+  const fault = spec.nodes > 1 ? platform?.faults[mode] : undefined;
+  if (platform && fault) {
+    const setting = suggestShorterTimeout(platform, fault, rto, objectives.rtoAt);
+    return setting ? `--set ${setting} would do` : `no single setting of ${platform.name} is enough`;
+  }
+  const takeover = spec.nodes > 1 ? spec.takeover.law.mean : 0;
+  if (takeover >= rto) return `the takeover of ${formatDuration(takeover)} has to be shorter too`;
+  const every = serializeDuration(roundDurationDown((rto - takeover) / 3));
+  return `detection: {heartbeat: {every: ${every}, misses: 3}} is the slowest that fits`;
+}
+
+/** Warns that a lost disk loses the data, even if the user asks only about uptime. */
+function warnOfNoDataCopy({ state, spec }: Scenario, { recoveryPoint }: ClusterDesign): ScenarioWarning[] {
+  if (state !== "stateful" || recoveryPoint !== "none" || spec.backup.isKept) return [];
+  return [
+    {
+      code: "no-copy",
+      text: "the data has no copy: what was on a lost disk is lost for good (backup:, or state: stateless)",
+    },
+  ];
+}
+
+/** Warns when a training job runs on the failure rate of servers without GPUs. */
+function warnOfOrdinaryServers({ spec, assumptions }: Scenario): ScenarioWarning[] {
+  const isAssumed = assumptions.some(({ what }) => what === "failures.hardware.life");
+  const hasGpus = spec.classes.some(({ modes }) => modes.some(({ name }) => /gpu/i.test(name)));
+  if (spec.checkpoints === undefined || !isAssumed || hasGpus) return [];
+  const text =
+    "these are ordinary servers; GPU servers fail 27 times as often. Write node: {failures: {gpu: {}, os: {}, application: {}}}, " +
+    "add spares, and set their price: prices: {like: cloud, instance: $55/h}";
+  return [{ code: "no-gpu-failures", text }];
+}
+
+/** Warns of objectives for disruption classes that the model lacks, which are neither met nor missed. */
+function warnOfUnjudgedClasses({ objectives: { rto, rpo } }: Scenario, { model }: ClusterDesign): ScenarioWarning[] {
+  const stated = [...listRtoRpoTargets(rto), ...listRtoRpoTargets(rpo)].flatMap(({ of }) => of ?? []);
+  const present = listModeledDisruptionClasses(model);
+  return [...new Set(stated)]
+    .filter((of) => !present.includes(of))
+    .map((of) => ({
+      code: "class-not-in-model",
+      text: `what is asked for ${of} cannot be judged: ${explainUnmodeledDisruption(of)}`,
+    }));
+}
+
+/**
+ * Warns if losing one node causes overload. Applies only where nodes share the load; otherwise an idle spare replaces
+ * the node.
+ */
+function warnOfNoHeadroom({ spec, architecture }: Scenario): ScenarioWarning[] {
+  const { load, nodes, need } = spec;
+  if (!createArchitectureLookup(architecture).design.sharesLoad) return [];
+  const left = load ? (nodes - 1) * load.capacityPerNode : 0;
+  if (load && left < load.demand) {
+    const share = Math.round((100 * left) / load.demand);
+    const when = spec.pattern ? " of the busiest hour" : "";
+    return [{ code: "overload", text: `after the loss of one node the others carry ${share} % of the demand${when}` }];
+  }
+  if (need !== nodes) return [];
+  return [{ code: "no-spare", text: `all ${nodes} nodes are needed: the loss of any one takes the service down` }];
+}
+
+/**
+ * Warns if a copy that some recovery relies on can be older than the RPO. It names the oldest, taken from the RPO
+ * verdict.
+ */
+function warnOfStaleBackup(scenario: Scenario, design: ClusterDesign, metrics: ModelMetrics): ScenarioWarning[] {
+  const rpo = scenario.objectives.rpo === undefined ? null : evaluateRpo(scenario, design, metrics, true);
+  if (!rpo) return [];
+  const judged = rpo.byClass ? Object.values(rpo.byClass) : [rpo];
+  const stale = judged.flatMap((result) => {
+    const copy = findCopyOlderThanRpo(result);
+    return copy ? [{ ...copy, objective: result.objective! }] : [];
+  });
+  const worst = stale.sort((a, b) => b.maxAge - a.maxAge)[0];
+  if (!worst) return [];
+  const text = `a ${worst.name} counts once complete: the newest can be ${formatDuration(worst.maxAge)} old, more than the RPO of ${formatDuration(worst.objective)}`;
+  return [{ code: "backup-exceeds-rpo", text }];
+}
+
+/** Collects the warnings of the individual scenario sections, which depend on the unavailability. */
+export function listScenarioSectionWarnings(
+  { spec, architecture, state, platform }: Scenario,
+  {
+    perService,
+    method,
+  }: Pick<ModelMetrics, "method"> & { readonly perService: Pick<ModelMetrics["perService"], "unavailability"> },
+): ScenarioWarning[] {
+  const { mean, high } = perService.unavailability;
+  const context: ScenarioWarningContext = {
+    ...createArchitectureLookup(architecture),
+    architecture,
+    state,
+    onPlatform: platform !== undefined,
+    isSolved: method === "exact",
+    unavailability: mean ?? high,
+  };
+  return sections.flatMap((section) => section.warnings?.(spec, context) ?? []);
+}
+
+/** The risks to the newest copy of the data that the model omits, by recovery point. */
+const UNMODELED_DATA_RISKS: Readonly<Record<ClusterDesign["recoveryPoint"], string>> = {
+  shared: "failure of the shared storage, data lost by replication",
+  replicas: "corruption and deletion, which replication carries along",
+  copy: "corruption and deletion, which replication carries along",
+  backup: "a backup that cannot be read",
+  checkpoint: "a checkpoint that cannot be read",
+  none: "a backup that cannot be read",
+};
+
+function describeDataRisks(
+  { corruption, storage, backup, disruptions }: Scenario["spec"],
+  { recoveryPoint }: ClusterDesign,
+): string {
+  if (
+    backup.success !== undefined &&
+    (corruption || UNMODELED_DATA_RISKS[recoveryPoint] === UNMODELED_DATA_RISKS.backup)
+  )
+    return "the further data that is lost when a restore has to use an older backup";
+  if (corruption) return UNMODELED_DATA_RISKS.backup;
+  if (!storage && recoveryPoint === "shared" && disruptions?.some(({ mending }) => mending === "storage"))
+    return "data lost on the shared storage or by replication";
+  return storage && recoveryPoint === "shared"
+    ? "corruption and deletion, of which no disk saves a copy"
+    : UNMODELED_DATA_RISKS[recoveryPoint];
+}
+
+/** Lists what this run does not model. */
+export function listUnmodeledEffects({ spec }: Scenario, design: ClusterDesign): string[] {
+  return [...sections.flatMap((section) => section.omissions?.(spec) ?? []), describeDataRisks(spec, design)];
+}

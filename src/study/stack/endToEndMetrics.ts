@@ -1,0 +1,204 @@
+import { exactEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimateArithmetic.js";
+import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
+import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
+import { computeRareEventMetrics } from "../../metrics/fromRareEventSample.js";
+import { measureNonDerivedMetrics } from "../../metrics/metricRegistry.js";
+import { type ModelMetrics, mergeExactAndSimulated, NULL_PER_OUTAGE_METRICS } from "../../metrics/modelMetrics.js";
+import { estimateYearlySlaCredits } from "../../metrics/outageCosts.js";
+import { getRtoRpoForDisruption } from "../../objectives/rtoRpoTargets.js";
+import type { Estimate } from "../../results/runResult.js";
+import { TooManyEventsError } from "../../solvers/simulation/eventLimit.js";
+import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
+import { chooseSolverMethod } from "../method/chooseSolverMethod.js";
+import { ImportanceSamplingRun } from "../method/rareEventRun.js";
+import { explainShortenedRun } from "../method/replicationLengthLimits.js";
+import { runMonteCarloReplications, type SequentialMonteCarloRun } from "../method/runMonteCarlo.js";
+import type { SolverRunOptions } from "../method/runOptions.js";
+import { isExactlySolvable, measureModelForSolverChoice } from "../method/solverSelectionMetrics.js";
+import { estimateMttfFromSample, simulateMttf } from "../method/timeToFirstOutage.js";
+import { buildOutagePricingSpec } from "../outageCost.js";
+import { evaluateServicesInIsolation, type IsolatedAndCombinedResults } from "./evaluateServicesInIsolation.js";
+import { evaluateStackWithSharedSites } from "./sharedSiteFailures.js";
+import { buildWholeStackModel, listSharedFailureDomains, type ServiceStackWithDesigns } from "./stackWithDesigns.js";
+import {
+  computeStackSteadyState,
+  computeStackWarmup,
+  createSteadyStateMetricSource,
+  findLongestMeanOutage,
+  findLongestStackRecurrence,
+  type StackSteadyStateMetrics,
+  stackHasSynchronizedAging,
+} from "./steadyState.js";
+
+/** The share of the event budget for individual outages, if the steady state is known without them. */
+const OUTAGE_EVENT_SHARE = 0.1;
+/** With fewer observed outages, little is known about their duration, so rare-event simulation is used. */
+const MIN_OUTAGES = 100;
+/** With more services, rare-event simulation is too slow: each step weights the clocks of all. */
+const MAX_RARE_EVENT_SERVICES = 100;
+
+/** The results of the individual services, and the stack's steady state derived from them. */
+export interface ServiceResultsAndSteadyState extends IsolatedAndCombinedResults {
+  /** Null if only a joint model of all services can give it. */
+  readonly longRun: StackSteadyStateMetrics | null;
+}
+
+/** Computes what can be known without simulating or solving all services jointly. */
+export function analyzeStackByDecomposition(
+  query: ServiceStackWithDesigns,
+  options: SolverRunOptions,
+): ServiceResultsAndSteadyState {
+  const isSampled = options.method === "crude" || options.method === "accelerated";
+  if (listSharedFailureDomains(query).length === 0) {
+    const members = evaluateServicesInIsolation(query, options);
+    return { ...members, longRun: isSampled ? null : computeStackSteadyState(members.diagram) };
+  }
+  const canDecompose =
+    options.method === "auto" && !isExactlySolvable(buildWholeStackModel(query), query.scenario.seed, options);
+  return (
+    (canDecompose ? evaluateStackWithSharedSites(query, options) : null) ?? {
+      ...evaluateServicesInIsolation(query, options),
+      longRun: null,
+    }
+  );
+}
+
+/**
+ * Computes a stack's end-to-end metrics: the steady state from the combined services, and individual outages from a
+ * simulation of the whole.
+ */
+export function computeEndToEndMetrics(
+  query: ServiceStackWithDesigns,
+  { longRun: steady }: ServiceResultsAndSteadyState,
+  options: SolverRunOptions,
+): ModelMetrics {
+  if (options.method === "crude") return simulatePlain(query, options);
+  if (options.method === "accelerated") return simulateRareEvents(query, options) ?? simulatePlain(query, options);
+  if (steady === null) return evaluateJointModel(query, options);
+  if (options.method === "exact") return steadyStateOnly(steady);
+  return {
+    ...simulateSingleOutages(query, steady, { ...options, maxEvents: options.maxEvents * OUTAGE_EVENT_SHARE }),
+    ...steady,
+  };
+}
+
+/**
+ * Simulates the whole stack for the metrics beyond the steady state. Omits them if events are so frequent that a
+ * replication would take too long.
+ */
+function simulateSingleOutages(
+  query: ServiceStackWithDesigns,
+  steady: StackSteadyStateMetrics,
+  options: SolverRunOptions,
+): Omit<ModelMetrics, keyof StackSteadyStateMetrics> {
+  try {
+    const plain = simulatePlain(query, options, undefined, buildWholeStackModel(query, false));
+    const isRare = (plain.effectiveSampleSize ?? 0) < MIN_OUTAGES && query.clusters.length <= MAX_RARE_EVENT_SERVICES;
+    const sampled = isRare ? (simulateRareEvents(query, options) ?? plain) : plain;
+    return { ...sampled, credits: plain.credits, notes: ["single outages are seen in a simulation of the whole"] };
+  } catch (error) {
+    if (!(error instanceof TooManyEventsError)) throw error;
+    return { ...steadyStateOnly(steady), notes: [`single outages are not seen: ${error.message}`] };
+  }
+}
+
+/**
+ * Evaluates services that fail together as one model: a Markov chain if it is small or requested, otherwise a
+ * simulation.
+ */
+function evaluateJointModel(query: ServiceStackWithDesigns, options: SolverRunOptions): ModelMetrics {
+  const model = buildWholeStackModel(query);
+  const { seed, horizon } = query.scenario;
+  const solve = () => computeExactMetrics(model, horizon, { insight: false, ...options.exact });
+  if (options.method === "exact")
+    return computeExactMetrics(model, horizon, { insight: false, ...options.exact, goOn: options.goOn });
+  const { method, sampling, run, started } = chooseSolverMethod(
+    measureModelForSolverChoice(model, buildStackObservationSpec(query), seed, options),
+  );
+  const sampled =
+    (sampling === "accelerated" ? simulateRareEvents(query, options, run) : null) ??
+    simulatePlain(query, options, started);
+  if (method !== "exact") return sampled;
+  return mergeExactAndSimulated(solve(), sampled);
+}
+
+/** Returns the steady-state metrics alone, without those that need a simulation. */
+const steadyStateOnly = (steady: StackSteadyStateMetrics): ModelMetrics => ({
+  ...measureNonDerivedMetrics(createSteadyStateMetricSource(steady)),
+  ...steady,
+  ...NULL_PER_OUTAGE_METRICS,
+  method: "exact",
+  replications: 0,
+  simulatedYears: 0,
+  cut: false,
+  effectiveSampleSize: null,
+  incidents: () => UNKNOWN_ESTIMATE,
+  dataLosses: () => exactEstimate(0),
+  notes: ["single outages, single years and the mission need a simulation (hasim run)"],
+  warnings: [],
+});
+
+function simulatePlain(
+  query: ServiceStackWithDesigns,
+  options: SolverRunOptions,
+  started?: SequentialMonteCarloRun,
+  model = buildWholeStackModel(query),
+): ModelMetrics {
+  const { scenario } = query;
+  const sample = runMonteCarloReplications(
+    model,
+    buildStackObservationSpec(query),
+    { seed: scenario.seed, ...options },
+    options.progress,
+    started,
+  );
+  const mttf = estimateMttfFromSample(sample, options.level) ?? simulateMttf(model, scenario.seed, options);
+  const metrics = computeMonteCarloMetrics(model, sample, mttf, options.level, scenario.horizon);
+  return {
+    ...metrics,
+    notes: [...metrics.notes, ...explainShortenedRun(sample, buildStackObservationSpec(query), options)],
+  };
+}
+
+/** Runs a rare-event simulation of the whole stack; null if it is not possible or cannot be trusted. */
+function simulateRareEvents(
+  query: ServiceStackWithDesigns,
+  options: SolverRunOptions,
+  started?: ImportanceSamplingRun,
+): ModelMetrics | null {
+  const { scenario } = query;
+  const model = buildWholeStackModel(query);
+  const run = started ?? new ImportanceSamplingRun(model, buildStackObservationSpec(query), scenario.seed);
+  const sample = run.runUntil(options, options.progress);
+  if ("refused" in sample || sample.diagnostics.length > 0) return null;
+  const metrics = computeRareEventMetrics(model, sample, scenario.horizon, options.level);
+  return { ...metrics, credits: estimateCredits(query, options) };
+}
+
+/** Estimates monthly SLA credits by plain Monte Carlo, since rare-event branches do not form months. */
+function estimateCredits(query: ServiceStackWithDesigns, options: SolverRunOptions): Estimate {
+  const { slaCredit, seed } = query.scenario;
+  if (!slaCredit) return UNKNOWN_ESTIMATE;
+  const model = buildWholeStackModel(query);
+  const reduced = { seed, ...options, maxEvents: options.maxEvents * OUTAGE_EVENT_SHARE };
+  const sample = runMonteCarloReplications(model, buildStackObservationSpec(query), reduced);
+  return estimateYearlySlaCredits(sample, model.services.count, options.level);
+}
+
+/** Builds the specification of what each replication of the whole stack records. */
+export function buildStackObservationSpec(query: ServiceStackWithDesigns): SimulationMeasurementSpec {
+  const { horizon, warmup, objectives } = query.scenario;
+  const rto = getRtoRpoForDisruption(objectives.rto, "node") ?? Number.POSITIVE_INFINITY;
+  return {
+    warmup: warmup ?? computeStackWarmup(query),
+    cycle: findLongestStackRecurrence(query),
+    randomAges: stackHasSynchronizedAging(query),
+    horizon,
+    unseenOutage: findLongestMeanOutage(query),
+    rto,
+    rtoFrom: "disruption",
+    rtoTargetShare:
+      Number.isFinite(rto) && typeof objectives.compliance === "number" ? objectives.compliance : undefined,
+    charges: buildOutagePricingSpec(query.scenario),
+  };
+}

@@ -1,0 +1,184 @@
+import { YEAR } from "../../input/units/time.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
+import type { Estimate, RunResult } from "../../results/runResult.js";
+import type { ExternalService } from "../../scenario/resolvedScenarioTypes.js";
+import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";
+import { DEFAULT_RARE_EVENT_TUNING } from "../../solvers/rareEvent/rareEventSimulator.js";
+import {
+  buildObservationSpec,
+  evaluateDesignWithSolver,
+  resolveSolverMethod,
+  type ScenarioWithDesign,
+} from "../evaluateDesign.js";
+import { FALLBACK_SOLVER_ON_TIMEOUT, type SolverMethodChoice } from "../method/chooseSolverMethod.js";
+import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
+import { ImportanceSamplingRun } from "../method/rareEventRun.js";
+import { isOutOfTime, type SolverRunOptions, withShareOfRemainingTime } from "../method/runOptions.js";
+import { isExactlySolvable } from "../method/solverSelectionMetrics.js";
+import { type ServiceMetricsInIsolation, StackReliabilityDiagram } from "./reliabilityDiagram.js";
+import type { ServiceStackWithDesigns } from "./stackWithDesigns.js";
+
+/** A service of a stack in isolation, as if its dependencies never failed. */
+export interface IsolatedServiceResult {
+  readonly metrics: ServiceMetricsInIsolation;
+  /** The full result, if the service is a cluster. */
+  readonly result: RunResult | null;
+}
+
+/** Each service in isolation (null if it cannot fail by itself), and their combination. */
+export interface IsolatedAndCombinedResults {
+  readonly alone: readonly (IsolatedServiceResult | null)[];
+  readonly diagram: StackReliabilityDiagram;
+}
+
+/**
+ * Evaluates each service in isolation, precisely enough for the user-facing result. All are evaluated roughly first.
+ * Errors add in quadrature, so a cluster with the share p of the downtime then needs the requested precision divided by
+ * √p.
+ */
+export function evaluateServicesInIsolation(
+  query: ServiceStackWithDesigns,
+  given: SolverRunOptions,
+): IsolatedAndCombinedResults {
+  const { progress, ...options } = given;
+  const { members } = query.stack;
+  const isolated = members.map(({ own }): IsolatedServiceResult | null =>
+    own?.kind === "external" ? { metrics: computeExternalMetrics(own), result: null } : null,
+  );
+  const evaluate = (
+    steps: readonly EvaluationStep[],
+    label: string,
+    soFar?: () => number,
+  ): IsolatedAndCombinedResults => {
+    const jobs = steps.map(({ member, contribution, precision }) => (limited: SolverRunOptions) => {
+      const share = members.length > MANY_SERVICES ? Math.max(contribution, 1 / members.length) : 1;
+      const cluster = withOwnSeed(query.clusters[member]!, member);
+      const input = { name: members[member]!.name, cluster, options: limited, isKnown: isolated[member] !== null };
+      return evaluateServiceTask({ ...input, precision, maxEvents: options.maxEvents * share });
+    });
+    let done = 0;
+    for (const result of runEvaluationsInParallel(jobs, withShareOfRemainingTime(options, TIME_SHARE))) {
+      const { member } = steps[done++]!;
+      if (result) isolated[member] = { metrics: result, result };
+      progress?.(done, steps.length, soFar, label);
+    }
+    return combineIndependentServices(query, [...isolated]);
+  };
+  const clusters = query.clusters.flatMap((cluster, member) => (cluster ? [member] : []));
+  const rough = clusters.map((member) => ({
+    member,
+    contribution: 0,
+    precision: Math.max(ROUGH_PRECISION, options.precision),
+  }));
+  const first = evaluate(rough, "services looked at");
+  if (options.method === "crude" || options.method === "accelerated") return first;
+  const { down } = first.diagram.whole;
+  const unavailability = first.diagram.shareIfPerfect(down, () => false);
+  const refinements = clusters.flatMap((member) => {
+    const contribution = first.diagram.improvementPotential(down, member) / unavailability;
+    const precision = options.precision / Math.sqrt(contribution);
+    return precision < relativeError(isolated[member]!.metrics.unavailability)
+      ? [{ member, contribution, precision }]
+      : [];
+  });
+  return evaluate(refinements, "services looked at closely", () => unavailability);
+}
+
+/** A service to evaluate, its share of the downtime if known, and the precision to reach. */
+interface EvaluationStep {
+  readonly member: number;
+  readonly contribution: number;
+  readonly precision: number;
+}
+
+interface ServiceTaskInput extends Pick<SolverRunOptions, "precision" | "maxEvents"> {
+  readonly name: string;
+  readonly cluster: ScenarioWithDesign;
+  /** The run options of the whole stack. */
+  readonly options: SolverRunOptions;
+  readonly isKnown: boolean;
+}
+
+/** Evaluates one service. Returns null if it already has a rough result and the time limit is reached. */
+const evaluateServiceTask = registerTaskFunction(
+  "service",
+  ({ name, cluster, options, isKnown, ...own }: ServiceTaskInput): RunResult | null =>
+    isKnown && isOutOfTime(options)
+      ? null
+      : evaluateSteadyState(name, cluster, chooseServiceMethod(cluster, options), {
+          ...options,
+          effort: SERVICE_TUNING,
+          ...own,
+        }),
+);
+
+/** The share of the time limit for the rough pass, and of the remainder for the precise one. */
+const TIME_SHARE = 0.5;
+/** With more services than this, they divide the event budget by their shares of the downtime. */
+const MANY_SERVICES = 10;
+/** The relative precision of the first pass. */
+const ROUGH_PRECISION = 0.5;
+
+const relativeError = ({ mean, low, high }: Estimate): number => (mean === null ? 1 : (high - low) / 2 / mean);
+
+/**
+ * Forces second faults less than the default: a service is mostly taken down by a failed failover, and seldom by a
+ * second fault.
+ */
+const SERVICE_TUNING = { ...DEFAULT_RARE_EVENT_TUNING, force: 0.5 };
+
+/**
+ * Gives a service its own seed. Identical services with common random numbers would have errors that add up instead of
+ * canceling.
+ */
+function withOwnSeed({ scenario, design }: ScenarioWithDesign, member: number): ScenarioWithDesign {
+  return { scenario: { ...scenario, seed: `${scenario.seed}/${member}` }, design };
+}
+
+/** Solves a small chain exactly; otherwise uses rare-event simulation, which falls back if it does not help. */
+function chooseServiceMethod({ scenario, design }: ScenarioWithDesign, options: SolverRunOptions): SolverMethodChoice {
+  if (options.method !== "auto") return resolveSolverMethod(scenario, design, options);
+  if (isExactlySolvable(design.model, scenario.seed, options))
+    return { method: "exact", sampling: null, why: "the chain is small" };
+  if (isOutOfTime(options)) return FALLBACK_SOLVER_ON_TIMEOUT;
+  const run = new ImportanceSamplingRun(design.model, buildObservationSpec(scenario), scenario.seed, SERVICE_TUNING);
+  return { method: "accelerated", sampling: "accelerated", why: "one of several services", run };
+}
+
+/** Combines isolated services as if they were independent. */
+export const combineIndependentServices = (
+  { stack }: ServiceStackWithDesigns,
+  isolated: readonly (IsolatedServiceResult | null)[],
+): IsolatedAndCombinedResults => ({
+  alone: isolated,
+  diagram: new StackReliabilityDiagram(
+    stack,
+    isolated.map((isolated) => isolated?.metrics ?? null),
+  ),
+});
+
+function computeExternalMetrics({ unavailability, outage }: ExternalService): ServiceMetricsInIsolation {
+  return {
+    unavailability: exactEstimate(unavailability),
+    outagesPerYear: exactEstimate((unavailability * YEAR) / outage.mean),
+    degraded: exactEstimate(0),
+  };
+}
+
+/** Evaluates a cluster's steady state. The mission and individual outages are evaluated for the whole stack. */
+function evaluateSteadyState(
+  name: string,
+  { scenario, design }: ScenarioWithDesign,
+  choice: SolverMethodChoice,
+  options: SolverRunOptions,
+): RunResult {
+  const reduced = { ...options, mttfEvents: 1, exact: { ...options.exact, insight: false } };
+  try {
+    if (choice.method !== "exact") return evaluateDesignWithSolver(choice, scenario, design, reduced);
+    return evaluateDesignWithSolver({ ...choice, sampling: null }, { ...scenario, horizon: 0 }, design, reduced);
+  } catch (error) {
+    if (error instanceof TooManyStatesError) error.message = `${name}: ${error.message}`;
+    throw error;
+  }
+}

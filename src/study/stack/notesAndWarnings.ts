@@ -1,0 +1,200 @@
+import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { formatPercent } from "../../input/units/fraction.js";
+import { APPROXIMATION_NOTE_PREFIX, countApproximationNotes } from "../../metrics/approximationNotes.js";
+import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import type { Estimate, ReportedAssumption, RunResult } from "../../results/runResult.js";
+import type { StackResult } from "../../results/serviceStackResult.js";
+import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
+import { listInputWarnings } from "../ambiguousInputWarnings.js";
+import { listDefaultsUsedByDesign as assumptionsOfCluster } from "../evaluateDesign.js";
+import { OVERRIDDEN_SETTING_WARNING_CODE } from "../resultWarnings.js";
+import type { ServiceResultsAndSteadyState } from "./endToEndMetrics.js";
+import type { IsolatedServiceResult } from "./evaluateServicesInIsolation.js";
+import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
+import { listSharedFailureDomains, type ServiceStackWithDesigns } from "./stackWithDesigns.js";
+
+export const countStackNodes = ({ clusters }: ServiceStackWithDesigns): number =>
+  clusters.reduce((sum, cluster) => sum + (cluster?.scenario.spec.nodes ?? 0), 0);
+
+const isEnvironment = ({ own }: StackServiceSpec): boolean => own?.kind === "external" && own.isEnvironment === true;
+
+/** Describes a stack in one line: its services, clusters and nodes. */
+export function describeStackLayout(query: ServiceStackWithDesigns): string {
+  const members = query.stack.members.filter((member) => !isEnvironment(member));
+  const ofKind = (kind: string) => members.filter(({ own }) => own?.kind === kind).length;
+  const [clusters, external] = [ofKind("cluster"), ofKind("external")];
+  const nodes = countStackNodes(query);
+  const parts = [
+    clusters > 0 ? `${pluralize(clusters, "cluster")} of ${pluralize(nodes, "node")}` : "",
+    external > 0 ? `${external} run by others` : "",
+  ];
+  return `${pluralize(members.length, "service")}: ${parts.filter((part) => part !== "").join(", ")}`;
+}
+
+/** Describes one service of a stack in one line. */
+export function describeStackService({ stack, clusters }: ServiceStackWithDesigns, service: number): string {
+  const { own } = stack.members[service]!;
+  if (!own) return "what it depends on";
+  if (isEnvironment(stack.members[service]!)) return "outages of all services at once";
+  if (own.kind === "external") return `run by others, ${formatPercent(1 - own.unavailability)}`;
+  const { scenario, design } = clusters[service]!;
+  return `${scenario.architecture}: ${design.understood}${scenario.platform ? `, on ${scenario.platform.name}` : ""}`;
+}
+
+export function getStackSolverMethod(
+  query: ServiceStackWithDesigns,
+  { alone: isolated, longRun: steady }: ServiceResultsAndSteadyState,
+  whole: ModelMetrics,
+): StackResult["method"] {
+  if (steady === null) return whole.method;
+  const isSolved = isolated.every((isolated) => !isolated?.result || isolated.result.method === "exact");
+  return isSolved && listSharedFailureDomains(query).length === 0 ? "exact" : "combined";
+}
+
+/** With more than `max` services only the first `few` are named, so that the message stays readable. */
+const NAME_LIMITS = { max: 30, few: 3 } as const;
+
+const formatNames = (names: readonly string[]): string =>
+  names.length > NAME_LIMITS.max
+    ? `${names.slice(0, NAME_LIMITS.few).join(", ")} and ${names.length - NAME_LIMITS.few} more`
+    : names.join(", ");
+
+/** Groups the services' messages by text, prefixing each with the services it applies to. */
+function groupByText<T extends { readonly text: string }>(
+  { stack }: ServiceStackWithDesigns,
+  isolated: readonly (IsolatedServiceResult | null)[],
+  getItems: (result: RunResult) => readonly T[],
+): T[] {
+  const groups = new Map<string, { item: T; names: string[] }>();
+  for (const [s, { name }] of stack.members.entries()) {
+    const { result } = isolated[s] ?? { result: null };
+    for (const item of result ? getItems(result) : []) {
+      const names = groups.get(item.text)?.names ?? [];
+      names.push(name);
+      groups.set(item.text, { item, names });
+    }
+  }
+  return [...groups].map(([text, { item, names }]) => ({ ...item, text: `${formatNames(names)}: ${text}` }));
+}
+
+/** Lists what is not modeled, with the services that each item applies to. */
+export const listUnmodeledStackEffects = (
+  query: ServiceStackWithDesigns,
+  isolated: readonly (IsolatedServiceResult | null)[],
+): string[] =>
+  groupByText(query, isolated, ({ notModelled }) => notModelled.map((text) => ({ text }))).map(({ text }) => text);
+
+/**
+ * The switchover time that the warning uses as its unit. It is given if that adds at least `MIN_DOWNTIME_SHARE` of the
+ * downtime.
+ */
+const SWITCHOVER_SECONDS = 60;
+const MIN_DOWNTIME_SHARE = 0.05;
+
+/** Warns that redundant services replace each other instantly in the model, whereas real users need time to switch. */
+function warnOfInstantSwitchover(
+  { stack }: ServiceStackWithDesigns,
+  services: StackResult["services"],
+  down: Estimate,
+): RunResult["warnings"] {
+  return stack.services.flatMap((dependencies, s) =>
+    dependencies.flatMap(({ of, need, hard }) => {
+      const names = of.map((item) => stack.members[item]!.name);
+      const rate = names.reduce((sum, name) => sum + (services[name]!.outagesPerYear.mean ?? 0), 0);
+      const seconds = (SWITCHOVER_SECONDS * rate * need) / of.length;
+      if (!hard || need === of.length || seconds < MIN_DOWNTIME_SHARE * (down.mean ?? 0)) return [];
+      const text = `${stack.members[s]!.name}: ${formatNames(names)} stand in for one another at once; each minute that users need to get there adds ${formatDuration(seconds)} a year`;
+      return [{ code: "switched-at-once", text }];
+    }),
+  );
+}
+
+/** Lists the warnings about a stack and about each of its clusters. */
+export function listStackWarnings(
+  query: ServiceStackWithDesigns,
+  diagram: StackReliabilityDiagram,
+  isolated: readonly (IsolatedServiceResult | null)[],
+  { services, downtimePerYear }: Pick<StackResult, "services" | "downtimePerYear">,
+): RunResult["warnings"] {
+  const { scenario, stack } = query;
+  const { availability } = scenario.objectives;
+  const externalDown = diagram.shareIfPerfect(diagram.whole.down, (s) => stack.members[s]?.own?.kind === "cluster");
+  const external = stack.members
+    .filter((member) => member.own?.kind === "external" && !isEnvironment(member))
+    .map(({ name }) => name);
+  // A setting shared by all services is unused only if none of them uses it.
+  const isUnused = isolated.every(
+    (isolated) =>
+      !isolated?.result || isolated.result.warnings.some(({ code }) => code === OVERRIDDEN_SETTING_WARNING_CODE),
+  );
+  const isOutOfReach = availability !== undefined && externalDown > 1 - availability;
+  const cause = stack.members.some(isEnvironment) ? "the environment, with what others run," : "what others run";
+  return flattenAndDropFalsy(
+    listInputWarnings(scenario),
+    isOutOfReach && {
+      code: "out-of-reach",
+      text: `${formatPercent(availability)} is out of reach by replicas of your own: ${cause} leaves ${formatPercent(1 - externalDown)}`,
+    },
+    external.length > 0 && {
+      code: "sla-as-availability",
+      text: `${formatNames(external)}: taken as what the service does; a figure from an SLA only says when money is paid back`,
+    },
+    warnOfInstantSwitchover(query, services, downtimePerYear),
+    groupByText(query, isolated, ({ warnings }) =>
+      warnings.filter(({ code }) => code !== OVERRIDDEN_SETTING_WARNING_CODE || isUnused),
+    ),
+  );
+}
+
+const formatApproximationNote = (services: readonly string[]): string =>
+  `${APPROXIMATION_NOTE_PREFIX}laws of ${services.join(", ")} by exponential ones or phases, which a chain can hold`;
+
+export function listStackNotes(
+  query: ServiceStackWithDesigns,
+  isolated: readonly (IsolatedServiceResult | null)[],
+  unchecked: readonly string[],
+): string[] {
+  const { stack } = query;
+  const replaced = stack.members.filter((_, s) => countApproximationNotes(isolated[s]?.result?.notes ?? []) > 0);
+  const isShared = listSharedFailureDomains(query).length > 0;
+  return flattenAndDropFalsy(
+    `services share ${isShared ? "sites and " : ""}what they depend on; each has crews and common causes of its own`,
+    query.scenario.downtimeCost?.profile &&
+      query.clusters.some((item) => item?.scenario.spec.workingHours) &&
+      "a stack prices downtime at the average over all hours; if repairs wait for working hours, run that service alone for its cost",
+    replaced.length > 0 && formatApproximationNote(replaced.map(({ name }) => name)),
+    unchecked.length > 0 && `too large to look for single points of failure within: ${unchecked.join(", ")}`,
+  );
+}
+
+/**
+ * Lists the assumptions of a stack's scenario that concern its environment. The others are cluster defaults, which a
+ * stack does not use.
+ */
+const listEnvironmentAssumptions = ({ assumptions, environment }: Scenario): Scenario["assumptions"] =>
+  environment.modeledOutages.length === 0
+    ? []
+    : assumptions.filter(({ preset }) => /^(disruption|site|changes|rollout|practice)\./.test(preset));
+
+/** Lists each default once, with the services that use it. */
+export function listStackAssumptions({
+  scenario,
+  stack,
+  clusters,
+}: ServiceStackWithDesigns): StackResult["assumptions"] {
+  const used = new Map<string, ReportedAssumption & { services: string[] }>();
+  const add = (item: ReportedAssumption, service: string) => {
+    const key = `${item.what} ${item.value}`;
+    const known = used.get(key);
+    if (known) known.services.push(service);
+    else used.set(key, { ...item, services: [service] });
+  };
+  for (const [s, cluster] of clusters.entries()) {
+    if (!cluster) continue;
+    for (const item of assumptionsOfCluster(cluster.scenario, cluster.design)) add(item, stack.members[s]!.name);
+  }
+  for (const item of stack.assumptions) add(item, item.what.split(".")[0]!);
+  for (const item of listEnvironmentAssumptions(scenario)) add(item, stack.members.at(-1)!.name);
+  return [...used.values()];
+}

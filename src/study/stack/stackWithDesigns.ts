@@ -1,0 +1,107 @@
+import type { DesignValidationError } from "../../architectures/architecture.js";
+import { buildClusterDesign } from "../../architectures/registry.js";
+import type { FailureDomainSpec } from "../../cluster/failureDomains/sitesSpec.js";
+import { buildExternalServiceModel } from "../../cluster/stack/externalService.js";
+import { buildServiceStackModel, type ServiceStackModel } from "../../cluster/stack/serviceStackModel.js";
+import type { ServiceFailureDomainRef } from "../../cluster/stack/sharedFailureDomains.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
+import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../evaluateDesign.js";
+import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
+
+/** A stack's scenario, with the scenario and design of each cluster in it. */
+export interface ServiceStackWithDesigns {
+  readonly scenario: Scenario;
+  readonly stack: ServiceStackSpec;
+  /** Indexed by service; null if the service is not a cluster. */
+  readonly clusters: readonly (ScenarioWithDesign | null)[];
+}
+
+/** Resolves the designs of a stack's clusters, or returns the validation errors, each with its service. */
+export function buildStackClusterDesigns(
+  scenario: Scenario,
+  given: ServiceStackSpec,
+): ServiceStackWithDesigns | { validationErrors: DesignValidationError[] } {
+  const stack = addEnvironmentOutagesToStack(scenario, given);
+  const resolved = stack.members.map(({ own }) =>
+    own?.kind === "cluster" ? buildDesignFromScenario(own.scenario) : null,
+  );
+  const validationErrors = resolved.flatMap((entry, member) => {
+    if (!entry || !("validationErrors" in entry)) return [];
+    const { name } = stack.members[member]!;
+    return entry.validationErrors.map((error) => ({ ...error, service: name }));
+  });
+  if (validationErrors.length > 0) return { validationErrors };
+  return { scenario, stack, clusters: resolved.map((entry) => (entry && "design" in entry ? entry : null)) };
+}
+
+/**
+ * Builds one model of the whole stack, to simulate or solve like any other. Reward variables per service are needed
+ * only if services fail together.
+ */
+export const buildWholeStackModel = defineReplayableFactory(
+  "stack",
+  (
+    query: ServiceStackWithDesigns,
+    perService: boolean = listSharedFailureDomains(query).length > 0,
+  ): ServiceStackModel => {
+    const { stack, clusters } = query;
+    const models = stack.members.map(({ own }, member) => {
+      if (own?.kind === "external") return buildExternalServiceModel(own.unavailability, own.outage);
+      return clusters[member]?.design.model ?? null;
+    });
+    return buildServiceStackModel(models, stack, listSharedFailureDomains(query), perService);
+  },
+);
+
+type Domains = ReadonlyMap<string, readonly ServiceFailureDomainRef[]>;
+
+/** Returns the stack's failure domains that can fail, by name, with the services in each. */
+export const getStackFailureDomains: (query: ServiceStackWithDesigns) => Domains = memoize(
+  collectDomains,
+  new WeakMap(),
+);
+
+function collectDomains({ stack, clusters }: ServiceStackWithDesigns): Domains {
+  const known = new Map<string, ServiceFailureDomainRef[]>();
+  for (const [service, { own }] of stack.members.entries()) {
+    if (own?.kind !== "cluster" || !own.sharesSites) continue;
+    for (const [domain, { name, fails }] of (clusters[service]?.scenario.spec.sites ?? []).entries()) {
+      if (!fails) continue;
+      getOrCompute(known, name, () => []).push({ service, domain });
+    }
+  }
+  return known;
+}
+
+/** Lists the failure domains that contain more than one service. */
+export const listSharedFailureDomains = (query: ServiceStackWithDesigns): (readonly ServiceFailureDomainRef[])[] =>
+  [...getStackFailureDomains(query).values()].filter((domain) => domain.length > 1);
+
+/** Returns the specification of a failure domain within one service. */
+export const getServiceFailureDomainSpec = (
+  { clusters }: ServiceStackWithDesigns,
+  { service, domain }: ServiceFailureDomainRef,
+): FailureDomainSpec => clusters[service]!.scenario.spec.sites![domain]!;
+
+/** Returns the stack with failures disabled in every domain that several services share. */
+export function withoutSharedDomainFailures(query: ServiceStackWithDesigns): ServiceStackWithDesigns {
+  const shared = listSharedFailureDomains(query).flat();
+  const clusters = query.clusters.map((cluster, service) => {
+    const disabled = shared.filter((entry) => entry.service === service).map(({ domain }) => domain);
+    return cluster && disabled.length > 0 ? withoutDomainFailures(cluster, disabled) : cluster;
+  });
+  return { ...query, clusters };
+}
+
+/** Returns the cluster with failures disabled in the given domains. */
+export function withoutDomainFailures(
+  { scenario }: ScenarioWithDesign,
+  disabled: readonly number[],
+): ScenarioWithDesign {
+  const { spec, architecture } = scenario;
+  const sites = spec.sites!.map((site, domain) => (disabled.includes(domain) ? { ...site, fails: undefined } : site));
+  const quiet = { ...scenario, spec: { ...spec, sites } };
+  return { scenario: quiet, design: buildClusterDesign(architecture, quiet.spec) };
+}

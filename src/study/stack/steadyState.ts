@@ -1,0 +1,112 @@
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
+import { YEAR } from "../../input/units/time.js";
+import {
+  addIndependentEstimates,
+  complementEstimate,
+  type Estimate,
+  scaleEstimate,
+  UNKNOWN_ESTIMATE,
+} from "../../kernel/statistics/estimateArithmetic.js";
+import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import { EMPTY_SOLVER_RESULT_READER, type SolverResultReader } from "../../metrics/solverResultReader.js";
+import {
+  computeDefaultWarmup,
+  findLongestMeanRepair,
+  findLongestRecurrenceInterval,
+  hasSynchronizedAging,
+  MAX_WARMUP_SECONDS,
+} from "../method/warmup.js";
+import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
+import type { ServiceStackWithDesigns } from "./stackWithDesigns.js";
+
+/**
+ * The steady-state metrics of a whole stack. `figures` holds those of each dependent service, if only the whole model
+ * can give them.
+ */
+export type StackSteadyStateMetrics = Pick<
+  ModelMetrics,
+  "unavailability" | "served" | "outagesPerYear" | "degraded" | "perService" | "figures"
+>;
+
+/** Creates a stack's steady-state metrics. To users, the whole stack is one service. */
+export function createStackSteadyStateMetrics(
+  unavailability: Estimate,
+  outagesPerYear: Estimate,
+  degraded: Estimate,
+  metrics: StackSteadyStateMetrics["figures"] = {},
+): StackSteadyStateMetrics {
+  const downtimePerYear = scaleEstimate(unavailability, YEAR);
+  return {
+    unavailability,
+    served: complementEstimate(unavailability),
+    outagesPerYear,
+    degraded,
+    perService: { services: 1, needed: 1, unavailability, outagesPerYear, downtimePerYear },
+    figures: metrics,
+  };
+}
+
+/** Creates a metric reader that knows only the steady state. */
+export function createSteadyStateMetricSource({
+  unavailability,
+  degraded,
+  served,
+  outagesPerYear,
+}: StackSteadyStateMetrics): SolverResultReader {
+  const shares: Readonly<Record<string, Estimate>> = { down: unavailability, serviceDown: unavailability, degraded };
+  const share = (reward: string) => shares[reward] ?? UNKNOWN_ESTIMATE;
+  return {
+    ...EMPTY_SOLVER_RESULT_READER,
+    has: (reward) => reward in shares,
+    share: (...rewards) => rewards.map(share).reduce(addIndependentEstimates),
+    secondsPerYear: (reward) => scaleEstimate(share(reward), YEAR),
+    served: () => served,
+    frequency: (event) => (event === "outages" || event === "serviceOutages" ? outagesPerYear : UNKNOWN_ESTIMATE),
+  };
+}
+
+/** Computes the steady-state metrics of a stack of independent services. */
+export const computeStackSteadyState = (diagram: StackReliabilityDiagram): StackSteadyStateMetrics => {
+  const { whole } = diagram;
+  return createStackSteadyStateMetrics(
+    diagram.timeShare(whole.down),
+    diagram.perYear(whole.down),
+    diagram.degraded(whole),
+  );
+};
+
+/** Returns the seconds after which a stack's initial state no longer matters. */
+export const computeStackWarmup = (query: ServiceStackWithDesigns): number =>
+  maxOverServices(query, computeDefaultWarmup, (outage) => Math.min(MAX_WARMUP_SECONDS, WARMUP_OUTAGES * outage));
+
+/** Returns the longest interval of anything that recurs regularly in a stack. */
+export const findLongestStackRecurrence = (query: ServiceStackWithDesigns): number =>
+  maxOverServices(query, findLongestRecurrenceInterval, () => 0);
+
+/** Checks whether any service has components that start new together and age together. */
+export const stackHasSynchronizedAging = ({ clusters }: ServiceStackWithDesigns): boolean =>
+  clusters.some((cluster) => cluster && hasSynchronizedAging(cluster.scenario.spec));
+
+/** The warm-up of an external service, in mean outage durations. */
+const WARMUP_OUTAGES = 20;
+
+/** Returns the longest mean repair or outage of any service in a stack, in seconds. */
+export const findLongestMeanOutage = (query: ServiceStackWithDesigns): number =>
+  maxOverServices(query, findLongestMeanRepair, (outage) => outage);
+
+/**
+ * Returns the maximum over all services: of a cluster from its specification, of an external service from its mean
+ * outage.
+ */
+function maxOverServices(
+  { stack, clusters }: ServiceStackWithDesigns,
+  ofCluster: (spec: ClusterSpec) => number,
+  ofOutage: (seconds: number) => number,
+): number {
+  const values = stack.members.map(({ own }, member) => {
+    if (own?.kind === "external") return ofOutage(own.outage.mean);
+    const cluster = clusters[member];
+    return cluster ? ofCluster(cluster.scenario.spec) : 0;
+  });
+  return Math.max(...values);
+}

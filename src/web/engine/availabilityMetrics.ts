@@ -1,0 +1,158 @@
+import { createPresetRangeVariants } from "../../api/presetRangeVariants.js";
+import { toDesignQuery, toStackQuery } from "../../api/scenarioToQuery.js";
+import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
+import { YEAR } from "../../input/units/time.js";
+import {
+  describeAtRiskTarget,
+  describeLargestCauses,
+  dropWarningsCoveredByForecast,
+  type ForecastableResult,
+  formatClusterOnlyDowntime,
+  formatForecastRange,
+  formatOpsEnvironmentName,
+  formatProductionDowntime,
+  listAtRiskTargets,
+  nameStackOrCluster,
+} from "../../report/forecast/phrases.js";
+import { formatRunResultSummary } from "../../report/run/summaryText.js";
+import { formatServiceStackSummary } from "../../report/serviceStackOutput.js";
+import { createJsonFormatter } from "../../results/json.js";
+import { type RunResult, runResultSchema } from "../../results/runResult.js";
+import { type StackResult, stackResultSchema } from "../../results/serviceStackResult.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { evaluateDesign } from "../../study/evaluateDesign.js";
+import { analyzeInputUncertainty } from "../../study/inputUncertainty.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/runOptions.js";
+import { evaluateStack } from "../../study/stack/evaluateStack.js";
+import {
+  PLAIN_TEXT_STYLE,
+  parseScenarioOrThrow,
+  parseScenarioUnvalidated,
+  type UnvalidatedScenarioObject,
+} from "./scenarioDraft.js";
+
+/** The long-run metrics that the page shows. Unavailability, downtime and outages are per service. */
+export interface WebAvailabilityMetrics
+  extends Pick<RunResult, "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings"> {
+  readonly forecast: ProductionForecastText | undefined;
+  readonly name: string;
+  /** The scenario's other settings, field by field, which distinguish designs with the same name. */
+  readonly fields: readonly string[];
+  readonly services: number;
+  readonly cost: Pick<StackResult["cost"], "infrastructure" | "outage" | "currency">;
+  /** How often per year an active node is falsely declared dead, because it stalls or its heartbeats are lost. */
+  readonly falseFailovers: number;
+  /** The text and JSON output of `hasim run`. Rough estimates have none. */
+  readonly printed?: { readonly text: string; readonly json: string };
+}
+
+/** A production forecast, phrased as on the command line. Downtimes are per year and service. */
+export interface ProductionForecastText {
+  readonly isModeled: boolean;
+  /** "cluster" or "stack". `alone` is its downtime without the environment. */
+  readonly subject: string;
+  readonly alone: string;
+  readonly inProduction: string;
+  /** The environment, the range and the largest causes. */
+  readonly context: string;
+  readonly risks: readonly string[];
+}
+
+function formatForecast(
+  result: ForecastableResult,
+  modeled: RunResult["downtimePerYear"],
+): ProductionForecastText | undefined {
+  const { forecast } = result;
+  const subject = nameStackOrCluster(result);
+  return (
+    forecast && {
+      isModeled: forecast.isModeled,
+      subject,
+      alone: formatClusterOnlyDowntime(forecast, modeled),
+      inProduction: formatProductionDowntime(forecast),
+      context: `In a typical ${formatOpsEnvironmentName(forecast)}; 90% range ${formatForecastRange(forecast)}. Largest causes: ${describeLargestCauses(forecast, subject)}.`,
+      risks: listAtRiskTargets(forecast).map(describeAtRiskTarget),
+    }
+  );
+}
+
+export const QUICK_ESTIMATE_RUN_OPTIONS: Partial<SolverRunOptions> = {
+  method: "crude",
+  maxEvents: 20_000,
+  mttfEvents: 1000,
+};
+
+/**
+ * Evaluates a scenario as `hasim run` does or, if `limit` is given, computes a rough first estimate.
+ * @throws InputError
+ */
+export function computeWebAvailabilityMetrics(text: string, limit?: Partial<SolverRunOptions>): WebAvailabilityMetrics {
+  const options = { ...DEFAULT_RUN_OPTIONS, ...limit };
+  const parsed = parseScenarioOrThrow(text);
+  const fields = describeFields(parseScenarioUnvalidated(text)).filter((field) => !OMITTED_FIELDS.test(field));
+  const stack = toStackQuery(parsed);
+  if (stack) {
+    const result = evaluateStack(stack, options);
+    const metrics = {
+      ...result,
+      warnings: dropWarningsCoveredByForecast(result),
+      forecast: formatForecast(result, result.downtimePerYear),
+      name: result.understood,
+      fields,
+      services: 1,
+      falseFailovers: 0,
+    };
+    if (limit) return metrics;
+    return {
+      ...metrics,
+      printed: {
+        text: formatServiceStackSummary(escapeControlCharsDeep(result), PLAIN_TEXT_STYLE),
+        json: createJsonFormatter(stackResultSchema)(result),
+      },
+    };
+  }
+  const query = toDesignQuery(parsed);
+  const evaluated = evaluateDesign(query.scenario, query.design, options);
+  const { architecture, understood, perService, cost, objectives } = evaluated;
+  const name = `${architecture}: ${understood}`;
+  const metrics = {
+    ...perService,
+    name,
+    fields,
+    cost,
+    objectives,
+    warnings: dropWarningsCoveredByForecast(evaluated),
+    forecast: formatForecast(evaluated, perService.downtimePerYear),
+    falseFailovers: countFalseFailovers(query.scenario),
+  };
+  if (limit) return metrics;
+  const result = {
+    ...evaluated,
+    ...analyzeInputUncertainty(createPresetRangeVariants(query, parsed), evaluated, options),
+  };
+  return {
+    ...metrics,
+    printed: {
+      text: formatRunResultSummary(escapeControlCharsDeep(result), PLAIN_TEXT_STYLE),
+      json: createJsonFormatter(runResultSchema)(result),
+    },
+  };
+}
+
+const OMITTED_FIELDS = /^(title|description|architecture|nodes|expect|experiment)\b/;
+
+/**
+ * Describes each field of a block, such as "takeover 5s" or "detection heartbeat misses 3". A list is described by its
+ * length.
+ */
+const describeFields = (block: UnvalidatedScenarioObject): string[] =>
+  Object.entries(block).flatMap(([key, value]) => {
+    const inner = Array.isArray(value) ? [value.length] : value instanceof Object ? describeFields(value) : [value];
+    return inner.length > 0 ? inner.map((field) => `${key} ${field}`) : [key];
+  });
+
+function countFalseFailovers({ spec }: Scenario): number {
+  const suspicion = spec.network?.suspicion;
+  const stall = spec.classes[0].modes.find(({ passes, recovery }) => passes && recovery === "failover");
+  return (suspicion ? YEAR / (suspicion.again.mean + suspicion.heard.mean) : 0) + (stall ? YEAR / stall.life.mean : 0);
+}

@@ -1,0 +1,249 @@
+import { extractInputProblems, InputError } from "../../api/inputError.js";
+import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
+import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
+import { splitEvenly } from "../../kernel/collections.js";
+import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
+import { applyScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
+import { getValueAtPath } from "../../scenario/parseNormalizedDocument.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { serializeScenario } from "../../scenario/serializeScenario.js";
+import {
+  parseScenarioOrThrow,
+  parseScenarioUnvalidated,
+  requireRunnableScenario,
+  type UnvalidatedScenarioObject,
+} from "./scenarioDraft.js";
+
+/** A control for one design setting: a list of options, a slider, or a text field in scenario notation. */
+export interface DesignSettingControl {
+  /** A key of `SETTERS`, or the path of a scenario field. */
+  readonly name: string;
+  readonly label: string;
+  readonly value: string;
+  readonly options?: readonly string[];
+  readonly range?: { readonly min: number; readonly max: number; readonly step: number; readonly unit: string };
+  /** The placeholder: the default value, or an example. */
+  readonly hint?: string | undefined;
+  /** Why the control cannot be changed here. */
+  readonly disabledReason?: string | undefined;
+}
+
+const NONE = "none";
+/** The option for having no `environment:` key, in which case a typical environment counts only in the forecast. */
+const TYPICAL = "forecast only";
+const WITNESS = "with a witness";
+/** The fields that a stack sets once at its top level, not per service. */
+const STACK_LEVEL_FIELDS = ["seed", "downtimeCost", "environment"];
+
+/** Returns the number of seconds of silence after which a node is declared dead. */
+export function getDetectionTimeout({ experiment }: Scenario): number {
+  const { heartbeats, detection } = experiment!;
+  return Number((heartbeats ? heartbeats.every * heartbeats.misses : detection.mean).toPrecision(6));
+}
+
+/** Builds the controls for the displayed cluster, with the six most important first. */
+export function buildDesignControls(
+  scenario: Scenario,
+  cluster: UnvalidatedScenarioObject,
+  root: UnvalidatedScenarioObject,
+): DesignSettingControl[] {
+  const { architecture, spec, platform, assumptions, experiment } = scenario;
+  const design = findArchitecture(architecture)!;
+  const choice = (name: string, label: string, value: string, options: readonly string[]): DesignSettingControl => ({
+    name,
+    label,
+    value,
+    options: [...new Set([...options, value])],
+  });
+  const slider = (
+    name: string,
+    label: string,
+    value: number,
+    max: number,
+    step = 1,
+    unit = "",
+  ): DesignSettingControl => ({
+    name,
+    label,
+    value: String(value),
+    range: { min: step, max: Math.max(max, value), step, unit },
+  });
+  const field = (name: string, label: string, example?: string): DesignSettingControl => ({
+    name,
+    label,
+    value: formatInline(getValueAtPath(STACK_LEVEL_FIELDS.includes(name) ? root : cluster, name.split("."))),
+    hint: [...assumptions, ...(platform?.assumptions ?? [])].find(({ what }) => what === name)?.value ?? example,
+  });
+  const platforms = (Object.keys(PLATFORM_REGISTRY) as PlatformName[]).filter((name) =>
+    getPlatform(name).runs.some((trait) => design[trait]),
+  );
+  const architectures = ARCHITECTURES.map(({ name }) => name);
+  const sites = listSitesWithNodes(spec.sites ?? []).length;
+  const beat = experiment!.heartbeats?.every ?? 1;
+  const defaultQuorum = design.majorityDecides ? "majority" : NONE;
+  const quorum = cluster.quorum?.witness ? WITNESS : (spec.quorum?.policy ?? defaultQuorum);
+  const settings = platform ? Object.keys(getPlatform(platform.name).settings.shape) : [];
+  return [
+    choice("architecture", "Architecture", architecture, architectures),
+    choice("platform", "Platform", platform?.name ?? NONE, [NONE, ...platforms.sort()]),
+    {
+      ...slider("nodes", "Nodes", spec.nodes, Math.max(12, 2 * design.defaultNodes)),
+      disabledReason: design.defaultNodes === 1 ? "one, in this architecture" : undefined,
+    },
+    {
+      name: "sites",
+      label: "Sites",
+      value: String(sites),
+      range: { min: 0, max: Math.max(4, sites), step: 1, unit: "" },
+      disabledReason: root.stack && "the stack's",
+    },
+    {
+      ...slider("timeout", "Time-out", getDetectionTimeout(scenario), 20 * beat, beat, " s"),
+      disabledReason: platform && "the platform's, under More settings",
+    },
+    choice("environment", "Environment", root.environment ?? TYPICAL, [TYPICAL, ...HOSTING_ENVIRONMENT_NAMES]),
+    choice("quorum", "Quorum", quorum, [defaultQuorum, "majority", WITNESS]),
+    choice("fencing", "Fencing", cluster.fencing ? "on" : NONE, [NONE, "on"]),
+    field("takeover", "A takeover lasts"),
+    field("coverage", "Takeovers that work"),
+    choice("stalls", "Short freezes", cluster.stalls ? `every ${formatInline(cluster.stalls.every)}` : "never", [
+      "never",
+      "every 30d",
+      "every 7d",
+      "every 1d",
+    ]),
+    field("network.loss", "Heartbeats lost", "such as 0.5%"),
+    field("repairContract", "Repair contract"),
+    field("downtimeCost", "An outage costs", "such as $500/min"),
+    field("seed", "Seed", "1"),
+    ...settings.map((name) => field(`platform.settings.${name}`, `${platform?.name}: ${name}`)),
+  ];
+}
+
+const formatInline = (value: unknown = ""): string =>
+  typeof value === "object" ? JSON.stringify(value) : String(value);
+
+/** Distributes nodes evenly over the innermost failure domains that already have some. */
+function spread(nodes: number, domains: UnvalidatedScenarioObject[] = []): void {
+  const innermost = (all: UnvalidatedScenarioObject[]): UnvalidatedScenarioObject[] =>
+    all.flatMap((draft) => (draft.inside ? innermost(draft.inside) : [draft]));
+  const used = innermost(domains).filter((draft) => draft.nodes > 0);
+  for (const [i, domain] of used.entries()) domain.nodes = splitEvenly(nodes, used.length, i);
+}
+
+function setNodes(cluster: UnvalidatedScenarioObject, nodes: number): void {
+  cluster.nodes = nodes;
+  const empty = cluster.sites?.filter((site: UnvalidatedScenarioObject) => site.nodes === 0);
+  spread(nodes, cluster.sites);
+  // A site that loses its last node is removed. One that never had any stays, as it may hold a witness.
+  cluster.sites = cluster.sites?.filter((site: UnvalidatedScenarioObject) => site.nodes !== 0 || empty.includes(site));
+  spread(nodes, cluster.network?.racks);
+  if (cluster.in && !Array.isArray(cluster.in)) cluster.in = Object.keys(cluster.in);
+}
+
+/** The setters for controls that do not map to a single field. `now` is the scenario currently being played. */
+const SETTERS: Readonly<Record<string, (cluster: UnvalidatedScenarioObject, value: string, now: Scenario) => void>> = {
+  architecture(cluster, name) {
+    cluster.architecture = name;
+    setNodes(cluster, findArchitecture(name)!.defaultNodes);
+  },
+  platform(cluster, name) {
+    cluster.platform = name === NONE ? undefined : { name };
+  },
+  environment(root, name) {
+    root.environment = name === TYPICAL ? undefined : name;
+  },
+  nodes: (cluster, value) => setNodes(cluster, Number(value)),
+  sites(cluster, value, { spec, architecture }) {
+    const length = Number(value);
+    const populated: UnvalidatedScenarioObject[] = (cluster.sites ?? []).filter(
+      ({ nodes }: UnvalidatedScenarioObject) => nodes !== 0,
+    );
+    const empty: UnvalidatedScenarioObject[] = (cluster.sites ?? []).filter(
+      ({ nodes }: UnvalidatedScenarioObject) => nodes === 0,
+    );
+    const kind = populated[0]?.kind ?? (isMultiSiteArchitecture(findArchitecture(architecture)!) ? "region" : "zone");
+    const sites = Array.from({ length }, (_, i) => populated[i] ?? { name: `${kind} ${i + 1}`, kind, nodes: 1 });
+    cluster.sites = length > 0 ? [...sites, ...empty] : undefined;
+    setNodes(cluster, Math.max(spec.nodes, length));
+  },
+  timeout(cluster, value, { experiment }) {
+    const every = experiment!.heartbeats?.every;
+    cluster.detection = every
+      ? {
+          heartbeat: { ...cluster.detection?.heartbeat, every: `${every}s`, misses: Math.round(Number(value) / every) },
+        }
+      : `${value}s`;
+  },
+  quorum(cluster, value) {
+    cluster.quorum =
+      value === NONE ? undefined : value === WITNESS ? { policy: "majority", witness: {} } : { policy: value };
+  },
+  fencing(cluster, value) {
+    cluster.fencing = value === NONE ? undefined : {};
+  },
+  stalls(cluster, value) {
+    const [, every] = value.split("every ");
+    cluster.stalls = every && { lasts: { exponential: "3s" }, ...cluster.stalls, every };
+  },
+  /** Prevents split brain: only a majority continues, and only after the other nodes are fenced. */
+  guard(cluster, _, { spec }) {
+    cluster.quorum = { policy: "majority", stop: "immediate", ...(spec.nodes % 2 === 0 && { witness: {} }) };
+    cluster.fencing ??= {};
+  },
+};
+
+/** Removes a field, and any blocks that this leaves empty. */
+function remove(block: UnvalidatedScenarioObject, [key, ...rest]: readonly string[]): void {
+  if (rest.length > 0 && block[key]) remove(block[key], rest);
+  if (rest.length === 0 || Object.keys(block[key] ?? {}).length === 0) delete block[key];
+}
+
+function setField(block: UnvalidatedScenarioObject, path: string, value: string): void {
+  if (value.trim() === "") return remove(block, path.split("."));
+  const { data, problems } = applyScenarioOverrides(block, { [path]: value });
+  if (problems.length > 0) throw new InputError(problems);
+  Object.assign(block, data);
+}
+
+/**
+ * Sets one control in a scenario. Returns the new text, and the sections that were dropped because they do not fit the
+ * new design.
+ * @param drill the scenario text of the cluster being played.
+ * @throws InputError
+ */
+export function applyControlToScenarioText(
+  text: string,
+  service: string | undefined,
+  drill: string,
+  name: string,
+  value: string,
+) {
+  // The expected values applied to the previous design.
+  const { expect, ...root } = parseScenarioUnvalidated(text);
+  const cluster: UnvalidatedScenarioObject =
+    service === undefined || STACK_LEVEL_FIELDS.includes(name) ? root : root.stack.services[service];
+  if (Object.hasOwn(SETTERS, name)) SETTERS[name](cluster, value, parseScenarioOrThrow(drill).scenario);
+  else setField(cluster, name, value);
+  const dropped: string[] = [];
+  for (;;) {
+    const scenario = serializeScenario(root, text);
+    try {
+      requireRunnableScenario(parseScenarioOrThrow(scenario));
+      return { scenario, dropped };
+    } catch (error) {
+      const problems = extractInputProblems(error);
+      const isDroppable = (key: string) =>
+        key === "experiment" || (name === "architecture" && key !== name && key !== "nodes");
+      const unsupported = problems
+        .flatMap(({ path }) => path.split(/\W+/))
+        .find((key) => isDroppable(key) && cluster[key] !== undefined);
+      if (unsupported === undefined)
+        throw new InputError(problems.map((problem) => ({ ...problem, file: "Not changed:", line: undefined })));
+      delete cluster[unsupported];
+      dropped.push(unsupported);
+    }
+  }
+}

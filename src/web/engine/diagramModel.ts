@@ -1,0 +1,111 @@
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { formatNodeName } from "../../cluster/trace/traceEvent.js";
+import type { ChaosExperimentResult, ComponentStateTimeline } from "../../results/drillResult.js";
+import { resolveFaultTargetNodes } from "../../scenario/drill/experimentSpec.js";
+import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import type { UnvalidatedScenarioObject } from "./scenarioDraft.js";
+
+/** A node in the cluster diagram. */
+export interface DiagramNode extends ComponentStateTimeline {
+  /** The failure domains that contain the node, outermost first. */
+  readonly places: readonly DiagramFailureDomain[];
+  /** The node's quorum votes, or 0 if the design has no quorum. */
+  readonly votes: number;
+  /** The faults injected into the node, with times in seconds. `detectedAt` is null for one that was never detected. */
+  readonly hits: readonly { kind: string; from: number; to: number; detectedAt: number | null }[];
+}
+
+export interface DiagramFailureDomain {
+  readonly name: string;
+  /** The fault target that affects all nodes in this domain. */
+  readonly target: string | readonly string[];
+}
+
+/** Everything that the cluster diagram shows. */
+export interface ClusterDiagram {
+  readonly actors: readonly DiagramNode[];
+  readonly witness: boolean;
+  readonly fencing: boolean;
+  readonly data: string;
+}
+
+/** The maximum number of nodes drawn. If there are more, those with the most state changes are chosen. */
+const MAX_NODES = 18;
+
+const DATA_LABELS: Readonly<Record<ClusterDesign["recoveryPoint"], string>> = {
+  shared: "shared storage",
+  replicas: "a copy on each member",
+  copy: "a copy that follows",
+  backup: "a backup",
+  checkpoint: "checkpoints",
+  none: "no second copy",
+};
+
+export function buildClusterDiagram(
+  { scenario, design }: ScenarioWithDesign,
+  { lanes, faults }: ChaosExperimentResult,
+  cluster: UnvalidatedScenarioObject,
+): ClusterDiagram {
+  const { spec, experiment } = scenario;
+  const domains = listDomains(spec, cluster);
+  const hasQuorum = lanes.some(({ name }) => name === "quorum");
+  const hits = faults.map(({ at, kind, target, detectedAfter }) => {
+    const fault = experiment!.faults.findLast((fault) => fault.kind === kind && (fault.at === at || fault.every));
+    const detectedAt = detectedAfter === null ? null : at + detectedAfter;
+    return {
+      nodes: target.split(", "),
+      kind,
+      from: at,
+      to: at + (fault?.lasts ?? Number.POSITIVE_INFINITY),
+      detectedAt,
+    };
+  });
+  const actors = lanes
+    .flatMap(({ name, spans }) => parseLaneNodes(name).map((node) => ({ node, spans })))
+    .sort((a, b) => b.spans.length - a.spans.length)
+    .slice(0, MAX_NODES)
+    .sort((a, b) => a.node - b.node)
+    .map(({ node, spans }) => ({
+      name: formatNodeName(node),
+      spans,
+      places: domains.filter(({ nodes }) => nodes.includes(node)),
+      votes: hasQuorum ? (spec.quorum?.votes?.[node] ?? 1) : 0,
+      hits: hits.filter(({ nodes }) => nodes.includes(formatNodeName(node))),
+    }));
+  return {
+    actors,
+    witness: spec.quorum?.witness !== undefined,
+    fencing: spec.fencing !== undefined,
+    data: scenario.state === "stateless" ? "no data of its own" : DATA_LABELS[design.recoveryPoint],
+  };
+}
+
+const range = (first: number, end: number): number[] => Array.from({ length: end - first }, (_, i) => first + i);
+
+/** Parses a lane name such as "node-2 to node-5" into node indexes, counted from 0. */
+function parseLaneNodes(lane: string): number[] {
+  const [first, last = first] = listNodes(lane.split(" to "));
+  return first === undefined ? [] : range(first, last + 1);
+}
+
+/** Lists the failure domains, the experiment's zones and the network's racks, enclosing ones first. */
+function listDomains(
+  { sites = [], network }: ScenarioWithDesign["scenario"]["spec"],
+  cluster: UnvalidatedScenarioObject,
+): (DiagramFailureDomain & { nodes: number[] })[] {
+  const place = (name: string, nodes: number[], isZone: boolean) => ({
+    name,
+    nodes,
+    target: isZone ? `zone:${name}` : nodes.map(formatNodeName),
+  });
+  const zones = Object.entries<string[]>(cluster.experiment?.zones ?? {});
+  const racks = cluster.network?.racks ? network!.racks : [];
+  const before = (rack: number) => racks.slice(0, rack).reduce((sum, { nodes }) => sum + nodes, 0);
+  return [
+    ...sites.map(({ name, first, end }) => place(name, range(first, end), cluster.sites !== undefined)),
+    ...zones.map(([name, targets]) => place(name, listNodes(targets), true)),
+    ...racks.map(({ name }, i) => place(name, range(before(i), before(i + 1)), false)),
+  ].filter(({ name }, i, all) => all.findIndex((other) => other.name === name) === i);
+}
+
+const listNodes = (names: readonly string[]): number[] => names.flatMap((name) => resolveFaultTargetNodes(name, {}));

@@ -1,0 +1,201 @@
+import { extractInputProblems } from "../../api/inputError.js";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
+import { toDesignQuery } from "../../api/scenarioToQuery.js";
+import { ARCHITECTURES } from "../../architectures/registry.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { type ChaosExperimentResult, drillResultSchema } from "../../results/drillResult.js";
+import { createJsonFormatter } from "../../results/json.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { RawScenario } from "../../scenario/schema.js";
+import { serializeScenario } from "../../scenario/serializeScenario.js";
+import { extractServiceScenario } from "../../scenario/stack/stackSpec.js";
+import { simulateChaosExperiment } from "../../study/drill/simulateExperiment.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import type { PlaybackScenarioAndFaults, ScheduledFault } from "../shareLink.js";
+import { buildDesignControls, type DesignSettingControl, getDetectionTimeout } from "./designControls.js";
+import { buildClusterDiagram, type ClusterDiagram } from "./diagramModel.js";
+import {
+  parseScenarioOrThrow,
+  parseScenarioUnvalidated,
+  requireRunnableScenario,
+  type UnvalidatedScenarioObject,
+} from "./scenarioDraft.js";
+
+/** One simulated experiment, with everything that the diagram, the timeline and the controls show. */
+export interface ExperimentPlayback extends ClusterDiagram {
+  readonly setting: PlaybackScenarioAndFaults;
+  readonly title: string | undefined;
+  /** The names of a stack's clusters. */
+  readonly services: readonly string[];
+  /** The scenario with which `hasim drill` gives the same result. `json` is that command's `--json` output. */
+  readonly drill: string;
+  readonly json: string;
+  readonly result: ChaosExperimentResult;
+  /** The injected faults, each with the second at which it first occurs. */
+  readonly faults: readonly { readonly at: number; readonly fault: ScheduledFault }[];
+  /**
+   * Whether the nodes decide among themselves, so that a partition can be simulated. `isSplitBrainGuarded` is true if
+   * both majority quorum and fencing are on.
+   */
+  readonly canPartition: boolean;
+  readonly isSplitBrainGuarded: boolean;
+  readonly timeout: number;
+  readonly outcome: FaultOutcome;
+  readonly controls: readonly DesignSettingControl[];
+  readonly notes: readonly string[];
+}
+
+const DEFAULT_FAULT: ScheduledFault = { at: "2s", kind: "shutdown", target: "primary", for: "10min" };
+
+/**
+ * Runs the experiment of a setup once. Returns null if the scenario has needs but no design.
+ * @throws InputError
+ */
+export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): ExperimentPlayback | null {
+  const parsed = parseScenarioOrThrow(setting.scenario);
+  if (parsed.isForPlan) return null;
+  const root = parseScenarioUnvalidated(setting.scenario);
+  if (parsed.scenario.drill?.alone) {
+    const note = "The file drills a platform alone; here its settings run a cluster that loses a server.";
+    return {
+      ...simulateExperimentPlayback({ scenario: serializeScenario(toClusterScenario(root), setting.scenario) })!,
+      notes: [note],
+    };
+  }
+  requireRunnableScenario(parsed);
+  const clusters = listClusters(parsed.scenario, root);
+  const { service, cluster } =
+    clusters.find((entry) => entry.service === setting.service) ??
+    clusters.find((entry) => entry.cluster.nodes > 1) ??
+    clusters[0];
+  const canPartition = supportsQuorum(cluster.architecture);
+  // Partitions injected into a previous design are dropped if this one cannot have them. Those in the scenario itself
+  // stay.
+  const injected = setting.faults?.filter(({ kind }) => canPartition || cluster.experiment || kind !== "partition");
+  const { drill, faults, scenario, design } = buildExperiment(cluster, { ...setting, faults: injected });
+  const result = simulateChaosExperiment(scenario, design, scenario.experiment!);
+  const diagram = buildClusterDiagram({ scenario, design }, result, cluster);
+  return {
+    ...diagram,
+    setting: { ...setting, service },
+    title: root.title,
+    services: clusters.flatMap((entry) => entry.service ?? []),
+    drill,
+    json: createJsonFormatter(drillResultSchema)(result),
+    result,
+    faults: faults.map((fault, i) => ({ at: result.experiment.faults[i].at, fault })),
+    canPartition,
+    isSplitBrainGuarded: cluster.quorum?.policy === "majority" && diagram.fencing,
+    timeout: getDetectionTimeout(scenario),
+    outcome: classifyFaultOutcome(result),
+    controls: clusters[0] === PLACEHOLDER_CLUSTER ? [] : buildDesignControls(scenario, cluster, root),
+    notes: flattenAndDropFalsy(
+      clusters[0] === PLACEHOLDER_CLUSTER &&
+        "No service of this stack is a cluster; one server stands for them on the stage.",
+      (result.warnings ?? []).map(({ text }) => `Warning: ${text}.`),
+    ),
+  };
+}
+
+/** Converts a platform drill into a scenario with the first architecture that the platform can run. */
+function toClusterScenario({ title, seed, drill }: UnvalidatedScenarioObject): UnvalidatedScenarioObject {
+  const [trait = "sharesLoad"] = getPlatform(drill.platform).runs;
+  const architecture = ARCHITECTURES.find((design) => design[trait])!.name;
+  return { title, seed, architecture, platform: { name: drill.platform, settings: drill.settings } };
+}
+
+const PLACEHOLDER_CLUSTER = {
+  cluster: { architecture: ARCHITECTURES.find(({ strategy }) => strategy === "none")!.name },
+};
+
+/** Lists the clusters that can be displayed: the scenario's own, or each of a stack's as if it stood alone. */
+function listClusters(
+  { stack }: Scenario,
+  root: UnvalidatedScenarioObject,
+): { service?: string; cluster: UnvalidatedScenarioObject }[] {
+  if (!stack) return [{ cluster: root }];
+  const clusters = stack.members.flatMap(({ name, own }) => {
+    if (own?.kind !== "cluster") return [];
+    const raw = { ...root.stack.services[name], nodes: own.scenario.spec.nodes };
+    return [{ service: name, cluster: extractServiceScenario(root as RawScenario, name, raw) }];
+  });
+  return clusters.length > 0 ? clusters : [PLACEHOLDER_CLUSTER];
+}
+
+/** Checks whether an architecture accepts a quorum section, by trying to resolve it with one. */
+function supportsQuorum(architecture: string): boolean {
+  const parsed = parseScenario(JSON.stringify({ architecture, quorum: {} }), "", loadPresetCatalog());
+  return "scenario" in parsed && !("validationErrors" in buildDesignFromScenario(parsed.scenario));
+}
+
+/** Builds a single-trial experiment without thresholds for a cluster. Faults that have no target in it are dropped. */
+function buildExperiment(
+  cluster: UnvalidatedScenarioObject,
+  setting: PlaybackScenarioAndFaults,
+): ScenarioWithDesign & { drill: string; faults: readonly ScheduledFault[] } {
+  // The environment counts only in the long-run metrics. In the playback, only injected faults occur.
+  const { expect, drill: _, objectives, environment, experiment = {}, ...design } = cluster;
+  const { trials, thresholds, steadyState, lasts, faults: own, ...settings } = experiment;
+  const faults: readonly ScheduledFault[] = setting.faults?.length ? setting.faults : (own ?? [DEFAULT_FAULT]);
+  const drill = serializeScenario(
+    {
+      ...design,
+      ...(design.platform && objectives?.rtoAt && { objectives: { rtoAt: objectives.rtoAt } }),
+      experiment: { ...settings, ...(faults === own && { lasts }), faults },
+    },
+    setting.scenario,
+  );
+  try {
+    return { ...toDesignQuery(parseScenarioOrThrow(drill, "drill.yaml")), drill, faults };
+  } catch (error) {
+    const invalid = extractInputProblems(error).map(
+      ({ path }) => /^experiment\.faults\[(\d+)\]\.(target|kind)/.exec(path)?.[1],
+    );
+    if (faults !== setting.faults || invalid.includes(undefined)) throw error;
+    const valid = faults.filter((_, i) => !invalid.includes(String(i)));
+    return buildExperiment(cluster, { ...setting, faults: valid });
+  }
+}
+
+/** What the last injected fault led to. */
+interface FaultOutcome {
+  readonly kind: "split brain" | "failover" | "no failover";
+  readonly text: string;
+}
+
+function classifyFaultOutcome({ faults, timeline, lanes, requests }: ChaosExperimentResult): FaultOutcome {
+  const { at = 0, target = "", detectedAfter = null, recoveredAfter = 0 } = faults.at(-1) ?? {};
+  const split = lanes.flatMap(({ spans }) => spans).find(({ state, to }) => state === "two at once" && to > at);
+  if (split)
+    return {
+      kind: "split brain",
+      text: `Split brain: two nodes write at once for ${formatDuration(split.to - split.from)}.`,
+    };
+  const targets = target.split(", ");
+  const since = timeline.filter((event) => event.at >= at);
+  const successor = since.find(({ what, subject }) => what === "restored" && !targets.includes(subject));
+  if (successor)
+    return {
+      kind: "failover",
+      text: `Failover: ${successor.subject} serves after ${formatDuration(successor.at - at)}.`,
+    };
+  const noFailover = (text: string): FaultOutcome => ({ kind: "no failover", text });
+  if (target === "") return noFailover("The fault finds nothing to strike.");
+  if (recoveredAfter === null) return noFailover("The service does not come back.");
+  if (recoveredAfter === 0) {
+    const affected = requests.findLast(
+      ({ to, offered, failed, queued }) => to > at && failed + queued > 1e-9 * offered,
+    );
+    return noFailover(
+      affected
+        ? `Requests fail or wait until ${formatDuration(affected.to - at)} later.`
+        : "The service goes on, and no request fails.",
+    );
+  }
+  const after = formatDuration(recoveredAfter);
+  if (detectedAfter === null) return noFailover(`No failover: it is over after ${after}, before the cluster notices.`);
+  return noFailover(`Noticed after ${formatDuration(detectedAfter)}, recovered after ${after}.`);
+}

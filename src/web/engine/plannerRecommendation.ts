@@ -1,0 +1,80 @@
+import { INIT_QUESTIONS, type InitQuestion } from "../../api/init/questions.js";
+import {
+  formatInitScenario,
+  initAnswerToScenarioField,
+  validateInitAnswers,
+} from "../../api/init/scenarioFromAnswers.js";
+import { requireValid } from "../../api/inputError.js";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
+import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
+import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
+import { createPlan } from "../../planner/createPlan.js";
+import { formatPlanHeadline, formatPlanSummary, listPlanInfeasibilityReasons } from "../../report/plan/planText.js";
+import { formatRecommendedScenario as advisedText } from "../../report/plan/recommendedScenario.js";
+import { PLAIN_TEXT_STYLE } from "./scenarioDraft.js";
+
+export interface PlannerFormQuestion extends Pick<InitQuestion, "question" | "answer"> {
+  readonly name: string;
+  readonly complaint: string | undefined;
+}
+
+/**
+ * Returns the `hasim init` questions that apply given the answers so far, and the scenario that the answers produce.
+ */
+export function buildPlannerQuestionnaire(inputs: Readonly<Record<string, string>>): {
+  questions: PlannerFormQuestion[];
+  needs: string;
+} {
+  const answers = new Map<string, string>();
+  const fields: CommentedYamlField[] = [];
+  const questions: PlannerFormQuestion[] = [];
+  for (const step of INIT_QUESTIONS.plan) {
+    if (step.when && !step.when(answers)) continue;
+    const { question, answer, required } = step;
+    const name = step.path.join(".");
+    const text = inputs[name]?.trim();
+    const missing = required && `it takes an answer, such as ${answer}`;
+    const validationError = text
+      ? validateInitAnswers("plan", [...fields, initAnswerToScenarioField(step, text)])
+      : missing;
+    questions.push({ name, question, answer, complaint: validationError });
+    if (!text || validationError) continue;
+    answers.set(name, text);
+    fields.push(initAnswerToScenarioField(step, text));
+  }
+  return { questions, needs: formatInitScenario("plan", fields) };
+}
+
+export interface PlannerRecommendation {
+  readonly needs: string;
+  readonly sentence: string;
+  readonly lists: readonly (readonly [title: string, items: readonly string[]])[];
+  /** The output of `hasim plan`. */
+  readonly text: string;
+  /** The scenario of the recommended design, or null if none meets the requirements. */
+  readonly scenario: string | null;
+}
+
+/**
+ * Runs the planner on a scenario with `needs:`.
+ * @throws InputError
+ */
+export function computePlannerRecommendation(needs: string): PlannerRecommendation {
+  const plan = requireValid(
+    createPlan({ text: needs, fileName: "needs.yaml", catalog: loadPresetCatalog(), overrides: {} }),
+  );
+  const { recommendation, obstacle } = plan;
+  const lists = Object.entries({
+    Why: recommendation?.reasons ?? [],
+    "This would change if": recommendation?.wouldChangeIf.map(({ text }) => text) ?? [],
+    "What stands in the way": listPlanInfeasibilityReasons(plan),
+    "What would be enough": obstacle?.relaxations.map(({ text }) => text) ?? [],
+  }).filter(([, items]) => items.length > 0);
+  return {
+    needs,
+    sentence: formatPlanHeadline(plan),
+    lists,
+    text: formatPlanSummary(escapeControlCharsDeep(plan), PLAIN_TEXT_STYLE),
+    scenario: advisedText(plan),
+  };
+}

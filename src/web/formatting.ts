@@ -1,0 +1,45 @@
+import { formatMoneyAmount } from "../input/format/estimates.js";
+import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
+import { formatRoughDuration } from "../input/units/duration.js";
+import type { WebAvailabilityMetrics } from "./engine/availabilityMetrics.js";
+
+/** Formats a playback time as "7.7 s" or, from one minute on, as "1:07.7" or "2:01:07.7". */
+export function formatPlaybackTime(moment: number): string {
+  const tenths = Math.round(10 * moment);
+  const seconds = ((tenths % 600) / 10).toFixed(1);
+  const minutes = Math.floor(tenths / 600);
+  if (minutes === 0) return `${seconds} s`;
+  const front = minutes < 60 ? minutes : `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
+  return `${front}:${seconds.padStart(4, "0")}`;
+}
+
+export const roundToTwoSignificantDigits = (value: number): number => Number(value.toPrecision(2));
+
+/** Describes how false failovers, downtime and cost differ between two designs. */
+export function describeMetricsChange(before: WebAvailabilityMetrics, now: WebAvailabilityMetrics): string {
+  if (Boolean(before.forecast?.isModeled) !== Boolean(now.forecast?.isModeled))
+    return `the figures now ${now.forecast?.isModeled ? "include" : "leave out"} the environment`;
+  const [was, is] = [before.downtimePerYear, now.downtimePerYear];
+  const down = was.mean === null || is.mean === null ? 0 : is.mean - was.mean;
+  const overlap = was.low <= is.high && is.low <= was.high;
+  // Between rough estimates, not even the sign of a small difference is known.
+  const isInconclusive = overlap && !(before.printed && now.printed);
+  const caveat = overlap ? " (the intervals overlap)" : "";
+  const failovers = now.falseFailovers - before.falseFailovers;
+  // Designs with different numbers of services are compared per service, as their downtime is.
+  const isPerService = now.services !== before.services;
+  const price = ({ cost, services }: WebAvailabilityMetrics): number =>
+    cost.infrastructure / (isPerService ? services : 1);
+  const money = price(now) - price(before);
+  const parts = flattenAndDropFalsy(
+    Math.abs(failovers) >= 0.01 &&
+      `${roundToTwoSignificantDigits(Math.abs(failovers))} ${failovers > 0 ? "more" : "fewer"} false failovers a year`,
+    isInconclusive
+      ? "downtime too close to tell yet"
+      : down !== 0 && `${formatRoughDuration(Math.abs(down))} ${down > 0 ? "more" : "less"} downtime a year${caveat}`,
+    Math.abs(money) >= 1 &&
+      `${formatMoneyAmount(Math.abs(money), now.cost.currency)} a year ${money > 0 ? "more expensive" : "cheaper"}${isPerService ? " per service" : ""}`,
+    now.services !== before.services && `services: ${now.services} instead of ${before.services}`,
+  );
+  return parts.join(", ") || "no difference seen";
+}

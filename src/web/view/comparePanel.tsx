@@ -1,0 +1,153 @@
+import { formatDurationEstimate, formatMoneyAmount } from "../../input/format/estimates.js";
+import type { WebAvailabilityMetrics } from "../engine/availabilityMetrics.js";
+import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import { playScenarioFromStart } from "../state/actions.js";
+import {
+  errorsByScenario,
+  MAX_COMPARED_SCENARIOS,
+  metricsByScenario,
+  scenariosKeptForComparison,
+} from "../state/longRunMetrics.js";
+
+/** Returns the annual cost per service, so that five services on six nodes can be compared with five pairs. */
+const costPerService = ({ cost, services }: WebAvailabilityMetrics): number =>
+  (cost.infrastructure + (cost.outage?.mean ?? 0)) / services;
+
+export function ComparePanel({ play }: { play: ExperimentPlayback }) {
+  const { scenario } = play.setting;
+  const scenarios = [...new Set([...scenariosKeptForComparison.value, scenario])].slice(0, MAX_COMPARED_SCENARIOS);
+  const isFull = scenariosKeptForComparison.value.length === MAX_COMPARED_SCENARIOS;
+  const isKept = scenariosKeptForComparison.value.includes(scenario);
+  return (
+    <section class="card compare" aria-label="Compare">
+      <div class="row">
+        <h2>Compare</h2>
+        <span class="aside">
+          {isFull
+            ? "Six are kept; remove one to keep another."
+            : isKept
+              ? "Kept. Now change the design."
+              : "Keep a design, change it, see both."}
+        </span>
+        <button
+          type="button"
+          class="last"
+          aria-disabled={isFull || isKept}
+          onClick={() => (scenariosKeptForComparison.value = scenarios)}
+        >
+          Keep this design
+        </button>
+      </div>
+      {scenariosKeptForComparison.value.length > 0 && <ComparisonTable scenarios={scenarios} current={scenario} />}
+    </section>
+  );
+}
+
+function ComparisonTable({ scenarios, current }: { scenarios: readonly string[]; current: string }) {
+  const known = scenarios.flatMap((scenario) => metricsByScenario.value.get(scenario) ?? []);
+  const maxDowntime = Math.max(
+    ...known.map(({ downtimePerYear: { mean, high } }) => Math.min(high, 2 * (mean ?? high))),
+  );
+  const maxCost = Math.max(...known.map(costPerService));
+  const isDistinct = (field: string) => !known.every(({ fields }) => fields.includes(field));
+  const distinct = scenarios.map((scenario) =>
+    metricsByScenario.value.get(scenario)?.fields.filter(isDistinct).join(" · "),
+  );
+  return (
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">for one service</th>
+          <th scope="col">down a year</th>
+          <th scope="col">costs a year{known.some(({ cost }) => cost.outage) && ", with outages"}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {scenarios.map((scenario, i) => {
+          const metrics = metricsByScenario.value.get(scenario);
+          return (
+            <tr key={scenario} aria-busy={!metrics?.printed && !errorsByScenario.value.has(scenario)}>
+              <th scope="row">
+                {metrics?.name ?? errorsByScenario.value.get(scenario) ?? "working…"}
+                <small class="own" title={distinct[i]}>
+                  {distinct[i]}
+                </small>
+                <span class="row">
+                  {scenario === current ? (
+                    <small>on the stage</small>
+                  ) : (
+                    <button type="button" class="small" onClick={() => playScenarioFromStart({ scenario })}>
+                      Show
+                    </button>
+                  )}
+                  {scenariosKeptForComparison.value.includes(scenario) && (
+                    <button
+                      type="button"
+                      class="small"
+                      onClick={() =>
+                        (scenariosKeptForComparison.value = scenariosKeptForComparison.value.toSpliced(i, 1))
+                      }
+                    >
+                      Remove
+                    </button>
+                  )}
+                </span>
+              </th>
+              <td>
+                {metrics && (
+                  <Bar
+                    {...metrics.downtimePerYear}
+                    max={maxDowntime}
+                    label={`${formatDurationEstimate(metrics.downtimePerYear)}${metrics.printed ? "" : ", rough"}`}
+                  />
+                )}
+                {metrics?.forecast && (
+                  <small class="other">
+                    {metrics.forecast.isModeled
+                      ? `${metrics.forecast.subject} alone: ${metrics.forecast.alone}`
+                      : `in production: ${metrics.forecast.inProduction}`}
+                  </small>
+                )}
+              </td>
+              <td>
+                {metrics && (
+                  <Bar
+                    mean={costPerService(metrics)}
+                    max={maxCost}
+                    label={formatMoneyAmount(costPerService(metrics), metrics.cost.currency)}
+                  />
+                )}
+              </td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+/** Draws a bar from zero to the mean, with the confidence interval as a line across its end. */
+function Bar({
+  mean,
+  low = 0,
+  high = 0,
+  max,
+  label,
+}: {
+  mean: number | null;
+  low?: number;
+  high?: number;
+  max: number;
+  label: string;
+}) {
+  const x = (value: number) => `${Math.min(100, (100 * value) / max) || 0}%`;
+  return (
+    <>
+      <svg class="bar" aria-hidden="true">
+        <rect width={x(mean ?? 0)} height="100%" rx="3" />
+        <line x1={x(low)} x2={x(high)} y1="50%" y2="50%" />
+      </svg>
+      {label}
+    </>
+  );
+}

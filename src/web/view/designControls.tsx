@@ -1,0 +1,84 @@
+import { useSignal } from "@preact/signals";
+import { useRef } from "preact/hooks";
+import type { DesignSettingControl } from "../engine/designControls.js";
+import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import { changeDesignControlAndReplay, pendingControlValues } from "../state/actions.js";
+import { currentPlayback } from "../state/player.js";
+
+const VISIBLE_CONTROLS = 6;
+
+export function DesignControls({ play: { controls } }: { play: ExperimentPlayback }) {
+  const fields = controls.map((control) => {
+    const Kind = control.options ? Choice : control.range ? Slider : TextField;
+    return <Kind key={control.name} {...control} value={pendingControlValues.value[control.name] ?? control.value} />;
+  });
+  if (fields.length === 0) return null;
+  return (
+    <>
+      <div class="fields controls">{fields.slice(0, VISIBLE_CONTROLS)}</div>
+      <details>
+        <summary>More settings</summary>
+        <div class="fields">{fields.slice(VISIBLE_CONTROLS)}</div>
+      </details>
+    </>
+  );
+}
+
+const Choice = ({ name, label, value, options }: DesignSettingControl) => (
+  <label>
+    {label}
+    <select value={value} onChange={(event) => changeDesignControlAndReplay(name, event.currentTarget.value)}>
+      {options?.map((option) => (
+        <option key={option}>{option}</option>
+      ))}
+    </select>
+  </label>
+);
+
+function Slider({ name, label, value, range, disabledReason }: DesignSettingControl) {
+  const { unit, ...ends } = range!;
+  const baseline = useRef<ExperimentPlayback | undefined>(undefined);
+  const slide = (to: string) => {
+    baseline.current ??= currentPlayback.value;
+    changeDesignControlAndReplay(name, to, baseline.current);
+  };
+  if (disabledReason)
+    return (
+      <p class="slider aside">
+        {label} <span>{disabledReason}</span>
+      </p>
+    );
+  return (
+    <label class="slider">
+      {label}
+
+      <input
+        type="range"
+        {...ends}
+        value={value}
+        onInput={(event) => slide(event.currentTarget.value)}
+        onChange={() => (baseline.current = undefined)}
+      />
+      <b>{value === "0" ? "none" : value + unit}</b>
+    </label>
+  );
+}
+
+function TextField({ name, label, value, hint }: DesignSettingControl) {
+  const typed = useSignal<string>();
+  const enter = (text: string) => {
+    changeDesignControlAndReplay(name, text);
+    typed.value = undefined;
+  };
+  return (
+    <label>
+      {label}
+      <input
+        value={typed.value ?? value}
+        placeholder={hint}
+        onInput={(event) => (typed.value = event.currentTarget.value)}
+        onChange={(event) => enter(event.currentTarget.value)}
+      />
+    </label>
+  );
+}

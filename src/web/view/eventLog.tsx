@@ -1,0 +1,53 @@
+import { useSignal } from "@preact/signals";
+import type { DrillTimelineEvent } from "../../results/drillResult.js";
+import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import { formatPlaybackTime } from "../formatting.js";
+import { isPlaying, playbackTime, seekPlayback } from "../state/player.js";
+
+const EventText = ({ what, subject, detail }: DrillTimelineEvent) => (
+  <span>
+    <small>{what}</small> <b>{subject}:</b> {detail}
+  </span>
+);
+
+/** Shows the most recent events. Screen readers announce them when stepping, but not during playback. */
+export function LatestEvents({ play: { result } }: { play: ExperimentPlayback }) {
+  const past = result.timeline.filter(({ at, what }) => at <= playbackTime.value && what !== "heartbeat");
+  const latest = past.filter(({ at }) => at === past.at(-1)!.at).slice(-3);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: long text is scrolled with the keyboard.
+    <p tabIndex={0} class="sentence" aria-live={isPlaying.value ? "off" : "polite"}>
+      {latest.length === 0 && <span>All is well: {result.experiment.understood}.</span>}
+      {latest.map((event, i) => (
+        <EventText key={i} {...event} />
+      ))}
+    </p>
+  );
+}
+
+export function EventLog({ play: { result, notes } }: { play: ExperimentPlayback }) {
+  const isOpen = useSignal(false);
+  return (
+    <>
+      {notes.map((note) => (
+        <p key={note} class="aside">
+          {note}
+        </p>
+      ))}
+      <details onToggle={(toggle) => (isOpen.value = toggle.currentTarget.open)}>
+        <summary>The whole story</summary>
+        <ol class="story">
+          {isOpen.value &&
+            result.timeline.map((event, i) => (
+              <li key={i}>
+                <button type="button" onClick={() => seekPlayback(event.at)}>
+                  {formatPlaybackTime(event.at)}
+                </button>
+                <EventText {...event} />
+              </li>
+            ))}
+        </ol>
+      </details>
+    </>
+  );
+}

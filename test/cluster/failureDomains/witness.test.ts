@@ -1,0 +1,47 @@
+import { describe, expect, it } from "vitest";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+import { listScenarioProblems } from "../../scenario/fixtures.js";
+
+// Only the zones fail. They are unavailable 5%, 10% and 20% of the time, and two votes of three are a quorum.
+const [A, B, C] = [0.05, 0.1, 0.2];
+const across = (zone: string) => `horizon: 30d
+architecture: active-passive
+nodes: 2
+node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+detection: immediate
+takeover: immediate
+coverage: 100%
+quorum: {witness: {kind: node, life: {exponential: 1000000000y}, repair: {exponential: 1h}, in: ${zone}}, stop: immediate}
+sites:
+  - {name: a, kind: zone, nodes: 1, life: {exponential: 95h}, repair: {exponential: 5h}, detection: immediate, restart: immediate}
+  - {name: b, kind: zone, nodes: 1, life: {exponential: 90h}, repair: {exponential: 10h}, detection: immediate, restart: immediate}
+  - {name: c, kind: zone, nodes: 0, life: {exponential: 80h}, repair: {exponential: 20h}}
+`;
+
+function solve(text: string) {
+  return evaluateLongRun(text, { method: "exact" });
+}
+
+describe("a pair with a witness", () => {
+  it.each([
+    ["a", A],
+    ["b", B],
+    ["c", A * B + A * C + B * C - 2 * A * B * C],
+  ])("loses the witness together with its zone %s", (zone, known) => {
+    const { unavailability, downtimeByPhase } = solve(across(zone));
+    expect(unavailability.mean!).toBeCloseTo(known, 10);
+    expect(downtimeByPhase.quorumLost!.mean! / (8766 * 3600)).toBeCloseTo(known, 8);
+  });
+
+  it("warns if the witness shares a node's zone, but not if it is in a third", () => {
+    const fate = (zone: string) => solve(across(zone)).warnings.filter(({ code }) => code === "witness-shares-fate");
+    expect(fate("a").map(({ text }) => text)).toEqual([
+      "the witness stands in zone a: it is lost together with the nodes there",
+    ]);
+    expect(fate("c")).toEqual([]);
+  });
+
+  it("rejects an unknown zone for the witness", () => {
+    expect(listScenarioProblems(across("cellar")).join()).toContain('no domain is called "cellar"; there are a, b, c');
+  });
+});

@@ -1,0 +1,175 @@
+import { describe, expect, it } from "vitest";
+import { plan } from "../../../src/index.js";
+import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
+import { repairQueueUnavailability } from "../../../src/planner/capacity/kOutOfN.js";
+import { planCapacity } from "../../../src/planner/capacity/planCapacity.js";
+import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { shippedCatalog } from "../../scenario/fixtures.js";
+import { expectRunToMatchPlan, findRecommendation } from "../recommendationHelpers.js";
+
+const HOURS = 8766;
+const INSTANT = "state: stateless\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n";
+
+/** The probabilities that 0, 1, 2… of `nodes` independent nodes are down. */
+function binomial(nodes: number, down: number): number[] {
+  const terms = [(1 - down) ** nodes];
+  for (let k = 1; k <= nodes; k++) terms.push((terms[k - 1]! * (nodes - k + 1) * down) / (k * (1 - down)));
+  return terms;
+}
+
+const moreThan = (spares: number, nodes: number, down: number): number =>
+  binomial(nodes, down).reduce((sum, p, k) => sum + (k > spares ? p : 0), 0);
+
+const findFewestSpares = (holds: (spares: number) => boolean): number =>
+  Array.from({ length: 200 }).findIndex((_, i) => holds(i));
+
+function listCandidates(text: string) {
+  const context = parsePlanRequest({
+    text,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none" },
+  });
+  if ("problems" in context) throw new Error(JSON.stringify(context.problems));
+  return generateCandidates(context).candidates;
+}
+
+describe("spares for a training job", () => {
+  // 16 nodes, each in repair a fifth of the time. Checkpoints and restarts are free, so that the binomial distribution is exact.
+  const job = (price: string) => `${INSTANT.replace("state: stateless\n", "")}
+architecture: training
+nodes: 16
+node: {failures: {gpu: {life: 400d, repair: {exponential: 100d}, crew: false}}}
+checkpoints: {takes: 1s, restart: 1s}
+prices: {like: own-hardware, server: $300k}
+needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [spare-on-shelf]}}`;
+  /** A server amortized over five years, with its power, rack space and one staff hour. */
+  const SPARE = 61_660;
+  const bestAt = (perYear: number): number => {
+    const totals = Array.from(
+      { length: 30 },
+      (_, spares) => spares * SPARE + perYear * moreThan(spares, 16 + spares, 0.2),
+    );
+    return totals.indexOf(Math.min(...totals));
+  };
+
+  it("are added while the next one pays off, and a run prices lost work as the plan does", () => {
+    const recommended = findRecommendation(job("downtimeCost: $6000/h,"))!;
+    expect(recommended.nodes - 16).toBe(bestAt(6000 * HOURS));
+    expect(recommended.nodes - 16).toBeGreaterThan(10);
+    const { cost, figures } = expectRunToMatchPlan(recommended);
+    expect(cost.outage!.mean).toBeCloseTo((1 - figures.effectiveTime!.mean!) * 6000 * HOURS, 3);
+  });
+
+  it("are weighed against the price of idle nodes if downtime has no cost", { tags: "deep" }, () => {
+    const { recommendation, assumptions, candidates } = plan(job(""));
+    const withoutSpares = candidates.find(({ nodes }) => nodes === 16)!.infrastructure;
+    expect(recommendation!.candidate.nodes - 16).toBe(bestAt(withoutSpares));
+    expect(recommendation!.scenario.downtimeCost).toBe(`${(withoutSpares / HOURS).toFixed(2)} USD/h`);
+    expect(assumptions.map(({ what }) => what)).toContain("downtimeCost");
+  });
+});
+
+describe("services that share spares", () => {
+  const pool = (objectives: string) => `${INSTANT}
+node: {failures: {machine: {life: 90d, repair: {exponential: 10d}, crew: false}}}
+needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {architectures: [n+m], repairContracts: [four-hour]}}`;
+
+  it("get more than two if the availability target requires it", () => {
+    const unserved = (spares: number) =>
+      binomial(8 + spares, 0.1).reduce((sum, p, k) => sum + (p * Math.max(0, k - spares)) / 8, 0);
+    const recommended = findRecommendation(pool("{availability: 99.97%}"))!;
+    expect(recommended.nodes - 8).toBe(findFewestSpares((spares) => unserved(spares) <= 0.0003));
+    expect(recommended.nodes - 8).toBeGreaterThan(3);
+    expectRunToMatchPlan(recommended);
+  });
+
+  it("get more than two if the RTO requires it", () => {
+    // A failure finds no spare if as many of the other nodes are down as there are spares.
+    const needed = findFewestSpares((spares) => moreThan(spares - 1, 7 + spares, 0.1) < 0.04);
+    expect(needed).toBe(4);
+    expect(findRecommendation(pool("{rto: 1min, compliance: 96%}"))!.nodes - 8).toBe(needed);
+  });
+});
+
+describe("workloads are packed onto hosts", () => {
+  const hosts = (pods: string, services: string, availability: string) => `architecture: orchestrated
+nodes: 7
+node: {failures: {hardware: {}, os: {life: 5y}}}
+pods: ${pods}
+needs:
+  services: [${services}]
+  objectives: {availability: ${availability}}
+  constraints: {architectures: [orchestrated], repairContracts: [four-hour]}`;
+  const VMS = "{count: 120, perNode: 20, are: services}";
+
+  it("120 VMs at 20 per host need six hosts, and a seventh to fail over to", { tags: "deep" }, () => {
+    const recommended = findRecommendation(hosts(VMS, "{count: 120}", "99.99%"))!;
+    expect(recommended.nodes).toBe(7);
+    expectRunToMatchPlan(recommended);
+  });
+
+  it("hosts are filled completely only if no further host is allowed", () => {
+    const text = hosts(VMS, "{count: 120}", "99.99%").replace("{architectures", "{maxNodes: 6, architectures");
+    expect(listCandidates(text).map(({ nodes }) => nodes)).toEqual([6]);
+  });
+
+  it.each([
+    ["counted by the needs alone", "{perNode: 20, are: services}", "{count: 120}", 7],
+    ["counted by the pods alone", VMS, "{name: vm}", 7],
+    ["with room kept free", "{count: 120, perNode: 20, are: services, reserve: 2}", "{count: 120}", 8],
+    ["that are replicas", "{count: 120, perNode: 20, need: 100}", "{kind: stateless}", 6],
+  ])("pods %s", (_, pods, services, fewest) => {
+    const sizes = listCandidates(hosts(pods, services, "99.99%")).map(({ nodes, copies }) => nodes * copies);
+    expect(Math.min(...sizes)).toBe(fewest);
+    expect(Math.max(...sizes)).toBeLessThan(12);
+  });
+});
+
+describe("the size search has no fixed limit", () => {
+  const tier = (failures: string, nodes: number, more = "") => `${INSTANT}${more}
+node: {failures: {machine: ${failures}}}
+needs:
+  services: [{demand: ${nodes}/s, capacityPerNode: 1/s}]
+  objectives: {availability: 99.9%}
+  constraints: {architectures: [active-active], repairContracts: [four-hour]}`;
+  const FREQUENT_FAILURES = "{life: 400d, repair: {exponential: 100d}, crew: false}";
+  const sparesNeeded = (need: number) => findFewestSpares((spares) => moreThan(spares, need + spares, 0.2) <= 0.001);
+
+  it("more than fifty spares are considered", () => {
+    expect(sparesNeeded(200)).toBeGreaterThan(70);
+    expect(listCandidates(tier(FREQUENT_FAILURES, 200)).map(({ nodes }) => nodes)).toContain(200 + sparesNeeded(200));
+  });
+
+  it("capacity planning tries more than twelve spares", { tags: "deep" }, () => {
+    const text = tier("{life: 1y, repair: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
+    const result = planCapacity({ text, fileName: "x.yaml", catalog: shippedCatalog });
+    if ("problems" in result) throw new Error(JSON.stringify(result.problems));
+    expect(findFewestSpares((spares) => moreThan(spares, 3 + spares, 0.5) <= 0.003)).toBe(13);
+    expect(result.steps[0]!.nodes).toBe(3 + 13);
+  });
+
+  it("continues if the first estimate misses a source of downtime", () => {
+    // The estimate counts independent node failures. Here common-cause shocks keep a fifth of the nodes down.
+    const shocks = "commonCause: {every: 4d, perNode: 1%, repair: {exponential: 100d}, crew: false}";
+    const text = tier("{life: 100000y, repair: {exponential: 1h}, crew: false}", 1, shocks);
+    expect(Math.max(...listCandidates(text).map(({ nodes }) => nodes))).toBe(3);
+    expect(findRecommendation(text)!.nodes).toBe(1 + sparesNeeded(1));
+  });
+
+  it("a fourth and a fifth zone are considered where they save nodes", () => {
+    const zones = `sites: [${[..."abcde"].map((name) => `{name: ${name}, kind: zone}`).join(", ")}]`;
+    const spread = listCandidates(tier("{life: 10y}", 24, zones)).map(({ nodes, settings }) => `${nodes} ${settings}`);
+    expect(spread).toEqual(expect.arrayContaining(["36 in 3 zones", "32 in 4 zones", "30 in 5 zones"]));
+  });
+
+  it.each([
+    ["{count: 999999999}", "at most 1000000"],
+    ["{demand: 4000000000000/s, capacityPerNode: 1/s}", "at most 20000"],
+  ])("but rejects %s", (service, limit) => expect(() => plan(`needs: {services: [${service}]}`)).toThrow(limit));
+
+  it("the queueing model does not overflow where repairs pile up", () => {
+    // One crew keeps a Poisson number of nodes up, with a mean of 1/ratio.
+    expect(repairQueueUnavailability(5000, 1, 0.5, 1)).toBeCloseTo(Math.exp(-2), 12);
+  });
+});

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
+import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
+import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
+import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { shippedCatalog } from "../../scenario/fixtures.js";
+
+/** Every distribution is exponential, so the Markov chain, though too large for a plan, gives the true value. */
+const POOL = `state: stateless
+node:
+  failures:
+    hardware: {life: {exponential: 600d}, detection: {exponential: 10s}, repair: {exponential: 12h}}
+    os: {life: {exponential: 2000d}, detection: {exponential: 10s}, repair: {exponential: 10min}}
+    application: {life: {exponential: 1000d}, detection: {exponential: 10s}, repair: {exponential: 30s}}
+takeover: {exponential: 30s}
+manualRecovery: {exponential: 1h}
+crews: 2
+needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s}], constraints: {architectures: [active-active], maxNodes: 4}}`;
+
+test("outages too rare for a few thousand simulated years use rare-event simulation, which does not miss the long ones", () => {
+  const context = parsePlanRequest({
+    text: POOL,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none" },
+  });
+  if ("problems" in context) throw new Error(context.problems[0]?.message);
+  const four = generateCandidates(context).candidates.find(({ nodes }) => nodes === 4)!;
+  const { method, unavailability } = createCandidateEvaluator().measure(four);
+  expect(method).toBe("accelerated");
+  const truth = computeExactMetrics(four.design.model, 0, { maxStates: 20_000, insight: false }).perService
+    .unavailability.mean!;
+  expect(truth).toBeGreaterThan(unavailability.low);
+  expect(truth).toBeLessThan(unavailability.high);
+  expect(unavailability.high / unavailability.low).toBeLessThan(1.5);
+});

@@ -1,0 +1,22 @@
+import { expect, it } from "vitest";
+import { cachedPlan } from "../planHelpers.js";
+
+const PAIR = "constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}";
+/** Lists the fields that a plan's notes report as ignored. */
+const listIgnored = (text) =>
+  cachedPlan(text).notes.flatMap((note) => /^(\w+): (changes nothing|that of needs is taken)/.exec(note)?.[1] ?? []);
+
+it("a plan names the fields that it ignores", { tags: "deep" }, () => {
+  const text = `
+nodes: 5
+horizon: 20y
+recovery: {declare: 3d}
+downtimeCost: $1M/min
+needs: {objectives: {availability: 99.99%}, downtimeCost: $1/min, dataLossCost: $5/min, data: {writeRate: 9MB/s}, ${PAIR}}`;
+  expect(listIgnored(text)).toEqual(["downtimeCost", "nodes", "horizon", "recovery", "dataLossCost", "writeRate"]);
+  expect(listIgnored(`needs: {objectives: {availability: 99.99%}, backup: {every: 90d}, ${PAIR}}`)).toEqual(["backup"]);
+});
+
+it("a plan does not name fields that have an effect", () => {
+  expect(listIgnored(`downtimeCost: $1/min\nneeds: {services: [{growth: 10%}], horizon: 3y, ${PAIR}}`)).toEqual([]);
+});

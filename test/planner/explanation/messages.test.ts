@@ -1,0 +1,66 @@
+import { describe, expect, test } from "vitest";
+import { runHasim } from "../../cli/runCli.js";
+import { cachedPlan } from "../planHelpers.js";
+
+const NEEDS = `needs:
+  services: [{kind: stateful}]
+  objectives: {rto: 48h, compliance: 95%}
+  horizon: 3y
+  data: {size: 1TB, restoreRate: 100MB/s}
+  backup: {every: 12h, takes: 1h}
+  constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}`;
+
+describe("the listed defaults", () => {
+  test("exclude what the needs specify", { tags: "deep" }, () => {
+    const listed = cachedPlan(NEEDS).assumptions.map(({ what }) => what);
+    for (const specified of [
+      "horizon",
+      "state",
+      "objectives.compliance",
+      "backup.every",
+      "backup.takes",
+      "backup.restore",
+    ])
+      expect(listed).not.toContain(specified);
+    expect(listed).toContain("backup.declare");
+  });
+
+  test("exclude what a flag specifies: --years", () => {
+    const by = (years: string | undefined) =>
+      cachedPlan(
+        "needs: {constraints: {architectures: [single], repairContracts: [four-hour]}}",
+        years ? { horizon: years } : {},
+      );
+    expect(by(undefined).assumptions.map(({ what }) => what)).toContain("horizon");
+    expect(by("3y").assumptions.map(({ what }) => what)).not.toContain("horizon");
+  });
+});
+
+describe("if no design fits", () => {
+  const first = ({ obstacle }: ReturnType<typeof cachedPlan>) => obstacle?.text;
+
+  test("the first sentence says what blocks the nearest design", () => {
+    const load = { "service.demand": "4000/s", "service.capacityPerNode": "1500/s" };
+    expect(first(cachedPlan("needs: {}", load))).toMatch(/active-active .* nobody says .* \(--state stateless\)/);
+    expect(first(cachedPlan("needs: {}", { ...load, state: "stateful" }))).toMatch(
+      /active-active .* the service keeps data/,
+    );
+  });
+
+  test("the obstacle names the constraint to drop", () => {
+    const { obstacle } = cachedPlan("needs: {constraints: {architectures: [n+1]}}");
+    expect(obstacle?.text).toMatch(
+      /^no design fits; n\+1 comes nearest, .* there is one; the nearest way out: another design/,
+    );
+    expect(obstacle?.relaxations[0]?.objective).toBe("constraints.architectures");
+  });
+});
+
+test("suggests a missing value as a flag for flags, and as a field for files", async () => {
+  const load = ["--demand", "4000/s", "--capacity-per-node", "1500/s", "--growth", "20%"];
+  expect((await runHasim(["plan", ...load])).stderr).toMatch(/^--growth .*\(such as --horizon 3y\)$/m);
+  const text = "needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s, growth: 20%}]}";
+  expect((await runHasim(["plan", "s.yaml"], { "s.yaml": text })).stderr).toMatch(
+    /^s\.yaml:1:\d+ .*\(such as horizon: 3y\)$/m,
+  );
+});

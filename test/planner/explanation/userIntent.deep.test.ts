@@ -1,0 +1,109 @@
+// @module-tag deep
+import { describe, expect, it } from "vitest";
+import { formatPlanHeadline, formatPlanSummary } from "../../../src/report/plan/planText.js";
+import { cachedPlan } from "../planHelpers.js";
+
+/** Plans for a few designs whose nodes have one failure mode. */
+const planFor = (needs: string, extra = "", designs = "active-passive", nodes = 2) =>
+  cachedPlan(`node: {failures: {hardware: {life: {exponential: 10y}}}}
+repair: {exponential: 8h}
+${extra}
+needs: {${needs}, constraints: {architectures: [${designs}], maxNodes: ${nodes}}}`);
+
+describe("every given input is used", () => {
+  it("price lists apply with the scenario's own repair times", () => {
+    const costs = (server: string) =>
+      planFor(`prices: [{like: own-hardware, server: ${server}, writtenOff: 5y}]`, "", "single").candidates[0]!
+        .infrastructure;
+    expect(costs("$60k") - costs("$10k")).toBeCloseTo(50_000 / 5);
+    expect(formatPlanHeadline(planFor("prices: [cloud]", "", "single"))).toMatch(/^Rent single of 1 node/);
+  });
+
+  it("the data size sets the restore time after corruption: 18 TB at 100 MB/s take 50 h", () => {
+    const needs = "data: {size: 18TB, restoreRate: 100MB/s}, objectives: {rto: {corruption: 24h}}";
+    const [relaxation] = planFor(needs, "corruption: {found: 1h}").obstacle!.relaxations;
+    expect(relaxation!.value / 3600).toBeCloseTo(51, 0);
+    expect(planFor(needs).recommendation).toBeNull();
+    expect(planFor(needs, "corruption: {found: 1h, restore: 1h}").recommendation).not.toBeNull();
+  });
+
+  it("fencing does not rule out a single server", () => {
+    expect(
+      formatPlanHeadline(planFor("objectives: {availability: 99%}", "fencing: {}", "single, active-passive")),
+    ).toMatch(/^Buy single/);
+  });
+
+  it("the summary names an input that is not used", () => {
+    const plan = planFor("data: {restoreRate: 1MB/s}", "", "single");
+    expect(formatPlanSummary(plan, { color: false, width: 100 })).toContain(
+      "Not used (--details says why): restoreRate",
+    );
+  });
+});
+
+describe("failure domains that only an objective names", () => {
+  it("a pair in one region meets a region RPO only by shipping logs elsewhere", () => {
+    const { candidate } = planFor("objectives: {rpo: {region: 15min}}, sites: {max: 1}").recommendation!;
+    expect(candidate.settings).toBe("in 1 region, logs shipped every 5 min");
+  });
+
+  it("zones in one region are enough if the RTO allows waiting for the region", () => {
+    const where = (region: string) =>
+      planFor(`objectives: {rto: {zone: 10min, region: ${region}}}`, "state: stateless").recommendation?.candidate
+        .settings;
+    expect([where("30d"), where("10min")]).toEqual(["in 2 zones of 1 region", "in 2 regions"]);
+  });
+});
+
+describe("a plan's explanations", () => {
+  it("credits a snapshot, not another node, with surviving corruption", () => {
+    const reasons = planFor("objectives: {rpo: {corruption: 15min}}").recommendation!.reasons.join("\n");
+    expect(reasons).toContain("without, the newest backup can be 26 h old, more than the RPO of 15 min for corruption");
+    expect(reasons).toContain("the newest snapshot can be 15 min old");
+    expect(reasons).not.toMatch(/another node|write at once/);
+  });
+
+  it("relaxes two classes of one objective together", () => {
+    const times = "detection: 10s\ntakeover: 20s\ncoverage: 100%\ncorruption: {found: 1h, restore: 1h}";
+    const [relaxation] = planFor("objectives: {rto: {node: 1s, corruption: 1s}}", times).obstacle!.relaxations;
+    expect(relaxation!.after!.value).toBeCloseTo(30, 0);
+    expect(relaxation!.value / 3600).toBeCloseTo(2, 1);
+  });
+
+  it("a relaxation takes tuning into account", () => {
+    const backup = "backup: {declare: 10h, provision: 1min, restore: 1min}";
+    const [relaxation] = planFor("objectives: {rto: 1s}", backup, "backup-and-restore", 1).obstacle!.relaxations;
+    expect(relaxation!.text).toContain("by a written rule");
+    expect(relaxation!.value).toBeLessThan(3600);
+  });
+
+  it("a relaxation does not add a third node for less than 1% of the downtime", () => {
+    const { obstacle } = planFor("objectives: {availability: 99.99999%}", "takeover: 10min", "active-passive", 3);
+    expect(obstacle!.relaxations[0]!.to).toBe("active-passive/2");
+  });
+
+  it("quotes money in the period that the request used", () => {
+    const { obstacle, candidates } = planFor("budget: $100/month", "", "single");
+    expect(obstacle!.text).toContain(`a budget of $${Math.ceil(candidates[0]!.infrastructure / 12)} a month`);
+    const [flip] = planFor("downtimeCost: $1/min", "", "single, active-passive").recommendation!.wouldChangeIf;
+    expect(flip!.text).toContain(`$${Math.round(60 * flip!.value!)} a minute`);
+  });
+
+  it("says what breaks a tie", () => {
+    const [flip] = planFor("downtimeCost: $1/min", "", "single, active-passive").recommendation!.wouldChangeIf;
+    const tie = planFor(`downtimeCost: $${(1.001 * flip!.value!).toFixed(4)}/s`, "", "single, active-passive");
+    expect(formatPlanHeadline(tie)).toMatch(
+      /As good is single .* less to have and is down longer, so the price of downtime tips it/,
+    );
+    expect(tie.recommendation!.reasons.join()).not.toContain("the money decides");
+  });
+});
+
+it("skips the most expensive candidates and says so: three of 2 + 2 + 1 nodes survive any zone outage", () => {
+  const { recommendation, notes } = cachedPlan(`needs:
+  services: [{kind: stateless, demand: 3000/s, capacityPerNode: 1000/s}]
+  objectives: {rto: {zone: 1min}}
+  constraints: {repairContracts: [four-hour]}`);
+  expect(recommendation!.candidate.id).toBe("active-active/5/four-hour/in-3-zones");
+  expect(notes.join()).toMatch(/not looked at: \d+ more, dearer/);
+});

@@ -1,0 +1,55 @@
+import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { chooseRecommendation, createPlan } from "../../src/planner/createPlan.js";
+import { extractCandidateIdentity } from "../../src/planner/explanation/candidateResult.js";
+import type { PlanResult } from "../../src/results/planResultSchema.js";
+import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
+import { shippedCatalog } from "../scenario/fixtures.js";
+
+const cache = new Map<string, PlanResult>();
+
+/** Returns the plan for a valid scenario text, cached by text and overrides. */
+export function cachedPlan(text: string, overrides: ScenarioOverrides = {}): PlanResult {
+  const key = JSON.stringify([text, overrides]);
+  const result = cache.get(key) ?? freshPlan(text, overrides);
+  cache.set(key, result);
+  return result;
+}
+
+/** Creates a plan for a valid scenario text, without an environment or safeguards unless the overrides specify them. */
+export function freshPlan(text: string, overrides: ScenarioOverrides = {}): PlanResult {
+  const result = createPlan({
+    text,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none", ...overrides },
+  });
+  if ("problems" in result) throw new Error(result.problems.map(formatInputError).join("\n"));
+  return result;
+}
+
+/** The part of a plan that says which candidate is recommended. */
+export interface PlanChoice {
+  readonly recommendation: Pick<NonNullable<PlanResult["recommendation"]>, "candidate" | "strategy"> | null;
+}
+
+/** Makes the same choice as a full plan, without the sensitivity analysis and the search for relaxations, which take most of the time. */
+export function chooseCandidate(text: string, overrides: ScenarioOverrides = {}): PlanChoice {
+  const choice = chooseRecommendation({
+    text,
+    fileName: "x.yaml",
+    catalog: shippedCatalog,
+    overrides: { environment: "none", ...overrides },
+  });
+  if ("problems" in choice) throw new Error(choice.problems.map(formatInputError).join("\n"));
+  const candidate = choice.chosen?.candidate;
+  return {
+    recommendation: candidate ? { candidate: extractCandidateIdentity(candidate), strategy: candidate.strategy } : null,
+  };
+}
+
+/** Describes the recommendation as "strategy: architecture of nodes", or "nothing". */
+export function describeRecommendation({ recommendation }: PlanChoice): string {
+  if (!recommendation) return "nothing";
+  const { architecture, nodes, copies } = recommendation.candidate;
+  return `${recommendation.strategy}: ${copies > 1 ? `${copies} x ` : ""}${architecture} of ${nodes}`;
+}

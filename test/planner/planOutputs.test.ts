@@ -1,0 +1,103 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { check, solve } from "../../src/index.js";
+import { parseSavedPlan } from "../../src/planner/changes/savedPlan.js";
+import { formatPlanDiff } from "../../src/report/plan/planDiffText.js";
+import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
+import { formatJson } from "../../src/results/json.js";
+import type { PlanResult } from "../../src/results/planResultSchema.js";
+import { runHasim } from "../cli/runCli.js";
+import { cachedPlan } from "./planHelpers.js";
+
+const decision = (name: string) =>
+  readFileSync(new URL(`../../scenarios/decisions/${name}.yaml`, import.meta.url), "utf8");
+
+const chosen = ({ candidates, recommendation }: PlanResult) =>
+  candidates.find(({ id }) => id === recommendation?.candidate.id)!;
+
+const style = { color: false, width: 100 };
+
+/** Service fields that live under `needs:` in a request but elsewhere in a scenario. */
+const WEB = `
+needs:
+  services: [{kind: stateless, demand: 900/s, capacityPerNode: 500/s}]
+  objectives: {availability: 99.9%}
+  downtimeCost: $50/h
+  constraints: {architectures: [active-active], repairContracts: [four-hour]}
+`;
+const FROM_BACKUP = `
+needs:
+  backup: {every: 6h, takes: 1h}
+  data: {size: 2TB, restoreRate: 100MB/s}
+  objectives: {rpo: 7h}
+  constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}
+`;
+
+describe("the recommendation as a scenario", () => {
+  it.each([
+    ["what only money decides", decision("lowest-cost-no-objectives")],
+    ["zones in a rack that fails", decision("rack-outage-second-rack")],
+    ["a service with its load", WEB],
+    ["data that is copied back", FROM_BACKUP],
+  ])("reproduces the plan's metrics: %s", { tags: "deep" }, (_, text) => {
+    const planned = cachedPlan(text);
+    const exported = formatRecommendedScenario(planned)!;
+    expect(check(exported)).toEqual([]);
+    // A plan solves with exponential distributions of the same means.
+    const solved = solve(exported, {}, { exact: { onlyMeans: true } });
+    const { unavailability, infrastructure, copies } = chosen(planned);
+    expect(solved.perService.unavailability.mean).toBeCloseTo(unavailability.mean!, 15);
+    expect(copies * solved.cost.infrastructure).toBeCloseTo(infrastructure, 6);
+  });
+
+  it("the bill of materials adds up to the plan's infrastructure cost", { tags: "deep" }, () => {
+    const planned = cachedPlan(WEB);
+    const perYear = planned.recommendation!.purchases.map(
+      ({ quantity, each, every }) => (quantity * each * 8766 * 3600) / every,
+    );
+    expect(perYear.reduce((sum, money) => sum + money, 0)).toBeCloseTo(chosen(planned).infrastructure, 6);
+    expect(planned.recommendation!.purchases).toContainEqual({
+      what: "server",
+      quantity: chosen(planned).nodes,
+      each: 12_000,
+      every: 5 * 8766 * 3600,
+      perNode: true,
+    });
+  });
+});
+
+describe("the diff against an earlier plan", () => {
+  it("names the changed requirements and their effect", () => {
+    const before = parseSavedPlan(formatJson(cachedPlan(decision("lowest-cost-no-objectives")))) as PlanResult;
+    const after = cachedPlan(decision("lowest-cost-no-objectives"), { downtimeCost: "$1/h" });
+    const text = formatPlanDiff(before, after, style);
+    expect(text).toMatch(/^The advice is now single of 1 node.*it was active-passive of 2 nodes/s);
+    expect(text).toContain("needs.downtimeCost: $750/h → $1/h");
+  });
+
+  it("says so if nothing changed", () => {
+    const planned = cachedPlan(decision("lowest-cost-no-objectives"));
+    expect(formatPlanDiff(planned, planned, style)).toMatch(/^The advice stays: .*the same as then/s);
+  });
+});
+
+describe("hasim plan", () => {
+  const files = { "x.yaml": decision("lowest-cost-no-objectives"), "old.json": "{}" };
+
+  it("writes the recommended scenario and saves the plan", async () => {
+    const args = ["plan", "x.yaml", "--environment", "none", "--out", "plan.yaml", "--save", "new.json", "--buy"];
+    const { code, stdout, files: exported } = await runHasim(args, files);
+    expect([code, exported]).toEqual([0, ["new.json", "old.json", "plan.yaml", "x.yaml"]]);
+    expect(stdout).toMatch(/server +2 +\$12,000 +\$24,000/);
+  });
+
+  it.each([
+    [["--diff", "old.json"], "holds no plan"],
+    [["--buy", "--json"], "as --json does"],
+    [["--out", "plan.txt"], ".yaml"],
+  ])("rejects %j with a message", async (flags, sentence) => {
+    const { code, stderr } = await runHasim(["plan", "x.yaml", ...flags], files);
+    expect(code).toBe(2);
+    expect(stderr).toContain(sentence);
+  });
+});

@@ -1,0 +1,81 @@
+// @module-tag deep
+import fc from "fast-check";
+import { describe, test } from "vitest";
+import type { PlanRequirements } from "../../../src/planner/evaluation/assessCandidate.js";
+import {
+  applyVariation,
+  expectLooserIsCheaper,
+  expectMonotoneInDowntimeCost,
+  expectNotDominated,
+  getSelectionProblem,
+  requirementsVariation,
+  type SelectionProblem,
+} from "./recommendationProperties.js";
+
+const SERVER = `
+repair: {exponential: 8h}
+node: {failures: {hardware: {life: {exponential: 200d}}}}`;
+
+/**
+ * Requests for other designs. Some are solved; others are simulated, because their chains are too large or their
+ * distributions are not exponential.
+ */
+const REQUESTS = {
+  "what copies and backups lose": `${SERVER}
+needs:
+  objectives: {rto: {node: 10min}, rpo: {node: 1min}}
+  dataLossCost: $50/min
+  constraints: {maxNodes: 2}`,
+  "places of which some are lost often": `${SERVER}
+state: stateless
+sites:
+  - {name: here, kind: zone, nodes: 1, life: 2y, repair: {exponential: 6h}}
+  - {name: there, kind: zone, nodes: 0, life: 6y, repair: {exponential: 2d}}
+needs:
+  objectives: {rto: {node: 5min, zone: 1h}}
+  constraints: {architectures: [single, active-passive, active-active], maxNodes: 2}`,
+  "copies far away, for which writes wait": `${SERVER}
+architecture: active-passive
+replication: {mode: sync, distance: 800km, writeWithin: 20ms}
+sites:
+  - {name: here, kind: region, nodes: 1, life: 10y, repair: {exponential: 1d}}
+  - {name: there, kind: region, nodes: 1, life: 5y, repair: {exponential: 12h}}
+needs:
+  objectives: {rto: 1h, rpo: 5min}
+  constraints: {architectures: [single, active-passive, backup-and-restore], maxNodes: 2}`,
+  "spares for several services": `${SERVER}
+state: stateless
+needs:
+  services: [{kind: stateless, count: 4}]
+  objectives: {rto: 30min}
+  constraints: {architectures: [single, active-passive, n+1, n+m]}`,
+  "votes and fencing": `${SERVER}
+needs:
+  objectives: {rto: 10min, rpo: 0s}
+  constraints: {architectures: [active-passive, quorum], maxNodes: 3}`,
+  "lives with memory, and chains that are too large": `
+state: stateless
+architecture: active-active
+nodes: 3
+repair: {lognormal: {mean: 9h, sigma: 1}}
+node: {failures: {hardware: {life: {weibull: {shape: 0.7, mean: 100d}}}}}
+sites: [${["a", "b", "c"].map((name, i) => `{name: ${name}, kind: rack, nodes: ${i === 0 ? 3 : 0}, life: ${i + 1}y, repair: {exponential: ${9 - 2 * i}h}}`).join(", ")}]
+needs:
+  services: [{kind: stateless, demand: 3000/s, capacityPerNode: 1000/s}]
+  objectives: {rto: 10min}
+  constraints: {architectures: [active-active], maxNodes: 4}`,
+};
+
+describe.each(Object.entries(REQUESTS))("%s", (_name, text) => {
+  const holds = (property: (problem: SelectionProblem, requirements: PlanRequirements) => void) =>
+    fc.assert(
+      fc.property(requirementsVariation, (change) =>
+        property(getSelectionProblem(text), applyVariation(getSelectionProblem(text), change)),
+      ),
+      { seed: 7, numRuns: 100 },
+    );
+
+  test("a higher downtime cost never raises the recommended downtime", () => holds(expectMonotoneInDowntimeCost));
+  test("looser requirements never raise the cost", () => holds(expectLooserIsCheaper));
+  test("a dominated candidate is never recommended", () => holds(expectNotDominated));
+});

@@ -1,0 +1,61 @@
+import { expect } from "vitest";
+import { parse } from "yaml";
+import { simulate } from "../../src/index.js";
+import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { chooseRecommendation } from "../../src/planner/createPlan.js";
+import { buildCandidateResult } from "../../src/planner/explanation/candidateResult.js";
+import { exportCandidateScenario } from "../../src/planner/purchase/exportScenario.js";
+import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
+import type { CandidateResult } from "../../src/results/planResultSchema.js";
+import type { Estimate, RunResult } from "../../src/results/runResult.js";
+import { shippedCatalog } from "../scenario/fixtures.js";
+
+/** What a plan reports of its recommendation, and the scenario that `--out` writes. */
+export interface Recommended extends CandidateResult {
+  readonly out: string;
+}
+
+/** Finds a plan's recommendation without the search for what would change it, which takes most of the time. Null if there is none. */
+export function findRecommendation(text: string): Recommended | null {
+  const outcome = chooseRecommendation({ text, fileName: "x.yaml", catalog: shippedCatalog });
+  if ("problems" in outcome) throw new Error(outcome.problems.map(formatInputError).join("\n"));
+  const { context, evaluated, chosen, requirements } = outcome;
+  if (!chosen) return null;
+  const { candidate } = chosen;
+  const recommendation = { candidate, scenario: exportCandidateScenario(context, candidate), takesForGranted: [] };
+  return {
+    ...buildCandidateResult(evaluated, chosen, chosen, requirements),
+    out: formatRecommendedScenario({ scenario: "x", recommendation })!,
+  };
+}
+
+/** Relative error of floating-point sums, for two exact results. */
+const ROUNDING = 1e-9;
+
+/** Asserts that two confidence intervals have a value in common. */
+function expectOverlap(actual: Estimate | null, other: Estimate | null, what: string): void {
+  if (!actual || !other) return expect(actual, what).toBe(other);
+  const message = `${what}: ${JSON.stringify(actual)} and ${JSON.stringify(other)}`;
+  expect(actual.low, message).toBeLessThanOrEqual(other.high * (1 + ROUNDING));
+  expect(other.low, message).toBeLessThanOrEqual(actual.high * (1 + ROUNDING));
+}
+
+const SHORT_RUN = { level: 0.99, maxEvents: 80_000, mttfEvents: 1000, exact: { insight: false } };
+const runs = new Map<string, RunResult>();
+
+/**
+ * Runs the scenario of a recommendation with a different seed, and asserts that it has the plan's downtime and cost.
+ */
+export function expectRunToMatchPlan(recommended: Recommended): RunResult {
+  // Many plans recommend the same cluster, and objectives do not change its downtime.
+  const cluster = JSON.stringify({ ...parse(recommended.out), title: null, objectives: null });
+  const result = runs.get(cluster) ?? simulate(recommended.out, { seed: "another" }, SHORT_RUN);
+  runs.set(cluster, result);
+  const { perService, cost } = result;
+  expect(perService.downtimePerYear.mean).toBeGreaterThan(0);
+  expectOverlap(recommended.downtimePerYear, perService.downtimePerYear, "downtime");
+  expectOverlap(recommended.outageCost, cost.outage, "cost of outages");
+  expectOverlap(recommended.credits, cost.credits, "SLA credits");
+  expect(recommended.copies * cost.infrastructure).toBeCloseTo(recommended.infrastructure, 6);
+  return result;
+}

@@ -1,0 +1,30 @@
+// @module-tag deep
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { BreakEvenPoint } from "../../../src/results/planResultSchema.js";
+import { chooseCandidate, freshPlan } from "../planHelpers.js";
+import { formatSmallRequest, type SmallRequest, smallRequest } from "../properties/smallRequests.js";
+
+/** Returns the recommendation with the repair time or MTBF at `factor` times the break-even value. */
+function recommendAt(request: SmallRequest, { input, value }: BreakEvenPoint, factor: number): string | null {
+  const length = `{exponential: ${(value! * factor).toFixed(3)}s}`;
+  const text = formatSmallRequest(request);
+  const changed =
+    input === "repairTime"
+      ? text.replace(/^repair: .*/m, `repair: ${length}`)
+      : text.replace(/life: \{.*?\}/, `life: ${length}`);
+  return chooseCandidate(changed).recommendation?.candidate.id ?? null;
+}
+
+test("the recommendation differs 5% to either side of each break-even point", () => {
+  const property = (request: SmallRequest) => {
+    const { recommendation } = freshPlan(formatSmallRequest(request));
+    const points = recommendation?.wouldChangeIf ?? [];
+    for (const flip of points.filter(({ input }) => input === "repairTime" || input === "nodeLife")) {
+      const [inside, beyond] = flip.direction === "above" ? [0.95, 1.05] : [1.05, 0.95];
+      const around = [inside, beyond].map((factor) => recommendAt(request, flip, factor));
+      expect(around).toEqual([recommendation!.candidate.id, flip.to]);
+    }
+  };
+  fc.assert(fc.property(smallRequest, property), { seed: 7, numRuns: 8 });
+});

@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { createPlanCharts } from "../../../src/report/charts/chartsByCommand.js";
+import { formatPlanDetails } from "../../../src/report/plan/planText.js";
+import type { PlanResult } from "../../../src/results/planResultSchema.js";
+import { cachedPlan } from "../planHelpers.js";
+
+/** Plans a pair with an MTBF of `life` hours, where `failing` percent of failovers fail. */
+const pair = (life: number, failing = 10) =>
+  cachedPlan(`state: stateless
+node: {failures: {hardware: {life: {exponential: ${life}h}, detection: {exponential: 30s}}}}
+takeover: {exponential: 60s}
+manualRecovery: {exponential: 2h}
+coverage: ${100 - failing}%
+repair: {exponential: 24h}
+crews: 1
+needs: {constraints: {architectures: [active-passive], maxNodes: 2}}`);
+
+const down = ({ candidates }: PlanResult) => candidates[0]!.unavailability.mean!;
+
+test("the elasticities of the recommendation match finite differences between plans", {
+  tags: "deep",
+}, () => {
+  const { sensitivity } = pair(2000).recommendation!.insight!;
+  const elasticity = (name: string) => sensitivity.find(({ parameter }) => parameter === name)!.elasticity;
+  const change = (more: PlanResult, less: PlanResult, by: number) => Math.log(down(more) / down(less)) / Math.log(by);
+  expect(elasticity("life of hardware")).toBeCloseTo(change(pair(2002), pair(1998), 2002 / 1998), 4);
+  expect(elasticity("share of takeovers that fail")).toBeCloseTo(
+    change(pair(2000, 10.01), pair(2000, 9.99), 10.01 / 9.99),
+    4,
+  );
+});
+
+test("the sensitivity is charted and shown in the details, unless there is no recommendation", { tags: "deep" }, () => {
+  const result = pair(2000);
+  expect([...createPlanCharts(result).keys()]).toEqual(["front", "levers"]);
+  expect(formatPlanDetails(result, { color: false, width: 100 })).toMatch(
+    /What moves the downtime .*\n +life of hardware/,
+  );
+  const none = cachedPlan("needs: {budget: $1/y, constraints: {architectures: [single]}}");
+  expect([...createPlanCharts(none).keys()]).toEqual(["front"]);
+});

@@ -1,0 +1,79 @@
+import { describe, expect, test } from "vitest";
+import { check, solve } from "../../../src/index.js";
+import { formatRecommendedScenario } from "../../../src/report/plan/recommendedScenario.js";
+import type { PlanResult } from "../../../src/results/planResultSchema.js";
+import { cachedPlan } from "../planHelpers.js";
+
+/** A server with an RPO of 15 minutes. A daily backup that takes two hours can be 26 hours old. */
+const LEDGER = (more = "", constraints = "") => `${more}
+needs:
+  services: [{kind: stateful}]
+  objectives: {rto: 48h, rpo: 15min}
+  constraints: {architectures: [backup-and-restore, active-passive], repairContracts: [four-hour], maxNodes: 2${constraints}}
+`;
+const settings = ({ recommendation }: PlanResult) => recommendation?.candidate.settings;
+
+describe("a setting that a plan tunes before buying more", () => {
+  test("appears in the exported scenario, costs what the plan says, and meets the objectives", () => {
+    const planned = cachedPlan(LEDGER());
+    expect(settings(planned)).toBe("logs shipped every 5 min");
+    const exported = formatRecommendedScenario(planned)!;
+    expect(check(exported)).toEqual([]);
+    const { cost, rpo } = solve(exported);
+    const recommended = planned.candidates.find(({ id }) => id === planned.recommendation?.candidate.id);
+    expect(cost.infrastructure).toBeCloseTo(recommended!.infrastructure, 6);
+    expect(rpo?.verdict).toBe("met");
+  });
+
+  test("is reported with its price and with what is missed without it", () => {
+    const { because, purchases, takesForGranted } = cachedPlan(LEDGER()).recommendation!;
+    expect(because[0]).toMatchObject({ decides: "settings", instead: "backup-and-restore/1/four-hour" });
+    expect(because[0]?.text).toMatch(/^logs shipped every 5 min costs \$140 a year; without, .*26 h old/);
+    expect(purchases).toContainEqual(expect.objectContaining({ what: "logArchive", each: 140 }));
+    expect(takesForGranted).toContain("logs shipped every 5 min");
+  });
+
+  test("is not chosen if it costs more than another server", { tags: "deep" }, () => {
+    const expensive = cachedPlan(LEDGER("prices: {like: own-hardware, logArchive: $20k/y}"));
+    expect(expensive.recommendation?.candidate.architecture).toBe("active-passive");
+  });
+
+  test("is not changed if the constraints forbid it, which is named as the obstacle if nothing else helps", {
+    tags: "deep",
+  }, () => {
+    expect(cachedPlan(LEDGER("", ", settings: false")).recommendation?.candidate.architecture).toBe("active-passive");
+    const alone = cachedPlan(LEDGER("", ", settings: false").replace(", active-passive]", "]"));
+    expect(alone.recommendation).toBeNull();
+    const relaxation = alone.obstacle?.relaxations.find(({ objective }) => objective === "constraints.settings");
+    expect(relaxation?.text).toMatch(/^logs shipped every 5 min, with backup-and-restore of 1 node/);
+  });
+
+  test("reduces the relaxation needed: logs shipped every minute, plus 10 s in transit", () => {
+    const alone = cachedPlan(LEDGER().replace(", active-passive]", "]"), { "objectives.rpo": "10s" });
+    expect(alone.recommendation).toBeNull();
+    const [relaxation] = alone.obstacle?.relaxations ?? [];
+    expect(relaxation).toMatchObject({ objective: "rpo", to: expect.stringContaining("logs-shipped-every-1-min") });
+    expect(relaxation?.value).toBeGreaterThanOrEqual(70);
+    expect(relaxation?.value).toBeLessThan(71);
+  });
+
+  test("is recognized as part of the current setup in the next plan", { tags: "deep" }, () => {
+    const today = "{architecture: backup-and-restore, nodes: 1, settings: logs-shipped-every-5-min}";
+    const again = cachedPlan(`${LEDGER().trimEnd()}\n  today: ${today}\n`);
+    expect(again.options[0]).toMatchObject({ is: ["cheapest", "leastChange", "today"], changes: [] });
+  });
+
+  test("is not needed if the scenario's backups are already frequent enough", { tags: "deep" }, () => {
+    const hourly = cachedPlan(LEDGER("backup: {every: 5min, takes: 1min}"));
+    expect(settings(hourly)).toBeNull();
+  });
+
+  test("is chosen if data loss is priced, even without an RPO", { tags: "deep" }, () => {
+    const priced = (perHour: string) =>
+      cachedPlan(
+        `needs: {dataLossCost: ${perHour}, objectives: {rto: 48h}, constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}}`,
+      );
+    expect(settings(priced("$1000/h"))).toBe("logs shipped every 5 min");
+    expect(settings(priced("$1/h"))).toBeNull();
+  });
+});

@@ -1,8 +1,0 @@
-import { PLATFORMS, type PlatformWithDefaults } from "../../src/api/platforms.js";
-import type { PlatformName } from "../../src/platforms/registry.js";
-
-/**
- * Returns a platform with its defaults, without the type of its settings. The caller must pass that platform's own
- * settings.
- */
-export const getProtocol = (platform: PlatformName): PlatformWithDefaults<object> => PLATFORMS[platform];

@@ -1,0 +1,161 @@
+import fc from "fast-check";
+import { describe, expect, it, test } from "vitest";
+import {
+  formatAvailabilityEstimate,
+  formatCountEstimate,
+  formatDifferenceEstimate,
+  formatDurationEstimate,
+  formatMoneyAmount,
+  formatMoneyEstimate,
+  formatNinesEstimate,
+  formatPercentEstimate,
+  formatRateEstimate,
+  formatReturnPeriod,
+} from "../../src/input/format/estimates.js";
+import { complementEstimate, exactEstimate, UNKNOWN_ESTIMATE } from "../../src/kernel/statistics/estimateArithmetic.js";
+import type { Estimate } from "../../src/results/runResult.js";
+import { unobservedEstimate } from "./sampleResults.js";
+
+const between = (low: number, mean: number, high: number): Estimate => ({ mean, low, high, level: 0.95 });
+
+describe("the confidence interval determines how many digits are shown", () => {
+  it.each([
+    [
+      "three digits within a tenth",
+      formatDurationEstimate(between(2946, 3156, 3378), "/year"),
+      "52.6 min/year (49.1–56.3)",
+    ],
+    ["two when it is wide", formatDurationEstimate(between(600, 3156, 12_000), "/year"), "53 min/year (10–200)"],
+    ["more when it is narrow", formatDurationEstimate(between(3155, 3156, 3157)), "52.60 min (52.58–52.62)"],
+    ["one unit for all three", formatDurationEstimate(between(50, 70, 4000)), "1.2 min (0.83–67)"],
+    ["millionths", formatDurationEstimate(between(0.0006, 0.0007, 0.0008)), "700 µs (600–800)"],
+    [
+      "a year of which all may be lost",
+      formatDurationEstimate(between(1.54e7, 1.543e7, 31_557_600)),
+      "180 d (180 d–1 y)",
+    ],
+    ["a whole year of a year", formatDurationEstimate(between(110_000, 31_557_600, 31_557_600)), "1 y (31 h–1 y)"],
+    [
+      "units of their own for ends far apart",
+      formatDurationEstimate(between(0.00037, 0.22, 110), "/year"),
+      "220 ms/year (370 µs–1.8 min)",
+    ],
+    [
+      "one unit for long times near one another",
+      formatDurationEstimate(between(4000 * 31557600, 5000 * 31557600, 6000 * 31557600)),
+      "5,000 y (4,000–6,000)",
+    ],
+    [
+      "an availability keeps its nines",
+      formatPercentEstimate(between(0.999893, 0.9999, 0.999907)),
+      "99.9900 % (99.9893–99.9907)",
+    ],
+    ["a small share", formatPercentEstimate(between(0.00045, 0.0005, 0.00055)), "0.050 % (0.045–0.055)"],
+    ["a count near a whole number", formatCountEstimate(between(5.9904, 5.991, 5.9916)), "5.99100 (5.99040–5.99160)"],
+    ["money in whole units", formatMoneyEstimate(between(48_918, 52_600, 56_282), "USD"), "$52,600 (48,900–56,300)"],
+    [
+      "money without a symbol",
+      formatMoneyEstimate(between(48_918, 52_600, 56_282), "SEK"),
+      "52,600 SEK (48,900–56,300)",
+    ],
+    ["a loss", formatMoneyEstimate(between(-300, -200, -100), "EUR"), "−€200 (−300 to −100)"],
+  ])("%s", (_, text, expected) => expect(text).toBe(expected));
+});
+
+describe("exact values have no confidence interval", () => {
+  it.each([
+    [formatDurationEstimate(exactEstimate(3155.76), "/year"), "52.6 min/year"],
+    [formatDurationEstimate(exactEstimate(3.5)), "3.5 s"],
+    [formatPercentEstimate(exactEstimate(0.999899726)), "99.98997 %"],
+    [formatNinesEstimate(exactEstimate(3.99881)), "3.999"],
+    [formatRateEstimate(exactEstimate(0.03123)), "0.03123/year"],
+    [formatMoneyAmount(1_314_900, "USD"), "$1,314,900"],
+    [formatMoneyAmount(3.5, "GBP"), "£3.50"],
+    [formatMoneyEstimate(exactEstimate(43_160), "JPY"), "¥43,160"],
+  ])("%s", (text, expected) => expect(text).toBe(expected));
+});
+
+describe("an unobserved event is not shown as zero, nor an availability as 100%", () => {
+  it.each([
+    ["no downtime seen", formatDurationEstimate(unobservedEstimate(44.18), "/year"), "none seen; at most 44 s/year"],
+    [
+      "a sum of which a part was never seen",
+      formatMoneyEstimate({ mean: null, low: 30_800, high: 30_899.4, level: 0.95 }, "USD"),
+      "at most $30,899",
+    ],
+    ["no outage seen", formatRateEstimate(unobservedEstimate(0.003)), "none seen; at most 0.0030/year"],
+    ["its availability", formatPercentEstimate(complementEstimate(unobservedEstimate(1.4e-6))), "at least 99.99986 %"],
+    [
+      "a bound of the model, not of a sample",
+      formatRateEstimate({ ...unobservedEstimate(5), level: 1 }),
+      "at most 5.0/year",
+    ],
+    ["a figure nobody has", formatDurationEstimate(UNKNOWN_ESTIMATE), "not known"],
+    ["a share nobody has", formatPercentEstimate({ mean: null, low: 0, high: 1, level: 1 }), "not known"],
+    ["what cannot happen", formatDurationEstimate(exactEstimate(0)), "none in this model"],
+    ["what was seen to take no time", formatDurationEstimate(between(0, 0, 0)), "0 s"],
+    ["a certainty", formatPercentEstimate(exactEstimate(1)), "more than 99.9999 %"],
+    ["endless nines", formatNinesEstimate(exactEstimate(Number.POSITIVE_INFINITY)), "no downtime in this model"],
+    [
+      "no upper bound",
+      formatNinesEstimate({ mean: 4.2, low: 3.9, high: Number.POSITIVE_INFINITY, level: 0.95 }),
+      "4.2 (3.9 or more)",
+    ],
+    ["a share that may be all", formatPercentEstimate(between(0.9, 0.98, 1)), "98.0 % (90.0 or more)"],
+  ])("%s", (_, text, expected) => expect(text).toBe(expected));
+});
+
+describe("an availability keeps its significant digits however many nines it has", () => {
+  it.each([
+    ["three nines", formatAvailabilityEstimate(between(0.0009, 0.001, 0.0011)), "99.9000 % (99.8900–99.9100)"],
+    ["seventeen", formatAvailabilityEstimate(exactEstimate(8.514e-18)), "1 − 8.514e-18"],
+    [
+      "seventeen, sampled",
+      formatAvailabilityEstimate(between(8e-18, 8.5e-18, 9e-18)),
+      "1 − 8.50e-18 (8.00e-18–9.00e-18)",
+    ],
+    ["none seen", formatAvailabilityEstimate(unobservedEstimate(3e-15)), "at least 1 − 3.0e-15"],
+    ["no faults", formatAvailabilityEstimate(exactEstimate(0)), "no downtime in this model"],
+  ])("%s", (_, text, expected) => expect(text).toBe(expected));
+});
+
+test("rare events are also shown as the mean time between them", () => {
+  expect(formatReturnPeriod(exactEstimate(0.0312))).toBe("once in 32.1 y");
+  expect(formatReturnPeriod(exactEstimate(3))).toBe("");
+  expect(formatReturnPeriod(unobservedEstimate(0.1))).toBe("");
+});
+
+test("a difference has a sign, and is marked if it is not significant", () => {
+  const perYear = (e: Estimate) => formatDurationEstimate(e, "/year");
+  expect(formatDifferenceEstimate(between(929, 936, 943), perYear)).toBe("+15.6 min/year (15.5–15.7)");
+  expect(formatDifferenceEstimate(between(-4.1, 4.9, 14), perYear)).toBe("+4.9 s/year (−4.1 to 14), not clear");
+  expect(formatDifferenceEstimate(between(-4100, -3600, -3100), perYear)).toBe("−1.0 h/year (−1.1 to −0.86)");
+  expect(formatDifferenceEstimate(between(0, 0, 0), perYear)).toBe("no difference seen");
+});
+
+describe("properties of number formatting", () => {
+  const estimates = fc
+    .tuple(fc.double({ min: 1e-12, max: 1, noNaN: true }), fc.double({ min: 1e-4, max: 0.9, noNaN: true }))
+    .map(([mean, relative]) => between(mean * (1 - relative), mean, Math.min(1, mean * (1 + relative))));
+
+  test("no fraction is ever printed as 0% or 100%", () => {
+    fc.assert(
+      fc.property(estimates, fc.boolean(), (estimate, isNearOne) => {
+        const text = formatPercentEstimate(isNearOne ? complementEstimate(estimate) : estimate);
+        expect(text).not.toMatch(/(^|[^\d.])100(\.0*)?([^\d.]|$)/);
+        expect(text).not.toMatch(/(^|[^\d.])0(\.0*)? %/);
+      }),
+      { seed: 1 },
+    );
+  });
+
+  test("rounding moves a value by at most a quarter of its confidence interval", () => {
+    fc.assert(
+      fc.property(estimates, ({ mean, low, high }) => {
+        const text = formatRateEstimate({ mean, low, high, level: 0.95 });
+        expect(Math.abs(Number.parseFloat(text) - (mean ?? 0))).toBeLessThanOrEqual(((high - low) / 4) * (1 + 1e-9));
+      }),
+      { seed: 2 },
+    );
+  });
+});

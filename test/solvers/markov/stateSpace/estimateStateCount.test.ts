@@ -1,0 +1,39 @@
+import { describe, expect, it } from "vitest";
+import { exceedsStateLimit } from "../../../../src/solvers/markov/stateSpace/estimateStateCount.js";
+import { generateMarkovChain, TooManyStatesError } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
+import { buildModel as modelIn } from "../../../cluster/membership/longRun.js";
+
+const buildModel = (architecture, nodes) => modelIn(`architecture: ${architecture}\nnodes: ${nodes}`);
+
+describe("the early check for a chain that is too large", () => {
+  it.each([
+    ["n+1", 4],
+    ["active-active", 4],
+    ["quorum", 3],
+    ["orchestrated", 3],
+    ["training", 3],
+  ])("has no false positive, and detects a limit of a tenth of the size: %s of %d", (architecture, nodes) => {
+    const model = buildModel(architecture, nodes);
+    const { states } = generateMarkovChain(model);
+    expect(exceedsStateLimit(model, {}, states)).toBe(false);
+    expect(exceedsStateLimit(model, {}, Math.floor(states / 10))).toBe(true);
+  });
+
+  it("succeeds long before visiting as many states as the limit", () => {
+    const model = buildModel("active-active", 8);
+    let polls = 0;
+    const goOn = () => ++polls * 500 < 100_000;
+    expect(exceedsStateLimit(model, { goOn }, 300_000)).toBe(true);
+  });
+
+  it("stops generation long before the limit is reached", () => {
+    let followed = 0;
+    const progress = (done) => {
+      followed = done;
+    };
+    expect(() => generateMarkovChain(buildModel("n+1", 12), { progress, maxStates: 100_000 })).toThrow(
+      TooManyStatesError,
+    );
+    expect(followed).toBeLessThan(5_000);
+  });
+});

@@ -1,0 +1,50 @@
+import { describe, expect, it } from "vitest";
+import { simulate, solve } from "../../src/index.js";
+import type { RunResult } from "../../src/results/runResult.js";
+import { runHasim } from "../cli/runCli.js";
+
+const PAIR = `architecture: active-passive
+nodes: 2
+node: {failures: {crash: {life: 1y, repair: {exponential: 30min}}}}
+detection: immediate
+takeover: immediate
+`;
+const ZONES = "sites: [{name: a, kind: zone, nodes: 1}, {name: b, kind: zone, nodes: 1}]\n";
+
+const quickRun = (text: string): RunResult => simulate(text, {}, { method: "crude", replications: 2, mttfEvents: 100 });
+const assumed = (text: string): string[] => quickRun(text).assumptions.map(({ what }) => what);
+
+describe("a default that affects a result is listed among its assumptions", () => {
+  it.each([
+    ["takeoverFailed", PAIR, `${PAIR}takeoverFailed: goes back`],
+    ["survivorsFailWhileDown", PAIR, `${PAIR}survivorsFailWhileDown: true`],
+    ["failures.crash.crew", PAIR, PAIR.replace("life:", "crew: true, life:")],
+    ["site.destroys", PAIR + ZONES, PAIR + ZONES.replaceAll("nodes", "destroys: false, nodes")],
+    ["commonCause.perNode", `${PAIR}commonCause: {every: 5y}`, `${PAIR}commonCause: {every: 5y, perNode: 100%}`],
+    ["autoscaling.whileDomainLost", `${PAIR + ZONES}autoscaling: {capacityError: 0%}`, `${PAIR}autoscaling: {}`],
+  ])("%s", (what, silent, stated) => {
+    expect(assumed(silent)).toContain(what);
+    expect(assumed(stated)).not.toContain(what);
+  });
+
+  it("takeoverFailed is not listed where no failover can fail", () => {
+    expect(assumed(`${PAIR}coverage: 100%`)).not.toContain("takeoverFailed");
+    expect(assumed("architecture: single")).not.toContain("takeoverFailed");
+  });
+
+  it("the result says how much takeoverFailed matters", async () => {
+    const { defaultsThatMatter }: RunResult = JSON.parse(
+      (await runHasim(["solve", "s.yaml", "--json"], { "s.yaml": PAIR })).stdout,
+    );
+    const [waits, goesBack] = [`${PAIR}takeoverFailed: waits for a person`, PAIR].map(
+      (text) => solve(text).unavailability.mean!,
+    );
+    expect(defaultsThatMatter.find(({ what }) => what === "takeoverFailed")?.factor).toBeCloseTo(waits! / goesBack!, 6);
+  });
+
+  it("a warning says that autoscaling launches nothing for a lost zone", () => {
+    const codes = (text: string) => quickRun(text).warnings.map(({ code }) => code);
+    expect(codes(`${PAIR + ZONES}autoscaling: {capacityError: 0%}`)).toContain("no-launch-while-domain-lost");
+    expect(codes(`${PAIR}autoscaling: {}`)).not.toContain("no-launch-while-domain-lost");
+  });
+});

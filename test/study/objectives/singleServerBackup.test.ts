@@ -1,0 +1,52 @@
+import { describe, expect, it } from "vitest";
+import { YEAR } from "../../../src/input/units/time.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+
+const HOUR = 3600;
+
+function solveScenario(text: string): RunResult {
+  return evaluateLongRun(text, { method: "exact" });
+}
+
+const codes = ({ warnings }: RunResult) => warnings.map(({ code }) => code);
+const BACKUP = "backup: {every: 24h, takes: 10min}\n";
+const CORRUPTION = "corruption: {every: 10y, found: 1min, restore: 18h}\n";
+
+describe("a backup counts as a copy, also for a single server", () => {
+  it("corrupted data is restored from it, losing at most its age, and no warning contradicts that", {
+    tags: "deep",
+  }, () => {
+    const result = solveScenario(`architecture: single\n${BACKUP}${CORRUPTION}objectives: {rpo: {corruption: 30h}}`);
+    expect(result.objectives).toMatchObject([{ name: "rpo corruption", verdict: "met", got: "at most 24.2 h lost" }]);
+    expect(result.rpo!.byClass!.corruption!.lossPerIncident!.max).toBe(24 * HOUR + 600);
+    expect(codes(result)).not.toContain("backup-exceeds-rpo");
+  });
+
+  it("a lost disk loses at most its age, and at most as often as the server needs repair", () => {
+    const server = "architecture: single\nnode: {failures: {board: {life: {exponential: 1000h}, repair: 1h}}}\n";
+    expect(solveScenario(`${server}${BACKUP}objectives: {rpo: 30h}`).rpo).toMatchObject({
+      verdict: "met",
+      yearWithout: { low: 1 },
+    });
+    const sooner = solveScenario(`${server}${BACKUP}objectives: {rpo: 12h10min}`);
+    // Backup age is uniform between 10 min and 24 h 10 min, so half exceed the RPO.
+    expect(sooner.rpo!.violationsPerYear).toMatchObject({ mean: null, low: 0 });
+    expect(sooner.rpo!.violationsPerYear.high).toBeCloseTo(YEAR / HOUR / 1000 / 2, 9);
+    expect(codes(sooner)).toContain("backup-exceeds-rpo");
+  });
+
+  it("without a backup there is nothing to recover from", () => {
+    const result = solveScenario("architecture: single\nobjectives: {rpo: 30h}");
+    expect(result.rpo).toMatchObject({ verdict: "missed", causes: {} });
+    expect(result.objectives[0]!.got).toMatch(/^no copy/);
+    expect(codes(result)).not.toContain("backup-exceeds-rpo");
+  });
+
+  it("corruption on a pair loses the writes since the backup, and the text says so", () => {
+    const pair = solveScenario(
+      `architecture: active-passive\n${BACKUP}${CORRUPTION}objectives: {rpo: {node: 5s, corruption: 30h}}`,
+    );
+    expect(pair.objectives.map(({ got }) => got)).toEqual(["no loss, by the assumptions", "at most 24.2 h lost"]);
+  });
+});

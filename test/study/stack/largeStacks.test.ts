@@ -1,0 +1,72 @@
+import { describe, expect, it } from "vitest";
+import { DEPENDENCY_SHAPES, EXPONENTIAL_SERVERS, generateList, stackScenario } from "../../../bench/sizes.js";
+import { exactEstimate } from "../../../src/kernel/statistics/estimateArithmetic.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
+import { StackReliabilityDiagram } from "../../../src/study/stack/reliabilityDiagram.js";
+import { buildStackStructureFunction } from "../../../src/study/stack/structureFunction.js";
+import { parseStackQuery } from "./parseStack.js";
+
+const solved = (text: string) => evaluateStack(parseStackQuery(text), { ...DEFAULT_RUN_OPTIONS, method: "exact" });
+
+describe("a thousand services", { tags: "deep" }, () => {
+  it.each(["chain", "star", "hub"] as const)("in a %s are up when all are", (shape) => {
+    const { availability, outagesPerYear, singlePoints } = solved(stackScenario(1000, DEPENDENCY_SHAPES[shape]));
+    expect(availability.mean).toBeCloseTo(0.99999 ** 1000, 11);
+    expect(outagesPerYear.mean).toBeCloseTo(1000 * ((1e-5 * 8766) / 0.5) * 0.99999 ** 999, 6);
+    expect(singlePoints).toHaveLength(1000);
+  });
+
+  it("in layers of clusters are up when three of every five are", () => {
+    const { availability } = solved(
+      stackScenario(1000, DEPENDENCY_SHAPES.layers, () => "architecture: single") + EXPONENTIAL_SERVERS,
+    );
+    const [a, u] = [0.999, 0.001];
+    expect(availability.mean).toBeCloseTo(a ** 5 * (a ** 5 + 5 * a ** 4 * u + 10 * a ** 3 * u ** 2) ** 199, 11);
+  });
+
+  it("of which a hundred share a room count its outage once", () => {
+    const own = (s: number) => (s % 10 === 0 ? "architecture: single, in: [a]" : "availability: 99.999%, outage: 5h");
+    const room =
+      "name: a, kind: room, life: {exponential: 4950h}, repair: {exponential: 50h}, detection: immediate, restart: immediate";
+    const text = `${stackScenario(1000, DEPENDENCY_SHAPES.chain, own)}  sites: [{${room}}]\n${EXPONENTIAL_SERVERS.replace("9990h", "999990h")}`;
+    const { availability, method } = evaluateStack(parseStackQuery(text), {
+      ...DEFAULT_RUN_OPTIONS,
+      maxEvents: 100_000,
+      mttfEvents: 1,
+      level: 0.999,
+    });
+    expect(method).toBe("combined");
+    expect(availability.low).toBeLessThan(0.99 * 0.99999 ** 1000);
+    expect(availability.high).toBeGreaterThan(0.99 * 0.99999 ** 1000);
+    // A hundred exponential outages estimate the room's 0.01 to a tenth. Allow four standard errors on either side.
+    expect(availability.high - availability.low).toBeLessThan(2 * 4 * 0.001);
+  });
+
+  it.each(["chain", "star", "hub", "layers"] as const)("need only a few diagram steps each: %s", (shape) => {
+    const { bdd } = buildStackStructureFunction(
+      parseStackQuery(stackScenario(1000, DEPENDENCY_SHAPES[shape])).stack,
+      () => ["down", "short"],
+    );
+    expect(bdd.steps).toBeLessThan(100 * 1000);
+  });
+
+  it("that are too entangled are rejected", () => {
+    expect(() => solved(stackScenario(1000, DEPENDENCY_SHAPES.tangle))).toThrow("in too many ways");
+  });
+});
+
+it.each([50, 150])("the errors of %i services in a chain propagate by the derivatives of n f (1 − u)ⁿ⁻¹", (n) => {
+  const own = {
+    unavailability: { mean: 0.002, low: 0.001, high: 0.003, level: 0.95 },
+    outagesPerYear: exactEstimate(3),
+    degraded: exactEstimate(0),
+  };
+  const diagram = new StackReliabilityDiagram(
+    parseStackQuery(stackScenario(n, DEPENDENCY_SHAPES.chain)).stack,
+    generateList(n, () => own),
+  );
+  const { mean, high } = diagram.perYear(diagram.whole.down);
+  expect(mean).toBeCloseTo(n * 3 * 0.998 ** (n - 1), 9);
+  expect(high - mean!).toBeCloseTo(Math.sqrt(n) * 0.001 * (n - 1) * 3 * 0.998 ** (n - 2), 4);
+});

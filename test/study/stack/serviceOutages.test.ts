@@ -1,0 +1,57 @@
+import { describe, expect, it } from "vitest";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
+import { parseStackQuery } from "./parseStack.js";
+
+/** A shop and its database, each on its own server in one room. */
+const room = parseStackQuery(`
+node: {failures: {hardware: {life: {exponential: 2000h}, repair: {exponential: 5h}}}}
+crews: unlimited
+detection: immediate
+takeover: immediate
+coverage: 100%
+stack:
+  sites: [{name: room, kind: zone, life: {exponential: 4000h}, repair: {exponential: 10h}, detection: immediate, restart: immediate}]
+  services:
+    shop: {architecture: single, in: [room], dependsOn: [database]}
+    database: {architecture: single, in: [room]}`);
+
+describe("services that fail together", () => {
+  // A service that is up goes down with the first of its memoryless failures: f = A Σλ.
+  const perYear = (up: number, rates: readonly number[]) => up * 8766 * rates.reduce((sum, rate) => sum + rate);
+
+  const methods: [string, Partial<SolverRunOptions>][] = [
+    ["solved in one", { method: "exact" }],
+    ["simulated after strikes", { exact: { maxStates: 5 } }],
+  ];
+
+  it.each(methods)("report how often each goes down, %s", (_, how) => {
+    const { services } = evaluateStack(room, { ...DEFAULT_RUN_OPTIONS, level: 0.999, ...how });
+    for (const [name, rates] of [
+      ["shop", [1 / 2000, 1 / 2000, 1 / 4000]],
+      ["database", [1 / 2000, 1 / 4000]],
+    ] as const) {
+      const { availability, outagesPerYear } = services[name]!;
+      const exact = perYear(availability.mean!, rates);
+      expect(outagesPerYear.low, name).toBeLessThanOrEqual(exact * (1 + 1e-9));
+      expect(outagesPerYear.high, name).toBeGreaterThanOrEqual(exact * (1 - 1e-9));
+      expect(outagesPerYear.mean! / exact, name).toBeCloseTo(1, 1);
+    }
+  });
+});
+
+it("redundant services switch instantly, and a warning gives the cost of a one-minute switchover", () => {
+  const { warnings } = evaluateStack(
+    parseStackQuery(`
+stack:
+  services:
+    site: {dependsOn: [{anyOf: [east, west]}]}
+    east: {availability: 99.9%, outage: 1h}
+    west: {availability: 99.8%, outage: 2h}`),
+    { ...DEFAULT_RUN_OPTIONS, method: "exact" },
+  );
+  // Each is down 8.77 times a year by itself, and users are on one of the two.
+  expect(warnings.map(({ text }) => text)).toContainEqual(
+    expect.stringMatching(/^site: east, west stand in for one another at once; .* adds 8\.77 min a year$/),
+  );
+});
