@@ -1,4 +1,5 @@
-// All cores against one, and against one thread: `npm run bench:cores`; words behind it pick cases. All must print the same bytes.
+// Compares run times on all cores, on one core and on one thread: `npm run bench:cores`. Arguments select cases.
+// All three must print identical output.
 import { spawnSync } from "node:child_process";
 import { availableParallelism } from "node:os";
 
@@ -24,50 +25,50 @@ const CASES = {
   thorough: "plan scenarios/decisions/training-job.yaml --thorough --environment none",
 };
 
-/** What stands before the command, and its workers. One thread is not one core: Node compiles and collects on the others. */
-const SIDES = [
+/** Command prefixes and `--workers` values. One thread is not one core: Node compiles and collects garbage on the others. */
+const CONFIGURATIONS = [
   [["taskset", "--cpu-list", "0"], "1"],
   [[], "1"],
   [[], "auto"],
 ];
 const canPin = spawnSync("taskset", ["--cpu-list", "0", "true"]).status === 0;
 
-function timed(words, [before, workers]) {
-  if (before.length > 0 && !canPin) return { seconds: Number.NaN };
-  const [program, ...given] = [
-    ...before,
+function timeCommand(command, [prefix, workers]) {
+  if (prefix.length > 0 && !canPin) return { seconds: Number.NaN };
+  const [program, ...args] = [
+    ...prefix,
     process.execPath,
     "bin/hasim.js",
-    ...words.split(" "),
+    ...command.split(" "),
     "--json",
     "--workers",
     workers,
   ];
   const start = performance.now();
-  const { status, stdout, stderr } = spawnSync(program, given, { encoding: "utf8", maxBuffer: 1 << 28 });
+  const { status, stdout, stderr } = spawnSync(program, args, { encoding: "utf8", maxBuffer: 1 << 28 });
   if (status !== 0 && status !== 1) throw new Error(stderr);
   return { seconds: (performance.now() - start) / 1000, stdout };
 }
 
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
-const picked = process.argv.slice(2);
+const selected = process.argv.slice(2);
 console.log(
   `| \`hasim\` | one core | one thread | ${availableParallelism()} cores | times one core | times one thread |`,
 );
 console.log("|---|---|---|---|---|---|");
-for (const [name, words] of Object.entries(CASES)) {
-  if (picked.length > 0 && !picked.includes(name)) continue;
+for (const [name, command] of Object.entries(CASES)) {
+  if (selected.length > 0 && !selected.includes(name)) continue;
   const rounds = Array.from({ length: ROUNDS }, (_, round) => {
-    const inTurn = (sides) => (round % 2 === 0 ? sides : sides.toReversed());
-    const runs = inTurn(inTurn(SIDES).map((side) => timed(words, side)));
-    if (new Set(runs.flatMap(({ stdout }) => stdout ?? [])).size > 1) throw new Error(`${words}: the answers differ`);
+    const alternate = (items) => (round % 2 === 0 ? items : items.toReversed());
+    const runs = alternate(alternate(CONFIGURATIONS).map((configuration) => timeCommand(command, configuration)));
+    if (new Set(runs.flatMap(({ stdout }) => stdout ?? [])).size > 1) throw new Error(`${command}: the answers differ`);
     const [core, thread, all] = runs.map(({ seconds }) => seconds);
     return [core, thread, all, core / all, thread / all];
   });
   const cells = rounds[0].map((_, i) => median(rounds.map((round) => round[i])));
-  const told = cells.map((cell, i) =>
-    Number.isNaN(cell) ? "no taskset" : i < SIDES.length ? `${cell.toFixed(1)} s` : cell.toFixed(2),
+  const formatted = cells.map((cell, i) =>
+    Number.isNaN(cell) ? "no taskset" : i < CONFIGURATIONS.length ? `${cell.toFixed(1)} s` : cell.toFixed(2),
   );
-  console.log(`| \`${words}\` | ${told.join(" | ")} |`);
+  console.log(`| \`${command}\` | ${formatted.join(" | ")} |`);
 }

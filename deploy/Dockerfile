@@ -1,4 +1,4 @@
-# The image for Kubernetes and AWS Batch. Build it beside your scenario.yaml and the file of `npm pack`; push it to your registry.
+# The image for Kubernetes and AWS Batch. Build it in a folder with your scenario.yaml and the tarball from `npm pack`, then push it to your registry.
 FROM node:22-slim
 WORKDIR /hasim
 COPY hasim-*.tgz ./

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A sweep as an AWS Batch array, and its merge. The answer is the log of hasim-merge, and answer.csv beside the parts.
+# Runs a sweep as an AWS Batch array job and merges the shards. The result is in the log of hasim-merge, and in answer.csv next to the shard files.
 set -eu
 : "${IMAGE:?set it to the image that you built from the Dockerfile}"
 : "${QUEUE:?set it to a job queue on EC2}"

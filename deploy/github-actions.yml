@@ -1,4 +1,4 @@
-# A sweep as a matrix, and its merge: for .github/workflows/ of a repository that holds scenario.yaml and the file of `npm pack`.
+# Runs a sweep as a job matrix and merges the shards. Put it in .github/workflows/ of a repository that contains scenario.yaml and the tarball from `npm pack`.
 name: hasim
 on: workflow_dispatch
 permissions: {contents: read}
@@ -28,5 +28,5 @@ jobs:
         with: {pattern: part-*, path: parts, merge-multiple: true}
       - run: hasim merge parts --csv answer.csv
       - uses: actions/upload-artifact@v7
-        if: ${{ !cancelled() }} # also where an objective is missed
+        if: ${{ !cancelled() }} # also if an objective is missed
         with: {name: answer, path: answer.csv, overwrite: true}

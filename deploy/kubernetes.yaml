@@ -1,14 +1,14 @@
-# A sweep as an Indexed Job, and its merge. YOUR_IMAGE is what you built from the Dockerfile.
+# Runs a sweep as an Indexed Job and merges the shards. YOUR_IMAGE is the image built from the Dockerfile.
 #   kubectl apply -f kubernetes.yaml
 #   kubectl wait job/hasim-shards --for=condition=complete --timeout=24h
 #   kubectl patch job/hasim-merge -p '{"spec":{"suspend":false}}'
 #   kubectl logs -f job/hasim-merge      once its pod has started
-#   kubectl delete -f kubernetes.yaml    before the next question; this deletes the claim too
+#   kubectl delete -f kubernetes.yaml    before the next run; this also deletes the volume claim
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: hasim-parts}
 spec:
-  accessModes: [ReadWriteMany] # name a storageClassName where the default one cannot be shared
+  accessModes: [ReadWriteMany] # set storageClassName if the default class cannot be shared
   resources: {requests: {storage: 2Gi}}
 ---
 apiVersion: batch/v1
@@ -16,7 +16,7 @@ kind: Job
 metadata: {name: hasim-shards}
 spec:
   completionMode: Indexed
-  completions: 4 # as in --shard
+  completions: 4 # must match the shard count in --shard
   parallelism: 4
   template:
     spec:
@@ -37,7 +37,7 @@ kind: Job
 metadata: {name: hasim-merge}
 spec:
   suspend: true
-  backoffLimit: 0 # exit code 1 is an answer: an objective is missed
+  backoffLimit: 0 # exit code 1 is a result (an objective is missed), so do not retry
   template:
     spec:
       restartPolicy: Never

@@ -16,7 +16,7 @@ export const sleep = (seconds) => setTimeout(seconds * 1000);
 
 export const range = (count) => Array.from({ length: count }, (_, i) => i);
 
-/** Sends a JSON request to a local port and returns the parsed answer. Throws unless the status is 2xx; follows no redirect. */
+/** Sends a JSON request to a local port and returns the parsed response. Throws unless the status is 2xx; follows no redirect. */
 export async function request(port, method, path, body, { headers = {}, timeout = 60 } = {}) {
   const response = await fetch(`http://${HOST}:${port}${path}`, {
     method,
@@ -30,7 +30,7 @@ export async function request(port, method, path, body, { headers = {}, timeout 
   return text ? JSON.parse(text) : {};
 }
 
-/** A process and all that descend from it. PostgreSQL's children leave the process group, so signalling the group is not enough. */
+/** Lists a process and its descendants. PostgreSQL's children leave the process group, so signalling the group is not enough. */
 function listTree(root) {
   const parents = readdirSync("/proc")
     .filter((name) => /^\d+$/.test(name))
@@ -134,7 +134,7 @@ export class Lab {
     return daemon;
   }
 
-  /** Runs a command to its end and returns what it printed. Throws if it fails. */
+  /** Runs a command to completion and returns its output. Throws if it fails. */
   async run(command, args, env) {
     const daemon = this.start(command, args, env);
     daemon.isServer = false;
@@ -162,7 +162,7 @@ export class Lab {
     this.#closers.push(closer);
   }
 
-  /** The end of the output of the first processes, to explain a trial that failed. */
+  /** Returns the tail of the first processes' output, to diagnose a failed trial. */
   summarizeLogs() {
     return this.#daemons
       .slice(0, 12)

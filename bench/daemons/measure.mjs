@@ -89,5 +89,5 @@ for (const [written, count] of cases) {
   }
   if (times.length > 0) console.log([platform, daemon, name, until, times.join(" ")].join());
 }
-// Requests that still wait for an answer would keep the process alive.
+// Pending requests would keep the process alive.
 process.exit(0);

@@ -2,7 +2,7 @@
 import { HOST, range } from "./lab.mjs";
 import { openSocket } from "./socket.mjs";
 
-/** Connects to a server and returns a function that sends a request and resolves with its JSON answer. */
+/** Connects to a server and returns a function that sends a request and resolves with its JSON response. */
 async function connectClient(lab, port) {
   const { socket, ask } = await lab.waitFor("a NATS server", () => openSocket(lab, port));
   socket.on("data", (text) => text.includes("PING\r\n") && socket.write("PONG\r\n"));

@@ -32,7 +32,7 @@ export async function startSentinel(lab, { downAfter = 30, switchover = false })
   }
   return {
     ...common,
-    // The replica is asked anew each time, because its promotion closes the connections of clients.
+    // Reconnect to the replica each time, because its promotion closes client connections.
     async write() {
       const { socket, ask } = await openSocket(lab, replicaPort);
       const [answer] = await ask("SET x 1\r\n", /^.*\r\n/, 2).finally(() => socket.destroy());

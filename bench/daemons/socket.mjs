@@ -7,7 +7,7 @@ export async function openSocket(lab, port) {
   const socket = connect(port, HOST).setEncoding("utf8").setNoDelay();
   await once(socket, "connect");
   lab.onClose(() => socket.destroy());
-  socket.setMaxListeners(0).on("error", () => {}); // The questions that it leaves open time out.
+  socket.setMaxListeners(0).on("error", () => {}); // Pending requests time out.
 
   const ask = (text, answer, timeout = 60) =>
     new Promise((resolve, reject) => {

@@ -3,7 +3,7 @@ import { Lab, sleep } from "./lab.mjs";
 
 /** A trial that has not recovered after this many seconds has no result. */
 const RECOVERY_TIMEOUT = 200;
-/** No trial, with the start of its cluster, takes longer than this many seconds. */
+/** Time limit of a trial in seconds, including the start of its cluster. */
 const TRIAL_TIMEOUT = 900;
 const POLL_INTERVAL = 0.02;
 
@@ -15,7 +15,7 @@ const POLL_INTERVAL = 0.02;
  * @property {number} [writeInterval] Seconds between two attempts, which do not wait for each other; 0.1 by default.
  * @property {() => Promise<unknown>} [prime] Runs just before the fault.
  * @property {() => boolean} [isDetected] Polled from the fault on.
- * @property {() => Promise<boolean>} [isStillLeader] Asked after a fault that ends.
+ * @property {() => Promise<boolean>} [isStillLeader] Called after a fault that ends.
  * @property {() => unknown} [inject] Replaces the signal that the fault stands for.
  */
 

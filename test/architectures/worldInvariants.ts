@@ -16,7 +16,7 @@ export interface RecountedState {
 const countWhere = (cells: Int32Array, holds: (value: number, index: number) => boolean): number =>
   [...cells].filter(holds).length;
 
-/** Returns the state and the slot of each holder: per node, or per berth if nodes host several slots. */
+/** Returns the state and the slot of each holder: per node, or per pod position if nodes host several slots. */
 function getHoldings(
   { room }: ClusterConfig,
   world: ClusterWorld,
@@ -30,7 +30,7 @@ export function countByScanning({ config }: CompiledCluster, world: ClusterWorld
   const { role } = world.nodes;
   const { doing, held } = getHoldings(config, world);
   const serving = countWhere(doing, (r) => r === NodeRole.ACTIVE);
-  const unseen = countWhere(doing, (r, berth) => r === NodeRole.LOST && held[berth] >= 0);
+  const unseen = countWhere(doing, (r, holder) => r === NodeRole.LOST && held[holder] >= 0);
   const { demand, capacityPerNode, minimum } = config.load ?? { demand: config.need, capacityPerNode: 1, minimum: 0 };
   const carried = Math.min(serving / Math.max(1, serving + unseen), (serving * capacityPerNode) / demand);
   const each = config.hosting === "each";

@@ -30,7 +30,7 @@ export const powerFeed = ({ rack, life, repair, reboot }: PowerFeedSpec): Cluste
     bind({ view, activity, nodes, signals }) {
       const down = view("feed", "down");
       const fails = activity("feedFails");
-      const mended = activity("feedMended");
+      const repaired = activity("feedMended");
       return {
         onSignal: {
           begin() {
@@ -40,7 +40,7 @@ export const powerFeed = ({ rack, life, repair, reboot }: PowerFeedSpec): Cluste
         onComplete: {
           feedFails(feed) {
             down[feed] = 1;
-            mended.start(feed, repair);
+            repaired.start(feed, repair);
             if (down[0] === 0 || down[1] === 0) return;
             for (const node of rack)
               if (nodes.role[node] < NodeRole.LOST) signals.nodeFailed(node, findFirstFault("power"));

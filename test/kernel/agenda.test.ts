@@ -53,15 +53,15 @@ describe("Agenda", () => {
 
   it("lets an owner cancel an entry by advancing its stamp", () => {
     const agenda = new PendingEventHeap(2);
-    const stampOf = [0, 0];
-    agenda.schedule(1, 0, stampOf[0]);
-    agenda.schedule(2, 1, stampOf[1]);
-    stampOf[0]++;
-    agenda.schedule(3, 0, stampOf[0]);
+    const stamps = [0, 0];
+    agenda.schedule(1, 0, stamps[0]);
+    agenda.schedule(2, 1, stamps[1]);
+    stamps[0]++;
+    agenda.schedule(3, 0, stamps[0]);
     const fired: number[] = [];
     while (agenda.size > 0) {
       const id = agenda.take();
-      if (stampOf[id] === agenda.takenStamp) fired.push(agenda.takenTime);
+      if (stamps[id] === agenda.takenStamp) fired.push(agenda.takenTime);
     }
     expect(fired).toEqual([2, 3]);
   });

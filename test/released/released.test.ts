@@ -18,7 +18,7 @@ function node(...args: string[]): void {
 }
 beforeAll(() => {
   mkdirSync(now, { recursive: true });
-  node("test/released/keep.mjs", now);
+  node("test/released/recordRelease.mjs", now);
 });
 
 /** Lists each command with each of its flags, and each flag with each of its choices. */

@@ -8,7 +8,7 @@ const rows = read("scenarios/gotchas.md")
   .split("\n")
   .filter((line) => /^\| \d+ \|/.test(line));
 
-/** Folders whose scenarios are all run through `hasim verify` by test/cli/essay.deep.test.ts and drill.test.ts. */
+/** Folders whose scenarios are all run through `hasim verify` by test/cli/scenarios/essay.deep.test.ts and test/cli/drill.test.ts. */
 const VERIFIED = /^scenarios\/(essay|drills)\//;
 
 it("the gotchas table has all 22 entries", () => {

@@ -232,16 +232,16 @@ export function randomCluster(
       drawn: fc.record({ ...all, ...architectureSections(distributions) }),
     })
     .map(({ design, failures, rest, platform, inTurn, drawn }) => {
-      const sectionOf = (name: string) =>
+      const getSection = (name: string) =>
         name === "sites" ? twoSites(design.nodes, drawn.sites as RawSection) : drawn[name as keyof typeof drawn];
-      const own = (REQUIRED_SECTIONS[design.architecture] ?? []).map((name) => [name, sectionOf(name)]);
+      const own = (REQUIRED_SECTIONS[design.architecture] ?? []).map((name) => [name, getSection(name)]);
       const raw: RawSection = { ...design, node: { failures }, ...rest, ...Object.fromEntries(own) };
       if (platform !== undefined) raw.platform = { name: platform };
       let missing = sections;
       for (const name of inTurn) {
         if (missing === 0) break;
-        if (name in raw || listScenarioProblems(toYaml({ ...raw, [name]: sectionOf(name) })).length > 0) continue;
-        raw[name] = sectionOf(name);
+        if (name in raw || listScenarioProblems(toYaml({ ...raw, [name]: getSection(name) })).length > 0) continue;
+        raw[name] = getSection(name);
         missing--;
       }
       return toYaml(raw);

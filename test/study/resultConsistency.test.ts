@@ -71,8 +71,8 @@ it("warnings, verdicts, text and metrics agree with one another", { tags: "deep"
       expect(/data lost/.test(brief)).toBe(times.some(({ causes }) => Object.keys(causes).length > 0));
       expect(/outages not priced/.test(brief)).toBe(result.cost.total === null);
       const up = result.objectives.find(({ name }) => name === "availability")!;
-      const asked = Number.parseFloat(up.asked) / 100;
-      expect(up.verdict).toBe(result.perService.unavailability.mean! <= 1 - asked ? "met" : "missed");
+      const target = Number.parseFloat(up.asked) / 100;
+      expect(up.verdict).toBe(result.perService.unavailability.mean! <= 1 - target ? "met" : "missed");
       if (codes.includes("no-spare"))
         expect(result.insight!.cutSets.some(({ faults }) => faults.length === 1)).toBe(true);
     }),

@@ -92,12 +92,12 @@ describe("a standby with its own replica", () => {
 
   it("lags more over a lossy link: 600 km at a loss of 1 in 10,000 carry 17.4 MB/s", () => {
     const queue = "mode: async, writes: 10MB/s, link: 125MB/s, burst: 10MB, distance: 600km";
-    const meanOf = (more: string) => evaluate(pair(queue + more)).rpo!.lossPerIncident!.mean.mean!;
+    const meanLoss = (more: string) => evaluate(pair(queue + more)).rpo!.lossPerIncident!.mean.mean!;
     // 840 km of fiber take 4.2 ms. The throughput is 1460 bytes per segment divided by the round trip and the square
     // root of the loss (the Mathis equation).
     const carried = 1460 / (0.0084 * 0.01);
-    expect(meanOf("")).toBeCloseTo(10e6 / 115e6 + 0.0042, 9);
-    expect(meanOf(", loss: 0.01%")).toBeCloseTo(10e6 / (carried - 10e6) + 0.0042, 9);
+    expect(meanLoss("")).toBeCloseTo(10e6 / 115e6 + 0.0042, 9);
+    expect(meanLoss(", loss: 0.01%")).toBeCloseTo(10e6 / (carried - 10e6) + 0.0042, 9);
     expect(listScenarioProblems(pair(`${queue}, loss: 1%`))[0]).toContain("one connection carries 1.7 MB/s");
     expect(listScenarioProblems(pair("mode: async, loss: 1%"))[0]).toContain("say writes, link and burst");
   });

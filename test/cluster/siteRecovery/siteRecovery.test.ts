@@ -141,7 +141,7 @@ describe("site recovery as a sequence of steps", () => {
       "takes: immediate",
       "takes: 6min",
     );
-    const { planned, downtimeByOrigin, outagesPerYear } = evaluate(text.replace("declare: ", "x"), { method: "crude" });
+    const { planned, downtimeByOrigin, outagesPerYear } = evaluate(text, { method: "crude" });
     expect(planned.mean! / downtimeByOrigin.failback!.mean!).toBeCloseTo(1, 10);
     expect(planned.mean! / ((outagesPerYear.mean! / 2) * 6 * MINUTE)).toBeCloseTo(1, 2);
   });

@@ -63,17 +63,17 @@ export function buildPrismChain(model: ParsedModel): BuiltChain {
 
   const ids = new Map<string, number>();
   const states: (readonly number[])[] = [];
-  const idOf = (values: readonly number[]): number => {
+  const internState = (values: readonly number[]): number => {
     const key = values.join();
     if (!ids.has(key)) ids.set(key, states.push(values) - 1);
     return ids.get(key) as number;
   };
-  idOf(inRange(variables.map(({ start }) => start)));
+  internState(inRange(variables.map(({ start }) => start)));
   const edges: { from: number; to: number; rate: number; action: string }[] = [];
   for (let s = 0; s < states.length; s++) {
     for (const command of model.commands) {
       for (const { rate, to } of leave(states[s], command))
-        edges.push({ from: s, to: idOf(to), rate, action: command.action });
+        edges.push({ from: s, to: internState(to), rate, action: command.action });
     }
   }
   const earned = (items: readonly RewardItem[]) => {

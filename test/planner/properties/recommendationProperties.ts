@@ -152,17 +152,17 @@ export function expectNotDominated(
 ): void {
   const own = findCheapestFeasible(candidateSet, requirements, "thorough")?.candidate;
   if (!own) return;
-  const criteria = (name: PlanCandidate): number[] => {
-    const { unavailability, dataLosses } = candidateSet.evaluator.measure(name);
-    const years = listRtoRpoTargets(objectives.rto).map(
-      ({ seconds, of }) => candidateSet.evaluator.rtoCompliance(name, seconds, 0, of)!.mean!,
+  const criteria = (candidate: PlanCandidate): number[] => {
+    const { unavailability, dataLosses } = candidateSet.evaluator.measure(candidate);
+    const rtoCompliances = listRtoRpoTargets(objectives.rto).map(
+      (time) => candidateSet.evaluator.rtoCompliance(candidate, time, 0, requirements.objectives.compliance)!.mean!,
     );
     return [
-      name.infrastructure,
+      candidate.infrastructure,
       meanOrUpperBound(unavailability),
       meanOrUpperBound(dataLosses()),
-      name.roundTrip,
-      ...years.map((x) => -x),
+      candidate.roundTrip,
+      ...rtoCompliances.map((x) => -x),
     ];
   };
   const ours = criteria(own);

@@ -224,7 +224,7 @@ downtimeCost: ${GROWING}`;
   const SINGLE = failing("single", "{exponential: 4h}", "immediate");
   const each = 4 * 60 * (100 + 400 * exp(-1 / 4) + 1500 * exp(-6));
   const perYear = (8766 / 1000) * each;
-  const costOf = (text: string, method: SolverRunOptions["method"]) => {
+  const computeCost = (text: string, method: SolverRunOptions["method"]) => {
     const resolved = buildDesignFromScenario(parseValidScenario(text));
     if ("validationErrors" in resolved) throw new Error(resolved.validationErrors[0]?.message);
     return evaluateDesign(resolved.scenario, resolved.design, { ...DEFAULT_RUN_OPTIONS, method, level: 0.999 }).cost;
@@ -241,7 +241,7 @@ downtimeCost: ${GROWING}`;
     ["auto", "one", SINGLE],
     ["crude", "three", failing("n+1\nnodes: 4", "{exponential: 1s}", "{exponential: 4h}")],
   ] as const)("equals the integral over exponential outages, shared among the services: %s, %s", (method, _, text) => {
-    expectNear(costOf(text, method).outage!);
+    expectNear(computeCost(text, method).outage!);
   });
 
   it("is the same in a plan", () => {
@@ -261,7 +261,7 @@ downtimeCost: ${GROWING}`;
   });
 
   it("is unknown to the exact solver, which does not track individual outages", () => {
-    const { outage } = costOf(SINGLE, "exact");
+    const { outage } = computeCost(SINGLE, "exact");
     expect(outage).toMatchObject({ mean: null, high: Number.POSITIVE_INFINITY });
     expect(outage!.low).toBeCloseTo(8.766 * 4 * 60 * 100, 3);
   });

@@ -90,10 +90,10 @@ describe("a chaos experiment", () => {
     expect(zone.errorRate.mean).toBeCloseTo((0.5 * 3) / 600, 12);
     const sites =
       "sites: [{name: home, inside: [{name: our room, nodes: 1}, {name: b, nodes: 1}]}, {name: away, nodes: 2}]\n";
-    const targetOf = (name: string) =>
+    const resolveNamedTarget = (name: string) =>
       runExperiment(pool + sites + experiment(`{at: 1min, kind: zoneDown, target: "zone:${name}", for: 1min}`))
         .faults[0]!.target;
-    expect(["home", "our room", "b", "away"].map(targetOf)).toEqual([
+    expect(["home", "our room", "b", "away"].map(resolveNamedTarget)).toEqual([
       "node-1, node-2",
       "node-1",
       "node-2",

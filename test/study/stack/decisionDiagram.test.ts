@@ -84,15 +84,15 @@ it("incremental evaluation agrees with evaluating each state from scratch", () =
   });
   fc.assert(
     fc.property(stack, moments, (given, states) => {
-      const storms = given.services.flat().filter(({ takesDown }) => takesDown > 0);
+      const cascading = given.services.flat().filter(({ takesDown }) => takesDown > 0);
       const evaluator = new IncrementalServiceHealthEvaluator(given);
       for (const [own, harms] of states) {
         const evaluate = (by: Int32Array) =>
           propagateServiceHealth(given, trueFalseAlgebra, {
             own: (s) => ({ down: by[s] === ServiceHealthState.DOWN, short: by[s] !== ServiceHealthState.UP }),
-            cascades: (s, d) => harms[storms.indexOf(given.services[s]![d]!)] === 1,
+            cascades: (s, d) => harms[cascading.indexOf(given.services[s]![d]!)] === 1,
           });
-        evaluator.update(own, harms.subarray(0, storms.length));
+        evaluator.update(own, harms.subarray(0, cascading.length));
         const whole = evaluateUserFacingHealth(given, trueFalseAlgebra, evaluate(own));
         expect(evaluator.endToEnd).toBe(
           whole.down ? ServiceHealthState.DOWN : whole.short ? ServiceHealthState.DEGRADED : ServiceHealthState.UP,
