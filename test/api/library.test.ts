@@ -17,10 +17,10 @@ describe("invalid input throws a ScenarioError that names it", () => {
   circular.self = circular;
   test.each<[string, () => unknown, RegExp]>([
     ["no scenario", () => simulate(any(undefined)), /^scenario: nothing is neither text nor an object/],
-    ["a number for one", () => solve(any(6)), /^scenario: 6 is neither/],
-    ["an object without end", () => simulate(circular), /^scenario: cannot be written as JSON/],
+    ["a number as the scenario", () => solve(any(6)), /^scenario: 6 is neither/],
+    ["a circular object", () => simulate(circular), /^scenario: cannot be written as JSON/],
     [
-      "a method nobody has",
+      "an unknown method",
       () => simulate(PAIR, {}, any({ method: "foo" })),
       /^ask method: must be one of auto, .*"foo"/,
     ],
@@ -30,19 +30,19 @@ describe("invalid input throws a ScenarioError that names it", () => {
       /^ask replications: must be "auto" or a whole number of 2/,
     ],
     ["a precision of 5", () => simulate(PAIR, {}, { precision: 5 }), /^ask precision: .* between 0 and 1, not 5/],
-    ["a field of no ask", () => simulate(PAIR, {}, any({ seeds: 1 })), /^ask seeds: unknown; known here/],
-    ["a number over a field", () => simulate(PAIR, any({ nodes: 6 })), /^overrides nodes: must be text .*, not 6/],
-    ["a field nobody has", () => solve({ architecture: "n+1", noodles: 6 }), /^scenario:1:\d+ noodles: unknown key/],
-    ["a design that does not fit", () => solve({ architecture: "n+1", nodes: 1 }), /nodes: 1 is too few/],
+    ["an unknown option", () => simulate(PAIR, {}, any({ seeds: 1 })), /^ask seeds: unknown; known here/],
+    ["a number as an override", () => simulate(PAIR, any({ nodes: 6 })), /^overrides nodes: must be text .*, not 6/],
+    ["an unknown field", () => solve({ architecture: "n+1", noodles: 6 }), /^scenario:1:\d+ noodles: unknown key/],
+    ["an invalid design", () => solve({ architecture: "n+1", nodes: 1 }), /nodes: 1 is too few/],
     [
-      "a drill to be simulated",
+      "a drill passed to simulate",
       () => simulate({ drill: { platform: "etcd", fault: "kill" } }),
       /architecture: is missing/,
     ],
     ["one scenario to compare", () => compare([PAIR]), /^scenarios: give a list of two/],
     ["no drill", () => drill(PAIR), /^scenario: has no drill/],
     ["nothing to verify", () => verify(PAIR), /^scenario: has nothing to verify/],
-    ["needs nobody has", () => plan({ needs: { places: 2 } }), /needs\.places: unknown key/],
+    ["unknown needs", () => plan({ needs: { places: 2 } }), /needs\.places: unknown key/],
   ])("%s", (_, call, message) => {
     expect(call).toThrow(ScenarioError);
     expect(call).toThrow(message);

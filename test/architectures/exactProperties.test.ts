@@ -77,7 +77,7 @@ const IMPROVEMENTS: Readonly<Record<string, Improvement>> = {
     takeover: { ...draft.takeover, manual: speedUp(draft.takeover.manual, factor) },
   }),
   "another crew": (_, draft) => ({ ...draft, crews: draft.crews + 1 }),
-  "a further spare": withFurtherSpare,
+  "an additional spare": withFurtherSpare,
 };
 
 /** Defines the property tests, each run on the given share of the sampled clusters. */

@@ -139,12 +139,12 @@ const freezing = (draft: SpecDraft, { policy }: Cell): SpecDraft =>
   policy.quorum === "none" ? small(draft) : { ...small(draft), quorum: { ...draft.quorum!, whenLost: "freeze" } };
 
 const improvement = ([change, better]: [string, (draft: SpecDraft) => SpecDraft]): Property => ({
-  title: `it is not down longer with ${change}`,
+  title: `downtime does not increase with ${change}`,
   clusters: 2,
   given: change.includes("detection") ? freezing : small,
   unless: ({ policy }) =>
     policy.quorum === "none" && !policy.fencing
-      ? "whoever is ready sooner writes beside another one sooner, and their data has to be reconciled"
+      ? "a node that is ready sooner becomes a second writer sooner, and the diverged data must be reconciled"
       : undefined,
   holds(model, draft) {
     const before = solve(model(draft));
@@ -182,7 +182,7 @@ const PROPERTIES: readonly Property[] = [
     },
   },
   {
-    title: "it is up, degraded or down at every moment, and its world never contradicts itself",
+    title: "it is always up, degraded or down, and its invariants hold",
     clusters: 3,
     holds(model, draft) {
       const built = model(draft);
@@ -231,7 +231,7 @@ const PROPERTIES: readonly Property[] = [
     },
   },
   {
-    title: "who is promoted has quorum",
+    title: "a promoted node has quorum",
     clusters: 5,
     unless: ({ policy }) => (policy.quorum === "none" ? "none is asked for" : undefined),
     holds(model, draft) {
@@ -252,7 +252,7 @@ const PROPERTIES: readonly Property[] = [
   },
   ...Object.entries(IMPROVEMENTS).map(improvement),
   {
-    title: "nothing changes when nodes are renamed and no longer merged",
+    title: "results do not change when nodes are relabeled and not lumped",
     clusters: 2,
     given: small,
     holds(model, draft) {
@@ -266,7 +266,7 @@ const PROPERTIES: readonly Property[] = [
     },
   },
   {
-    title: "all times twice as long leave every share of time as it is",
+    title: "doubling all durations leaves every fraction of time unchanged",
     clusters: 2,
     given: small,
     holds(model, draft) {
@@ -279,7 +279,7 @@ const PROPERTIES: readonly Property[] = [
     },
   },
   {
-    title: "it is simulated as it is solved",
+    title: "simulation matches the exact solution",
     clusters: 1,
     given: small,
     holds(model, draft) {
@@ -392,7 +392,7 @@ describe("properties that do not hold under every policy", () => {
   });
 
   it("a pair without quorum or fencing may have more downtime with faster repair", () => {
-    const faster = { ...property("it is not down longer with faster repair"), given: undefined, clusters: 12 };
+    const faster = { ...property("downtime does not increase with faster repair"), given: undefined, clusters: 12 };
     expect(checkProperty(faster, { architecture: named("active-passive"), policy: neither })).toContain(false);
   });
 

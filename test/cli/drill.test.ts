@@ -201,7 +201,7 @@ describe("hasim verify on drills", () => {
 
 const drill = "drill: {platform: etcd, fault: kill}\n";
 const INVALID_CASES: [what: string, words: string[], files: Record<string, string>, says: RegExp][] = [
-  ["nothing to strike", ["drill"], {}, /^--platform: say what to strike/m],
+  ["nothing to inject a fault into", ["drill"], {}, /^--platform: say what to strike/m],
   ["no fault", ["drill", "--platform", "etcd"], {}, /^--fault: say what befalls it/m],
   [
     "an unknown platform",
@@ -210,19 +210,19 @@ const INVALID_CASES: [what: string, words: string[], files: Record<string, strin
     /^--platform .*"etdc" is not one of.*try "etcd"/m,
   ],
   [
-    "settings that the software refuses, all of them at once",
+    "several settings that the platform rejects, reported together",
     ["drill", "--platform", "aws-alb", "--fault", "kill", "--set", "interval=4s", "--set", "unhealthy=1"],
     {},
     /^--set drill\.settings\.interval: 4s is refused.*try "5s"\n--set .*timeout 5s, the default, is refused.*try "timeout: 4s"/m,
   ],
   [
-    "a length of a fault that has none",
+    "a duration for a fault that takes none",
     ["drill", "--platform", "patroni", "--fault", "kill", "--for", "3s"],
     {},
     /^--for drill\.for: a kill does not pass by itself; these do: dcsCut/m,
   ],
   [
-    "a fault it does not answer",
+    "a fault that the platform does not model",
     ["drill", "--platform", "etcd", "--fault", "parentKill"],
     {},
     /^--fault .*"parentKill" is not one of kill/m,
@@ -241,18 +241,18 @@ const INVALID_CASES: [what: string, words: string[], files: Record<string, strin
   ],
   ["a setting without a value", [...kill, "--set", "heartbeat"], {}, /^--set: "heartbeat" is not name=value/m],
   [
-    "settings that contradict",
+    "contradictory settings",
     [...kill, "--set", "election=50ms"],
     {},
     /^--set drill\.settings\.election: 50ms is refused: .*at least 5 times --heartbeat-interval.*try "500ms"/m,
   ],
   [
-    "a threshold that is none",
+    "an invalid threshold",
     [...kill, "--threshold", "ttr below 1s"],
     {},
     /^--threshold drill\.thresholds\[0\]: .*is not a threshold/m,
   ],
-  ["trials that are none", [...kill, "--trials", "many"], {}, /^--trials drill\.trials: must be a number/m],
+  ["an invalid number of trials", [...kill, "--trials", "many"], {}, /^--trials drill\.trials: must be a number/m],
   [
     "an unknown setting in a file",
     ["drill", "s.yaml"],

@@ -75,13 +75,13 @@ describe("hasim trace", () => {
 const LINE = '{"playedAt": "2026-01-02T03:04:05Z"}\n';
 const INVALID_CASES: [what: string, words: string[], files: Record<string, string>, says: RegExp][] = [
   [
-    "evidence into no folder",
+    "evidence in a missing folder",
     [...onCluster, "--evidence", "no/e.json"],
     {},
     /^no\/e\.json: its folder does not exist/m,
   ],
   [
-    "evidence as a picture",
+    "evidence in an image format",
     [...onPlatform, "--evidence", "e.svg"],
     {},
     /^e\.svg: is written as \.json; try "e\.json"$/m,
@@ -93,7 +93,12 @@ const INVALID_CASES: [what: string, words: string[], files: Record<string, strin
     /^--evidence: is given 2 times/m,
   ],
   ["a folder as history", [...onPlatform, "--history", "."], {}, /^\.: is a folder, not a file; try "hasim"$/m],
-  ["half a history", [...onPlatform, "--history", "h"], { h: `\n${LINE}` }, /^h:2:1: is no line of a drill history/m],
+  [
+    "a truncated history",
+    [...onPlatform, "--history", "h"],
+    { h: `\n${LINE}` },
+    /^h:2:1: is no line of a drill history/m,
+  ],
   ["an outage of an experiment", ["trace", shutdown, "--outage", "1"], {}, /^--outage: an experiment is told whole/m],
   [
     "no such outage",

@@ -43,15 +43,19 @@ describe("an output never overwrites a file that the same command reads or write
     ],
     ["by another path", ["plan", "mine.yaml", "--out", "./sub/../mine.yaml"], "--out would write over it"],
     ["by a link", ["plan", "mine.yaml", "--out", "link.yaml"], "--out would write over it"],
-    ["by a second name of it", ["plan", "mine.yaml", "--out", "twin.yaml"], "--out would write over it"],
-    ["a plan kept before", ["plan", "mine.yaml", "--diff", "old.json", "--save", "old.json"], "--save would write"],
+    ["by a hard link", ["plan", "mine.yaml", "--out", "twin.yaml"], "--out would write over it"],
+    [
+      "a previously saved plan",
+      ["plan", "mine.yaml", "--diff", "old.json", "--save", "old.json"],
+      "--save would write",
+    ],
     ["one of several", ["compare", "s.yaml", "t.csv", "--csv", "t.csv"], "--csv would write over it"],
     [
       "another output",
       [...run, "--chart", "a.html", "--report", "a.html"],
       'a.html: is the file of --report and of --chart: one of them would be lost; try "--chart a-chart.html"',
     ],
-    ["another output, spelt otherwise", [...run, "--chart", "a.html", "--report", "./a.html"], "would be lost"],
+    ["another output, spelled differently", [...run, "--chart", "a.html", "--report", "./a.html"], "would be lost"],
     ["another output through a link", [...run, "--chart", "new.html", "--report", "a.html"], "would be lost"],
     ["a history as evidence", ["drill", "d.yaml", "--history", "e.json", "--evidence", "e.json"], "would be lost"],
     [

@@ -131,10 +131,14 @@ describe("the environment of an imported scenario", () => {
   it.each([
     ["a Terraform provider", plan, "cloud # f:1: a cloud provider's machines"],
     ["a host name", onEc2, "cloud # f:5: a cloud provider's host name"],
-    ["a zone of AWS", node("topology.kubernetes.io/zone: eu-west-1a"), "cloud # f:5: a cloud provider's zone"],
-    ["a zone of Google", node("topology.kubernetes.io/zone: europe-west4-b"), "cloud # f:5: a cloud provider's zone"],
+    ["an AWS zone", node("topology.kubernetes.io/zone: eu-west-1a"), "cloud # f:5: a cloud provider's zone"],
+    [
+      "a Google Cloud zone",
+      node("topology.kubernetes.io/zone: europe-west4-b"),
+      "cloud # f:5: a cloud provider's zone",
+    ],
     ["a managed platform", node("kubernetes.azure.com/mode: user"), "cloud # f:5: a managed Kubernetes service"],
-    ["a zone of one's own", node("topology.kubernetes.io/zone: basement"), "datacenter # assumed"],
+    ["a user-defined zone", node("topology.kubernetes.io/zone: basement"), "datacenter # assumed"],
     ["a comment", `# was on ip-10-0-0-2.ec2.internal\n${zoo}`, "datacenter # assumed"],
     ["backups in an object store", `${zoo}backup=b.s3.eu-west-1.amazonaws.com\n`, "datacenter # assumed"],
   ])("is inferred from %s", (_, text, expected) => {

@@ -111,7 +111,7 @@ const JUNK = [
 export function testImporterProperties(name: string, text: string): void {
   it.each([
     ["CRLF and a byte order mark", `\ufeff${text.replaceAll("\n", "\r\n")}`],
-    ["blanks at the ends of lines, and no last line end", text.replace(/(?<!\\)\n/g, " \t\n").trimEnd()],
+    ["trailing spaces and no final newline", text.replace(/(?<!\\)\n/g, " \t\n").trimEnd()],
     ["no-break spaces", text.replaceAll(" ", "\u00a0")],
   ])(`${name} imports the same with %s`, (_, variant) => {
     expect(importChecked(variant).scenario).toBe(importChecked(text).scenario);

@@ -37,7 +37,7 @@ describe("config files of quorum-based systems", () => {
       [],
     ],
     [
-      "a unit that hands on variables",
+      "a systemd unit that passes variables",
       ["ExecStart=/bin/etcd --initial-cluster=${ETCD_INITIAL_CLUSTER}", etcd],
       { nodes: 3 },
       [],
@@ -48,7 +48,12 @@ describe("config files of quorum-based systems", () => {
       { nodes: 2 },
       ["even-voters"],
     ],
-    ["an election of two heartbeats", [etcd.replace("2500", "500")], { election: "1.25s" }, ["setting-refused"]],
+    [
+      "an election timeout of two heartbeats",
+      [etcd.replace("2500", "500")],
+      { election: "1.25s" },
+      ["setting-refused"],
+    ],
     ["a member that is not listed", [etcd.replace('"one"', "four")], {}, ["does-not-start"]],
     [
       "two sentinels",
@@ -56,7 +61,12 @@ describe("config files of quorum-based systems", () => {
       { nodes: 2, sentinels: 2, downAfter: "5s", failoverTimeout: "180s" },
       ["no-spare-sentinel"],
     ],
-    ["a quorum of more than there are", [sentinel.replace("6379 2", "6379 3")], { quorum: 3 }, ["quorum-out-of-reach"]],
+    [
+      "a quorum larger than the cluster",
+      [sentinel.replace("6379 2", "6379 3")],
+      { quorum: 3 },
+      ["quorum-out-of-reach"],
+    ],
     ["an arbiter", [mongo], { nodes: 3, election: "5s" }, ["arbiter-in-majority"]],
     [
       "rs.initiate in a script",
@@ -74,7 +84,7 @@ describe("config files of quorum-based systems", () => {
     ],
     ["Galera", [galera], { nodes: 3, keepalive: "3s", suspect: "30s" }, []],
     ["Galera without quorum", [galera.replace("PT1M", "PT1M;pc.ignore_sb=TRUE")], {}, ["quorum-ignored"]],
-    ["Galera left as it was founded", [galera.replace(/gcomm:.*/, 'gcomm://"')], {}, ["forces-new-cluster"]],
+    ["Galera left in bootstrap mode", [galera.replace(/gcomm:.*/, 'gcomm://"')], {}, ["forces-new-cluster"]],
     ["autoheal", [rabbit], { nodes: 3 }, ["quorum-ignored"]],
     [
       "Erlang terms",

@@ -14,13 +14,13 @@ const n1 = "architecture: n+1\nnodes: 3\n";
 
 describe("equivalent spellings give the same scenario", () => {
   test.each([
-    ["keys in other letters", "Architecture: n+1\nNODES: 3", n1],
+    ["keys in another case", "Architecture: n+1\nNODES: 3", n1],
     [
       "keys with dashes and underscores",
       `${n1}repair-contract: four-hour\nmanual_recovery: 2h`,
       `${n1}repairContract: four-hour\nmanualRecovery: 2h`,
     ],
-    ["designs by other names", "architecture: Master-Slave\nnodes: 2", "architecture: active-passive\nnodes: 2"],
+    ["aliases of architectures", "architecture: Master-Slave\nnodes: 2", "architecture: active-passive\nnodes: 2"],
     ["n + 1", "architecture: N + 1\nnodes: 3", n1],
     ["n+2", "architecture: n+2\nnodes: 6", "architecture: n+m\nnodes: 6\nservice: {spares: 2}"],
     [
@@ -44,15 +44,15 @@ describe("equivalent spellings give the same scenario", () => {
       `${n1}node: {failures: {os: {life: 1y}}}`,
     ],
     ["an empty failure mode", `${n1}node:\n  failures:\n    hardware:\n`, `${n1}node: {failures: {hardware: {}}}`],
-    ["an empty key that says nothing", `${n1}downtimeCost:\nobjectives:\ntitle:\n`, n1],
-    ["one thing where a list is wanted", `${n1}maintenance: patching`, `${n1}maintenance: [{kind: patching}]`],
+    ["an empty key without effect", `${n1}downtimeCost:\nobjectives:\ntitle:\n`, n1],
+    ["a single item instead of a list", `${n1}maintenance: patching`, `${n1}maintenance: [{kind: patching}]`],
     [
-      "software by its name alone",
+      "a platform given only by name",
       "architecture: active-passive\nplatform: Patroni",
       "architecture: active-passive\nplatform: {name: patroni}",
     ],
     [
-      "blocks taken in from another",
+      "merge keys",
       `${n1}nodeClasses: [&a {name: a, count: 1, failures: {os: {}}}, {<<: *a, name: b, count: 2}]`,
       `${n1}nodeClasses: [{name: a, count: 1, failures: {os: {}}}, {name: b, count: 2, failures: {os: {}}}]`,
     ],
@@ -61,13 +61,13 @@ describe("equivalent spellings give the same scenario", () => {
       `x-os: &os {os: {life: 1y}}\n${n1}node: {failures: {<<: *os}}`,
       `${n1}node: {failures: {os: {life: 1y}}}`,
     ],
-    ["wide letters and a full stop", `${n1}standby: ｈｏｔ.`, `${n1}standby: hot`],
+    ["full-width characters and a full stop", `${n1}standby: ｈｏｔ.`, `${n1}standby: hot`],
     ["a Markdown fence", `Here it is:\n\n\`\`\`yaml\n${n1}\`\`\`\nAs told: it works.\n`, n1],
     ["comments in JSON", '{\n  // three\n  "architecture": "n+1", /* of them */ "nodes": 3,\n}', n1],
-    ["the quotes of a word processor", "architecture: “n+1”\nnodes: 3", n1],
-    ["braces without a blank", "{architecture: n+1, nodes:3}", n1],
-    ["groups with blanks", "architecture: training\nnodes: 16 000", "architecture: training\nnodes: 16000"],
-    ["commas of JSON at the ends of lines", "architecture: n+1,\nnodes: 3,\n", n1],
+    ["typographic quotes", "architecture: “n+1”\nnodes: 3", n1],
+    ["braces without a space", "{architecture: n+1, nodes:3}", n1],
+    ["digits grouped with spaces", "architecture: training\nnodes: 16 000", "architecture: training\nnodes: 16000"],
+    ["JSON-style commas at line ends", "architecture: n+1,\nnodes: 3,\n", n1],
   ])("%s", (_, variant, clean) => expect(plain(parseValidScenario(variant))).toEqual(plain(parseValidScenario(clean))));
 
   test("a custom failure mode stays custom even if its name abbreviates a preset", () => {
@@ -88,28 +88,32 @@ describe("equivalent spellings give the same scenario", () => {
 describe("ambiguous or unknown input is rejected with its source location", () => {
   test.each([
     [
-      "one key twice in two writings",
+      "one key in two spellings",
       "Nodes: 3\nnodes: 4\narchitecture: n+1",
       'x.yaml:2:1 nodes: says the same as "Nodes"; keep one of them',
     ],
-    ["life beside MTBF", `${n1}node: {failures: {os: {life: 1y, MTBF: 2y}}}`, 'MTBF: says the same as "life"'],
+    ["both life and MTBF", `${n1}node: {failures: {os: {life: 1y, MTBF: 2y}}}`, 'MTBF: says the same as "life"'],
     ["one or a thousand", "architecture: n+1\nnodes: 1,000", 'x.yaml:2:8 nodes: "1,000": 1, or 1000?'],
     ["twelve or twelve thousand", "architecture: n+1\nnodes: 12,000", 'x.yaml:2:8 nodes: "12,000": 12, or 12000?'],
-    ["more than there can be, in groups", "architecture: n+1\nnodes: 1,000,000", "at most 20000, not 1000000"],
-    ["a block that may be wanted or not", `${n1}backup:\n`, "x.yaml:3:1 backup: is empty: {} after it asks for one"],
-    ["a slip in a failure mode", `${n1}node: {failures: {aplication: {}}}`, 'have presets; try "application"'],
-    ["a place in other letters", `${n1}Objectives: {RTO: soon}`, "x.yaml:3:19 Objectives.RTO:"],
+    ["an out-of-range number with grouped digits", "architecture: n+1\nnodes: 1,000,000", "at most 20000, not 1000000"],
+    ["an ambiguous empty block", `${n1}backup:\n`, "x.yaml:3:1 backup: is empty: {} after it asks for one"],
+    ["a typo in a failure mode", `${n1}node: {failures: {aplication: {}}}`, 'have presets; try "application"'],
+    ["a location in another case", `${n1}Objectives: {RTO: soon}`, "x.yaml:3:19 Objectives.RTO:"],
     [
       "a colon in a title",
       `title: Shop: is a pair enough?\n${n1}`,
       'x.yaml:1:12: a colon with a blank after it begins a value; text that holds one stands in quotes; try "title: "Shop: is a pair enough?""',
     ],
     [
-      "no blank after a colon",
+      "no space after a colon",
       "architecture: n+1\nnodes:3\n",
       'x.yaml:2:6: a blank is missing after the colon; try "nodes: 3"',
     ],
-    ["no blank, further in", `${n1}service:\n  need:2\n`, 'service: "need:2": a blank is missing after the colon'],
+    [
+      "no space after a nested colon",
+      `${n1}service:\n  need:2\n`,
+      'service: "need:2": a blank is missing after the colon',
+    ],
     [
       "a comma between typographic quotes",
       "{title: “a, b”, architecture: n+1, nodes: 3}",

@@ -12,20 +12,20 @@ describe("invalid YAML", () => {
     ["a duplicate key", "a: 1\nb: 2\na: 3\n", 'x.yaml:3:1 a: "a" stands twice in this block'],
     ["a dangling alias", "a: 1\nb: {c: *x}\n", "x.yaml:2:8 b.c: no anchor of this name stands before this alias"],
     ["an alias of itself", "a: &a [1, *a]", "x.yaml:1:11 a[1]: this alias contains itself"],
-    ["a key that poisons objects", "a: 1\n__proto__: {x: 1}\n", 'x.yaml:2:1 __proto__: "__proto__" cannot be a key'],
+    ["a prototype-polluting key", "a: 1\n__proto__: {x: 1}\n", 'x.yaml:2:1 __proto__: "__proto__" cannot be a key'],
     ["NaN", "a:\n  - .nan\n", "x.yaml:2:5 a[0]: .nan is not a number one can compute with"],
     ["infinity", "a: -.inf", "x.yaml:1:4 a: -.inf is not a number one can compute with"],
     ["a list as a key", "? [a, b]\n: 1\n", "x.yaml:1:3: a key must be a plain word"],
-    ["a foreign tag", "a: !!js/function x\n", "x.yaml:1:4: unresolved tag"],
+    ["an unknown tag", "a: !!js/function x\n", "x.yaml:1:4: unresolved tag"],
     ["two documents", "a: 1\n---\nb: 2\n", "x.yaml:2:1: a second document begins here; give each a file of its own"],
     ["a NUL byte", "a: 1\nb: \0\n", "x.yaml:2:4: holds a NUL byte"],
     ["more than 1 MiB", "x".repeat(2 ** 20 + 1), "x.yaml:1:1: is larger than 1 MiB"],
   ])("rejects %s with its source location", (_, text, expected) => expect(listProblems(text)[0]).toContain(expected));
 
   test.each([
-    ["tabs below one another", "a:\n\tb:\n\t\tc: 2\n", { a: { b: { c: 2 } } }],
-    ["a blank of a web page after a colon", "a: 1\nb:\u00a02\n", { a: 1, b: 2 }],
-    ["blanks of a web page before a key", "a:\n\u00a0\u00a0b: 2\n", { a: { b: 2 } }],
+    ["tabs on consecutive lines", "a:\n\tb:\n\t\tc: 2\n", { a: { b: { c: 2 } } }],
+    ["a non-breaking space after a colon", "a: 1\nb:\u00a02\n", { a: 1, b: 2 }],
+    ["non-breaking spaces before a key", "a:\n\u00a0\u00a0b: 2\n", { a: { b: 2 } }],
   ])("reads %s as spaces", (_, text, data) => {
     expect(parseYaml(text, "x.yaml")).toMatchObject({ data, problems: [] });
   });
@@ -55,12 +55,12 @@ describe("invalid YAML", () => {
 describe("names the cause of common YAML mistakes", () => {
   const column = "not indented as those above it: keys of one block begin in the same column";
   test.each([
-    ["a line further in", "a: q\n   nodes: 3\n", `x.yaml:2:4: this line is ${column}`],
-    ["a line too far out", "f:\n    h: 1\n   os: 2\n", `x.yaml:3:4: this line is ${column}`],
-    ["a sign of YAML in a title", "a: 1\ntitle: [DRAFT] shop\n", 'try "title: "[DRAFT] shop""'],
-    ["an apostrophe in its quotes", "title: 'it's fine'\n", `try "title: "it's fine""`],
-    ["a path of Windows", 'title: "C:\\new\\path"\n', "try \"title: 'C:\\new\\path'\""],
-    ["a template that nobody filled", "a: {{ name }}\n", "braces in braces"],
+    ["an over-indented line", "a: q\n   nodes: 3\n", `x.yaml:2:4: this line is ${column}`],
+    ["an under-indented line", "f:\n    h: 1\n   os: 2\n", `x.yaml:3:4: this line is ${column}`],
+    ["a YAML indicator in a title", "a: 1\ntitle: [DRAFT] shop\n", 'try "title: "[DRAFT] shop""'],
+    ["an apostrophe inside single quotes", "title: 'it's fine'\n", `try "title: "it's fine""`],
+    ["a Windows path", 'title: "C:\\new\\path"\n', "try \"title: 'C:\\new\\path'\""],
+    ["an unfilled template", "a: {{ name }}\n", "braces in braces"],
     ["JSON without a comma", '{"a": "q" "n": 3}', "x.yaml:1:11: a comma is missing before this"],
   ])("%s", (_, text, expected) => expect(listProblems(text)[0]).toContain(expected));
 
@@ -81,11 +81,11 @@ describe("hostile YAML", () => {
     ["20 kB of -", "- ".repeat(10_000), "nests deeper"],
     ["20 kB of ?", "? ".repeat(10_000), "nests deeper"],
     ["a staircase", Array.from({ length: 200 }, (_, i) => `${" ".repeat(i)}a:`).join("\n"), "nests deeper"],
-    ["brackets behind a quote in prose", `a: |\n  'x\nb: ${'[ "]", '.repeat(100)}`, "nests deeper"],
-    ["brackets after a good start", `a: 1\nb: ${"[".repeat(100)}`, "x.yaml:2:66: nests deeper"],
+    ["brackets after a quote in prose", `a: |\n  'x\nb: ${'[ "]", '.repeat(100)}`, "nests deeper"],
+    ["brackets after a valid start", `a: 1\nb: ${"[".repeat(100)}`, "x.yaml:2:66: nests deeper"],
     ["200 aliases", `a: &a 1\nb: [${"*a, ".repeat(200)}]`, "x.yaml:2:405: has more than 100 aliases"],
     ["an alias bomb", bomb.join("\n"), "x.yaml:2:8: aliases of aliases expand too far"],
-    ["half a million parts", `[${"1,".repeat(250_000)}]`, "has too many parts"],
+    ["half a million items", `[${"1,".repeat(250_000)}]`, "has too many parts"],
   ])("rejects %s safely", (_, text, expected) => expect(listProblems(text).join("\n")).toContain(expected));
 
   test("any text gives data or located problems, and never throws", () => {

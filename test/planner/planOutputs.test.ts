@@ -35,7 +35,7 @@ needs:
 
 describe("the recommendation as a scenario", () => {
   it.each([
-    ["what only money decides", decision("lowest-cost-no-objectives")],
+    ["a choice decided by cost alone", decision("lowest-cost-no-objectives")],
     ["zones in a rack that fails", decision("rack-outage-second-rack")],
     ["a service with its load", WEB],
     ["data that is copied back", FROM_BACKUP],

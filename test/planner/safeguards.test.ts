@@ -33,7 +33,7 @@ describe("every stateful candidate is safe", () => {
   it.each([
     ["by default", buildRequest("single, backup-and-restore, active-passive, quorum")],
     ["with an instant failover", buildRequest("active-passive", "detection: immediate\ntakeover: immediate")],
-    ["without a place for a witness", buildRequest("active-passive, quorum", "", "sites: {third: false}")],
+    ["without a site for a witness", buildRequest("active-passive, quorum", "", "sites: {third: false}")],
     ["with shared spares", buildRequest("n+1, n+m", "", "services: [{count: 3}]", "maxNodes: 5")],
     ["across zones", buildRequest("active-passive, hot-standby", "", "objectives: {rto: {zone: 1h}}")],
     ["on a SAN", buildRequest("active-passive", "storage: {kind: san}")],

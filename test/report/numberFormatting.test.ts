@@ -25,23 +25,27 @@ describe("the confidence interval determines how many digits are shown", () => {
       formatDurationEstimate(between(2946, 3156, 3378), "/year"),
       "52.6 min/year (49.1–56.3)",
     ],
-    ["two when it is wide", formatDurationEstimate(between(600, 3156, 12_000), "/year"), "53 min/year (10–200)"],
-    ["more when it is narrow", formatDurationEstimate(between(3155, 3156, 3157)), "52.60 min (52.58–52.62)"],
+    [
+      "two digits for a wide interval",
+      formatDurationEstimate(between(600, 3156, 12_000), "/year"),
+      "53 min/year (10–200)",
+    ],
+    ["more digits for a narrow interval", formatDurationEstimate(between(3155, 3156, 3157)), "52.60 min (52.58–52.62)"],
     ["one unit for all three", formatDurationEstimate(between(50, 70, 4000)), "1.2 min (0.83–67)"],
     ["millionths", formatDurationEstimate(between(0.0006, 0.0007, 0.0008)), "700 µs (600–800)"],
     [
-      "a year of which all may be lost",
+      "an upper bound of a whole year",
       formatDurationEstimate(between(1.54e7, 1.543e7, 31_557_600)),
       "180 d (180 d–1 y)",
     ],
-    ["a whole year of a year", formatDurationEstimate(between(110_000, 31_557_600, 31_557_600)), "1 y (31 h–1 y)"],
+    ["a whole year per year", formatDurationEstimate(between(110_000, 31_557_600, 31_557_600)), "1 y (31 h–1 y)"],
     [
-      "units of their own for ends far apart",
+      "separate units for distant bounds",
       formatDurationEstimate(between(0.00037, 0.22, 110), "/year"),
       "220 ms/year (370 µs–1.8 min)",
     ],
     [
-      "one unit for long times near one another",
+      "one unit for long, similar durations",
       formatDurationEstimate(between(4000 * 31557600, 5000 * 31557600, 6000 * 31557600)),
       "5,000 y (4,000–6,000)",
     ],
@@ -50,7 +54,7 @@ describe("the confidence interval determines how many digits are shown", () => {
       formatPercentEstimate(between(0.999893, 0.9999, 0.999907)),
       "99.9900 % (99.9893–99.9907)",
     ],
-    ["a small share", formatPercentEstimate(between(0.00045, 0.0005, 0.00055)), "0.050 % (0.045–0.055)"],
+    ["a small fraction", formatPercentEstimate(between(0.00045, 0.0005, 0.00055)), "0.050 % (0.045–0.055)"],
     ["a count near a whole number", formatCountEstimate(between(5.9904, 5.991, 5.9916)), "5.99100 (5.99040–5.99160)"],
     ["money in whole units", formatMoneyEstimate(between(48_918, 52_600, 56_282), "USD"), "$52,600 (48,900–56,300)"],
     [
@@ -77,23 +81,27 @@ describe("exact values have no confidence interval", () => {
 
 describe("an unobserved event is not shown as zero, nor an availability as 100%", () => {
   it.each([
-    ["no downtime seen", formatDurationEstimate(unobservedEstimate(44.18), "/year"), "none seen; at most 44 s/year"],
     [
-      "a sum of which a part was never seen",
+      "no downtime observed",
+      formatDurationEstimate(unobservedEstimate(44.18), "/year"),
+      "none seen; at most 44 s/year",
+    ],
+    [
+      "a sum with an unobserved term",
       formatMoneyEstimate({ mean: null, low: 30_800, high: 30_899.4, level: 0.95 }, "USD"),
       "at most $30,899",
     ],
-    ["no outage seen", formatRateEstimate(unobservedEstimate(0.003)), "none seen; at most 0.0030/year"],
+    ["no outage observed", formatRateEstimate(unobservedEstimate(0.003)), "none seen; at most 0.0030/year"],
     ["its availability", formatPercentEstimate(complementEstimate(unobservedEstimate(1.4e-6))), "at least 99.99986 %"],
     [
       "a bound of the model, not of a sample",
       formatRateEstimate({ ...unobservedEstimate(5), level: 1 }),
       "at most 5.0/year",
     ],
-    ["a figure nobody has", formatDurationEstimate(UNKNOWN_ESTIMATE), "not known"],
-    ["a share nobody has", formatPercentEstimate({ mean: null, low: 0, high: 1, level: 1 }), "not known"],
-    ["what cannot happen", formatDurationEstimate(exactEstimate(0)), "none in this model"],
-    ["what was seen to take no time", formatDurationEstimate(between(0, 0, 0)), "0 s"],
+    ["a missing metric", formatDurationEstimate(UNKNOWN_ESTIMATE), "not known"],
+    ["a missing fraction", formatPercentEstimate({ mean: null, low: 0, high: 1, level: 1 }), "not known"],
+    ["an impossible event", formatDurationEstimate(exactEstimate(0)), "none in this model"],
+    ["an observed duration of zero", formatDurationEstimate(between(0, 0, 0)), "0 s"],
     ["a certainty", formatPercentEstimate(exactEstimate(1)), "more than 99.9999 %"],
     ["endless nines", formatNinesEstimate(exactEstimate(Number.POSITIVE_INFINITY)), "no downtime in this model"],
     [
@@ -101,7 +109,7 @@ describe("an unobserved event is not shown as zero, nor an availability as 100%"
       formatNinesEstimate({ mean: 4.2, low: 3.9, high: Number.POSITIVE_INFINITY, level: 0.95 }),
       "4.2 (3.9 or more)",
     ],
-    ["a share that may be all", formatPercentEstimate(between(0.9, 0.98, 1)), "98.0 % (90.0 or more)"],
+    ["a fraction that may be 100%", formatPercentEstimate(between(0.9, 0.98, 1)), "98.0 % (90.0 or more)"],
   ])("%s", (_, text, expected) => expect(text).toBe(expected));
 });
 

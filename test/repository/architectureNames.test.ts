@@ -28,7 +28,7 @@ describe("only src/architectures refers to architectures by name", () => {
   it.each([
     ["the path of a section", 'found.push({ path: ["quorum", "tieBreaker"], message });'],
     ["a section that is read", 'const reads = ["network", "quorum"];'],
-    ["a kind of work", 'const isTraining = services.some(({ kind }) => kind === "training");'],
+    ["a workload kind", 'const isTraining = services.some(({ kind }) => kind === "training");'],
     ["an example", 'throw inputProblem("--arch", "say what to look at", "--arch n+1");'],
     ["a comment", '/* "n+1" and "n+m" */ const a = 1;'],
   ])("allows %s: %s", (_, text) => {

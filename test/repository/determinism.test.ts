@@ -20,7 +20,7 @@ const pure = sources.filter((file) => !EXEMPT_PATHS.some((path) => file.startsWi
 
 describe("code below the command line does not depend on the date, the machine or the JavaScript engine", () => {
   it.each([
-    ["chance", "const u = Math.random();", "Math", "keyed stream"],
+    ["randomness", "const u = Math.random();", "Math", "keyed stream"],
     ["a logarithm", "const h = -Math.log(u);", "Math", "log of src/kernel/math/deterministicMath.ts"],
     ["a power", "const p = Math.pow(x, 2);", "Math", "pow of src/kernel/math/deterministicMath.ts"],
     ["a sine", "f(`${Math.sin(x)}`);", "Math", "sin of src/kernel/math/deterministicMath.ts"],
@@ -31,15 +31,15 @@ describe("code below the command line does not depend on the date, the machine o
     ["a negative exponent", "y = 10 ** -3;", "10 ** -3", "pow"],
     ["the date", "const now = new Date();", "Date", "argument"],
     ["the clock", "const t = Date.now();", "Date", "argument"],
-    ["the stopwatch", "performance.now();", "performance", "count events"],
+    ["a timer", "performance.now();", "performance", "count events"],
     ["printing", 'console.log("x");', "console", "return text"],
     ["the environment", "const n = process.env.SEED;", "process", "argument"],
-    ["a back door", "globalThis.Date.now();", "globalThis", "argument"],
+    ["access through globalThis", "globalThis.Date.now();", "globalThis", "argument"],
     ["a node module", 'import { readFileSync } from "node:fs";', '"node:fs"', "src/cli"],
-    ["a node module by its old name", 'export { join } from "path";', '"path"', "src/cli"],
-    ["a node module later", 'await import("node:os");', '"node:os"', "src/cli"],
+    ["a node module without its prefix", 'export { join } from "path";', '"path"', "src/cli"],
+    ["a dynamically imported node module", 'await import("node:os");', '"node:os"', "src/cli"],
     ["the locale", "n.toLocaleString();", "toLocaleString", "locale"],
-    ["the alphabet", "a.localeCompare(b);", "localeCompare", "locale"],
+    ["locale-dependent sorting", "a.localeCompare(b);", "localeCompare", "locale"],
     ["Intl", 'new Intl.NumberFormat("de");', "Intl", "locale"],
   ])("detects %s: %s", (_, text, found, instead) => {
     const seen = findNondeterminism(`\n${text}`);

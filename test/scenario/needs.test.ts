@@ -3,12 +3,12 @@ import { listScenarioProblems } from "./fixtures.js";
 
 it.each([
   [
-    "a contract that the named prices do not have",
+    "a contract missing from the named price list",
     "prices: cloud\nneeds: {constraints: {repairContracts: [four-hour]}}",
     'needs.constraints.repairContracts[0]: "four-hour" goes with the prices of own-hardware, not cloud',
   ],
   [
-    "one that none of several price lists has",
+    "a contract missing from all price lists",
     "needs: {prices: [cloud], constraints: {repairContracts: [four-hour]}}",
     "goes with the prices of own-hardware",
   ],
@@ -21,12 +21,12 @@ it.each([
 
 it.each([
   [
-    "a contract of one of the price lists",
+    "a contract from one of the price lists",
     "needs: {prices: [own-hardware, cloud], constraints: {repairContracts: [four-hour, cloud-replace]}}",
   ],
-  ["a contract where no prices are named", "needs: {constraints: {repairContracts: [four-hour]}}"],
+  ["a contract without a named price list", "needs: {constraints: {repairContracts: [four-hour]}}"],
   [
-    "how a second site takes over, which some designs have",
+    "site recovery settings, which apply to some designs",
     "recovery: {declare: 30min}\nneeds: {objectives: {rto: {region: 2h}}}",
   ],
 ])("a plan accepts %s", (_, text) => expect(listScenarioProblems(text)).toEqual([]));

@@ -127,7 +127,7 @@ describe("invalid presets", () => {
       'models/x.yaml:1:29 site.zone.life.value: "40y" lies outside its range, "10y" to "2y"',
     ],
     [
-      "a law whose mean lies outside",
+      "a distribution whose mean is out of range",
       "a: {value: {lognormal: {mean: 5h, sigma: 1}}, low: 1min, high: {uniform: [1h, 3h]}, grade: assumed, source: x}",
       "lies outside its range",
     ],
@@ -137,7 +137,7 @@ describe("invalid presets", () => {
       'a.value: "4GB" is an amount of data, unlike its range, "10y" to "2y"',
     ],
     [
-      "a share without its sign",
+      "a percentage without its sign",
       "a: {value: 5, low: 1%, high: 10%, grade: assumed, source: x}",
       'a.value: 5 is a number, unlike its range, "1%" to "10%"',
     ],

@@ -47,15 +47,10 @@ describe("more than five nines without a common cause", () => {
     ["not known from a bound", six, none(1e-4), []],
     ["with one", `${six}commonCause: {every: 10y}\n`, exactEstimate(6.9e-6), []],
     ["with a beta factor", `${six}commonCause: {}\n`, exactEstimate(6.9e-6), []],
+    ["with a brief DNS outage", `${six}disruptions: [{kind: dns}]\n`, exactEstimate(6.9e-6), ["no-common-cause"]],
+    ["with human error, but no power failures", `${six}corruption: {}\n`, exactEstimate(6.9e-6), ["no-common-cause"]],
     [
-      "with a blip of the name service",
-      `${six}disruptions: [{kind: dns}]\n`,
-      exactEstimate(6.9e-6),
-      ["no-common-cause"],
-    ],
-    ["with what people do, but not the power", `${six}corruption: {}\n`, exactEstimate(6.9e-6), ["no-common-cause"]],
-    [
-      "with the power, but not people",
+      "with power failures, but no human error",
       `${six}disruptions: [{kind: power}]\n`,
       exactEstimate(6.9e-6),
       ["no-common-cause"],
@@ -181,7 +176,7 @@ describe("data without a copy", () => {
   it.each([
     ["on a single server", "architecture: single\n", ["no-copy"]],
     ["with a backup", "architecture: single\nbackup: {}\n", []],
-    ["that nobody misses", "architecture: single\nstate: stateless\n", []],
+    ["whose loss does not matter", "architecture: single\nstate: stateless\n", []],
     ["on storage that a pair shares", "architecture: active-passive\n", []],
   ])("%s", (_, text, codes) => {
     expect(listWarningCodes(text, figure).filter((code) => code === "no-copy")).toEqual(codes);

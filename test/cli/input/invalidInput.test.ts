@@ -54,7 +54,7 @@ const INVALID_CASES: [what: string, words: string[], files: Record<string, strin
     /^--precison: is no flag .*; try "--precision"$/m,
   ],
   [
-    "a second file where one is taken",
+    "a second file where only one is accepted",
     ["plan", "a.yaml", "b.yaml"],
     {},
     /^b\.yaml: is one file too many: plan takes one scenario; try "hasim plan b\.yaml, in a call of its own"$/m,
@@ -72,13 +72,13 @@ const INVALID_CASES: [what: string, words: string[], files: Record<string, strin
     /^s\.yaml:3:1 need: unknown key here; it belongs to service .*; try "service\.need"$/m,
   ],
   [
-    "a key of the top level in a section",
+    "a top-level key in a section",
     ["run", "s.yaml"],
     { "s.yaml": `${base}service: {coverage: 90%}\n` },
     /^s\.yaml:3:11 service\.coverage: unknown key here; it belongs to the top level$/m,
   ],
   [
-    "a key like no other",
+    "a key that resembles no known key",
     ["run", "s.yaml"],
     { "s.yaml": `${base}zebra: 3\n` },
     /^s\.yaml:3:1 zebra: unknown key; known here: [^;]*$/m,
@@ -104,7 +104,7 @@ const INVALID_CASES: [what: string, words: string[], files: Record<string, strin
     /^--set platform\.settings: a session of 1 s ends between heartbeats 2 s apart$/m,
   ],
   [
-    "a failure mode nobody has",
+    "an unknown failure mode",
     ["run", "s.yaml"],
     { "s.yaml": `${base}platform: {name: etcd, faults: {nic: linkDown}}\n` },
     /^s\.yaml:3:33 platform\.faults\.nic: no node fails by "nic"/m,

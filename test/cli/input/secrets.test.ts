@@ -28,7 +28,7 @@ const LOOKALIKES = {
   "an address": `architecture: single\nnodes: postgres://app:${SECRET}@db.example.com:5432/a-long-name\n`,
   "an address as a duration": `architecture: single\nhorizon: app:${SECRET}@db\n`,
   "a line that continues a value": `architecture: single\nnodes: 3\n  requirepass ${SECRET}\n`,
-  "a line without a blank": `architecture: single\nadmin:${SECRET}\nnodes: 1\n`,
+  "a line without a space": `architecture: single\nadmin:${SECRET}\nnodes: 1\n`,
   "an assignment in braces": `{architecture: single, password=${SECRET}}\n`,
   "a password among named entries": `architecture: single\nnode: {failures: {password: ${SECRET}}}\n`,
   ...Object.fromEntries(

@@ -10,9 +10,9 @@ const utf16 = (swap: boolean) => {
 
 test.each([
   ["UTF-8", Buffer.from(text)],
-  ["UTF-8 with a mark", Buffer.from(`\uFEFF${text}`)],
+  ["UTF-8 with a byte order mark", Buffer.from(`\uFEFF${text}`)],
   ["UTF-16 as PowerShell writes it", utf16(false)],
-  ["the other UTF-16", utf16(true)],
+  ["big-endian UTF-16", utf16(true)],
 ])("decodes %s", (_, bytes) => expect(decodeTextFile(bytes, "x.yaml")).toBe(text));
 
 test("rejects a character from a legacy code page, giving its position", () => {

@@ -13,18 +13,18 @@ describe("a history-dependent quorum policy", () => {
     ],
     ["dynamic quorum of four", [2, 2], "{policy: dynamic, stop: immediate}"],
     [
-      "a watchdog for the one cut off",
+      "a watchdog for the isolated node",
       [1, 2],
       "{policy: majority, stop: {exponential: 2h}}\nfencing: {watchdog: {exponential: 20min}, watchdogWait: {exponential: 40min}, reboot: {exponential: 20min}}\n",
     ],
     ["a pair with two_node and fencing", [1, 1], `{policy: votequorum, twoNode: true}\n${FENCING}`],
     [
-      "three, the last man standing with a tie-breaker",
+      "three nodes, last_man_standing and a tie-breaker",
       [2, 1],
       "{policy: votequorum, stop: immediate, lastManStanding: true, lastManStandingWindow: {exponential: 10min}, waitForAll: true, autoTieBreaker: lowest}",
     ],
     [
-      "a pair and a device for the last man",
+      "a pair with a last-man-standing quorum device",
       [1, 1],
       "{policy: votequorum, stop: immediate, device: {algorithm: lms, life: 100h, repair: {exponential: 10h}}}",
     ],

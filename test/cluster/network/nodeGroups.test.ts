@@ -168,7 +168,7 @@ describe("groups of nodes", () => {
 
   it.each([
     ["a line of racks, two rings, ports and links down", 2, false],
-    ["the same on one ring, divided three times", 1, true],
+    ["a line of racks on one ring, with three partitions", 1, true],
   ])("groups 10,000 nodes in 100 racks in less than quadratic time: %s", (_, rings, isDivided) => {
     const racks = new Array<number>(100).fill(100);
     const links = racks.slice(1).map((_, rack) => ({ between: [rack, rack + 1] as const, paths: 1, ...wire }));

@@ -160,17 +160,17 @@ describe("a mutated PRISM model", () => {
   });
 
   it.each([
-    ["a construct the reader does not know", "ctmc", "ctmc\nglobal g : [0..1] init 0;"],
+    ["an unsupported construct", "ctmc", "ctmc\nglobal g : [0..1] init 0;"],
     ["another kind of model", "ctmc", "dtmc"],
     ["an unknown function", "min(rep,crews)", "floor(rep)"],
     ["a name that is not defined", "act*lam", "act*lambda"],
     ["a name defined twice", "formula down", "const int lam = 1; formula down"],
     ["a reserved name", "formula served", "formula rate"],
-    ["a label of the language", 'label "down"', 'label "init"'],
+    ["a built-in label", 'label "down"', 'label "init"'],
     ["a missing semicolon", "act<need;", "act<need"],
-    ["a reward for an action there is not", "[lost] act=need", "[found] act=need"],
+    ["a reward for an undefined action", "[lost] act=need", "[found] act=need"],
     ["an update out of range, even where it is never reached", "min(slots,act+1)", "act+1"],
-    ["a rate of nothing", "alpha = 1", "alpha = 0"],
+    ["a zero rate", "alpha = 1", "alpha = 0"],
     ["a condition that is a number", "act>0 ->", "act ->"],
     ["an integer of more than 32 bits", "1/4380", "1/4380000000000"],
   ])("is rejected for %s", (_, from, to) => {

@@ -18,19 +18,19 @@ const incident = (started_at: string, resolved_at: string | null, impact: string
 /** The same two outages in each supported form. */
 const FORMS = {
   csv: `Start,End,Note\n${A},${B},"hunter2, and\nmore"\n${C},${D},`,
-  "a title and a sum": `Outages,,\nExported,2024-05-01,\nDate,Duration (min),Note\n${A},30,\n${C},60,\nTotal,90,`,
+  "a title and a total": `Outages,,\nExported,2024-05-01,\nDate,Duration (min),Note\n${A},30,\n${C},60,\nTotal,90,`,
   German: "sep=;\nDatum;Von;Bis;Grund\n13.01.2024;23:45;00:15;a, b\n03.02.2024;10:00;11:00;c",
   tabs: "Start Date\tStart Time\tEnd Date\tEnd Time\n1/13/24\t11:45 PM\t1/14/24\t12:15 AM\n2/3/24\t10am\t2/3/24\t11am",
   Markdown:
     "# Outages\n\n| Date | Time |\n|---|---|\n| **Jan 13, 2024** | 23:45–00:15 |\n| Feb 3, 2024 | 10:00-11:00 |",
   "no header": `${C},${D}\n${A},${B}`,
-  "quotes and blanks": `"Start", "End" \n"${A}", "${B}" \n"${C}", "${D}" `,
+  "quotes and spaces": `"Start", "End" \n"${A}", "${B}" \n"${C}", "${D}" `,
   blanks: `from              to\n${A}  ${B}\n${C}  ${D}`,
   "single blanks": `start end\n${A} ${B}\n${C} ${D}`,
   zones: `timefrom,timeto\n2024-01-13 18:45-05:00,${B}Z\n${C},${D}\nTotal (2),`,
   "a header as a comment": "# start end\n1705189500 1705191300\n1706954400 1706958000",
   "a log": `timestamp,status\n${A},down\n2024-01-13 23:50,down\n${B},up\n2024-01-20 10:00,slow\n${C},DOWN\n${D},UP`,
-  "times up between": `Event,Date-Time,Duration\nDown,${A},30m\nUp,${B},489h 45m\nDown,${C},1h`,
+  "uptimes between outages": `Event,Date-Time,Duration\nDown,${A},30m\nUp,${B},489h 45m\nDown,${C},1h`,
   "a Finnish header": `Alku,Loppu,Syy\n${A},${B},levy\n${C},${D},verkko`,
   "a Japanese header, end first": `復旧,発生\n${B},${A}\n${D},${C}`,
   "a Russian header and a day with two times": "День;С;По\n13.01.2024;23:45;00:15\n03.02.2024;10:00;11:00",

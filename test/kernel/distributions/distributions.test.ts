@@ -254,11 +254,11 @@ describe("properties of all distributions", () => {
 
 const examples: readonly [string, Distribution][] = [
   ["exponential", exponential({ mean: 4380 * HOUR })],
-  ["weibull that wears in", weibull({ mean: 8760 * HOUR, shape: 0.7 })],
-  ["weibull that wears out", weibull({ mean: 8760 * HOUR, shape: 2 })],
+  ["weibull with a decreasing hazard rate", weibull({ mean: 8760 * HOUR, shape: 0.7 })],
+  ["weibull with an increasing hazard rate", weibull({ mean: 8760 * HOUR, shape: 2 })],
   ["lognormal", lognormal({ mean: 30, sigma: 0.5 })],
   ["lognormal by moments", lognormalFromMoments({ mean: 8 * HOUR, cv: 1.5 })],
-  ["gamma below one", gamma({ mean: 60, shape: 0.25 })],
+  ["gamma with a shape below one", gamma({ mean: 60, shape: 0.25 })],
   ["gamma", gamma({ mean: 60, shape: 2.5 })],
   ["erlang", erlang({ mean: 60, stages: 3 })],
   ["erlang of many stages", erlang({ mean: 60, stages: 40 })],

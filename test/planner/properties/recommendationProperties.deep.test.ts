@@ -21,12 +21,12 @@ node: {failures: {hardware: {life: {exponential: 200d}}}}`;
  * distributions are not exponential.
  */
 const REQUESTS = {
-  "what copies and backups lose": `${SERVER}
+  "data loss of replicas and backups": `${SERVER}
 needs:
   objectives: {rto: {node: 10min}, rpo: {node: 1min}}
   dataLossCost: $50/min
   constraints: {maxNodes: 2}`,
-  "places of which some are lost often": `${SERVER}
+  "sites, some of which fail often": `${SERVER}
 state: stateless
 sites:
   - {name: here, kind: zone, nodes: 1, life: 2y, repair: {exponential: 6h}}
@@ -34,7 +34,7 @@ sites:
 needs:
   objectives: {rto: {node: 5min, zone: 1h}}
   constraints: {architectures: [single, active-passive, active-active], maxNodes: 2}`,
-  "copies far away, for which writes wait": `${SERVER}
+  "distant synchronous replicas": `${SERVER}
 architecture: active-passive
 replication: {mode: sync, distance: 800km, writeWithin: 20ms}
 sites:
@@ -49,11 +49,11 @@ needs:
   services: [{kind: stateless, count: 4}]
   objectives: {rto: 30min}
   constraints: {architectures: [single, active-passive, n+1, n+m]}`,
-  "votes and fencing": `${SERVER}
+  "quorum and fencing": `${SERVER}
 needs:
   objectives: {rto: 10min, rpo: 0s}
   constraints: {architectures: [active-passive, quorum], maxNodes: 3}`,
-  "lives with memory, and chains that are too large": `
+  "non-exponential lifetimes, and Markov chains that are too large": `
 state: stateless
 architecture: active-active
 nodes: 3

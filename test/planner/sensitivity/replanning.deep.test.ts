@@ -6,9 +6,9 @@ import { cachedPlan, chooseCandidate, type PlanChoice } from "../planHelpers.js"
 
 // Requests with few candidates, since each is planned many times. Some specify their own failure rate.
 const requests: Readonly<Record<string, string>> = {
-  "a minute, and downtime has a price":
+  "one minute, with a downtime cost":
     "needs: {objectives: {rto: 60s}, downtimeCost: $200/min, constraints: {repairContracts: [next-business-day, four-hour], architectures: [backup-and-restore, active-passive], maxNodes: 2}}",
-  "two days, and hardly a price":
+  "two days, with a very low downtime cost":
     "repair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: 1y}}}\nneeds: {objectives: {rto: 48h, rpo: 26h}, downtimeCost: $20/h, constraints: {architectures: [backup-and-restore, active-passive]}}",
   "five services, two minutes":
     "coverage: 99.5%\nrepair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: 1y}}}\nneeds: {services: [{count: 5}], objectives: {rto: 2min}, constraints: {architectures: [backup-and-restore, n+1], maxNodes: 6}}",
@@ -61,7 +61,7 @@ test("prints a low price to within 1%, in the period that the request used", () 
 });
 
 test("the nearest relaxation is feasible, and a slightly smaller one is not", () => {
-  const text = `${requests["a minute, and downtime has a price"]}`;
+  const text = `${requests["one minute, with a downtime cost"]}`;
   const at = (rto: string) => chooseCandidate(text, { "objectives.rto": rto });
   const [relaxation] = cachedPlan(text, { "objectives.rto": "20s" }).obstacle?.relaxations ?? [];
   expect(relaxation?.objective).toBe("rto");

@@ -13,9 +13,9 @@ import { productFormOracle } from "./rareOracles.js";
 const HOUR = 3600;
 const LIFE = 100 * HOUR;
 const LIVES: readonly (readonly [string, Distribution])[] = [
-  ["a fixed length", deterministic({ value: LIFE })],
-  ["one of a few lengths", empirical({ values: [0.99 * LIFE, 1.01 * LIFE] })],
-  ["hardly any spread", weibull({ mean: LIFE, shape: 100 })],
+  ["a fixed lifetime", deterministic({ value: LIFE })],
+  ["one of a few lifetimes", empirical({ values: [0.99 * LIFE, 1.01 * LIFE] })],
+  ["very low variance", weibull({ mean: LIFE, shape: 100 })],
 ];
 
 // With a crew each, the nodes are down equally often and independently in steady state. If they started new together,

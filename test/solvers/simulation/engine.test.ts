@@ -159,7 +159,7 @@ describe("the simulation engine", () => {
 
   it.each([
     ["always", () => fromFile("five-services-one-spare.yaml")],
-    ["when all is as at first", () => fromText(LARGE["a standby site"])],
+    ["on return to the initial state", () => fromText(LARGE["a standby site"])],
     ["when the spare is the last node again", () => fromText("{architecture: n+1, nodes: 22}")],
   ])("gives the same per-service results without slot renumbering: %s", (_, load) => {
     const [model, observe] = load();

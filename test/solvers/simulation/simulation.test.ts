@@ -209,9 +209,9 @@ describe("a simulation can be snapshotted and restored at any event", () => {
     repair: fixedHours(10),
   };
   const configs: Record<string, ClusterConfig> = {
-    "laws with a memory": busyCluster(),
-    "clocks that stand still": busyCluster({ hosting: "shared", need: 5, survivorsFailWhileDown: false }),
-    "events that fall together": busyCluster({ classes: [{ name: "node", count: 6, modes: [sameTime] }], crews: 3 }),
+    "non-exponential distributions": busyCluster(),
+    "paused clocks": busyCluster({ hosting: "shared", need: 5, survivorsFailWhileDown: false }),
+    "simultaneous events": busyCluster({ classes: [{ name: "node", count: 6, modes: [sameTime] }], crews: 3 }),
   };
   for (const [name, config] of Object.entries(configs)) {
     it(name, () => {

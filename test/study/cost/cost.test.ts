@@ -111,12 +111,12 @@ describe("infrastructure cost", () => {
   });
 
   it.each([
-    ["one on storage that all nodes reach", "active-passive", 1],
-    ["one with each node that follows", "active-passive\nreplication: {mode: async}", 2],
-    ["one with each member", "quorum\nnodes: 5", 5],
-    ["one of each service", "n+1\nnodes: 6", 5],
-    ["one at each site", "warm-standby\nnodes: 4\nsites: [{name: a, nodes: 2}, {name: b, nodes: 2}]", 2],
-    ["none of a service that keeps no data", "active-active\nstate: stateless", 0],
+    ["one on shared storage", "active-passive", 1],
+    ["one per follower", "active-passive\nreplication: {mode: async}", 2],
+    ["one per member", "quorum\nnodes: 5", 5],
+    ["one per service", "n+1\nnodes: 6", 5],
+    ["one per site", "warm-standby\nnodes: 4\nsites: [{name: a, nodes: 2}, {name: b, nodes: 2}]", 2],
+    ["none for a stateless service", "active-active\nstate: stateless", 0],
   ])("charges for the live copies of the data: %s", (_, design, copies) => {
     const { line } = priceDesign(
       `architecture: ${design}\nprices: {like: cloud, dataStorage: $0.1/GB-month}\nneeds: {data: {size: 3TB}}`,

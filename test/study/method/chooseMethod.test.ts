@@ -11,7 +11,7 @@ import { measureModelForSolverChoice } from "../../../src/study/method/solverSel
 const LARGE: SolverSelectionMetrics["chain"] = null;
 const chain = (replacedDistributions = 0) => ({ states: 133, replacedDistributions });
 const forecast = (crudeEvents: number, acceleratedEvents: number) => ({ crudeEvents, acceleratedEvents });
-const REFUSED = { refused: "all is seldom well" };
+const REFUSED = { refused: "rarely all up" };
 
 /**
  * Each row has the indicators, then the expected method and how individual outages are sampled. The budget is a million
@@ -25,11 +25,11 @@ const TABLE: readonly [
   string,
   string | null,
 ][] = [
-  ["a small chain of its own laws", chain(), false, forecast(1e5, 1e4), "exact", "crude"],
-  ["the same where outages are rare", chain(), false, forecast(1e9, 1e4), "exact", "accelerated"],
-  ["the same where all is seldom well", chain(), false, REFUSED, "exact", "crude"],
-  ["a small chain with a law replaced", chain(1), false, forecast(1e5, 1e4), "crude", "crude"],
-  ["the same, phases accepted", chain(1), true, forecast(1e5, 1e4), "exact", "crude"],
+  ["a small chain with exact distributions", chain(), false, forecast(1e5, 1e4), "exact", "crude"],
+  ["a small chain, rare outages", chain(), false, forecast(1e9, 1e4), "exact", "accelerated"],
+  ["a small chain, rarely all up", chain(), false, REFUSED, "exact", "crude"],
+  ["a small chain with an approximated distribution", chain(1), false, forecast(1e5, 1e4), "crude", "crude"],
+  ["a small chain, phases accepted", chain(1), true, forecast(1e5, 1e4), "exact", "crude"],
   ["a large chain, frequent outages", LARGE, false, forecast(1e5, 1e4), "crude", "crude"],
   ["a large chain, phases accepted", LARGE, true, forecast(1e5, 1e4), "crude", "crude"],
   ["outages just frequent enough", LARGE, false, forecast(1e6, 1e4), "crude", "crude"],
@@ -44,7 +44,7 @@ const TABLE: readonly [
     "crude",
     "crude",
   ],
-  ["all is seldom well", LARGE, false, REFUSED, "crude", "crude"],
+  ["rarely all up", LARGE, false, REFUSED, "crude", "crude"],
 ];
 
 describe("the rule of --method auto", () => {

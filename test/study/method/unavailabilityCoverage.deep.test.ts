@@ -77,7 +77,7 @@ const failover = servers({
 });
 
 const CASES: readonly Known[] = [
-  { name: "failovers, half of them by hand", model: failover, ...exact(failover), longestDelay: HOUR },
+  { name: "failovers, half of them manual", model: failover, ...exact(failover), longestDelay: HOUR },
 ];
 
 /**

@@ -95,13 +95,13 @@ objectives: {rpo: ${rpo}}
   });
 
   it.each([
-    ["services of their own", "architecture: n+1\nnodes: 4"],
+    ["separate services", "architecture: n+1\nnodes: 4"],
     [
-      "nodes that share one, in a rack",
+      "nodes that share a service, in a rack",
       "architecture: active-active\nnodes: 2\nservice: {need: 1}\nsites: [{name: a, kind: rack, nodes: 2, life: {exponential: 1000h}, repair: {exponential: 5h}}]",
     ],
     [
-      "work that is planned beside them",
+      "with planned maintenance",
       "architecture: active-passive\nmaintenance: [{kind: patching, every: {exponential: 500h}, takes: {exponential: 1h}}]",
     ],
   ])("the Markov solver counts the same disruptions as a simulation: %s", (_, text) => {

@@ -80,7 +80,7 @@ storage: {kind: san, in: a}
 disruptions: [{kind: release}]
 corruption: {every: 1y}`,
   "five services and a spare": "architecture: n+1\nnodes: 6\ncommonCause: {every: 1y}\noperator: {error: 10%}",
-  "racks that are cut apart": `architecture: quorum
+  "partitioned racks": `architecture: quorum
 nodes: 3
 network: {racks: [{name: r1, nodes: 2}, {name: r2, nodes: 1}], links: [{between: [r1, r2]}]}`,
   "a region that takes over": `architecture: warm-standby

@@ -21,8 +21,8 @@ describe("services that fail together", () => {
   const perYear = (up: number, rates: readonly number[]) => up * 8766 * rates.reduce((sum, rate) => sum + rate);
 
   const methods: [string, Partial<SolverRunOptions>][] = [
-    ["solved in one", { method: "exact" }],
-    ["simulated after strikes", { exact: { maxStates: 5 } }],
+    ["solved as one model", { method: "exact" }],
+    ["simulated after injected faults", { exact: { maxStates: 5 } }],
   ];
 
   it.each(methods)("report how often each goes down, %s", (_, how) => {

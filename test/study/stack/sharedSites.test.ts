@@ -42,9 +42,9 @@ describe("services in the same site", () => {
   });
 
   it.each([
-    ["solved in one", { method: "exact" }, 1e-6],
+    ["solved as one model", { method: "exact" }, 1e-6],
     // Half-widths are 2% at 95% confidence, so three times that is never exceeded.
-    ["simulated in one", { method: "crude", precision: 0.02 }, 0.06],
+    ["simulated as one model", { method: "crude", precision: 0.02 }, 0.06],
   ] as const)("have the correct ceiling and potential savings, %s", { tags: "deep" }, (_, how, within) => {
     const { services } = found(how);
     const near = (value: number, expected: number) => expect(Math.abs(value / expected - 1)).toBeLessThan(within);

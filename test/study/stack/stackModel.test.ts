@@ -31,7 +31,7 @@ const stacks: Readonly<Record<string, string>> = {
     web: {architecture: active-active, nodes: 2, service: {need: 1}, dependsOn: [{name: cache, hard: false, takesDown: 25%}]}
     cache: {availability: 90%, outage: 3h, dependsOn: [{name: disk, hard: false, takesDown: 50%}]}
     disk: {availability: 80%, outage: 5h}`,
-  "storms on both sides of a pair": `
+  "cascades on both sides of a pair": `
     front: {dependsOn: [{anyOf: [a, b]}]}
     a: {availability: 95%, outage: 1h, dependsOn: [{name: c, hard: false, takesDown: 50%}]}
     b: {availability: 90%, outage: 2h, dependsOn: [{name: c, hard: false, takesDown: 50%}]}

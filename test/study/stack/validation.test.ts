@@ -7,15 +7,15 @@ const PAIR = "pair: {architecture: active-passive, nodes: 2}";
 
 /** Invalid stacks, each with all the messages that it must produce. */
 const INVALID_STACKS: Readonly<Record<string, readonly [text: string, said: readonly RegExp[]]>> = {
-  "a name nobody has": [
+  "an unknown name": [
     services(PAIR, "web: {availability: 99%, dependsOn: [piar]}"),
     [/^x\.yaml:4:42 stack\.services\.web\.dependsOn\[0\]: no service is called "piar".*try "pair"$/],
   ],
-  "a way round": [
+  "a dependency cycle": [
     services("a: {dependsOn: [b]}", "b: {dependsOn: [{name: a, hard: false}]}"),
     [/stack\.services\.a\.dependsOn: depends on itself: a → b → a/],
   ],
-  "more than there are": [
+  "more required than listed": [
     services("a: {availability: 99%}", "b: {availability: 99%}", "c: {dependsOn: [{anyOf: [a, b], need: 3}]}"),
     [/dependsOn\[0\]\.need: 3 are needed of 2/],
   ],
@@ -23,16 +23,16 @@ const INVALID_STACKS: Readonly<Record<string, readonly [text: string, said: read
     services("a: {architecture: single, availability: 99%}"),
     [/stack\.services\.a\.availability: stands beside a cluster/],
   ],
-  "a service that is nothing": [services("a: {}", PAIR), [/stack\.services\.a: says neither what it is nor/]],
-  "a slip in a service, and what its other fields say all the same": [
+  "an empty service": [services("a: {}", PAIR), [/stack\.services\.a: says neither what it is nor/]],
+  "a typo in a service, along with errors in its other fields": [
     services("web: {architecture: n+1, nodes: 3, takover: 3s, service: {need: 7}}", "x: {dependsOn: [web]}"),
     [/web\.takover: unknown key; try "takeover"/, /web\.service\.need: 7 nodes must serve, but there are only 3/],
   ],
-  "what is said of one cluster beside the stack": [
+  "single-cluster fields next to the stack": [
     `${services(PAIR)}\narchitecture: single\nobjectives: {rpo: 5min}`,
     [/^x\.yaml:4:1 architecture: stands beside stack/, /objectives\.rpo: is asked of one cluster/],
   ],
-  "work that would stand still with what its service depends on": [
+  "a workload that its service's dependencies would stall": [
     `${services("a: {architecture: single, batch: {takes: 3h}}", "b: {architecture: single, stream: {}}")}\nrequests: {takes: 1s}`,
     [
       /a\.batch: is asked of one cluster/,
@@ -40,23 +40,23 @@ const INVALID_STACKS: Readonly<Record<string, readonly [text: string, said: read
       /^x\.yaml:5:1 requests: is asked of one/,
     ],
   ],
-  "more places than nodes": [
+  "more locations than nodes": [
     `stack:\n  sites: [{name: x, kind: zone}, {name: y, kind: zone}, {name: z, kind: zone}]\n${services("a: {architecture: active-passive, in: [x, y, z]}").replace("stack:\n", "")}`,
     [/stack\.services\.a\.nodes: is missing: say how many are spread over them; try "3"$/],
   ],
-  "a place where nothing is": [
+  "an unknown location": [
     `stack:\n  sites: [{name: x, kind: zone}, {name: y, kind: zone}]\n${services("a: {architecture: single, in: [x]}").replace("stack:\n", "")}`,
     [/stack\.sites\[1\]\.name: no service is in "y"$/],
   ],
-  "a fault of what is common to all, told once and where it stands": [
+  "an error in the shared fields, reported once at its source": [
     `${services(PAIR, "a: {architecture: single}")}\nrepairContract: for-hours`,
     [/^x\.yaml:5:17 repairContract: "for-hours" is not one of/],
   ],
-  "storms of a hard dependency": [
+  "cascades from a hard dependency": [
     services(PAIR, "a: {dependsOn: [{name: pair, takesDown: 5%}]}"),
     [/takesDown: is told of a soft dependency.*try "hard: false"/],
   ],
-  "outages of no length": [
+  "outages of zero duration": [
     services("a: {availability: 99%, outage: 0s}"),
     [/stack\.services\.a\.outage: must be longer than nothing/],
   ],

@@ -40,12 +40,12 @@ const inject = (faults: string, more = "") => `experiment: {faults: [${faults}]$
  */
 const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeof trace>[1]][] = [
   ["the active node is lost", pair + inject("{at: 10s, kind: shutdown, target: primary, for: 1min}")],
-  ["the active process says farewell", pair + inject("{at: 10s, kind: stop, target: primary, for: 1min}")],
+  ["the active process shuts down gracefully", pair + inject("{at: 10s, kind: stop, target: primary, for: 1min}")],
   ["the active process is killed and restarted in place", pair + inject("{at: 10s, kind: kill, target: primary}")],
   ["a freeze too short to be noticed", pair + inject("{at: 10s, kind: freeze, target: primary, for: 1500ms}")],
   ["a freeze that is noticed", pair + inject("{at: 10s, kind: freeze, target: primary, for: 8s}")],
   [
-    "heartbeats of a living node are lost",
+    "heartbeats of a healthy node are lost",
     pair + inject("{at: 10s, kind: loss, target: primary, share: 100%, for: 5s}"),
   ],
   ["storage is gone for every node", pair + inject("{at: 10s, kind: storageDisconnect, target: all, for: 30s}")],
@@ -84,7 +84,7 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
       inject('{at: 10s, kind: zoneDown, target: "zone:b", for: 1min}', ", zones: {a: [node-1], b: [node-2, node-3]}"),
   ],
   [
-    "a spare that had failed unseen",
+    "a spare with a latent fault",
     `${pair}standby: {latent: 100%, test: 30d}\n${hardware}${inject("{at: 10s, kind: freeze, target: spare}, {at: 1min, kind: shutdown, target: primary, for: 1min}")}`,
   ],
   [
@@ -102,15 +102,15 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
     `${pair.replace("2", "3")}quorum: {policy: majority, stop: 1s}\n${inject("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
   ],
   [
-    "two nodes are cut apart and nobody decides",
+    "two nodes are partitioned without a tie-breaker",
     pair + inject("{at: 10s, kind: partition, target: primary, for: 1min}"),
   ],
   [
-    "two nodes are cut apart and fence",
+    "two nodes are partitioned and fence",
     `${pair}fencing: {action: 2s, success: 100%, delay: {uniform: [0s, 4s]}}\n${inject("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
   ],
   [
-    "two nodes of corosync are cut apart and one of them is fenced",
+    "two Corosync nodes are partitioned and one is fenced",
     `${pair}quorum: {policy: votequorum, twoNode: true}\nfencing: {action: 2s, success: 100%, delayIfServing: 5s, reboot: 2min}\n${inject("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
   ],
   [
@@ -118,7 +118,7 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
     `${pair.replace("2", "3")}quorum: {policy: votequorum, stop: 1min}\nfencing: {watchdog: 5s, reboot: 2min}\n${inject("{at: 10s, kind: partition, target: primary, for: 1min}")}`,
   ],
   [
-    "votes follow the members of a Windows cluster",
+    "dynamic quorum in a Windows cluster",
     `${pair.replace("2", "4")}quorum: {policy: dynamic, stop: 1s}\n${inject("{at: 10s, kind: shutdown, target: node-4, for: 4min}, {at: 40s, kind: shutdown, target: node-3, for: 4min}, {at: 70s, kind: shutdown, target: node-2, for: 4min}")}`,
   ],
   [
@@ -143,31 +143,31 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
     { origin: "partition" },
   ],
   [
-    "a bridge between two halves by law",
+    "a random bridge partition",
     `architecture: active-active\nnodes: 5\nservice: {need: 4}\ndetection: ${beats}\n${steady}quorum: {policy: majority, stop: 1s}\nnetwork: {partitions: [{kind: bridge, life: 30d, repair: 20min}]}\n`,
     { origin: "partition" },
   ],
   [
-    "a ring by law",
+    "a random ring partition",
     `architecture: quorum\nnodes: 5\ncoverage: 100%\ntakeover: 2s\ndetection: ${beats}\n${steady}network: {partitions: [{kind: ring, life: 30d, repair: 20min}]}\n`,
     { origin: "partition" },
   ],
   [
-    "a living node is taken for dead and fenced",
+    "a healthy node is falsely suspected and fenced",
     `${pair.replace("2", "3")}${steady}quorum: {policy: majority, stop: 5s}\nfencing: {action: 2s, success: 100%, reboot: 2min}\nnetwork: {loss: 1%}\n`,
     { origin: "falseSuspicion" },
   ],
   [
-    "a living node is taken for dead and nobody fences",
+    "a healthy node is falsely suspected without fencing",
     `${pair.replace("takeover: 5s", "takeover: 500ms")}${steady}network: {loss: {share: 1%, burst: 3}, resync: 1min}\n`,
     { origin: "falseSuspicion" },
   ],
   [
-    "a node that hears and is not heard",
+    "a node that receives but cannot send",
     `${pair.replace("2", "3")}quorum: {policy: majority, stop: 1s}\n${inject("{at: 10s, kind: partition, shape: one-way, target: node-1, for: 1min}")}`,
   ],
   [
-    "a bridge between two halves, struck",
+    "an injected bridge partition",
     `architecture: quorum\nnodes: 5\ncoverage: 100%\ntakeover: 2s\ndetection: 3s\n${inject("{at: 10s, kind: partition, shape: bridge, target: node-3, for: 1min}")}`,
   ],
   [
@@ -175,7 +175,7 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
     `architecture: backup-and-restore\ndetection: 5min\nbackup: {declare: 1h, provision: 30min, restore: 4h}\n${hardware}`,
   ],
   [
-    "a crash that two restarts do not mend",
+    "a crash that two restarts do not fix",
     `${pair}node: {failures: {application: {life: 30d, repair: 30min, crew: false, recovery: {restart: 10s, tries: 2, helps: 0%}}}}\n`,
   ],
   [

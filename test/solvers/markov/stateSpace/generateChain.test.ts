@@ -295,12 +295,12 @@ describe("a chain with identical nodes lumped", () => {
   const takeover = { law: hours(0.1), coverage: 0.9, manual: hours(1) };
 
   it.each<[string, Overrides]>([
-    ["a pair with parts", { nodes: 2, modes: [supplies], takeover }],
+    ["a pair with components", { nodes: 2, modes: [supplies], takeover }],
     [
       "three slots on four nodes",
       { nodes: 4, slots: 3, need: 3, modes: [{ ...hardware, detection: hours(0.1) }], takeover },
     ],
-    ["two ways to fail and a queue", { nodes: 3, slots: 2, need: 1, modes: [software, hardware], factor: 0.5 }],
+    ["two failure modes and a queue", { nodes: 3, slots: 2, need: 1, modes: [software, hardware], factor: 0.5 }],
     ["nodes that share a service", { nodes: 3, slots: 3, need: 2, hosting: "shared", modes: [software, supplies] }],
     [
       "a common cause",
@@ -312,7 +312,7 @@ describe("a chain with identical nodes lumped", () => {
       },
     ],
     [
-      "shocks that take some",
+      "shocks that hit some nodes",
       {
         nodes: 3,
         slots: 1,
@@ -320,8 +320,8 @@ describe("a chain with identical nodes lumped", () => {
         commonCause: { every: hours(500), perNode: 0.4, detection: immediate(), repair: hours(20), needsCrew: true },
       },
     ],
-    ["failures that nodes share", { nodes: 3, slots: 2, need: 2, factor: 0.5, modes: [{ ...hardware, beta: 0.2 }] }],
-    ["parts that fail at once", { nodes: 2, modes: [{ ...supplies, beta: 0.1 }], takeover }],
+    ["shared failures", { nodes: 3, slots: 2, need: 2, factor: 0.5, modes: [{ ...hardware, beta: 0.2 }] }],
+    ["components that fail together", { nodes: 2, modes: [{ ...supplies, beta: 0.1 }], takeover }],
   ])("has the same steady state and time to first outage as the unlumped chain: %s", (_, overrides) => {
     const model = buildClusterModel(buildConfig(overrides));
     const [merged, whole] = [generateMarkovChain(model), generateMarkovChain(allDifferent(model))];
