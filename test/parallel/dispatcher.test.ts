@@ -91,16 +91,18 @@ it("a task that is claimed and never answered is run here", { tags: "deep" }, as
 it("worker threads know every task and recipe, because the registering module loads them all", () => {
   const sources = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".ts"));
   const made = sources.flatMap((file) =>
-    [...readFileSync(`src/${file}`, "utf8").matchAll(/= (defineTask|withRecipe)\(\s*"([^"]+)"/g)].map((found) =>
-      found.slice(1),
-    ),
+    [
+      ...readFileSync(`src/${file}`, "utf8").matchAll(
+        /=\s+(registerTaskFunction|defineReplayableFactory)\(\s*"([^"]+)"/g,
+      ),
+    ].map((found) => found.slice(1)),
   );
   // Registering a known name again throws.
   const program = `
     import "./dist/parallel/registerTasks.js";
-    import { defineTask } from "./dist/kernel/tasks/taskPool.js";
-    import { withRecipe } from "./dist/kernel/tasks/replayableFactories.js";
-    for (const [kind, name] of ${JSON.stringify(made)}) try { ({ defineTask, withRecipe })[kind](name); console.log(name); } catch {}`;
+    import { registerTaskFunction } from "./dist/kernel/tasks/taskPool.js";
+    import { defineReplayableFactory } from "./dist/kernel/tasks/replayableFactories.js";
+    for (const [kind, name] of ${JSON.stringify(made)}) try { ({ registerTaskFunction, defineReplayableFactory })[kind](name); console.log(name); } catch {}`;
   expect(made.length).toBeGreaterThan(25);
   expect(execFileSync(process.execPath, ["--input-type=module", "-e", program], { encoding: "utf8" })).toBe("");
 });

@@ -35,9 +35,9 @@ const planted: [rule: string, file: string, text: string][] = [
   ...clusterLayers.map((layer, i): [string, string, string] => [
     `cluster-${layer}-imports-down-only`,
     `cluster/${layer}/up.ts`,
-    `export type { A } from "../${i + 1 < clusterLayers.length ? `${clusterLayers[i + 1]}/a` : "model"}.js";`,
+    `export type { A } from "../${i + 1 < clusterLayers.length ? `${clusterLayers[i + 1]}/a` : "clusterModel"}.js";`,
   ]),
-  ["cluster-root-imports-types-only", "cluster/plant.ts", `export { a } from "./node/a.js";`],
+  ["cluster-root-imports-types-only", "cluster/config.ts", `export { a } from "./node/a.js";`],
   ["every-cluster-folder-in-a-layer", "cluster/strange.ts", `export type { A } from "./elsewhere/a.js";`],
   ["kernel-imports-down-only", "kernel/up.ts", `import type { A } from "../cluster/a.js"; export type B = A;`],
   ["input-imports-down-only", "input/up.ts", `import type { A } from "../cluster/a.js"; export type B = A;`],
