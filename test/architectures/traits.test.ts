@@ -14,15 +14,15 @@ it.each(ARCHITECTURES)("$name declares the traits that its model has", (architec
     failsOver: architecture.failsOver ?? false,
     majorityDecides: architecture.majorityDecides ?? false,
     placesPods: architecture.placesPods ?? false,
-    doesOneJob: runsSingleJob(architecture),
+    runsSingleJob: runsSingleJob(architecture),
     spansSites: isMultiSiteArchitecture(architecture),
     secondSite: architecture.secondSite !== undefined,
   };
-  expect(declared, "as the plant has them").toEqual({
+  expect(declared, "must match the cluster configuration").toEqual({
     failsOver: hosting === "each" && slots < scenario.spec.nodes && !isMajority && !rebuild,
     majorityDecides: isMajority,
     placesPods: room !== undefined,
-    doesOneJob: restart !== undefined,
+    runsSingleJob: restart !== undefined,
     spansSites: scenario.spec.sites !== undefined,
     secondSite: recovery !== undefined,
   });

@@ -4,7 +4,7 @@ import { referenceSteadyStateMean } from "../solvers/markov/steadyState/referenc
 import { solveRewards } from "../solvers/solvedRewards.js";
 
 /** Hourly rates for a pair whose standby does not fail while idle. */
-const RATES = { fails: 1 / 200, found: 10, taken: 2, byHand: 1 / 5, mended: 1 / 10 };
+const RATES = { fails: 1 / 200, found: 10, taken: 2, manual: 1 / 5, repaired: 1 / 10 };
 const COVERAGE = 0.7;
 
 const pair = (more = "") => `architecture: active-passive
@@ -27,15 +27,15 @@ type Other = "up" | "broken";
 
 /** Returns the transitions from a state, written by hand. */
 function listTransitions(state: State, other: Other): [State, Other, number][] {
-  const { fails, found, taken, byHand, mended } = RATES;
-  const back = (next: State): [State, Other, number][] => (other === "broken" ? [[next, "up", mended]] : []);
+  const { fails, found, taken, manual, repaired } = RATES;
+  const back = (next: State): [State, Other, number][] => (other === "broken" ? [[next, "up", repaired]] : []);
   switch (state) {
     case "served":
       return [["lost", other, fails], ...back("served")];
     case "lost":
       return [[other === "up" ? "taken" : "waits", "broken", found], ...back("lost")];
     case "waits":
-      return [["taken up", "broken", 2 * mended]];
+      return [["taken up", "broken", 2 * repaired]];
     case "taken":
       return [
         ["served", other, taken * COVERAGE],
@@ -44,7 +44,7 @@ function listTransitions(state: State, other: Other): [State, Other, number][] {
         ...back("taken up"),
       ];
     case "by hand":
-      return [["served", other, byHand], ["lost", other, fails], ...back("taken up")];
+      return [["served", other, manual], ["lost", other, fails], ...back("taken up")];
     case "taken up":
       return [["served", other, taken], ["lost", other, fails], ...back("taken up")];
   }

@@ -31,7 +31,7 @@ const clusterLayers = rules.flatMap(({ name }) => /^cluster-(\w+)-imports-down-o
 const INDEX = `export { a } from "./cli/a.js"; export { lib } from "./report/framed.js";`;
 
 /** One violation of each rule: the rule, the file that breaks it, and that file's text. */
-const planted: [rule: string, file: string, text: string][] = [
+const violatingFiles: [rule: string, file: string, text: string][] = [
   ...clusterLayers.map((layer, i): [string, string, string] => [
     `cluster-${layer}-imports-down-only`,
     `cluster/${layer}/up.ts`,
@@ -111,7 +111,7 @@ describe("the layers of src", () => {
   describe("on a tree with one violation of each rule", () => {
     let seen: Cruise["summary"]["violations"];
     beforeAll(() => {
-      for (const [file, text] of [...planted.map(([, file, text]) => [`src/${file}`, text]), ...validFiles]) {
+      for (const [file, text] of [...violatingFiles.map(([, file, text]) => [`src/${file}`, text]), ...validFiles]) {
         mkdirSync(dirname(join(tree, file)), { recursive: true });
         writeFileSync(join(tree, file), `${text}\n`);
       }
@@ -120,7 +120,7 @@ describe("the layers of src", () => {
       seen = cruise(tree).summary.violations;
     }, 60_000);
 
-    it.each(planted)("%s is caught in %s", (rule, file) => {
+    it.each(violatingFiles)("%s is caught in %s", (rule, file) => {
       expect(seen.map((violation) => `${violation.rule.name} ${violation.from}`)).toContain(`${rule} src/${file}`);
     });
 
@@ -130,7 +130,7 @@ describe("the layers of src", () => {
   });
 
   it("every rule is tested above, and says why it exists and what to do", () => {
-    expect(rules.map((rule) => rule.name).sort()).toEqual(planted.map(([rule]) => rule).sort());
+    expect(rules.map((rule) => rule.name).sort()).toEqual(violatingFiles.map(([rule]) => rule).sort());
     for (const rule of rules) expect(rule.comment).toMatch(/^Why: .+ Do: .+/s);
   });
 

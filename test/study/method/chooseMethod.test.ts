@@ -11,7 +11,7 @@ import { measureModelForSolverChoice } from "../../../src/study/method/solverSel
 const LARGE: SolverSelectionMetrics["chain"] = null;
 const chain = (replacedDistributions = 0) => ({ states: 133, replacedDistributions });
 const forecast = (crudeEvents: number, acceleratedEvents: number) => ({ crudeEvents, acceleratedEvents });
-const REFUSED = { refused: "rarely all up" };
+const REFUSED = { refused: "all is seldom well" };
 
 /**
  * Each row has the indicators, then the expected method and how individual outages are sampled. The budget is a million
