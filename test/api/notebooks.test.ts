@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { inWords, rows, solve, table } from "../../src/index.js";
+import { formatters, rows, solve, table } from "../../src/index.js";
 import { runHasim } from "../cli/runCli.js";
 
 const FAST = { exact: { insight: false } };
@@ -35,7 +35,7 @@ describe("notebooks", () => {
     const { stdout } = await runHasim(["run", scenario, "--method", "crude", "--replications", "2", "--json"]);
     const { every, kept } = JSON.parse(stdout).checkpoints.best;
     const output = readCells("checkpoints.ipynb").map(outputText).join("");
-    expect(output).toContain(`<td>${inWords.duration(every)}</td><td>${inWords.share(kept)}</td>`);
+    expect(output).toContain(`<td>${formatters.duration(every)}</td><td>${formatters.share(kept)}</td>`);
   });
 });
 
