@@ -16,7 +16,7 @@ const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --
 const NO_INLINE = `
   __alloc __realloc #push #indexOf withRoom* deterministicMath/ldexp RandomStream#*SlowPath KeyedRandomStreams#reseed PendingEventHeap#grow PendingEventHeap#insertFront
   HistogramInsertBuffer#flush LogLinearHistogramBins#allocateOctave histogramBins/rejectDuration histogramBins/updateBinMin ActivityTimerSet#createTimer ActivityTimerSet#removeImmediate ActivityTimerSet#endImmediate
-  SimulationEventLoop#reset SimulationEventLoop#runHandler SimulationEventLoop#measureRewards SimulationEventLoop#drawByHost SimulationEventLoop#applyRandomAge RewardIntegrator#finish RewardIntegrator#advance RewardIntegrator#shouldOverrun RewardIntegrator#notifyAccounts RewardIntegrator#chargeYears
+  SimulationEventLoop#reset SimulationEventLoop#runHandler SimulationEventLoop#measureRewards SimulationEventLoop#drawByHost SimulationEventLoop#applyRandomAge RewardIntegrator#finish RewardIntegrator#advance RewardIntegrator#shouldOverrun RewardIntegrator#notifyTrackers RewardIntegrator#chargeYears
   OutageTracker*#countViolation OutageTracker*#countViolatedYear OutageTracker*#onDataLost OutageTracker*#onRareMark`
   .trim()
   .split(/\s+/);

@@ -121,7 +121,7 @@ function validateService(service: ImportedService, catalog: PresetCatalog): Prob
  * Signs that a system runs at a cloud provider. Image registries and object stores are not among them, because servers anywhere
  * use those.
  */
-const CLOUD_SIGNS: readonly (readonly [what: string, pattern: RegExp])[] = [
+const CLOUD_HOSTING_PATTERNS: readonly (readonly [what: string, pattern: RegExp])[] = [
   [
     "a cloud provider's zone",
     /\b(?:(?:us|eu|ap|sa|ca|me|af|il|mx|cn)-(?:gov-)?(?:central|(?:north|south)(?:east|west)?|east|west)-\d[a-f]|(?:us|europe|asia|australia|me|africa|(?:north|south)america)-[a-z]{4,9}\d{1,2}-[a-f])\b/,
@@ -157,7 +157,7 @@ function detectCloudHosting(
   if (rented) return describe(rented.at, "a cloud provider's machines");
   for (const { file, text } of sources) {
     const code = text.replace(/(?<!\S)#.*/g, "");
-    for (const [what, pattern] of CLOUD_SIGNS) {
+    for (const [what, pattern] of CLOUD_HOSTING_PATTERNS) {
       const offset = code.search(pattern);
       if (offset >= 0) return describe({ file, line: lineAtOffset(code, offset) }, what);
     }

@@ -62,9 +62,9 @@ export interface StateVariableGroupSpec {
  * no parent.
  */
 export function createWorldStateLayout(specs: readonly StateVariableGroupSpec[]): WorldStateLayout {
-  const indexOf = (name: string): number => {
+  const findGroupIndex = (name: string): number => {
     const index = specs.findIndex((spec) => spec.name === name);
-    if (index < 0) throw new RangeError(`no group is called "${name}"`);
+    if (index < 0) throw new RangeError(`unknown state group "${name}"`);
     return index;
   };
   let size = 0;
@@ -72,12 +72,14 @@ export function createWorldStateLayout(specs: readonly StateVariableGroupSpec[])
     const fields = Object.entries(spec.fields).map(([name, role]): Field => {
       const at = size;
       size += spec.size;
-      return typeof role === "string" ? { name, role, at, to: -1 } : { name, role: "link", at, to: indexOf(role.link) };
+      return typeof role === "string"
+        ? { name, role, at, to: -1 }
+        : { name, role: "link", at, to: findGroupIndex(role.link) };
     });
     return {
       name: spec.name,
       size: spec.size,
-      within: index === 0 ? -1 : indexOf(spec.within ?? specs[0]!.name),
+      within: index === 0 ? -1 : findGroupIndex(spec.within ?? specs[0]!.name),
       parent: Int32Array.from(spec.parent ?? new Int32Array(spec.size)),
       classes: Int32Array.from(spec.classes ?? new Int32Array(spec.size)),
       positions: spec.positions ?? Array.from({ length: spec.size }, (_, member) => `${spec.name}/${member}`),
@@ -106,6 +108,6 @@ export function getStateFieldView(
 ): Int32Array {
   const owner = layout.groups.find((g) => g.name === group);
   const entry = owner?.fields.find((f) => f.name === field);
-  if (!owner || !entry) throw new RangeError(`no field "${group}.${field}"`);
+  if (!owner || !entry) throw new RangeError(`unknown state field "${group}.${field}"`);
   return cells.subarray(entry.at, entry.at + owner.size);
 }

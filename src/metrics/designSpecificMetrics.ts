@@ -8,8 +8,8 @@ interface DesignMetric {
   readonly unit: MetricDisplayFormat;
   readonly description: string;
   /**
-   * Absent if the metric is a reward declared by a mechanism or comes from a work account. Returns null if it does not
-   * apply.
+   * Absent if the metric is a reward declared by a mechanism or comes from a workload tracker. Returns null if it does
+   * not apply.
    */
   readonly measure?: ((source: SolverResultReader) => Estimate | null) | undefined;
 }
@@ -105,7 +105,7 @@ export const DESIGN_SPECIFIC_METRICS: Readonly<Record<string, DesignMetric>> = {
   enoughForOneLost: define("  with one lost", "seconds", "The same with one node lost."),
 };
 
-/** Rewards that have standard metrics of their own, or that only work accounts read. */
+/** Rewards that have standard metrics of their own, or that only workload trackers read. */
 const STANDARD_REWARDS: ReadonlySet<string> = new Set([
   "down",
   "serviceDown",

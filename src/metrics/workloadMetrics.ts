@@ -4,15 +4,15 @@ import type { WorkloadTracker } from "../solvers/simulation/observers/workloadTr
 import type { ModelMetrics } from "./modelMetrics.js";
 import type { MonteCarloSampleTable } from "./monteCarloSample.js";
 
-/** Computes the metrics of the work accounts from plain Monte Carlo replications. */
+/** Computes the metrics of the workload trackers from plain Monte Carlo replications. */
 export function estimateWorkloadMetrics(
   sample: Pick<MonteCarloSampleTable, "observation" | "rewardNames" | "column">,
   level: number,
 ): Record<string, Estimate> {
-  const { accounts = [], horizon } = sample.observation;
+  const { accounts: trackers = [], horizon } = sample.observation;
   const values: Record<string, Estimate> = {};
   let at = ReplicationResultColumn.REWARDS + sample.rewardNames.length;
-  for (const { width, metrics } of accounts) {
+  for (const { width, metrics } of trackers) {
     const first = at;
     const sums = { horizon, level, column: (index: number) => sample.column(first + index) };
     for (const [name, metric] of Object.entries(metrics))
@@ -27,12 +27,12 @@ export function estimateWorkloadMetrics(
  * chain.
  */
 export function solveWorkloadMetrics(
-  accounts: readonly WorkloadTracker[],
+  trackers: readonly WorkloadTracker[],
   { solved }: Pick<ModelMetrics, "solved">,
 ): Record<string, Estimate> {
-  const entries = accounts.flatMap(({ metrics }) => Object.entries(metrics));
+  const entries = trackers.flatMap(({ metrics }) => Object.entries(metrics));
   const values = Object.fromEntries(
     entries.map(([name, metric]) => [name, typeof metric === "function" ? UNKNOWN_ESTIMATE : metric]),
   );
-  return Object.assign(values, ...accounts.map((account) => solved && account.fromSteadyState?.(solved)));
+  return Object.assign(values, ...trackers.map((tracker) => solved && tracker.fromSteadyState?.(solved)));
 }

@@ -3,7 +3,7 @@ import { getRecordedFactoryCall, replayFactoryCall } from "../kernel/tasks/repla
 /**
  * Serializes a task's input as JSON, giving the same text for equal inputs. Each array starts with a type tag. An
  * object that occurs again is written as a reference, because solvers distinguish distributions by identity.
- * @throws TypeError for a function or class instance that is not inside an object with a recipe.
+ * @throws TypeError for a function or class instance that is not inside an object from a replayable factory.
  */
 export function serializeTaskInput(input: object): string {
   const seen = new Map<object, number>();
@@ -18,11 +18,11 @@ export function serializeTaskInput(input: object): string {
     return encoded;
   };
   const encodeObject = (value: object): unknown => {
-    const recipe = getRecordedFactoryCall(value);
-    if (recipe) return ["made", recipe.name, ...recipe.args.map(encode)];
+    const call = getRecordedFactoryCall(value);
+    if (call) return ["made", call.name, ...call.args.map(encode)];
     if (Array.isArray(value)) return ["list", ...Array.from(value, encode)];
     if (Object.getPrototypeOf(value) === Object.prototype) return mapValues(value, encode);
-    throw new TypeError(`a task holds a ${value.constructor.name} without a recipe`);
+    throw new TypeError(`a task input contains a ${value.constructor.name} that no replayable factory created`);
   };
   return JSON.stringify(encode(input));
 }

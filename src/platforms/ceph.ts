@@ -111,9 +111,9 @@ export const cephPlatform = definePlatform({
           oldLeader: "finds itself marked down, boots again, and its placement groups peer once more",
         },
   members: ({ struck }) => ({ names: struck === "osd" ? ["monitor"] : [], faults: ["kill", "freeze"] }),
-  incident(settings, fault, _lasts, absences) {
+  incident(settings, fault, _lasts, memberOutages) {
     if (settings.struck === "monitor") return createSequentialFailoverModel(monitorLossSteps(settings));
-    return withCoordinatorOutages(createSequentialFailoverModel(osdLossSteps(settings, fault)), absences, {
+    return withCoordinatorOutages(createSequentialFailoverModel(osdLossSteps(settings, fault)), memberOutages, {
       decides: "marked down",
       replacement: () => monitorElectionTime(settings),
     });

@@ -132,12 +132,12 @@ export const cloudNativePgPlatform = definePlatform({
     affected: "all clients of the -rw service",
     oldLeader: "is shut down by its instance manager, and restarts as a replica",
   }),
-  incident: (settings, fault, faultDuration, absences) =>
+  incident: (settings, fault, faultDuration, memberOutages) =>
     fault === "stop"
       ? createSequentialFailoverModel(primaryStopSteps(settings))
-      : withCoordinatorOutages(createFailoverModel(settings, fault, faultDuration), absences, {
+      : withCoordinatorOutages(createFailoverModel(settings, fault, faultDuration), memberOutages, {
           decides: "not ready",
-          replacement: (absence) => operatorReplacementTime(settings, absence),
+          replacement: (memberOutage) => operatorReplacementTime(settings, memberOutage),
           warmUp: deterministic({ value: operatorWarmUp(settings, fault) }),
         }),
 });

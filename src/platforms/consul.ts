@@ -78,10 +78,10 @@ export const consulPlatform = definePlatform({
     affected: "all but those who allow stale reads",
     oldLeader: "sees the newer term and follows; what it had not committed is dropped",
   }),
-  incident(settings, fault, _lasts, absences) {
+  incident(settings, fault, _lasts, memberOutages) {
     if (fault === "stop" && settings.leaves)
       return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
-    return createRaftElectionModel(buildHashicorpRaftParams(settings), isIsolatingFault(fault), absences);
+    return createRaftElectionModel(buildHashicorpRaftParams(settings), isIsolatingFault(fault), memberOutages);
   },
 });
 

@@ -88,9 +88,9 @@ export const etcdPlatform = definePlatform({
     affected: "all who write or read linearizably",
     oldLeader: "sees the newer term and follows; what it had not committed is dropped",
   }),
-  incident(settings, fault, _lasts, absences) {
+  incident(settings, fault, _lasts, memberOutages) {
     if (fault === "stop") return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
-    return createRaftElectionModel(buildRaftRules(settings), isIsolatingFault(fault), absences);
+    return createRaftElectionModel(buildRaftRules(settings), isIsolatingFault(fault), memberOutages);
   },
 });
 

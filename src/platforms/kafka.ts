@@ -105,12 +105,12 @@ export const kafkaPlatform = definePlatform({
         ? "cuts its logs to the new leaders', catches up, and leads again at the next rebalance"
         : "sees the newer epoch and follows",
   }),
-  incident(settings, fault, _lasts, absences) {
+  incident(settings, fault, _lasts, memberOutages) {
     const { struck, roundTrip } = settings;
     if (struck === "broker") {
       const { controllers, fetchTimeout, electionTimeout, brokerSession } = settings;
       const election = uniform({ from: fetchTimeout, to: fetchTimeout + electionTimeout });
-      return withCoordinatorOutages(createSequentialFailoverModel(brokerLossSteps(settings, fault)), absences, {
+      return withCoordinatorOutages(createSequentialFailoverModel(brokerLossSteps(settings, fault)), memberOutages, {
         decides: "session",
         replacement: () => (controllers >= 3 ? election : undefined),
         // A controller that becomes active starts a new session for every broker (ClusterControlManager.activate).
@@ -119,7 +119,7 @@ export const kafkaPlatform = definePlatform({
     }
     return fault === "stop"
       ? createSequentialFailoverModel(leadershipTransferSteps(roundTrip))
-      : createRaftElectionModel(buildRaftRules(settings), isIsolatingFault(fault), absences);
+      : createRaftElectionModel(buildRaftRules(settings), isIsolatingFault(fault), memberOutages);
   },
 });
 

@@ -144,8 +144,8 @@ export const kubernetesPlatform = definePlatform({
         : "is ready again and ends the pods that were evicted; none moves back",
   }),
   members: () => ({ names: ["controller-manager"], faults: ["kill"] }),
-  incident: (settings, fault, _lasts, absences) =>
-    withCoordinatorOutages(createSequentialFailoverModel(buildSteps(settings, fault)), absences, {
+  incident: (settings, fault, _lasts, memberOutages) =>
+    withCoordinatorOutages(createSequentialFailoverModel(buildSteps(settings, fault)), memberOutages, {
       decides: "look",
       replacement: () => CONTROLLER_LEASE,
       // A new leader has no node timestamps, so it counts the grace period from its own start.

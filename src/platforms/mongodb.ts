@@ -115,13 +115,13 @@ export const mongodbPlatform = definePlatform({
     affected: "all who write, or read from the primary",
     oldLeader: "steps down, rolls back what no majority had, and follows",
   }),
-  incident(settings, fault, _lasts, absences) {
+  incident(settings, fault, _lasts, memberOutages) {
     if (fault === "stop") return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
     const rules = buildRaftRules(settings);
     return createRaftElectionModel(
       isUnresponsiveFault(fault) ? { ...rules, awaits: pendingHeartbeat(settings) } : rules,
       isIsolatingFault(fault),
-      absences,
+      memberOutages,
     );
   },
 });

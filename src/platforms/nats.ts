@@ -59,7 +59,7 @@ export const natsPlatform = definePlatform({
     affected: "all who publish to the streams that it leads",
     oldLeader: "sees the newer term and follows; what it had not committed is dropped",
   }),
-  incident({ replicas: members, roundTrip }, fault, _lasts, absences) {
+  incident({ replicas: members, roundTrip }, fault, _lasts, memberOutages) {
     const raft = buildTimerBasedRaftParams({
       members,
       preVote: false,
@@ -69,6 +69,6 @@ export const natsPlatform = definePlatform({
     });
     return fault === "stop"
       ? createSequentialFailoverModel([TRANSFER_CAMPAIGN, ...leadershipTransferSteps(roundTrip)])
-      : createRaftElectionModel(raft, false, absences);
+      : createRaftElectionModel(raft, false, memberOutages);
   },
 });

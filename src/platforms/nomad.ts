@@ -64,7 +64,7 @@ export const nomadPlatform = definePlatform({
     oldLeader: "is ready again and stops the allocations that were replaced; none moves back",
   }),
   members: () => ({ names: ["leader"], faults: ["kill", "freeze"] }),
-  incident(settings, fault, _lasts, absences) {
+  incident(settings, fault, _lasts, memberOutages) {
     const { startFrom, startTo, failoverHeartbeatTtl = 0 } = settings;
     if (!(startFrom < startTo))
       throw new RangeError(`startFrom (${startFrom} s) must be less than startTo (${startTo} s)`);
@@ -72,7 +72,7 @@ export const nomadPlatform = definePlatform({
       ...stepsBeforeStart(settings, fault),
       { name: "start", law: uniform({ from: startFrom, to: startTo }), ends: "restored" },
     ]);
-    return withCoordinatorOutages(incident, absences, {
+    return withCoordinatorOutages(incident, memberOutages, {
       decides: "grace",
       replacement: () => LEADER_ELECTION,
       warmUp: deterministic({ value: failoverHeartbeatTtl }),

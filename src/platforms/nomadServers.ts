@@ -44,9 +44,9 @@ export const nomadServersPlatform = definePlatform({
     affected: "all who submit jobs or wait for a placement; tasks run on",
     oldLeader: "sees the newer term and follows; what it had not committed is dropped",
   }),
-  incident(settings, fault, _lasts, absences) {
+  incident(settings, fault, _lasts, memberOutages) {
     const raft = buildHashicorpRaftParams({ ...settings, preVote: true });
     const established = deterministic({ value: settings.roundTrip + AUTOPILOT_STATS_TIMEOUT });
-    return createRaftElectionModel({ ...raft, roundTrip: established }, isIsolatingFault(fault), absences);
+    return createRaftElectionModel({ ...raft, roundTrip: established }, isIsolatingFault(fault), memberOutages);
   },
 });

@@ -83,7 +83,7 @@ export const orchestratorPlatform = definePlatform({
   }),
   members: () => ({ names: ["orchestrator"], faults: ["kill"] }),
   plannedWork: { switchover: true },
-  incident(settings, fault, _lasts, absences) {
+  incident(settings, fault, _lasts, memberOutages) {
     const promotion: FailoverPhase = {
       name: "promotion",
       law: uniformFromSettings("promote", settings),
@@ -97,7 +97,7 @@ export const orchestratorPlatform = definePlatform({
       ...(settings.recovers ? [promotion] : []),
     ]);
     // Orchestrator is a single instance here. If a standby takes over, the drill specifies how long that takes.
-    return withCoordinatorOutages(incident, absences, { decides: "unreachable", replacement: () => undefined });
+    return withCoordinatorOutages(incident, memberOutages, { decides: "unreachable", replacement: () => undefined });
   },
 });
 

@@ -169,13 +169,14 @@ export const isNetworkIsolationFault = (fault: FaultKind): fault is NodeDisconne
   NODE_DISCONNECTION_KINDS.some((kind) => kind === fault);
 
 /**
- * Returns whether a failover after this network cut leaves two writers, or null if the platform does not determine
- * that. A node whose link is down receives no writes, so it counts only if it is still a primary when it returns.
+ * Returns whether a failover after this network partition leaves two writers, or null if the platform does not
+ * determine that. A node whose link is down receives no writes, so it counts only if it is still a primary when it
+ * returns.
  */
 export function failoverLeavesTwoWriters(
   { oldPrimary, needsReconciling = false, limitation }: PartitionServingRules,
-  cut: NodeDisconnectionKind,
+  disconnection: NodeDisconnectionKind,
 ): boolean | null {
   if (limitation) return null;
-  return oldPrimary !== "stops" && (cut === "partition" || needsReconciling);
+  return oldPrimary !== "stops" && (disconnection === "partition" || needsReconciling);
 }

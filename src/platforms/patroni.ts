@@ -109,18 +109,22 @@ export const patroniPlatform = definePlatform({
       "finds the key taken and demotes itself; with writes that no replica got it follows only after pg_rewind or a new copy",
   }),
   members: ({ store }) => ({ names: store === "etcd" ? ["etcd-leader"] : [], faults: ["kill", "freeze"] }),
-  incident(settings, fault, faultDuration = Number.POSITIVE_INFINITY, absences = []) {
+  incident(settings, fault, faultDuration = Number.POSITIVE_INFINITY, memberOutages = []) {
     const lease = computeLeaseExpiry(buildPatroniLeaderKey(settings), fault);
     if (fault === "dcsCut") return createDcsDisconnectModel(createAgent(settings, lease), lease, faultDuration);
     const { ttl, loopWait, retryTimeout } = settings;
     const min = loopWait + 2 * retryTimeout;
     if (!(min <= ttl)) throw new RangeError(`loop_wait + 2 × retry_timeout (${min} s) must not exceed ttl (${ttl} s)`);
-    return withCoordinatorOutages(createPatroniLeaseLossModel(createAgent(settings, lease), lease, fault), absences, {
-      decides: "leaseEnd",
-      replacement: () => (settings.dcsMembers >= 3 ? ETCD_ELECTION : undefined),
-      // A new etcd leader renews every lease for its whole TTL plus an election timeout (lessor.Promote).
-      warmUp: deterministic({ value: ttl + ETCD_ELECTION_TIMEOUT }),
-    });
+    return withCoordinatorOutages(
+      createPatroniLeaseLossModel(createAgent(settings, lease), lease, fault),
+      memberOutages,
+      {
+        decides: "leaseEnd",
+        replacement: () => (settings.dcsMembers >= 3 ? ETCD_ELECTION : undefined),
+        // A new etcd leader renews every lease for its whole TTL plus an election timeout (lessor.Promote).
+        warmUp: deterministic({ value: ttl + ETCD_ELECTION_TIMEOUT }),
+      },
+    );
   },
 });
 

@@ -90,11 +90,11 @@ export const pgAutoFailoverPlatform = definePlatform({
   }),
   members: () => ({ names: ["monitor"], faults: ["kill"] }),
   plannedWork: { switchover: true },
-  incident(settings, fault, faultDuration, absences) {
+  incident(settings, fault, faultDuration, memberOutages) {
     if (fault === "stop" && settings.switchover) return createSequentialFailoverModel(switchoverSteps(SWITCHOVER));
     if (fault === "databaseKill") {
       // Without the monitor the keeper restarts the database in place, which takes about as long.
-      const inPlace = absences?.some(({ at }) => at === 0) && { keeps: true as const };
+      const inPlace = memberOutages?.some(({ at }) => at === 0) && { keeps: true as const };
       return createSequentialFailoverModel([
         { name: "exit", law: immediate(), ends: "detected" },
         { name: "handover", law: HANDOVER, ends: "restored", ...inPlace },
@@ -111,7 +111,7 @@ export const pgAutoFailoverPlatform = definePlatform({
       { wait, after: isUnresponsiveFault(fault) ? faultDuration : undefined },
     );
     // There is one monitor, and nothing replaces it.
-    return withCoordinatorOutages(incident, absences, {
+    return withCoordinatorOutages(incident, memberOutages, {
       decides: "unhealthy",
       replacement: () => undefined,
       warmUp: STARTUP_GRACE,

@@ -86,14 +86,14 @@ export function definePlatform<const Name extends string, Schema extends z.ZodOb
     ...definition,
     faults: [...definition.faults, ...diskFaults],
     ending,
-    incident(settings, fault, faultDuration, absences) {
+    incident(settings, fault, faultDuration, memberOutages) {
       const {
         as,
         after,
         steps = [],
       } = isDiskFault(fault) && definition.disk ? definition.disk(settings)[fault] : { as: fault };
       const response = as
-        ? definition.incident(settings, as, faultDuration, absences)
+        ? definition.incident(settings, as, faultDuration, memberOutages)
         : createSequentialFailoverModel(steps);
       const incident = after ? withDelayedFailoverStart(after, response) : response;
       if (faultDuration === undefined || !ending.includes(fault)) return incident;

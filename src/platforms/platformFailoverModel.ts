@@ -68,13 +68,13 @@ export interface PlatformFailoverModel<Settings> {
    * Builds the model of one incident. It starts in steady state at the moment of the fault, marks `DETECTED` when the
    * cluster declares the failure, and is down until it marks `RESTORED`. All times are in seconds.
    * @param faultDuration when a fault listed in `passing` or `ending` ends. Default: never.
-   * @param absences other members that are down during the incident.
+   * @param memberOutages other members that are down during the incident.
    */
   incident(
     settings: Settings,
     fault: FaultKind,
     faultDuration?: number,
-    absences?: readonly OtherMemberOutage[],
+    memberOutages?: readonly OtherMemberOutage[],
   ): Model;
   /** Returns the named members that may be down during recovery. Omit it if no other member affects recovery. */
   members?(settings: Settings): FaultableClusterMembers;

@@ -85,14 +85,14 @@ export const rabbitmqPlatform = definePlatform({
     affected: "publishers and consumers of the queues that it leads",
     oldLeader: "sees the newer term and follows; what it had not confirmed is sent again",
   }),
-  incident(settings, fault, _lasts, absences) {
+  incident(settings, fault, _lasts, memberOutages) {
     const raft = buildTimerBasedRaftParams({
       ...settings,
       preVote: true,
       first: timeToCampaign(settings, fault),
       again: SHORT_TIMEOUT,
     });
-    return createRaftElectionModel(raft, false, absences);
+    return createRaftElectionModel(raft, false, memberOutages);
   },
 });
 

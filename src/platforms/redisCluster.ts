@@ -39,7 +39,7 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
   ),
 ];
 
-interface RedisClusterWorld extends WorldState {
+interface RedisClusterModelState extends WorldState {
   /** Per lost master: how many masters flag it PFAIL, and how many elections its replica has lost. */
   readonly failing: Int32Array;
   readonly defeats: Int32Array;
@@ -114,7 +114,7 @@ const isReplicaStale = ({ replicaAway, validityFactor, nodeTimeout }: Settings, 
  * @throws RangeError if more masters are lost than exist, or there are too few nodes for each lost master to have a
  * replica.
  */
-function createMasterLossModel(settings: Settings): Model<RedisClusterWorld> {
+function createMasterLossModel(settings: Settings): Model<RedisClusterModelState> {
   const { masters, lost, nodes, nodeTimeout } = settings;
   if (lost > masters) throw new RangeError(`${lost} masters cannot be lost of ${masters}`);
   if (!(nodes >= masters + lost)) throw new RangeError(`${nodes} nodes leave ${masters} masters without a replica`);
@@ -133,11 +133,11 @@ function createMasterLossModel(settings: Settings): Model<RedisClusterWorld> {
   // Two masters exchange gossip whenever either one pings the other, however many nodes there are.
   const gossip = uniform({ from: 0, to: pingPeriod / 2 });
 
-  function scheduleElection(shard: number, world: RedisClusterWorld, scheduler: ActivityScheduler): void {
+  function scheduleElection(shard: number, world: RedisClusterModelState, scheduler: ActivityScheduler): void {
     if (!isReplicaStale(settings, world.defeats[shard]!)) scheduler.start(Activity.ELECTION, shard, ELECTION_DELAY);
   }
 
-  function requestVotes(shard: number, world: RedisClusterWorld, scheduler: ActivityScheduler): void {
+  function requestVotes(shard: number, world: RedisClusterModelState, scheduler: ActivityScheduler): void {
     if (world.spreading[0] === 1) {
       world.defeats[shard]!++;
       return scheduler.start(Activity.RETRY, shard, retry);
@@ -147,7 +147,7 @@ function createMasterLossModel(settings: Settings): Model<RedisClusterWorld> {
     scheduler.start(Activity.VOTE, shard, VOTES);
   }
 
-  function fire(activity: number, subject: number, world: RedisClusterWorld, scheduler: ActivityScheduler): void {
+  function fire(activity: number, subject: number, world: RedisClusterModelState, scheduler: ActivityScheduler): void {
     switch (activity) {
       case Activity.PING:
         return scheduler.start(Activity.TIMEOUT, subject, timeout);

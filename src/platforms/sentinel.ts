@@ -93,14 +93,14 @@ export const sentinelPlatform = definePlatform({
     affected: "all clients of the master",
     oldLeader: "takes writes until a sentinel makes it a replica; those writes are lost",
   }),
-  incident(settings, fault, _lasts, absences = []) {
+  incident(settings, fault, _lasts, memberOutages = []) {
     if (fault === "stop" && settings.switchover) return createSequentialFailoverModel(switchoverSteps(FORCED_FAILOVER));
     const hostUnreachable = fault === "hostLoss" || fault === "partition" || fault === "linkDown";
     return createSentinelModel(
       settings,
       settings.sentinels - (settings.oneOnMaster && hostUnreachable ? 1 : 0),
       fault === "kill" || fault === "stop",
-      absences,
+      memberOutages,
     );
   },
 });

@@ -29,7 +29,7 @@ type Settings = z.output<typeof settings>;
  */
 const rules: readonly PlatformSettingConstraint<Settings>[] = [];
 
-interface SerfWorld extends WorldState {
+interface SerfModelState extends WorldState {
   /** Number of members that suspect the lost one. */
   readonly suspect: Int32Array;
   readonly declared: Int32Array;
@@ -72,7 +72,7 @@ const LEAVE = uniform({ from: 0.2, to: 1 });
  * Builds the incident in which one member stops responding.
  * @throws RangeError if there are fewer than three members, which indirect probes need.
  */
-function createMemberLossModel({ members, probe, suspicionMult, maxMult }: Settings): Model<SerfWorld> {
+function createMemberLossModel({ members, probe, suspicionMult, maxMult }: Settings): Model<SerfModelState> {
   if (!(members >= 3)) throw new RangeError(`probes are indirect too, so it takes 3 members, not ${members}`);
   const probers = members - 1;
   const min = suspicionMult * Math.max(1, log(members) / Math.LN10) * probe;
@@ -89,14 +89,14 @@ function createMemberLossModel({ members, probe, suspicionMult, maxMult }: Setti
     deterministic({ value: suspicionTimeout(confirmations, expected, min, maxMult * min) }),
   );
 
-  function onSuspect(world: SerfWorld, scheduler: ActivityScheduler): void {
+  function onSuspect(world: SerfModelState, scheduler: ActivityScheduler): void {
     const confirmations = world.suspect[0]!++;
     if (confirmations === 0)
       for (let i = 0; i <= expected; i++) scheduler.start(Activity.SUSPICION_TIMEOUT, i, timeouts[i]!);
     else if (world.passed[Math.min(confirmations, expected)] === 1) declareDead(world, scheduler);
   }
 
-  function fire(activity: number, subject: number, world: SerfWorld, scheduler: ActivityScheduler): void {
+  function fire(activity: number, subject: number, world: SerfModelState, scheduler: ActivityScheduler): void {
     if (world.declared[0] === 1) return;
     if (activity === Activity.PROBE) return scheduler.start(Activity.SUSPECT, subject, noAnswer);
     if (activity === Activity.SUSPECT) return onSuspect(world, scheduler);
@@ -122,7 +122,7 @@ function createMemberLossModel({ members, probe, suspicionMult, maxMult }: Setti
 }
 
 /** Declares the member dead, which removes its services from the catalog at once. */
-function declareDead(world: SerfWorld, scheduler: ActivityScheduler): void {
+function declareDead(world: SerfModelState, scheduler: ActivityScheduler): void {
   world.declared[0] = 1;
   scheduler.mark(ObserverEventKind.DETECTED, 0);
   scheduler.mark(ObserverEventKind.RESTORED, 0);

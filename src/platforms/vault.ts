@@ -87,7 +87,7 @@ export const vaultPlatform = definePlatform({
         }),
   told: () => ({ affected: "all clients", oldLeader: "finds its lock gone, and becomes a standby" }),
   members: ({ storage, servers }) => listRaftFollowers("server", storage === "raft" ? servers : 1),
-  incident(settings, fault, faultDuration, absences) {
+  incident(settings, fault, faultDuration, memberOutages) {
     const { storage, servers, performanceMultiplier: raftMultiplier } = settings;
     const active: FailoverPhase = { name: "activation", law: ACTIVATION, ends: "restored" };
     if (fault === "stop")
@@ -102,7 +102,11 @@ export const vaultPlatform = definePlatform({
     }
     const raft = buildHashicorpRaftParams({ servers, raftMultiplier, preVote: true, roundTrip: ROUND_TRIP });
     const blocked = settings.forwards && isUnresponsiveFault(fault) && { awaits: forwardedRequest(faultDuration) };
-    return createRaftElectionModel({ ...raft, ...blocked, roundTrip: ACTIVATION }, isIsolatingFault(fault), absences);
+    return createRaftElectionModel(
+      { ...raft, ...blocked, roundTrip: ACTIVATION },
+      isIsolatingFault(fault),
+      memberOutages,
+    );
   },
 });
 

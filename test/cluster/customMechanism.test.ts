@@ -148,10 +148,12 @@ describe("a mechanism added from outside, in one file and one line", () => {
       build: () => ({ bind: (context) => ({ onSignal: { begin: () => haltService(context, 0) } }) }),
     };
     const halted = buildClusterModel(server, [...CLUSTER_MECHANISMS, halting]);
-    expect(() => computeExactMetrics(halted, YEAR)).toThrow("does not say what the downtime is due to");
+    expect(() => computeExactMetrics(halted, YEAR)).toThrow("without attributing the downtime");
   });
 
   it("throws if two mechanisms own the same state", () => {
-    expect(() => buildClusterModel(server, [...mechanisms, mechanisms.at(-1)!])).toThrow('two parts own "feed"');
+    expect(() => buildClusterModel(server, [...mechanisms, mechanisms.at(-1)!])).toThrow(
+      'two mechanisms declare "feed"',
+    );
   });
 });

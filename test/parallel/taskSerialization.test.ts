@@ -54,8 +54,8 @@ it("a shared distribution stays shared, and two equal ones stay distinct", () =>
 });
 
 it("a value that cannot be serialized causes an error instead of being dropped", () => {
-  expect(() => serializeTaskInput({ f: () => 1 })).toThrow("a Function without a recipe");
-  expect(() => serializeTaskInput({ m: new Map() })).toThrow("a Map without a recipe");
+  expect(() => serializeTaskInput({ f: () => 1 })).toThrow("a Function that no replayable factory created");
+  expect(() => serializeTaskInput({ m: new Map() })).toThrow("a Map that no replayable factory created");
 });
 
 it("an encoded result is rejected if any byte is changed or missing, or under another key", () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { ActivityScheduler } from "../../src/kernel/stochasticModel.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
-import { createIncidentWorld } from "../../src/platforms/shared/incident/incidentModel.js";
+import { createIncidentModelState } from "../../src/platforms/shared/incident/incidentModel.js";
 import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { onZooKeeperVoteReceived, ZooKeeperEventKind } from "../../src/platforms/zookeeper/fastLeaderElection.js";
 import {
@@ -19,7 +19,7 @@ const times = (fault: FaultKind, changes: Partial<PlatformSettings<"zookeeper">>
 
 /** Delivers `vote` to one of two surviving servers, 0 and 1, from the other. */
 function receiveVote(server: number, state: number, proposal: number, vote: number) {
-  const world = createIncidentWorld<ZooKeeperModelState>(createZooKeeperStateLayout(2));
+  const world = createIncidentModelState<ZooKeeperModelState>(createZooKeeperStateLayout(2));
   world.state[server] = state;
   world.proposal[server] = proposal;
   world.patience[server] = 1;

@@ -30,16 +30,18 @@ function createPicker(
   end: NodeId,
 ): Pick<SpareCandidates, "pick" | "listEquivalent"> {
   const { cluster } = nodes;
-  const best = cluster.hasRedundantComponents ? findLeastWorn : findFirst;
+  const best = cluster.hasRedundantComponents ? findHealthiest : findFirst;
   const pick = (role: number) => best(cluster, nodes, role, first, end);
   return {
     pick,
     listEquivalent(role) {
       const picked = pick(role);
       if (picked < 0) return [];
-      const wear = scoreFailedComponents(cluster, nodes, picked);
+      const failureScore = scoreFailedComponents(cluster, nodes, picked);
       const among = Array.from({ length: end - first }, (_, i) => first + i);
-      return among.filter((node) => nodes.role[node] === role && scoreFailedComponents(cluster, nodes, node) === wear);
+      return among.filter(
+        (node) => nodes.role[node] === role && scoreFailedComponents(cluster, nodes, node) === failureScore,
+      );
     },
   };
 }
@@ -62,7 +64,7 @@ function findFirst(
  * Returns the node with this role that has the fewest failed components. The rule treats equivalent nodes alike, so
  * that their states can be lumped.
  */
-function findLeastWorn(
+function findHealthiest(
   cluster: CompiledCluster,
   nodes: NodeStates,
   wanted: number,
@@ -70,12 +72,12 @@ function findLeastWorn(
   end: NodeId,
 ): NodeId {
   let best = -1;
-  let min = Number.POSITIVE_INFINITY;
+  let lowestScore = Number.POSITIVE_INFINITY;
   for (let node = first; node < end; node++) {
     if (nodes.role[node] !== wanted) continue;
-    const wear = scoreFailedComponents(cluster, nodes, node);
-    if (wear < min) {
-      min = wear;
+    const failureScore = scoreFailedComponents(cluster, nodes, node);
+    if (failureScore < lowestScore) {
+      lowestScore = failureScore;
       best = node;
     }
   }

@@ -6,10 +6,10 @@ import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechan
 import type { GilbertElliottLink } from "../detectors/gilbertElliott.js";
 import type { NodeId } from "../ids.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
-import type { DrillHeartbeatConfig } from "./injectedFault.js";
+import type { InjectionHeartbeatConfig } from "./injectedFault.js";
 
 interface Heartbeats extends ClusterMechanismContext {
-  readonly timing: DrillHeartbeatConfig;
+  readonly timing: InjectionHeartbeatConfig;
   /** The loss model and the latency of heartbeats on the scenario's network. Undefined means no loss or no latency. */
   readonly link: GilbertElliottLink | undefined;
   readonly latency: Distribution | undefined;

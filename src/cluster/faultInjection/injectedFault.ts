@@ -79,7 +79,7 @@ export interface InjectedFault {
  * Individually simulated heartbeats: each node sends one every `every` seconds, and is declared dead after `misses`
  * consecutive misses.
  */
-export interface DrillHeartbeatConfig {
+export interface InjectionHeartbeatConfig {
   readonly every: number;
   readonly misses: number;
 }
@@ -88,7 +88,7 @@ export interface FaultExperiment {
   /** The faults to inject. The last may be `FALSE_SUSPICION_FAULT`, which is never scheduled. */
   readonly strikes: readonly InjectedFault[];
   /** Absent if detection does not use heartbeats. The detection time is then drawn from its distribution. */
-  readonly heartbeats?: DrillHeartbeatConfig | undefined;
+  readonly heartbeats?: InjectionHeartbeatConfig | undefined;
 }
 
 /** The distribution of the time to an event that never happens by itself. */

@@ -8,7 +8,7 @@ import type { FaultExperiment } from "./injectedFault.js";
 const { ACTIVE, LOST } = NodeRole;
 
 /**
- * The reward variables that describe what requests encounter. A lane is one request stream, to a service on its own
+ * The reward variables that describe what requests encounter. A request stream goes to a service on its own
  * node or to a service that all nodes share. `reached`: the fraction that reaches a serving node. `servers`: the number
  * of serving nodes. `speed`: their mean capacity, where a healthy node is 1. `delay`: the mean added latency in
  * seconds.
@@ -23,15 +23,15 @@ export const countRequestStreams = ({ hosting, slots }: ClusterConfig): number =
  */
 export const SERVED_LOAD_REWARD_NAME = "carried";
 
-interface Lanes extends ClusterMechanismContext {
+interface ServedLoadContext extends ClusterMechanismContext {
   readonly experiment: FaultExperiment;
   readonly struck: Int32Array;
-  /** The state of each pod berth and the slot in it. A node without berths counts as one. */
+  /** The state of each pod position and the slot in it. A node without pod positions counts as one. */
   readonly state: Int32Array;
   readonly slotOf: Int32Array;
   /**
    * A single cell: the number of nodes that are cut off but still get requests, because the platform has not detected
-   * the cut.
+   * the partition.
    */
   readonly undetected: Int32Array;
 }
@@ -51,7 +51,7 @@ export const servedLoadRewardsMechanism: ClusterMechanism = {
             ? { state: nodes.role, slotOf: nodes.slotOf }
             : { state: view("place", "state"), slotOf: view("place", "slot") };
         const undetected = config.membership?.handling ? view("cut", "undetected") : new Int32Array(1);
-        const self: Lanes = { ...held, undetected, experiment, struck: view("struck", "on"), ...context };
+        const self: ServedLoadContext = { ...held, undetected, experiment, struck: view("struck", "on"), ...context };
         return { measure: (rewards, from) => measure(self, rewards, from) };
       },
     };
@@ -60,15 +60,15 @@ export const servedLoadRewardsMechanism: ClusterMechanism = {
 
 /** Returns the reward names: "lane 0 reached" and so on. */
 function listRewardNames(config: ClusterConfig): string[] {
-  const names = Array.from({ length: countRequestStreams(config) }, (_, lane) =>
-    REQUEST_STREAM_REWARD_NAMES.map((name) => `lane ${lane} ${name}`),
+  const names = Array.from({ length: countRequestStreams(config) }, (_, stream) =>
+    REQUEST_STREAM_REWARD_NAMES.map((name) => `lane ${stream} ${name}`),
   );
   return names.flat();
 }
 
-function measure(self: Lanes, rewards: Float64Array, from: number): void {
+function measure(self: ServedLoadContext, rewards: Float64Array, from: number): void {
   const { cluster, nodes, work } = self;
-  measureLanes(self, rewards, from + 1);
+  measureRequestStreams(self, rewards, from + 1);
   let reached = 0;
   for (let at = from + 1; at < rewards.length; at += REQUEST_STREAM_REWARD_NAMES.length) reached += rewards[at]!;
   rewards[from] = Math.min(
@@ -77,21 +77,21 @@ function measure(self: Lanes, rewards: Float64Array, from: number): void {
   );
 }
 
-function measureLanes(self: Lanes, rewards: Float64Array, from: number): void {
+function measureRequestStreams(self: ServedLoadContext, rewards: Float64Array, from: number): void {
   const { cluster, state, slotOf } = self;
   const { room = 1 } = cluster.config;
   const isShared = cluster.config.hosting === "shared";
   let routed = self.undetected[0]!;
   rewards.fill(0, from);
-  for (let berth = 0; berth < state.length; berth++) {
-    const role = state[berth];
-    const slot = slotOf[berth]!;
+  for (let position = 0; position < state.length; position++) {
+    const role = state[position];
+    const slot = slotOf[position]!;
     // A load balancer keeps sending requests to a node whose failure it has not detected.
     if (role === ACTIVE || (role === LOST && slot >= 0)) routed++;
     if (role === ACTIVE)
       addNode(
         self,
-        Math.floor(berth / room),
+        Math.floor(position / room),
         rewards,
         isShared ? from : from + REQUEST_STREAM_REWARD_NAMES.length * slot,
       );
@@ -99,8 +99,13 @@ function measureLanes(self: Lanes, rewards: Float64Array, from: number): void {
   if (isShared) average(rewards, from, routed);
 }
 
-/** Adds a serving node to its lane. */
-function addNode({ experiment, struck, cluster }: Lanes, node: NodeId, rewards: Float64Array, at: number): void {
+/** Adds a serving node to its request stream. */
+function addNode(
+  { experiment, struck, cluster }: ServedLoadContext,
+  node: NodeId,
+  rewards: Float64Array,
+  at: number,
+): void {
   let passRate = 1;
   let power = 1;
   let late = 0;
@@ -116,7 +121,7 @@ function addNode({ experiment, struck, cluster }: Lanes, node: NodeId, rewards: 
   rewards[at + 3]! += late;
 }
 
-/** Converts a lane's sums to averages, over the nodes that receive requests or over those that serve. */
+/** Converts a request stream's sums to averages, over the nodes that receive requests or over those that serve. */
 function average(rewards: Float64Array, at: number, routed: number): void {
   const servers = rewards[at + 1]!;
   if (servers === 0) return;

@@ -22,9 +22,9 @@ export interface MaintenanceSpecFields {
 export const planComponentReplacements = (classes: readonly ClassWithComponents[]): NodeMaintenancePlan[] =>
   classes
     .flatMap(({ modes }) => modes)
-    .flatMap(({ name, parts }, mends) =>
+    .flatMap(({ name, parts }, replacedFault) =>
       parts.nodeDown
-        ? [{ origin: `replacement of ${name}`, atOnce: 1, takes: parts.nodeDown, replaces: [], mends }]
+        ? [{ origin: `replacement of ${name}`, atOnce: 1, takes: parts.nodeDown, replaces: [], replacedFault }]
         : [],
     );
 

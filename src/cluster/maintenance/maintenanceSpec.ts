@@ -7,7 +7,7 @@ export interface NodeMaintenancePlan {
   readonly origin: string;
   /**
    * The time from the end of one round over all nodes to the next or, for component replacement, the age at which it is
-   * due. If absent, the work is due only on a node with a failed component that it replaces (`mends`).
+   * due. If absent, the work is due only on a node with a failed component that it replaces (`replacedFault`).
    */
   readonly every?: Distribution | undefined;
   /** The number of nodes that may be missing during the work, including failed ones; at least 1. */
@@ -23,7 +23,7 @@ export interface NodeMaintenancePlan {
   /** The failure modes whose components are new afterwards. Replacing one after a failure restarts its timer. */
   readonly replaces: readonly string[];
   /** The failure mode whose failed components, and only those, this work replaces, if any. */
-  readonly mends?: NodeFaultId | undefined;
+  readonly replacedFault?: NodeFaultId | undefined;
 }
 
 /** Recurring planned maintenance. */

@@ -64,8 +64,8 @@ export const rollingMaintenanceMechanism: ClusterMechanism = {
         const self: MaintenanceMechanismContext = {
           plans,
           firstFault: findFirstFault("maintenance"),
-          renews: plans.map(({ replaces, mends }) =>
-            faults.map(({ name }, f) => replaces.includes(name) || f === mends),
+          renews: plans.map(({ replaces, replacedFault }) =>
+            faults.map(({ name }, f) => replaces.includes(name) || f === replacedFault),
           ),
           state: context.view("upkeep", "state"),
           workDue: context.activity("workDue"),
@@ -127,7 +127,7 @@ function resetTask(self: MaintenanceMechanismContext, task: number): void {
  * have failed by then are replaced.
  */
 function requestReplacement(self: MaintenanceMechanismContext, node: NodeId, fault: NodeFaultId): void {
-  const task = self.plans.findIndex(({ mends }) => mends === fault) * self.cluster.nodes + node;
+  const task = self.plans.findIndex(({ replacedFault }) => replacedFault === fault) * self.cluster.nodes + node;
   if (self.state[task] === NOT_DUE) self.state[task] = DUE;
 }
 
@@ -262,8 +262,8 @@ function onRepaired(self: MaintenanceMechanismContext, node: NodeId, fault: Node
   const plan = fault - self.firstFault;
   if (plan < 0 || plan >= self.plans.length) return onModeRenewed(self, node, fault);
   resetTask(self, plan * self.cluster.nodes + node);
-  const { mends } = self.plans[plan]!;
-  if (mends !== undefined) return self.signals.componentsRenewed(node, mends);
+  const { replacedFault } = self.plans[plan]!;
+  if (replacedFault !== undefined) return self.signals.componentsRenewed(node, replacedFault);
   for (const [mode, isNew] of self.renews[plan]!.entries()) {
     if (!isNew) continue;
     self.signals.modeRenewed(node, mode);

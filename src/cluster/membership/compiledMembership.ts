@@ -8,9 +8,9 @@ import { majoritySize } from "../quorum/majority.js";
 import type { QuorumSpec } from "../quorum/quorumSpec.js";
 import type { MembershipConfig } from "./membershipConfig.js";
 
-/** A membership plan in indexed form, with scratch buffers for evaluating it. */
+/** A membership config in indexed form, with scratch buffers for evaluating it. */
 export interface CompiledMembership {
-  readonly plan: MembershipConfig;
+  readonly config: MembershipConfig;
   readonly topology: NetworkTopology;
   /** The votes of each node, the total including the witness, and the votes needed for quorum. */
   readonly votes: Int32Array;
@@ -51,20 +51,20 @@ export interface CompiledMembership {
   };
 }
 
-/** Compiles a membership plan into its indexed form. */
+/** Compiles a membership config into its indexed form. */
 export function compileMembership(
-  plan: MembershipConfig,
+  config: MembershipConfig,
   faults: readonly CompiledNodeFault[],
   fencedFault: NodeFaultId,
   getOrigin: (name: string) => DowntimeOriginId,
 ): CompiledMembership {
-  const topology = buildNetworkTopology(plan.network);
-  const { network, quorum, fencing, injected = [] } = plan;
+  const topology = buildNetworkTopology(config.network);
+  const { network, quorum, fencing, injected = [] } = config;
   const votes = Int32Array.from(quorum.votes ?? new Array<number>(topology.nodes).fill(1));
   const total = votes.reduce((sum, v) => sum + v, quorum.witness?.votes ?? 0);
   const quorumVotes = majoritySize(total);
   return {
-    plan,
+    config,
     topology,
     votes,
     total,
@@ -113,8 +113,8 @@ export function listNodeSymmetryKeys(membership: CompiledMembership): string[] {
   return Array.from(topology.rackOf, (rack, node) => `${rack} ${votes[node]}${isUnique ? ` ${node}` : ""}`);
 }
 
-function canIdenticalNodesCompete({ plan, partitions }: CompiledMembership): boolean {
-  const { policy, whenLost } = plan.quorum;
+function canIdenticalNodesCompete({ config, partitions }: CompiledMembership): boolean {
+  const { policy, whenLost } = config.quorum;
   const anyMayAct = policy === "none" || whenLost === "ignore";
-  return anyMayAct && (partitions.some(partitionHasRandomSides) || plan.network.suspicion !== undefined);
+  return anyMayAct && (partitions.some(partitionHasRandomSides) || config.network.suspicion !== undefined);
 }

@@ -22,8 +22,8 @@ const { LOST, LATENT } = NodeRole;
 export function updateActualNodeGroups({ membership, state, nodes }: MembershipMechanismContext): void {
   const { present } = membership.scratch;
   for (let node = 0; node < present.length; node++) present[node] = nodes.role[node]! < LOST ? 1 : 0;
-  const poll = buildPoll(membership, state, actualView(membership, state), state.group);
-  if (!isHistoryDependentQuorum(membership.plan.quorum)) markQuorateNodes(membership, poll, state.able);
+  const voteInput = buildVoteCountInput(membership, state, actualView(membership, state), state.group);
+  if (!isHistoryDependentQuorum(membership.config.quorum)) markQuorateNodes(membership, voteInput, state.able);
   let groupCount = 0;
   for (let node = 0; node < present.length; node++) if (state.group[node] === node) groupCount++;
   state.parts[0] = groupCount;
@@ -42,8 +42,13 @@ export function updatePerceivedNodeGroups({ membership, state, nodes, gates }: M
   for (let node = 0; node < present.length; node++) {
     present[node] = appearsAlive(role[node]!) ? 1 : 0;
   }
-  const poll = buildPoll(membership, state, perceivedView(membership, state, state.watch), state.seenGroup);
-  if (!gates.decideQuorum(poll)) return markQuorateNodes(membership, poll, state.may);
+  const voteInput = buildVoteCountInput(
+    membership,
+    state,
+    perceivedView(membership, state, state.watch),
+    state.seenGroup,
+  );
+  if (!gates.decideQuorum(voteInput)) return markQuorateNodes(membership, voteInput, state.may);
   for (let node = 0; node < present.length; node++) state.able[node] = role[node]! < LOST ? state.may[node]! : 0;
 }
 
@@ -79,7 +84,7 @@ const perceivedView = (
   reach: state.isolation?.knownReach,
 });
 
-function buildPoll(
+function buildVoteCountInput(
   membership: CompiledMembership,
   state: MembershipWorld,
   view: NetworkView,
@@ -106,12 +111,12 @@ function buildConnectivity(
  * One in a rack is reachable from nodes connected to that rack's switch.
  */
 function canReachWitness(
-  { plan, topology }: CompiledMembership,
+  { config, topology }: CompiledMembership,
   connectivity: NetworkConnectivitySnapshot,
   node: number,
   reach: number = ClientReachability.REACHABLE,
 ): boolean {
-  const rack = plan.quorum.witness?.rack;
+  const rack = config.quorum.witness?.rack;
   if (rack === undefined) return reach === ClientReachability.REACHABLE;
   for (let ring = 0; ring < topology.rings; ring++) {
     const segment = getNetworkSegment(topology, connectivity, node, ring);
@@ -128,13 +133,15 @@ export function hasUnnoticedConnectivityChange(membership: CompiledMembership, s
 
 /** Returns whether all nodes would actually form one group if they were all alive. */
 export function isFullyConnected(membership: CompiledMembership, state: MembershipWorld): boolean {
-  const { topology, plan, scratch } = membership;
+  const { topology, config, scratch } = membership;
   if (topology.rings > 1 || topology.nodes === 1 || state.partitionOn.includes(1))
     return groupNodesAssumingAllAlive(membership, state).every((lowest) => lowest === 0);
   if (state.portDown.includes(1)) return false;
   findConnectedSwitches(topology, state.wireDown, scratch.fabric);
   const segment = scratch.fabric[topology.rackOf[0]!]!;
-  return segment >= 0 && plan.network.racks.every(({ nodes }, rack) => nodes === 0 || scratch.fabric[rack] === segment);
+  return (
+    segment >= 0 && config.network.racks.every(({ nodes }, rack) => nodes === 0 || scratch.fabric[rack] === segment)
+  );
 }
 
 /** For each node, the lowest node of the group that it would be in if all nodes were alive. */

@@ -35,7 +35,7 @@ export function excludeCutOffNodes(context: MembershipMechanismContext): void {
     state.whole[0] === 1 ||
     topology.rings > 1 ||
     !isQuorumEnforced(context) ||
-    isHistoryDependentQuorum(membership.plan.quorum)
+    isHistoryDependentQuorum(membership.config.quorum)
   )
     return;
   if (state.partitionOn.includes(1) || state.partitionKnown.includes(1)) return;
@@ -55,7 +55,7 @@ export function excludeCutOffNodes(context: MembershipMechanismContext): void {
 
 /** Returns whether any `working` nodes would have quorum without a witness. */
 function isQuorumCertain(
-  { plan: { quorum }, spareVotes, maxVotes, votes }: MembershipMechanismContext["membership"],
+  { config: { quorum }, spareVotes, maxVotes, votes }: MembershipMechanismContext["membership"],
   working: number,
 ): boolean {
   if (isHistoryDependentQuorum(quorum)) return false;

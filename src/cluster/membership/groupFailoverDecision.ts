@@ -86,7 +86,7 @@ function evaluateNodes(
  */
 function enforceQuorum(context: PartitionGroupContext, node: NodeId, cause: DowntimeOriginId): void {
   const { stopping } = context.state;
-  const { quorum } = context.membership.plan;
+  const { quorum } = context.membership.config;
   const role = context.nodes.role[node]!;
   const may = mayNodeServe(context, node);
   context.signals.nodeEvaluated(node, may, worksForSlot(role), cause);

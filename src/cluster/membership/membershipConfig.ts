@@ -37,7 +37,7 @@ export const createSingleRackNetwork = (nodes: number): NetworkSpec => ({
 export const NO_QUORUM_SPEC: QuorumSpec = { policy: "none", commits: false, whenLost: "ignore", stop: noDelay };
 
 /**
- * Returns the membership plan of a cluster spec, or undefined if the spec has no network, quorum or fencing and
+ * Returns the membership config of a cluster spec, or undefined if the spec has no network, quorum or fencing and
  * failover is centralized.
  */
 export function buildMembershipConfig(spec: ClusterSpec): MembershipConfig | undefined {
@@ -49,26 +49,26 @@ export function buildMembershipConfig(spec: ClusterSpec): MembershipConfig | und
   );
 }
 
-/** Returns the plan with a platform's quorum and its handling of network faults, if there is any. */
+/** Returns the config with a platform's quorum and its handling of network faults, if there is any. */
 export function withPlatformPartitionBehavior(
-  plan: MembershipConfig,
+  config: MembershipConfig,
   handling: PlatformPartitionBehavior | undefined,
 ): MembershipConfig {
-  if (!handling) return plan;
-  const { network, quorum = plan.quorum } = handling;
-  return { ...plan, network, quorum, handling };
+  if (!handling) return config;
+  const { network, quorum = config.quorum } = handling;
+  return { ...config, network, quorum, handling };
 }
 
 /**
- * Returns the membership plan of a replicated state machine, in which every write needs quorum: a majority, unless the
- * spec says otherwise.
+ * Returns the membership config of a replicated state machine, in which every write needs quorum: a majority, unless
+ * the spec says otherwise.
  */
 export function buildConsensusMembershipConfig(spec: ClusterSpec): MembershipConfig {
   const quorum: QuorumSpec = { policy: "majority", commits: true, whenLost: "stop", stop: noDelay };
-  const plan = {
+  const config = {
     network: spec.network ?? createSingleRackNetwork(spec.nodes),
     quorum: { ...quorum, ...spec.quorum, commits: true },
     fencing: undefined,
   };
-  return withPlatformPartitionBehavior(plan, spec.partitionHandling);
+  return withPlatformPartitionBehavior(config, spec.partitionHandling);
 }

@@ -29,7 +29,7 @@ export function createMembershipContext(context: ClusterMechanismContext): Membe
 
 /** Returns whether quorum is enforced. If not, a slot can only be waiting for a node. */
 export function isQuorumEnforced({ membership }: MembershipMechanismContext): boolean {
-  const { policy, whenLost } = membership.plan.quorum;
+  const { policy, whenLost } = membership.config.quorum;
   return policy !== "none" && whenLost !== "ignore";
 }
 
@@ -39,5 +39,5 @@ export function isQuorumEnforced({ membership }: MembershipMechanismContext): bo
  */
 export function mayNodeServe(context: PartitionGroupContext, node: NodeId): boolean {
   const { able, may } = context.state;
-  return (context.membership.plan.quorum.commits ? able[node] : may[node]) === 1;
+  return (context.membership.config.quorum.commits ? able[node] : may[node]) === 1;
 }

@@ -60,7 +60,7 @@ export class MembershipWorld {
   /** Which nodes are cut off and how far the platform has reacted, or null without a platform. */
   readonly isolation: PlatformPartitionState | null;
 
-  constructor({ votequorum, plan, topology }: CompiledMembership, layout: WorldStateLayout, cells: Int32Array) {
+  constructor({ votequorum, config, topology }: CompiledMembership, layout: WorldStateLayout, cells: Int32Array) {
     const view = (group: string, field: string) => getStateFieldView(layout, cells, group, field);
     this.wireDown = view("wire", "down");
     this.wireKnownDown = view("wire", "seen");
@@ -86,9 +86,9 @@ export class MembershipWorld {
     this.cutOff = view("writers", "cutOff");
     this.rackCutOff = view("reach", "cutOff");
     this.rackOf = topology.rackOf;
-    this.isolation = plan.handling ? createPlatformPartitionState(view) : null;
+    this.isolation = config.handling ? createPlatformPartitionState(view) : null;
     this.votequorum = votequorum ? new VotequorumWorld(layout, cells) : null;
-    this.dynamic = plan.quorum.policy === "dynamic" ? createDynamicQuorumState(layout, cells) : null;
+    this.dynamic = config.quorum.policy === "dynamic" ? createDynamicQuorumState(layout, cells) : null;
   }
 
   /** Returns whether a node is cut off from a converged cluster. */

@@ -14,11 +14,11 @@ export function findOngoingDowntimeCause(context: MembershipMechanismContext): D
   if (partitionOn.includes(1)) return partitionOrigin;
   if (suspects[0]! > 0) return suspicionOrigin;
   const { fault } = context.nodes;
-  let min = -1;
+  let lowestFault = -1;
   for (let node = 0; node < fault.length; node++) {
-    if (fault[node]! >= 0 && (min < 0 || fault[node]! < min)) min = fault[node]!;
+    if (fault[node]! >= 0 && (lowestFault < 0 || fault[node]! < lowestFault)) lowestFault = fault[node]!;
   }
-  if (min >= 0) return context.cluster.faultOrigin[min]!;
+  if (lowestFault >= 0) return context.cluster.faultOrigin[lowestFault]!;
   if (witnessDown[0] === 1) return witnessOrigin;
   return wireOrigin[0] ?? Math.max(0, portOrigin);
 }

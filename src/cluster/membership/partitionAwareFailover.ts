@@ -36,7 +36,7 @@ export const partitionAwareFailoverMechanism: ClusterMechanism = {
   name: "groups",
   build({ membership }) {
     if (!membership) return undefined;
-    const added = membership.plan.handling && PARTITION_STATE_DECLARATIONS;
+    const added = membership.config.handling && PARTITION_STATE_DECLARATIONS;
     return {
       fields: {
         node: {
@@ -167,5 +167,5 @@ function onConnectivityChanged(context: PartitionGroupContext): void {
   if (!wasConnected && !hasUnnoticedConnectivityChange(membership, state))
     return syncPerceivedGroupsToActual(membership, state);
   state.whole[0] = 0;
-  context.regroup.start(0, membership.plan.network.detection);
+  context.regroup.start(0, membership.config.network.detection);
 }

@@ -122,16 +122,16 @@ export function setNodeAgingRate(
 }
 
 /**
- * Returns how worn a node is: the number of its failed components, with those of later modes weighted slightly more.
+ * Scores a node by the number of its failed components, with those of later modes weighted slightly more.
  */
 export function scoreFailedComponents(
   { firstComponent, components }: CompiledCluster,
   { failed }: NodeStates,
   node: NodeId,
 ): number {
-  let wear = 0;
+  let score = 0;
   for (let component = firstComponent[node]!; component < firstComponent[node + 1]!; component++) {
-    if (failed[component] === 1) wear += 1 + components[component]!.fault / 1024;
+    if (failed[component] === 1) score += 1 + components[component]!.fault / 1024;
   }
-  return wear;
+  return score;
 }

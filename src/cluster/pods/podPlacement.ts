@@ -6,23 +6,23 @@ import { NO_DOWNTIME_ORIGIN, NodeRole, ObserverEventKind } from "../nodeRolesAnd
 
 const { ACTIVE, IDLE } = NodeRole;
 
-/** A berth: room for one slot (pod) on a node. Node n has berths n · room … (n + 1) · room − 1. */
+/** A pod position: room for one slot (pod) on a node. Node n has positions n · room … (n + 1) · room − 1. */
 export type NodePodPositionId = BrandedId<"place">;
 
 /** The state of the pods mechanism, bound to a world. */
 export interface PodsMechanismContext extends ClusterMechanismContext {
-  /** The number of berths on each node. */
+  /** The number of pod positions on each node. */
   readonly room: number;
-  /** Per berth: its slot, or −1 if it is free; its state (a `NodeRole`); and 1 if its start was interrupted. */
+  /** Per pod position: its slot, or −1 if it is free; its state (a `NodeRole`); and 1 if its start was interrupted. */
   readonly slotAt: Int32Array;
   readonly state: Int32Array;
   readonly unfinished: Int32Array;
   /**
-   * Per berth: 1 if its start is certain to succeed, because no failed server holds on to the slot (see
+   * Per pod position: 1 if its start is certain to succeed, because no failed server holds on to the slot (see
    * `WorkSlotStates.sure`).
    */
   readonly sure: Int32Array;
-  /** Per node: the number of occupied berths, and its zone index. */
+  /** Per node: the number of occupied positions, and its zone index. */
   readonly held: Int32Array;
   readonly zoneOf: Int32Array;
   /** Per node: 1 if it is being drained and accepts no new pods. */
@@ -33,14 +33,15 @@ export interface PodsMechanismContext extends ClusterMechanismContext {
   readonly chooseNode: WeightedBranchChooser;
 }
 
-/** Returns a node's occupied berths, in an order that does not depend on their indices. */
+/** Returns a node's occupied positions, in an order that does not depend on their indices. */
 export function listOccupiedPodPositions(
   { room, slotAt, state, work }: PodsMechanismContext,
   node: NodeId,
 ): NodePodPositionId[] {
   const held: NodePodPositionId[] = [];
-  for (let berth = node * room; berth < (node + 1) * room; berth++) if (slotAt[berth]! >= 0) held.push(berth);
-  const origin = (berth: NodePodPositionId) => work.origin[slotAt[berth]!]!;
+  for (let position = node * room; position < (node + 1) * room; position++)
+    if (slotAt[position]! >= 0) held.push(position);
+  const origin = (position: NodePodPositionId) => work.origin[slotAt[position]!]!;
   return held.length < 2 ? held : held.sort((a, b) => state[a]! - state[b]! || origin(a) - origin(b));
 }
 
@@ -50,64 +51,64 @@ export function listOccupiedPodPositions(
  */
 export function hashHostedPods(self: PodsMechanismContext, node: NodeId): number {
   let load = 0;
-  for (const berth of listOccupiedPodPositions(self, node)) {
+  for (const position of listOccupiedPodPositions(self, node)) {
     const { state, slotAt, work } = self;
-    load = 1 + ((31 * load + 16 * (1 + work.origin[slotAt[berth]!]!) + state[berth]!) % 999_999_937);
+    load = 1 + ((31 * load + 16 * (1 + work.origin[slotAt[position]!]!) + state[position]!) % 999_999_937);
   }
   return load;
 }
 
-/** Changes the state of the pod in a berth. */
+/** Changes the state of the pod in a position. */
 export function setPodState(
   { nodes: { slotsByRole }, state }: PodsMechanismContext,
-  berth: NodePodPositionId,
+  position: NodePodPositionId,
   next: number,
 ): void {
-  slotsByRole[state[berth]!]!--;
+  slotsByRole[state[position]!]!--;
   slotsByRole[next]!++;
-  state[berth] = next;
+  state[position] = next;
 }
 
-/** Puts a slot into a free berth of a node. The caller sets its state. */
+/** Puts a slot into a free position of a node. The caller sets its state. */
 export function bindPodToNode(
   { nodes, room, slotAt, state, held }: PodsMechanismContext,
   slot: WorkSlotId,
   node: NodeId,
 ): NodePodPositionId {
-  let berth = node * room;
-  while (slotAt[berth]! >= 0) berth++;
-  slotAt[berth] = slot;
+  let position = node * room;
+  while (slotAt[position]! >= 0) position++;
+  slotAt[position] = slot;
   held[node]!++;
-  state[berth] = IDLE;
+  state[position] = IDLE;
   nodes.slotsByRole[IDLE]!++;
-  return berth;
+  return position;
 }
 
-/** Frees a berth and returns the slot that it held. */
+/** Frees a position and returns the slot that it held. */
 export function unbindPod(
   { nodes, room, slotAt, state, unfinished, sure, held }: PodsMechanismContext,
-  berth: NodePodPositionId,
+  position: NodePodPositionId,
 ): WorkSlotId {
-  const slot = slotAt[berth]!;
-  nodes.slotsByRole[state[berth]!]!--;
-  slotAt[berth] = -1;
-  held[Math.floor(berth / room)]!--;
-  state[berth] = IDLE;
-  unfinished[berth] = 0;
-  sure[berth] = 0;
+  const slot = slotAt[position]!;
+  nodes.slotsByRole[state[position]!]!--;
+  slotAt[position] = -1;
+  held[Math.floor(position / room)]!--;
+  state[position] = IDLE;
+  unfinished[position] = 0;
+  sure[position] = 0;
   return slot;
 }
 
-export function markPodLossDetected({ slotAt, mark }: PodsMechanismContext, berth: NodePodPositionId): void {
-  mark(ObserverEventKind.DECLARED, slotAt[berth]!);
+export function markPodLossDetected({ slotAt, mark }: PodsMechanismContext, position: NodePodPositionId): void {
+  mark(ObserverEventKind.DECLARED, slotAt[position]!);
 }
 
-/** Marks the pod in a berth as serving. */
-export function markPodServing(self: PodsMechanismContext, berth: NodePodPositionId): void {
+/** Marks the pod in a position as serving. */
+export function markPodServing(self: PodsMechanismContext, position: NodePodPositionId): void {
   const { work, slotAt, mark } = self;
-  const slot = slotAt[berth]!;
-  setPodState(self, berth, ACTIVE);
-  self.sure[berth] = 0;
+  const slot = slotAt[position]!;
+  setPodState(self, position, ACTIVE);
+  self.sure[position] = 0;
   work.lostBy[work.origin[slot]!]!--;
   work.origin[slot] = NO_DOWNTIME_ORIGIN;
   if (work.halted[0] === 0) mark(ObserverEventKind.RESTORED, slot);

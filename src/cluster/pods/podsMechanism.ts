@@ -31,7 +31,7 @@ export const podReschedulingMechanism: ClusterMechanism = {
     const { config, nodes } = cluster;
     const { room, takeover } = config;
     if (room === undefined) return undefined;
-    const berths = nodes * room;
+    const positionCount = nodes * room;
     const zoneOf = mapNodesToZones(config.sites, nodes);
     return {
       fields: { node: { held: "label", cordoned: "value" } },
@@ -40,9 +40,9 @@ export const podReschedulingMechanism: ClusterMechanism = {
       groups: [
         {
           name: "place",
-          size: berths,
+          size: positionCount,
           within: "node",
-          parent: Array.from({ length: berths }, (_, berth) => Math.floor(berth / room)),
+          parent: Array.from({ length: positionCount }, (_, position) => Math.floor(position / room)),
           fields: { slot: { link: "slot" }, state: "value", unfinished: "value", sure: "value" },
         },
       ],
@@ -77,25 +77,25 @@ export const podReschedulingMechanism: ClusterMechanism = {
         placeInitialPods(self);
         return {
           onComplete: {
-            podStarts(berth) {
-              const isSure = context.gates.isPlannedLoss(self.slotAt[berth]!) || self.sure[berth] === 1;
-              if (isSure || self.drawStart(berth, coverageWeights) === 0) return markPodServing(self, berth);
-              setPodState(self, berth, MANUAL);
-              self.manualStart.start(berth, takeover.manual);
+            podStarts(position) {
+              const isSure = context.gates.isPlannedLoss(self.slotAt[position]!) || self.sure[position] === 1;
+              if (isSure || self.drawStart(position, coverageWeights) === 0) return markPodServing(self, position);
+              setPodState(self, position, MANUAL);
+              self.manualStart.start(position, takeover.manual);
             },
-            podByHand: (berth) => markPodServing(self, berth),
+            podByHand: (position) => markPodServing(self, position),
           },
           onSignal: {
             drainRequested: (node, fault) => drain(self, node, fault),
             nodeStopped(node, origin) {
               self.cordoned[node] = 0;
-              for (const berth of listOccupiedPodPositions(self, node)) {
-                if (self.state[berth] === ACTIVE) recordSlotLoss(self, self.slotAt[berth]!, origin);
-                else self.unfinished[berth] = 1;
-                self.starts.cancel(berth);
-                self.manualStart.cancel(berth);
-                self.sure[berth] = 0;
-                setPodState(self, berth, LOST);
+              for (const position of listOccupiedPodPositions(self, node)) {
+                if (self.state[position] === ACTIVE) recordSlotLoss(self, self.slotAt[position]!, origin);
+                else self.unfinished[position] = 1;
+                self.starts.cancel(position);
+                self.manualStart.cancel(position);
+                self.sure[position] = 0;
+                setPodState(self, position, LOST);
               }
             },
             repairRequested: (node) => keepPodsInPlace(self, node),
@@ -116,10 +116,10 @@ export const podReschedulingMechanism: ClusterMechanism = {
 /** Keeps the pods of a node that is repaired in place. */
 function keepPodsInPlace(self: PodsMechanismContext, node: NodeId): void {
   if (self.nodes.role[node] !== RESTARTING) return;
-  for (const berth of listOccupiedPodPositions(self, node)) {
-    if (self.state[berth] !== LOST) continue;
-    markPodLossDetected(self, berth);
-    setPodState(self, berth, RESTARTING);
+  for (const position of listOccupiedPodPositions(self, node)) {
+    if (self.state[position] !== LOST) continue;
+    markPodLossDetected(self, position);
+    setPodState(self, position, RESTARTING);
   }
 }
 
@@ -136,10 +136,10 @@ function mayConcentratePods({ config: { slots }, nodes, neededSlots }: CompiledC
 function evictPods(self: PodsMechanismContext, node: NodeId, distribution: Distribution): void {
   const leaves = self.gates.mayEvict(node);
   setNodeRole(self.nodes, node, BROKEN);
-  for (const berth of listOccupiedPodPositions(self, node)) {
-    if (self.state[berth] === LOST) markPodLossDetected(self, berth);
-    if (leaves) startElsewhere(self, unbindPod(self, berth), distribution);
-    else setPodState(self, berth, BROKEN);
+  for (const position of listOccupiedPodPositions(self, node)) {
+    if (self.state[position] === LOST) markPodLossDetected(self, position);
+    if (leaves) startElsewhere(self, unbindPod(self, position), distribution);
+    else setPodState(self, position, BROKEN);
   }
 }
 
@@ -148,13 +148,13 @@ function drain(self: PodsMechanismContext, node: NodeId, fault: NodeFaultId): vo
   const { config, faults, faultOrigin } = self.cluster;
   const { minAvailable = 0 } = config;
   self.cordoned[node] = 1;
-  for (const berth of listOccupiedPodPositions(self, node)) {
-    const serves = self.state[berth] === ACTIVE;
+  for (const position of listOccupiedPodPositions(self, node)) {
+    const serves = self.state[position] === ACTIVE;
     if (serves && self.nodes.slotsByRole[ACTIVE]! <= minAvailable) continue;
-    if (serves) recordSlotLoss(self, self.slotAt[berth]!, faultOrigin[fault]!);
-    self.starts.cancel(berth);
-    self.manualStart.cancel(berth);
-    startElsewhere(self, unbindPod(self, berth), faults[fault]!.takeover);
+    if (serves) recordSlotLoss(self, self.slotAt[position]!, faultOrigin[fault]!);
+    self.starts.cancel(position);
+    self.manualStart.cancel(position);
+    startElsewhere(self, unbindPod(self, position), faults[fault]!.takeover);
   }
 }
 
@@ -164,20 +164,20 @@ function startElsewhere(self: PodsMechanismContext, slot: WorkSlotId, distributi
   else start(self, bindPodToNode(self, slot, node), distribution);
 }
 
-function start(self: PodsMechanismContext, berth: NodePodPositionId, distribution: Distribution): void {
+function start(self: PodsMechanismContext, position: NodePodPositionId, distribution: Distribution): void {
   const isManual = distribution === self.cluster.config.takeover.manual;
-  setPodState(self, berth, isManual ? MANUAL : TAKING_OVER);
-  (isManual ? self.manualStart : self.starts).start(berth, distribution);
+  setPodState(self, position, isManual ? MANUAL : TAKING_OVER);
+  (isManual ? self.manualStart : self.starts).start(position, distribution);
 }
 
 /** Handles a recovered node. It resumes the pods it still holds, and pending pods start wherever there is room. */
 function rejoin(self: PodsMechanismContext, node: NodeId, asBefore: boolean): void {
   const { law: distribution } = self.cluster.config.takeover;
   setNodeRole(self.nodes, node, IDLE);
-  for (const berth of listOccupiedPodPositions(self, node)) {
-    if (asBefore && self.unfinished[berth] === 0) markPodServing(self, berth);
-    else startWithoutRisk(self, berth);
-    self.unfinished[berth] = 0;
+  for (const position of listOccupiedPodPositions(self, node)) {
+    if (asBefore && self.unfinished[position] === 0) markPodServing(self, position);
+    else startWithoutRisk(self, position);
+    self.unfinished[position] = 0;
   }
   while (self.work.waiting[0]! > 0 && hasRoomForPod(self)) {
     const slot = takeNextWaitingSlot(self.work);
@@ -187,13 +187,13 @@ function rejoin(self: PodsMechanismContext, node: NodeId, asBefore: boolean): vo
   if (self.cluster.tracksServerReturn && !self.cluster.config.takeover.waitsForPerson) rescueStarts(self, node);
 }
 
-function startWithoutRisk(self: PodsMechanismContext, berth: NodePodPositionId): void {
-  start(self, berth, self.cluster.config.takeover.law);
-  markSure(self, berth);
+function startWithoutRisk(self: PodsMechanismContext, position: NodePodPositionId): void {
+  start(self, position, self.cluster.config.takeover.law);
+  markSure(self, position);
 }
 
-function markSure({ cluster, sure }: PodsMechanismContext, berth: NodePodPositionId): void {
-  if (cluster.tracksServerReturn && !cluster.config.takeover.waitsForPerson) sure[berth] = 1;
+function markSure({ cluster, sure }: PodsMechanismContext, position: NodePodPositionId): void {
+  if (cluster.tracksServerReturn && !cluster.config.takeover.waitsForPerson) sure[position] = 1;
 }
 
 /**
@@ -204,17 +204,17 @@ function rescueStarts(self: PodsMechanismContext, node: NodeId): void {
   const { nodes, state, slotAt, held, room, sure } = self;
   if (nodes.slotsByRole[MANUAL]! > 0) takeStuckPods(self, node);
   if (nodes.slotsByRole[TAKING_OVER] === 0 || held[node]! >= room) return;
-  for (let berth = 0; berth < slotAt.length; berth++)
-    if (slotAt[berth]! >= 0 && state[berth] === TAKING_OVER) sure[berth] = 1;
+  for (let position = 0; position < slotAt.length; position++)
+    if (slotAt[position]! >= 0 && state[position] === TAKING_OVER) sure[position] = 1;
 }
 
-/** Moves as many stuck pods to a node as fit, ordered by the origin of their loss rather than by berth index. */
+/** Moves as many stuck pods to a node as fit, ordered by the origin of their loss rather than by position index. */
 function takeStuckPods(self: PodsMechanismContext, node: NodeId): void {
   const { state, slotAt, held, room, work } = self;
-  const stuck = [...slotAt.keys()].filter((berth) => slotAt[berth]! >= 0 && state[berth] === MANUAL);
+  const stuck = [...slotAt.keys()].filter((position) => slotAt[position]! >= 0 && state[position] === MANUAL);
   stuck.sort((a, b) => work.origin[slotAt[a]!]! - work.origin[slotAt[b]!]!);
-  for (const berth of stuck.slice(0, room - held[node]!)) {
-    self.manualStart.cancel(berth);
-    startWithoutRisk(self, bindPodToNode(self, unbindPod(self, berth), node));
+  for (const position of stuck.slice(0, room - held[node]!)) {
+    self.manualStart.cancel(position);
+    startWithoutRisk(self, bindPodToNode(self, unbindPod(self, position), node));
   }
 }

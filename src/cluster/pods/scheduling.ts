@@ -7,8 +7,8 @@ import type { PodsMechanismContext } from "./podPlacement.js";
 const { ACTIVE, IDLE } = NodeRole;
 
 /**
- * Scheduling weights. Slots in the zone outweigh slots on the node, which outweigh its worn components (at most 64 of a
- * kind).
+ * Scheduling weights. Slots in the zone outweigh slots on the node, which outweigh its failed components (at most 64 of
+ * a kind).
  */
 const ZONE_SLOT_WEIGHT = 1e9;
 const NODE_SLOT_WEIGHT = 1e6;
@@ -25,15 +25,15 @@ export function placeInitialPods(self: PodsMechanismContext): void {
   slotAt.fill(-1);
   for (let slot = 0; slot < cluster.config.slots; slot++) {
     const node = cluster.config.spread ? listBestNodes(self)[0]! : slot % cluster.nodes;
-    const berth = node * room + held[node]!++;
-    slotAt[berth] = slot;
-    state[berth] = ACTIVE;
+    const position = node * room + held[node]!++;
+    slotAt[position] = slot;
+    state[position] = ACTIVE;
   }
   slotsByRole[ACTIVE] = cluster.config.slots;
 }
 
 /**
- * Chooses a working node for a slot: the least worn of those with the most room, with ties broken at random. Returns −1
+ * Chooses a working node for a slot: the healthiest of those with the most room, with ties broken at random. Returns −1
  * if no node has room.
  */
 export const chooseNodeForPod = (self: PodsMechanismContext, slot: WorkSlotId): NodeId =>
@@ -47,16 +47,16 @@ function listBestNodes(self: PodsMechanismContext): NodeId[] {
   const inZone = countPodsByZone(self);
   const emptiest = inZone ? Math.min(...inZone) : 0;
   let best: NodeId[] = [];
-  let min = Number.POSITIVE_INFINITY;
+  let lowestCost = Number.POSITIVE_INFINITY;
   for (let node = 0; node < cluster.nodes; node++) {
     if (nodes.role[node] !== IDLE || held[node] === room || cordoned[node] === 1) continue;
     const zonePods = inZone ? inZone[zoneOf[node]!]! : 0;
     if (cluster.config.spread === "required" && zonePods > emptiest) continue;
-    const worn = cluster.hasRedundantComponents ? scoreFailedComponents(cluster, nodes, node) : 0;
-    const cost = zonePods * ZONE_SLOT_WEIGHT + held[node]! * NODE_SLOT_WEIGHT + worn;
-    if (cost < min) best = [];
-    if (cost <= min) best.push(node);
-    min = Math.min(min, cost);
+    const failureScore = cluster.hasRedundantComponents ? scoreFailedComponents(cluster, nodes, node) : 0;
+    const cost = zonePods * ZONE_SLOT_WEIGHT + held[node]! * NODE_SLOT_WEIGHT + failureScore;
+    if (cost < lowestCost) best = [];
+    if (cost <= lowestCost) best.push(node);
+    lowestCost = Math.min(lowestCost, cost);
   }
   return best;
 }

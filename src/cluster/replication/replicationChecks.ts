@@ -64,8 +64,8 @@ function checkFitsDesign(
   return findings;
 }
 
-function checkModeFields(written: RawDataReplication): ValidationFinding[] {
-  const { mode, lag, writes, link, burst, loss, maxLag, stall, writeWithin } = written;
+function checkModeFields(raw: RawDataReplication): ValidationFinding[] {
+  const { mode, lag, writes, link, burst, loss, maxLag, stall, writeWithin } = raw;
   const [unused, reason] = isAsyncReplication(mode)
     ? [{ stall, writeWithin }, "which waits for nobody"]
     : [{ lag, writes, link, burst, loss, maxLag }, "whose copy has every write"];

@@ -40,7 +40,7 @@ export interface DowntimeAttributionContext {
 
 /** This must be an error. Otherwise a result's causes would silently add up to less than its downtime. */
 const UNATTRIBUTED_ERROR =
-  "a part halts the work that nodes serve, and does not say what the downtime is due to: it answers the gate attribute, and stands there in WIRING";
+  "a mechanism halts the service without attributing the downtime: it must answer the gate `attribute` and be listed for it in MECHANISM_SIGNAL_WIRING";
 
 /** Attributes downtime: each unserved slot gets an equal share, assigned to its phase and to its origin. */
 export function attributeSlotDowntime(

@@ -133,9 +133,9 @@ export function recordDataLoss(
 
 /** Returns the origin that most of the lost slots are attributed to. */
 export function findDominantDowntimeOrigin({ lostBy }: Pick<WorkSlotStates, "lostBy">): DowntimeOriginId {
-  let max = 0;
-  for (let origin = 1; origin < lostBy.length; origin++) if (lostBy[origin]! > lostBy[max]!) max = origin;
-  return max;
+  let mainOrigin = 0;
+  for (let origin = 1; origin < lostBy.length; origin++) if (lostBy[origin]! > lostBy[mainOrigin]!) mainOrigin = origin;
+  return mainOrigin;
 }
 
 const listServedSlots = ({ origin }: WorkSlotStates): WorkSlotId[] =>

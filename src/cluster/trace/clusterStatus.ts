@@ -19,7 +19,7 @@ export function isClusterHealthy({ nodes, config, membership }: CompiledCluster,
   if (world.membership === null) return true;
   const { partitionOn, watch } = world.membership;
   if (partitionOn.includes(1) || watch.includes(NODE_SUSPECTED)) return false;
-  return !membership!.plan.fencing || world.view("node", "shot").every((state) => state === FencingStage.NONE);
+  return !membership!.config.fencing || world.view("node", "shot").every((state) => state === FencingStage.NONE);
 }
 
 const ROLE_TEXTS: Readonly<Record<number, string>> = {

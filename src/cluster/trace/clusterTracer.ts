@@ -227,7 +227,7 @@ export class ClusterTracer {
 
   private back(old: number): string {
     if (this.cluster.config.room !== undefined) return "works again, and has room";
-    if (old === STOPPED && this.cluster.membership?.plan.handling) return "is replaced by another node";
+    if (old === STOPPED && this.cluster.membership?.config.handling) return "is replaced by another node";
     return old >= LOST ? "works again and stands by" : "stands by";
   }
 
@@ -264,8 +264,8 @@ export class ClusterTracer {
 
   private describeFencing(activity: string): string {
     const { membership } = this.cluster;
-    if (!membership?.plan.fencing) return "";
-    const { watchdog } = membership.plan.fencing;
+    if (!membership?.config.fencing) return "";
+    const { watchdog } = membership.config.fencing;
     if (watchdog && activity === "watchdog") return "its own watchdog resets it: it was at work without quorum";
     if (watchdog && activity === "aim") return "the others rely on its watchdog: it is off by now";
     if (activity !== "fence" && activity !== "confirm") return "";
@@ -308,7 +308,8 @@ export class ClusterTracer {
   private restored(old: number, slot: number): string {
     const what = this.slotName(slot);
     if (old === MANUAL) return `${what} is served again: a person finished the takeover`;
-    if (old === STOPPED && this.cluster.membership?.plan.handling) return `${what} is served again, without a failover`;
+    if (old === STOPPED && this.cluster.membership?.config.handling)
+      return `${what} is served again, without a failover`;
     if (old === STOPPED) return `${what} is served again: its group may`;
     if (old === RECONCILING) return `${what} is served again by one node alone`;
     if (old === RIVAL_WRITER) return `${what} is its own now: the other node does not serve any more`;

@@ -49,11 +49,13 @@ export class FaultInjectionTracer {
 
   private beat(node: number, world: ClusterWorld): ClusterTraceEvent[] {
     const missed = world.view("beat", "missed")[node]!;
-    const max = this.model.experiment.heartbeats!.misses;
-    if (missed > max) return [];
+    const missLimit = this.model.experiment.heartbeats!.misses;
+    if (missed > missLimit) return [];
     const subject = formatNodeName(node);
     if (missed === 0) return [{ what: HEARTBEAT_HEARD_EVENT, subject, detail: "its heartbeat is heard" }];
-    return [{ what: HEARTBEAT_MISSED_EVENT, subject, detail: `its heartbeat is missed, ${missed} of ${max} in a row` }];
+    return [
+      { what: HEARTBEAT_MISSED_EVENT, subject, detail: `its heartbeat is missed, ${missed} of ${missLimit} in a row` },
+    ];
   }
 
   private strikes(world: ClusterWorld): ClusterTraceEvent[] {

@@ -9,29 +9,29 @@ const { ACTIVE, TAKING_OVER, MANUAL, LOST } = NodeRole;
 /** Traces what happens to pods, by comparing each one's location and state before and after an activity. */
 export class PodTracer {
   private readonly room: number;
-  private readonly berthOf: Int32Array;
+  private readonly positionBySlot: Int32Array;
   private readonly stateOf: Int32Array;
 
   constructor({ config }: CompiledCluster) {
     this.room = config.room ?? 0;
-    this.berthOf = new Int32Array(this.room ? config.slots : 0);
-    this.stateOf = new Int32Array(this.berthOf.length);
+    this.positionBySlot = new Int32Array(this.room ? config.slots : 0);
+    this.stateOf = new Int32Array(this.positionBySlot.length);
   }
 
   before(world: ClusterWorld): void {
-    for (const slot of this.berthOf.keys()) {
-      const berth = findBerth(world, slot);
-      this.berthOf[slot] = berth;
-      this.stateOf[slot] = berth < 0 ? -1 : world.view("place", "state")[berth]!;
+    for (const slot of this.positionBySlot.keys()) {
+      const position = findPodPosition(world, slot);
+      this.positionBySlot[slot] = position;
+      this.stateOf[slot] = position < 0 ? -1 : world.view("place", "state")[position]!;
     }
   }
 
   after(world: ClusterWorld): ClusterTraceEvent[] {
-    return [...this.berthOf.keys()].flatMap((slot): ClusterTraceEvent[] => {
-      const berth = findBerth(world, slot);
-      const state = berth < 0 ? -1 : world.view("place", "state")[berth]!;
-      if (berth === this.berthOf[slot] && state === this.stateOf[slot]) return [];
-      const event = this.change(state, formatNodeName(Math.floor(berth / this.room)));
+    return [...this.positionBySlot.keys()].flatMap((slot): ClusterTraceEvent[] => {
+      const position = findPodPosition(world, slot);
+      const state = position < 0 ? -1 : world.view("place", "state")[position]!;
+      if (position === this.positionBySlot[slot] && state === this.stateOf[slot]) return [];
+      const event = this.change(state, formatNodeName(Math.floor(position / this.room)));
       return event ? [{ subject: formatPodName(slot), ...event }] : [];
     });
   }
@@ -57,7 +57,7 @@ export function describePodsOnNode(
   return `works, ${serving} ${serving === 1 ? "pod serves" : "pods serve"} on it`;
 }
 
-const findBerth = (world: ClusterWorld, slot: number): number => world.view("place", "slot").indexOf(slot);
+const findPodPosition = (world: ClusterWorld, slot: number): number => world.view("place", "slot").indexOf(slot);
 
 /**
  * Returns the events of a service-wide disruption as it begins, is detected and ends. `index` identifies the disruption

@@ -21,7 +21,7 @@ export class QuorumDecisionTracer {
   private readonly watch: Int32Array;
   private readonly partitionOn: Int32Array;
   private split = 0;
-  /** Whether there was a network cut that the platform had not yet detected. */
+  /** Whether there was a network partition that the platform had not yet detected. */
   private wasUndetected = false;
 
   constructor(private readonly cluster: CompiledCluster) {
@@ -60,10 +60,10 @@ export class QuorumDecisionTracer {
     return isolation !== null && !isPartitionDetected(isolation);
   }
 
-  /** Reports that the platform detected a cut, or passed the point of no return before detecting it. */
+  /** Reports that the platform detected a partition, or passed the point of no return before detecting it. */
   private tracePlatform(membership: MembershipState): ClusterTraceEvent[] {
     if (!this.wasUndetected) return [];
-    const subject = this.cluster.membership!.plan.handling!.platform;
+    const subject = this.cluster.membership!.config.handling!.platform;
     return this.isUndetected(membership)
       ? [{ what: "decision", subject, detail: "will fail over now, even if the network comes back" }]
       : [{ what: "declared", subject, detail: "detects the network fault" }];
@@ -125,9 +125,9 @@ export class QuorumDecisionTracer {
   }
 
   private explainQuorum(members: readonly number[], holds: boolean, state: MembershipState): string {
-    const { votes, total, plan, votequorum } = this.cluster.membership!;
-    const { policy, whenLost, witness } = plan.quorum;
-    const { handling } = plan;
+    const { votes, total, config, votequorum } = this.cluster.membership!;
+    const { policy, whenLost, witness } = config.quorum;
+    const { handling } = config;
     if (handling && state.isolation!.knownReach[members[0]!] !== ClientReachability.REACHABLE)
       return handling.oldPrimary === "stops"
         ? `it is cut off, and ${handling.platform} keeps it from writing`

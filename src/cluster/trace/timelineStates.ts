@@ -57,11 +57,15 @@ function hasRivalWriter(
 
 /** Returns the timeline state of a node. A node that is being rebuilt counts as failed. */
 export function getNodeTimelineState(cluster: CompiledCluster, world: ClusterWorld, node: number): TimelineState {
-  const { membership: plan, config } = cluster;
+  const { membership: compiledMembership, config } = cluster;
   const { nodes, membership } = world;
   const role = nodes.role[node]!;
   if (role < NodeRole.LOST && membership?.watch[node] === NODE_SUSPECTED) return "suspected";
-  if (role < NodeRole.LOST && plan?.plan.fencing && world.view("node", "shot")[node] !== FencingStage.NONE)
+  if (
+    role < NodeRole.LOST &&
+    compiledMembership?.config.fencing &&
+    world.view("node", "shot")[node] !== FencingStage.NONE
+  )
     return "to be fenced";
   if (hasRivalWriter(cluster, world, node)) return "one of two writers";
   // If pods are placed wherever there is room, every working node counts as serving.
@@ -74,15 +78,15 @@ export function getNodeTimelineState(cluster: CompiledCluster, world: ClusterWor
  * partitioned.
  */
 export function getClusterTimelineStates(
-  { membership: plan }: CompiledCluster,
+  { membership: compiledMembership }: CompiledCluster,
   { membership, nodes }: ClusterWorld,
 ): [string, TimelineState][] {
-  if (!plan || !membership) return [];
+  if (!compiledMembership || !membership) return [];
   const working = [...nodes.role.keys()].filter((node) => nodes.role[node]! < NodeRole.LOST);
   const groups = new Set(working.map((node) => membership.group[node]));
   const network: [string, TimelineState] = ["network", groups.size > 1 ? "divided" : "whole"];
   const writers: [string, TimelineState] = ["writers", membership.split[0]! > 0 ? "two at once" : "one at most"];
-  if (plan.plan.quorum.policy === "none") return [network, writers];
+  if (compiledMembership.config.quorum.policy === "none") return [network, writers];
   const isHeld = working.some((node) => membership.may[node] === 1);
   return [network, ["quorum", isHeld ? "held" : "lost"], writers];
 }

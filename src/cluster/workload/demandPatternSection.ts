@@ -10,7 +10,7 @@ export interface DemandPatternSpec {
   readonly hours: readonly number[];
   readonly months: readonly number[];
   readonly growth: number;
-  /** How the price of downtime varies; absent if it is always the same. */
+  /** How the cost of downtime varies; absent if it is always the same. */
   readonly prices?: DowntimeCostProfile;
 }
 

@@ -1,7 +1,7 @@
 import { DAY, HOUR, WEEK } from "../../input/units/time.js";
 import { sum, sumBy } from "../../kernel/collections.js";
 
-/** The reward variable that is the share of services down, times the current price of downtime over its peak price. */
+/** The reward variable that is the share of services down, times the current cost of downtime over its peak cost. */
 export const COST_WEIGHTED_DOWNTIME_REWARD = "downAtPeakPrice";
 
 /** The hour at which repair crews and office staff start work. */
@@ -9,7 +9,7 @@ export const WORKDAY_START_HOUR = 8;
 
 /** A part of the downtime cost that is incurred only in some hours. */
 export interface DowntimeCostWindow {
-  /** Its share of the average price of a second of downtime. */
+  /** Its share of the average cost of a second of downtime. */
   readonly share: number;
   /** Hours per day, days per week and months per year in which it applies; each may be fractional. */
   readonly hours: number;
@@ -19,14 +19,14 @@ export interface DowntimeCostWindow {
   readonly atPeakDemand: boolean;
 }
 
-/** How the price of downtime varies over time. Whatever the shares leave of 1 costs the same at any hour. */
+/** How the cost of downtime varies over time. Whatever the shares leave of 1 costs the same at any hour. */
 export interface DowntimeCostProfile {
   readonly windows: readonly DowntimeCostWindow[];
-  /** Share of the average price that is proportional to demand, such as lost revenue. */
+  /** Share of the average cost that is proportional to demand, such as lost revenue. */
   readonly byDemand: number;
 }
 
-/** What a section of the scenario reads to learn how the price of downtime varies. */
+/** What a section of the scenario reads to learn how the cost of downtime varies. */
 export interface DowntimeCostScenarioFields {
   readonly downtimeCost?: { readonly currency: string; readonly profile?: DowntimeCostProfile | undefined } | undefined;
 }
@@ -57,18 +57,18 @@ export function fractionOfSpanInCostWindow(window: DowntimeCostWindow, from: num
 export const fractionOfWeekInCostWindow = (window: DowntimeCostWindow): number =>
   fractionOfSpanInCostWindow(window, 0, WEEK);
 
-/** Returns the price inside a window, as a multiple of the average price of downtime. */
+/** Returns the cost inside a window, as a multiple of the average cost of downtime. */
 export const windowDowntimeCostFactor = (window: DowntimeCostWindow): number =>
   window.share / (fractionOfWeekInCostWindow(window) * (window.months / 12));
 
-/** Returns the share of the average price that does not depend on the time. */
+/** Returns the share of the average cost that does not depend on the time. */
 export const constantDowntimeCostShare = ({ windows, byDemand }: DowntimeCostProfile): number =>
   windows.reduce((rest, { share }) => rest - share, 1 - byDemand);
 
 /** Returns the arithmetic mean of a non-empty list. */
 export const average = (values: readonly number[]): number => sum(values) / values.length;
 
-/** Returns the price of downtime when every part of it is at its highest, as a multiple of the average price. */
+/** Returns the cost of downtime when every part of it is at its highest, as a multiple of the average cost. */
 export function peakDowntimeCostFactor(
   profile: DowntimeCostProfile,
   pattern: Readonly<Record<"hours" | "months", readonly number[]>> | undefined,

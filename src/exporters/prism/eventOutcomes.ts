@@ -86,8 +86,8 @@ export function listPrismTakeoverEndOutcomes(config: ClusterConfig): PrismEventO
   const { coverage, manual, waitsForPerson } = config.takeover;
   if (coverage === 1 || manual.kind === "immediate" || !(waitsForPerson || hasSpareNodes(config)))
     return [createPrismEventOutcome({ act: 1 })];
-  const manualBranch = createPrismEventOutcome({ hum: 1 }, [], coverage === 0 ? [] : ["(1-c)"]);
-  return coverage === 0 ? [manualBranch] : [createPrismEventOutcome({ act: 1 }, [], ["c"]), manualBranch];
+  const manualOutcome = createPrismEventOutcome({ hum: 1 }, [], coverage === 0 ? [] : ["(1-c)"]);
+  return coverage === 0 ? [manualOutcome] : [createPrismEventOutcome({ act: 1 }, [], ["c"]), manualOutcome];
 }
 
 /** Returns whether the cluster has more nodes than slots, that is, has spares. */

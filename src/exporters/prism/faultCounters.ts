@@ -1,9 +1,9 @@
 import type { ClusterConfig } from "../../cluster/clusterConfig.js";
-import type { CompiledNodeFault as ClusterFault } from "../../cluster/node/fault.js";
+import type { CompiledNodeFault } from "../../cluster/node/fault.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 
 /** The properties of a fault that the counter model uses. The failover time is the cluster's. */
-type Fault = Pick<ClusterFault, "name" | "detection" | "repair" | "needsCrew" | "inPlace">;
+type Fault = Pick<CompiledNodeFault, "name" | "detection" | "repair" | "needsCrew" | "inPlace">;
 
 /** A fault in the PRISM counter model: its arrival distribution and the names of its rates and counters. */
 export interface PrismFaultCounterSpec {

@@ -27,7 +27,7 @@ export interface PrismGuardedCommand {
 interface CounterEvent {
   readonly rate: readonly string[];
   readonly mean: number;
-  readonly branches: readonly PrismEventOutcome[];
+  readonly outcomes: readonly PrismEventOutcome[];
 }
 
 export interface PrismCounterModel {
@@ -56,9 +56,9 @@ export function buildPrismCounterModel(
   for (let i = 0; i < seen.length; i++) {
     for (const event of listEvents(config, faults, seen[i]!)) {
       if (event.mean === Number.POSITIVE_INFINITY) continue;
-      for (const branch of event.branches.filter(({ change }) => change.size > 0)) {
-        commands.push(toCommand(seen[i]!, event, branch));
-        for (const counter of branch.change.keys()) {
+      for (const outcome of event.outcomes.filter(({ change }) => change.size > 0)) {
+        commands.push(toCommand(seen[i]!, event, outcome));
+        for (const counter of outcome.change.keys()) {
           changed.add(counter);
           if (!seen.includes(counter)) seen.push(counter);
         }
@@ -80,12 +80,12 @@ function listEvents(config: ClusterConfig, faults: readonly PrismFaultCounterSpe
   const independent = faults.filter((fault) => !fault.isShock);
   const failures = (
     speed: readonly string[],
-    branches: (fault: PrismFaultCounterSpec) => readonly PrismEventOutcome[],
+    outcomes: (fault: PrismFaultCounterSpec) => readonly PrismEventOutcome[],
   ): CounterEvent[] =>
     independent.map((fault) => ({
       rate: [counter, ...speed, fault.rateName],
       mean: fault.arrival.mean,
-      branches: sequencePrismOutcomes(createPrismEventOutcome({ [counter]: -1 }, guards), branches(fault)),
+      outcomes: sequencePrismOutcomes(createPrismEventOutcome({ [counter]: -1 }, guards), outcomes(fault)),
     }));
   const holderFails = (taking = true) =>
     failures([], (fault) =>
@@ -102,13 +102,13 @@ function listEvents(config: ClusterConfig, faults: readonly PrismFaultCounterSpe
         {
           rate: ["tak", "fo"],
           mean: takeover.law.mean,
-          branches: sequencePrismOutcomes(createPrismEventOutcome({ tak: -1 }), listPrismTakeoverEndOutcomes(config)),
+          outcomes: sequencePrismOutcomes(createPrismEventOutcome({ tak: -1 }), listPrismTakeoverEndOutcomes(config)),
         },
       ];
     case "hum":
       return [
         ...holderFails(),
-        { rate: ["hum", "man"], mean: takeover.manual.mean, branches: [createPrismEventOutcome({ hum: -1, act: 1 })] },
+        { rate: ["hum", "man"], mean: takeover.manual.mean, outcomes: [createPrismEventOutcome({ hum: -1, act: 1 })] },
       ];
     case "sp":
       if (config.standby.factor === 0) return [];
@@ -128,23 +128,23 @@ function listRecoveryEvents(
   const isCrewLimited = (needsCrew: boolean) => needsCrew && config.crews < config.classes[0]!.count;
   const by = (key: "lost" | "lostTaking" | "lostSpares" | "broken" | "restarting" | "restartingTaking") =>
     faults.find((fault) => fault[key] === counter);
-  const detected = (fault: PrismFaultCounterSpec, branches: readonly PrismEventOutcome[]): CounterEvent[] => [
+  const detected = (fault: PrismFaultCounterSpec, outcomes: readonly PrismEventOutcome[]): CounterEvent[] => [
     {
       rate: [counter, fault.detectionRate],
       mean: fault.fault.detection.mean,
-      branches: sequencePrismOutcomes(createPrismEventOutcome({ [counter]: -1 }), branches),
+      outcomes: sequencePrismOutcomes(createPrismEventOutcome({ [counter]: -1 }), outcomes),
     },
   ];
   const repaired = (
     { fault, repairRate }: PrismFaultCounterSpec,
-    branches: readonly PrismEventOutcome[],
+    outcomes: readonly PrismEventOutcome[],
   ): CounterEvent[] => {
     const rate = [isCrewLimited(fault.needsCrew) ? `min(${counter},crews)` : counter, repairRate];
     return [
       {
         rate,
         mean: fault.repair.mean,
-        branches: sequencePrismOutcomes(createPrismEventOutcome({ [counter]: -1 }), branches),
+        outcomes: sequencePrismOutcomes(createPrismEventOutcome({ [counter]: -1 }), outcomes),
       },
     ];
   };

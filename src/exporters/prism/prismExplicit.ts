@@ -15,9 +15,9 @@ export interface PrismExplicitFile {
  */
 export function exportPrismExplicit(chain: MarkovChain): PrismExplicitFile[] {
   const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
-  const indexOf = (name: string) => chain.levelNames.indexOf(name);
-  const served = indexOf("served");
-  const degraded = indexOf("degraded");
+  const findRewardIndex = (name: string) => chain.levelNames.indexOf(name);
+  const served = findRewardIndex("served");
+  const degraded = findRewardIndex("degraded");
   const rewards: (readonly [string, Float64Array])[] = [
     ["down", down],
     ["outages", rewardIncreaseRates(chain, down).map((perSecond) => perSecond * HOUR)],

@@ -58,14 +58,14 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
     };
     return isSwarm ? adaptToSwarm(service, group) : { ...service, isGuest: true };
   });
-  noteOmissions(containers, isSwarm, notes);
+  noteUnmodeledItems(containers, isSwarm, notes);
   return flattenAndDropFalsy<ImportedService>(
     !isSwarm && buildHostService(containers[0]!.at, containers.length),
     dedupeFindingsAcrossServices(services, GROUPED_CODES),
   );
 }
 
-function noteOmissions(containers: readonly ComposeContainer[], isSwarm: boolean, notes: ImportDiagnostics): void {
+function noteUnmodeledItems(containers: readonly ComposeContainer[], isSwarm: boolean, notes: ImportDiagnostics): void {
   const check = containers.map(({ get }) => get("healthcheck")).find(({ exists }) => exists);
   const remark = isSwarm ? "" : "; outside a swarm nothing restarts a container that is unhealthy";
   if (check) notes.omit(check.at, `healthcheck: processes that hang are in no figure${remark}`);

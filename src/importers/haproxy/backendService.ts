@@ -33,7 +33,7 @@ export function haproxyBackendsToService(
     ...others.flatMap(listHaproxyBackendFindings).map(withoutFindingImpact),
   ];
   const findings = groupByMatch(all, (a, b) => a.code === b.code).map(([first]) => first);
-  noteOmissions(pool, others, notes);
+  noteUnmodeledItems(pool, others, notes);
   return {
     name: proxy.text,
     at: proxy.at,
@@ -107,7 +107,7 @@ function buildClientFields(
   );
 }
 
-function noteOmissions(pool: HaproxyPool, others: readonly HaproxyPool[], notes: ImportDiagnostics): void {
+function noteUnmodeledItems(pool: HaproxyPool, others: readonly HaproxyPool[], notes: ImportDiagnostics): void {
   const { proxy, unusedBackups, check } = pool;
   if (unusedBackups[0])
     notes.omit(

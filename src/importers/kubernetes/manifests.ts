@@ -84,7 +84,7 @@ export const createCpuMemoryAmounts = (get: (resource: keyof CpuMemoryAmounts) =
 });
 
 /**
- * Parses a quantity such as 250m, 2Gi or 129e6 into cores or bytes. An invalid one is reported as an omission, because
+ * Parses a quantity such as 250m, 2Gi or 129e6 into cores or bytes. An invalid one is reported as unmodeled, because
  * everything else can be analyzed without it.
  */
 export function parseResourceQuantity({ key, text, at }: YamlConfigNode, notes: ImportDiagnostics): number | undefined {

@@ -74,7 +74,7 @@ function extractConfigs(source: ImportedTextFile): YamlConfigNode[] {
   });
 }
 
-/** Parses the members that a script adds by address. Its other changes to the replica set are reported as omissions. */
+/** Parses the members that a script adds by address. Its other changes to the replica set are reported as unmodeled. */
 function parseAddedMembers(lines: readonly SourceLine[], notes: ImportDiagnostics): YamlConfigNode[] {
   return lines.flatMap(({ text, at }) => {
     if (/\brs\.(remove\(|add(Arb)?\(\s*[^\s"'])|\.(members\[\d+\]|settings)[\w.]*\s*=[^=]/.test(text))

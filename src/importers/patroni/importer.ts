@@ -69,7 +69,7 @@ function buildServices(
   const mode = dynamic.get("synchronous_mode");
   const isSync = mode.text?.toLowerCase() === "quorum" || notes.parseFlag(mode)?.value === true;
   const pause = notes.parseFlag(dynamic.get("pause"));
-  noteOmissions(file, dynamic, isSync, notes);
+  noteUnmodeledItems(file, dynamic, isSync, notes);
   const service: ImportedService = {
     name: file.get("scope").text ?? "patroni",
     at: file.at,
@@ -154,7 +154,12 @@ function inferNodeCount(
   return assume(2, "as Patroni's files do not count them");
 }
 
-function noteOmissions(file: YamlConfigNode, dynamic: YamlConfigNode, isSync: boolean, notes: ImportDiagnostics): void {
+function noteUnmodeledItems(
+  file: YamlConfigNode,
+  dynamic: YamlConfigNode,
+  isSync: boolean,
+  notes: ImportDiagnostics,
+): void {
   const isOn = (tree: YamlConfigNode) => notes.parseFlag(tree)?.value === true && tree;
   const omissions = [
     [

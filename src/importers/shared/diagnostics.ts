@@ -15,7 +15,7 @@ export interface UnmodeledConfigItem {
 
 const SECONDS = { ms: 0.001, s: 1 } as const;
 
-/** Parses config values, and collects their problems and omissions so that all can be reported at once. */
+/** Parses config values, and collects their problems and unmodeled items so that all can be reported at once. */
 export class ImportDiagnostics {
   readonly problems: Problem[] = [];
   readonly omissions: UnmodeledConfigItem[] = [];

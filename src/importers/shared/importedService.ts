@@ -69,7 +69,7 @@ interface ServiceStub {
   readonly formats: readonly string[];
   /** Fields that this file determines for the real service, such as how its clients find it. */
   readonly provides?: ImportedScenarioFields | undefined;
-  /** The omission to report once the real service has replaced the stub. */
+  /** The unmodeled item to report once the real service has replaced the stub. */
   readonly omission?: string;
   /**
    * Findings from this file about the real service. They replace the findings whose effects were computed on the stub.

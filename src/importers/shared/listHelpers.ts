@@ -19,7 +19,7 @@ export const formatFirstFewNames = (names: readonly string[]): string =>
 export const withoutFindingImpact = (finding: ConfigFinding): ConfigFinding => ({ ...finding, effect: undefined });
 
 /** Returns the first item whose key equals that of an earlier item. */
-export function findDuplicate<T>(items: readonly T[], keyOf: (item: T) => unknown): T | undefined {
+export function findDuplicate<T>(items: readonly T[], getKey: (item: T) => unknown): T | undefined {
   const seen = new Set<unknown>();
-  return items.find((item) => seen.size === seen.add(keyOf(item)).size);
+  return items.find((item) => seen.size === seen.add(getKey(item)).size);
 }

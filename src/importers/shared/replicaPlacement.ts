@@ -118,6 +118,6 @@ export function dedupeFindingsAcrossServices(
   }));
 }
 
-/** The omission to report for services that a scheduler places on the same nodes. */
+/** The unmodeled item to report for services that a scheduler places on the same nodes. */
 export const SHARED_NODES_UNMODELED_NOTE =
   "that services share nodes: each is given its own, so that downtime and costs of all together are too high";

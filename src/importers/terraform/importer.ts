@@ -48,7 +48,7 @@ export const terraformImporter: ConfigFileImporter = {
   parse: (sources, notes) => sources.flatMap((source) => parseServices(source, notes)),
 };
 
-/** The omission reported for a plan unless its scenario has a cloud environment. */
+/** The unmodeled item reported for a plan unless its scenario has a cloud environment. */
 export const REGION_LOSS_UNMODELED_NOTE = "the loss of a whole region";
 
 const READERS = new Map(
@@ -61,33 +61,35 @@ const READERS = new Map(
 );
 const ROLES: readonly TerraformMachineGroup["role"][] = ["database", "kubernetes", "machines"];
 
-type ResourceTier = TerraformMachineGroup & TerraformResource;
+type ResourceMachineGroup = TerraformMachineGroup & TerraformResource;
 
 function parseServices(source: ImportedTextFile, notes: ImportDiagnostics): ImportedService[] {
   for (const [pattern, message, suggestion] of UNSUPPORTED_FORMS)
     if (pattern.test(source.text)) throw new UnparsableFileError(source, message, suggestion);
   const inventory = parseTerraformInventory(source);
   const managed = inventory.resources.filter(({ isData }) => !isData);
-  const tiers = readTiers(managed, inventory, notes).sort((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role));
+  const machineGroups = readMachineGroups(managed, inventory, notes).sort(
+    (a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role),
+  );
   if (managed.length > 0 && managed.every(({ values }) => !values.exists)) {
-    if (tiers.length === 0)
+    if (machineGroups.length === 0)
       throw new UnparsableFileError(source, "has the names of resources and no values", TERRAFORM_SHOW_COMMAND);
     notes.omit(
       managed[0]!.at,
       `zones, sizes and settings: these lines have only names (all is in: ${TERRAFORM_SHOW_COMMAND})`,
     );
   }
-  if (tiers.length === 0) {
+  if (machineGroups.length === 0) {
     const contents = formatDistinctNames(managed.map(({ type }) => type)) || "no resources";
     throw new UnparsableFileError(
       source,
       `runs no machine, group, node pool or database that hasim knows of AWS, Azure or Google (it has ${contents})`,
     );
   }
-  noteOmissions(managed, tiers, notes);
-  const namedZones = [...new Set(tiers.flatMap(({ zones }) => (typeof zones === "number" ? [] : zones)))];
+  noteUnmodeledItems(managed, machineGroups, notes);
+  const namedZones = [...new Set(machineGroups.flatMap(({ zones }) => (typeof zones === "number" ? [] : zones)))];
 
-  const groups = groupByKey(tiers, ({ partOf, address }) => partOf ?? address);
+  const groups = groupByKey(machineGroups, ({ partOf, address }) => partOf ?? address);
   const names = shortenAddresses(groups.map(([{ partOf, address }]) => partOf ?? address));
   const services = groups.map((group, i) => buildServiceFromMachineGroups(names[i]!, group, namedZones));
   const spread = services.find(({ domains = [] }) => domains.length > 1);
@@ -112,22 +114,22 @@ function shortenAddresses(addresses: readonly string[]): string[] {
   return short.map((name, i) => (short.indexOf(name) === short.lastIndexOf(name) ? name : addresses[i]!));
 }
 
-function readTiers(
+function readMachineGroups(
   managed: readonly TerraformResource[],
   inventory: TerraformInventory,
   notes: ImportDiagnostics,
-): ResourceTier[] {
+): ResourceMachineGroup[] {
   return managed.flatMap((resource) =>
-    [READERS.get(resource.type)?.(resource, inventory, notes) ?? []].flat().flatMap((tier) => {
-      const reason = typeof tier === "string" ? tier : findSkipReason(tier, resource);
+    [READERS.get(resource.type)?.(resource, inventory, notes) ?? []].flat().flatMap((machineGroup) => {
+      const reason = typeof machineGroup === "string" ? machineGroup : findSkipReason(machineGroup, resource);
       if (reason) notes.omit(resource.at, `${resource.address}: ${reason}`);
-      if (reason || typeof tier === "string") return [];
+      if (reason || typeof machineGroup === "string") return [];
       return {
         ...resource,
-        ...tier,
+        ...machineGroup,
         findings: flattenAndDropFalsy<ConfigFinding>(
-          tier.findings,
-          tier.role === "database" && checkDatabaseReplaced(resource, inventory),
+          machineGroup.findings,
+          machineGroup.role === "database" && checkDatabaseReplaced(resource, inventory),
         ),
       };
     }),
@@ -162,21 +164,21 @@ function checkDatabaseReplaced(
 const SERVING_TYPE =
   /_([ae]?lb|(nat|application)_gateway|forwarding_rule|cluster|instance(_v\d)?|server|droplet|virtual_machine|database|domain|broker|cache|function|app|service|dynamodb_table|bucket|queue|file_system|distribution|api|(storage|cosmosdb)_account|release|deployment|environment)$/;
 
-function noteOmissions(
+function noteUnmodeledItems(
   managed: readonly TerraformResource[],
-  tiers: readonly ResourceTier[],
+  machineGroups: readonly ResourceMachineGroup[],
   notes: ImportDiagnostics,
 ): void {
   const others = managed.filter(
     ({ type, address }) =>
-      SERVING_TYPE.test(type) && !READERS.has(type) && !tiers.some(({ partOf }) => partOf === address),
+      SERVING_TYPE.test(type) && !READERS.has(type) && !machineGroups.some(({ partOf }) => partOf === address),
   );
   if (others[0]) notes.omit(others[0].at, `outages of ${[...new Set(others.map(({ type }) => type))].join(", ")}`);
-  const spot = tiers.filter(({ isSpot }) => isSpot);
+  const spot = machineGroups.filter(({ isSpot }) => isSpot);
   if (spot[0])
     notes.omit(
       spot[0].at,
       `${formatDistinctNames(spot.map(({ address }) => address))}: that the provider takes spot or preemptible machines back`,
     );
-  notes.omit(tiers[0]!.at, REGION_LOSS_UNMODELED_NOTE);
+  notes.omit(machineGroups[0]!.at, REGION_LOSS_UNMODELED_NOTE);
 }

@@ -24,7 +24,7 @@ export interface TerraformMachineGroup {
   /** A short description, such as "RDS database". */
   readonly label: string;
   readonly role: "machines" | "database" | "kubernetes";
-  /** Tiers with the same value form one service. Defaults to the resource's address. */
+  /** Machine groups with the same value form one service. Defaults to the resource's address. */
   readonly partOf?: string | undefined;
   readonly nodes: ImportedValue<number>;
   /**
@@ -55,7 +55,7 @@ export type TerraformResourceReaders = Readonly<
 
 export const isAttributeTrue = ({ text }: YamlConfigNode): boolean => text === "true";
 
-/** Creates the tier of one machine. Machines created by the same `count` are treated as replicas. */
+/** Creates the group of one machine. Machines created by the same `count` are treated as replicas. */
 export const createSingleMachineGroup = (
   { address, at }: TerraformResource,
   label: string,
@@ -101,22 +101,23 @@ export const noBackupsFinding = (
 });
 
 /**
- * Builds one service from its tiers.
+ * Builds one service from its machine groups.
  * @param namedZones the zones named anywhere in the file. Unnamed zones are assumed to be these.
  */
 export function buildServiceFromMachineGroups(
   name: string,
-  tiers: readonly (TerraformMachineGroup & TerraformResource)[],
+  groups: readonly (TerraformMachineGroup & TerraformResource)[],
   namedZones: readonly string[],
 ): ImportedService {
-  const first = tiers[0]!;
+  const first = groups[0]!;
   const { label, role, at, fix, failover } = first;
   const defaultZones = [...namedZones, ...PLACEHOLDER_ZONES].slice(0, PLACEHOLDER_ZONES.length);
-  const zones = assignZones(tiers, defaultZones);
+  const zones = assignZones(groups, defaultZones);
   const domains = buildZoneFailureDomains(zones);
-  const isKnown = tiers.every((tier) => typeof tier.zones === "number" || tier.zones.length > 0);
-  const summed = tiers.length > 1 ? { value: zones.length, origin: `${tiers.length} resources`, at } : first.nodes;
-  const assumption = tiers.find((tier) => tier.nodes.isAssumed)?.nodes.origin ?? (isKnown ? undefined : UNKNOWN_ZONES);
+  const isKnown = groups.every((group) => typeof group.zones === "number" || group.zones.length > 0);
+  const summed = groups.length > 1 ? { value: zones.length, origin: `${groups.length} resources`, at } : first.nodes;
+  const assumption =
+    groups.find((group) => group.nodes.isAssumed)?.nodes.origin ?? (isKnown ? undefined : UNKNOWN_ZONES);
   const nodes = assumption ? createAssumedValue(summed.value, assumption) : summed;
   const shape = role === "kubernetes" ? assumeOnePodPerNode(nodes) : buildDesign(first, nodes);
   const pair = {
@@ -124,7 +125,7 @@ export function buildServiceFromMachineGroups(
     fields: {
       nodes: 2,
       ...Object.fromEntries(
-        Object.entries(role === "database" ? { ...failover } : {}).map(([path, tier]) => [path, tier?.value]),
+        Object.entries(role === "database" ? { ...failover } : {}).map(([path, field]) => [path, field?.value]),
       ),
     },
   };
@@ -145,12 +146,12 @@ export function buildServiceFromMachineGroups(
       ...CLOUD_VM_SCENARIO_FIELDS,
     },
     domains,
-    hosts: tiers.flatMap(({ values }) => values.get("private_ip").text || []),
+    hosts: groups.flatMap(({ values }) => values.get("private_ip").text || []),
     findings: flattenAndDropFalsy<ConfigFinding>(
       nodes.value === 1 && (role === "database" ? { ...single, code: "no-standby" } : single),
       isKnown &&
         checkAllNodesInOneZone(at, name, domains, role === "database" ? fix : "spread them over two or three zones"),
-      tiers.flatMap(({ findings = [] }) => findings),
+      groups.flatMap(({ findings = [] }) => findings),
     ),
   };
 }
@@ -158,9 +159,9 @@ export function buildServiceFromMachineGroups(
 const UNKNOWN_ZONES =
   "where the file does not tell the zones, single machines share one, and the nodes of a service have two";
 
-function assignZones(tiers: readonly TerraformMachineGroup[], defaultZones: readonly string[]): string[] {
+function assignZones(groups: readonly TerraformMachineGroup[], defaultZones: readonly string[]): string[] {
   const all: string[] = [];
-  for (const { zones, nodes } of tiers) {
+  for (const { zones, nodes } of groups) {
     const names =
       typeof zones === "number" ? defaultZones.slice(0, zones) : zones.length > 0 ? zones : defaultZones.slice(0, 2);
     all.push(...assignZonesRoundRobin(all.length + nodes.value, [...new Set(names)]).slice(all.length));

@@ -25,13 +25,13 @@ function findByPrefix(word: string, candidates: readonly string[]): string | und
 function findByEditDistance(word: string, candidates: readonly string[]): string | undefined {
   let best: string | undefined;
   // A one-letter word must match exactly, since one edit would replace all of it.
-  let min = word.length < 2 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;
+  let bestDistance = word.length < 2 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;
   for (const candidate of candidates) {
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
     // On a tie, an extra letter is likelier than a wrong one: "nodee" means "node".
     const isPrefixTie =
-      best !== undefined && distance === min && word.toLowerCase().startsWith(candidate.toLowerCase());
-    if (distance < min || isPrefixTie) [best, min] = [candidate, distance];
+      best !== undefined && distance === bestDistance && word.toLowerCase().startsWith(candidate.toLowerCase());
+    if (distance < bestDistance || isPrefixTie) [best, bestDistance] = [candidate, distance];
   }
   return best;
 }

@@ -63,5 +63,5 @@ export function quoteValue(value: unknown): string {
   return typeof value === "string" ? JSON.stringify(short) : short;
 }
 
-/** What a reader returns in place of its result when the input is invalid. */
+/** What a parser returns in place of its result when the input is invalid. */
 export type InvalidInput = { readonly problems: readonly Problem[] };

@@ -45,7 +45,7 @@ function buildFromBlock(spec: DistributionFamilyNotation): Distribution {
   if (spec.shifted !== undefined)
     return shiftDistribution({ by: spec.shifted.by, distribution: buildDistribution(spec.shifted.law) });
   if (spec.heartbeat !== undefined) return buildHeartbeatDelay(spec.heartbeat);
-  throw new Error("a law without a kind passed validation");
+  throw new Error("a distribution without a kind passed validation");
 }
 
 /**
@@ -75,7 +75,7 @@ function buildLognormal({
   if (p50 !== undefined && p95 !== undefined) return lognormalFromQuantiles({ p50, p95 });
   if (mean !== undefined && sigma !== undefined) return lognormal({ mean, sigma });
   if (mean !== undefined && cv !== undefined) return lognormalFromMoments({ mean, cv });
-  throw new Error("a lognormal law without parameters passed validation");
+  throw new Error("a lognormal distribution without parameters passed validation");
 }
 
 function buildHyperexponential({
@@ -85,7 +85,7 @@ function buildHyperexponential({
 }: NonNullable<DistributionFamilyNotation["hyperexponential"]>): Distribution {
   if (branches !== undefined) return hyperexponential({ branches });
   if (mean === undefined || cv === undefined)
-    throw new Error("a hyperexponential law without parameters passed validation");
+    throw new Error("a hyperexponential distribution without parameters passed validation");
   return cv === 1 ? exponential({ mean }) : hyperexponentialFromMoments({ mean, cv });
 }
 

@@ -5,7 +5,7 @@ import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax 
 import { DAY } from "./time.js";
 import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
 
-const SYMBOLS: Readonly<Record<string, string>> = {
+const CURRENCY_SYMBOLS: Readonly<Record<string, string>> = {
   $: "USD",
   "€": "EUR",
   "£": "GBP",
@@ -21,24 +21,24 @@ const SYMBOLS: Readonly<Record<string, string>> = {
   euro: "EUR",
   euros: "EUR",
 };
-const CODES = "USD EUR GBP JPY INR CHF CAD AUD NZD CNY KRW BRL SEK NOK DKK PLN".split(" ");
+const CURRENCY_CODES = "USD EUR GBP JPY INR CHF CAD AUD NZD CNY KRW BRL SEK NOK DKK PLN".split(" ");
 
-const BY_NAME: ReadonlyMap<string, string> = new Map(
-  [...Object.entries(SYMBOLS), ...CODES.map((code) => [code, code] as const)].map(([name, code]) => [
+const CURRENCY_BY_NAME: ReadonlyMap<string, string> = new Map(
+  [...Object.entries(CURRENCY_SYMBOLS), ...CURRENCY_CODES.map((code) => [code, code] as const)].map(([name, code]) => [
     name.toLowerCase(),
     code,
   ]),
 );
 
 /** Currency names and symbols, longest first so that a prefix never matches too early. */
-const CURRENCY_NAMES = [...BY_NAME.keys()].sort((a, b) => b.length - a.length);
+const CURRENCY_NAMES = [...CURRENCY_BY_NAME.keys()].sort((a, b) => b.length - a.length);
 
 /**
  * Returns the ISO 4217 code for the names before and after an amount. Either may be given, or both if they agree, as in
  * `$5000 CAD`.
  */
 function findCurrencyCode(before: string, after: string): string | undefined {
-  const [prefix, suffix] = [before, after].map((name) => BY_NAME.get(name.toLowerCase()));
+  const [prefix, suffix] = [before, after].map((name) => CURRENCY_BY_NAME.get(name.toLowerCase()));
   if (prefix === undefined || suffix === undefined || prefix === suffix) return prefix ?? suffix;
   return before === "$" && suffix.endsWith("D") ? suffix : undefined;
 }

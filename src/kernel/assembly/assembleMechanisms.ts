@@ -67,12 +67,12 @@ function mergeGroups(mechanisms: readonly MechanismDeclarations[]): StateVariabl
 
 function rejectDuplicates(names: readonly string[]): void {
   const duplicate = names.find((name, i) => names.indexOf(name) !== i);
-  if (duplicate !== undefined) throw new RangeError(`two parts own "${duplicate}"`);
+  if (duplicate !== undefined) throw new RangeError(`two mechanisms declare "${duplicate}"`);
 }
 
 function requireIndex(name: string, noun: string, names: readonly string[]): number {
   const index = names.indexOf(name);
-  if (index < 0) throw new RangeError(`no part owns a ${noun} called "${name}"`);
+  if (index < 0) throw new RangeError(`no mechanism declares the ${noun} "${name}"`);
   return index;
 }
 
@@ -223,7 +223,7 @@ function collectHandlers<S, G>(
     Object.keys(mechanism.activities ?? {}).map((name) => {
       const handler = bound[p]!.does[table]?.[name];
       if (!handler && table === "onComplete")
-        throw new RangeError(`"${mechanism.name}" does nothing when "${name}" ends`);
+        throw new RangeError(`"${mechanism.name}" has no handler for the activity "${name}"`);
       return handler;
     }),
   );

@@ -3,8 +3,7 @@ import type { FailableComponentGroup } from "../stochasticModel.js";
 import type { StateVariableGroupSpec, WorldStateLayout } from "../worldStateLayout.js";
 
 /**
- * Declares an activity of a mechanism: whose it is, and how solvers should classify it (see `ActivityOrChoiceKind` in
- * model.ts).
+ * Declares an activity of a mechanism: whose it is, and how solvers should classify it (see `ActivityOrChoiceKind`).
  */
 interface ActivitySpec {
   /** Name of the group whose members are its subjects. */

@@ -2,12 +2,12 @@ import { ComputationTooLargeError } from "../computationTooLargeError.js";
 import type { BooleanAlgebra } from "./booleanAlgebra.js";
 
 /** Cells per entry: three for the key and one for the value plus 1, where 0 marks a free entry. */
-const WIDTH = 4;
+const CELLS_PER_ENTRY = 4;
 
 /** A hash map from three integers to a non-negative integer, stored in one flat array. */
 class IntTripleHashMap {
   size = 0;
-  private cells = new Int32Array(64 * WIDTH);
+  private cells = new Int32Array(64 * CELLS_PER_ENTRY);
 
   /** Returns the value for a key, or −1 if there is none. */
   get(a: number, b: number, c: number): number {
@@ -16,7 +16,7 @@ class IntTripleHashMap {
 
   /** Inserts a key, which must not be present yet. */
   add(a: number, b: number, c: number, value: number): void {
-    if (2 * WIDTH * this.size >= this.cells.length) this.grow();
+    if (2 * CELLS_PER_ENTRY * this.size >= this.cells.length) this.grow();
     const { cells } = this;
     const at = this.findBucket(a, b, c);
     cells[at] = a;
@@ -28,11 +28,11 @@ class IntTripleHashMap {
 
   private findBucket(a: number, b: number, c: number): number {
     const { cells } = this;
-    const mask = cells.length - WIDTH;
+    const mask = cells.length - CELLS_PER_ENTRY;
     const hash = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b) ^ Math.imul(c, 0xc2b2ae35);
     let at = (hash ^ (hash >>> 15)) & mask;
     while (cells[at + 3] !== 0 && (cells[at] !== a || cells[at + 1] !== b || cells[at + 2] !== c))
-      at = (at + WIDTH) & mask;
+      at = (at + CELLS_PER_ENTRY) & mask;
     return at;
   }
 
@@ -40,7 +40,7 @@ class IntTripleHashMap {
     const old = this.cells;
     this.cells = new Int32Array(2 * old.length);
     this.size = 0;
-    for (let at = 0; at < old.length; at += WIDTH)
+    for (let at = 0; at < old.length; at += CELLS_PER_ENTRY)
       if (old[at + 3] !== 0) this.add(old[at]!, old[at + 1]!, old[at + 2]!, old[at + 3]! - 1);
   }
 }

@@ -1,5 +1,9 @@
 import { log, log1p, pow } from "../math/deterministicMath.js";
-import { regularizedGammaP, regularizedGammaQ, tailFraction } from "../math/special/distributionFunctions.js";
+import {
+  gammaTailContinuedFraction,
+  regularizedGammaP,
+  regularizedGammaQ,
+} from "../math/special/distributionFunctions.js";
 import { lnGamma } from "../math/special/lnGamma.js";
 import type { RandomStream } from "../random/randomStream.js";
 import { defineReplayableFactory } from "../tasks/replayableFactories.js";
@@ -105,5 +109,5 @@ function lnGammaTail(a: number, x: number): number {
   if (x <= 0) return 0;
   if (x < a) return log1p(-regularizedGammaP(a, x));
   const q = regularizedGammaQ(a, x);
-  return q > UNDERFLOW_LIMIT ? log(q) : a * log(x) - x - lnGamma(a) + log(tailFraction(a, x));
+  return q > UNDERFLOW_LIMIT ? log(q) : a * log(x) - x - lnGamma(a) + log(gammaTailContinuedFraction(a, x));
 }

@@ -47,7 +47,10 @@ export class RandomStreamNameHashes {
     for (const [i, name] of names.entries()) {
       const hash = `${hashes[2 * i]} ${hashes[2 * i + 1]}`;
       const other = seen.get(hash);
-      if (other !== undefined) throw new RangeError(`streams "${other}" and "${name}" would give the same numbers`);
+      if (other !== undefined)
+        throw new RangeError(
+          `streams "${other}" and "${name}" have the same hash and would yield the same random numbers`,
+        );
       seen.set(hash, name);
     }
   }

@@ -12,5 +12,5 @@ export interface ConfidenceInterval {
 
 /** @throws RangeError unless level is strictly between 0 and 1. */
 export function requireConfidenceLevel(level: number): void {
-  if (!(level > 0 && level < 1)) throw new RangeError(`a confidence level lies between 0 and 1, not ${level}`);
+  if (!(level > 0 && level < 1)) throw new RangeError(`a confidence level must be between 0 and 1, not ${level}`);
 }

@@ -33,7 +33,7 @@ export function isPrecisionReached(
   events: number,
   target: PrecisionTarget,
 ): boolean {
-  if (!(target.relative > 0)) throw new RangeError(`the precision asked must be above zero, not ${target.relative}`);
+  if (!(target.relative > 0)) throw new RangeError(`the target precision must be above zero, not ${target.relative}`);
   if (n < MIN_REPLICATIONS_BEFORE_STOP || estimate.mean === null || events < (target.minEvents ?? 100)) return false;
   const half = (estimate.high - estimate.low) / 2;
   return half <= (target.relative / (1 + target.relative)) * Math.abs(estimate.mean);

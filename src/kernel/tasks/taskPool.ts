@@ -2,7 +2,8 @@
 export interface PureFunctionTask<Result = unknown> {
   readonly name: string;
   /**
-   * The input: plain data and objects that have a recipe. Tasks that share this object also share its serialization.
+   * The input: plain data and objects from replayable factories. Tasks that share this object also share its
+   * serialization.
    */
   readonly about: object;
   /** Which piece of the input to compute, such as the first replication and the count. */
@@ -48,7 +49,7 @@ export function registerTaskFunction<About extends object, Part extends number[]
   name: string,
   run: (about: About, ...part: Part) => Result,
 ): (about: About, ...part: Part) => PureFunctionTask<Result> {
-  if (taskFunctions.has(name)) throw new Error(`two tasks are called "${name}"`);
+  if (taskFunctions.has(name)) throw new Error(`duplicate task name "${name}"`);
   taskFunctions.set(name, run);
   return (about, ...part) => ({ name, about, part, run: () => run(about, ...part) });
 }
@@ -59,7 +60,7 @@ export function registerTaskFunction<About extends object, Part extends number[]
  */
 export function runTaskByName({ name, about, part }: Omit<PureFunctionTask, "run">): unknown {
   const run = taskFunctions.get(name);
-  if (!run) throw new Error(`no task is called "${name}"`);
+  if (!run) throw new Error(`unknown task "${name}"`);
   return run(about as never, ...(part as never));
 }
 

@@ -18,7 +18,7 @@ import {
 /** State of the primary's database. */
 const Primary = { SERVING: 0, STOPPING: 1, STANDBY: 2, PROMOTING: 3 } as const;
 
-interface DcsCutWorld extends WorldState {
+interface DcsDisconnectModelState extends WorldState {
   readonly primary: Int32Array;
   /** 1 once a replica serves in the primary's place. */
   readonly replaced: Int32Array;
@@ -82,22 +82,22 @@ export function createDcsDisconnectModel(
   { nextLoop, leaseLeft, retryTimeout, retries, stop }: PatroniAgentTiming,
   { releaseDelay = ETCD_LEASE_SCAN_DELAY }: LeaseExpiry,
   faultDuration: number,
-): Model<DcsCutWorld> {
+): Model<DcsDisconnectModelState> {
   const layout = createWorldStateLayout([{ name: "cluster", size: 1, fields: FIELDS }]);
 
   /** Schedules the agent's next packet, or the moment it gives up. */
-  function sendNext(world: DcsCutWorld, scheduler: ActivityScheduler): void {
+  function sendNext(world: DcsDisconnectModelState, scheduler: ActivityScheduler): void {
     scheduler.start(Activity.SEND, 0, timeToPacket(retries[world.pause[0]!]!, world.sent[0]!));
   }
 
-  function onLoop(world: DcsCutWorld, scheduler: ActivityScheduler): void {
+  function onLoop(world: DcsDisconnectModelState, scheduler: ActivityScheduler): void {
     if (world.linked[0] === 1) return onDcsReached(world, scheduler);
     world.pause[0] = scheduler.choose(0, 0, JITTER_WEIGHTS);
     scheduler.start(Activity.LEASE_END, 0, leaseLeft);
     sendNext(world, scheduler);
   }
 
-  function onPacket(world: DcsCutWorld, scheduler: ActivityScheduler): void {
+  function onPacket(world: DcsDisconnectModelState, scheduler: ActivityScheduler): void {
     const { sends } = retries[world.pause[0]!]!;
     const send = sends[world.sent[0]!++];
     if (send === undefined) return demote(world, scheduler);
@@ -111,7 +111,7 @@ export function createDcsDisconnectModel(
   }
 
   /** Renews the lease without any outage, or demotes the database if the leader key is already lost. */
-  function onDcsReached(world: DcsCutWorld, scheduler: ActivityScheduler): void {
+  function onDcsReached(world: DcsDisconnectModelState, scheduler: ActivityScheduler): void {
     if (world.keyGone[0] === 1) return demote(world, scheduler);
     cancelExpiry(scheduler);
     scheduler.mark(ObserverEventKind.RESTORED_IN_PLACE, 0);
@@ -122,20 +122,25 @@ export function createDcsDisconnectModel(
     for (const activity of [Activity.LEASE_END, Activity.SCAN]) scheduler.cancel(activity, 0);
   }
 
-  function demote(world: DcsCutWorld, scheduler: ActivityScheduler): void {
+  function demote(world: DcsDisconnectModelState, scheduler: ActivityScheduler): void {
     world.primary[0] = Primary.STOPPING;
     scheduler.start(Activity.STOPPED, 0, stop);
   }
 
   /** Promotes the demoted primary again if it still holds the leader key. */
-  function promoteIfKeyHeld(world: DcsCutWorld, scheduler: ActivityScheduler): void {
+  function promoteIfKeyHeld(world: DcsDisconnectModelState, scheduler: ActivityScheduler): void {
     if (world.primary[0] !== Primary.STANDBY || world.keyGone[0] === 1) return;
     world.primary[0] = Primary.PROMOTING;
     cancelExpiry(scheduler);
     scheduler.start(Activity.PROMOTED, 0, PATRONI_PROMOTION_TIME);
   }
 
-  function fire(activity: number, _subject: number, world: DcsCutWorld, scheduler: ActivityScheduler): void {
+  function fire(
+    activity: number,
+    _subject: number,
+    world: DcsDisconnectModelState,
+    scheduler: ActivityScheduler,
+  ): void {
     switch (activity) {
       case Activity.LINK_BACK:
         world.linked[0] = 1;

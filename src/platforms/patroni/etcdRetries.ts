@@ -74,7 +74,7 @@ export const listEtcdRetrySchedules = (retryTimeout: number, members: number): E
 function splitTimeout(members: number, time: number): { members: number; attempt: number; tries: number } {
   const tried = Math.min(members, Math.floor(time / MIN_ETCD_ATTEMPT_TIME));
   if (tried < 1) return { members: 0, attempt: 0, tries: 0 };
-  const max = tried < members ? 1 : 4 - Math.min(members, 3);
-  const tries = Math.max(1, Math.min(max, Math.floor(time / tried / MIN_ETCD_ATTEMPT_TIME)));
+  const maxTries = tried < members ? 1 : 4 - Math.min(members, 3);
+  const tries = Math.max(1, Math.min(maxTries, Math.floor(time / tried / MIN_ETCD_ATTEMPT_TIME)));
   return { members: tried, attempt: time / tried / tries, tries };
 }

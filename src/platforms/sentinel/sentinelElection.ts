@@ -74,11 +74,13 @@ export class SentinelElection {
     this.untilStale = deterministic({ value: (linkDrops ? 0 : REPL_TIMEOUT) + 10 * downAfter });
   }
 
-  begin(world: SentinelModelState, scheduler: ActivityScheduler, absences: readonly OtherMemberOutage[]): void {
+  begin(world: SentinelModelState, scheduler: ActivityScheduler, memberOutages: readonly OtherMemberOutage[]): void {
     world.here.fill(1, 0, this.reachable);
     world.linked.fill(1, 0, this.reachable);
-    world.expected[0] = absences.filter(({ member, lasts }) => lasts !== undefined && member < this.reachable).length;
-    if (absences.length > 0) this.start(scheduler, Activity.STALE, 0, this.untilStale);
+    world.expected[0] = memberOutages.filter(
+      ({ member, lasts }) => lasts !== undefined && member < this.reachable,
+    ).length;
+    if (memberOutages.length > 0) this.start(scheduler, Activity.STALE, 0, this.untilStale);
   }
 
   /** Returns whether enough voters are running or will return. */

@@ -55,16 +55,16 @@ function startTickAtRandomPhase(scheduler: ActivityScheduler, self: number): voi
  * Builds the incident in which sentinels detect a failed master and fail over.
  * @param reachable how many sentinels, counted from the first, observe the fault.
  * @param linkDrops whether the fault closes their connections, so that each sends a new PING.
- * @param absences sentinels that are down during the incident.
+ * @param memberOutages sentinels that are down during the incident.
  */
 export function createSentinelModel(
   settings: SentinelSettings,
   reachable: number,
   linkDrops: boolean,
-  absences: readonly OtherMemberOutage[],
+  memberOutages: readonly OtherMemberOutage[],
 ): Model<SentinelModelState> {
   const { sentinels, quorum } = settings;
-  const layout = createSentinelStateLayout(sentinels, absences.length);
+  const layout = createSentinelStateLayout(sentinels, memberOutages.length);
   const downAfter = deterministic({ value: settings.downAfter });
   const pingPeriod = Math.min(settings.downAfter, PING_PERIOD);
   const toNextPing = uniform({ from: 0, to: pingPeriod });
@@ -73,8 +73,8 @@ export function createSentinelModel(
   const pingWaits = MEAN_TIME_TO_SENTINEL_TICK / (pingPeriod + MEAN_TIME_TO_SENTINEL_TICK);
   const info = new ReplicaInfoPolling(INFO_OFFSETS, settings.infoPeriod, linkDrops, reachable > 1);
   const election = new SentinelElection(INFO_OFFSETS.activity + info.activities.length, settings, reachable, linkDrops);
-  const hasAbsences = absences.length > 0;
-  const schedule = new MemberOutageScheduler(election.end, SentinelStateGroupIndex.ABSENCE, absences);
+  const hasMemberOutages = memberOutages.length > 0;
+  const schedule = new MemberOutageScheduler(election.end, SentinelStateGroupIndex.MEMBER_OUTAGE, memberOutages);
 
   /**
    * Runs one tick in the order of sentinelHandleRedisInstance: PING, SDOWN, ODOWN, failover, ask the other sentinels.
@@ -98,7 +98,7 @@ export function createSentinelModel(
     const replies = world.agrees.subarray(self * sentinels, (self + 1) * sentinels);
     const inAgreement = 1 + replies.reduce((sum, yes) => sum + yes, 0);
     if (world.candidate[0] === NO_SENTINEL_CANDIDATE && inAgreement >= quorum && world.barred[self] === 0) {
-      if (hasAbsences) election.campaign(world, scheduler, self);
+      if (hasMemberOutages) election.campaign(world, scheduler, self);
       else if (election.isWon(world, self)) scheduler.mark(ObserverEventKind.CAMPAIGN, self);
       else return;
       world.candidate[0] = self;
@@ -148,9 +148,10 @@ export function createSentinelModel(
     else startTickAtRandomPhase(scheduler, member);
   }
 
-  const absenceHandlers = (world: SentinelModelState) => ({
-    onDown: (absence: OtherMemberOutage, scheduler: ActivityScheduler) => onMemberDown(absence, world, scheduler),
-    onUp: (absence: OtherMemberOutage, scheduler: ActivityScheduler) => onMemberUp(absence, world, scheduler),
+  const memberOutageHandlers = (world: SentinelModelState) => ({
+    onDown: (memberOutage: OtherMemberOutage, scheduler: ActivityScheduler) =>
+      onMemberDown(memberOutage, world, scheduler),
+    onUp: (memberOutage: OtherMemberOutage, scheduler: ActivityScheduler) => onMemberUp(memberOutage, world, scheduler),
   });
 
   return createIncidentModel({
@@ -163,7 +164,7 @@ export function createSentinelModel(
       { name: "promote", group: SentinelStateGroupIndex.MASTER },
       { name: "wake", group: SentinelStateGroupIndex.SENTINEL },
       ...info.activities,
-      ...(hasAbsences ? [...election.activities, ...schedule.activities] : []),
+      ...(hasMemberOutages ? [...election.activities, ...schedule.activities] : []),
     ],
     choices: [
       { name: "period", group: SentinelStateGroupIndex.SENTINEL },
@@ -172,7 +173,7 @@ export function createSentinelModel(
     ],
     newWorld: (cells) => createSentinelModelState(layout, cells),
     begin(world, scheduler) {
-      election.begin(world, scheduler, absences);
+      election.begin(world, scheduler, memberOutages);
       if (election.isPossible(world)) info.begin(world, scheduler, reachable);
       for (let self = 0; self < reachable; self++) {
         startTickAtRandomPhase(scheduler, self);
@@ -182,10 +183,10 @@ export function createSentinelModel(
           scheduler.start(Activity.PING, self, toNextPing);
         }
       }
-      schedule.begin(scheduler, absenceHandlers(world));
+      schedule.begin(scheduler, memberOutageHandlers(world));
     },
     fire(activity, subject, world, scheduler) {
-      if (activity >= election.end) return schedule.fire(activity, subject, scheduler, absenceHandlers(world));
+      if (activity >= election.end) return schedule.fire(activity, subject, scheduler, memberOutageHandlers(world));
       if (activity >= election.first) {
         if (election.fire(activity, subject, world, scheduler)) startTickAtRandomPhase(scheduler, subject);
         return;

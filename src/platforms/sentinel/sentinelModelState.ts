@@ -1,9 +1,9 @@
 import { createWorldStateLayout, type WorldState, type WorldStateLayout } from "../../kernel/worldStateLayout.js";
-import { createIncidentWorld } from "../shared/incident/incidentModel.js";
+import { createIncidentModelState } from "../shared/incident/incidentModel.js";
 
 /** A sentinel's view of the master's state. */
 export const SentinelMasterView = { UP: 0, PING_DUE: 1, UNANSWERED: 2, OVERDUE: 3, SDOWN: 4 } as const;
-export const SentinelStateGroupIndex = { MASTER: 0, SENTINEL: 1, PAIR: 2, ABSENCE: 3 } as const;
+export const SentinelStateGroupIndex = { MASTER: 0, SENTINEL: 1, PAIR: 2, MEMBER_OUTAGE: 3 } as const;
 export const NO_SENTINEL_CANDIDATE = -1;
 
 export interface SentinelModelState extends WorldState {
@@ -43,9 +43,9 @@ export interface SentinelModelState extends WorldState {
 
 /**
  * Returns the state layout for the master, `n` sentinels, what each knows about each other, and the given number of
- * absences.
+ * member outages.
  */
-export function createSentinelStateLayout(n: number, absences: number): WorldStateLayout {
+export function createSentinelStateLayout(n: number, memberOutages: number): WorldStateLayout {
   const asker = Int32Array.from({ length: n * n }, (_, pair) => Math.floor(pair / n));
   return createWorldStateLayout([
     {
@@ -75,13 +75,13 @@ export function createSentinelStateLayout(n: number, absences: number): WorldSta
       },
     },
     { name: "pair", size: n * n, within: "sentinel", parent: asker, fields: { agrees: "value", answered: "value" } },
-    { name: "absence", size: absences, fields: {} },
+    { name: "absence", size: memberOutages, fields: {} },
   ]);
 }
 
 /** Creates the initial state, in which all sentinels see the master as up. */
 export function createSentinelModelState(layout: WorldStateLayout, cells?: Int32Array): SentinelModelState {
-  const world = createIncidentWorld<SentinelModelState>(layout, cells);
+  const world = createIncidentModelState<SentinelModelState>(layout, cells);
   world.candidate[0] = NO_SENTINEL_CANDIDATE;
   return world;
 }

@@ -1,10 +1,10 @@
 import { listNodesByDomain, type RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
 import type {
-  DrillHeartbeatConfig,
   FaultTarget,
   FaultTargetSelector,
   InjectablePartitionShape,
   InjectedFaultKind,
+  InjectionHeartbeatConfig,
 } from "../../cluster/faultInjection/injectedFault.js";
 import { buildDetectionDistribution } from "../../cluster/network/section/heartbeatLoss.js";
 import type { RawNetwork } from "../../cluster/network/section/networkSchema.js";
@@ -22,7 +22,7 @@ export interface ChaosExperimentSpec {
    * The default time from a failure to its detection. `heartbeats` holds the heartbeats that it derives from, if any.
    */
   readonly detection: Distribution;
-  readonly heartbeats?: DrillHeartbeatConfig | undefined;
+  readonly heartbeats?: InjectionHeartbeatConfig | undefined;
   readonly lasts: number;
   readonly steadyState: readonly DrillThreshold[];
   readonly thresholds: readonly DrillThreshold[];

@@ -70,8 +70,8 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
   >;
   /** Simulates the mission separately, if the steady-state run does not start with everything new. */
   private readonly mission: MonteCarloRunner | null;
-  private readonly firstAccount: number;
-  private readonly accounts: readonly WorkloadTracker[];
+  private readonly firstTrackerColumn: number;
+  private readonly trackers: readonly WorkloadTracker[];
   /** Downtime by month or year, if service credits are paid for it. */
   private readonly ledger: SlaCreditLedger | null;
   /** Downtime by year weighted by its price, if that depends on the time of day. */
@@ -88,12 +88,12 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
   ) {
     const { model, engine, loop } = bridge;
     const { calls } = engine;
-    const { horizon, rto, rtoFrom, randomAges, accounts = [] } = observation;
+    const { horizon, rto, rtoFrom, randomAges, accounts: trackers = [] } = observation;
     const charges: TimeOfDayOutageCostModel | undefined = observation.charges;
     const years = Math.floor(horizon / YEAR);
     this.mission = randomAges ? new MonteCarloRunner(bridge, { warmup: 0, horizon, rto, rtoFrom }, false) : null;
-    this.firstAccount = REWARDS + model.levels.length + model.causes.length;
-    this.accounts = accounts;
+    this.firstTrackerColumn = REWARDS + model.levels.length + model.causes.length;
+    this.trackers = trackers;
     this.ledger = charges?.credits ? new SlaCreditLedger(model.services.count, charges.credits, horizon) : null;
     const hourly = model.levels.includes(COST_WEIGHTED_DOWNTIME_REWARD) ? charges?.hourly : undefined;
     this.priced = hourly ? new CostWeightedDowntimeTracker(model, hourly, years) : null;
@@ -101,13 +101,13 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
 
     const integrator = calls.createRewardIntegrator(
       loop,
-      this.firstAccount,
+      this.firstTrackerColumn,
       ...getOutageTrackerArgs(model, observation, years),
     );
     engine.floats(calls.getRtoBuffer(integrator))().set(getRtoByDisruptionClass(observation));
     if (collects) calls.enableDurationHistograms(integrator);
     if (charges) calls.setOutagePricingHooks(integrator, engine.handle(this));
-    if (accounts.length > 0 || hourly) calls.setWorkloadTrackerHooks(integrator, engine.handle(this));
+    if (trackers.length > 0 || hourly) calls.setWorkloadTrackerHooks(integrator, engine.handle(this));
     this.integrator = integrator;
     this.views = {
       row: engine.floats(calls.getReplicationResultRow(integrator)),
@@ -115,7 +115,7 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
       yearDown: engine.floats(calls.getYearlyDowntime(integrator)),
       dearerOfYears: engine.floats(calls.getYearlyOutageSurcharges(integrator)),
     };
-    this.row = new Float64Array(accounts.reduce((sum, { width }) => sum + width, this.firstAccount));
+    this.row = new Float64Array(trackers.reduce((sum, { width }) => sum + width, this.firstTrackerColumn));
     this.worstOfYears = new Float64Array(this.views.worstOfYears().length);
     this.yearlyDowntime = new Float64Array(years);
     this.yearlyCost = new Float64Array(years);
@@ -133,11 +133,11 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
     engine.setCallbacks(bridge, this);
     calls.beginMonteCarloReplication(integrator, replication, from, mission !== undefined);
     for (
-      let max = check(0, 0, end), events = 0;
-      !calls.advanceMonteCarloReplication(integrator, Math.floor(Math.min(max, events + EVENTS_PER_CALL)));
+      let nextCheckAt = check(0, 0, end), events = 0;
+      !calls.advanceMonteCarloReplication(integrator, Math.floor(Math.min(nextCheckAt, events + EVENTS_PER_CALL)));
     ) {
       events = calls.getSimulatedEventCount(loop);
-      if (events > max) max = check(events, calls.getSimulatedTime(loop), end);
+      if (events > nextCheckAt) nextCheckAt = check(events, calls.getSimulatedTime(loop), end);
       // The progress check may have used the engine for another simulation.
       engine.setCallbacks(bridge, this);
     }
@@ -176,12 +176,12 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
 
   pass(from: number, to: number): void {
     const rewards = this.bridge.rewards();
-    for (let i = 0; i < this.accounts.length; i++) this.accounts[i]!.advance(rewards, from, to);
+    for (let i = 0; i < this.trackers.length; i++) this.trackers[i]!.advance(rewards, from, to);
     this.priced?.advance(rewards, from, to);
   }
 
   areOpen(): boolean {
-    return this.accounts.some(({ isOpen }) => isOpen);
+    return this.trackers.some(({ isOpen }) => isOpen);
   }
 
   /** Moves the durations of one kind out of the engine. */
@@ -199,10 +199,10 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
   private beginObservers(from: number, end: number): void {
     this.ledger?.begin(from);
     this.priced?.begin(this.pricedTotal.fill(0), 0, from, end);
-    let at = this.firstAccount;
-    for (const account of this.accounts) {
-      account.begin(this.row.fill(0, at, at + account.width), at, from, end);
-      at += account.width;
+    let at = this.firstTrackerColumn;
+    for (const tracker of this.trackers) {
+      tracker.begin(this.row.fill(0, at, at + tracker.width), at, from, end);
+      at += tracker.width;
     }
   }
 

@@ -64,7 +64,7 @@ describe("the confidence interval of a mean", () => {
     const better = baseline.map((value, i) => value - 1 - 0.01 * i);
     expect(pairedDifferenceInterval(baseline, better, 0.95)).toMatchObject({ mean: expect.closeTo(1.015, 12) });
     expect(pairedDifferenceInterval(baseline, better, 0.95).high).toBeLessThan(1.05);
-    expect(() => pairedDifferenceInterval([1], [1, 2], 0.95)).toThrow(/as many of the one \(1\) as of the other \(2\)/);
+    expect(() => pairedDifferenceInterval([1], [1, 2], 0.95)).toThrow(/same length, not 1 and 2/);
   });
 
   it("sums small values among large ones without loss", () => {
@@ -117,7 +117,7 @@ describe("the Clopper–Pearson interval", () => {
     expect(clopperPearsonInterval(20, 20, 0.95).mean).toBeNull();
     expect(clopperPearsonInterval(0, 0, 0.95)).toEqual({ mean: null, low: 0, high: 1, level: 0.95 });
     expect(clopperPearsonInterval(5, 20, 0.95).mean).toBe(0.25);
-    expect(() => clopperPearsonInterval(3, 2, 0.95)).toThrow(/0 ≤ 3 ≤ 2 does not hold/);
+    expect(() => clopperPearsonInterval(3, 2, 0.95)).toThrow("successes (3) and trials (2) must be whole numbers");
   });
 
   it.each([

@@ -57,13 +57,13 @@ function getHolderPhase(context: PartitionGroupContext, holder: NodeId): Downtim
 function getRolePhase(context: PartitionGroupContext, role: number): DowntimePhase {
   if (role === RECONCILING) return "storage";
   if (role === BROKEN) return context.cluster.hasSpares ? getWaitingPhase(context) : "capacityLost";
-  if (role === STOPPED && context.isolation) return getCutPhase(context, context.isolation);
+  if (role === STOPPED && context.isolation) return getPartitionPhase(context, context.isolation);
   if (role === STOPPED) return context.state.able.includes(1) ? "detection" : "quorumLost";
   return DOWNTIME_PHASE_BY_ROLE[role] ?? "capacityLost";
 }
 
 /** Returns the downtime phase of a slot whose holder is cut off or has no quorum, on a platform. */
-function getCutPhase(context: PartitionGroupContext, isolation: PlatformPartitionContext): DowntimePhase {
+function getPartitionPhase(context: PartitionGroupContext, isolation: PlatformPartitionContext): DowntimePhase {
   if (isolation.stage[0] !== PartitionHandlingStage.NONE)
     return isPartitionDetected(isolation) ? "failover" : "detection";
   return isolation.interruption.includes(IsolatedNodePauseState.RESUMING) ? "restart" : getWaitingPhase(context);

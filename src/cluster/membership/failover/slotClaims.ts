@@ -199,7 +199,7 @@ export function resolveSlotConflict(context: PartitionGroupContext, holder: Node
       node = following;
     }
   }
-  if (!wrote || context.membership.plan.network.resync.kind === "immediate") return;
+  if (!wrote || context.membership.config.network.resync.kind === "immediate") return;
   if (context.nodes.role[findSuccessor(context, holder)] !== RIVAL_WRITER)
     return context.signals.writersReconnected(holder, origin);
   abandonSlot(context, holder, origin);

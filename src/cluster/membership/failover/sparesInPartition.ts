@@ -10,8 +10,8 @@ const { IDLE } = NodeRole;
 /** Returns the spare candidates within a perceived group, which is identified by its lowest node. */
 export const getSparesInPartition = (context: PartitionGroupContext, group: NodeId): SpareCandidates => ({
   count: (role) => countInGroup(context, group, role),
-  pick: (role) => listLeastWorn(context, group, role, 1)[0] ?? -1,
-  listEquivalent: (role) => listLeastWorn(context, group, role),
+  pick: (role) => listHealthiest(context, group, role, 1)[0] ?? -1,
+  listEquivalent: (role) => listHealthiest(context, group, role),
 });
 
 /** Returns the nodes with a role that looks idle: truly idle, or failed undetected. */
@@ -26,27 +26,27 @@ function countInGroup(context: PartitionGroupContext, group: number, role: numbe
 }
 
 /** Returns the group's usable nodes with the given role that have the fewest failed components. */
-function listLeastWorn(
+function listHealthiest(
   context: PartitionGroupContext,
   group: number,
   role: number,
   limit = context.cluster.nodes,
 ): NodeId[] {
   const { seenGroup, able } = context.state;
-  const { commits } = context.membership.plan.quorum;
+  const { commits } = context.membership.config.quorum;
   let best: NodeId[] = [];
-  let min = Number.POSITIVE_INFINITY;
+  let lowestScore = Number.POSITIVE_INFINITY;
   for (const node of listByRole(context, role)) {
     if (seenGroup[node] !== group) continue;
     if (commits && role === IDLE && able[node] === 0) continue;
     if (context.isolation && role === IDLE && context.isolation.reach[node] !== ClientReachability.REACHABLE) continue;
-    const wear = context.cluster.hasRedundantComponents
+    const failureScore = context.cluster.hasRedundantComponents
       ? scoreFailedComponents(context.cluster, context.nodes, node)
       : 0;
-    if (wear < min) best = [];
-    if (wear <= min) best.push(node);
-    min = Math.min(min, wear);
-    if (min === 0 && best.length === limit) break;
+    if (failureScore < lowestScore) best = [];
+    if (failureScore <= lowestScore) best.push(node);
+    lowestScore = Math.min(lowestScore, failureScore);
+    if (lowestScore === 0 && best.length === limit) break;
   }
   return best;
 }

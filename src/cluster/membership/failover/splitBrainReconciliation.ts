@@ -11,7 +11,7 @@ export const splitBrainRecoveryMechanism: ClusterMechanism = {
   name: "reconciling",
   build({ membership }) {
     if (!membership) return undefined;
-    const { resync: distribution } = membership.plan.network;
+    const { resync: distribution } = membership.config.network;
     return {
       activities: { resync: { of: "node" } },
       bind(context) {

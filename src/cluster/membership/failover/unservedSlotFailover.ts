@@ -118,7 +118,7 @@ function listMissingHolders(context: PartitionGroupContext, groups: readonly num
     for (const node of context.index.cutOff.list(context.state.cutOff[0]!)) if (role[node] !== BROKEN) check(node);
   } else for (let node = 0; node < slotOf.length; node++) check(node);
   // If every holder is fenced first, the order does not matter.
-  if (context.gates.canFence() && !context.membership.plan.quorum.commits) return holders;
+  if (context.gates.canFence() && !context.membership.config.quorum.commits) return holders;
   return holders.sort((a, b) => role[a]! - role[b]! || rackOf[a]! - rackOf[b]! || slotOf[a]! - slotOf[b]!);
 }
 
@@ -134,7 +134,7 @@ function isMissing(context: PartitionGroupContext, holder: NodeId, groups: reado
  */
 function tryClaim(context: PartitionGroupContext, slot: WorkSlotId, group: number): boolean {
   const { membership } = context;
-  const { commits } = membership.plan.quorum;
+  const { commits } = membership.config.quorum;
   const { next, seenGroup } = context.state;
   const holder = findSlotHolder(context, slot);
   if (holder >= 0 && isCovered(context, holder, group)) return false;
@@ -175,7 +175,7 @@ function isCovered(context: PartitionGroupContext, holder: NodeId, group: number
   const role = context.nodes.role[holder]!;
   if (role >= RESTARTING) return true;
   if (context.isolation && role <= LOST && staysWithHolder(context, context.isolation, holder)) return true;
-  if (context.membership.plan.quorum.commits && role < LOST && may[holder] === 1 && seenGroup[holder] !== group) {
+  if (context.membership.config.quorum.commits && role < LOST && may[holder] === 1 && seenGroup[holder] !== group) {
     return true;
   }
   for (let node = holder; node >= 0; node = next[node]!) {
@@ -187,7 +187,7 @@ function isCovered(context: PartitionGroupContext, holder: NodeId, group: number
 
 /**
  * Returns whether the platform leaves a slot with its holder even if a group is missing it: either it never fails over
- * after a cut, or the holder is still reachable and keeps its lease, its quorum or its head start in fencing.
+ * after a partition, or the holder is still reachable and keeps its lease, its quorum or its head start in fencing.
  */
 function staysWithHolder(
   { state, gates }: PartitionGroupContext,

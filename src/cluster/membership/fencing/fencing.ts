@@ -42,7 +42,7 @@ export const fencingMechanism: ClusterMechanism = {
     return reboot ? [{ name: "fencing", disruption: "node", detection: reboot, repair: reboot, needsCrew: false }] : [];
   },
   build({ membership }) {
-    const spec = membership?.plan.fencing;
+    const spec = membership?.config.fencing;
     if (!spec) return undefined;
     return {
       fields: { node: { shot: "value", tries: "value", blame: "value" }, whole: { shots: "label" } },

@@ -18,7 +18,7 @@ interface WatchdogContext extends ClusterMechanismContext {
 export const watchdogMechanism: ClusterMechanism = {
   name: "watchdog",
   build({ membership, nodes }) {
-    const spec = membership?.plan.fencing?.watchdog;
+    const spec = membership?.config.fencing?.watchdog;
     if (!spec) return undefined;
     return {
       groups: [

@@ -27,7 +27,7 @@ export const falseSuspicionMechanism: ClusterMechanism = {
       : [],
   build({ membership, nodes }) {
     if (!membership) return undefined;
-    const { network, simulatesHeartbeats } = membership.plan;
+    const { network, simulatesHeartbeats } = membership.config;
     const watched = simulatesHeartbeats || network.suspicion ? nodes : 0;
     return {
       groups: [

@@ -11,9 +11,9 @@ export const networkHardwareMechanism: ClusterMechanism = {
   origins: ({ membership }) => (membership ? listOrigins(membership.network) : []),
   build({ membership }) {
     if (!membership) return undefined;
-    const { topology, plan, wireOrigin, portOrigin } = membership;
+    const { topology, config, wireOrigin, portOrigin } = membership;
     const { wires: all, wireClass, rings, nodes } = topology;
-    const { nic } = plan.network;
+    const { nic } = config.network;
     const ports = topology.ports ? nodes * rings : 0;
     const named = groupWiresByName(membership);
     return {
@@ -112,8 +112,11 @@ function setDown(
 }
 
 /** Returns the indexes of identical links and switches, grouped under a name made from their racks. */
-function groupWiresByName({ topology, plan }: CompiledMembership): { name: string; fault: string; wires: number[] }[] {
-  const rack = (index: number) => plan.network.racks[index % topology.racks]!.name;
+function groupWiresByName({
+  topology,
+  config,
+}: CompiledMembership): { name: string; fault: string; wires: number[] }[] {
+  const rack = (index: number) => config.network.racks[index % topology.racks]!.name;
   const names = topology.wires.map(({ kind, from, to }) =>
     kind === "link" ? `link ${rack(from)}–${rack(to)}` : `switch ${rack(from)}`,
   );

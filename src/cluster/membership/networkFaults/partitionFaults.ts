@@ -13,8 +13,8 @@ export const partitionMechanism: ClusterMechanism = {
       : [],
   build({ membership, nodes }) {
     if (!membership) return undefined;
-    const { partitions: kinds, plan, struck: injectedCount, partitionOrigin } = membership;
-    const random = plan.network.partitions ?? [];
+    const { partitions: kinds, config, struck: injectedCount, partitionOrigin } = membership;
+    const random = config.network.partitions ?? [];
     const sides = nodes * kinds.length;
     return {
       groups: [
@@ -118,8 +118,8 @@ function setSides(
 
 /** Initializes the sides of the partitions that have fixed sides, and makes them known to the nodes. */
 function initFixedSides(context: MembershipMechanismContext): void {
-  const { plan, struck: injectedCount } = context.membership;
-  for (const [p, { sides }] of (plan.network.partitions ?? []).entries()) {
+  const { config, struck: injectedCount } = context.membership;
+  for (const [p, { sides }] of (config.network.partitions ?? []).entries()) {
     if (sides) setSides(context, injectedCount + p, sides);
   }
   context.state.knownSides.set(context.state.sides);

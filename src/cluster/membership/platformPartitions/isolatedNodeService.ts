@@ -36,7 +36,7 @@ export function pauseOrResumeIsolatedNode(
     return true;
   }
   const cannotCommit =
-    !hasQuorum && context.membership.plan.quorum.commits && isolation.stage[0] !== PartitionHandlingStage.NONE;
+    !hasQuorum && context.membership.config.quorum.commits && isolation.stage[0] !== PartitionHandlingStage.NONE;
   if (isReachable && !cannotCommit) return false;
   const isStaleWriter = role === RIVAL_WRITER && isolation.stale[node] === 1;
   if (role === STOPPED) context.work.unfinished[node] = 1;

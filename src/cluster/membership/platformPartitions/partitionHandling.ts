@@ -13,13 +13,14 @@ export type NodeDisconnectionKind = (typeof NODE_DISCONNECTION_KINDS)[number];
 export type IsolatedPrimaryBehavior = "stops" | "keepsWriting" | "stopsWithoutQuorum";
 
 /**
- * One class of timelines from a network cut to the failover. Two moments matter: the platform detects the cut, and it reaches the point
- * of no return, after which it fails over even if the network comes back. They can come in either order.
+ * One class of timelines from a network partition to the failover. Two moments matter: the platform detects the
+ * partition, and it reaches the point of no return, after which it fails over even if the network comes back. They can
+ * come in either order.
  */
 export interface PartitionFailoverTiming {
   /** Probability of this class within its set. */
   readonly share: number;
-  /** Time from the cut to the earlier of the two moments; absent if the platform never detects the cut. */
+  /** Time from the partition to the earlier of the two moments; absent if the platform never detects the partition. */
   readonly first?: Distribution | undefined;
   /** Time from the earlier to the later moment; absent if they coincide. */
   readonly second?: Distribution | undefined;
@@ -39,7 +40,7 @@ export interface PlatformPartitionBehavior {
   /** The platform's name, for the event log. */
   readonly platform: string;
   /**
-   * Sets of timelines, of which a cut follows one: first those of `NODE_DISCONNECTION_KINDS`, then those that the
+   * Sets of timelines, of which a partition follows one: first those of `NODE_DISCONNECTION_KINDS`, then those that the
    * network's faults refer to.
    */
   readonly timelines: readonly (readonly PartitionFailoverTiming[])[];
@@ -54,7 +55,10 @@ export interface PlatformPartitionBehavior {
    * time.
    */
   readonly restart?: Distribution | undefined;
-  /** Time from the end of a cut that caused no failover until the service is back, by whether the cut had been detected. */
+  /**
+   * Time from the end of a partition that caused no failover until the service is back, by whether the partition had
+   * been detected.
+   */
   readonly resumption: { readonly undetected: Distribution; readonly detected: Distribution };
   readonly oldPrimary: IsolatedPrimaryBehavior;
   /** The effective quorum. Absent if the architecture defines its own. */

@@ -17,13 +17,14 @@ import {
 } from "./partitionState.js";
 
 /*
- * A network cut on a platform, from the fault to the platform's decision. Until the decision the nodes keep their old
- * view of the groups, so there is no failover. A cut that ends before the point of no return has no further effect.
+ * A network partition on a platform, from the fault to the platform's decision. Until the decision the nodes keep their
+ * old view of the groups, so there is no failover. A partition that ends before the point of no return has no further
+ * effect.
  */
 
 /** Binds a platform's partition handling to a world. Returns null for a cluster without a platform. */
 export function bindPlatformPartitionHandling(context: MembershipMechanismContext): PlatformPartitionContext | null {
-  const { handling } = context.membership.plan;
+  const { handling } = context.membership.config;
   if (!handling) return null;
   const sets = handling.timelines.map((set, i) => ({
     offset: handling.timelines.slice(0, i).flat().length,
@@ -41,8 +42,8 @@ export function bindPlatformPartitionHandling(context: MembershipMechanismContex
 }
 
 /**
- * Handles a change in the network. A new cut starts a timeline, unless one that will lead to a decision is already
- * running. A repair is known at once.
+ * Handles a change in the network. A new partition starts a timeline, unless one that will lead to a decision is
+ * already running. A repair is known at once.
  * @param set the index of the timelines that a new fault follows, if its outcome has been drawn.
  */
 export function updatePartitionOnNetworkChange(
@@ -58,11 +59,11 @@ export function updatePartitionOnNetworkChange(
   if (hasNewFault(state) && (changesReach || hasUnnoticedConnectivityChange(membership, state))) {
     state.whole[0] = 0;
     if (stage[0] === PartitionHandlingStage.NONE || currentTimeline(isolation)!.outcome === "brief")
-      beginCut(isolation, set);
+      beginPartition(isolation, set);
   } else if (!isFailoverCommitted(isolation)) {
     isolation.advance.cancel(0);
     isolation.timeline[0] = 0;
-    closeCut(context, isolation);
+    closePartition(context, isolation);
   }
 }
 
@@ -76,7 +77,7 @@ function hasNewFault(state: MembershipWorld): boolean {
   );
 }
 
-function beginCut(isolation: PlatformPartitionContext, set: number | undefined): void {
+function beginPartition(isolation: PlatformPartitionContext, set: number | undefined): void {
   const { reach, knownReach, timelines, sets } = isolation;
   const isUnplugged = reach.some((now, node) => now === ClientReachability.UNPLUGGED && knownReach[node] !== now);
   const { offset, shares } = sets[set ?? NODE_DISCONNECTION_KINDS.indexOf(isUnplugged ? "linkDown" : "partition")]!;
@@ -89,17 +90,17 @@ function beginCut(isolation: PlatformPartitionContext, set: number | undefined):
   if (first) isolation.advance.start(0, first);
 }
 
-/** Ends the current stage of the cut: the platform detects it, passes the point of no return, or both. */
+/** Ends the current stage of the partition: the platform detects it, passes the point of no return, or both. */
 export function advancePartitionStage(context: PartitionGroupContext, isolation: PlatformPartitionContext): void {
   const { second, commitsFirst, outcome } = currentTimeline(isolation)!;
   const isLast = outcome !== "brief" && (isolation.stage[0] !== PartitionHandlingStage.UNDETECTED || !second);
-  if (!isPartitionDetected(isolation) && (isLast || !commitsFirst)) detectCut(context, isolation);
+  if (!isPartitionDetected(isolation) && (isLast || !commitsFirst)) detectPartition(context, isolation);
   if (isLast) return decideFailover(context, isolation);
   isolation.stage[0] = commitsFirst ? PartitionHandlingStage.COMMITTED : PartitionHandlingStage.DETECTED;
   if (second) isolation.advance.start(0, second);
 }
 
-function detectCut({ mark, nodes }: PartitionGroupContext, { interruption }: PlatformPartitionContext): void {
+function detectPartition({ mark, nodes }: PartitionGroupContext, { interruption }: PlatformPartitionContext): void {
   mark(ObserverEventKind.REGROUPED, 0);
   for (let node = 0; node < interruption.length; node++) {
     if (interruption[node] !== IsolatedNodePauseState.UNDETECTED) continue;
@@ -115,7 +116,7 @@ function detectCut({ mark, nodes }: PartitionGroupContext, { interruption }: Pla
 function decideFailover(context: PartitionGroupContext, isolation: PlatformPartitionContext): void {
   const { interruption, reach, stale, handling } = isolation;
   const hadStandby = isolation.total[0] === 0;
-  closeCut(context, isolation);
+  closePartition(context, isolation);
   if (!handling.failsOver) return;
   for (let node = 0; node < interruption.length; node++) {
     if (interruption[node] !== IsolatedNodePauseState.DETECTED) continue;
@@ -125,7 +126,7 @@ function decideFailover(context: PartitionGroupContext, isolation: PlatformParti
   }
 }
 
-function closeCut(
+function closePartition(
   { membership, state }: PartitionGroupContext,
   { stage, total, reach, knownReach }: PlatformPartitionContext,
 ): void {
@@ -136,11 +137,11 @@ function closeCut(
   syncPerceivedGroupsToActual(membership, state);
 }
 
-/** Returns the timeline of the cut that is in progress or has just been decided. */
+/** Returns the timeline of the partition that is in progress or has just been decided. */
 const currentTimeline = ({ timelines, timeline }: PlatformPartitionContext): PartitionFailoverTiming | undefined =>
   timeline[0] === 0 ? undefined : timelines[timeline[0]! - 1];
 
-/** Returns whether the platform will act on the current cut even if the network recovers now. */
+/** Returns whether the platform will act on the current partition even if the network recovers now. */
 export const isFailoverCommitted = (isolation: PlatformPartitionContext): boolean =>
   isolation.stage[0] === PartitionHandlingStage.COMMITTED ||
   (isolation.stage[0] !== PartitionHandlingStage.NONE && currentTimeline(isolation)!.outcome === "lasting");
@@ -173,9 +174,9 @@ export function cleanUpAfterPartitionDecision({
  */
 function updateClientReachability(context: MembershipMechanismContext, reach: Int32Array): void {
   const { membership, state } = context;
-  const { votes, scratch, plan, topology } = membership;
+  const { votes, scratch, config, topology } = membership;
   const group = groupNodesAssumingAllAlive(membership, state);
-  const { witness } = plan.quorum;
+  const { witness } = config.quorum;
   const weight = scratch.sum.fill(0);
   for (let node = 0; node < reach.length; node++) {
     reach[node] = isPluggedIn(context, node) ? ClientReachability.REACHABLE : ClientReachability.UNPLUGGED;
@@ -203,11 +204,11 @@ function isPluggedIn({ membership: { topology }, state }: MembershipMechanismCon
 
 /** Returns whether an active partition names this node as the one that is cut off from the rest. */
 function isSingledOut(
-  { membership: { partitions, struck: injectedCount, plan }, state }: MembershipMechanismContext,
+  { membership: { partitions, struck: injectedCount, config }, state }: MembershipMechanismContext,
   node: number,
 ): boolean {
   for (let partition = 0; partition < partitions.length; partition++) {
-    if (state.partitionOn[partition] === 0 || plan.network.partitions?.[partition - injectedCount]?.isBetweenRacks)
+    if (state.partitionOn[partition] === 0 || config.network.partitions?.[partition - injectedCount]?.isBetweenRacks)
       continue;
     if (state.sides[node * partitions.length + partition] === 1) return true;
   }

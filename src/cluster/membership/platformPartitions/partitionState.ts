@@ -20,9 +20,9 @@ export const ClientReachability = {
  */
 export const IsolatedNodePauseState = {
   NONE: 0,
-  /** The platform has not detected the cut. The node can resume where it stopped. */
+  /** The platform has not detected the partition. The node can resume where it stopped. */
   UNDETECTED: 1,
-  /** The platform has detected the cut, but the node can still resume. */
+  /** The platform has detected the partition, but the node can still resume. */
   DETECTED: 2,
   /** The network is back, and the node and its clients are reconnecting. */
   RESUMING: 3,
@@ -32,9 +32,9 @@ export const IsolatedNodePauseState = {
   REPLACED: 5,
 } as const;
 
-/** How far the platform has progressed in handling the current network cut (see `PartitionFailoverTiming`). */
+/** How far the platform has progressed in handling the current network partition (see `PartitionFailoverTiming`). */
 export const PartitionHandlingStage = {
-  /** No cut is waiting for the platform to act. */
+  /** No partition is waiting for the platform to act. */
   NONE: 0,
   UNDETECTED: 1,
   /** Detected, but there is no failover if the network comes back now. */
@@ -50,12 +50,12 @@ export const PARTITION_STATE_DECLARATIONS = {
   ],
   nodeFields: { reach: "value", knownReach: "value", interruption: "value", stale: "value" },
   activities: {
-    /** The current stage of the cut ends. */
+    /** The current stage of the partition ends. */
     cutAdvances: { of: "whole", reaction: true },
     /** An interrupted node serves again. */
     resumes: { of: "node", reaction: true },
   },
-  /** Which class of timelines this cut follows. */
+  /** Which class of timelines this partition follows. */
   choices: { cutTimeline: { of: "whole" } },
 } as const satisfies Omit<MechanismDeclarations, "name"> & { nodeFields: unknown };
 
@@ -69,13 +69,13 @@ export interface PlatformPartitionState {
   /** Per node: 1 while it is cut off and still considers itself primary. */
   readonly stale: Int32Array;
   /**
-   * One cell each: the `PartitionHandlingStage`, 1 + the index of the cut's timeline (0 for none), and the number of
-   * undetected interruptions.
+   * One cell each: the `PartitionHandlingStage`, 1 + the index of the partition's timeline (0 for none), and the number
+   * of undetected interruptions.
    */
   readonly stage: Int32Array;
   readonly timeline: Int32Array;
   readonly undetected: Int32Array;
-  /** One cell: 1 if the current cut left no node reachable, so that there was no failover target. */
+  /** One cell: 1 if the current partition left no node reachable, so that there was no failover target. */
   readonly total: Int32Array;
 }
 
@@ -90,7 +90,7 @@ export interface PlatformPartitionContext extends PlatformPartitionState {
   readonly sets: readonly { readonly offset: number; readonly shares: readonly number[] }[];
 }
 
-/** Returns whether the platform has detected all current cuts. */
+/** Returns whether the platform has detected all current partitions. */
 export const isPartitionDetected = ({ stage }: PlatformPartitionState): boolean =>
   stage[0] === PartitionHandlingStage.NONE || stage[0] === PartitionHandlingStage.DETECTED;
 

@@ -35,7 +35,7 @@ export function updateStaleWriters(
     }
     if (context.state.stopping[node] === 0 && mustStop(context, isolation, node)) {
       context.state.stopping[node] = 1 + cause;
-      context.stop.start(node, context.membership.plan.quorum.stop);
+      context.stop.start(node, context.membership.config.quorum.stop);
     }
   }
 }
@@ -76,14 +76,14 @@ function promoteCutOffStandbys(
  * diverges permanently and must be reconciled.
  */
 const canWrite = ({ membership }: PartitionGroupContext, { reach }: PlatformPartitionContext, node: NodeId): boolean =>
-  reach[node] === ClientReachability.CUT_OFF || membership.plan.network.resync.kind !== "immediate";
+  reach[node] === ClientReachability.CUT_OFF || membership.config.network.resync.kind !== "immediate";
 
 function mustStop(
   { membership, state }: PartitionGroupContext,
   { handling, knownReach }: PlatformPartitionContext,
   node: NodeId,
 ): boolean {
-  if (handling.oldPrimary !== "stopsWithoutQuorum" || membership.plan.quorum.whenLost !== "stop") return false;
+  if (handling.oldPrimary !== "stopsWithoutQuorum" || membership.config.quorum.whenLost !== "stop") return false;
   return state.may[node] === 0 || (handling.hasArbiter && knownReach[node] !== ClientReachability.REACHABLE);
 }
 
@@ -105,7 +105,7 @@ function rejoin(
   cause: DowntimeOriginId,
 ): void {
   const hasDiverged =
-    context.nodes.role[node] === RIVAL_WRITER && context.membership.plan.network.resync.kind !== "immediate";
+    context.nodes.role[node] === RIVAL_WRITER && context.membership.config.network.resync.kind !== "immediate";
   endStaleness(context, isolation, node);
   const primary = context.nodes.role.indexOf(ACTIVE);
   if (hasDiverged && primary >= 0) context.signals.writersReconnected(primary, cause);
@@ -123,8 +123,8 @@ function endStaleness(
 }
 
 /**
- * Returns whether a stale node writes alongside others after the platform has acted on the cut. For designs in which
- * every node serves.
+ * Returns whether a stale node writes alongside others after the platform has acted on the partition. For designs in
+ * which every node serves.
  */
 export function hasStaleWriter(
   { nodes }: PartitionGroupContext,

@@ -14,7 +14,7 @@ import { createMembershipContext } from "../membershipContext.js";
 export const consulAutopilotMechanism: ClusterMechanism = {
   name: "autopilot",
   build({ membership, config, nodes }) {
-    const rules = membership?.plan.quorum.autopilot;
+    const rules = membership?.config.quorum.autopilot;
     if (!rules) return undefined;
     const zones = mapNodesToZones(config.sites, nodes);
     const allPresent = Array.from({ length: nodes }, () => true);

@@ -31,8 +31,8 @@ export const votequorumMechanism: ClusterMechanism = {
           // Expected votes drop to the remaining members, if they are quorate.
           onComplete: { window: (node) => onLastManStandingExpiry(rules, state.votequorum!, node) },
           onGate: {
-            decideQuorum(poll) {
-              decideVotequorum(membership, state, poll, window);
+            decideQuorum(voteInput) {
+              decideVotequorum(membership, state, voteInput, window);
               return true;
             },
           },
@@ -50,15 +50,15 @@ export const votequorumMechanism: ClusterMechanism = {
 function decideVotequorum(
   membership: CompiledMembership,
   world: MembershipWorld,
-  poll: QuorumVoteCountInput,
+  voteInput: QuorumVoteCountInput,
   window: ActivityHandle,
 ): void {
   const rules = membership.votequorum!;
   const state = world.votequorum!;
-  const { group } = poll;
-  if (rules.device || hasMembershipChanged(state, group)) formMemberships(membership, state, poll, window);
+  const { group } = voteInput;
+  if (rules.device || hasMembershipChanged(state, group)) formMemberships(membership, state, voteInput, window);
   const { sum } = membership.scratch;
-  const enforced = membership.plan.quorum.whenLost !== "ignore";
+  const enforced = membership.config.quorum.whenLost !== "ignore";
   sum.fill(0);
   for (let node = 0; node < group.length; node++) if (group[node]! >= 0) sum[group[node]!]! += state.quorate[node]!;
   for (let node = 0; node < group.length; node++) {
@@ -71,7 +71,7 @@ function decideVotequorum(
  * window.
  */
 function formMemberships(
-  { plan, votequorum }: CompiledMembership,
+  { config, votequorum }: CompiledMembership,
   state: VotequorumWorld,
   { group, reachesWitness }: QuorumVoteCountInput,
   window: ActivityHandle,
@@ -85,7 +85,7 @@ function formMemberships(
   for (let node = 0; node < group.length; node++) {
     const began = state.window[node] === 1;
     if (began || state.running[node] === 0) window.cancel(node);
-    if (began) window.start(node, plan.quorum.votequorum!.window);
+    if (began) window.start(node, config.quorum.votequorum!.window);
     else if (state.running[node] === 1) state.window[node] = wasRunning[node]!;
   }
 }

@@ -12,7 +12,7 @@ import { findGroupWithWitnessVote, groupReachesWitness, type QuorumVoteCountInpu
 export const dynamicQuorumMechanism: ClusterMechanism = {
   name: "dynamicVotes",
   build({ membership, nodes: size }) {
-    if (membership?.plan.quorum.policy !== "dynamic") return undefined;
+    if (membership?.config.quorum.policy !== "dynamic") return undefined;
     return {
       groups: listDynamicQuorumStateGroups(size),
       keepsHistory: true,
@@ -25,8 +25,8 @@ export const dynamicQuorumMechanism: ClusterMechanism = {
         state.dynamic!.vote.fill(1);
         return {
           onGate: {
-            decideQuorum(poll) {
-              decideDynamicQuorum(membership, state, poll, (node) => nodes.role[node] !== NodeRole.LOST, draw);
+            decideQuorum(voteInput) {
+              decideDynamicQuorum(membership, state, voteInput, (node) => nodes.role[node] !== NodeRole.LOST, draw);
               return true;
             },
           },
@@ -46,15 +46,15 @@ export const dynamicQuorumMechanism: ClusterMechanism = {
 function decideDynamicQuorum(
   membership: CompiledMembership,
   state: MembershipWorld,
-  poll: QuorumVoteCountInput,
+  voteInput: QuorumVoteCountInput,
   responds: (node: number) => boolean,
   draw: WeightedBranchChooser,
 ): void {
   const votes = state.dynamic!;
-  const { group } = poll;
+  const { group } = voteInput;
   if (votes.owed[0] === 1 && !areMembersConnected(votes, group)) drawNonVoter(votes, draw);
-  const quorateGroup = findQuorateGroup(membership, votes, poll, responds);
-  const enforced = membership.plan.quorum.whenLost !== "ignore";
+  const quorateGroup = findQuorateGroup(membership, votes, voteInput, responds);
+  const enforced = membership.config.quorum.whenLost !== "ignore";
   for (let node = 0; node < group.length; node++) {
     state.may[node] = group[node]! >= 0 && (!enforced || group[node] === quorateGroup) ? 1 : 0;
   }
@@ -79,20 +79,20 @@ function drawNonVoter({ member, vote, owed }: DynamicQuorumState, draw: Weighted
 function findQuorateGroup(
   membership: CompiledMembership,
   votes: DynamicQuorumState,
-  poll: QuorumVoteCountInput,
+  voteInput: QuorumVoteCountInput,
   responds: (node: number) => boolean,
 ): number {
-  const { group } = poll;
+  const { group } = voteInput;
   const { sum } = membership.scratch;
   sum.fill(0);
   for (let node = 0; node < group.length; node++) if (group[node]! >= 0) sum[group[node]!]! += votes.vote[node]!;
-  const witnessGroup = membership.plan.quorum.witness ? findGroupWithWitnessVote(membership, poll) : -1;
+  const witnessGroup = membership.config.quorum.witness ? findGroupWithWitnessVote(membership, voteInput) : -1;
   for (let lowest = 0; lowest < group.length; lowest++) {
     if (group[lowest] !== lowest) continue;
     const changed = hasMembershipChanged(votes, group, lowest, responds);
     const alive = group.map((id, node) => (id === lowest && (!changed || responds(node)) ? 1 : 0));
     if (!alive.includes(1) || !keepsDynamicQuorum(votes, alive, witnessGroup === lowest)) continue;
-    const reaches = groupReachesWitness(poll, lowest) ? 1 : 0;
+    const reaches = groupReachesWitness(voteInput, lowest) ? 1 : 0;
     if (changed || votes.witnessUp[0] !== reaches) {
       votes.witnessUp[0] = reaches;
       votes.owed[0] = reassignDynamicVotes(votes, alive) ? 1 : 0;

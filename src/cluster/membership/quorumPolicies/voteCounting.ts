@@ -11,27 +11,27 @@ export interface QuorumVoteCountInput {
 /** Counts votes, and sets `quorate[node]` to 1 if the node's group has quorum and to 0 otherwise. */
 export function markQuorateNodes(
   membership: CompiledMembership,
-  poll: QuorumVoteCountInput,
+  voteInput: QuorumVoteCountInput,
   quorate: Int32Array,
 ): void {
-  const { votes, scratch, plan } = membership;
-  const { group } = poll;
+  const { votes, scratch, config } = membership;
+  const { group } = voteInput;
   scratch.sum.fill(0);
   for (let node = 0; node < group.length; node++) if (group[node]! >= 0) scratch.sum[group[node]!]! += votes[node]!;
-  const { witness } = plan.quorum;
-  const grantee = witness ? findGroupWithWitnessVote(membership, poll) : -1;
+  const { witness } = config.quorum;
+  const grantee = witness ? findGroupWithWitnessVote(membership, voteInput) : -1;
   if (witness && grantee >= 0) scratch.sum[grantee]! += witness.votes;
   for (let node = 0; node < group.length; node++) {
     const lowest = group[node]!;
-    if (lowest === node) quorate[node] = hasQuorum(membership, poll, lowest) ? 1 : 0;
+    if (lowest === node) quorate[node] = hasQuorum(membership, voteInput, lowest) ? 1 : 0;
     else quorate[node] = lowest < 0 ? 0 : quorate[lowest]!;
   }
 }
 
 /** Returns whether a group has more than half of all votes, or exactly half and the tie-breaker. */
 function hasQuorum(membership: CompiledMembership, { group }: QuorumVoteCountInput, lowest: number): boolean {
-  const { plan, scratch, quorumVotes, total, topology } = membership;
-  const { policy, whenLost, tieBreaker } = plan.quorum;
+  const { config, scratch, quorumVotes, total, topology } = membership;
+  const { policy, whenLost, tieBreaker } = config.quorum;
   if (policy === "none" || whenLost === "ignore") return true;
   const sum = scratch.sum[lowest]!;
   if (sum >= quorumVotes) return true;
@@ -40,18 +40,18 @@ function hasQuorum(membership: CompiledMembership, { group }: QuorumVoteCountInp
   for (let node = 0; node < group.length; node++) {
     if (group[node] === lowest && topology.rackOf[node] === tieBreaker) inRack++;
   }
-  return 2 * inRack > plan.network.racks[tieBreaker]!.nodes;
+  return 2 * inRack > config.network.racks[tieBreaker]!.nodes;
 }
 
 /** Returns the group that gets the witness's votes, or −1 if no group reaches the witness. */
-export function findGroupWithWitnessVote(membership: CompiledMembership, poll: QuorumVoteCountInput): number {
-  const { group } = poll;
-  const first = membership.plan.quorum.witness!.grants === "first";
+export function findGroupWithWitnessVote(membership: CompiledMembership, voteInput: QuorumVoteCountInput): number {
+  const { group } = voteInput;
+  const first = membership.config.quorum.witness!.grants === "first";
   const { scratch, topology } = membership;
   let best = -1;
   for (let node = 0; node < group.length; node++) {
     const lowest = group[node]!;
-    if (lowest !== node || !groupReachesWitness(poll, lowest)) continue;
+    if (lowest !== node || !groupReachesWitness(voteInput, lowest)) continue;
     if (best < 0) best = lowest;
     else if (!first && scratch.sum[lowest]! > scratch.sum[best]!) best = lowest;
     else if (first && topology.rackOf[lowest]! < topology.rackOf[best]!) best = lowest;

@@ -7,7 +7,7 @@ export const witnessMechanism: ClusterMechanism = {
   origins: ({ membership }) => (membership?.quorum.witness ? [{ name: "witness", disruption: "node" }] : []),
   build({ membership }) {
     if (!membership) return undefined;
-    const { witness: spec } = membership.plan.quorum;
+    const { witness: spec } = membership.config.quorum;
     return {
       groups: [{ name: "witness", size: spec ? 1 : 0, fields: { down: "value", broken: "value", dark: "value" } }],
       components: spec ? [{ name: "witness", fault: "witness", count: 1 }] : [],

@@ -109,7 +109,7 @@ function joinTimelines(first: SeriesUpDownTimeline, second: SeriesUpDownTimeline
 
 type Labels = ReadonlyMap<string, string>;
 
-const PREFERRED = ["instance", "service", "job", "__name__"];
+const PREFERRED_NAME_LABELS = ["instance", "service", "job", "__name__"];
 
 /** Names each series by the values of the fewest labels that distinguish them: `db1:9100`, or `db1:9100 node`. */
 function nameSeriesByLabels(all: readonly Labels[]): string[] {
@@ -120,11 +120,12 @@ function nameSeriesByLabels(all: readonly Labels[]): string[] {
       .join(" ");
   const countNames = (keys: readonly string[]): number => new Set(all.map((labels) => describe(labels, keys))).size;
   const keys: string[] = [];
-  for (const key of new Set([...PREFERRED, ...all.flatMap((labels) => [...labels.keys()]).sort()]))
+  for (const key of new Set([...PREFERRED_NAME_LABELS, ...all.flatMap((labels) => [...labels.keys()]).sort()]))
     if (countNames([...keys, key]) > countNames(keys)) keys.push(key);
   const uses = new Map<string, number>();
   return all.map((labels) => {
-    const name = describe(labels, keys) || PREFERRED.map((key) => describe(labels, [key])).find(Boolean) || "series";
+    const name =
+      describe(labels, keys) || PREFERRED_NAME_LABELS.map((key) => describe(labels, [key])).find(Boolean) || "series";
     const use = (uses.get(normalizeLabel(name)) ?? 0) + 1;
     uses.set(normalizeLabel(name), use);
     return use === 1 ? name : `${name} (${use})`;

@@ -125,12 +125,12 @@ function gammaTails(a: number, x: number): Tails {
     const p = Math.min(1, (weight / a) * sum);
     return { p, q: 1 - p, weight };
   }
-  const q = Math.min(1, weight * tailFraction(a, x));
+  const q = Math.min(1, weight * gammaTailContinuedFraction(a, x));
   return { p: 1 - q, q, weight };
 }
 
-/** 1/(x+1−a− 1(1−a)/(x+3−a− 2(2−a)/(x+5−a− …))) by Lentz's method, for x ≥ a + 1. */
-export function tailFraction(a: number, x: number): number {
+/** Evaluates 1/(x+1−a− 1(1−a)/(x+3−a− 2(2−a)/(x+5−a− …))) by Lentz's method, for x ≥ a + 1. */
+export function gammaTailContinuedFraction(a: number, x: number): number {
   let b = x + 1 - a;
   let c = Number.POSITIVE_INFINITY;
   let d = 1 / b;

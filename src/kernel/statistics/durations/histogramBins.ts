@@ -28,7 +28,7 @@ function updateBinMin(octave: Float64Array, bin: int, min: number, minCount: num
 }
 
 function rejectDuration(seconds: number): void {
-  throw new RangeError(`a duration is zero or more, not ${seconds}`);
+  throw new RangeError(`a duration must be zero or more, not ${seconds}`);
 }
 
 /**

@@ -18,7 +18,7 @@ export interface QuantileConfidenceRanks {
  */
 export function quantileConfidenceRanks(n: number, q: number, level: number): QuantileConfidenceRanks {
   requireConfidenceLevel(level);
-  if (!(q > 0 && q < 1)) throw new RangeError(`a quantile lies between 0 and 1, not ${q}`);
+  if (!(q > 0 && q < 1)) throw new RangeError(`a quantile must be between 0 and 1, not ${q}`);
   if (!Number.isInteger(n) || n < 1) throw new RangeError(`a quantile needs at least one value, not ${n}`);
   const tail = (1 - level) / 2;
   return {

@@ -45,8 +45,8 @@ export class WeightedHistogram {
 
   /** @throws RangeError if the duration or the weight is negative or NaN. */
   add(seconds: number, weight: number, replication: number): void {
-    if (!(seconds >= 0)) throw new RangeError(`a duration is zero or more, not ${seconds}`);
-    if (!(weight >= 0)) throw new RangeError(`a weight is zero or more, not ${weight}`);
+    if (!(seconds >= 0)) throw new RangeError(`a duration must be zero or more, not ${seconds}`);
+    if (!(weight >= 0)) throw new RangeError(`a weight must be zero or more, not ${weight}`);
     const bin = this.getBin(highWord(seconds + 0) >>> 12);
     if (isSameDuration(seconds, this.binMin[bin])) this.minWeight[bin] += weight;
     else if (seconds < this.binMin[bin]) this.minWeight[bin] = 0;

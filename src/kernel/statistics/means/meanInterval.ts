@@ -29,7 +29,7 @@ export function pairedDifferenceInterval(
   level: number,
 ): ConfidenceInterval {
   if (a.length !== b.length)
-    throw new RangeError(`pairs need as many of the one (${a.length}) as of the other (${b.length})`);
+    throw new RangeError(`paired samples must have the same length, not ${a.length} and ${b.length}`);
   return meanConfidenceInterval(
     Float64Array.from(a, (value, i) => value - b[i]),
     level,

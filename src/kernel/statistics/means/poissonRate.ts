@@ -11,7 +11,8 @@ import { type ConfidenceInterval, requireConfidenceLevel } from "../confidenceIn
  */
 export function poissonRateInterval(count: number, exposure: number, level: number): ConfidenceInterval {
   requireConfidenceLevel(level);
-  if (!Number.isInteger(count) || count < 0) throw new RangeError(`a count of events is a whole number, not ${count}`);
+  if (!Number.isInteger(count) || count < 0)
+    throw new RangeError(`an event count must be a whole number, not ${count}`);
   if (!(exposure > 0)) throw new RangeError(`exposure must be above zero, not ${exposure}`);
   if (count === 0) return { mean: null, low: 0, high: zeroEventRateBound(exposure, level), level };
   const tail = (1 - level) / 2;

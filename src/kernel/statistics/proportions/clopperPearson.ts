@@ -10,7 +10,9 @@ import { type ConfidenceInterval, requireConfidenceLevel } from "../confidenceIn
 export function clopperPearsonInterval(successes: number, n: number, level: number): ConfidenceInterval {
   requireConfidenceLevel(level);
   if (!Number.isInteger(successes) || !Number.isInteger(n) || successes < 0 || successes > n)
-    throw new RangeError(`successes among trials are whole numbers, 0 ≤ ${successes} ≤ ${n} does not hold`);
+    throw new RangeError(
+      `successes (${successes}) and trials (${n}) must be whole numbers with 0 ≤ successes ≤ trials`,
+    );
   const tail = (1 - level) / 2;
   return {
     mean: successes === 0 || successes === n ? null : successes / n,

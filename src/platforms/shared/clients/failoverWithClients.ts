@@ -25,7 +25,7 @@ import {
   createClientReconnectState,
 } from "./reconnectEventHandlers.js";
 
-interface ClientWorld extends WorldState {
+interface ClientModelState extends WorldState {
   readonly client: ClientReconnectState;
   /** Which of the servers' activities are pending. */
   readonly pending: Int32Array;
@@ -64,7 +64,7 @@ function appendClientSteps(
 /**
  * Combines the servers and a client into one model in which they run concurrently. The servers' activities come first.
  */
-export function composeServerAndClientModel(server: Model, recovery: ClientRecoverySpec): Model<ClientWorld> {
+export function composeServerAndClientModel(server: Model, recovery: ClientRecoverySpec): Model<ClientModelState> {
   const servers = new PendingActivityTracker(server);
   const layout = appendGroupToStateLayout(
     appendGroupToStateLayout(server.layout, servers.stateGroup),
@@ -80,7 +80,7 @@ export function composeServerAndClientModel(server: Model, recovery: ClientRecov
    * left.
    */
   function runServers(
-    world: ClientWorld,
+    world: ClientModelState,
     scheduler: ActivityScheduler,
     action: (tracked: ActivityScheduler) => void,
   ): void {
@@ -102,7 +102,7 @@ export function composeServerAndClientModel(server: Model, recovery: ClientRecov
     causes: server.causes,
     newWorld(cells = new Int32Array(layout.size)) {
       const world = server.newWorld(cells);
-      if (world.cells !== cells) throw new Error("the model of these servers cannot be part of another");
+      if (world.cells !== cells) throw new Error("this server model cannot be composed with a client model");
       return { client: createClientReconnectState(layout, cells), pending: servers.getCells(layout, cells), ...world };
     },
     begin(world, scheduler) {
@@ -126,7 +126,7 @@ export function composeServerAndClientModel(server: Model, recovery: ClientRecov
  * Builds the model of one incident up to the recovery of its clients, which it marks as `CLIENTS_RECOVERED`. All other
  * marks occur at the same times as in the protocol's own incident.
  * @param faultDuration when a transient fault ends.
- * @param absences other members that are down during the incident.
+ * @param memberOutages other members that are down during the incident.
  * @throws RangeError if the settings contradict each other.
  */
 export function createFailoverModelWithClients(
@@ -134,10 +134,10 @@ export function createFailoverModelWithClients(
   settings: object,
   fault: FaultKind,
   faultDuration?: number,
-  absences?: readonly OtherMemberOutage[],
+  memberOutages?: readonly OtherMemberOutage[],
 ): Model {
   const recovery = selectClientRecovery(protocol, settings, fault);
-  return withClientRecoveryPhase(protocol.incident(settings, fault, faultDuration, absences), recovery);
+  return withClientRecoveryPhase(protocol.incident(settings, fault, faultDuration, memberOutages), recovery);
 }
 
 /** Returns how the clients of a platform recover from a fault. */
@@ -149,7 +149,7 @@ export const selectClientRecovery = (
   protocol.clients?.(settings, fault) ??
   buildClientRecoverySpec((settings as WithClientSettings).clients, isUnresponsiveFault(fault));
 
-const GROUP = "pending";
+const PENDING_GROUP = "pending";
 
 /** Tracks which of a model's activities are pending, in a state group of its own. */
 class PendingActivityTracker {
@@ -163,11 +163,11 @@ class PendingActivityTracker {
       size += layout.groups[group]!.size;
       return first;
     });
-    this.stateGroup = { name: GROUP, size, fields: { pending: "value" } };
+    this.stateGroup = { name: PENDING_GROUP, size, fields: { pending: "value" } };
   }
 
   getCells(layout: WorldStateLayout, cells: Int32Array): Int32Array {
-    return getStateFieldView(layout, cells, GROUP, "pending");
+    return getStateFieldView(layout, cells, PENDING_GROUP, "pending");
   }
 
   /** Records that an activity has ended. */

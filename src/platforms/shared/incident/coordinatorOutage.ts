@@ -13,15 +13,15 @@ interface Coordinator {
   readonly decides: string;
   /**
    * Returns the time from the coordinator's loss until another instance replaces it, or undefined if only its return
-   * ends the absence.
+   * ends the member outage.
    */
-  replacement(absence: OtherMemberOutage): Distribution | undefined;
+  replacement(memberOutage: OtherMemberOutage): Distribution | undefined;
   /** Time from then until it can decide, for example a timeout that it counts from zero again. */
   readonly warmUp?: Distribution;
 }
 
-interface CoordinatedWorld extends WorldState {
-  /** Number of absences that have begun and whose warm-up has not ended. */
+interface CoordinatedModelState extends WorldState {
+  /** Number of member outages that have begun and whose warm-up has not ended. */
   readonly away: Int32Array;
   /** 1 while the decision is due and waits for the coordinator. */
   readonly waiting: Int32Array;
@@ -32,45 +32,45 @@ const ACTIVITIES = ["coordinator lost", "coordinator returns", "coordinator repl
 
 /**
  * Wraps an incident so that its deciding activity is held back while the coordinator is down. Other activities
- * continue, and an absence that begins after the decision has no effect. Without absences, the incident is returned
- * unchanged.
+ * continue, and a member outage that begins after the decision has no effect. Without member outages, the incident is
+ * returned unchanged.
  */
 export function withCoordinatorOutages(
   incident: Model,
-  absences: readonly OtherMemberOutage[] = [],
+  memberOutages: readonly OtherMemberOutage[] = [],
   { decides, replacement, warmUp = immediate() }: Coordinator,
 ): Model {
-  if (absences.length === 0) return incident;
+  if (memberOutages.length === 0) return incident;
   // The wrapped incident is no longer a plain sequence of steps.
   const { steps: _, ...inner } = incident as Model & Partial<SequentialFailoverModel>;
   const layout = appendGroupToStateLayout(appendGroupToStateLayout(inner.layout, STATE), {
     name: "absence",
-    size: absences.length,
+    size: memberOutages.length,
     fields: {},
   });
   const group = layout.groups.length - 1;
   const DECISION = inner.activities.findIndex(({ name }) => name === decides);
   const LOST = inner.activities.length;
   const [RETURNS, REPLACED, READY] = [LOST + 1, LOST + 2, LOST + 3];
-  const replacements = absences.map(replacement);
+  const replacements = memberOutages.map(replacement);
 
-  function lose(absence: number, world: CoordinatedWorld, scheduler: ActivityScheduler): void {
-    const { member, lasts } = absences[absence]!;
-    const replaced = replacements[absence];
+  function lose(memberOutage: number, world: CoordinatedModelState, scheduler: ActivityScheduler): void {
+    const { member, lasts } = memberOutages[memberOutage]!;
+    const replaced = replacements[memberOutage];
     world.away[0]!++;
     scheduler.mark(ObserverEventKind.MEMBER_DOWN, member);
-    if (lasts !== undefined) scheduler.start(RETURNS, absence, deterministic({ value: lasts }));
-    if (replaced) scheduler.start(REPLACED, absence, replaced);
+    if (lasts !== undefined) scheduler.start(RETURNS, memberOutage, deterministic({ value: lasts }));
+    if (replaced) scheduler.start(REPLACED, memberOutage, replaced);
   }
 
-  function resume(absence: number, scheduler: ActivityScheduler): void {
-    scheduler.cancel(RETURNS, absence);
-    scheduler.cancel(REPLACED, absence);
-    scheduler.mark(ObserverEventKind.MEMBER_UP, absences[absence]!.member);
-    scheduler.start(READY, absence, warmUp);
+  function resume(memberOutage: number, scheduler: ActivityScheduler): void {
+    scheduler.cancel(RETURNS, memberOutage);
+    scheduler.cancel(REPLACED, memberOutage);
+    scheduler.mark(ObserverEventKind.MEMBER_UP, memberOutages[memberOutage]!.member);
+    scheduler.start(READY, memberOutage, warmUp);
   }
 
-  const model: Model<CoordinatedWorld> = {
+  const model: Model<CoordinatedModelState> = {
     ...inner,
     layout,
     activities: [...inner.activities, ...ACTIVITIES.map((name) => ({ name, group }))],
@@ -80,9 +80,9 @@ export function withCoordinatorOutages(
       waiting: getStateFieldView(layout, cells, STATE.name, "waiting"),
     }),
     begin(world, scheduler) {
-      for (const [absence, { at }] of absences.entries()) {
-        if (at > 0) scheduler.start(LOST, absence, deterministic({ value: at }));
-        else lose(absence, world, scheduler);
+      for (const [memberOutage, { at }] of memberOutages.entries()) {
+        if (at > 0) scheduler.start(LOST, memberOutage, deterministic({ value: at }));
+        else lose(memberOutage, world, scheduler);
       }
       inner.begin(world, scheduler);
     },

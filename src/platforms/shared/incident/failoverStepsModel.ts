@@ -23,12 +23,12 @@ export interface FailoverPhase {
   readonly keeps?: true;
 }
 
-interface StepsWorld extends WorldState {
+interface SequentialFailoverState extends WorldState {
   readonly served: Int32Array;
 }
 
 /** An incident model that exposes its steps, so that its times need not be sampled. */
-export interface SequentialFailoverModel extends Model<StepsWorld> {
+export interface SequentialFailoverModel extends Model<SequentialFailoverState> {
   readonly steps: readonly FailoverPhase[];
 }
 
@@ -45,7 +45,7 @@ const SERVICE = 0;
 export function createSequentialFailoverModel(steps: readonly FailoverPhase[]): SequentialFailoverModel {
   const layout = createWorldStateLayout([{ name: "service", size: 1, fields: { served: "value" } }]);
   const kinds = steps.map(({ name }) => ({ name, group: SERVICE }));
-  const model = createIncidentModel<StepsWorld>({
+  const model = createIncidentModel<SequentialFailoverState>({
     layout,
     activities: kinds,
     choices: kinds,

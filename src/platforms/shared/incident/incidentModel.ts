@@ -5,7 +5,8 @@ type RequiredMembers = "layout" | "activities" | "begin" | "fire" | "measure";
 
 /**
  * Completes the model of one incident: it has a single service and does not attribute downtime to causes.
- * By default it has no choices, only the two standard reward variables, and the world that `createIncidentWorld` returns.
+ * By default it has no choices, only the two standard reward variables, and the state that `createIncidentModelState`
+ * returns.
  */
 export function createIncidentModel<W extends WorldState>(
   members: Pick<Model<W>, RequiredMembers> & Partial<Model<W>>,
@@ -15,17 +16,17 @@ export function createIncidentModel<W extends WorldState>(
     levels: ["down", "serviceDown"],
     services: { count: 1, marked: false },
     causes: [],
-    newWorld: (cells) => createIncidentWorld(members.layout, cells),
+    newWorld: (cells) => createIncidentModelState(members.layout, cells),
     attribute() {},
     ...members,
   };
 }
 
 /**
- * Creates a world with a view of each field of `layout`, under the field's name.
+ * Creates a model state with a view of each field of `layout`, under the field's name.
  * The names must be unique across groups, and must be the properties that `W` declares.
  */
-export function createIncidentWorld<W extends WorldState>(
+export function createIncidentModelState<W extends WorldState>(
   layout: WorldStateLayout,
   cells: Int32Array = new Int32Array(layout.size),
 ): W {

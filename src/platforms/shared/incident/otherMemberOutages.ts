@@ -16,47 +16,47 @@ export interface OtherMemberOutage {
 }
 
 /** How a protocol reacts when a member goes down and when it returns. */
-interface AbsenceHandlers {
-  onDown(absence: OtherMemberOutage, scheduler: ActivityScheduler): void;
-  onUp(absence: OtherMemberOutage, scheduler: ActivityScheduler): void;
+interface MemberOutageHandlers {
+  onDown(memberOutage: OtherMemberOutage, scheduler: ActivityScheduler): void;
+  onUp(memberOutage: OtherMemberOutage, scheduler: ActivityScheduler): void;
 }
 
 const DOWN = 0;
 const UP = 1;
 
-/** Schedules members going down and returning, as two activities in a state group with one entry per absence. */
+/** Schedules members going down and returning, as two activities in a state group with one entry per member outage. */
 export class MemberOutageScheduler {
   readonly activities: readonly { readonly name: string; readonly group: number }[];
   private readonly first: number;
-  private readonly absences: readonly OtherMemberOutage[];
+  private readonly memberOutages: readonly OtherMemberOutage[];
 
   /**
    * @param first the index of the first of the two activities.
-   * @param group the state group that has one entry per absence.
+   * @param group the state group that has one entry per member outage.
    */
-  constructor(first: number, group: number, absences: readonly OtherMemberOutage[]) {
+  constructor(first: number, group: number, memberOutages: readonly OtherMemberOutage[]) {
     this.first = first;
-    this.absences = absences;
+    this.memberOutages = memberOutages;
     this.activities = ["member goes", "member comes"].map((name) => ({ name, group }));
   }
 
-  /** Schedules the absences, and starts those that begin with the fault. */
-  begin(scheduler: ActivityScheduler, handlers: AbsenceHandlers): void {
-    for (const [i, { at }] of this.absences.entries()) {
+  /** Schedules the member outages, and starts those that begin with the fault. */
+  begin(scheduler: ActivityScheduler, handlers: MemberOutageHandlers): void {
+    for (const [i, { at }] of this.memberOutages.entries()) {
       if (at > 0) scheduler.start(this.first + DOWN, i, fixedDelay(at));
       else this.onDown(i, scheduler, handlers);
     }
   }
 
-  fire(activity: number, i: number, scheduler: ActivityScheduler, handlers: AbsenceHandlers): void {
-    if (activity - this.first === UP) handlers.onUp(this.absences[i]!, scheduler);
+  fire(activity: number, i: number, scheduler: ActivityScheduler, handlers: MemberOutageHandlers): void {
+    if (activity - this.first === UP) handlers.onUp(this.memberOutages[i]!, scheduler);
     else this.onDown(i, scheduler, handlers);
   }
 
-  private onDown(i: number, scheduler: ActivityScheduler, handlers: AbsenceHandlers): void {
-    const absence = this.absences[i]!;
-    if (absence.lasts !== undefined) scheduler.start(this.first + UP, i, fixedDelay(absence.lasts));
-    handlers.onDown(absence, scheduler);
+  private onDown(i: number, scheduler: ActivityScheduler, handlers: MemberOutageHandlers): void {
+    const memberOutage = this.memberOutages[i]!;
+    if (memberOutage.lasts !== undefined) scheduler.start(this.first + UP, i, fixedDelay(memberOutage.lasts));
+    handlers.onDown(memberOutage, scheduler);
   }
 }
 

@@ -6,7 +6,7 @@ import type { ActivityScheduler, Model } from "../../../kernel/stochasticModel.j
 import { appendGroupToStateLayout, getStateFieldView, type WorldState } from "../../../kernel/worldStateLayout.js";
 import { type FailoverPhase, getFailoverPhases } from "./failoverStepsModel.js";
 
-interface TransientFaultWorld extends WorldState {
+interface TransientFaultModelState extends WorldState {
   /** 1 once the fault is over. */
   readonly over: Int32Array;
   /** 1 once the cluster has declared the target failed. */
@@ -58,7 +58,7 @@ export function withTransientFault<Inner extends WorldState>(
   incident: Model<Inner>,
   returns: NodeReturnPolicy<Inner>,
   decidedAt: readonly number[] = [ObserverEventKind.DETECTED, ObserverEventKind.CAMPAIGN],
-): Model<Inner & TransientFaultWorld> {
+): Model<Inner & TransientFaultModelState> {
   const steps = getFailoverPhases(incident);
   const decisive = steps && findDecisiveStep(steps);
   const decisions = steps ? [] : decidedAt;
@@ -67,20 +67,20 @@ export function withTransientFault<Inner extends WorldState>(
   const OVER = incident.activities.length;
   const BACK = OVER + 1;
 
-  function scheduleReturn(world: Inner & TransientFaultWorld, scheduler: ActivityScheduler): void {
+  function scheduleReturn(world: Inner & TransientFaultModelState, scheduler: ActivityScheduler): void {
     scheduler.cancel(BACK, 0);
     const back = returns(world.noticed[0] === 1, world);
     if (back) scheduler.start(BACK, 0, back);
   }
 
-  function onDecision(world: Inner & TransientFaultWorld, scheduler: ActivityScheduler): void {
+  function onDecision(world: Inner & TransientFaultModelState, scheduler: ActivityScheduler): void {
     if (world.noticed[0] === 1) return;
     world.noticed[0] = 1;
     if (world.over[0] === 1) scheduleReturn(world, scheduler);
   }
 
   /** Wraps a scheduler to observe the incident's marks. */
-  const intercept = (world: Inner & TransientFaultWorld, scheduler: ActivityScheduler): ActivityScheduler => ({
+  const intercept = (world: Inner & TransientFaultModelState, scheduler: ActivityScheduler): ActivityScheduler => ({
     start: (...args) => scheduler.start(...args),
     cancel: (...args) => scheduler.cancel(...args),
     scale: (...args) => scheduler.scale(...args),
@@ -96,7 +96,7 @@ export function withTransientFault<Inner extends WorldState>(
   });
 
   /** Cancels the failover and restores the service on the original node. */
-  function restoreInPlace(world: TransientFaultWorld, scheduler: ActivityScheduler): void {
+  function restoreInPlace(world: TransientFaultModelState, scheduler: ActivityScheduler): void {
     for (const [activity, { group: of }] of incident.activities.entries())
       for (let subject = 0; subject < layout.groups[of]!.size; subject++) scheduler.cancel(activity, subject);
     world.kept[0] = 1;

@@ -10,7 +10,7 @@ import {
 } from "./failoverStepsModel.js";
 
 /** `met` counts how many of two conditions hold: the wait has begun, and the node is back. */
-type WaitingWorld = ReturnType<SequentialFailoverModel["newWorld"]> & { readonly met: Int32Array };
+type NodeReturnModelState = ReturnType<SequentialFailoverModel["newWorld"]> & { readonly met: Int32Array };
 
 const WAITING = { name: "waiting", size: 1, fields: { met: "value" } } as const;
 
@@ -35,13 +35,13 @@ export function createWaitForNodeReturnModel(
   const WAIT = steps.indexOf(wait);
   const BACK = steps.length;
 
-  function countCondition({ met }: WaitingWorld, scheduler: ActivityScheduler): void {
+  function countCondition({ met }: NodeReturnModelState, scheduler: ActivityScheduler): void {
     if (++met[0] < 2) return;
     scheduler.cancel(WAIT, 0);
     scheduler.start(WAIT, 0, immediate());
   }
 
-  const model: Model<WaitingWorld> = {
+  const model: Model<NodeReturnModelState> = {
     ...inner,
     layout,
     activities: [...incident.activities, { name: "heard again", group: layout.groups.length - 1 }],

@@ -21,16 +21,16 @@ import { createRaftStateLayout, RAFT_NOT_VOTED, type RaftModelState, RaftStateGr
  * Builds the model of a Raft election after the loss of the leader.
  * @param cutOff whether the old leader keeps running behind a partition, where it still considers itself leader for a
  * while.
- * @param absences followers that are down during the incident.
+ * @param memberOutages followers that are down during the incident.
  */
 export function createRaftElectionModel(
   rules: RaftElectionParams,
   cutOff: boolean,
-  absences: readonly OtherMemberOutage[] = [],
+  memberOutages: readonly OtherMemberOutage[] = [],
 ): Model<RaftModelState> {
-  const layout = createRaftStateLayout(rules.followers, absences.length);
-  const schedule = new MemberOutageScheduler(RAFT_ACTIVITY_COUNT, RaftStateGroupIndex.ABSENCE, absences);
-  const absenceHandlers = (world: RaftModelState) => ({
+  const layout = createRaftStateLayout(rules.followers, memberOutages.length);
+  const schedule = new MemberOutageScheduler(RAFT_ACTIVITY_COUNT, RaftStateGroupIndex.MEMBER_OUTAGE, memberOutages);
+  const memberOutageHandlers = (world: RaftModelState) => ({
     onDown: ({ member }: OtherMemberOutage, scheduler: ActivityScheduler) =>
       onRaftFollowerDown(rules, world, scheduler, member),
     onUp: ({ member }: OtherMemberOutage, scheduler: ActivityScheduler) =>
@@ -39,7 +39,7 @@ export function createRaftElectionModel(
   const phase = uniform({ from: 0, to: rules.tick.value });
   // Unless a lease counts them, merge the ticks before the earliest possible timeout into one wait. There can be up to
   // a thousand.
-  const idle = rules.lease === "recent" || absences.length > 0 ? 0 : Math.max(0, rules.firstTimeout.min - 1);
+  const idle = rules.lease === "recent" || memberOutages.length > 0 ? 0 : Math.max(0, rules.firstTimeout.min - 1);
   const firstTick = uniform({ from: idle * rules.tick.value, to: (idle + 1) * rules.tick.value });
   return createIncidentModel({
     layout,
@@ -50,7 +50,7 @@ export function createRaftElectionModel(
       { name: "commit", group: RaftStateGroupIndex.CLUSTER },
       { name: "oldTick", group: RaftStateGroupIndex.CLUSTER },
       { name: "unanswered", group: RaftStateGroupIndex.CLUSTER },
-      ...(absences.length > 0 ? schedule.activities : []),
+      ...(memberOutages.length > 0 ? schedule.activities : []),
     ],
     choices: [
       { name: "timeout", group: RaftStateGroupIndex.FOLLOWER },
@@ -65,8 +65,8 @@ export function createRaftElectionModel(
         world.elapsed[node] = idle;
         scheduler.start(RaftEventKind.TICK, node, firstTick);
       }
-      world.expected[0] = absences.filter(({ lasts }) => lasts !== undefined).length;
-      schedule.begin(scheduler, absenceHandlers(world));
+      world.expected[0] = memberOutages.filter(({ lasts }) => lasts !== undefined).length;
+      schedule.begin(scheduler, memberOutageHandlers(world));
       if (rules.awaits) {
         world.unanswered[0] = 1;
         scheduler.start(RaftEventKind.UNANSWERED, 0, rules.awaits.inFlight);
@@ -79,7 +79,7 @@ export function createRaftElectionModel(
     },
     fire(activity, subject, world, scheduler) {
       if (activity < RAFT_ACTIVITY_COUNT) handleActivity(rules, activity, subject, world, scheduler);
-      else schedule.fire(activity, subject, scheduler, absenceHandlers(world));
+      else schedule.fire(activity, subject, scheduler, memberOutageHandlers(world));
     },
     measure(world, levels) {
       levels[0] = world.newLeader[0] === 2 ? 0 : 1;

@@ -9,7 +9,7 @@ export const RAFT_NOT_VOTED = -1;
  * The state groups of the Raft model. A link carries vote requests between two surviving followers: link = candidate ×
  * followers + voter.
  */
-export const RaftStateGroupIndex = { CLUSTER: 0, FOLLOWER: 1, LINK: 2, ABSENCE: 3 } as const;
+export const RaftStateGroupIndex = { CLUSTER: 0, FOLLOWER: 1, LINK: 2, MEMBER_OUTAGE: 3 } as const;
 
 /**
  * State of a Raft cluster that has lost its leader: each follower's election timer in ticks, its term and vote, and the
@@ -43,8 +43,11 @@ export interface RaftModelState extends WorldState {
   readonly askedPreVote: Int32Array;
 }
 
-/** Returns the state layout of a Raft cluster that has lost its leader, with room for the given number of absences. */
-export function createRaftStateLayout(followers: number, absences: number): WorldStateLayout {
+/**
+ * Returns the state layout of a Raft cluster that has lost its leader, with room for the given number of member
+ * outages.
+ */
+export function createRaftStateLayout(followers: number, memberOutages: number): WorldStateLayout {
   const value = "value" as const;
   return createWorldStateLayout([
     {
@@ -67,6 +70,6 @@ export function createRaftStateLayout(followers: number, absences: number): Worl
       },
     },
     { name: "link", size: followers * followers, fields: { askedTerm: value, askedPreVote: value } },
-    { name: "absence", size: absences, fields: {} },
+    { name: "absence", size: memberOutages, fields: {} },
   ]);
 }

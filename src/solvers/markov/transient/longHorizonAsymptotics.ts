@@ -65,13 +65,13 @@ export function asymptoticHitProbability(chain: SparseRateMatrix, reward: Float6
   return -expm1(-decayRate * time - log1p(decayRate * steadyStateMean(shares, elapsed) - steadyStateMean(shares, hit)));
 }
 
-/** The time is divided into this many steps, of which only the first `STEPS` are taken. */
+/** The time is divided into this many steps, of which only the first `STEPS_TAKEN` are taken. */
 const TIME_DIVISIONS = 8;
-const STEPS = 3;
+const STEPS_TAKEN = 3;
 /** After this many time constants, the influence of the initial state is far below nine digits. */
 const MIN_TIME_CONSTANTS = 40;
 /** Deviations below this are rounding error. */
-const ROUNDING = 1e-11;
+const ROUNDING_NOISE = 1e-11;
 
 /**
  * Returns whether a chain that starts in state 0 has converged to `limit` after `time` seconds in every state, however
@@ -84,11 +84,11 @@ function reachesSteadyStateWithin(chain: SparseRateMatrix, limit: Float64Array, 
   const probabilities = new Float64Array(chain.states);
   probabilities[0] = 1;
   let before = relativeDeviations(probabilities, limit);
-  for (let step = 1; step <= STEPS; step++) {
+  for (let step = 1; step <= STEPS_TAKEN; step++) {
     if (!stepper.advance(probabilities, time / TIME_DIVISIONS)) return false;
     const now = relativeDeviations(probabilities, limit);
     const [oldMax, newMax] = [maxAbs(before), maxAbs(now)];
-    if (newMax < ROUNDING) return true;
+    if (newMax < ROUNDING_NOISE) return true;
     const contraction = Math.min(oldMax / newMax, weightedDot(limit, before, now) / weightedDot(limit, now, now));
     if (step > 1 && TIME_DIVISIONS * (contraction - 1) > MIN_TIME_CONSTANTS) return true;
     before = now;

@@ -17,7 +17,7 @@ import {
 } from "./failoverTiming.js";
 import { type IncidentEndCriterion, simulateFailoverIncident } from "./simulateFailoverIncident.js";
 
-/** A platform's incident model for one kind of network cut. Without a duration the cut never ends. */
+/** A platform's incident model for one kind of network partition. Without a duration the partition never ends. */
 export interface PartitionIncidentModels {
   /** The servers alone. */
   servers(lasts?: number): Model;
@@ -26,16 +26,22 @@ export interface PartitionIncidentModels {
   readonly end: IncidentEndCriterion;
 }
 
-/** What a platform does about one kind of network cut. */
+/** What a platform does about one kind of network partition. */
 export interface PartitionResponseTiming extends Pick<PlatformPartitionBehavior, "failsOver" | "recovery"> {
-  /** The sample. Without a failover, detection stands for the point of no return. Empty if the cut is never detected. */
+  /**
+   * The sample. Without a failover, detection stands for the point of no return. Empty if the partition is never
+   * detected.
+   */
   readonly trials: readonly Trial[];
   readonly timelines: readonly PartitionFailoverTiming[];
-  /** No cut that lasts longer than this many seconds needs to be tried to see the service come back without a failover. */
+  /**
+   * No partition that lasts longer than this many seconds needs to be tried to see the service come back without a
+   * failover.
+   */
   readonly longestHarmless: number;
 }
 
-/** One trial, in seconds from the cut. */
+/** One trial, in seconds from the partition. */
 interface Trial {
   readonly detected: number;
   readonly noReturn: number;
@@ -47,14 +53,15 @@ const TRIALS = 1024;
 const GRID = 256;
 /** Number of classes by decision time, where recovery depends on it. */
 const CLASSES = 8;
-/** If there is never a failover, cuts longer than this many seconds are assumed to end the same way. */
-const LONG_CUT = 600;
+/** If there is never a failover, partitions longer than this many seconds are assumed to end the same way. */
+const LONG_PARTITION = 600;
 
 const simulate = (model: Model): StepwiseSimulation => new StepwiseSimulation(model, deriveRngKeyFromSeed("cuts"));
 
 /**
- * Samples the timing of a cut from a platform's incident model, with a fixed seed. The model is treated as a black box: each trial is
- * replayed with common random numbers under cuts of different durations, to find the shortest that still causes a failover.
+ * Samples the timing of a partition from a platform's incident model, with a fixed seed. The model is treated as a
+ * black box: each trial is replayed with common random numbers under partitions of different durations, to find the
+ * shortest that still causes a failover.
  */
 export function derivePartitionResponseTiming({
   servers,
@@ -68,16 +75,16 @@ export function derivePartitionResponseTiming({
   if (2 * failovers.length < TRIALS) {
     const trials =
       2 * detections.length < TRIALS ? [] : detections.map((time) => ({ detected: time, noReturn: time, ended: time }));
-    const longestHarmless = Math.max(LONG_CUT, 2 * Math.max(0, ...detections));
+    const longestHarmless = Math.max(LONG_PARTITION, 2 * Math.max(0, ...detections));
     return { failsOver: false, recovery: immediate(), longestHarmless, trials, timelines: buildTimelines(trials) };
   }
 
   const step = Math.max(...failovers.map(([, { restored }]) => restored)) / GRID;
-  const lasting = memoize((cut: number) => simulate(servers(cut * step)));
+  const lasting = memoize((lengthInSteps: number) => simulate(servers(lengthInSteps * step)));
   let [steps, lag] = [0, 0];
   const trials = failovers.map(([trial, incident]): Trial => {
     const { detected, [end]: ended } = incident;
-    const failsOver = (cut: number) => !simulateFailoverIncident(lasting(cut), trial).kept;
+    const failsOver = (lengthInSteps: number) => !simulateFailoverIncident(lasting(lengthInSteps), trial).kept;
     const detectedStep = Math.ceil(detected / step);
     // The point of no return usually follows detection by the same lag as in the previous trial, or comes at the same
     // time as there.
@@ -213,8 +220,9 @@ const QUANTILES = 16;
 const TRIALS_EACH = 32;
 
 /**
- * Samples the time from the end of a cut that caused no failover until the service is back. That depends on how long the cut was, as
- * clients back off, so it is sampled under the durations that the scenario's cuts have.
+ * Samples the time from the end of a partition that caused no failover until the service is back. That depends on how
+ * long the partition was, as clients back off, so it is sampled under the durations that the scenario's partitions
+ * have.
  */
 export function derivePostPartitionResumeTime(
   { whole, end }: PartitionIncidentModels,

@@ -84,7 +84,7 @@ export function setOutagePricingHooks(integrator: RewardIntegrator, by: OutageBi
 }
 
 export function setWorkloadTrackerHooks(integrator: RewardIntegrator, by: WorkloadTrackerHooks): void {
-  integrator.accounts = by;
+  integrator.trackerHooks = by;
 }
 
 export function beginMonteCarloReplication(

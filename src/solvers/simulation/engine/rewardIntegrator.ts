@@ -25,7 +25,7 @@ const { YEARLY } = DurationHistogramIndex;
 /** Number of events beyond the horizon after which an unending outage is abandoned. */
 const MAX_OVERRUN_EVENTS = 1_000_000;
 
-/** Callbacks to the accounts, which track quantities that are not time averages of a reward. */
+/** Callbacks to the workload trackers, which follow quantities that are not time averages of a reward. */
 export interface WorkloadTrackerHooks {
   /** Reports an interval during which the world had the rewards in the buffer of `RewardVectorCache`. */
   pass(from: number, to: number): void;
@@ -35,8 +35,8 @@ export interface WorkloadTrackerHooks {
 
 /** Runs replications and integrates the rewards of each over time into a row of sums. */
 export class RewardIntegrator {
-  /** Null if there are no accounts. */
-  accounts: WorkloadTrackerHooks | null = null;
+  /** Null if there are no workload trackers. */
+  trackerHooks: WorkloadTrackerHooks | null = null;
   /** Downtime in each whole year of the observation period, followed by that of the remainder. */
   readonly yearDown: Float64Array;
 
@@ -104,11 +104,11 @@ export class RewardIntegrator {
    * zero length is still started.
    */
   private shouldOverrun(): boolean {
-    const { loop, accounts } = this;
+    const { loop, trackerHooks } = this;
     if (loop.events < 0) return true;
     if (loop.due === Number.POSITIVE_INFINITY || this.overrunEvents++ >= MAX_OVERRUN_EVENTS) return false;
     if (this.tracker.openOutages > 0 || (this.down === 1 && this.isObserved(this.downSince))) return true;
-    return accounts ? accounts.areOpen() : false;
+    return trackerHooks ? trackerHooks.areOpen() : false;
   }
 
   finish(): void {
@@ -122,14 +122,14 @@ export class RewardIntegrator {
   private observe(): SparseRewardVector {
     const vector = this.loop.currentRewards();
     if (vector.down !== this.down) this.onDownChanged(vector.down);
-    if (this.accounts) this.notifyAccounts(vector);
+    if (this.trackerHooks) this.notifyTrackers(vector);
     return vector;
   }
 
-  private notifyAccounts(vector: SparseRewardVector): void {
+  private notifyTrackers(vector: SparseRewardVector): void {
     const { rewards, now, due } = this.loop;
     vector.write(rewards.buffer);
-    this.accounts!.pass(now, due);
+    this.trackerHooks!.pass(now, due);
   }
 
   /** Accumulates the rewards until the next event. */

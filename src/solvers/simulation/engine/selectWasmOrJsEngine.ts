@@ -13,7 +13,7 @@ export interface SimulationEngine {
   ints(array: Int32Array): EngineMemoryViewGetter<Int32Array>;
   floats(array: Float64Array): EngineMemoryViewGetter<Float64Array>;
   /** Sets the objects that subsequent engine calls call back into. */
-  setCallbacks(host: EngineHost, accounting: OutageBilling & WorkloadTrackerHooks): void;
+  setCallbacks(host: EngineHost, hooks: OutageBilling & WorkloadTrackerHooks): void;
   /** Returns the value that represents a callback object in an engine call. */
   handle<One extends object>(target: One): One;
 }
@@ -49,7 +49,7 @@ interface Exports {
 class WasmEngine implements SimulationEngine {
   readonly calls: typeof entry & Exports;
   private host!: EngineHost;
-  private accounting!: OutageBilling & WorkloadTrackerHooks;
+  private hooks!: OutageBilling & WorkloadTrackerHooks;
 
   constructor(module: object) {
     const imports = {
@@ -59,10 +59,10 @@ class WasmEngine implements SimulationEngine {
       "EngineHost#sample": (_: 1, distribution: number) => this.host.sample(distribution),
       "EngineHost#isClock": (_: 1, activity: number) => this.host.isClock(activity),
       "OutageBilling#wasDown": (_: 1, service: number, from: number, until: number) =>
-        this.accounting.wasDown(service, from, until),
-      "OutageBilling#surcharge": (_: 1, seconds: number) => this.accounting.surcharge(seconds),
-      "WorkloadTrackerHooks#pass": (_: 1, from: number, to: number) => this.accounting.pass(from, to),
-      "WorkloadTrackerHooks#areOpen": () => this.accounting.areOpen(),
+        this.hooks.wasDown(service, from, until),
+      "OutageBilling#surcharge": (_: 1, seconds: number) => this.hooks.surcharge(seconds),
+      "WorkloadTrackerHooks#pass": (_: 1, from: number, to: number) => this.hooks.pass(from, to),
+      "WorkloadTrackerHooks#areOpen": () => this.hooks.areOpen(),
       abort: (message: number) => this.abort(message),
     };
     // AssemblyScript groups imports by the file that declares them. Offer all of them under any file name.
@@ -78,9 +78,9 @@ class WasmEngine implements SimulationEngine {
     return this.createView(Float64Array, Number(array));
   }
 
-  setCallbacks(host: EngineHost, accounting: OutageBilling & WorkloadTrackerHooks): void {
+  setCallbacks(host: EngineHost, hooks: OutageBilling & WorkloadTrackerHooks): void {
     this.host = host;
-    this.accounting = accounting;
+    this.hooks = hooks;
   }
 
   handle<One>(): One {

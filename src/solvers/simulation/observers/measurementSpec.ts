@@ -31,7 +31,7 @@ export interface SimulationMeasurementSpec {
   readonly rtoFrom: "disruption" | "declaration";
   /** The fraction of disruptions for which the RTO must be met; absent if there is no such target. */
   readonly rtoTargetShare?: number | undefined;
-  /** Additional accounts to track; none by default. */
+  /** Additional workload trackers to run; none by default. */
   readonly accounts?: readonly WorkloadTracker[];
   /** The cost of outages; absent if costs are not needed. */
   readonly charges?: OutageCostModel | undefined;

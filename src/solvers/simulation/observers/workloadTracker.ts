@@ -11,7 +11,7 @@ export interface WorkloadTracker {
   /** True while something that counts is in progress. The replication continues beyond its end until that is over. */
   readonly isOpen: boolean;
   /**
-   * Starts a replication with all sums 0. The account's columns are `row[at]` … `row[at + width − 1]`, and the
+   * Starts a replication with all sums 0. The tracker's columns are `row[at]` … `row[at + width − 1]`, and the
    * observation period is `from` to `end`.
    */
   begin(row: Float64Array, at: number, from: number, end: number): void;
@@ -20,7 +20,7 @@ export interface WorkloadTracker {
    * end.
    */
   advance(rewards: Float64Array, from: number, to: number): void;
-  /** The account's metrics by name: a function of all replications' sums, or a value if it needs none. */
+  /** The tracker's metrics by name: a function of all replications' sums, or a value if it needs none. */
   readonly metrics: Readonly<
     Record<string, ConfidenceInterval | ((columns: WorkloadTrackerSums) => ConfidenceInterval)>
   >;
@@ -28,7 +28,7 @@ export interface WorkloadTracker {
   fromSteadyState?(chain: MarkovSteadyStateView): Readonly<Record<string, ConfidenceInterval>>;
 }
 
-/** The steady state of a Markov chain, as an account sees it. */
+/** The steady state of a Markov chain, as a tracker sees it. */
 export interface MarkovSteadyStateView {
   /** The fraction of time up, and the outages per second. */
   readonly up: number;
@@ -37,12 +37,12 @@ export interface MarkovSteadyStateView {
   mean(evaluate: (rewards: Float64Array) => number): number;
 }
 
-/** An account's sums over all replications. */
+/** A tracker's sums over all replications. */
 export interface WorkloadTrackerSums {
   /** Length of each replication's observation period, in seconds. */
   readonly horizon: number;
   /** The confidence level for intervals. */
   readonly level: number;
-  /** Returns one of the account's columns, with a value per replication. */
+  /** Returns one of the tracker's columns, with a value per replication. */
   column(index: number): Float64Array;
 }

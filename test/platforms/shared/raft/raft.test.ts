@@ -6,7 +6,7 @@ import { deterministic } from "../../../../src/kernel/distributions/deterministi
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/namedStreams.js";
 import { clopperPearsonInterval } from "../../../../src/kernel/statistics/proportions/clopperPearson.js";
 import type { ActivityScheduler } from "../../../../src/kernel/stochasticModel.js";
-import { createIncidentWorld } from "../../../../src/platforms/shared/incident/incidentModel.js";
+import { createIncidentModelState } from "../../../../src/platforms/shared/incident/incidentModel.js";
 import {
   onRaftTick,
   onVoteGranted,
@@ -37,7 +37,7 @@ const C = 2;
  * handlers send.
  */
 function createCluster(followers: number, preVote = false) {
-  const world = createIncidentWorld<RaftModelState>(createRaftStateLayout(followers, 0));
+  const world = createIncidentModelState<RaftModelState>(createRaftStateLayout(followers, 0));
   world.vote.fill(RAFT_NOT_VOTED);
   world.follows.fill(1);
   world.timeout.fill(E);
