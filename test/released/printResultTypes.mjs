@@ -28,9 +28,8 @@ function formatResultTypes(entry) {
   ];
   /** The name and members of each interface found so far, by type. */
   const named = new Map();
-  const getInterfaceName = (type) => {
+  const getInterfaceName = (type, name = type.symbol.name) => {
     if (!named.has(type)) {
-      const { name } = type.symbol;
       const duplicates = [...named.values()].filter((other) => other.originalName === name).length;
       const declaration = { originalName: name, name: duplicates === 0 ? name : `${name}${duplicates + 1}` };
       named.set(type, declaration);
@@ -51,20 +50,25 @@ function formatResultTypes(entry) {
       .map((index) => `readonly [key: string]: ${formatType(index.type)};`);
     const own = checker.getPropertiesOfType(type).map((property) => {
       const isOptional = property.flags & ts.SymbolFlags.Optional;
-      return `readonly ${property.name}${isOptional ? "?" : ""}: ${formatType(checker.getTypeOfSymbol(property))};`;
+      return `readonly ${JSON.stringify(property.name)}${isOptional ? "?" : ""}: ${formatType(checker.getTypeOfSymbol(property))};`;
     });
     return `{ ${[...own, ...others].join(" ")} }`;
   };
-  const returnTypes = checker
+  const signatures = checker
     .getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(entry)))
     .map((exported) => checker.getAliasedSymbol(exported))
     .filter(({ declarations }) => COMMAND_MODULES.test(declarations[0].getSourceFile().fileName))
-    .flatMap((symbol) => checker.getTypeOfSymbol(symbol).getCallSignatures())
-    .map((signature) => signature.getReturnType());
-  if (returnTypes.length === 0) throw new Error(`${entry} exports nothing from ${COMMAND_MODULES}`);
-  const names = returnTypes.map((type) =>
-    formatType(checker.isArrayType(type) ? checker.getTypeArguments(type)[0] : type),
-  );
+    .flatMap((symbol) => checker.getTypeOfSymbol(symbol).getCallSignatures());
+  if (signatures.length === 0) throw new Error(`${entry} exports nothing from ${COMMAND_MODULES}`);
+  // Types that are derived from a schema are anonymous, so they take the name in the signature, or else the function's.
+  const names = signatures.map((signature) => {
+    const type = signature.getReturnType();
+    const [name] = signature
+      .getDeclaration()
+      .type.getText()
+      .match(/\b[A-Z]\w*/);
+    return getInterfaceName(checker.isArrayType(type) ? checker.getTypeArguments(type)[0] : type, name);
+  });
   const declared = [...named.values()].map(({ name, members }) => `interface ${name} ${members}`);
   return [`export type { ${[...new Set(names)].join(", ")} };`, ...declared].join("\n\n");
 }
