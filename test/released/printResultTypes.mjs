@@ -41,7 +41,7 @@ function formatResultTypes(entry) {
     const plain = PLAIN.find(([flags]) => type.flags & flags);
     if (plain) return plain[1];
     if (type.isUnion()) return [...new Set(type.types.map(formatType))].join(" | ");
-    if (checker.isArrayType(type)) return `readonly (${formatType(checker.getTypeArguments(type)[0])})[]`;
+    if (checker.isArrayLikeType(type)) return `readonly (${formatType(type.getNumberIndexType())})[]`;
     return type.isClassOrInterface() ? getInterfaceName(type) : formatMembers(type);
   };
   const formatMembers = (type) => {
@@ -63,10 +63,8 @@ function formatResultTypes(entry) {
   // Types that are derived from a schema are anonymous, so they take the name in the signature, or else the function's.
   const names = signatures.map((signature) => {
     const type = signature.getReturnType();
-    const [name] = signature
-      .getDeclaration()
-      .type.getText()
-      .match(/\b[A-Z]\w*/);
+    const declaration = signature.getDeclaration();
+    const name = declaration.type.getText().match(/^(\w+)(\[\])?$/)?.[1] ?? `${declaration.name.text}Result`;
     return getInterfaceName(checker.isArrayType(type) ? checker.getTypeArguments(type)[0] : type, name);
   });
   const declared = [...named.values()].map(({ name, members }) => `interface ${name} ${members}`);
