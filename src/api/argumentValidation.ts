@@ -170,13 +170,19 @@ export function resolveRunOptions(options: Partial<SolverRunOptions>): SolverRun
   return { ...DEFAULT_RUN_OPTIONS, ...Object.fromEntries(specified) };
 }
 
-/** Returns the result of a reader to a caller of the library. @throws ScenarioError if the reader rejected its input. */
+/**
+ * Returns a parser's result to a caller of the library.
+ * @throws ScenarioError if the parser rejected its input.
+ */
 export function requireAccepted<Result extends object>(result: Result | InvalidInput): Result {
   if ("problems" in result) throw new ScenarioError(result.problems);
   return result;
 }
 
-/** Lists files given as `{ name: text }`. @throws ScenarioError with `hint` if there are none or one is not text. */
+/**
+ * Lists files given as `{ name: text }`.
+ * @throws ScenarioError with `hint` if there are none or one is not text.
+ */
 export function listFiles(files: unknown, argument: string, hint: string): [name: string, text: string][] {
   const entries = listEntries(files);
   if (entries.length === 0 || entries.some(([, text]) => typeof text !== "string"))

@@ -56,7 +56,10 @@ export function createInputError(file: string, message: string, suggestion?: str
   return new InputError([{ file, path: "", message, suggestion }]);
 }
 
-/** Returns the result of a reader. @throws InputProblems if the reader rejected its input. */
+/**
+ * Returns a parser's result.
+ * @throws InputError if the parser rejected its input.
+ */
 export function requireValid<Result extends object>(result: Result | InvalidInput): Result {
   if ("problems" in result) throw new InputError(result.problems);
   return result;

@@ -1,5 +1,5 @@
 import type { Problem } from "../input/diagnostics/inputProblem.js";
-import { createPlan as planFor } from "../planner/createPlan.js";
+import { createPlan } from "../planner/createPlan.js";
 import type { ComparisonResult } from "../results/comparison.js";
 import type { PlatformDrillResult } from "../results/drillResult.js";
 import type { PlanResult } from "../results/planResultSchema.js";
@@ -119,7 +119,7 @@ export function compare(
 export function plan(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): PlanResult {
   const text = toScenarioText(scenario);
   return requireAccepted(
-    planFor({ text, fileName: "scenario", catalog: loadPresetCatalog(), overrides: validateOverrides(overrides) }),
+    createPlan({ text, fileName: "scenario", catalog: loadPresetCatalog(), overrides: validateOverrides(overrides) }),
   );
 }
 

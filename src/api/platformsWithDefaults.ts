@@ -1,5 +1,5 @@
-import type { PlatformFailoverModel as Played } from "../platforms/platformFailoverModel.js";
-import { PLATFORM_REGISTRY as DECLARED, type PlatformName } from "../platforms/registry.js";
+import type { PlatformFailoverModel } from "../platforms/platformFailoverModel.js";
+import { PLATFORM_REGISTRY, type PlatformName } from "../platforms/registry.js";
 import type { WithClientSettings } from "../platforms/shared/clients/clientSettings.js";
 import { getPlatformDefaults, type PlatformSettings } from "../platforms/shared/settings/platformDefaults.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
@@ -8,16 +8,16 @@ import { loadPresetCatalog } from "./presetCatalog.js";
  * A platform's failover model, which describes what happens between a fault and restored service, together with its
  * default settings.
  */
-export interface PlatformWithDefaults<Settings> extends Played<Settings> {
+export interface PlatformWithDefaults<Settings> extends PlatformFailoverModel<Settings> {
   readonly name: string;
   readonly defaults: Settings & WithClientSettings;
 }
 
-type DeclaredPlatforms = typeof DECLARED;
+type DeclaredPlatforms = typeof PLATFORM_REGISTRY;
 
 /** All platforms by name. Each one's `defaults` come from its presets in `models/`. */
 export const PLATFORMS = Object.fromEntries(
-  Object.values(DECLARED).map((declared) => {
+  Object.values(PLATFORM_REGISTRY).map((declared) => {
     const { name } = declared;
     return [
       name,

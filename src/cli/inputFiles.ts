@@ -162,5 +162,5 @@ export function decodeTextFile(bytes: Uint8Array, file: string): string {
   }
 }
 
-/** The sorted names in a folder; undefined if it is not a folder or cannot be read. */
+/** Returns the sorted names in a folder, or undefined if it is not a folder or cannot be read. */
 export const listFolder = (folder: string): string[] | undefined => attempt(() => readdirSync(folder).sort());

@@ -144,9 +144,9 @@ async function runCommand(argv: readonly string[], queue: string | undefined): P
         ...expandArchOrPlatformShorthand(flags, listKnownFlags(cli)),
         ...(flags.queue ? { queue: queue ?? "" } : {}),
       };
-      const { flags: resolved, understood: sloNotes } = scope
+      const { flags: resolved, notes: sloNotes } = scope
         ? await convertSloFilesToFlags(given, listKnownFlags(cli))
-        : { flags: given, understood: [] };
+        : { flags: given, notes: [] };
       const isShard = listKnownFlags(cli).includes("shard") && (flags.shard ?? flags.out) !== undefined;
       const isMachineOutput = isShard || flags.json || !listKnownFlags(cli).includes("details");
       const notes = scope ? [...(await importThirdPartyConfigs(resolved, scope)), ...sloNotes] : [];

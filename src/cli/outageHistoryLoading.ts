@@ -60,7 +60,7 @@ function findTimeZone(name: string): TimeZone | undefined {
   if (!name.includes("/")) return undefined;
   const format = attempt(() => new Intl.DateTimeFormat("en-US", { timeZone: name, timeZoneName: "longOffset" }));
   if (!format) return undefined;
-  const lookUp = (time: number): number =>
+  const lookUpOffset = (time: number): number =>
     parseUtcOffset(
       format
         .format(1000 * time)
@@ -68,12 +68,12 @@ function findTimeZone(name: string): TimeZone | undefined {
         .at(-1)!,
     ) ?? 0;
   const midnights = new Map<number, number>();
-  const atMidnight = (day: number): number => getOrCompute(midnights, day, () => lookUp(day * DAY));
+  const offsetAtMidnight = (day: number): number => getOrCompute(midnights, day, () => lookUpOffset(day * DAY));
   return {
     name,
     offsetAt(time) {
       const day = Math.floor(time / DAY);
-      return atMidnight(day) === atMidnight(day + 1) ? atMidnight(day) : lookUp(time);
+      return offsetAtMidnight(day) === offsetAtMidnight(day + 1) ? offsetAtMidnight(day) : lookUpOffset(time);
     },
   };
 }

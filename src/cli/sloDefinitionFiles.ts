@@ -34,7 +34,7 @@ const PLANNING_COMMANDS: readonly string[] = ["plan", "capacity"];
 /** A command's flags after its SLO files were converted to flags, and notes on what was read from them. */
 interface ResolvedFlags {
   readonly flags: Flags;
-  readonly understood: readonly string[];
+  readonly notes: readonly string[];
 }
 
 /**
@@ -63,7 +63,7 @@ export async function convertSloFilesToFlags(rawFlags: Flags, known: readonly st
       "--slo-name",
       "selects one of the SLOs in a file; name the file with --slo, or leave this out",
     );
-  if (explicit === undefined && sloFiles.size === 0) return { flags: rawFlags, understood: [] };
+  if (explicit === undefined && sloFiles.size === 0) return { flags: rawFlags, notes: [] };
 
   const flags = {
     ...withoutFiles(rawFlags, named, dedicated),
@@ -90,10 +90,10 @@ export async function convertSloFilesToFlags(rawFlags: Flags, known: readonly st
       : undefined;
   if (flag === undefined || rawFlags[flag] !== undefined) {
     const why = flag === undefined ? "this command has no use for an SLO" : `--${flag} takes precedence`;
-    return { flags, understood: dedicated.map((file) => formatNotes([`${file}: not used, as ${why}.`])) };
+    return { flags, notes: dedicated.map((file) => formatNotes([`${file}: not used, as ${why}.`])) };
   }
   const files = flag === "slo" ? [...sloFiles.keys()] : dedicated;
-  if (files.length === 0) return { flags, understood: [] };
+  if (files.length === 0) return { flags, notes: [] };
   try {
     const selected = await select(
       files.map((file) => sloFiles.get(file)!),
@@ -101,12 +101,12 @@ export async function convertSloFilesToFlags(rawFlags: Flags, known: readonly st
     );
     if (!("none" in selected)) return flag === "slo" ? applySlo(flags, selected) : applyAvailability(flags, selected);
     if (name !== undefined) throw createInputError("--slo-name", `${selected.none}; choose another, or leave this out`);
-    return { flags, understood: [formatNotes([`${files.join(", ")}: not used: ${selected.none}.`])] };
+    return { flags, notes: [formatNotes([`${files.join(", ")}: not used: ${selected.none}.`])] };
   } catch (error) {
     // A manifest is given for its workloads, so it stays usable even if an SLO in it is not.
     if (!(error instanceof InputError) || dedicated.length > 0 || name !== undefined) throw error;
     const [{ file, path, message }] = error.problems as [InputError["problems"][number]];
-    return { flags, understood: [formatNotes([`${file}: its SLOs are not used: ${path} ${message}.`])] };
+    return { flags, notes: [formatNotes([`${file}: its SLOs are not used: ${path} ${message}.`])] };
   }
 }
 
@@ -134,12 +134,12 @@ async function select(files: readonly SloFile[], name: string | undefined): Prom
 
 const applySlo = (flags: Flags, { slo, notes }: ImportedSlo): ResolvedFlags => ({
   flags: { ...flags, slo: slo.target, window: flags.window ?? slo.window, "slo-name": undefined },
-  understood: [formatNotes(notes)],
+  notes: [formatNotes(notes)],
 });
 
 const applyAvailability = (flags: Flags, { slo, notes }: ImportedSlo): ResolvedFlags => ({
   flags: { ...flags, availability: slo.target },
-  understood: [formatNotes([notes[0]!, "It is used as the long-run availability objective."])],
+  notes: [formatNotes([notes[0]!, "It is used as the long-run availability objective."])],
 });
 
 /** Formats notes with all but the first indented, followed by a blank line. */

@@ -53,13 +53,13 @@ function judgeDeadlines(
   { caughtUpYears, deadlineYears }: Readonly<Record<string, ConfidenceInterval>>,
   years: number,
 ): ObjectiveRow[] {
-  const toRows = (name: string, asked: string, inTime: ConfidenceInterval | undefined): ObjectiveRow[] => {
+  const toRows = (name: string, target: string, inTime: ConfidenceInterval | undefined): ObjectiveRow[] => {
     if (inTime === undefined) return [];
     const got = formatShareInterval(inTime);
     return [
       {
         name,
-        asked: formatComplianceTarget(asked, { years }),
+        asked: formatComplianceTarget(target, { years }),
         got: got === undefined ? "not known: simulate (hasim run)" : `${got} of years`,
         verdict: judgeAgainstLowerLimit(
           inTime.mean === null && inTime.high > 1 ? { ...inTime, high: 1 } : inTime,

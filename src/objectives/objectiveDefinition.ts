@@ -33,7 +33,7 @@ interface ObjectiveBase<Value> {
     | { readonly to: "search"; readonly text: string }
     /** It is dropped entirely, without saying by how much it is missed. */
     | { readonly to: "drop"; readonly text: string };
-  /** The constraints that represent it in a race, which samples ten years at a time. */
+  /** The constraints that represent it in the planner's race, which samples ten years at a time. */
   raceConstraints?(value: Value, options: ObjectiveComplianceOptions): StochasticConstraint[];
   /** If a race cannot check it, candidates with different keys race separately. */
   raceGroupKey?(candidate: PricedDesign): string;
@@ -212,7 +212,7 @@ export interface BestAttainableRelaxationRule<Value> {
   extraFields?(options: Value): { readonly distance: number };
 }
 
-/** A stochastic constraint in a race, on a fraction of time or of years. */
+/** A stochastic constraint in the planner's race (ranking and selection), on a fraction of time or of years. */
 export interface StochasticConstraint {
   /** The distance from the limit that is too small to matter. */
   readonly indifference: number;

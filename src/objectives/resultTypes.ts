@@ -9,14 +9,14 @@ import {
   stringSchema,
 } from "../kernel/statistics/schemas.js";
 
-export const formatOutcome = z.enum(["met", "missed", "undecided"]).meta({ id: "Verdict" });
+export const verdictSchema = z.enum(["met", "missed", "undecided"]).meta({ id: "Verdict" });
 
-/** An objective with its target, what was found, and the verdict. */
-export const objectiveRow = z.object({
+/** An objective with its target, the estimated value and the verdict. */
+export const objectiveRowSchema = z.object({
   name: stringSchema,
   asked: stringSchema,
   got: stringSchema,
-  verdict: formatOutcome,
+  verdict: verdictSchema,
 });
 
 const compliance = estimateSchema.describe("Share of the incidents that test the objective in which it is met.");
@@ -40,7 +40,7 @@ const classResult = {
   violationsPerYear: estimateSchema,
   yearWithout: estimateSchema.describe("Probability of a year without a violation."),
   kept: compliance,
-  verdict: formatOutcome,
+  verdict: verdictSchema,
   fewObservations,
 };
 const disruptionClass = z.enum(DISRUPTION_CLASSES);
@@ -56,7 +56,7 @@ const byClass = <Of extends z.ZodType>(of: Of) =>
 
 const rtoOfClass = z.object({ ...classResult, withinShare: estimateSchema.nullable() });
 
-export const rto = z.object({
+export const rtoResultSchema = z.object({
   objective: numberSchema.nullable().describe("Seconds; null where it is stated by class."),
   from: z.enum(["disruption", "declaration"]),
   at: z
@@ -72,7 +72,7 @@ export const rto = z.object({
     .describe("Share of outages within the objective; null when none was seen, or it is stated by class."),
   kept: compliance,
   least: worstClass,
-  verdict: formatOutcome,
+  verdict: verdictSchema,
   fewObservations,
   byClass: byClass(rtoOfClass),
   outOfScope,
@@ -100,22 +100,22 @@ const losses = {
 
 const rpoOfClass = z.object({ ...classResult, ...losses });
 
-export const rpo = z.object({
+export const rpoResultSchema = z.object({
   objective: numberSchema.nullable().describe("Seconds; null where it is stated by class."),
   violationsPerYear: estimateSchema,
   yearWithout: estimateSchema.describe("Probability of a year without a violation."),
   ...losses,
   kept: compliance,
   least: worstClass,
-  verdict: formatOutcome,
+  verdict: verdictSchema,
   fewObservations,
   byClass: byClass(rpoOfClass),
   outOfScope,
 });
 
-export type ObjectiveVerdict = z.output<typeof formatOutcome>;
-export interface RtoResult extends InferReadonlySchemaType<typeof rto> {}
-export interface RpoResult extends InferReadonlySchemaType<typeof rpo> {}
+export type ObjectiveVerdict = z.output<typeof verdictSchema>;
+export interface RtoResult extends InferReadonlySchemaType<typeof rtoResultSchema> {}
+export interface RpoResult extends InferReadonlySchemaType<typeof rpoResultSchema> {}
 /** The target and outcome of an RTO or RPO for one disruption class. */
 export interface RtoRpoDisruptionResult extends InferReadonlySchemaType<z.ZodObject<typeof classResult>> {}
 export interface RtoResultPerDisruption extends InferReadonlySchemaType<typeof rtoOfClass> {}
@@ -127,4 +127,4 @@ export type DataLossQuantiles = NonNullable<RpoResult["lossPerIncident"]>;
 export type DataLossByCause = NonNullable<RpoResult["causes"][DataLossCause]>;
 
 /** One row of an objectives table: the target (`asked`), the result (`got`) and the verdict. */
-export interface ObjectiveRow extends InferReadonlySchemaType<typeof objectiveRow> {}
+export interface ObjectiveRow extends InferReadonlySchemaType<typeof objectiveRowSchema> {}

@@ -8,7 +8,7 @@ import {
   stringSchema,
 } from "../kernel/statistics/schemas.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
-import { formatOutcome, objectiveRow } from "../objectives/resultTypes.js";
+import { objectiveRowSchema, verdictSchema } from "../objectives/resultTypes.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
 import {
   downtimeReductionTableSchema,
@@ -151,8 +151,8 @@ const candidateResult = z.object({
     })
     .nullable()
     .describe("Null where nothing is said of the demand."),
-  rto: formatOutcome.nullable(),
-  rpo: formatOutcome.nullable(),
+  rto: verdictSchema.nullable(),
+  rpo: verdictSchema.nullable(),
   kept: estimateSchema
     .nullable()
     .describe(
@@ -176,7 +176,7 @@ const option = candidateResult.extend({
     .array(z.enum(["cheapest", "bestForBudget", "nearestInBudget", "leastChange", "today"]))
     .describe("What it is best for; nearestInBudget: where nothing does what is asked; today: what there is."),
   changes: stringListSchema.nullable().describe("What to do to what there is; null where nobody said what that is."),
-  objectives: z.array(objectiveRow),
+  objectives: z.array(objectiveRowSchema),
   nines: estimateSchema,
   downtimeByPhase: z.record(stringSchema, estimateSchema).describe("Seconds a year of all its services."),
   downtimeByOrigin: z.record(stringSchema, estimateSchema),

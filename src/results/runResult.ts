@@ -9,7 +9,7 @@ import {
 } from "../kernel/statistics/schemas.js";
 import { METRIC_SCHEMAS } from "../metrics/metricRegistry.js";
 import { markovSensitivitySchema, solverProvenanceSchema, yearlyDowntimeSchema } from "../metrics/metricSchemas.js";
-import { objectiveRow, rpo, rto } from "../objectives/resultTypes.js";
+import { objectiveRowSchema, rpoResultSchema, rtoResultSchema } from "../objectives/resultTypes.js";
 import { modelVsHistorySchema } from "./fitResult.js";
 import { productionForecastSchema } from "./productionForecast.js";
 import { sloResultSchema } from "./slo.js";
@@ -91,12 +91,12 @@ export const runResultSchema = z
     }),
     ...solverInfo,
     ...leadingMetrics,
-    rto: rto.nullable(),
-    rpo: rpo.nullable(),
+    rto: rtoResultSchema.nullable(),
+    rpo: rpoResultSchema.nullable(),
     promise: z
       .object({ rto95: numberSchema.nullable(), rto99: numberSchema.nullable() })
       .describe("Seconds within which 95 % and 99 % of outages end."),
-    objectives: z.array(objectiveRow),
+    objectives: z.array(objectiveRowSchema),
     warnings,
     splitBrain,
     figures,

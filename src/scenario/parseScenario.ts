@@ -57,7 +57,7 @@ export type ScenarioParseResult =
   | { readonly problems: readonly Problem[] };
 
 /**
- * Reads a scenario from YAML or JSON text, with what flags override, and fills every default from the catalogue.
+ * Parses a scenario from YAML or JSON, applies the overrides from flags, and fills in defaults from the preset catalog.
  * Returns all problems at once: those in flags first, then the others in file order. Never throws on invalid input.
  */
 export function parseScenario(

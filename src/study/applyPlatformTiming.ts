@@ -22,7 +22,7 @@ import {
   type FailoverTiming,
   type FaultNeverDetected,
 } from "../solvers/simulation/drill/failoverTiming.js";
-import { buildModels, listNetworkFaults } from "./networkFaultTiming.js";
+import { buildIncidentModels, listNetworkFaults } from "./networkFaultTiming.js";
 import { derivePlatformPartitionBehavior, findPlatformImpliedQuorum } from "./platformPartitions.js";
 import { addStallFailureModes } from "./stallFailureModes.js";
 
@@ -189,7 +189,7 @@ function distillFault(
   fault: FaultKind,
   at: RtoMeasurementPoint,
 ): FailoverTiming | FaultNeverDetected {
-  const { whole, end } = buildModels(platform, at, fault);
+  const { whole, end } = buildIncidentModels(platform, at, fault);
   const key = JSON.stringify([platform.name, platform.settings, fault, at]);
   return getOrCompute(distilledCache, key, () => deriveFailoverTiming(whole(), end));
 }
@@ -280,9 +280,9 @@ const mixIncidentTimes = (classes: readonly FailoverTimingVariant[]): Distributi
 
 function mixOverClasses(
   classes: readonly FailoverTimingVariant[],
-  distributionOf: (incident: FailoverTimingVariant) => Distribution,
+  getDistribution: (incident: FailoverTimingVariant) => Distribution,
 ): Distribution {
-  const parts = classes.map((incident) => ({ weight: incident.share, distribution: distributionOf(incident) }));
+  const parts = classes.map((incident) => ({ weight: incident.share, distribution: getDistribution(incident) }));
   return parts.length === 1 ? parts[0]!.distribution : mixture({ parts });
 }
 

@@ -72,7 +72,7 @@ export function buildDesignFromScenario(
   given: Scenario,
 ): ScenarioWithDesign | { validationErrors: DesignValidationError[] } {
   const architecture = findArchitecture(given.architecture);
-  if (!architecture) throw new RangeError(`no architecture is called "${given.architecture}"`);
+  if (!architecture) throw new RangeError(`unknown architecture "${given.architecture}"`);
   const validationErrors = architecture.complaints(given.spec);
   if (validationErrors.length > 0) return { validationErrors };
   const scenario = applyPlatformFailoverTiming(given);
@@ -179,8 +179,8 @@ function simulateWorkAndCredits(
   design: ClusterDesign,
   options: SolverRunOptions,
 ): Pick<ModelMetrics, "work" | "credits"> {
-  const accounts = buildWorkloadTrackers(scenario, design);
-  if (accounts.length === 0 && !scenario.slaCredit) return { work: {}, credits: UNKNOWN_ESTIMATE };
+  const trackers = buildWorkloadTrackers(scenario, design);
+  if (trackers.length === 0 && !scenario.slaCredit) return { work: {}, credits: UNKNOWN_ESTIMATE };
   const sample = simulateDesign(scenario, design, withSideRunBudget(options));
   const { services } = design.model;
   return {
@@ -279,7 +279,7 @@ function mergeWithExact(
 }
 
 /**
- * Simulates replications of a design. It continues from `started` unless workload accounts are needed, which those
+ * Simulates replications of a design. It continues from `started` unless workload trackers are needed, which those
  * replications lack.
  */
 export function simulateDesign(
@@ -299,10 +299,12 @@ export function simulateDesign(
   );
 }
 
-/** Builds a scenario's observation, including workload accounts if the scenario has a workload to track. */
+/** Builds a scenario's observation, including workload trackers if the scenario has a workload to track. */
 export function buildWorkloadObservationSpec(scenario: Scenario, design: ClusterDesign): SimulationMeasurementSpec {
-  const accounts = buildWorkloadTrackers(scenario, design);
-  return accounts.length === 0 ? buildObservationSpec(scenario) : { ...buildObservationSpec(scenario), accounts };
+  const trackers = buildWorkloadTrackers(scenario, design);
+  return trackers.length === 0
+    ? buildObservationSpec(scenario)
+    : { ...buildObservationSpec(scenario), accounts: trackers };
 }
 
 /** Builds the specification of what each replication of a scenario records. */

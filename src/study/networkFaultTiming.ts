@@ -63,7 +63,7 @@ export function sampleNetworkFaultTiming(
   faults: readonly NetworkFault[],
 ): Timing {
   const cacheKey = [platform.name, platform.settings, objectives.rtoAt];
-  const models = (kind: NodeDisconnectionKind) => buildModels(platform, objectives.rtoAt, kind);
+  const models = (kind: NodeDisconnectionKind) => buildIncidentModels(platform, objectives.rtoAt, kind);
   const sample = (kind: NodeDisconnectionKind) =>
     getOrCompute(timingCache, JSON.stringify([cacheKey, kind]), () => derivePartitionResponseTiming(models(kind)));
   const withVolume = createVolumeMoveDelayAdder(spec.volume);
@@ -108,7 +108,8 @@ export function sampleNetworkFaultTiming(
   };
 }
 
-export function buildModels(
+/** Builds a platform's models of one fault: of the servers alone, and up to the point where the RTO is measured. */
+export function buildIncidentModels(
   { name, settings }: ResolvedPlatform,
   rtoAt: RtoMeasurementPoint,
   kind: FaultKind,

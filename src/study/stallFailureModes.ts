@@ -12,7 +12,7 @@ import {
   simulateTransientFaultOutcomes,
   type TransientFaultOutcomes,
 } from "../solvers/simulation/drill/transientFaultTiming.js";
-import { buildModels } from "./networkFaultTiming.js";
+import { buildIncidentModels } from "./networkFaultTiming.js";
 
 /**
  * Adds a scenario's stalls to every node as two failure modes: stalls that end before the cluster reacts, and stalls
@@ -77,7 +77,7 @@ function getDistilledStalls(
           "restored",
         );
       }
-      const { whole, end } = buildModels(platform, objectives.rtoAt, kind);
+      const { whole, end } = buildIncidentModels(platform, objectives.rtoAt, kind);
       return simulateTransientFaultOutcomes(lasts, whole, end);
     },
   );

@@ -40,7 +40,7 @@ describe("a playback", () => {
     const { stdout } = await runHasim(["drill", "own.yaml", "--json"], { "own.yaml": scenario });
     const { result, actors } = simulateExperimentPlayback({ scenario });
     expect(result.timeline).toEqual(JSON.parse(stdout).timeline);
-    expect(actors.map(({ places }) => places[0].name).join("")).toBe("aabbcc");
+    expect(actors.map(({ domains }) => domains[0].name).join("")).toBe("aabbcc");
   });
 
   it("works for a cluster with correlated failures", () => {

@@ -17,7 +17,7 @@ import { formatJson } from "../../results/json.js";
 import { listInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import { reviewImportedSystem } from "../../study/configReview/reviewSystem.js";
 import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";
-import { describeStackLayout as understoodOfStack } from "../../study/stack/notesAndWarnings.js";
+import { describeStackLayout } from "../../study/stack/notesAndWarnings.js";
 import { isThirdPartyConfigFile } from "../configFileDetection.js";
 import { readImportedSystem } from "../configImport.js";
 import { booleanFlag, choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
@@ -60,7 +60,7 @@ export async function handler(flags: Flags): Promise<number> {
   const save = validateOutputPathFlag(flags, "save", [".json"]);
   const sarifFile = validateOutputPathFlag(flags, "sarif", [".sarif", ".json"]);
   const before = flags.diff === undefined ? undefined : readSavedReview(String(flags.diff));
-  const { sound: valid, problems, reviewed: review } = await checkFiles(flags);
+  const { valid, problems, review } = await checkFiles(flags);
   const changes = before && review && diffConfigReviews(before, JSON.parse(formatJson(review)));
   const findings = review?.findings ?? [];
   await writeFilesAndPrint(
@@ -99,7 +99,7 @@ export async function handler(flags: Flags): Promise<number> {
 }
 
 /** Checks each scenario separately, and all config files together. */
-async function checkFiles(flags: Flags): Promise<{ sound: string[]; problems: Problem[]; reviewed?: ConfigReview }> {
+async function checkFiles(flags: Flags): Promise<{ valid: string[]; problems: Problem[]; review?: ConfigReview }> {
   const [valid, configs, problems]: [string[], string[], Problem[]] = [[], [], []];
   for (const file of flags.scenarios as string[]) {
     try {
@@ -111,7 +111,7 @@ async function checkFiles(flags: Flags): Promise<{ sound: string[]; problems: Pr
       problems.push(...extractInputProblems(error));
     }
   }
-  if (configs.length === 0) return { sound: valid, problems: problems.length > 0 ? problems : findUnusedFlags(flags) };
+  if (configs.length === 0) return { valid, problems: problems.length > 0 ? problems : findUnusedFlags(flags) };
   try {
     const review = reviewImportedSystem(
       readImportedSystem(configs, flags.service),
@@ -120,9 +120,9 @@ async function checkFiles(flags: Flags): Promise<{ sound: string[]; problems: Pr
       createProgressLine("services"),
     );
     clearProgressLine();
-    return { sound: valid, problems, reviewed: review };
+    return { valid, problems, review };
   } catch (error) {
-    return { sound: valid, problems: [...problems, ...extractInputProblems(error)] };
+    return { valid, problems: [...problems, ...extractInputProblems(error)] };
   }
 }
 
@@ -147,8 +147,8 @@ function parseRtoFlag({ rto }: Flags): number | undefined {
  * @throws InputError
  */
 function readSavedReview(file: string): ConfigReview {
-  const kept = readInputText(file);
-  const saved = attempt(() => configReviewSchema.parse(JSON.parse(kept).review));
+  const text = readInputText(file);
+  const saved = attempt(() => configReviewSchema.parse(JSON.parse(text).review));
   if (saved) return saved;
   throw createInputError(file, "holds no findings that hasim check --save has kept");
 }
@@ -159,7 +159,7 @@ function describeScenario(file: string, isJson: boolean): string[] {
   if (isJson) printInputWarnings(parsed.scenario.inputWarnings);
   const stack = toStackQuery(parsed);
   const inputWarnings = formatWarnings(listInputWarnings(parsed.scenario));
-  if (stack) return [understoodOfStack(stack), ...inputWarnings];
+  if (stack) return [describeStackLayout(stack), ...inputWarnings];
   const { drill, needs } = parsed.scenario;
   const drillText = drill && `a drill of ${drill.platform}, ${drill.fault}`;
   if (drillText && drill.alone) return [drillText, ...inputWarnings];

@@ -49,13 +49,13 @@ export const describe =
 const platforms = Object.keys(PLATFORM_REGISTRY).join(", ");
 const protocols = (Object.keys(PLATFORM_REGISTRY) as PlatformName[]).map(getPlatform);
 const faults = [...new Set(protocols.flatMap(({ faults: own, passing = [] }) => [...own, ...passing]))].join(", ");
-const FAULTS_OF_MEMBERS = "repeatable for members: kill:sentinel-3@10s, kill:member-2@0s+90s";
+const MEMBER_FAULTS_HELP = "repeatable for members: kill:sentinel-3@10s, kill:member-2@0s+90s";
 
 export const builder = (yargs: Argv): Argv =>
   withChartFlags(withDetailsFlag(withShardFlags(withScenarioFlags(yargs))), ["timeline"])
     .positional("scenario", { type: "string", describe: "scenario file with experiment: or drill:; flags win over it" })
     .option("platform", stringFlag("Drill:", platforms))
-    .option("fault", stringFlag("Drill:", `${faults}; which of them, the platform says; ${FAULTS_OF_MEMBERS}`))
+    .option("fault", stringFlag("Drill:", `${faults}; which of them, the platform says; ${MEMBER_FAULTS_HELP}`))
     .option(
       "for",
       stringFlag("Drill:", "how long a partition, freeze, linkDown, dcsCut or fault of the disk lasts: 12s"),

@@ -141,7 +141,7 @@ async function runUntilDivided(handler: () => Promise<unknown>, isOwn: (task: nu
     if (error instanceof ShardDone) return error.work;
     throw error;
   }
-  throw new Error("the command has not divided its work");
+  throw new Error("the command finished without splitting its work into shards");
 }
 
 function computeBlocks(tasks: readonly PureFunctionTask[]): ShardWork["blocks"] {

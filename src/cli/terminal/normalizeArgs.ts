@@ -3,7 +3,7 @@ import { InputError } from "../../api/inputError.js";
 import { ARCHITECTURE_ALIASES } from "../../architectures/registry.js";
 import { foldSpelling } from "../../input/document/foldSpelling.js";
 import { mapSpellingsToEnumValues, type SynonymTable } from "../../input/document/synonyms.js";
-import { PLATFORM_ALIASES as PLATFORM_NAMES } from "../../platforms/registry.js";
+import { PLATFORM_ALIASES } from "../../platforms/registry.js";
 import { parseSparesShorthand } from "../../scenario/sparesShorthand.js";
 import type { Flags } from "../flags/flagHelpers.js";
 
@@ -61,7 +61,7 @@ const isOneOf = (names: readonly string[], synonyms: SynonymTable) => {
 };
 const isArchitecture = isOneOf(Object.keys(ARCHITECTURE_ALIASES), ARCHITECTURE_ALIASES);
 const isDesign = (arg: string): boolean => parseSparesShorthand(arg) !== undefined || isArchitecture(arg);
-const isPlatform = isOneOf(Object.keys(PLATFORM_NAMES), PLATFORM_NAMES);
+const isPlatform = isOneOf(Object.keys(PLATFORM_ALIASES), PLATFORM_ALIASES);
 
 /**
  * Supports `hasim run n+1` and `hasim drill patroni`: arguments that name a design or platform, and not a file, become

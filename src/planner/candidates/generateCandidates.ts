@@ -78,7 +78,7 @@ export interface PlanCandidate extends CandidateIdentity {
   readonly untuned?: PlanCandidate;
   readonly tuning?: DesignChoice;
   /** The outages from outside its cluster; absent if the plan counts none. `scenario` and `design` exclude them. */
-  readonly exposure?: ExternalOutageProfile;
+  readonly outageProfile?: ExternalOutageProfile;
   readonly practices?: readonly OperatingPracticeName[];
   /** True if the plan has spread its nodes over the zones or racks of the environment. */
   readonly isSpread?: boolean;
@@ -376,13 +376,13 @@ function buildCandidate(
   if (copyCount * nodes > max) return `${copyCount * nodes} nodes are more than the ${max} allowed`;
   const unsafe = explainSplitBrainRejection(scenario);
   if (unsafe) return unsafe;
-  const exposure = computeExternalOutageProfile(context, changes, scenario);
+  const outageProfile = computeExternalOutageProfile(context, changes, scenario);
   const [domain] =
     countAvailableFailureDomains(context) === 0 && !isMultiSiteArchitecture(architecture)
       ? (scenario.spec.sites ?? [])
       : [];
-  if (domain && exposure?.name && domain.kind !== findSpreadDomainKind(exposure.name))
-    return `a ${exposure.name} environment has no ${domain.kind}s to choose from`;
+  if (domain && outageProfile?.name && domain.kind !== findSpreadDomainKind(outageProfile.name))
+    return `a ${outageProfile.name} environment has no ${domain.kind}s to choose from`;
   const lines = listInfrastructureCosts(scenario, design);
   const infrastructure = copyCount * lines.reduce((sum, { perYear }) => sum + perYear, 0);
   const labels = [contract.label, choice.label].filter((text) => text !== null);
@@ -402,7 +402,7 @@ function buildCandidate(
     roundTrip: choice.roundTrip ?? findWriteRoundTrip(context, architecture, scenario),
     underLoad: computePeakLoadMetrics(scenario, design),
     safeguards: listSafeguards(scenario, design, [...added, ...alreadyAdded]),
-    ...(exposure && { exposure, practices: [], isSpread: domain !== undefined }),
+    ...(outageProfile && { outageProfile, practices: [], isSpread: domain !== undefined }),
   };
 }
 

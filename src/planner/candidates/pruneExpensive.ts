@@ -34,7 +34,7 @@ export function pruneExpensiveCandidates(
   const { high } = estimateCandidateCost(candidateSet, best, requirements).total;
   // The cost of the environment and of practices does not widen the tie margin.
   const max = TIE_FACTOR * high - (TIE_FACTOR - 1) * sumPracticeAndExternalCost(best, requirements);
-  const budget = best.exposure ? BUDGET_WITH_ENVIRONMENT : SIMULATION_BUDGET;
+  const budget = best.outageProfile ? BUDGET_WITH_ENVIRONMENT : SIMULATION_BUDGET;
   let simulated = 0;
   let expensive = 0;
   const lowerBound = memoize((candidate: PlanCandidate) => totalCostLowerBound(candidate, requirements));

@@ -32,7 +32,7 @@ export function refineClusterSizes(
 ): PlanCandidate[] {
   if (context.request.overrides?.nodes !== undefined) return [];
   const best = assessed.find(({ feasible }) => feasible);
-  const toBeat = best ? totalCost(best, requirements) : Number.POSITIVE_INFINITY;
+  const toBeat = best ? conservativeTotalCost(best, requirements) : Number.POSITIVE_INFINITY;
   const family = ({ architecture, repairContract }: PlanCandidate): string => `${architecture} ${repairContract}`;
   return [...groupBy(assessed, ({ candidate }) => family(candidate))].flatMap(([name, members]) => {
     const leader = findLeader(members, requirements);
@@ -79,8 +79,11 @@ export function refineClusterSizes(
 
 const countDomains = ({ scenario }: PlanCandidate): number => scenario.spec.sites?.length ?? 0;
 
-export const totalCost = ({ candidate, metrics }: CandidateAssessment, requirements: PlanRequirements): number =>
-  meanOrUpperBound(computeCandidateCost(candidate, metrics, requirements).total);
+/** Returns an assessed candidate's mean total yearly cost, or its upper bound if the mean is unknown. */
+export const conservativeTotalCost = (
+  { candidate, metrics }: CandidateAssessment,
+  requirements: PlanRequirements,
+): number => meanOrUpperBound(computeCandidateCost(candidate, metrics, requirements).total);
 
 /** Reducing downtime by less than 10% does not count as progress toward a missed objective. */
 const PROGRESS_FACTOR = 1.1;
@@ -121,7 +124,10 @@ function mayBenefitFromNodes(assessment: CandidateAssessment, requirements: Plan
   const waiting = (cluster.phases.capacityLost?.mean ?? 0) + (cluster.phases.overload?.mean ?? 0);
   const avoidable = waiting > 0 ? waiting / phases : 0;
   if (feasible)
-    return avoidable * (totalCost(assessment, requirements) - computeFailureFreeCost(candidate, requirements)) > price;
+    return (
+      avoidable * (conservativeTotalCost(assessment, requirements) - computeFailureFreeCost(candidate, requirements)) >
+      price
+    );
   const { availability = 1 } = requirements.objectives;
   const isOnlyDowntime = misses.every(({ objective }) => objective === "availability");
   const left = annualDowntime(metrics) - avoidable * annualDowntime(cluster);

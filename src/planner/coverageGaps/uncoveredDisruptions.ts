@@ -223,7 +223,7 @@ const RELEASE_PRACTICES: readonly (readonly OperatingPracticeName[])[] = [
 ];
 
 function listReleaseRemedies({ context, requirements, chosen }: CoverageQuery): Remedy[] {
-  const { practices = [], changes, scenario, exposure } = chosen;
+  const { practices = [], changes, scenario, outageProfile } = chosen;
   const options = context.needs.constraints?.newPractices === false ? [[]] : RELEASE_PRACTICES;
   return options.flatMap((added: readonly OperatingPracticeName[]) => {
     if (added.some((name) => practices.includes(name))) return [];
@@ -233,7 +233,7 @@ function listReleaseRemedies({ context, requirements, chosen }: CoverageQuery): 
     ]);
     const release = set?.outages.find(({ cause }) => cause === "release");
     if (!set || !release) return [];
-    const hours = sumPracticeStaffHours(set) - (exposure ? sumPracticeStaffHours(exposure.adopted) : 0);
+    const hours = sumPracticeStaffHours(set) - (outageProfile ? sumPracticeStaffHours(outageProfile.adopted) : 0);
     return {
       name: added.length === 0 ? AS_RECOMMENDED : formatOperatingPractices(added),
       extraCost: hours * (scenario.prices.items.staffHour?.amount ?? 0),

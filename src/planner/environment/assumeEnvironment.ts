@@ -30,7 +30,7 @@ export function chooseExternalOutageSources(context: ParsedPlanRequest): ParsedP
   const separated: ParsedPlanRequest = {
     ...context,
     document: { ...document, ...prices },
-    environment: { name, exposures: new Map(), disruptions: new Map() },
+    environment: { name, outageProfiles: new Map(), disruptions: new Map() },
   };
   const cluster = deriveCandidateScenario(separated, {});
   return "problems" in cluster

@@ -44,7 +44,7 @@ export function computeExternalOutageProfile(
   if (!environment) return undefined;
   const name = resolveHostingEnvironment(context, cluster.prices.name);
   const cached = (keyParts: unknown[], find: () => ExternalOutageProfile): ExternalOutageProfile =>
-    getOrCompute(environment.exposures, JSON.stringify([name, ...keyParts]), find);
+    getOrCompute(environment.outageProfiles, JSON.stringify([name, ...keyParts]), find);
   const domains = cluster.spec.sites?.map(({ kind, within, first, end }) => [kind, within, end > first]);
   // Which outages remain depends on the storage and on where the nodes are. How long they last does not.
   return cached([cluster.environment.otherOutages.map(({ origin }) => origin), domains ?? null], () => {

@@ -16,7 +16,7 @@ export function explainExternalDowntimeFloor(
   const allowed = 1 - (objectives.availability ?? 0);
   const [min] = candidates
     .flatMap(listPracticeVariants)
-    .flatMap(({ exposure }) => exposure?.adopted ?? [])
+    .flatMap(({ outageProfile }) => outageProfile?.adopted ?? [])
     .sort((a, b) => a.unavailability - b.unavailability);
   if (!min || min.unavailability <= allowed) return undefined;
   const causes = listDowntimeCauses(min.outages)

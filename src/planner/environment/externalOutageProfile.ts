@@ -42,8 +42,8 @@ export interface PlanExternalOutageSources {
    * has `changes:`.
    */
   readonly name: Exclude<HostingEnvironmentName, "none"> | "typical" | undefined;
-  /** Cache of exposures. Most candidates share one. */
-  readonly exposures: Map<string, ExternalOutageProfile>;
+  /** Cache of outage profiles. Most candidates share one. */
+  readonly outageProfiles: Map<string, ExternalOutageProfile>;
   /** One object for all equal disruptions, so that their distributions are integrated once. */
   readonly disruptions: Map<string, DisruptionSpec>;
 }

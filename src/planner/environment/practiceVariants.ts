@@ -31,7 +31,7 @@ const cachedVariants = memoize(
         id: cluster.id + formatPracticeIdSuffix(set.practices),
         practices: set.practices,
         infrastructure: cluster.infrastructure + pricePractices(cluster, set),
-        exposure: { ...cluster.exposure!, adopted: set },
+        outageProfile: { ...cluster.outageProfile!, adopted: set },
         cluster,
         ...(cluster.untuned && { untuned: withOperatingPractices(cluster.untuned, set.practices) }),
       }),
@@ -45,8 +45,8 @@ export function withOperatingPractices(
   practices: PlanCandidate["practices"] = [],
 ): PlanCandidate {
   const cluster = getCandidateBeforePractices(candidate);
-  if (!cluster.exposure) return cluster;
-  const set = cluster.exposure.all.findLast((set) => set.practices.every((name) => practices.includes(name)))!;
+  if (!cluster.outageProfile) return cluster;
+  const set = cluster.outageProfile.all.findLast((set) => set.practices.every((name) => practices.includes(name)))!;
   return cachedVariants(cluster)(set);
 }
 
@@ -55,15 +55,15 @@ export function withOperatingPractices(
  * candidate if there is nothing left to choose.
  */
 export function listPracticeVariants(candidate: PlanCandidate): PlanCandidate[] {
-  const { exposure, cluster } = candidate;
-  return exposure && !cluster ? exposure.efficient.map(cachedVariants(candidate)) : [candidate];
+  const { outageProfile, cluster } = candidate;
+  return outageProfile && !cluster ? outageProfile.efficient.map(cachedVariants(candidate)) : [candidate];
 }
 
 /** Returns the annual cost of a variant if its cluster never fails. */
 export const computeFailureFreeCost = (
-  { infrastructure, exposure }: PlanCandidate,
+  { infrastructure, outageProfile }: PlanCandidate,
   { downtimeCost }: PlanRequirements,
-): number => infrastructure + (exposure ? exposure.adopted.costWeighted * YEAR * downtimeCost : 0);
+): number => infrastructure + (outageProfile ? outageProfile.adopted.costWeighted * YEAR * downtimeCost : 0);
 
 /** Returns the part of a variant's total cost that is due to its practices and to the environment's outages. */
 export const sumPracticeAndExternalCost = (candidate: PlanCandidate, requirements: PlanRequirements): number =>
@@ -79,12 +79,16 @@ function listAffordableVariants(candidate: PlanCandidate, { objectives }: PlanRe
 
 /** Finds the affordable variant of a cluster with the least downtime. */
 export const findMostAvailableVariant = (candidate: PlanCandidate, requirements: PlanRequirements): PlanCandidate =>
-  minBy(listAffordableVariants(candidate, requirements), (candidate) => candidate.exposure!.adopted.unavailability);
+  minBy(
+    listAffordableVariants(candidate, requirements),
+    (candidate) => candidate.outageProfile!.adopted.unavailability,
+  );
 
 /** Lists the affordable variants in which the environment alone does not violate the availability target. */
 export const listViablePracticeVariants = (candidate: PlanCandidate, requirements: PlanRequirements): PlanCandidate[] =>
   listAffordableVariants(candidate, requirements).filter(
-    ({ exposure }) => !exposure || exposure.adopted.unavailability <= 1 - (requirements.objectives.availability ?? 0),
+    ({ outageProfile }) =>
+      !outageProfile || outageProfile.adopted.unavailability <= 1 - (requirements.objectives.availability ?? 0),
   );
 
 /**

@@ -27,8 +27,8 @@ export function comparePracticesWithHardware(
   considered: readonly PlanCandidate[],
   chosen: PlanCandidate,
 ): DowntimeReductionTable | null {
-  const { exposure, practices = [] } = chosen;
-  if (!exposure) return null;
+  const { outageProfile, practices = [] } = chosen;
+  if (!outageProfile) return null;
   const compare = (
     measure: string,
     label: string,
@@ -41,7 +41,9 @@ export function comparePracticesWithHardware(
     downtimeSavedPerYear: annualDowntime(evaluator.measure(without)) - annualDowntime(evaluator.measure(added)),
     isChosen: added.id === chosen.id,
   });
-  const helpful = OPERATING_PRACTICE_NAMES.filter((name) => exposure.all.some((set) => set.practices.includes(name)));
+  const helpful = OPERATING_PRACTICE_NAMES.filter((name) =>
+    outageProfile.all.some((set) => set.practices.includes(name)),
+  );
   const practiceRows = helpful.map((name) => {
     const others = practices.filter((other) => other !== name);
     return compare(

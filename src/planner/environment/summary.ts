@@ -15,8 +15,8 @@ import { sumPracticeStaffHours } from "./externalOutageProfile.js";
 import { buildPracticeScenarioFields, getPracticeStaffHours } from "./operatingPractices.js";
 
 /** Returns a candidate's environment, or else the one that is typical of its prices. */
-export const getCandidateHostingEnvironment = ({ exposure, scenario }: PlanCandidate): HostingEnvironmentName =>
-  exposure?.name ?? findEnvironmentForPriceList(scenario.prices.name);
+export const getCandidateHostingEnvironment = ({ outageProfile, scenario }: PlanCandidate): HostingEnvironmentName =>
+  outageProfile?.name ?? findEnvironmentForPriceList(scenario.prices.name);
 
 /** Summarizes which environment a plan assumed and what it adds to a candidate, or what a typical one would add. */
 export function summarizeHostingEnvironment(
@@ -24,10 +24,10 @@ export function summarizeHostingEnvironment(
   candidate: PlanCandidate,
   isRecommended: boolean,
 ): HostingEnvironmentSummary {
-  const { exposure, changes, practices = [] } = candidate;
+  const { outageProfile, changes, practices = [] } = candidate;
   const name = getCandidateHostingEnvironment(candidate);
-  const isIncluded = exposure?.name !== undefined;
-  const counted = exposure?.adopted.outages ?? [];
+  const isIncluded = outageProfile?.name !== undefined;
+  const counted = outageProfile?.adopted.outages ?? [];
   const outages = isIncluded
     ? counted
     : (computeOutagesUnderPractices(context, changes, name, practices)?.outages ?? []).filter(({ cause }) =>
@@ -52,12 +52,12 @@ export function summarizeHostingEnvironment(
 }
 
 /** Returns notes on how to read a plan's metrics when an environment is included. */
-export function listExternalOutageNotes({ exposure, scenario }: PlanCandidate): string[] {
-  if (!exposure) return [];
+export function listExternalOutageNotes({ outageProfile, scenario }: PlanCandidate): string[] {
+  if (!outageProfile) return [];
   const { rangeFactor } = scenario.environment;
   return [
     "the RTO, the RPO, what moves the downtime and what takes the service down are those of the cluster alone",
-    ...(exposure.name
+    ...(outageProfile.name
       ? [
           `real services differ from a typical one by up to a factor of ${rangeFactor}; confidence intervals do not include that`,
         ]
@@ -68,10 +68,10 @@ export function listExternalOutageNotes({ exposure, scenario }: PlanCandidate): 
 /** Adds the environment and the practices to the scenario of a candidate's cluster, so that `run` counts what the plan counted. */
 export function addEnvironmentToScenario(
   scenario: RawScenarioFields,
-  { exposure, copies }: PlanCandidate,
+  { outageProfile, copies }: PlanCandidate,
 ): RawScenarioFields {
-  if (!exposure) return scenario;
-  const { adopted } = exposure;
+  if (!outageProfile) return scenario;
+  const { adopted } = outageProfile;
   const objectives = asMapping(scenario.objectives);
   const hours = sumPracticeStaffHours(adopted) / copies;
   return {
@@ -84,9 +84,9 @@ export function addEnvironmentToScenario(
 
 /** Lists the presets behind a candidate's practices and its environment's outages. */
 export function listExternalOutageAssumptions(context: ParsedPlanRequest, candidate: PlanCandidate): AssumedDefault[] {
-  const { exposure, changes, scenario } = candidate;
-  if (!exposure) return [];
-  const { practices, keys } = exposure.adopted;
+  const { outageProfile, changes, scenario } = candidate;
+  if (!outageProfile) return [];
+  const { practices, keys } = outageProfile.adopted;
   const presets = createPlanPresetReader(context);
   buildPracticeScenarioFields(context.document, practices, presets);
   for (const practice of practices) getPracticeStaffHours(practice, presets);

@@ -35,8 +35,8 @@ export function addExternalOutagesToMetrics(
   const { perService } = cluster.modelMetrics;
   const own = { perYear: perService.outagesPerYear.mean ?? 0, unavailability: cluster.unavailability.mean ?? 0 };
   const up = 1 - own.unavailability;
-  const charge = (accounts: CandidateMetrics["origins"], shares: (outage: ExternalOutage) => [string, number][]) => {
-    const totals = { ...accounts };
+  const charge = (breakdown: CandidateMetrics["origins"], shares: (outage: ExternalOutage) => [string, number][]) => {
+    const totals = { ...breakdown };
     for (const outage of outages) {
       const seconds = outage.unavailability * up * YEAR * design.model.services.count;
       for (const [name, share] of shares(outage))

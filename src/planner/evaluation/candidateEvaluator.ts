@@ -4,7 +4,7 @@ import { complementEstimate, scaleEstimate } from "../../kernel/statistics/estim
 import { hasApproximatedDistributions } from "../../metrics/fromMarkovChain.js";
 import type { ModelMetrics } from "../../metrics/modelMetrics.js";
 import type { MonteCarloSample } from "../../metrics/monteCarloSample.js";
-import { estimateLongOutageSurcharge, estimateYearlySlaCredits as paidBack } from "../../metrics/outageCosts.js";
+import { estimateLongOutageSurcharge, estimateYearlySlaCredits } from "../../metrics/outageCosts.js";
 import { estimateWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import type { ComplianceTarget } from "../../objectives/verdict.js";
@@ -94,7 +94,7 @@ export function createCandidateEvaluator(level = DEFAULT_CONFIDENCE): CandidateE
       getCandidateBeforePractices(candidate),
       next && (() => next().map(getCandidateBeforePractices)),
     );
-    const set = candidate.exposure?.adopted;
+    const set = candidate.outageProfile?.adopted;
     if (!set) return cluster;
     const cached = withEnvironment(cluster);
     return getOrCompute(cached, set, () => addExternalOutagesToMetrics(cluster, candidate, set));
@@ -104,12 +104,12 @@ export function createCandidateEvaluator(level = DEFAULT_CONFIDENCE): CandidateE
 
   /** The simulated years for workload metrics. They include the environment's outages, which delay work too. */
   function simulateWork(candidate: PlanCandidate): StagedCandidateSimulation {
-    const { id, exposure } = candidate;
-    if (!exposure) return getYears(candidate);
+    const { id, outageProfile } = candidate;
+    if (!outageProfile) return getYears(candidate);
     return getOrCompute(
       modeled,
       id,
-      () => new StagedCandidateSimulation(buildModelWithExternalOutages(candidate, exposure.adopted), level),
+      () => new StagedCandidateSimulation(buildModelWithExternalOutages(candidate, outageProfile.adopted), level),
     );
   }
 
@@ -179,13 +179,13 @@ export function createCandidateEvaluator(level = DEFAULT_CONFIDENCE): CandidateE
         : getYears(candidate).complianceByYears(time, stage, level),
     workloadMetrics: (candidate, stage) => estimateWorkloadMetrics(simulateWork(candidate).sample(stage), level),
     badYear(candidate, stage) {
-      const { scenario, copies, exposure } = candidate;
+      const { scenario, copies, outageProfile } = candidate;
       if (scenario.spec.checkpoints) return null;
       return getYears(candidate).badYear(
         stage,
         copies,
         level,
-        exposure && createExternalOutageSampler(candidate, exposure.adopted),
+        outageProfile && createExternalOutageSampler(candidate, outageProfile.adopted),
       );
     },
   };
@@ -213,7 +213,7 @@ function priceDowntime(
   const args = [sample(), design.model.services.count, level] as const;
   const { outage, credits } = computeOutageCosts(scenario, unavailability, {
     dearer: estimateLongOutageSurcharge(...args),
-    credits: paidBack(...args),
+    credits: estimateYearlySlaCredits(...args),
   });
   const costWeighted =
     outage && cost?.later ? scaleEstimate(outage, 1 / (YEAR * findFirstNonzeroCostRate(cost))) : unavailability;

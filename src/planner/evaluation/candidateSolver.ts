@@ -191,7 +191,7 @@ export class CandidateSolver {
     if ((candidate.scenario.spec.pods?.perNode ?? 1) > MAX_SOLVED_PODS) return false;
     // An environment doubles the shapes by adding a spread version of each, and finding that a chain is too large takes
     // as long as simulating it.
-    if (candidate.exposure && this.tooLarge.some((other) => isAtLeastAsLarge(candidate, other))) return false;
+    if (candidate.outageProfile && this.tooLarge.some((other) => isAtLeastAsLarge(candidate, other))) return false;
     return this.fits.get(chainShapeKey(candidate)) !== false;
   }
 

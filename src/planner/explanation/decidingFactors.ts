@@ -66,7 +66,7 @@ function explainWorseLargerDesign(
     return [];
   const down = (entry: PlanCandidate) => annualDowntime(evaluator.measure(entry));
   // With an environment, the table of measures shows what another node does.
-  if (candidate.exposure) return [];
+  if (candidate.outageProfile) return [];
   const larger = candidates
     .filter(({ nodes, settings, strategy }) => nodes > candidate.nodes && settings === null && strategy === "ha")
     .reduce<PlanCandidate | null>((best, entry) => (best && down(best) <= down(entry) ? best : entry), null);

@@ -50,10 +50,10 @@ function explainCost(
   // A race eliminates more expensive candidates whether or not they are feasible.
   const scope = candidateSet.isShortlist ? "looked at closely" : "considered";
   const alone = `nothing else ${scope} ${others.some(({ unclear }) => unclear) ? "surely does" : "does"} what is asked`;
-  const cheapestOf = `the least of the ${rivals + 1} ${candidateSet.isShortlist ? `${scope} ` : ""}that do what is asked`;
-  const among = rivals === 0 ? alone : cheapestOf;
+  const amongRivals = `the least of the ${rivals + 1} ${candidateSet.isShortlist ? `${scope} ` : ""}that do what is asked`;
+  const among = rivals === 0 ? alone : amongRivals;
   // The environment is known far less precisely than the cluster, whose confidence interval would be false precision beside it.
-  const isRough = candidate.exposure !== undefined;
+  const isRough = candidate.outageProfile !== undefined;
   const formatCost = (estimate: Estimate) =>
     isRough ? formatMoneyAmount(meanOrUpperBound(estimate), currency) : formatMoneyEstimate(estimate, currency);
   const down = isRough

@@ -163,7 +163,7 @@ export function sortByMigrationStepCount(
   return candidates.toSorted((a, b) => changes.get(a)! - changes.get(b)!);
 }
 
-type BillOfMaterialsItem = Omit<CandidateIdentity, "id">;
+type DesignSummary = Omit<CandidateIdentity, "id">;
 
 /** The steps from one setup to another; none if they are the same. */
 interface MigrationSteps {
@@ -176,7 +176,7 @@ interface MigrationSteps {
  * Lists the steps from one setup to another.
  * @param from if its repair contract is null (unspecified), the contract does not count as a change.
  */
-function listMigrationSteps(from: BillOfMaterialsItem, to: BillOfMaterialsItem): MigrationSteps {
+function listMigrationSteps(from: DesignSummary, to: DesignSummary): MigrationSteps {
   const nodes = to.copies * to.nodes - from.copies * from.nodes;
   const [removed, added] = [subtractSettings(from.settings, to.settings), subtractSettings(to.settings, from.settings)];
   const isNewDesign = to.architecture !== from.architecture;

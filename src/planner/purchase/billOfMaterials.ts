@@ -5,8 +5,8 @@ import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { getPracticeLabel } from "../environment/operatingPractices.js";
 
 /** Lists everything to buy for all copies of a candidate. */
-export function listBillOfMaterials({ scenario, design, copies, exposure }: PlanCandidate): BillOfMaterialsItem[] {
-  const { practices = [], hours = [] } = exposure?.adopted ?? {};
+export function listBillOfMaterials({ scenario, design, copies, outageProfile }: PlanCandidate): BillOfMaterialsItem[] {
+  const { practices = [], hours = [] } = outageProfile?.adopted ?? {};
   const staffHours = practices.map(
     (name, i): BillOfMaterialsItem => ({
       what: `staffHour for ${getPracticeLabel(name)}`,

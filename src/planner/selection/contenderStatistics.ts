@@ -19,7 +19,7 @@ export interface SelectionContender {
   draw(): readonly number[];
 }
 
-/** The error probability, indifference zones and budget of a race. */
+/** The error probability, indifference zones and budget of a race (ranking and selection). */
 export interface RankingAndSelectionOptions {
   /** The probability that any decision in the race is wrong. */
   readonly alpha: number;

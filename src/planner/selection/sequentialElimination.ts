@@ -11,7 +11,7 @@ import {
  */
 type Ending = "decided" | "tie" | "none" | "spent";
 
-/** The outcome of a race: its winner, its survivors and the replications spent. */
+/** The outcome of a race (ranking and selection): its winner, its survivors and the replications spent. */
 export interface RankingAndSelectionResult {
   readonly ending: Ending;
   /** Null if no contender is known to meet its limits. */

@@ -76,7 +76,7 @@ export function shortlistCandidates(
   nearest: readonly PlanCandidate[] = [],
 ): CandidateShortlist {
   if (candidates.length <= MAX_WITHOUT_RACE || !canRace(requirements)) return { candidates, search: null };
-  const hasEnvironment = candidates.some(({ exposure }) => exposure);
+  const hasEnvironment = candidates.some(({ outageProfile }) => outageProfile);
   // A race sees the cluster alone, and cannot tell how the environment's outages delay work.
   if (hasEnvironment && requirements.objectives.deadline) return { candidates, search: null };
   const eligible = candidates.filter((candidate) => listObjectivesMissedByDesign(candidate, requirements).length === 0);
@@ -111,11 +111,11 @@ export function shortlistCandidates(
   const mostAvailable = needsUptimeRace ? raceForUptime(eligible, requirements) : { survivors: [], replications: 0 };
   for (const candidate of mostAvailable.survivors) kept.add(candidate);
   replications += mostAvailable.replications;
-  const untold = undecided.filter((candidate) => !kept.has(candidate)).length;
+  const undecidedCount = undecided.filter((candidate) => !kept.has(candidate)).length;
   const search = {
     candidates: candidates.length,
-    excluded: candidates.length - kept.size - untold,
-    untold,
+    excluded: candidates.length - kept.size - undecidedCount,
+    untold: undecidedCount,
     confidence: 1 - ALPHA,
     replications,
     years: replications * YEARS_PER_SELECTION_SAMPLE,
@@ -146,7 +146,7 @@ const canRace = (requirements: PlanRequirements): boolean =>
 
 /** Races the affordable candidates for the least downtime, which the race for cost says nothing about. */
 function raceForUptime(eligible: readonly PlanCandidate[], requirements: PlanRequirements) {
-  const raceRequirements = eligible.some(({ exposure }) => exposure)
+  const raceRequirements = eligible.some(({ outageProfile }) => outageProfile)
     ? withoutObjective(requirements, "availability")
     : requirements;
   const contenders = eligible.map((candidate) =>

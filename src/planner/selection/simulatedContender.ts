@@ -44,17 +44,17 @@ export function createSelectionContender(
   goal: "cost" | "uptime" = "cost",
 ): SelectionContender {
   const { design, scenario } = candidate;
-  const { outages = [], unavailability: outside = 0 } = candidate.exposure?.adopted ?? {};
+  const { outages = [], unavailability: outside = 0 } = candidate.outageProfile?.adopted ?? {};
   const horizon = YEARS_PER_SELECTION_SAMPLE * YEAR;
   const limits = listStochasticConstraints(requirements);
   const { rto } = expandRtoByClass(requirements.objectives);
   const degradedIndex = design.model.levels.indexOf("degraded");
   const incident = Math.min(assumeUnobservedOutageDuration(candidate), horizon);
   const { checkpoints, workingHours } = scenario.spec;
-  const needsAccounts =
+  const needsTrackers =
     limits.some(({ needsWorkload }) => needsWorkload) || checkpoints !== undefined || workingHours !== undefined;
   const observation = {
-    ...(needsAccounts ? buildWorkloadObservationSpec : buildObservationSpec)(scenario, design),
+    ...(needsTrackers ? buildWorkloadObservationSpec : buildObservationSpec)(scenario, design),
     horizon,
     rto: DISRUPTION_CLASSES.map((of) => getRtoRpoForDisruption(rto, of) ?? Number.POSITIVE_INFINITY),
   };
@@ -65,7 +65,7 @@ export function createSelectionContender(
   const credits = charges?.credits ? maxSlaCreditsForOutage(charges.credits, incident) : 0;
   const surcharge = (charges?.surcharge(incident) ?? 0) + credits;
   const addedCredits =
-    scenario.slaCredit && candidate.exposure ? computeAddedSlaCredits(outages, scenario.slaCredit) : 0;
+    scenario.slaCredit && candidate.outageProfile ? computeAddedSlaCredits(outages, scenario.slaCredit) : 0;
   const lowerBound =
     goal === "cost"
       ? computeFailureFreeCost(candidate, requirements) + addedCredits

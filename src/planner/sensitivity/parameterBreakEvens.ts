@@ -118,7 +118,8 @@ export function findParameterBreakEvens(
     .map((candidate) => totalCostLowerBound(candidate, requirements));
   const search = { solved, chosen: chosen!.candidate, requirements, unsolvedBound: Math.min(...unsolved) };
   // With an environment, the zone of an unspread cluster fails outside the model, where no parameter affects it.
-  const isMovable = (parameter: ModelParameter): boolean => parameter !== domainMttf || !chosen!.candidate.exposure;
+  const isMovable = (parameter: ModelParameter): boolean =>
+    parameter !== domainMttf || !chosen!.candidate.outageProfile;
   const searches = PARAMETERS.flatMap((parameter, i) =>
     isMovable(parameter) ? [breakEvenTask(search, i, MAX_FACTOR), breakEvenTask(search, i, 1 / MAX_FACTOR)] : [],
   );

@@ -152,11 +152,13 @@ function countExcluded(
   options: readonly RequirementRelaxation[],
 ): InfeasibilityReport["excludes"][number] {
   const alone = withOnlyObjective(requirements, objective);
-  const isWayOut = (candidate: PlanCandidate) =>
+  const isRelaxationTarget = (candidate: PlanCandidate) =>
     options.some(({ to }) => listPracticeVariants(getCandidateBeforePractices(candidate)).some(({ id }) => id === to));
   const excluded = candidates
     .map((candidate) => chooseCheapestPractices(evaluator, candidate, alone))
-    .map((candidate) => assessCandidate(evaluator, candidate, alone, isWayOut(candidate) ? "thorough" : "short"))
+    .map((candidate) =>
+      assessCandidate(evaluator, candidate, alone, isRelaxationTarget(candidate) ? "thorough" : "short"),
+    )
     .filter(({ feasible }) => !feasible);
   const unclear = excluded.filter((assessment) => assessment.unclear).length;
   return { objective, candidates: excluded.length - unclear, unclear };

@@ -2,7 +2,7 @@ import { listSubsets } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { type DesignChoice, mergeDesignChoices, NO_CHANGE_DESIGN_CHOICE } from "../candidates/choices/designChoice.js";
 import { applyTuningToCandidate, type PlanCandidate } from "../candidates/generateCandidates.js";
-import { totalCost } from "../candidates/refineNodeCounts.js";
+import { conservativeTotalCost } from "../candidates/refineNodeCounts.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../environment/practiceVariants.js";
 import {
@@ -59,7 +59,7 @@ export function findBestTunedCandidate(
     .map((candidate) => ({ candidate, lowerBound: totalCostLowerBound(candidate, requirements) }))
     .sort((a, b) => a.lowerBound - b.lowerBound);
   for (const { candidate, lowerBound } of byPrice) {
-    const max = winner ? totalCost(winner, requirements) : Number.POSITIVE_INFINITY;
+    const max = winner ? conservativeTotalCost(winner, requirements) : Number.POSITIVE_INFINITY;
     if (lowerBound >= max) break;
     // Tuning is always tried on the best candidate, however many cheaper ones were tried.
     const isBest = best !== null && candidate === getCandidateBeforePractices(best.candidate);
@@ -86,7 +86,7 @@ export function findBestTunedCandidate(
         : untuned;
     };
     const tuned = minimizeSettings(settings, assess, requirements);
-    if (tuned && totalCost(tuned, requirements) < max) winner = tuned;
+    if (tuned && conservativeTotalCost(tuned, requirements) < max) winner = tuned;
   }
   return winner;
 }
@@ -119,12 +119,12 @@ function findUsefulSettings(
     return undefined;
   // Lower bound: the outage cost with all settings applied, plus the infrastructure cost with none.
   const best = chooseCheapestPractices(evaluator, fullyTuned, requirements);
-  const { total: min } = computeCandidateCost(best, evaluator.measure(best), requirements);
-  if (meanOrUpperBound(min) - fullyTuned.infrastructure + candidate.infrastructure >= max) return undefined;
+  const { total: minCost } = computeCandidateCost(best, evaluator.measure(best), requirements);
+  if (meanOrUpperBound(minCost) - fullyTuned.infrastructure + candidate.infrastructure >= max) return undefined;
   const untuned = assessCandidate(evaluator, variant, requirements, "thorough");
   const helping = applicable.filter((setting) => mayHelp(setting, untuned, requirements));
   if (!coversAllMisses(helping, untuned.misses)) return undefined;
-  const limit = untuned.feasible ? Math.min(max, totalCost(untuned, requirements)) : max;
+  const limit = untuned.feasible ? Math.min(max, conservativeTotalCost(untuned, requirements)) : max;
   const settings = helping.filter((setting) => costWith(setting) < limit);
   return settings.length === 0 ? undefined : { untuned, settings };
 }
@@ -150,7 +150,8 @@ function minimizeSettings(
   for (const setting of settings.toReversed()) {
     const others = kept.filter((other) => other !== setting);
     const reduced = assess(others);
-    if (!reduced.feasible || totalCost(reduced, requirements) > totalCost(best, requirements)) continue;
+    if (!reduced.feasible || conservativeTotalCost(reduced, requirements) > conservativeTotalCost(best, requirements))
+      continue;
     best = reduced;
     kept = others;
   }

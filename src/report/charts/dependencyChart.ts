@@ -10,8 +10,8 @@ import {
   createChartRowLabelLayer,
   createChartTitle,
   createVegaLiteLayer,
+  type DiagramBox,
   type DiagramLine,
-  type DiagramBox as Edges,
   MAX_CHART_WIDTH,
   SMALL_FONT_SIZE,
 } from "./vegaLitePrimitives.js";
@@ -30,7 +30,7 @@ const BOXES_PER_ROW = 5;
  */
 const [MAX_BOXES, MAX_BARS] = [50, 20];
 
-interface ServiceBox extends Edges {
+interface ServiceBox extends DiagramBox {
   readonly name: string;
   /** The horizontal center. */
   readonly x: number;

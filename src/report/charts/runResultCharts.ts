@@ -412,9 +412,9 @@ export function createCheckpointIntervalChart({ asked, best, curve }: GoodputByC
 }
 
 /** Positions a label below the curve, on the side facing its peak. */
-const labelBelowCurve = (asked: { readonly every: number }, best: { readonly every: number }) => ({
+const labelBelowCurve = (point: { readonly every: number }, best: { readonly every: number }) => ({
   dy: 18,
-  align: asked.every > best.every ? "right" : "left",
+  align: point.every > best.every ? "right" : "left",
 });
 
 const formatPercent = (share: number): string => `${(100 * share).toFixed(1)} %`;

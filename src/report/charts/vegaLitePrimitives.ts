@@ -188,7 +188,7 @@ export function layOutRows(values: readonly { readonly row: string; readonly tex
 export const drawLabels = (values: readonly object[], mark: object, x: object, y: object) =>
   createVegaLiteLayer(values, { type: "text", ...mark }, { x, y, text: { field: "text" } });
 
-/** Encodes a categorical field as colour, shape or dash pattern. */
+/** Encodes a categorical field as color, shape or dash pattern. */
 export const encodeCategory = (field: string, domain: readonly string[], range: readonly unknown[]) => ({
   field,
   type: "nominal",

@@ -16,10 +16,10 @@ import { buildObjectivesTable, buildSpofReportList } from "../html/runResultRepo
 import { describePlanAlternatives, listPlanAlternativeRows } from "./alternativesText.js";
 import { listPurchaseScheduleRows } from "./billOfMaterialsText.js";
 import {
-  listPlanCandidateRows as candidateRows,
   formatPlanHeadline,
   formatUnfit,
   listP95YearRows,
+  listPlanCandidateRows,
   listPlanInfeasibilityReasons,
   P95_YEAR_FOOTNOTE,
 } from "./planText.js";
@@ -86,7 +86,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
         { chart: "levers" },
         "Considered, per service:",
         ...createReportTableBlock(
-          candidateRows(plan).map(([mark, id, ...cells]) => [
+          listPlanCandidateRows(plan).map(([mark, id, ...cells]) => [
             id!,
             ...cells.slice(0, -1),
             mark ? "the advice" : cells.at(-1)!,

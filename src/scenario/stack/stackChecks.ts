@@ -71,7 +71,8 @@ export function validateServiceStack(
 type NameChecker = (path: readonly FieldPathSegment[], name: string) => ValidationFinding[];
 
 /**
- * Creates a check for unknown service names. It stops at `MAX_PROBLEMS`, because each suggestion searches all names.
+ * Creates a check for unknown service names. It stops at `MAX_REPORTED_INPUT_ERRORS`, because each suggestion searches
+ * all names.
  */
 function createNameChecker(names: readonly string[]): NameChecker {
   const all = new Set(names);
@@ -178,7 +179,9 @@ function checkPlacement(
 /** Checks the stack's sites, whose nodes come only from the services placed in them. */
 function checkSites({ sites = [], services }: RawServiceStack): ValidationFinding[] {
   const used = new Set(
-    Object.values(services).flatMap(({ in: of = [] }) => (Array.isArray(of) ? of : Object.keys(of))),
+    Object.values(services).flatMap(({ in: placement = [] }) =>
+      Array.isArray(placement) ? placement : Object.keys(placement),
+    ),
   );
   const domains = flattenFailureDomains(sites, ["stack", "sites"]);
   return domains.flatMap(({ domain, path }, i): ValidationFinding[] => {

@@ -125,9 +125,9 @@ export function resolveServiceStackSpec(
   const defaults = createPresetDefaultsTracker(catalog);
   const indexes = new Map(Object.keys(stack.services).map((name, number) => [name, number]));
   const toIndexed = (dependency: RawServiceDependency): ServiceDependency => {
-    const { names: of, need } = getDependencyNamesAndQuorum(dependency);
+    const { names, need } = getDependencyNamesAndQuorum(dependency);
     const { hard = true, takesDown = 0 } = typeof dependency === "string" ? {} : dependency;
-    return { of: of.map((name) => indexes.get(name)!), need, hard, takesDown };
+    return { of: names.map((name) => indexes.get(name)!), need, hard, takesDown };
   };
   const resolveOwn = (name: string, service: RawStackService): StackServiceSpec["own"] => {
     if (serviceHasOwnCluster(service)) {

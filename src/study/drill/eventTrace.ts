@@ -78,7 +78,7 @@ export function traceOutage(
   design: ClusterDesign,
   { replication, outage, origin }: OutageTraceSelector,
 ): SimulationEventTrace | null {
-  if (!isClusterModel(design.model)) throw new RangeError("this design has no nodes whose story could be told");
+  if (!isClusterModel(design.model)) throw new RangeError("an event trace needs a cluster model");
   const { model } = design;
   const search = new OutageSearch(model, scenario, origin);
   const wanted = outage === "longest" ? search.longest(replication) : { replication, outage };

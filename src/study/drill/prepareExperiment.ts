@@ -49,7 +49,7 @@ export function prepareChaosExperiment(
 ): PreparedChaosExperiment {
   // A platform has its own heartbeats, whose effect is already in its distributions.
   const effective = scenario.platform ? { ...experiment, heartbeats: undefined } : experiment;
-  if (!isClusterModel(design.model)) throw new RangeError("this design has no nodes that an experiment could strike");
+  if (!isClusterModel(design.model)) throw new RangeError("an experiment needs a cluster model to inject faults into");
   const { faults, heartbeats, lasts: duration, background } = effective;
   const model = buildFaultInjectionModel(withPartitionSupport(design.model.cluster.config, scenario, effective), {
     strikes: buildInjectedFaults(scenario, effective),
@@ -131,8 +131,8 @@ export function runAndRecordExperimentTrial(
   };
   const listener = {
     before: (_activity: number, _subject: number, world: ClusterWorld) => narrator.before(world),
-    after: (activity: number, subject: number, world: ClusterWorld, stirs: boolean) => {
-      for (const event of narrator.after(activity, subject, world, stirs)) log.write(simulation.now, event);
+    after: (activity: number, subject: number, world: ClusterWorld, changed: boolean) => {
+      for (const event of narrator.after(activity, subject, world, changed)) log.write(simulation.now, event);
     },
   };
   const trial = solver.runTrial(replication, listener, settled);

@@ -218,11 +218,11 @@ function listRelevantAssumptions(
   design: ClusterDesign,
   { faults, background }: ChaosExperimentSpec,
 ) {
-  const unlifted = faults.filter(({ lasts }) => lasts === undefined).map(({ kind }) => kind);
+  const permanentFaults = faults.filter(({ lasts }) => lasts === undefined).map(({ kind }) => kind);
   const relevant = ["detection", "takeover", "coverage", "manualRecovery", "standby", "service."];
   if (design.recoveryPoint === "backup") relevant.push("backup");
-  const repairs = unlifted.length > 0 ? ["repair", "crews"] : [];
-  const modes = unlifted.length > 0 || background ? ["failures."] : ["failures.application.detection"];
+  const repairs = permanentFaults.length > 0 ? ["repair", "crews"] : [];
+  const modes = permanentFaults.length > 0 || background ? ["failures."] : ["failures.application.detection"];
   return listDefaultsUsedByDesign(scenario, design).filter(
     ({ what }) =>
       background ||

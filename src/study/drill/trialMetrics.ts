@@ -23,7 +23,7 @@ import {
   type TrialRequestOutcomes,
 } from "../requests/fluidQueue.js";
 import type { LatencyStats } from "../requests/latency.js";
-import { computeLatencyIfKnown, matchInFolder, UNLIMITED_NODE_CAPACITY } from "../requests/requestTimeline.js";
+import { clipFluidQueueSegments, computeLatencyIfKnown, UNLIMITED_NODE_CAPACITY } from "../requests/requestTimeline.js";
 
 /**
  * The metrics of one trial of an experiment. Times are in seconds, +Infinity for events that never occurred; shares are
@@ -102,7 +102,7 @@ export function computePreFaultMetrics(
   requests: RequestRateAndNodeCapacity,
   until: number,
 ): ExperimentTrialMetrics {
-  const before = matchInFolder(segments, 0, until);
+  const before = clipFluidQueueSegments(segments, 0, until);
   return {
     ttd: [],
     ttr: [],
@@ -125,7 +125,7 @@ export function splitIntoFaultPhases(
   const recoveredAt = Math.min(end, Math.max(begin, ...faults.map(({ recovered }) => recovered)));
   const phase = (name: DrillPhaseRequestMetrics["phase"], from: number, to: number): DrillPhaseRequestMetrics[] => {
     if (to <= from) return [];
-    const clipped = matchInFolder(segments, from, to);
+    const clipped = clipFluidQueueSegments(segments, from, to);
     return [
       {
         phase: name,
@@ -139,9 +139,9 @@ export function splitIntoFaultPhases(
   return [...phase("before", 0, begin), ...phase("during", begin, recoveredAt), ...phase("after", recoveredAt, end)];
 }
 
-function computeErrorRate(stretches: readonly FluidQueueSegment[]): number {
-  const offered = countRequests(stretches, "offered");
-  return offered > 0 ? countRequests(stretches, "failed") / offered : 0;
+function computeErrorRate(segments: readonly FluidQueueSegment[]): number {
+  const offered = countRequests(segments, "offered");
+  return offered > 0 ? countRequests(segments, "failed") / offered : 0;
 }
 
 /** Returns the seconds in which a reward variable is nonzero; 0 if the model lacks it. */

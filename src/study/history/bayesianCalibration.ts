@@ -34,7 +34,7 @@ const round = (factor: number): number =>
 export function calibrateEnvironmentToHistory(
   scenario: Pick<Scenario, "environment">,
   forecast: Pick<ProductionForecast, "environment" | "isModeled" | "perService">,
-  { tracks, serviceHours }: Pick<FilteredOutageHistory, "tracks" | "serviceHours">,
+  { timelines, serviceHours }: Pick<FilteredOutageHistory, "timelines" | "serviceHours">,
 ): ModelVsHistoryComparison["updatedEnvironment"] {
   const current = combineOutageUnavailability(listEnvironmentOutages(scenario));
   if (current === 0) return undefined;
@@ -45,9 +45,9 @@ export function calibrateEnvironmentToHistory(
   const rate = outageFrequency / (1 - combineOutageUnavailability(presets));
   const duration = combineOutageUnavailability(presets) / outageFrequency;
 
-  const outages = tracks.flatMap((track) => track.outages);
+  const outages = timelines.flatMap((timeline) => timeline.outages);
   const downtime = sumTimeSpanDurations(outages);
-  const expected = rate * (sumTimeSpanDurations(tracks) - downtime);
+  const expected = rate * (sumTimeSpanDurations(timelines) - downtime);
   let factors = { outageRate: 1, outageDuration: 1 };
   const findLoad = (): number => rate * duration * factors.outageRate * factors.outageDuration;
   for (let i = 0; i < ITERATIONS; i++) {

@@ -73,16 +73,16 @@ function describeOutlook(
  */
 function compareWithHistory(
   result: RunResult | StackResult,
-  { basis, tracks, serviceHours }: FilteredOutageHistory,
+  { basis, timelines, serviceHours }: FilteredOutageHistory,
   environment: readonly string[],
 ): ModelVsHistoryComparison {
   const metrics = "perService" in result ? result.perService : result;
   const secondsPerYear = YEAR * serviceHoursShare(serviceHours);
-  const years = sumTimeSpanDurations(tracks) / secondsPerYear;
+  const years = sumTimeSpanDurations(timelines) / secondsPerYear;
   const { downtimePerYear, outagesPerYear, periods } = predictPeriods(result, years, serviceHours);
   const quantile = (share: number) => Math.min(secondsPerYear, periods[Math.floor(share * periods.length)]! / years);
   const assess = (downtime: number) => ({ downtimePerYear: downtime / years, ...rankDowntime(periods, downtime) });
-  const outages = tracks.flatMap((track) => track.outages);
+  const outages = timelines.flatMap((timeline) => timeline.outages);
   const leftOut = tallyOutagesByCause(outages).filter(
     ({ cause }) =>
       isCauseUnmodeled(result, cause) &&

@@ -49,14 +49,14 @@ const PRIOR = {
  * @param horizon the length of that period in calendar seconds.
  */
 export function forecastDowntimeFromHistory(
-  { tracks, serviceHours }: Pick<FilteredOutageHistory, "tracks" | "serviceHours">,
+  { timelines, serviceHours }: Pick<FilteredOutageHistory, "timelines" | "serviceHours">,
   horizon: number,
   draws = DRAWS,
 ): DowntimeForecastFromHistory {
   const seconds = horizon * serviceHoursShare(serviceHours);
-  const outages = tracks.flatMap((track) => track.outages).filter((outage) => timeSpanDuration(outage) > 0);
-  const downtime = medianAndPredictionInterval(drawPeriods(tracks, outages, seconds, draws));
-  const recorded = sumTimeSpanDurations(tracks) / tracks.length;
+  const outages = timelines.flatMap((timeline) => timeline.outages).filter((outage) => timeSpanDuration(outage) > 0);
+  const downtime = medianAndPredictionInterval(drawPeriods(timelines, outages, seconds, draws));
+  const recorded = sumTimeSpanDurations(timelines) / timelines.length;
   const open = outages.filter(({ isOpen }) => isOpen).length;
   return {
     seconds: horizon,
@@ -67,7 +67,7 @@ export function forecastDowntimeFromHistory(
       low: 1 - downtime.high / seconds,
       high: 1 - downtime.low / seconds,
     },
-    fittedDowntime: (seconds * sumTimeSpanDurations(outages)) / sumTimeSpanDurations(tracks),
+    fittedDowntime: (seconds * sumTimeSpanDurations(outages)) / sumTimeSpanDurations(timelines),
     notes: flattenAndDropFalsy(
       outages.length === 0 && "the record has no outage, so the forecast assumes outages of about an hour",
       outages.length > 0 &&
@@ -129,12 +129,12 @@ function estimateCensoredDurations(outages: readonly ObservedOutage[]): Duration
 
 /** Draws the sorted downtimes of many periods of this many seconds, each with its own parameters. */
 function drawPeriods(
-  tracks: readonly OutageTimeline[],
+  timelines: readonly OutageTimeline[],
   outages: readonly ObservedOutage[],
   seconds: number,
   draws: number,
 ): Float64Array {
-  const uptime = Math.max(1e-3, sumTimeSpanDurations(tracks) - sumTimeSpanDurations(outages));
+  const uptime = Math.max(1e-3, sumTimeSpanDurations(timelines) - sumTimeSpanDurations(outages));
   const durations = estimateCensoredDurations(outages);
   const recordedRate = outages.length > 0 ? gamma({ mean: outages.length / uptime, shape: outages.length }) : undefined;
   const priorRate = gamma({ mean: PRIOR.outages / (uptime + PRIOR.uptime), shape: PRIOR.outages });
@@ -152,8 +152,8 @@ function drawPeriods(
       const rest = extendDuration(age, stream.exponential(), mu, sigma) - age;
       carried += (Math.min(seconds, rest) * open.length) / ages.length;
     }
-    const fresh = drawDowntime(stream, { rate, mu, sigma }, tracks.length * seconds - carried, seconds);
-    return Math.min(seconds, (carried + fresh) / tracks.length);
+    const fresh = drawDowntime(stream, { rate, mu, sigma }, timelines.length * seconds - carried, seconds);
+    return Math.min(seconds, (carried + fresh) / timelines.length);
   }).sort();
 }
 

@@ -30,18 +30,18 @@ import { serviceHoursShare } from "./serviceHoursClock.js";
 export function fitOutageHistory({
   basis,
   incidents,
-  tracks,
+  timelines,
   services,
   months,
   serviceHours,
   horizon,
 }: FilteredOutageHistory): OutageHistoryFitResult {
   const secondsPerYear = YEAR * serviceHoursShare(serviceHours);
-  const outages = tracks.flatMap((track) => track.outages);
-  const [observed, down] = [sumTimeSpanDurations(tracks), sumTimeSpanDurations(outages)];
+  const outages = timelines.flatMap((timeline) => timeline.outages);
+  const [observed, down] = [sumTimeSpanDurations(timelines), sumTimeSpanDurations(outages)];
   const meanLength = down > 0 ? down / outages.length : HOUR;
   const share = estimateUnavailability(outages, observed, meanLength);
-  const life = fitTimeBetweenOutages(tracks);
+  const life = fitTimeBetweenOutages(timelines);
   const lengths = (isCensored: boolean) =>
     outages.filter((tally) => tally.isCensored === isCensored).map(timeSpanDuration);
   const repair = fitDurations(lengths(false), lengths(true));
@@ -50,7 +50,7 @@ export function fitOutageHistory({
   return {
     formatVersion: "1.0",
     ...basis,
-    averagedOver: tracks.length,
+    averagedOver: timelines.length,
     incidents,
     ...tallyOutages(outages),
     open: outages.filter(({ isOpen }) => isOpen).length,
@@ -67,7 +67,10 @@ export function fitOutageHistory({
       ...summarizeOutages(own, seconds, meanLength),
     })),
     services: [...services]
-      .map(([name, track]) => ({ name, ...summarizeOutages(track.outages, timeSpanDuration(track), meanLength) }))
+      .map(([name, timeline]) => ({
+        name,
+        ...summarizeOutages(timeline.outages, timeSpanDuration(timeline), meanLength),
+      }))
       .sort((a, b) => a.availability.mean! - b.availability.mean!),
     causes: tallyOutagesByCause(outages).map((tally) => ({ ...tally, cause: tally.cause.name })),
     life,
@@ -79,7 +82,7 @@ export function fitOutageHistory({
             formatBestFit(repair, meanLength),
           )
         : null,
-    ...(horizon !== undefined && { forecast: forecastDowntimeFromHistory({ tracks, serviceHours }, horizon) }),
+    ...(horizon !== undefined && { forecast: forecastDowntimeFromHistory({ timelines, serviceHours }, horizon) }),
     notes: flattenAndDropFalsy(
       basis.notes,
       serviceHours &&
@@ -116,9 +119,9 @@ const summarizeOutages = (outages: readonly TimeSpan[], observed: number, meanLe
 });
 
 /** Fits the times between outages. The time before the first outage is excluded, because its start is unknown. */
-function fitTimeBetweenOutages(tracks: readonly OutageTimeline[]): OutageHistoryFitResult["life"] {
-  const between = tracks.flatMap(({ outages }) => outages.slice(1).map(({ from }, i) => from - outages[i]!.to));
-  const sinceLast = tracks.map(({ to, outages }) => to - (outages.at(-1)?.to ?? to)).filter((time) => time > 0);
+function fitTimeBetweenOutages(timelines: readonly OutageTimeline[]): OutageHistoryFitResult["life"] {
+  const between = timelines.flatMap(({ outages }) => outages.slice(1).map(({ from }, i) => from - outages[i]!.to));
+  const sinceLast = timelines.map(({ to, outages }) => to - (outages.at(-1)?.to ?? to)).filter((time) => time > 0);
   return fitDurations(between, sinceLast);
 }
 

@@ -8,8 +8,9 @@ import { formatDuration } from "../../input/units/duration.js";
 /** Checks whether an incident is below the `--impact` threshold. One of unknown severity never is. */
 export const isBelowImpactThreshold = (
   { impact }: OutageIncident,
-  { impact: min = "minor" }: ParsedOutageHistoryOptions,
-): boolean => impact !== undefined && STATUSPAGE_IMPACT_LEVELS.indexOf(impact) < STATUSPAGE_IMPACT_LEVELS.indexOf(min);
+  { impact: minImpact = "minor" }: ParsedOutageHistoryOptions,
+): boolean =>
+  impact !== undefined && STATUSPAGE_IMPACT_LEVELS.indexOf(impact) < STATUSPAGE_IMPACT_LEVELS.indexOf(minImpact);
 
 /**
  * Describes which planned, low-impact or open incidents were counted or excluded.

@@ -23,7 +23,7 @@ import {
 import { type TimeZone, toLocalTime, toUtc, UTC } from "../../input/dates/timeZone.js";
 import { MAX_REPORTED_INPUT_ERRORS, type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
-import { dailyTimeRangeSeconds as dayLength, formatDailyTimeRange } from "../../input/units/dailyTimeRange.js";
+import { dailyTimeRangeSeconds, formatDailyTimeRange } from "../../input/units/dailyTimeRange.js";
 import { formatDuration, parseDuration } from "../../input/units/duration.js";
 import { DAY, YEAR } from "../../input/units/time.js";
 import type { ServiceHours } from "../../objectives/availability.js";
@@ -58,12 +58,12 @@ export interface FilteredOutageHistory {
     "files" | "period" | "of" | "notes" | "serviceHours" | "timeZone" | "unknown"
   >;
   readonly incidents: number;
-  /** One track for the whole service, or one per member of a fleet. */
-  readonly tracks: readonly OutageTimeline[];
+  /** One timeline for the whole service, or one per member of a fleet. */
+  readonly timelines: readonly OutageTimeline[];
   readonly services: ReadonlyMap<string, OutageTimeline>;
   /**
    * An outage that spans the end of a month is split between both months. `seconds` is the time observed, summed over
-   * the tracks.
+   * the timelines.
    */
   readonly months: readonly {
     readonly month: string;
@@ -143,38 +143,38 @@ function buildObservedHistory(
   const services = new Map<string, OutageTimeline>();
   for (const [name, own] of named.incidents) {
     const from = Math.max(fullPeriod.from, choices.since ?? added.get(name) ?? fullPeriod.from);
-    const track = sampled
+    const timeline = sampled
       ? buildOutageTimelineWithGaps(fullPeriod, sampled.get(name) ?? [], own)
       : mergeIncidentsIntoTimeline({ ...fullPeriod, from }, own.filter(isCounted));
-    if (track && from < fullPeriod.to) services.set(name, track);
+    if (timeline && from < fullPeriod.to) services.set(name, timeline);
   }
   if (sampled && services.size === 0) throw new UnparsableFileError(histories[0]!, NO_SAMPLES);
   const isFleet = histories.every((history) => history.isFleet) && services.size > 0;
-  const tracks = isFleet
+  const timelines = isFleet
     ? [...services.values()]
     : [mergeIncidentsIntoTimeline(fullPeriod, relevant.filter(isCounted))];
-  const period = enclosingTimeSpan(tracks);
+  const period = enclosingTimeSpan(timelines);
   const inPeriod = clipSpansToPeriod(period, relevant);
 
   const hours = applyServiceHours(wantedHours, period, inPeriod.filter(isCounted), histories, choices);
   const { serviceHours, clock } = hours;
   const inHours = inPeriod.filter((incident) => overlapsServiceHours(incident, clock));
-  const convert = (track: OutageTimeline): OutageTimeline => mapOutagesToServiceHours(track, clock);
-  const inServiceTime = tracks.map(convert);
-  const known = inServiceTime.map(removeUnobservedGaps).filter((track) => timeSpanDuration(track) > 0);
+  const convert = (timeline: OutageTimeline): OutageTimeline => mapOutagesToServiceHours(timeline, clock);
+  const inServiceTime = timelines.map(convert);
+  const known = inServiceTime.map(removeUnobservedGaps).filter((timeline) => timeSpanDuration(timeline) > 0);
   if (known.length === 0) throw new UnparsableFileError(histories[0]!, NO_SAMPLES);
-  const possible = tracks.length * (clock(period.to) - clock(period.from));
+  const possible = timelines.length * (clock(period.to) - clock(period.from));
   const unknown = sampled ? possible - sumTimeSpanDurations(known) : 0;
   const hasPeriod = added.size > 0 || sampled !== undefined;
   const label = isFleet ? `the average of ${services.size} services or nodes` : `any of ${services.size} services`;
   const younger = [...services.keys()].filter((name) => (added.get(name) ?? 0) > period.from + DAY);
   return {
     incidents: inHours.filter(isCounted).length,
-    tracks: known,
+    timelines: known,
     services: new Map(
       [...services]
-        .map(([name, track]) => [name, removeUnobservedGaps(convert(track))] as const)
-        .filter(([, track]) => timeSpanDuration(track) > 0),
+        .map(([name, timeline]) => [name, removeUnobservedGaps(convert(timeline))] as const)
+        .filter(([, timeline]) => timeSpanDuration(timeline) > 0),
     ),
     months: listMonths(period, inServiceTime, choices.zone, clock),
     serviceHours,
@@ -201,8 +201,8 @@ function buildObservedHistory(
           ((choices.since ?? period.from) < period.from || (choices.until ?? period.to) > period.to) &&
           "the period is narrowed to the time that has samples",
         // Targets are scraped at different moments, so their series start and end slightly apart.
-        (unknown > possible / 100 || (unknown > 0 && tracks.some(({ gaps }) => gaps?.length))) &&
-          `${formatDuration(unknown)}${tracks.length > 1 ? " in all" : ""} (${Number(((100 * unknown) / possible).toPrecision(2))}% of the time) has no sample: it is unknown, and counts neither as up nor as down`,
+        (unknown > possible / 100 || (unknown > 0 && timelines.some(({ gaps }) => gaps?.length))) &&
+          `${formatDuration(unknown)}${timelines.length > 1 ? " in all" : ""} (${Number(((100 * unknown) / possible).toPrecision(2))}% of the time) has no sample: it is unknown, and counts neither as up nor as down`,
         sampled &&
           services.size > 1 &&
           "the series are averaged; for a service that is up while any of them is, query max(up), or pick one with --service",
@@ -248,7 +248,8 @@ function applyServiceHours(
 ): { serviceHours?: ServiceHours; clock: ServiceHoursClock; notes: string[] } {
   const allHours = { clock: (moment: number) => moment, notes: [] };
   if (!wanted || serviceHoursShare(wanted) === 1) return allHours;
-  const dayOnly = dayLength(wanted.hours) < DAY ? incidents.filter(({ hasTimeOfDay }) => !hasTimeOfDay) : [];
+  const dayOnly =
+    dailyTimeRangeSeconds(wanted.hours) < DAY ? incidents.filter(({ hasTimeOfDay }) => !hasTimeOfDay) : [];
   if (dayOnly.length > 0) {
     const fault = `${pluralize(dayOnly.length, "incident")} without a time of day (the first on ${formatIsoDate(toLocalTime(choices.zone, dayOnly[0]!.from))})`;
     if (choices.hours === undefined)
@@ -278,19 +279,19 @@ function applyServiceHours(
 /** Lists the calendar months of a period with their outages, omitting months in which nothing was observed. */
 function listMonths(
   period: TimeSpan,
-  tracks: readonly OutageTimeline[],
+  timelines: readonly OutageTimeline[],
   zone: TimeZone,
   clock: ServiceHoursClock,
 ): FilteredOutageHistory["months"] {
   const start = (month: number): number =>
     Math.min(period.to, Math.max(period.from, toUtc(zone, monthIndexToTimestamp(month))));
-  const outages = tracks.flatMap((track) => track.outages);
+  const outages = timelines.flatMap((timeline) => timeline.outages);
   const months: FilteredOutageHistory["months"][number][] = [];
   for (let month = timestampToMonthIndex(toLocalTime(zone, period.from)); start(month) < period.to; month++) {
     const span = { from: clock(start(month)), to: clock(start(month + 1)) };
     months.push({
       month: formatIsoMonth(month),
-      seconds: sumObservedServiceTime(span, tracks),
+      seconds: sumObservedServiceTime(span, timelines),
       outages: clipSpansToPeriod(span, outages),
     });
   }

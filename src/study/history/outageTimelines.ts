@@ -29,7 +29,7 @@ export const clipSpansToPeriod = <One extends TimeSpan>(period: TimeSpan, spans:
     )
     .map((span) => ({ ...span, from: Math.max(span.from, period.from), to: Math.min(span.to, period.to) }));
 
-/** Builds a track from incidents. Incidents that overlap or touch merge into one outage. */
+/** Builds a timeline from incidents. Incidents that overlap or touch merge into one outage. */
 export function mergeIncidentsIntoTimeline(period: TimeSpan, incidents: readonly OutageIncident[]): OutageTimeline {
   const merged: { from: number; to: number; isOpen: boolean; longest: OutageIncident }[] = [];
   for (const incident of incidents.toSorted((a, b) => a.from - b.from)) {

@@ -10,7 +10,7 @@ import {
 } from "./outageTimelines.js";
 
 /**
- * Builds the track of a service whose state is known only in some spans. Returns undefined if none of them is in the
+ * Builds the timeline of a service whose state is known only in some spans. Returns undefined if none of them is in the
  * period.
  */
 export function buildOutageTimelineWithGaps(
@@ -24,26 +24,26 @@ export function buildOutageTimelineWithGaps(
   return { ...mergeIncidentsIntoTimeline(span, incidents), gaps: subtractTimeSpans([span], inPeriod) };
 }
 
-/** Adds up the time within a period in which the state of these tracks is known. */
-export const sumObservedServiceTime = (period: TimeSpan, tracks: readonly OutageTimeline[]): number =>
-  tracks.reduce(
-    (sum, track) =>
+/** Adds up the time within a period in which the state of these timelines is known. */
+export const sumObservedServiceTime = (period: TimeSpan, timelines: readonly OutageTimeline[]): number =>
+  timelines.reduce(
+    (sum, timeline) =>
       sum +
-      sumTimeSpanDurations(clipSpansToPeriod(period, [track])) -
-      sumTimeSpanDurations(clipSpansToPeriod(period, track.gaps ?? [])),
+      sumTimeSpanDurations(clipSpansToPeriod(period, [timeline])) -
+      sumTimeSpanDurations(clipSpansToPeriod(period, timeline.gaps ?? [])),
     0,
   );
 
 /**
- * Restates a track on a clock that stops during its gaps, so that they count as neither up nor down. An outage on both
- * sides of a gap becomes one. An outage whose start or end was not observed is censored.
+ * Restates a timeline on a clock that stops during its gaps, so that they count as neither up nor down. An outage on
+ * both sides of a gap becomes one. An outage whose start or end was not observed is censored.
  */
-export function removeUnobservedGaps({ gaps, ...track }: OutageTimeline): OutageTimeline {
-  if (!gaps) return track;
-  const edges = new Set([track, ...gaps].flatMap(({ from, to }) => [from, to]));
+export function removeUnobservedGaps({ gaps, ...timeline }: OutageTimeline): OutageTimeline {
+  if (!gaps) return timeline;
+  const edges = new Set([timeline, ...gaps].flatMap(({ from, to }) => [from, to]));
   const outages: ObservedOutage[] = [];
   let [next, skipped] = [0, 0];
-  for (const outage of track.outages) {
+  for (const outage of timeline.outages) {
     for (; next < gaps.length && gaps[next]!.to <= outage.from; next++) skipped += timeSpanDuration(gaps[next]!);
     const isCensored = outage.isCensored || edges.has(outage.from) || edges.has(outage.to);
     const moved = { ...outage, from: outage.from - skipped, to: outage.to - skipped, isCensored };
@@ -51,5 +51,5 @@ export function removeUnobservedGaps({ gaps, ...track }: OutageTimeline): Outage
     if (last && isCensored && last.to === moved.from) outages[outages.length - 1] = { ...moved, from: last.from };
     else outages.push(moved);
   }
-  return { from: track.from, to: track.to - sumTimeSpanDurations(gaps), outages };
+  return { from: timeline.from, to: timeline.to - sumTimeSpanDurations(gaps), outages };
 }

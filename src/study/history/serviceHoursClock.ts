@@ -64,9 +64,9 @@ export function createServiceHoursClock(
 export const overlapsServiceHours = ({ from, to }: TimeSpan, clock: ServiceHoursClock): boolean =>
   clock(to > from ? to : from + 1) > clock(from);
 
-/** Restates a track in service time, dropping outages that lie entirely outside service hours. */
-export function mapOutagesToServiceHours(track: OutageTimeline, clock: ServiceHoursClock): OutageTimeline {
+/** Restates a timeline in service time, dropping outages that lie entirely outside service hours. */
+export function mapOutagesToServiceHours(timeline: OutageTimeline, clock: ServiceHoursClock): OutageTimeline {
   const convert = <One extends TimeSpan>(span: One): One => ({ ...span, from: clock(span.from), to: clock(span.to) });
-  const outages = track.outages.filter((outage) => overlapsServiceHours(outage, clock)).map(convert);
-  return { ...convert(track), outages, ...(track.gaps && { gaps: track.gaps.map(convert) }) };
+  const outages = timeline.outages.filter((outage) => overlapsServiceHours(outage, clock)).map(convert);
+  return { ...convert(timeline), outages, ...(timeline.gaps && { gaps: timeline.gaps.map(convert) }) };
 }

@@ -2,7 +2,10 @@ import { REQUEST_STREAM_REWARD_NAMES } from "../../cluster/faultInjection/served
 import { sumBy } from "../../kernel/collections.js";
 import type { RewardTrajectory } from "../../solvers/simulation/drill/faultInjectionSimulator.js";
 
-/** The capacity that a request lane has for a while, read from the reward variables of a drill. */
+/**
+ * The capacity that a lane has for a while, read from the reward variables of a drill. A lane is one stream of
+ * requests: to a service on its own node, or to a service that all nodes share.
+ */
 export interface RequestServingCapacity {
   /** The share of requests that reach a serving node. */
   readonly reached: number;
@@ -140,6 +143,6 @@ function readLane(row: Float64Array, at: number): RequestServingCapacity {
   return { reached, servers, speed, delay };
 }
 
-/** Integrates a request rate over the stretches. */
-export const countRequests = (stretches: readonly FluidQueueSegment[], rate: "offered" | "failed"): number =>
-  sumBy(stretches, (segment) => segment[rate] * (segment.to - segment.from));
+/** Integrates a request rate over the segments. */
+export const countRequests = (segments: readonly FluidQueueSegment[], rate: "offered" | "failed"): number =>
+  sumBy(segments, (segment) => segment[rate] * (segment.to - segment.from));

@@ -11,7 +11,7 @@ export function buildRequestTimeline(
   const times = [...new Set(segments.flatMap(listBreakpoints))].sort((a, b) => a - b);
   return times.slice(1).flatMap((to, i): ConstantRequestRateInterval[] => {
     const from = times[i]!;
-    const parts = matchInFolder(segments, from, to);
+    const parts = clipFluidQueueSegments(segments, from, to);
     const latency = computeLatencyIfKnown(parts, requests);
     return [
       {
@@ -54,12 +54,18 @@ function clipFluidQueueSegment(segment: FluidQueueSegment, from: number, to: num
   return { ...segment, from: begin, to: end, backlog: [at(begin), at(end)] };
 }
 
-export const matchInFolder = (stretches: readonly FluidQueueSegment[], from: number, to: number): FluidQueueSegment[] =>
-  stretches
+/** Returns the parts of the segments that lie between two times. */
+export const clipFluidQueueSegments = (
+  segments: readonly FluidQueueSegment[],
+  from: number,
+  to: number,
+): FluidQueueSegment[] =>
+  segments
     .filter((segment) => segment.from < to && segment.to > from)
     .map((segment) => clipFluidQueueSegment(segment, from, to));
 
+/** Computes the request latency over the segments, if node capacity is specified. */
 export const computeLatencyIfKnown = (
-  stretches: readonly FluidQueueSegment[],
+  segments: readonly FluidQueueSegment[],
   requests: RequestRateAndNodeCapacity,
-): LatencyStats | null => (isNodeCapacitySpecified(requests) ? computeRequestLatency(stretches, requests) : null);
+): LatencyStats | null => (isNodeCapacitySpecified(requests) ? computeRequestLatency(segments, requests) : null);

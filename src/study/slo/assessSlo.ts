@@ -16,7 +16,7 @@ import {
 import { replaceClusterSpec } from "../forecast/removeEnvironmentOutages.js";
 import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/runOptions.js";
-import { buildStackObservationSpec as observeStack } from "../stack/endToEndMetrics.js";
+import { buildStackObservationSpec } from "../stack/endToEndMetrics.js";
 import { buildWholeStackModel, type ServiceStackWithDesigns } from "../stack/stackWithDesigns.js";
 import { computeErrorBudget, estimateSloMetrics, type PrecomputedServiceDowntime } from "./estimateSlo.js";
 import type { SloSimulationInput } from "./simulateWindows.js";
@@ -130,6 +130,6 @@ const describeCluster = ({ scenario, design }: ScenarioWithDesign): SloSimulatio
 
 const describeStack = (query: ServiceStackWithDesigns): SloSimulationInput => ({
   model: buildWholeStackModel(query, false),
-  observation: { ...observeStack(query), charges: undefined },
+  observation: { ...buildStackObservationSpec(query), charges: undefined },
   seed: query.scenario.seed,
 });

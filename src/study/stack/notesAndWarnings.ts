@@ -7,7 +7,7 @@ import type { Estimate, ReportedAssumption, RunResult } from "../../results/runR
 import type { StackResult } from "../../results/serviceStackResult.js";
 import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { listInputWarnings } from "../ambiguousInputWarnings.js";
-import { listDefaultsUsedByDesign as assumptionsOfCluster } from "../evaluateDesign.js";
+import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
 import { OVERRIDDEN_SETTING_WARNING_CODE } from "../resultWarnings.js";
 import type { ServiceResultsAndSteadyState } from "./endToEndMetrics.js";
 import type { IsolatedServiceResult } from "./evaluateServicesInIsolation.js";
@@ -192,7 +192,7 @@ export function listStackAssumptions({
   };
   for (const [s, cluster] of clusters.entries()) {
     if (!cluster) continue;
-    for (const item of assumptionsOfCluster(cluster.scenario, cluster.design)) add(item, stack.members[s]!.name);
+    for (const item of listDefaultsUsedByDesign(cluster.scenario, cluster.design)) add(item, stack.members[s]!.name);
   }
   for (const item of stack.assumptions) add(item, item.what.split(".")[0]!);
   for (const item of listEnvironmentAssumptions(scenario)) add(item, stack.members.at(-1)!.name);

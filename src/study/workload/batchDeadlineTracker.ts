@@ -12,7 +12,7 @@ const MISSED = 0;
 const YEARS_MISSED = 1;
 
 /**
- * Creates an account of batch jobs that start at fixed times and have a deadline. A job pauses or restarts while the
+ * Creates a tracker of batch jobs that start at fixed times and have a deadline. A job pauses or restarts while the
  * service is down, and slows in proportion while it is degraded. During long unchanged periods all jobs end alike and
  * are counted at once.
  */

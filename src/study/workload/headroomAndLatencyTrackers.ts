@@ -19,7 +19,7 @@ export interface LoadSharingPoolSize {
 }
 
 /**
- * Creates an account of how long a pool suffices for demand that grows at a constant yearly rate, with all nodes and
+ * Creates a tracker of how long a pool suffices for demand that grows at a constant yearly rate, with all nodes and
  * with one lost.
  */
 export function createCapacityHeadroomTracker(
@@ -78,7 +78,7 @@ const SLOW = 0;
 const ALLOWED_SLOW_SHARE = 0.01;
 
 /**
- * Creates an account of how lost nodes affect request latency. Failures last far longer than requests, so each node
+ * Creates a tracker of how lost nodes affect request latency. Failures last far longer than requests, so each node
  * count and each hour has its own steady-state queue. Requests sent to a node whose failure is undetected are not
  * answered.
  * @param load its capacity is that of one slot.

@@ -29,7 +29,7 @@ export function cumulativeServiceHourSeconds({ hours, days }: ServiceHours, time
   return seconds;
 }
 
-/** Creates an account of the downtime within service hours, for models in which repairs depend on the hour. */
+/** Creates a tracker of the downtime within service hours, for models in which repairs depend on the hour. */
 export function createServiceHoursTracker(hours: ServiceHours): WorkloadTracker {
   let row: Float64Array = new Float64Array(0);
   let [at, start, end] = [0, 0, 0];

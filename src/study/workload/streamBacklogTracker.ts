@@ -14,7 +14,7 @@ import {
 } from "./objectiveViolationRates.js";
 
 /**
- * The account's columns: seconds behind, number of catch-ups, their total duration, late catch-ups, and years with a
+ * The tracker's columns: seconds behind, number of catch-ups, their total duration, late catch-ups, and years with a
  * late one.
  */
 const BEHIND = 0;
@@ -28,7 +28,7 @@ const WIDTH = 5;
 const NEARLY_ALL = 1 - 1e-9;
 
 /**
- * Creates an account of a stream's backlog, as a fluid measured in seconds of demand. It grows by the input above
+ * Creates a tracker of a stream's backlog, as a fluid measured in seconds of demand. It grows by the input above
  * throughput and drains by spare capacity: an outage of length d at utilization ρ takes d·ρ/(1 − ρ) to catch up. Work
  * sent to a node whose failure is undetected waits there, and a service that is down processes nothing.
  */

@@ -16,7 +16,7 @@ import { createCapacityHeadroomTracker, createRequestLatencyTracker } from "./he
 import { createServiceHoursTracker, repairsOnlyInWorkingHours } from "./serviceHoursDowntime.js";
 import { createStreamBacklogTracker } from "./streamBacklogTracker.js";
 
-/** Builds an account for each thing that a scenario tracks about its workload beyond availability. */
+/** Builds a tracker for each thing that a scenario measures about its workload beyond availability. */
 export const buildWorkloadTrackers = defineReplayableFactory(
   "accounts",
   (scenario: Scenario, { model }: ClusterDesign): WorkloadTracker[] => {
@@ -25,13 +25,13 @@ export const buildWorkloadTrackers = defineReplayableFactory(
     const hourly = model.levels.includes(COST_WEIGHTED_DOWNTIME_REWARD)
       ? getHourlyDowntimeCostProfile(scenario)
       : undefined;
-    // This needs an account because no state of the model records how long an outage has lasted.
+    // This needs a tracker because no state of the model records how long an outage has lasted.
     const priced = hourly && scenario.downtimeCost?.later ? [new CostWeightedDowntimeTracker(model, hourly)] : [];
-    return [...inHours, ...priced, ...buildWorkloadAccounts(scenario, model)];
+    return [...inHours, ...priced, ...buildDemandTrackers(scenario, model)];
   },
 );
 
-function buildWorkloadAccounts({ spec }: Scenario, model: ClusterDesign["model"]): WorkloadTracker[] {
+function buildDemandTrackers({ spec }: Scenario, model: ClusterDesign["model"]): WorkloadTracker[] {
   const { checkpoints, stream, batch, requests, pattern } = spec;
   const demand = buildDemandProfile(pattern);
   const { slots, room = 1 } = isClusterModel(model) ? model.cluster.config : { slots: 1 };

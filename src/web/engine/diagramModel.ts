@@ -8,7 +8,7 @@ import type { UnvalidatedScenarioObject } from "./scenarioDraft.js";
 /** A node in the cluster diagram. */
 export interface DiagramNode extends ComponentStateTimeline {
   /** The failure domains that contain the node, outermost first. */
-  readonly places: readonly DiagramFailureDomain[];
+  readonly domains: readonly DiagramFailureDomain[];
   /** The node's quorum votes, or 0 if the design has no quorum. */
   readonly votes: number;
   /** The faults injected into the node, with times in seconds. `detectedAt` is null for one that was never detected. */
@@ -68,7 +68,7 @@ export function buildClusterDiagram(
     .map(({ node, spans }) => ({
       name: formatNodeName(node),
       spans,
-      places: domains.filter(({ nodes }) => nodes.includes(node)),
+      domains: domains.filter(({ nodes }) => nodes.includes(node)),
       votes: hasQuorum ? (spec.quorum?.votes?.[node] ?? 1) : 0,
       hits: hits.filter(({ nodes }) => nodes.includes(formatNodeName(node))),
     }));

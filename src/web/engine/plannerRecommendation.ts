@@ -10,7 +10,7 @@ import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlCha
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { createPlan } from "../../planner/createPlan.js";
 import { formatPlanHeadline, formatPlanSummary, listPlanInfeasibilityReasons } from "../../report/plan/planText.js";
-import { formatRecommendedScenario as advisedText } from "../../report/plan/recommendedScenario.js";
+import { formatRecommendedScenario } from "../../report/plan/recommendedScenario.js";
 import { PLAIN_TEXT_STYLE } from "./scenarioDraft.js";
 
 export interface PlannerFormQuestion extends Pick<InitQuestion, "question" | "answer"> {
@@ -75,6 +75,6 @@ export function computePlannerRecommendation(needs: string): PlannerRecommendati
     sentence: formatPlanHeadline(plan),
     lists,
     text: formatPlanSummary(escapeControlCharsDeep(plan), PLAIN_TEXT_STYLE),
-    scenario: advisedText(plan),
+    scenario: formatRecommendedScenario(plan),
   };
 }

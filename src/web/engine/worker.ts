@@ -13,18 +13,18 @@ function timeLimit(milliseconds: number): WallClockLimit {
   return { left, goOn: () => left() > 0 };
 }
 
-const roughFigures = (text: string) =>
+const computeQuickMetrics = (text: string) =>
   computeWebAvailabilityMetrics(text, { ...QUICK_ESTIMATE_RUN_OPTIONS, ...timeLimit(150) });
-const finerFigures = (text: string) => computeWebAvailabilityMetrics(text, timeLimit(700));
+const computeRefinedMetrics = (text: string) => computeWebAvailabilityMetrics(text, timeLimit(700));
 
 const CALLS = {
-  play: simulateExperimentPlayback,
-  withControl: applyControlToScenarioText,
-  roughFigures,
-  finerFigures,
-  figuresOf: computeWebAvailabilityMetrics,
-  questionsAfter: buildPlannerQuestionnaire,
-  adviceFor: computePlannerRecommendation,
+  simulateExperimentPlayback,
+  applyControlToScenarioText,
+  computeQuickMetrics,
+  computeRefinedMetrics,
+  computeWebAvailabilityMetrics,
+  buildPlannerQuestionnaire,
+  computePlannerRecommendation,
 };
 export type EngineWorkerApi = typeof CALLS;
 

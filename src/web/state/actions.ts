@@ -62,7 +62,7 @@ async function loadSetup(
   other: ExperimentPlayback | undefined,
   from?: number,
 ): Promise<void> {
-  const play = await interactiveWorker.call("play", setting);
+  const play = await interactiveWorker.call("simulateExperimentPlayback", setting);
   if (!play) return loadRecommendation(setting.scenario);
   batch(() => {
     currentPlayback.value = play;
@@ -74,7 +74,7 @@ async function loadSetup(
   const { scenario } = play.setting;
   if (metricsByScenario.value.has(scenario)) return;
   interactiveWorker
-    .call("roughFigures", scenario)
+    .call("computeQuickMetrics", scenario)
     .then((metrics) => storeScenarioMetrics(scenario, metrics), ignoreQuickEstimateFailure);
 }
 
@@ -130,7 +130,7 @@ export function changeDesignControlAndReplay(
     try {
       const { setting, drill } = currentPlayback.value!;
       const { scenario, dropped } = await interactiveWorker.call(
-        "withControl",
+        "applyControlToScenarioText",
         setting.scenario,
         setting.service,
         drill,
@@ -170,7 +170,7 @@ export const restorePageState = (
       const state = await load();
       await loadSetup(
         state.setting,
-        (state.before && (await interactiveWorker.call("play", state.before))) ?? undefined,
+        (state.before && (await interactiveWorker.call("simulateExperimentPlayback", state.before))) ?? undefined,
         0,
       );
       if (state.moment !== undefined) seekPlayback(state.moment);

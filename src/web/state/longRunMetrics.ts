@@ -44,9 +44,9 @@ effect(() => {
   const timer = setTimeout(async () => {
     try {
       await thread
-        .call("finerFigures", scenario)
+        .call("computeRefinedMetrics", scenario)
         .then((metrics) => storeScenarioMetrics(scenario, metrics), ignoreQuickEstimateFailure);
-      storeScenarioMetrics(scenario, await thread.call("figuresOf", scenario));
+      storeScenarioMetrics(scenario, await thread.call("computeWebAvailabilityMetrics", scenario));
     } catch (error) {
       errorsByScenario.value = new Map(errorsByScenario.value).set(scenario, (error as Error).message);
     }

@@ -14,7 +14,7 @@ export function layOutClusterDiagram(nodes: readonly DiagramNode[], width: numbe
   const inRow = Math.ceil(nodes.length / rows);
   const cell = Math.min(MAX_CELL_WIDTH, (width - 8) / inRow);
   const left = (width - inRow * cell) / 2;
-  const above = 42 + HEADING_HEIGHT * Math.max(...nodes.map(({ places }) => places.length));
+  const above = 42 + HEADING_HEIGHT * Math.max(...nodes.map(({ domains }) => domains.length));
   const pitch = above + NODE_TO_NETWORK_PX + 16;
   const rowCenter = (row: number) => CLIENTS_HEIGHT + above + row * pitch;
   const positions = nodes.map((node, i) => ({
@@ -24,10 +24,10 @@ export function layOutClusterDiagram(nodes: readonly DiagramNode[], width: numbe
   }));
   const frames: { place: DiagramFailureDomain; x: number; y: number; width: number; height: number }[] = [];
   for (const [i, { actor: node, x, y }] of positions.entries()) {
-    for (const [depth, domain] of node.places.entries()) {
+    for (const [depth, domain] of node.domains.entries()) {
       const inset = 3 + 4 * depth;
       const top = y - above + HEADING_HEIGHT * depth;
-      if (i % inRow > 0 && nodes[i - 1].places[depth] === domain)
+      if (i % inRow > 0 && nodes[i - 1].domains[depth] === domain)
         frames.findLast((frame) => frame.place === domain)!.width += cell;
       else
         frames.push({

@@ -12,7 +12,7 @@ import { EquivalentCliCommand } from "./exportPanel.js";
 export function PlannerFormPanel() {
   const fields = useSignal<readonly PlannerFormQuestion[]>([]);
   const refresh = async () => {
-    const { questions, needs } = await interactiveWorker.call("questionsAfter", plannerFormAnswers.value);
+    const { questions, needs } = await interactiveWorker.call("buildPlannerQuestionnaire", plannerFormAnswers.value);
     fields.value = questions;
     return questions.some(({ complaint: validationError }) => validationError) ? undefined : needs;
   };

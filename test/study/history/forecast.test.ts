@@ -125,8 +125,8 @@ it("covers the next year of simulated drifting services, with a median near the 
       return lengths;
     };
     const outages = drawYear(1).map((to) => ({ from: 0, to, isOpen: false, isCensored: false, cause: undefined }));
-    const tracks = [{ from: 0, to: 364 * DAY, outages }];
-    const { downtime } = forecastDowntimeFromHistory({ tracks, serviceHours: undefined }, 364 * DAY, 400);
+    const timelines = [{ from: 0, to: 364 * DAY, outages }];
+    const { downtime } = forecastDowntimeFromHistory({ timelines, serviceHours: undefined }, 364 * DAY, 400);
     const next = drawYear(Math.exp(0.7 * normal())).reduce((sum, one) => sum + one, 0);
     if (downtime.low <= next && next <= downtime.high) covered++;
     if (next > downtime.median) above++;

@@ -19,7 +19,7 @@ import {
 } from "./checkpointFormulas.js";
 
 /**
- * The account's columns: seconds running, pausing for valid checkpoints, and doing work that is lost; and the number of
+ * The tracker's columns: seconds running, pausing for valid checkpoints, and doing work that is lost; and the number of
  * interruptions.
  */
 const RUNNING = 0;
@@ -30,7 +30,7 @@ const INTERRUPTIONS = 3;
 const SLOW = 4;
 
 /**
- * Creates an account of the work that a job saves between interruptions. Checkpoints do not affect the nodes, so their
+ * Creates a tracker of the work that a job saves between interruptions. Checkpoints do not affect the nodes, so their
  * number is computed from the running time and they need no activities. All time is useful work, checkpoints, lost work
  * (including unfinished checkpoints), or downtime.
  */
