@@ -76,13 +76,16 @@ function checkSlots({ config }: CompiledCluster, { nodes, work, view }: ClusterW
     assert("slot: is not served while it waits", ticket === 0 || work.origin[slot] !== NO_DOWNTIME_ORIGIN, slot);
   }
   for (let role = 0; role < NODE_ROLE_COUNT; role++) {
-    assert("role: counts its nodes", nodes.count[role] === range(nodes.role, (other) => other === role), role);
-    const held = range(roles, (other, holder) => other === role && slots[holder]! >= 0);
+    assert("role: counts its nodes", nodes.count[role] === countWhere(nodes.role, (other) => other === role), role);
+    const held = countWhere(roles, (other, holder) => other === role && slots[holder]! >= 0);
     assert("role: counts the slots held in it", nodes.slotsByRole[role] === held, role);
   }
   for (const [origin, lost] of work.lostBy.entries())
-    assert("cause of loss: counts its slots", lost === range(work.origin, (other) => other === origin), origin);
-  assert("slot queue: counts the waiting slots", work.waiting[0] === range(work.waitingTurn, (ticket) => ticket > 0));
+    assert("cause of loss: counts its slots", lost === countWhere(work.origin, (other) => other === origin), origin);
+  assert(
+    "slot queue: counts the waiting slots",
+    work.waiting[0] === countWhere(work.waitingTurn, (ticket) => ticket > 0),
+  );
   assert("slot queue: has distinct, issued tickets", hasValidTickets(work.waitingTurn, work.tickets[0]!));
 }
 
@@ -100,7 +103,7 @@ function checkNodes(cluster: CompiledCluster, { nodes, work, bound }: ClusterWor
     if (role >= LOST) continue;
     const failed = nodes.failed.subarray(firstComponent[node], firstComponent[node + 1]);
     const own = components.slice(firstComponent[node], firstComponent[node + 1]);
-    const countWorking = (fault: number): number => range(failed, (is, i) => is === 0 && own[i]!.fault === fault);
+    const countWorking = (fault: number): number => countWhere(failed, (is, i) => is === 0 && own[i]!.fault === fault);
     assert(
       "node: is up only with enough components",
       own.every(({ fault, mode }) => countWorking(fault) >= mode.parts.need),
@@ -120,8 +123,8 @@ function checkRepairs(cluster: CompiledCluster, { nodes, work, bound, view }: Cl
     return !needsCrew ? -1 : specialistPool[fault]! < 0 ? poolOf[node]! : specialistPool[fault]!;
   });
   for (const [pool, size] of crews.entries()) {
-    const waiting = range(poolNeeded, (needed, node) => needed === pool && tickets[node]! > 0);
-    const inRepair = range(poolNeeded, (needed) => needed === pool) - waiting;
+    const waiting = countWhere(poolNeeded, (needed, node) => needed === pool && tickets[node]! > 0);
+    const inRepair = countWhere(poolNeeded, (needed) => needed === pool) - waiting;
     assert("crew pool: has one crew in use for each repair", busy[pool] === inRepair && inRepair <= size, pool);
     assert("crew pool: counts the nodes in its queue", queued[pool] === waiting, pool);
     const isFree = busy[pool]! < size && bound.gates.hasSparePart();
@@ -138,7 +141,7 @@ function checkPods({ config }: CompiledCluster, { nodes, work, view }: ClusterWo
   for (const [node, held] of view("node", "held").entries()) {
     const isUp = nodes.role[node]! < LOST;
     const own = slots.subarray(node * room, (node + 1) * room);
-    assert("node: counts its pods", held === range(own, (slot) => slot >= 0), node);
+    assert("node: counts its pods", held === countWhere(own, (slot) => slot >= 0), node);
     assert(
       "node: is up exactly while its pods are",
       own.every((slot, i) => slot < 0 || isUp === states[node * room + i]! < LOST),
@@ -178,7 +181,7 @@ function checkSites({ config }: CompiledCluster, { nodes, work, view }: ClusterW
   const serving =
     recovery && view("recovery", "stage")[0] === 0 && listSitesWithNodes(sites)[view("recovery", "charge")[0]!];
   for (const [node, role] of nodes.role.entries()) {
-    const failedDomains = range(down, (isDown, domain) => isDown === 1 && isNodeInDomain(sites[domain]!, node));
+    const failedDomains = countWhere(down, (isDown, domain) => isDown === 1 && isNodeInDomain(sites[domain]!, node));
     assert("node: counts the failed domains around it", dark[node] === failedDomains, node);
     // A server is rebuilt elsewhere from its backup, without waiting for its domain.
     if (!rebuild) assert("node: is down in a failed domain", failedDomains === 0 || role >= LOST, node);
@@ -191,14 +194,17 @@ function checkSites({ config }: CompiledCluster, { nodes, work, view }: ClusterW
 function checkStorage({ config }: CompiledCluster, { work, view }: ClusterWorld, assert: Assert): void {
   if (!config.storage) return;
   const read = (field: string): number => view("storage", field)[0]!;
-  const countUnits = (state: number): number => range(view("unit", "lost"), (other) => other === state);
+  const countUnits = (state: number): number => countWhere(view("unit", "lost"), (other) => other === state);
   const [gone, out, down] = [
     countUnits(StorageUnitState.LOST),
     countUnits(StorageUnitState.OUT),
     countUnits(StorageUnitState.DOWN),
   ];
   assert("storage: counts its missing units", read("gone") === gone && read("missing") === gone + out + down);
-  assert("storage: counts the units in its queue", read("waiting") === range(view("unit", "turn"), (turn) => turn > 0));
+  assert(
+    "storage: counts the units in its queue",
+    read("waiting") === countWhere(view("unit", "turn"), (turn) => turn > 0),
+  );
   assert("storage: rebuilds or queues every lost unit", read("rebuilding") + read("waiting") === gone + out);
   const isUnavailable = read("headDown") + read("dataLost") + read("dark") > 0;
   assert("storage: halts the service while it is unavailable", !isUnavailable || work.halted[0]! > 0);
@@ -209,7 +215,7 @@ function hasValidTickets(queue: Int32Array, issued: number): boolean {
   return new Set(tickets).size === tickets.length && tickets.every((ticket) => ticket <= 1 + issued);
 }
 
-function range(cells: Int32Array, matches: (value: number, index: number) => boolean): number {
+function countWhere(cells: Int32Array, matches: (value: number, index: number) => boolean): number {
   let total = 0;
   for (let i = 0; i < cells.length; i++) if (matches(cells[i]!, i)) total++;
   return total;
