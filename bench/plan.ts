@@ -6,13 +6,13 @@ import { generateCandidates, type PlanCandidate } from "../src/planner/candidate
 import { extractPlanRequirements } from "../src/planner/createPlan.js";
 import {
   computeCandidateCost,
-  listObjectivesMissedByDesign,
+  listObjectivesMissedUpFront,
   type PlanRequirements,
 } from "../src/planner/evaluation/assessCandidate.js";
 import { createCandidateEvaluator } from "../src/planner/evaluation/candidateEvaluator.js";
 import { parsePlanRequest } from "../src/planner/planRequest.js";
 import type { RankingAndSelectionOptions, SelectionContender } from "../src/planner/selection/contenderStatistics.js";
-import { allocateSamplesEqually, selectCheapestCandidate } from "../src/planner/selection/sequentialElimination.js";
+import { allocateSamplesEqually, selectCheapestByElimination } from "../src/planner/selection/sequentialElimination.js";
 import { buildRankingAndSelectionOptions } from "../src/planner/selection/shortlist.js";
 import { createSelectionContender } from "../src/planner/selection/simulatedContender.js";
 import { shippedCatalog } from "../test/scenario/fixtures.js";
@@ -83,8 +83,8 @@ class Savings {
   private equalStarted = 0;
 
   add(contenders: () => readonly SelectionContender[], options: RankingAndSelectionOptions): void {
-    const { replications, perContender } = selectCheapestCandidate(contenders(), options);
-    const equally = selectCheapestCandidate(
+    const { replications, perContender } = selectCheapestByElimination(contenders(), options);
+    const equally = selectCheapestByElimination(
       contenders(),
       { ...options, maxReplications: Number.POSITIVE_INFINITY },
       allocateSamplesEqually,
@@ -104,7 +104,7 @@ class Savings {
 const large = join(root, "scenarios/bench/six-data-centres.yaml");
 const { cpu, wall } = timeProcess(process.execPath, [join(root, "dist/cli/hasim.js"), "plan", large]);
 const many = loadCandidates(readFileSync(large, "utf8"));
-const fit = many.candidates.filter((candidate) => listObjectivesMissedByDesign(candidate, many.terms).length === 0);
+const fit = many.candidates.filter((candidate) => listObjectivesMissedUpFront(candidate, many.terms).length === 0);
 const savings = new Savings();
 savings.add(
   () => fit.map((candidate) => createSelectionContender(candidate, many.terms)),
@@ -145,7 +145,7 @@ const seeded = (trial: number) =>
 let found = 0;
 const endings = new Map<string, number>();
 for (let trial = 1; trial <= TRIALS; trial++) {
-  const { survivors, ending } = selectCheapestCandidate(seeded(trial), options);
+  const { survivors, ending } = selectCheapestByElimination(seeded(trial), options);
   if (exact[survivors[0]!]! <= best * (1 + INDIFFERENCE_ZONE)) found++;
   endings.set(ending, (endings.get(ending) ?? 0) + 1);
 }

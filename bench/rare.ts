@@ -1,11 +1,11 @@
-import { studentTQuantile } from "../src/kernel/math/special/distributionFunctions.js";
+import { studentTQuantile } from "../src/kernel/math/special/cdfsAndQuantiles.js";
 import { deriveRngKeyFromSeed } from "../src/kernel/random/namedStreams.js";
 import { createEngineToModelBridge, MonteCarloRunner } from "../src/solvers/simulation/monteCarloRunner.js";
 import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
 } from "../src/solvers/simulation/observers/measurementSpec.js";
-import { estimateRareUnavailability, ImportanceSamplingRun } from "../src/study/method/rareEventRun.js";
+import { estimateRareEventUnavailability, ImportanceSamplingRun } from "../src/study/method/rareEventRun.js";
 import { RARE_EVENT_ORACLES, type RareEventOracle } from "../test/solvers/rareEvent/rareOracles.js";
 import { measureCpuSeconds } from "./measure.js";
 
@@ -46,7 +46,7 @@ function run({ model, warmup }: RareEventOracle, seed: string, replications: num
     level: LEVEL,
   });
   if ("refused" in sample) throw new Error(sample.refused);
-  const { mean, low, high } = estimateRareUnavailability(sample, LEVEL);
+  const { mean, low, high } = estimateRareEventUnavailability(sample, LEVEL);
   return { sample, mean: mean!, low, high, sigma: (high - mean!) / studentTQuantile(0.975, sample.replications - 1) };
 }
 

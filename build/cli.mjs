@@ -51,8 +51,8 @@ const escapeNonAscii = (code) =>
 
 const createLauncher = (file) => `#!/usr/bin/env node
 import { join } from "node:path";
-import { loadBundleFile } from "./compiled.js";
-loadBundleFile(join(import.meta.dirname, "${file}"));
+import { loadBundledModule } from "./compiled.js";
+loadBundledModule(join(import.meta.dirname, "${file}"));
 `;
 
 /** Runs one short simulation and saves V8's code cache. */

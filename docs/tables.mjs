@@ -6,8 +6,8 @@ import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { IMPORTERS } from "../dist/importers/registry.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
 import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
-import { DESIGN_SPECIFIC_METRICS } from "../dist/metrics/designSpecificMetrics.js";
 import { METRIC_DEFINITIONS } from "../dist/metrics/metricRegistry.js";
+import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/optionalMetrics.js";
 import { DESIGN_VARIABLE_DOC_ROWS } from "../dist/planner/designVariableDocs.js";
 
 const here = new URL(".", import.meta.url);
@@ -127,7 +127,7 @@ const tables = {
   own: () =>
     table(
       ["key", "what it is"],
-      Object.entries(DESIGN_SPECIFIC_METRICS).map(([key, { description }]) => [`\`${key}\``, description]),
+      Object.entries(OPTIONAL_METRIC_DEFINITIONS).map(([key, { description }]) => [`\`${key}\``, description]),
     ),
   varied: () =>
     table(

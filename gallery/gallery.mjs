@@ -1,7 +1,7 @@
 // Renders every kind of chart on one page, with light and dark themes: node gallery/gallery.mjs [FILE.html]
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { parseDesignScenario } from "../dist/api/argumentValidation.js";
+import { parseScenarioWithDesign } from "../dist/api/argumentValidation.js";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { compare, DEFAULT_ASK, drill, fit as fitOutages, plan, simulate, solve, stack } from "../dist/index.js";
 import { planCapacity } from "../dist/planner/capacity/planCapacity.js";
@@ -16,7 +16,7 @@ const QUICK_OPTIONS = { ...OPTIONS, replications: 20 };
 const readScenario = (name) => readFileSync(new URL(`../scenarios/${name}.yaml`, import.meta.url), "utf8");
 
 function runExperiment(name) {
-  const { scenario, design } = parseDesignScenario(readScenario(name), {});
+  const { scenario, design } = parseScenarioWithDesign(readScenario(name), {});
   return simulateChaosExperiment(scenario, design, scenario.experiment);
 }
 
@@ -46,7 +46,7 @@ function sweepRecovery() {
     { name: "manualRecovery", values: ["30min", "2h"] },
   ];
   const questions = listSweepPoints(vary).map((place) =>
-    parseDesignScenario({ architecture: "active-passive", ...place }, {}),
+    parseScenarioWithDesign({ architecture: "active-passive", ...place }, {}),
   );
   return runParameterSweep(vary, questions, { ...DEFAULT_ASK, ...OPTIONS });
 }
@@ -61,15 +61,15 @@ function planGrowth() {
 const file = resolve(process.argv[2] ?? ".cache/gallery.html");
 const sections = {
   "solve scenarios/postgres-two-node.yaml": () =>
-    charts.createResultCharts(solve(readScenario("postgres-two-node"), {}, OPTIONS)),
+    charts.createRunResultCharts(solve(readScenario("postgres-two-node"), {}, OPTIONS)),
   "run scenarios/two-regions-pilot-light.yaml": () =>
-    charts.createResultCharts(simulate(readScenario("two-regions-pilot-light"), {}, OPTIONS)),
+    charts.createRunResultCharts(simulate(readScenario("two-regions-pilot-light"), {}, OPTIONS)),
   "run scenarios/reference/Q1.yaml --draw layout": () =>
-    selectChart("layout", charts.createResultCharts(simulate(readScenario("reference/Q1"), {}, OPTIONS))),
+    selectChart("layout", charts.createRunResultCharts(simulate(readScenario("reference/Q1"), {}, OPTIONS))),
   "run scenarios/training-on-16384-gpus.yaml --draw checkpoints": () =>
     selectChart(
       "checkpoints",
-      charts.createResultCharts(simulate(readScenario("training-on-16384-gpus"), {}, QUICK_OPTIONS)),
+      charts.createRunResultCharts(simulate(readScenario("training-on-16384-gpus"), {}, QUICK_OPTIONS)),
     ),
   "run scenarios/stack/shop-in-three-zones.yaml": () =>
     charts.createServiceStackCharts(stack(readScenario("stack/shop-in-three-zones"), {}, QUICK_OPTIONS)),

@@ -17,6 +17,8 @@ export {
   /** @deprecated Use `RenderedChart`. */
   type RenderedChart as Picture,
 } from "./api/charts.js";
+/** Analysis of outage histories. */
+export { compareWithHistory, fit } from "./api/fitAndCompareHistory.js";
 /** Importing and reviewing a cluster's config files. */
 export {
   type FileTextsByName,
@@ -37,8 +39,6 @@ export {
   rows,
   table,
 } from "./api/notebookDisplay.js";
-/** Analysis of outage histories. */
-export { compareWithHistory, fit } from "./api/outageHistory.js";
 export {
   PLATFORMS,
   type PlatformWithDefaults,
@@ -228,7 +228,7 @@ export type {
   OutageHistoryFitResult,
   /** @deprecated Use `OutageHistoryFitResult`. */
   OutageHistoryFitResult as Fit,
-} from "./results/fitResult.js";
+} from "./results/outageHistoryFitResult.js";
 export type { PlanResult } from "./results/planResultSchema.js";
 export type {
   CostResult,

@@ -1,4 +1,4 @@
-import { normalQuantile } from "../../src/kernel/math/special/distributionFunctions.js";
+import { normalQuantile } from "../../src/kernel/math/special/cdfsAndQuantiles.js";
 
 /** A forecast of downtime in hours a year: its central value and its range. */
 export interface Prediction {

@@ -1,5 +1,10 @@
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
-import { formatInputError, type InvalidInput, type Problem, quoteValue } from "../input/diagnostics/inputProblem.js";
+import {
+  formatInputError,
+  type InvalidInputResult,
+  type Problem,
+  quoteValueForMessage,
+} from "../input/diagnostics/inputProblem.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseScenario } from "../scenario/parseScenario.js";
@@ -12,7 +17,7 @@ import {
 import type { ServiceStackWithDesigns } from "../study/stack/stackWithDesigns.js";
 import { InputError } from "./inputError.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { toDesignQuery, toStackQuery } from "./scenarioToQuery.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "./resolveScenarioDesigns.js";
 
 /** A scenario as YAML or JSON text, or as the equivalent object. */
 export type ScenarioInput = string | object;
@@ -46,7 +51,7 @@ export function toScenarioText(input: ScenarioInput): string {
   if (typeof input !== "object" || input === null)
     throw createArgumentError(
       "scenario",
-      `${quoteValue(input ?? null)} is neither text nor an object`,
+      `${quoteValueForMessage(input ?? null)} is neither text nor an object`,
       "architecture: n+1",
     );
   try {
@@ -62,10 +67,10 @@ export function toScenarioText(input: ScenarioInput): string {
  */
 export function validateOverrides(overrides: ScenarioOverrides): ScenarioOverrides {
   if (typeof overrides !== "object" || overrides === null)
-    throw createArgumentError("overrides", `${quoteValue(overrides ?? null)} is no object`, '{ nodes: "6" }');
+    throw createArgumentError("overrides", `${quoteValueForMessage(overrides ?? null)} is no object`, '{ nodes: "6" }');
   const invalid = Object.entries(overrides).filter(([, text]) => typeof text !== "string");
   const problems = invalid.map(([path, value]): Problem => {
-    const message = `must be text in the notation of the file, not ${quoteValue(value ?? null)}`;
+    const message = `must be text in the notation of the file, not ${quoteValueForMessage(value ?? null)}`;
     return { file: "overrides", path, value, message, suggestion: `"${String(value)}"` };
   });
   if (problems.length > 0) throw new ScenarioError(problems);
@@ -77,7 +82,7 @@ export function validateOverrides(overrides: ScenarioOverrides): ScenarioOverrid
  * @throws ScenarioError listing every problem.
  */
 export function parseScenarioInput(input: ScenarioInput, overrides: ScenarioOverrides) {
-  return requireAccepted(
+  return unwrapOrThrowScenarioError(
     parseScenario(toScenarioText(input), "scenario", loadPresetCatalog(), validateOverrides(overrides)),
   );
 }
@@ -86,15 +91,15 @@ export function parseScenarioInput(input: ScenarioInput, overrides: ScenarioOver
  * Parses a scenario and resolves its design.
  * @throws ScenarioError listing every problem, including settings that do not fit the design.
  */
-export const parseDesignScenario = (input: ScenarioInput, overrides: ScenarioOverrides): ScenarioWithDesign =>
-  parseQuery(toDesignQuery, input, overrides);
+export const parseScenarioWithDesign = (input: ScenarioInput, overrides: ScenarioOverrides): ScenarioWithDesign =>
+  parseQuery(resolveDesignOrThrow, input, overrides);
 
 /**
  * Parses a scenario and resolves its stack.
  * @throws ScenarioError listing every problem, including settings that do not fit a service's design.
  */
 export function parseStackScenario(input: ScenarioInput, overrides: ScenarioOverrides): ServiceStackWithDesigns {
-  const stack = parseQuery(toStackQuery, input, overrides);
+  const stack = parseQuery(resolveStackDesignsOrThrow, input, overrides);
   if (stack) return stack;
   throw createArgumentError("scenario", "has no stack: block");
 }
@@ -144,7 +149,7 @@ const OPTION_VALIDATORS: Readonly<Record<keyof SolverRunOptions, Validator>> = {
  */
 export function resolveRunOptions(options: Partial<SolverRunOptions>): SolverRunOptions {
   if (typeof options !== "object" || options === null)
-    throw createArgumentError("ask", `${quoteValue(options ?? null)} is no object`);
+    throw createArgumentError("ask", `${quoteValueForMessage(options ?? null)} is no object`);
   const specified = Object.entries(options).filter(([, value]) => value !== undefined);
   const problems = specified.flatMap(([path, value]): Problem[] => {
     if (!Object.hasOwn(OPTION_VALIDATORS, path)) {
@@ -159,7 +164,7 @@ export function resolveRunOptions(options: Partial<SolverRunOptions>): SolverRun
       ];
     }
     const [isValid, expected] = OPTION_VALIDATORS[path as keyof SolverRunOptions];
-    const message = `must be ${expected}, not ${quoteValue(value)}`;
+    const message = `must be ${expected}, not ${quoteValueForMessage(value)}`;
     return isValid(value) ? [] : [{ file: "ask", path, value, message }];
   });
   if (problems.length > 0) throw new ScenarioError(problems);
@@ -174,7 +179,7 @@ export function resolveRunOptions(options: Partial<SolverRunOptions>): SolverRun
  * Returns a parser's result to a caller of the library.
  * @throws ScenarioError if the parser rejected its input.
  */
-export function requireAccepted<Result extends object>(result: Result | InvalidInput): Result {
+export function unwrapOrThrowScenarioError<Result extends object>(result: Result | InvalidInputResult): Result {
   if ("problems" in result) throw new ScenarioError(result.problems);
   return result;
 }
@@ -183,7 +188,11 @@ export function requireAccepted<Result extends object>(result: Result | InvalidI
  * Lists files given as `{ name: text }`.
  * @throws ScenarioError with `hint` if there are none or one is not text.
  */
-export function listFiles(files: unknown, argument: string, hint: string): [name: string, text: string][] {
+export function validateFileTextsArgument(
+  files: unknown,
+  argument: string,
+  hint: string,
+): [name: string, text: string][] {
   const entries = listEntries(files);
   if (entries.length === 0 || entries.some(([, text]) => typeof text !== "string"))
     throw createArgumentError(argument, hint);

@@ -5,7 +5,7 @@ import {
   createDrillCharts,
   createOutageHistoryCharts,
   createPlanCharts,
-  createResultCharts,
+  createRunResultCharts,
   createServiceStackCharts,
 } from "../report/charts/chartsByCommand.js";
 import { renderChartSvg } from "../report/charts/style/svg.js";
@@ -13,7 +13,7 @@ import { applyChartTheme, type ChartTheme } from "../report/charts/style/theme.j
 import type { Chart } from "../report/charts/vegaLitePrimitives.js";
 import type { ComparisonResult } from "../results/comparison.js";
 import type { PlatformDrillResult } from "../results/drillResult.js";
-import type { OutageHistoryFitResult } from "../results/fitResult.js";
+import type { OutageHistoryFitResult } from "../results/outageHistoryFitResult.js";
 import type { PlanResult } from "../results/planResultSchema.js";
 import type { RunResult } from "../results/runResult.js";
 import type { StackResult } from "../results/serviceStackResult.js";
@@ -53,7 +53,7 @@ function createCharts(result: ChartableResult): ChartsByName {
   if ("months" in result) return createOutageHistoryCharts(result);
   if ("candidates" in result) return createPlanCharts(result);
   if ("platform" in result) return createDrillCharts(result);
-  return "services" in result ? createServiceStackCharts(result) : createResultCharts(result);
+  return "services" in result ? createServiceStackCharts(result) : createRunResultCharts(result);
 }
 
 /**

@@ -1,12 +1,12 @@
 import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
 import { createImportedTextFile } from "../input/configFiles/configFileText.js";
-import { quoteValue } from "../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../input/units/duration.js";
 import type { ConfigReview, ImportResult } from "../results/configReview.js";
 import { HOSTING_ENVIRONMENT_NAMES, type HostingEnvironmentName } from "../scenario/environment/environmentSchema.js";
 import { reviewImportedSystem } from "../study/configReview/reviewSystem.js";
 import { convertSystemToScenario } from "../study/configReview/systemToScenario.js";
-import { createArgumentError, listFiles, requireAccepted } from "./argumentValidation.js";
+import { createArgumentError, unwrapOrThrowScenarioError, validateFileTextsArgument } from "./argumentValidation.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 
 /** The text of each file, by file name: `{ "patroni.yml": text }`. */
@@ -30,7 +30,7 @@ export function importFiles(
   if (environment !== undefined && !HOSTING_ENVIRONMENT_NAMES.includes(environment))
     throw createArgumentError(
       "environment",
-      `${quoteValue(environment)} is not one of ${HOSTING_ENVIRONMENT_NAMES.join(", ")}`,
+      `${quoteValueForMessage(environment)} is not one of ${HOSTING_ENVIRONMENT_NAMES.join(", ")}`,
     );
   return convertSystemToScenario(parseSystem(files), environment);
 }
@@ -50,7 +50,11 @@ export function reviewFiles(files: FileTextsByName, rto?: string): ConfigReview 
 }
 
 function parseSystem(files: FileTextsByName): ImportedSystem {
-  const entries = listFiles(files, "files", 'give the text of each by its name (such as { "patroni.yml": text })');
+  const entries = validateFileTextsArgument(
+    files,
+    "files",
+    'give the text of each by its name (such as { "patroni.yml": text })',
+  );
   const sources = entries.map(([file, text]) => createImportedTextFile(file, text));
-  return requireAccepted(importSystemFromFiles(sources, loadPresetCatalog()));
+  return unwrapOrThrowScenarioError(importSystemFromFiles(sources, loadPresetCatalog()));
 }

@@ -1,4 +1,4 @@
-import type { InvalidInput, Problem } from "../input/diagnostics/inputProblem.js";
+import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
 
 /** Thrown to end a command because of invalid user input. It carries all problems at once, and leads to exit code 2. */
 export class InputError extends Error {
@@ -20,7 +20,7 @@ export function extractInputProblems(error: unknown): readonly Problem[] {
  * Runs independent steps and returns their results, continuing after a step rejects its input.
  * @throws InputError with the problems of all steps.
  */
-export function runAllValidations<Results extends unknown[]>(
+export function runStepsCollectingProblems<Results extends unknown[]>(
   ...steps: { [I in keyof Results]: () => Results[I] }
 ): Results {
   const problems: Problem[] = [];
@@ -40,7 +40,7 @@ export function runAllValidations<Results extends unknown[]>(
  * Runs independent steps, which may be asynchronous, and returns their results.
  * @throws InputError with the problems of all steps.
  */
-export async function runAllValidationsAsync<Results extends unknown[]>(
+export async function runStepsCollectingProblemsAsync<Results extends unknown[]>(
   ...steps: { [I in keyof Results]: () => Results[I] | Promise<Results[I]> }
 ): Promise<Results> {
   const outcomes = await Promise.allSettled(steps.map(async (step) => step()));
@@ -48,7 +48,7 @@ export async function runAllValidationsAsync<Results extends unknown[]>(
     if (outcome.status === "rejected") throw outcome.reason;
     return outcome.value;
   });
-  return runAllValidations(...replays) as Results;
+  return runStepsCollectingProblems(...replays) as Results;
 }
 
 /** Creates an `InputError` with a single problem about a flag or a whole file. */
@@ -60,7 +60,7 @@ export function createInputError(file: string, message: string, suggestion?: str
  * Returns a parser's result.
  * @throws InputError if the parser rejected its input.
  */
-export function requireValid<Result extends object>(result: Result | InvalidInput): Result {
+export function unwrapOrThrowInputError<Result extends object>(result: Result | InvalidInputResult): Result {
   if ("problems" in result) throw new InputError(result.problems);
   return result;
 }

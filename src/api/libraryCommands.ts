@@ -15,18 +15,18 @@ import { addSloAssessment, addStackSloAssessment } from "../study/slo/assessSlo.
 import { evaluateStack } from "../study/stack/evaluateStack.js";
 import {
   createArgumentError,
-  parseDesignScenario,
   parseScenarioInput,
+  parseScenarioWithDesign,
   parseStackScenario,
-  requireAccepted,
   resolveRunOptions,
   ScenarioError,
   type ScenarioInput,
   toScenarioText,
+  unwrapOrThrowScenarioError,
   validateOverrides,
 } from "./argumentValidation.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { createVerifyRunOptions, verifyScenarioTask } from "./verifyTask.js";
+import { createVerifyRunOptions, verifyScenarioTask } from "./verifyExpectationsTask.js";
 
 /**
  * Simulates a cluster and returns its availability, downtime, recovery times and cost, as `hasim run` does. Small
@@ -44,7 +44,7 @@ export function simulate(
   options: Partial<SolverRunOptions> = {},
 ): RunResult {
   const runOptions = resolveRunOptions(options);
-  const query = parseDesignScenario(scenario, overrides);
+  const query = parseScenarioWithDesign(scenario, overrides);
   return addSloAssessment(evaluateDesign(query.scenario, query.design, runOptions), query, runOptions);
 }
 
@@ -104,7 +104,7 @@ export function compare(
   if (!Array.isArray(scenarios) || scenarios.length < 2)
     throw createArgumentError("scenarios", "give a list of two or more");
   return compareDesigns(
-    scenarios.map((scenario) => parseDesignScenario(scenario, overrides)),
+    scenarios.map((scenario) => parseScenarioWithDesign(scenario, overrides)),
     runOptions,
   );
 }
@@ -118,7 +118,7 @@ export function compare(
  */
 export function plan(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): PlanResult {
   const text = toScenarioText(scenario);
-  return requireAccepted(
+  return unwrapOrThrowScenarioError(
     createPlan({ text, fileName: "scenario", catalog: loadPresetCatalog(), overrides: validateOverrides(overrides) }),
   );
 }
@@ -134,7 +134,7 @@ export function check(scenario: ScenarioInput, overrides: ScenarioOverrides = {}
   try {
     const { scenario: parsed, isForPlan } = parseScenarioInput(scenario, overrides);
     if (parsed.stack) parseStackScenario(scenario, overrides);
-    else if (!parsed.drill?.alone && !isForPlan) parseDesignScenario(scenario, overrides);
+    else if (!parsed.drill?.alone && !isForPlan) parseScenarioWithDesign(scenario, overrides);
     return [];
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
@@ -164,7 +164,7 @@ export function verify(
   );
   const { scenario: parsed } = parseScenarioInput(scenario, {});
   if (parsed.expect.length === 0) throw createArgumentError("scenario", "has nothing to verify (expect:)");
-  return requireAccepted(
+  return unwrapOrThrowScenarioError(
     verifyScenarioTask({ text: toScenarioText(scenario), fileName: "scenario", seeds, options: runOptions }).run(),
   );
 }

@@ -3,7 +3,7 @@ import {
   formatDurationEstimate,
   formatMoneyEstimate,
   formatPercentEstimate,
-  formatRateEstimate,
+  formatYearlyRateEstimate,
 } from "../input/format/estimates.js";
 import { exactEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import { labelComparedDesigns } from "../report/charts/designComparisonCharts.js";
@@ -59,7 +59,7 @@ export const formatters = {
   /** Formats a fraction as a percentage: "12 %". */
   share: acceptNumber(formatPercentEstimate),
   /** Formats a rate of events per year: "5.02/year". */
-  rate: acceptNumber(formatRateEstimate),
+  rate: acceptNumber(formatYearlyRateEstimate),
   /** Formats an amount of money, by default in US dollars: "$6,645". */
   money: (amount: number | Estimate, currency = "USD"): string =>
     acceptNumber((sum) => formatMoneyEstimate(sum, currency))(amount),

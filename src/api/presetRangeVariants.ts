@@ -1,10 +1,10 @@
-import { buildBestAndWorstCatalogs, formatWorstCasePresetValue } from "../input/presets/bestAndWorstCase.js";
+import { buildBestAndWorstCasePresets, formatWorstCasePresetValue } from "../input/presets/bestAndWorstCase.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { listDefaultsUsedByDesign, type ScenarioWithDesign } from "../study/evaluateDesign.js";
 import type { PresetRangeVariants } from "../study/inputUncertainty.js";
-import { requireValid } from "./inputError.js";
+import { unwrapOrThrowInputError } from "./inputError.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { type ParsedValidScenario, toDesignQuery } from "./scenarioToQuery.js";
+import { type ParsedValidScenario, resolveDesignOrThrow } from "./resolveScenarioDesigns.js";
 
 /**
  * Creates variants of a query with its presets at the ends of their ranges: all at their best, all at their worst, and
@@ -13,8 +13,9 @@ import { type ParsedValidScenario, toDesignQuery } from "./scenarioToQuery.js";
 export function createPresetRangeVariants(query: ScenarioWithDesign, parsed: ParsedValidScenario): PresetRangeVariants {
   const uncertain = listUncertainPresets(query);
   const catalog = loadPresetCatalog();
-  const { best, worst } = buildBestAndWorstCatalogs(catalog, uncertain);
-  const withPresets = (presets: PresetCatalog) => toDesignQuery(requireValid(parsed.withPresets(presets)));
+  const { best, worst } = buildBestAndWorstCasePresets(catalog, uncertain);
+  const withPresets = (presets: PresetCatalog) =>
+    resolveDesignOrThrow(unwrapOrThrowInputError(parsed.withPresets(presets)));
   return {
     baseline: query,
     extremes: uncertain.length === 0 ? null : { good: withPresets(best), bad: withPresets(worst) },
@@ -22,7 +23,7 @@ export function createPresetRangeVariants(query: ScenarioWithDesign, parsed: Par
       what: assumption.what,
       value: assumption.value,
       worst: formatWorstCasePresetValue(assumption),
-      build: () => withPresets(buildBestAndWorstCatalogs(catalog, [assumption]).worst),
+      build: () => withPresets(buildBestAndWorstCasePresets(catalog, [assumption]).worst),
     })),
   };
 }

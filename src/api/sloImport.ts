@@ -1,7 +1,12 @@
 import { parseSloFile } from "../importers/slo/parseDefinitions.js";
 import { type ImportedSlo, selectStrictestSlo } from "../importers/slo/selectStrictestSlo.js";
 import { createImportedTextFile, UnparsableFileError } from "../input/configFiles/configFileText.js";
-import { createArgumentError, listFiles, requireAccepted, ScenarioError } from "./argumentValidation.js";
+import {
+  createArgumentError,
+  ScenarioError,
+  unwrapOrThrowScenarioError,
+  validateFileTextsArgument,
+} from "./argumentValidation.js";
 import type { FileTextsByName } from "./importConfigFiles.js";
 
 /**
@@ -13,7 +18,11 @@ import type { FileTextsByName } from "./importConfigFiles.js";
  * const result = simulate({ architecture: "active-passive", slo });
  */
 export function importSlo(files: FileTextsByName, name?: string): ImportedSlo {
-  const entries = listFiles(files, "files", 'give the text of each by its name (such as { "sloth.yml": text })');
+  const entries = validateFileTextsArgument(
+    files,
+    "files",
+    'give the text of each by its name (such as { "sloth.yml": text })',
+  );
   const definitions = entries.flatMap(([file, text]) => {
     try {
       const found = parseSloFile(createImportedTextFile(file, text));
@@ -23,7 +32,7 @@ export function importSlo(files: FileTextsByName, name?: string): ImportedSlo {
     }
     throw createArgumentError(file, "is not a Sloth, Pyrra or OpenSLO file");
   });
-  const selection = requireAccepted(
+  const selection = unwrapOrThrowScenarioError(
     selectStrictestSlo(definitions, name === undefined ? undefined : String(name), "name"),
   );
   if ("none" in selection) throw createArgumentError(Object.keys(files).join(", "), selection.none);

@@ -1,7 +1,7 @@
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
 import { checkMinNodes } from "./designChecks.js";
-import { buildSharedServiceModel, getRequiredNodeCount } from "./modelBuilders.js";
+import { buildLoadSharingModel, getRequiredNodeCount } from "./modelBuilders.js";
 
 /** Every node serves the same service, and k of n must be up. */
 export const activeActiveArchitecture: Architecture = {
@@ -16,7 +16,7 @@ export const activeActiveArchitecture: Architecture = {
     ...checkEnoughNodes(spec),
   ],
   design: (spec) => ({
-    model: buildSharedServiceModel(spec, countNeeded(spec)),
+    model: buildLoadSharingModel(spec, countNeeded(spec)),
     understood: `${spec.nodes} active, ${countNeeded(spec)} needed`,
     recoveryPoint: "shared",
     buys: { clusteredNodes: 0, loadBalancers: 1, dataCopies: 1, backup: false, staffHours: 20 + 10 * spec.nodes },

@@ -1,7 +1,7 @@
-import { automaticFailoverProbability } from "../cluster/replication/replicationSection.js";
+import { autoFailoverSuccessProbability } from "../cluster/replication/replicationSection.js";
 import type { Architecture } from "./architecture.js";
 import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./designChecks.js";
-import { buildDedicatedServicesModel } from "./modelBuilders.js";
+import { buildServicePerNodeModel } from "./modelBuilders.js";
 
 /** One node serves and the others are standbys. */
 export const activePassiveArchitecture: Architecture = {
@@ -21,8 +21,8 @@ export const activePassiveArchitecture: Architecture = {
     ...checkOneNodeCarriesLoad(spec),
   ],
   design: (spec) => ({
-    model: buildDedicatedServicesModel(
-      { ...spec, takeover: { ...spec.takeover, coverage: automaticFailoverProbability(spec) } },
+    model: buildServicePerNodeModel(
+      { ...spec, takeover: { ...spec.takeover, coverage: autoFailoverSuccessProbability(spec) } },
       1,
     ),
     understood: `1 active + ${spec.nodes - 1} standby`,

@@ -6,7 +6,7 @@ import {
   checkSingleNode,
   rejectQuorumSetupOnOneNode,
 } from "./designChecks.js";
-import { buildDedicatedServicesModel } from "./modelBuilders.js";
+import { buildServicePerNodeModel } from "./modelBuilders.js";
 
 /**
  * One server, rebuilt elsewhere from its latest backup: an operator declares the loss, a machine is provisioned, and
@@ -24,7 +24,7 @@ export const backupRestoreArchitecture: Architecture = {
     ...rejectQuorumSetupOnOneNode(spec, "backup-and-restore"),
   ],
   design: (spec) => ({
-    model: buildDedicatedServicesModel(spec, 1, {
+    model: buildServicePerNodeModel(spec, 1, {
       ...spec.backup,
       restore: restoreTimeWithRetry(spec.backup.restore, spec.backup),
     }),

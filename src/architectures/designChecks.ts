@@ -17,7 +17,7 @@ export function checkSingleNode(spec: ClusterSpec, name: string): DesignValidati
  * Reports an error, with `reason` as its message, for each of `network:`, `quorum:` and `fencing:`. They apply only
  * where nodes must agree with each other.
  */
-export function rejectNetworkQuorumFencing(
+export function rejectMembershipSections(
   { network, quorum, fencing }: ClusterSpec,
   reason: string,
 ): DesignValidationError[] {
@@ -28,11 +28,11 @@ export function rejectNetworkQuorumFencing(
 
 /** Rejects `network:`, `quorum:` and `fencing:` in a single-node design. */
 export const rejectQuorumSetupOnOneNode = (spec: ClusterSpec, name: string): DesignValidationError[] =>
-  rejectNetworkQuorumFencing(spec, `${name} is one node, which has nobody to lose touch with`);
+  rejectMembershipSections(spec, `${name} is one node, which has nobody to lose touch with`);
 
 /** Rejects `network:`, `quorum:` and `fencing:` in a design that fails over by site. */
 export const rejectQuorumSetupAcrossSites = (spec: ClusterSpec, name: string): DesignValidationError[] =>
-  rejectNetworkQuorumFencing(
+  rejectMembershipSections(
     spec,
     `${name} decides by site: what nodes agree on among themselves belongs to another design`,
   );

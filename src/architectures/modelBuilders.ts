@@ -13,11 +13,7 @@ import type { Model } from "../kernel/stochasticModel.js";
  * Builds a model of `slots` services, each on its own node, with the other nodes idle. By default it is down unless all
  * are served.
  */
-export function buildDedicatedServicesModel(
-  spec: ClusterSpec,
-  slots: number,
-  rebuild?: ClusterConfig["rebuild"],
-): Model {
+export function buildServicePerNodeModel(spec: ClusterSpec, slots: number, rebuild?: ClusterConfig["rebuild"]): Model {
   return buildClusterModel({
     ...buildBaseClusterConfig(spec),
     slots,
@@ -28,7 +24,7 @@ export function buildDedicatedServicesModel(
 }
 
 /** Builds a model of one service that all nodes share. It is down when fewer than `need` serve. */
-export const buildSharedServiceModel = (spec: ClusterSpec, need: number): Model =>
+export const buildLoadSharingModel = (spec: ClusterSpec, need: number): Model =>
   buildClusterModel({ ...buildBaseClusterConfig(spec), slots: spec.nodes, need, hosting: "shared", load: spec.load });
 
 /**

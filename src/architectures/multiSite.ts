@@ -1,8 +1,8 @@
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { listSitesWithNodes } from "../cluster/failureDomains/sitesSpec.js";
+import { listSitesWithNodes } from "../cluster/failureDomains/failureDomainSpec.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
 import { checkMinNodes, rejectQuorumSetupAcrossSites } from "./designChecks.js";
-import { buildSharedServiceModel, getRequiredNodeCount } from "./modelBuilders.js";
+import { buildLoadSharingModel, getRequiredNodeCount } from "./modelBuilders.js";
 
 const NAME = "multi-site";
 
@@ -21,7 +21,7 @@ export const multiSiteArchitecture: Architecture = {
     ...rejectQuorumSetupAcrossSites(spec, NAME),
   ],
   design: (spec) => ({
-    model: buildSharedServiceModel(spec, countNeeded(spec)),
+    model: buildLoadSharingModel(spec, countNeeded(spec)),
     understood: `${spec.nodes} active at ${listSites(spec).length} sites, ${countNeeded(spec)} needed`,
     recoveryPoint: spec.replication?.lag ? "copy" : "replicas",
     buys: {

@@ -1,8 +1,8 @@
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { pluralize } from "../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import type { Architecture } from "./architecture.js";
 import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./designChecks.js";
-import { buildDedicatedServicesModel } from "./modelBuilders.js";
+import { buildServicePerNodeModel } from "./modelBuilders.js";
 
 const countSpares = (spec: ClusterSpec): number => spec.spares ?? 2;
 
@@ -20,8 +20,8 @@ export const nPlusMArchitecture: Architecture = {
     ...checkOneNodeCarriesLoad(spec),
   ],
   design: (spec) => ({
-    model: buildDedicatedServicesModel(spec, spec.nodes - countSpares(spec)),
-    understood: `${spec.nodes - countSpares(spec)} active + ${pluralize(countSpares(spec), "spare")}`,
+    model: buildServicePerNodeModel(spec, spec.nodes - countSpares(spec)),
+    understood: `${spec.nodes - countSpares(spec)} active + ${formatCountWithNoun(countSpares(spec), "spare")}`,
     recoveryPoint: "shared",
     buys: {
       clusteredNodes: spec.nodes,

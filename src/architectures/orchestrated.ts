@@ -3,7 +3,7 @@ import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import { countPods, countPodsFittingWithReserve, getPodsSpec } from "../cluster/pods/podsSection.js";
 import { countNodesForLoad } from "../cluster/workload/loadPeriods.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
-import { checkMinNodes, rejectNetworkQuorumFencing } from "./designChecks.js";
+import { checkMinNodes, rejectMembershipSections } from "./designChecks.js";
 import { buildBaseClusterConfig } from "./modelBuilders.js";
 
 const NAME = "orchestrated";
@@ -18,7 +18,7 @@ export const orchestratedArchitecture: Architecture = {
   complaints: (spec) => [
     ...checkMinNodes(spec, 2, "what a lost node held needs another one"),
     ...checkPods(spec),
-    ...rejectNetworkQuorumFencing(spec, `what is placed where is decided in one place in ${NAME}`),
+    ...rejectMembershipSections(spec, `what is placed where is decided in one place in ${NAME}`),
   ],
   design(spec) {
     const { perNode, are, spread, minAvailable } = getPodsSpec(spec);

@@ -1,6 +1,6 @@
 import { buildClusterModel } from "../cluster/clusterModel.js";
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { mapNodesToZones } from "../cluster/failureDomains/sitesSpec.js";
+import { mapNodesToZones } from "../cluster/failureDomains/failureDomainSpec.js";
 import { buildConsensusMembershipConfig } from "../cluster/membership/membershipConfig.js";
 import type { Architecture } from "./architecture.js";
 import { checkMinNodes, checkOneNodeCarriesLoad, checkRequiredServiceCount } from "./designChecks.js";

@@ -56,7 +56,7 @@ export const listArchitectureNames = (predicate: (architecture: Architecture) =>
   ARCHITECTURES.filter(predicate).map(({ name }) => name);
 
 /** Returns what scenario sections may know about the named architecture and the others. */
-export const createArchitectureLookup = (name: string | undefined): ArchitectureTraitsLookup => ({
+export const createArchitectureTraitsLookup = (name: string | undefined): ArchitectureTraitsLookup => ({
   design: findArchitecture(name ?? "") ?? DEFAULT_ARCHITECTURE,
   listDesigns: listArchitectureNames,
 });

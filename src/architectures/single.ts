@@ -5,7 +5,7 @@ import {
   checkSingleNode,
   rejectQuorumSetupOnOneNode,
 } from "./designChecks.js";
-import { buildDedicatedServicesModel } from "./modelBuilders.js";
+import { buildServicePerNodeModel } from "./modelBuilders.js";
 
 /** One server without a standby, which is repaired in place. */
 export const singleServerArchitecture: Architecture = {
@@ -21,7 +21,7 @@ export const singleServerArchitecture: Architecture = {
     ...rejectQuorumSetupOnOneNode(spec, "single"),
   ],
   design: (spec) => ({
-    model: buildDedicatedServicesModel(spec, 1),
+    model: buildServicePerNodeModel(spec, 1),
     understood: "1 server without a standby",
     recoveryPoint: spec.storage ? "shared" : "none",
     buys: { clusteredNodes: 0, loadBalancers: 0, dataCopies: 1, backup: false, staffHours: 10 },

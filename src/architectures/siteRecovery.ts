@@ -1,7 +1,7 @@
 import type { ArchitectureTraits } from "../cluster/architectureTraits.js";
 import { buildClusterModel } from "../cluster/clusterModel.js";
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { listSitesWithNodes } from "../cluster/failureDomains/sitesSpec.js";
+import { listSitesWithNodes } from "../cluster/failureDomains/failureDomainSpec.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
 import { checkMinNodes, rejectQuorumSetupAcrossSites } from "./designChecks.js";
 import { buildBaseClusterConfig, getRequiredNodeCount } from "./modelBuilders.js";

@@ -1,7 +1,7 @@
 import { buildClusterModel } from "../cluster/clusterModel.js";
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import type { Architecture, DesignValidationError } from "./architecture.js";
-import { rejectNetworkQuorumFencing } from "./designChecks.js";
+import { rejectMembershipSections } from "./designChecks.js";
 import { buildBaseClusterConfig } from "./modelBuilders.js";
 
 const countWorkers = ({ nodes, spares = 0 }: ClusterSpec): number => nodes - spares;
@@ -15,7 +15,7 @@ export const trainingArchitecture: Architecture = {
   defaultNodes: 16,
   complaints: (spec) => [
     ...checkAllNodesNeeded(spec),
-    ...rejectNetworkQuorumFencing(
+    ...rejectMembershipSections(
       spec,
       "who schedules the job knows which nodes it has: they need not agree on that among themselves",
     ),

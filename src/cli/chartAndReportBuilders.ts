@@ -3,7 +3,7 @@ import {
   createComparisonCharts,
   createDrillCharts,
   createPlanCharts,
-  createResultCharts,
+  createRunResultCharts,
   createServiceStackCharts,
   createSweepCharts,
 } from "../report/charts/chartsByCommand.js";
@@ -18,7 +18,7 @@ import { withSloReportSection } from "../report/sloSections.js";
 
 /** The chart and report builders for each kind of result. This module is loaded only when one is requested. */
 export const CHART_AND_REPORT_BUILDERS = {
-  result: { charts: createResultCharts, report: withSloReportSection(buildRunResultReport) },
+  result: { charts: createRunResultCharts, report: withSloReportSection(buildRunResultReport) },
   stack: { charts: createServiceStackCharts, report: withSloReportSection(buildServiceStackReport) },
   comparison: { charts: createComparisonCharts, report: withSloReportSection(buildComparisonReport) },
   plan: { charts: createPlanCharts, report: buildPlanReport },

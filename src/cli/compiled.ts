@@ -23,7 +23,7 @@ const loaded = new Map<string, { readonly script: Script; exports: unknown }>();
 const cachePath = (file: string): string => `${file}.${process.versions.v8}-${process.platform}-${process.arch}.cache`;
 
 /** Loads a file of the bundle and returns its exports. */
-export function loadBundleFile(file: string): unknown {
+export function loadBundledModule(file: string): unknown {
   const cached = loaded.get(file);
   if (cached) return cached.exports;
   const text = `(function (module, exports, require, importPackage, __filename) {${readFileSync(file, "utf8")}\n})`;
@@ -31,7 +31,7 @@ export function loadBundleFile(file: string): unknown {
   const module = { script: new Script(text, { filename: file, cachedData }), exports: {} };
   loaded.set(file, module);
   const bundleRequire = (name: string) =>
-    name.startsWith("./") ? loadBundleFile(join(dirname(file), name)) : lazyRequire(name);
+    name.startsWith("./") ? loadBundledModule(join(dirname(file), name)) : lazyRequire(name);
   module.script.runInThisContext()(module, module.exports, bundleRequire, (name: string) => import(name), file);
   return module.exports;
 }

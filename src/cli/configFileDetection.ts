@@ -2,10 +2,10 @@ import { existsSync } from "node:fs";
 import { createInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
-import { hasScenarioKey, resemblesScenario } from "../scenario/recognizeScenario.js";
+import { resemblesScenario, textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import type { ImportedScenarioKind } from "./configImport.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
-import { readSourceFile } from "./inputFiles.js";
+import { readThirdPartyFile } from "./inputFiles.js";
 import { readSloFile } from "./sloDefinitionFiles.js";
 
 /**
@@ -14,8 +14,8 @@ import { readSloFile } from "./sloDefinitionFiles.js";
  * @throws InputError if the file cannot be read.
  */
 export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
-  const source = readSourceFile(file);
-  if (hasScenarioKey(source.text)) return false;
+  const source = readThirdPartyFile(file);
+  if (textHasScenarioMarkerKey(source.text)) return false;
   if (mentionsSloFormat(source.text)) return true;
   const { detectImporter } = await import("../importers/importSystem.js");
   return detectImporter(source) !== undefined || !resemblesScenario(source.text, file, loadPresetCatalog());
@@ -25,7 +25,7 @@ export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
  * Returns the files after the first, if a command that takes one scenario is given several config files instead, or SLO
  * files next to it.
  */
-export async function findExtraInputFiles(argv: readonly string[]): Promise<string[]> {
+export async function findCompanionConfigFiles(argv: readonly string[]): Promise<string[]> {
   const files = argv.slice(
     0,
     [...argv, "-"].findIndex((arg) => arg.startsWith("-")),

@@ -1,25 +1,25 @@
-import { createInputError, requireValid } from "../api/inputError.js";
+import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
 import type { ConfigFinding, ImportedService } from "../importers/shared/importedService.js";
 import {
   getServiceNodeCount,
-  inferArchitecture,
+  inferServiceArchitecture,
   patchImportedService,
   summarizeImportedService,
 } from "../importers/toScenario.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
-import { quoteValue } from "../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { stripNounFromCount } from "../input/document/coerceScalar.js";
-import { foldSpelling } from "../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { formatConfigImportHeader } from "../report/configReview/reviewText.js";
 import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "../scenario/stack/stackChecks.js";
 import { buildImportSummaryAndScenario } from "../study/configReview/systemToScenario.js";
 import type { Flags } from "./flags/flagHelpers.js";
 import { detectTerminalStyle } from "./flags/outputFlags.js";
 import { readScenarioOverrides } from "./flags/scenarioFlags.js";
-import { readSourceFile, registerImportedScenario } from "./inputFiles.js";
+import { overlayFileWithScenario, readThirdPartyFile } from "./inputFiles.js";
 
 /**
  * What a command makes of imported files: a stack of dependent services, one cluster, one cluster on a platform, or the
@@ -31,8 +31,8 @@ export type ImportedScenarioKind = "stack" | "cluster" | "platform" | "needs";
  * Reads the system that `files` describe together, restricted to one service if `service` is given.
  * @throws InputError
  */
-export function readImportedSystem(files: readonly string[], service?: unknown): ImportedSystem {
-  const system = requireValid(importSystemFromFiles(files.map(readSourceFile), loadPresetCatalog()));
+export function readSystemFromConfigFiles(files: readonly string[], service?: unknown): ImportedSystem {
+  const system = unwrapOrThrowInputError(importSystemFromFiles(files.map(readThirdPartyFile), loadPresetCatalog()));
   return service === undefined
     ? system
     : { ...system, services: [selectService(system, String(service))], unmodeled: [] };
@@ -41,12 +41,12 @@ export function readImportedSystem(files: readonly string[], service?: unknown):
 function selectService({ services }: ImportedSystem, name: string): ImportedService {
   const found =
     services.find((service) => service.name === name) ??
-    services.find((service) => foldSpelling(service.name) === foldSpelling(name));
+    services.find((service) => foldCaseAndSeparators(service.name) === foldCaseAndSeparators(name));
   if (found) return { ...found, findings: [...(found.findings ?? []), ...(found.reportedElsewhere ?? [])] };
   const names = services.map((service) => service.name);
   throw createInputError(
     "--service",
-    `${quoteValue(name)} is none of these: ${names.join(", ")}`,
+    `${quoteValueForMessage(name)} is none of these: ${names.join(", ")}`,
     findClosestMatch(name, names),
   );
 }
@@ -58,7 +58,7 @@ function selectService({ services }: ImportedSystem, name: string): ImportedServ
  * @throws InputError
  */
 export function importAsScenario(files: readonly string[], flags: Flags, scope: ImportedScenarioKind): string {
-  const system = readImportedSystem(files, flags.service);
+  const system = readSystemFromConfigFiles(files, flags.service);
   const appliesToStack = Object.keys(readScenarioOverrides(flags)).every((path) =>
     STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!),
   );
@@ -75,7 +75,7 @@ export function importAsScenario(files: readonly string[], flags: Flags, scope: 
     ...system,
     services: adapted.map((service) => withNodes(withPlatform(service, flags.platform), flags.nodes)),
   });
-  registerImportedScenario(files[0]!, imported.scenario);
+  overlayFileWithScenario(files[0]!, imported.scenario);
   return escapeControlChars(
     formatConfigImportHeader(imported, listImportedConfigFindings(system), others, detectTerminalStyle().width),
   );
@@ -105,7 +105,8 @@ function withNodes(service: ImportedService, flag: unknown): ImportedService {
 
 /** Drops a service's platform settings if a flag selects another platform, to which they would mean nothing. */
 const withPlatform = (service: ImportedService, flag: unknown): ImportedService =>
-  flag === undefined || foldSpelling(String(flag)) === foldSpelling(String(service.fields["platform.name"]?.value))
+  flag === undefined ||
+  foldCaseAndSeparators(String(flag)) === foldCaseAndSeparators(String(service.fields["platform.name"]?.value))
     ? service
     : patchImportedService(
         { ...service, summary: `${service.summary}, here on ${flag}` },
@@ -124,6 +125,6 @@ function asCurrentDesign(service: ImportedService): ImportedService {
       : [];
   return patchImportedService(service, {
     domains: [...domains, ...missing.map((name) => ({ name, kind: "zone" as const, nodes: 0 }))],
-    fields: { "needs.today": { architecture: inferArchitecture(service), nodes: getServiceNodeCount(service) } },
+    fields: { "needs.today": { architecture: inferServiceArchitecture(service), nodes: getServiceNodeCount(service) } },
   });
 }

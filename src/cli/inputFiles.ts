@@ -10,7 +10,7 @@ import {
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { parsePresetCatalog } from "../input/presets/catalog.js";
-import { attempt } from "../kernel/attempt.js";
+import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";
 import { writeFileAtomically } from "./outputs/atomicWrite.js";
 
 /** Parses and validates `models/`, and writes the presets for `loadPresetCatalog`. This is a build step. */
@@ -35,17 +35,17 @@ const pipeContents = new Map<string, Uint8Array>();
 const importedScenarios = new Map<string, string>();
 
 /** Makes `file` read as `scenario` for the rest of this invocation. */
-export const registerImportedScenario = (file: string, scenario: string): void =>
+export const overlayFileWithScenario = (file: string, scenario: string): void =>
   void importedScenarios.set(file, scenario);
 
 /** Removes the line number from a problem in an imported scenario, whose lines are not those of the original file. */
-export const dropImportedProblemLine = (problem: Problem): Problem =>
+export const stripLineNumberIfImported = (problem: Problem): Problem =>
   importedScenarios.has(problem.file)
     ? { ...problem, line: undefined, file: `the scenario of ${problem.file} (hasim import writes it)` }
     : problem;
 
 /** Forgets the imported scenarios, so that the next invocation reads its files again. */
-export const clearImportedScenarios = (): void => importedScenarios.clear();
+export const clearScenarioOverlays = (): void => importedScenarios.clear();
 
 /**
  * The path that stands for standard input, even on systems without that device. `hasim mcp` sets it to the name of the
@@ -65,7 +65,7 @@ export const readInputText = (file: string): string =>
  * matter are ASCII.
  * @throws InputError if it cannot be read.
  */
-export const readSourceFile = (file: string): ImportedTextFile =>
+export const readThirdPartyFile = (file: string): ImportedTextFile =>
   createImportedTextFile(file, decodeLeniently(readInputBytes(file)));
 
 const decodeLeniently = (bytes: Uint8Array): string => new TextDecoder(detectEncoding(bytes)).decode(bytes);
@@ -163,4 +163,4 @@ export function decodeTextFile(bytes: Uint8Array, file: string): string {
 }
 
 /** Returns the sorted names in a folder, or undefined if it is not a folder or cannot be read. */
-export const listFolder = (folder: string): string[] | undefined => attempt(() => readdirSync(folder).sort());
+export const listFolder = (folder: string): string[] | undefined => undefinedIfThrows(() => readdirSync(folder).sort());

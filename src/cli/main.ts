@@ -2,14 +2,14 @@ import yargs, { type Argv } from "yargs";
 import { createInputError, InputError } from "../api/inputError.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
-import { formatInputError, quoteValue } from "../input/diagnostics/inputProblem.js";
+import { formatInputError, quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { ComputationTooLargeError } from "../kernel/computationTooLargeError.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
-import { findExtraInputFiles, importThirdPartyConfigs } from "./configFileDetection.js";
+import { findCompanionConfigFiles, importThirdPartyConfigs } from "./configFileDetection.js";
 import type { ImportedScenarioKind } from "./configImport.js";
 import { type Flags, listKnownFlags } from "./flags/flagHelpers.js";
 import { withWorkerPoolFlags } from "./flags/workerPoolFlags.js";
-import { clearImportedScenarios, dropImportedProblemLine, STDIN_PATH } from "./inputFiles.js";
+import { clearScenarioOverlays, STDIN_PATH, stripLineNumberIfImported } from "./inputFiles.js";
 import { getReproductionArgs, setReproductionArgs } from "./parallel/reproductionArgs.js";
 import { runWithWorkerPool } from "./parallel/runWithWorkerPool.js";
 import { convertSloFilesToFlags } from "./sloDefinitionFiles.js";
@@ -18,7 +18,7 @@ import {
   expandArchOrPlatformShorthand,
   normalizeFlagDashes,
   normalizeFlagSpellings,
-  RespelledArgsSignal,
+  ReparseArgsSignal,
   rejectRepeatedFlags,
 } from "./terminal/normalizeArgs.js";
 import { redactPasswordsInArgs } from "./terminal/passwordRedaction.js";
@@ -73,7 +73,7 @@ interface Command {
 /** Runs the command line and sets the exit code. Never throws. */
 export async function main(rawArgv: readonly string[]): Promise<void> {
   const { redacted: argv, queue } = redactPasswordsInArgs(normalizeFlagDashes(rawArgv));
-  clearImportedScenarios();
+  clearScenarioOverlays();
   setReproductionArgs(argv);
   try {
     process.exitCode = await runWithNormalizedFlags(argv, queue);
@@ -91,7 +91,7 @@ async function runWithNormalizedFlags(argv: readonly string[], queue: string | u
   try {
     return await runCommand(argv, queue);
   } catch (error) {
-    if (!(error instanceof RespelledArgsSignal)) throw error;
+    if (!(error instanceof ReparseArgsSignal)) throw error;
     return runCommand(error.argv, queue);
   }
 }
@@ -102,7 +102,7 @@ async function runCommand(argv: readonly string[], queue: string | undefined): P
   const commands = await loadCommands(argv);
   const extraFiles =
     commands[0]!.scope !== null && /[[<]scenario[\]>]$/.test(commands[0]!.command)
-      ? await findExtraInputFiles(argv.slice(1))
+      ? await findCompanionConfigFiles(argv.slice(1))
       : [];
   // Yargs would parse the dash that stands for standard input as an empty argument.
   const cli = yargs(argv.toSpliced(2, extraFiles.length).map((arg) => (arg === "-" ? STDIN_PATH : arg)))
@@ -123,7 +123,7 @@ async function runCommand(argv: readonly string[], queue: string | undefined): P
       // Yargs' own errors, such as a flag without its argument, are user errors.
       if (error && error.name !== "YError") throw error;
       const resolved = normalizeFlagSpellings(argv, listKnownFlags(cli));
-      throw resolved ? new RespelledArgsSignal(resolved) : createUsageError(message, argv, listKnownFlags(cli));
+      throw resolved ? new ReparseArgsSignal(resolved) : createUsageError(message, argv, listKnownFlags(cli));
     });
   for (const {
     command,
@@ -174,7 +174,11 @@ function requireCommand(arg: string | undefined): void {
   const suggestion = /\.(ya?ml|json|conf|cfg|cnf|xml)$/i.test(arg)
     ? `run ${quoteShellWord(arg)}`
     : (findClosestMatch(arg, known) ?? "--help");
-  throw createInputError("hasim", `${quoteValue(arg)} is no command (${known.join(", ")})`, `hasim ${suggestion}`);
+  throw createInputError(
+    "hasim",
+    `${quoteValueForMessage(arg)} is no command (${known.join(", ")})`,
+    `hasim ${suggestion}`,
+  );
 }
 
 const wantsHelp = (argv: readonly string[]): boolean => argv.length === 0 || argv.includes("--help");
@@ -197,7 +201,7 @@ async function loadCommands(argv: readonly string[]): Promise<Command[]> {
 function reportError(error: unknown): number {
   if (error instanceof InputError) {
     process.stderr.write(
-      escapeControlChars(`${error.problems.map(dropImportedProblemLine).map(formatInputError).join("\n")}\n`),
+      escapeControlChars(`${error.problems.map(stripLineNumberIfImported).map(formatInputError).join("\n")}\n`),
     );
     return ExitCode.INVALID_INPUT;
   }

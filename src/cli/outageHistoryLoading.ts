@@ -1,18 +1,18 @@
-import { requireValid } from "../api/inputError.js";
+import { unwrapOrThrowInputError } from "../api/inputError.js";
 import type { OutageHistoryOptions } from "../importers/outages/options.js";
 import type { ImportedTextFile } from "../input/configFiles/configFileText.js";
 import { findFixedOffsetZone, parseUtcOffset, type TimeZone } from "../input/dates/timeZone.js";
-import { DAY } from "../input/units/time.js";
-import { attempt } from "../kernel/attempt.js";
+import { DAY } from "../input/units/timeConstants.js";
 import { getOrCompute } from "../kernel/memoize.js";
+import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";
 import type { ServiceHours } from "../objectives/availability.js";
 import type { RunResult } from "../results/runResult.js";
 import type { StackResult } from "../results/serviceStackResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { addOutageHistoryComparison } from "../study/history/compareWithModel.js";
-import { type FilteredOutageHistory, loadOutageHistoryFiles } from "../study/history/loadOutageHistory.js";
+import { type FilteredOutageHistory, parseOutageHistorySources } from "../study/history/parseOutageHistorySources.js";
 import { readOutageHistoryFlags } from "./flags/outageHistoryFlags.js";
-import { readSourceFile } from "./inputFiles.js";
+import { readThirdPartyFile } from "./inputFiles.js";
 
 /**
  * Loads an outage history from its files.
@@ -23,7 +23,7 @@ export function loadOutageHistoryOrThrow(
   options: OutageHistoryOptions,
   serviceHours?: ServiceHours,
 ): FilteredOutageHistory {
-  return requireValid(loadOutageHistoryFiles(sources, options, { findTimeZone, serviceHours }));
+  return unwrapOrThrowInputError(parseOutageHistorySources(sources, options, { findTimeZone, serviceHours }));
 }
 
 /** Warns on stderr if the history's period ends in the future. The result itself never depends on today's date. */
@@ -38,9 +38,9 @@ export function warnIfHistoryEndsInFuture({ basis: { period } }: FilteredOutageH
  * Reads an outage history before a long run, and returns a function that adds the comparison with it to the result.
  * @throws InputError
  */
-export function prepareOutageHistoryComparison(file: string, flags: Readonly<Record<string, unknown>>) {
+export function prepareModelVsHistoryComparison(file: string, flags: Readonly<Record<string, unknown>>) {
   const options = readOutageHistoryFlags(flags, flags["history-service"]);
-  const sources = [readSourceFile(file)];
+  const sources = [readThirdPartyFile(file)];
   const observed = loadOutageHistoryOrThrow(sources, options);
   warnIfHistoryEndsInFuture(observed);
   return (result: RunResult | StackResult, scenario: Scenario): RunResult | StackResult =>
@@ -58,7 +58,9 @@ function findTimeZone(name: string): TimeZone | undefined {
   if (fixed) return fixed;
   // Rejects abbreviations, which `Intl` resolves differently than most people expect: BST is Bangladesh.
   if (!name.includes("/")) return undefined;
-  const format = attempt(() => new Intl.DateTimeFormat("en-US", { timeZone: name, timeZoneName: "longOffset" }));
+  const format = undefinedIfThrows(
+    () => new Intl.DateTimeFormat("en-US", { timeZone: name, timeZoneName: "longOffset" }),
+  );
   if (!format) return undefined;
   const lookUpOffset = (time: number): number =>
     parseUtcOffset(

@@ -1,8 +1,8 @@
-import { createInputError, extractInputProblems, requireValid } from "../api/inputError.js";
+import { createInputError, extractInputProblems, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { createPresetRangeVariants } from "../api/presetRangeVariants.js";
-import { toDesignQuery, toStackQuery } from "../api/scenarioToQuery.js";
-import type { InvalidInput } from "../input/diagnostics/inputProblem.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../api/resolveScenarioDesigns.js";
+import type { InvalidInputResult } from "../input/diagnostics/inputProblem.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../scenario/parseScenario.js";
@@ -34,7 +34,7 @@ function readDesignScenario(file: string | undefined, overrides: ScenarioOverrid
  */
 export function readScenarioWithFlags(file: string | undefined, name: string, overrides: ScenarioOverrides = {}) {
   const text = file === undefined ? "{}" : readInputText(file);
-  const parsed = requireValid(parseScenario(text, file ?? name, loadPresetCatalog(), overrides));
+  const parsed = unwrapOrThrowInputError(parseScenario(text, file ?? name, loadPresetCatalog(), overrides));
   if (!COMMANDS_LISTING_WARNINGS.has(getReproductionArgs()[0] ?? "")) printInputWarnings(parsed.scenario.inputWarnings);
   return parsed;
 }
@@ -81,20 +81,23 @@ function peekDocument(file: string): PeekedFields {
  * Reads a scenario and resolves its design.
  * @throws InputError listing every problem, including settings that do not fit the design.
  */
-export function loadScenarioAndDesign(file: string | undefined, overrides: ScenarioOverrides): ScenarioWithDesign {
-  return toDesignQuery(readDesignScenario(file, overrides));
+export function loadScenarioAndClusterDesign(
+  file: string | undefined,
+  overrides: ScenarioOverrides,
+): ScenarioWithDesign {
+  return resolveDesignOrThrow(readDesignScenario(file, overrides));
 }
 
 /**
  * Reads a scenario and resolves its design, returning any problems instead of throwing. Use it when one of several
  * queries may be invalid.
  */
-export function tryLoadScenarioAndDesign(
+export function tryLoadScenarioAndClusterDesign(
   file: string | undefined,
   overrides: ScenarioOverrides,
-): ScenarioWithDesign | InvalidInput {
+): ScenarioWithDesign | InvalidInputResult {
   try {
-    return loadScenarioAndDesign(file, overrides);
+    return loadScenarioAndClusterDesign(file, overrides);
   } catch (error) {
     return { problems: extractInputProblems(error) };
   }
@@ -109,5 +112,5 @@ export function loadStackOrClusterScenario(
   overrides: ScenarioOverrides,
 ): ServiceStackWithDesigns | PresetRangeVariants {
   const parsed = readDesignScenario(file, overrides);
-  return toStackQuery(parsed) ?? createPresetRangeVariants(toDesignQuery(parsed), parsed);
+  return resolveStackDesignsOrThrow(parsed) ?? createPresetRangeVariants(resolveDesignOrThrow(parsed), parsed);
 }

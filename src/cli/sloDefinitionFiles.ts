@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { createInputError, InputError, requireValid } from "../api/inputError.js";
+import { createInputError, InputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
 import type { SloFile } from "../importers/slo/parseDefinitions.js";
 import type { ImportedSlo } from "../importers/slo/selectStrictestSlo.js";
@@ -8,10 +8,10 @@ import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { parseAvailability } from "../input/units/timeFraction.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
 import { wrapText } from "../report/format/textLayout.js";
-import { hasScenarioKey } from "../scenario/recognizeScenario.js";
+import { textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 import { detectTerminalStyle } from "./flags/outputFlags.js";
-import { readSourceFile, STDIN_PATH } from "./inputFiles.js";
+import { readThirdPartyFile, STDIN_PATH } from "./inputFiles.js";
 
 /**
  * Reads the SLOs in a file. Returns undefined if it is not in Sloth, Pyrra or OpenSLO format, in which case the parsers
@@ -19,8 +19,8 @@ import { readSourceFile, STDIN_PATH } from "./inputFiles.js";
  * @throws InputError
  */
 export async function readSloFile(file: string): Promise<SloFile | undefined> {
-  const source = readSourceFile(file);
-  if (!mentionsSloFormat(source.text) || hasScenarioKey(source.text)) return undefined;
+  const source = readThirdPartyFile(file);
+  if (!mentionsSloFormat(source.text) || textHasScenarioMarkerKey(source.text)) return undefined;
   const { parseSloFile } = await import("../importers/slo/parseDefinitions.js");
   try {
     return parseSloFile(source);
@@ -129,7 +129,7 @@ function withoutFiles(flags: Flags, named: readonly string[], removed: readonly 
 async function select(files: readonly SloFile[], name: string | undefined): Promise<ImportedSlo | { none: string }> {
   const { selectStrictestSlo } = await import("../importers/slo/selectStrictestSlo.js");
   const definitions = files.flatMap((file) => file.definitions);
-  return requireValid(selectStrictestSlo(definitions, name, "--slo-name"));
+  return unwrapOrThrowInputError(selectStrictestSlo(definitions, name, "--slo-name"));
 }
 
 const applySlo = (flags: Flags, { slo, notes }: ImportedSlo): ResolvedFlags => ({
@@ -152,7 +152,7 @@ function formatNotes(notes: readonly string[]): string {
  * Returns the output of `check` for a file that holds only SLOs, or undefined for any other file.
  * @throws InputError
  */
-export async function checkSloFile(file: string): Promise<string | undefined> {
+export async function formatCheckOutputForSloFile(file: string): Promise<string | undefined> {
   const found = await readSloFile(file);
   if (!found?.holdsOnlySlos) return undefined;
   const selected = await select([found], undefined);

@@ -1,7 +1,7 @@
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import type { ClusterSpec } from "./clusterSpec.js";
 import type { DisruptionSpec } from "./disruption/disruptionSpec.js";
-import type { FaultExperiment } from "./faultInjection/injectedFault.js";
+import type { FaultInjectionExperiment } from "./faultInjection/injectedFault.js";
 import type { NodeMaintenancePlan } from "./maintenance/maintenanceSpec.js";
 import type { MembershipConfig } from "./membership/membershipConfig.js";
 
@@ -75,7 +75,7 @@ export interface ClusterConfig extends Pick<ClusterSpec, SpecField> {
   /** If set, a lost server is rebuilt from its backup instead of being repaired. */
   readonly rebuild?: RebuildDistributions | undefined;
   /** The fault-injection experiment. Set only in drills. */
-  readonly experiment?: FaultExperiment | undefined;
+  readonly experiment?: FaultInjectionExperiment | undefined;
 }
 
 interface RebuildDistributions {

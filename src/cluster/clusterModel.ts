@@ -15,10 +15,10 @@ import type { ClusterMechanismQueries, ClusterMechanismSignals } from "./mechani
 import { CLUSTER_MECHANISMS, MECHANISM_SIGNAL_WIRING } from "./mechanismWiring.js";
 import { MembershipWorld } from "./membership/membershipWorld.js";
 import { createNodeStateViews, type NodeStatesWithFailureClocks } from "./node/nodeStates.js";
-import { hasVaryingSlotDemand } from "./service/demandCycle.js";
+import { hasVaryingWorkSlotDemand } from "./service/demandCycle.js";
 import { listDowntimeCauseNames } from "./service/downtimeAttribution.js";
-import { createSlotOrderCanonicalizer } from "./service/slotSymmetryReduction.js";
-import { createSlotStateViews } from "./service/workSlotStates.js";
+import { createWorkSlotStateViews } from "./service/workSlotStates.js";
+import { createWorkSlotCanonicalizer } from "./service/workSlotSymmetryReduction.js";
 
 /** A model that also exposes its compiled cluster, which path observers need in addition to the rewards. */
 export interface ClusterModel extends Model<ClusterWorld> {
@@ -55,7 +55,7 @@ export function buildClusterModel(
     gathers: present.some((mechanism) => mechanism.concentratesWork),
     plans: present.some((mechanism) => mechanism.hasPlannedDowntime),
     components,
-    renumbering: createSlotOrderCanonicalizer(cluster, layout),
+    renumbering: createWorkSlotCanonicalizer(cluster, layout),
     newWorld(cells = new Int32Array(layout.size)) {
       const { nodes, work, membership, view } = createStateViews(cluster, layout, cells);
       const prepare = (
@@ -84,8 +84,8 @@ function createStateViews(
 ): Omit<ClusterWorld, "cells" | "bound"> {
   const view = (group: string, field: string) => getStateFieldView(layout, cells, group, field);
   const membership = cluster.membership ? new MembershipWorld(cluster.membership, layout, cells) : null;
-  const period = hasVaryingSlotDemand(cluster) ? view("demand", "period") : new Int32Array(1);
-  return { nodes: createNodeStateViews(view), work: createSlotStateViews(view, period), membership, view };
+  const period = hasVaryingWorkSlotDemand(cluster) ? view("demand", "period") : new Int32Array(1);
+  return { nodes: createNodeStateViews(view), work: createWorkSlotStateViews(view, period), membership, view };
 }
 
 /** Returns whether it matters which node holds a slot, which is so if slots can move and nodes differ. */

@@ -1,7 +1,7 @@
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import type { DisruptionClass } from "./disruption/disruptionClass.js";
 import type { MassEvictionGuardSpec } from "./failover/massEvictionGuard.js";
-import type { PlatformPartitionBehavior } from "./membership/platformPartitions/partitionHandling.js";
+import type { PlatformPartitionBehavior } from "./membership/platformPartitions/partitionBehavior.js";
 import type { RepairSpec, RestartAttemptSpec } from "./node/repairSpec.js";
 import type { QuorumSpec } from "./quorum/quorumSpec.js";
 import type { ResolvedScenarioSections } from "./scenarioSectionRegistry.js";
@@ -106,10 +106,12 @@ export interface FailoverTimingVariant {
 }
 
 /** How a platform responds to the two ways it can lose a node: a sudden host loss and a graceful stop. */
-export type PlatformTimingByNodeLossKind = { readonly [K in "hostLoss" | "stop"]?: PlatformFaultTiming | undefined };
+export type PlatformTimingByNodeLossKind = {
+  readonly [K in "hostLoss" | "stop"]?: PlatformFaultResponseTiming | undefined;
+};
 
 /** How a platform responds to a fault: the detection time and, if it has one, the takeover that goes with it. */
-export type PlatformFaultTiming = Pick<FailureModeSpec, "detection" | "incidents"> & {
+export type PlatformFaultResponseTiming = Pick<FailureModeSpec, "detection" | "incidents"> & {
   /** How long a node's work pauses during a planned move that is not a takeover. */
   readonly moves?: Distribution | undefined;
 };

@@ -3,7 +3,7 @@ import type { ClusterConfig } from "./clusterConfig.js";
 import type { ClusterMechanism, DowntimeOrigin } from "./clusterMechanism.js";
 import type { CompiledCluster } from "./compiledCluster.js";
 import { disruptionClassIndex } from "./disruption/disruptionClass.js";
-import { type FailureDomainList, mapNodesToInnermostDomain } from "./failureDomains/sitesSpec.js";
+import { type FailureDomainList, mapNodesToInnermostDomain } from "./failureDomains/failureDomainSpec.js";
 import type { DowntimeOriginId, NodeFaultId, NodeId } from "./ids.js";
 import { type CompiledMembership, compileMembership, listNodeSymmetryKeys } from "./membership/compiledMembership.js";
 import { listCommonCauseShocks } from "./node/commonCauseShocks.js";
@@ -15,7 +15,7 @@ import {
 } from "./node/fault.js";
 import { indexNodeComponents } from "./node/nodeComponents.js";
 import { NODE_ROLE_COUNT, NodeRole } from "./nodeRolesAndEventKinds.js";
-import { buildLoadPeriods, countPeakSlotsNeeded } from "./workload/loadPeriods.js";
+import { buildLoadPeriods, countWorkSlotsNeededAtPeak } from "./workload/loadPeriods.js";
 
 /**
  * Assigns indices to the nodes, components, faults and origins of a configuration. `mechanisms` are those that its
@@ -66,7 +66,7 @@ export function compileCluster(config: ClusterConfig, mechanisms: readonly Clust
     tracksServerReturn: hasSpares && tracksServerReturn(config, faults),
     hasRedundantComponents: modes.some((mode) => mode.parts.count > 1),
     periods,
-    neededSlots: Int32Array.from(periods?.periods.map(({ needed }) => needed) ?? [countPeakSlotsNeeded(config)]),
+    neededSlots: Int32Array.from(periods?.periods.map(({ needed }) => needed) ?? [countWorkSlotsNeededAtPeak(config)]),
     agingRateByRole: Float64Array.from({ length: NODE_ROLE_COUNT }, (_, role) => getAgingRate(role, config)),
     membership,
     skipsIdlePause:

@@ -1,11 +1,11 @@
 import type { ClusterConfig } from "./clusterConfig.js";
 import { buildClusterModel, type ClusterModel } from "./clusterModel.js";
-import { FALSE_SUSPICION_FAULT, type FaultExperiment } from "./faultInjection/injectedFault.js";
+import { FALSE_SUSPICION_FAULT, type FaultInjectionExperiment } from "./faultInjection/injectedFault.js";
 import { listInjectedPartitions } from "./faultInjection/injectedPartitions.js";
 
 /** A cluster model extended for fault injection. */
 export interface FaultInjectionModel extends ClusterModel {
-  readonly experiment: FaultExperiment;
+  readonly experiment: FaultInjectionExperiment;
   /**
    * The activities that inject a fault and clear it again. Their subject is the index of the injected fault. Only a
    * schedule starts them.
@@ -18,7 +18,10 @@ export interface FaultInjectionModel extends ClusterModel {
  * Builds the model for a fault-injection experiment: the usual nodes and handlers, plus injected faults, individual
  * heartbeats and the state that requests encounter. The load is fixed at its peak.
  */
-export function buildFaultInjectionModel(config: ClusterConfig, requested: FaultExperiment): FaultInjectionModel {
+export function buildFaultInjectionModel(
+  config: ClusterConfig,
+  requested: FaultInjectionExperiment,
+): FaultInjectionModel {
   const { heartbeats } = requested;
   const experiment = heartbeats ? { ...requested, strikes: [...requested.strikes, FALSE_SUSPICION_FAULT] } : requested;
   const membership = config.membership && {

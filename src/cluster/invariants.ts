@@ -1,10 +1,10 @@
 import type { ClusterModel } from "./clusterModel.js";
 import type { ClusterWorld } from "./clusterWorld.js";
 import type { CompiledCluster } from "./compiledCluster.js";
-import { isNodeInDomain, listSitesWithNodes } from "./failureDomains/sitesSpec.js";
+import { isNodeInDomain, listSitesWithNodes } from "./failureDomains/failureDomainSpec.js";
 import { NO_DOWNTIME_ORIGIN, NODE_ROLE_COUNT, NodeRole } from "./nodeRolesAndEventKinds.js";
 import { buildCrewPools } from "./repair/repair.js";
-import { StorageUnitState } from "./storage/storageUnits.js";
+import { StorageDeviceState } from "./storage/storageDeviceFailures.js";
 
 const {
   IDLE,
@@ -196,9 +196,9 @@ function checkStorage({ config }: CompiledCluster, { work, view }: ClusterWorld,
   const read = (field: string): number => view("storage", field)[0]!;
   const countUnits = (state: number): number => countWhere(view("unit", "lost"), (other) => other === state);
   const [gone, out, down] = [
-    countUnits(StorageUnitState.LOST),
-    countUnits(StorageUnitState.OUT),
-    countUnits(StorageUnitState.DOWN),
+    countUnits(StorageDeviceState.LOST),
+    countUnits(StorageDeviceState.OUT),
+    countUnits(StorageDeviceState.DOWN),
   ];
   assert("storage: counts its missing units", read("gone") === gone && read("missing") === gone + out + down);
   assert(

@@ -2,7 +2,7 @@ import type { ModelLifecycleSignals } from "../kernel/assembly/assembleMechanism
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import type { DowntimeOriginId, NodeFaultId, NodeId, WorkSlotId } from "./ids.js";
 import type { QuorumVoteCountInput } from "./membership/quorumPolicies/voteCounting.js";
-import type { PartitionSides } from "./network/partitions.js";
+import type { PartitionSideByNode } from "./network/partitions.js";
 
 /**
  * The events that cluster mechanisms send to each other, in the order in which a failure passes through them.
@@ -91,7 +91,7 @@ export interface ClusterMechanismSignals extends ModelLifecycleSignals {
   /**
    * An injected partition now has these sides, or has healed (null). Any change in connectivity is signaled afterwards.
    */
-  partitionChanged(partition: number, sides: PartitionSides | null): void;
+  partitionChanged(partition: number, sides: PartitionSideByNode | null): void;
   /** A node's heartbeats arrive `delay` seconds late. */
   heartbeatsDelayed(node: NodeId, delay: number): void;
   /**

@@ -1,13 +1,13 @@
 import type { MechanismDispatchOrder } from "../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanism } from "./clusterMechanism.js";
-import { centralizedFailover } from "./failover/centralizedFailover.js";
+import { centralizedFailoverMechanism } from "./failover/centralizedFailover.js";
 import { evictionDelayMechanism } from "./failover/evictionDelay.js";
 import { spareNodesMechanism } from "./failover/spareNodes.js";
 import { takeoverMechanism } from "./failover/takeover.js";
 import { clientRedirectionMechanism } from "./failureDomains/clientRedirection.js";
 import { failureDomainsMechanism } from "./failureDomains/failureDomains.js";
 import { faultInjectionMechanism } from "./faultInjection/faultInjector.js";
-import { heartbeatsMechanism } from "./faultInjection/heartbeats.js";
+import { individualHeartbeatsMechanism } from "./faultInjection/individualHeartbeats.js";
 import { servedLoadRewardsMechanism } from "./faultInjection/servedLoadRewards.js";
 import { rollingMaintenanceMechanism } from "./maintenance/rollingMaintenance.js";
 import type { ClusterMechanismQueries, ClusterMechanismSignals } from "./mechanismSignals.js";
@@ -15,8 +15,8 @@ import { splitBrainRecoveryMechanism } from "./membership/failover/splitBrainRec
 import { fencingMechanism } from "./membership/fencing/fencing.js";
 import { watchdogMechanism } from "./membership/fencing/watchdog.js";
 import { falseSuspicionMechanism } from "./membership/networkFaults/falseSuspicion.js";
-import { networkHardwareMechanism } from "./membership/networkFaults/networkHardware.js";
-import { partitionMechanism } from "./membership/networkFaults/partitionFaults.js";
+import { networkHardwareFailuresMechanism } from "./membership/networkFaults/hardwareFailures.js";
+import { networkPartitionMechanism } from "./membership/networkFaults/partitionFaults.js";
 import { partitionAwareFailoverMechanism } from "./membership/partitionAwareFailover.js";
 import { consulAutopilotMechanism } from "./membership/quorumPolicies/consulAutopilot.js";
 import { votequorumMechanism } from "./membership/quorumPolicies/corosyncVotes.js";
@@ -25,7 +25,7 @@ import { witnessMechanism } from "./membership/quorumPolicies/witness.js";
 import { commonCauseMechanism } from "./node/commonCause.js";
 import { failureDetectionMechanism } from "./node/detection.js";
 import { nodeFailuresMechanism } from "./node/failures.js";
-import { flappingMechanism } from "./node/flapping.js";
+import { componentFlappingMechanism } from "./node/flapping.js";
 import { podReschedulingMechanism } from "./pods/podsMechanism.js";
 import { crewCalendarMechanism } from "./repair/calendar/crewCalendar.js";
 import { downtimeCostByTimeMechanism } from "./repair/calendar/timeVaryingDowntimeCost.js";
@@ -72,16 +72,16 @@ export const CLUSTER_MECHANISMS: readonly ClusterMechanism[] = [
   rollingMaintenanceMechanism,
   trainingJobMechanism,
   stragglersMechanism,
-  centralizedFailover,
+  centralizedFailoverMechanism,
   podReschedulingMechanism,
   evictionDelayMechanism,
   siteRecoveryMechanism,
-  networkHardwareMechanism,
+  networkHardwareFailuresMechanism,
   witnessMechanism,
   partitionAwareFailoverMechanism,
   fencingMechanism,
   splitBrainRecoveryMechanism,
-  partitionMechanism,
+  networkPartitionMechanism,
   falseSuspicionMechanism,
   votequorumMechanism,
   dynamicQuorumMechanism,
@@ -90,9 +90,9 @@ export const CLUSTER_MECHANISMS: readonly ClusterMechanism[] = [
   pauseFailuresWhileDownMechanism,
   cascadingOverloadMechanism,
   demandCycleMechanism,
-  flappingMechanism,
+  componentFlappingMechanism,
   faultInjectionMechanism,
-  heartbeatsMechanism,
+  individualHeartbeatsMechanism,
   servedLoadRewardsMechanism,
   downtimeCostByTimeMechanism,
 ];

@@ -89,7 +89,7 @@ export const ObserverEventKind = {
    */
   WIDE_FAULT: 26,
   WIDE_FAULT_DETECTED: 27,
-  /** An incident began. The mark is this value plus the kind from `impactAndDisruptionIndex` (subject: 0). */
+  /** An incident began. The mark is this value plus the kind from `effectAndDisruptionClassIndex` (subject: 0). */
   DISRUPTED: 28,
   /**
    * Data was lost. The mark is this value plus the kind of loss, of which there are `DATA_LOSS_KIND_COUNT` (subject:

@@ -4,7 +4,7 @@ import type { DistributionNotation } from "../input/distributions/notationSchema
 import type { PresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import type { ArchitectureTraitsLookup } from "./architectureTraits.js";
-import type { HeartbeatConfig } from "./detectors/suspicionCycle.js";
+import type { HeartbeatConfig } from "./detectors/falseSuspicionCycle.js";
 import type { RepairSpec } from "./node/repairSpec.js";
 
 /**

@@ -9,7 +9,7 @@ import {
 import { MAX_REPORTED_INPUT_ERRORS, type Problem } from "../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { parseScenario } from "../scenario/parseScenario.js";
-import { applyDaemonSettingLimits } from "./effectiveSettings.js";
+import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { mergeImportedServices, type ServiceWithConfigFormat } from "./mergeServices.js";
 import { IMPORTERS } from "./registry.js";
 import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/diagnostics.js";

@@ -1,6 +1,6 @@
 import { formatSourceLocation, isLoopbackOrWildcardHost } from "../input/configFiles/configFileText.js";
 import type { ConfigFinding, ImportedService } from "./shared/importedService.js";
-import { listImportedServiceFields, toScenarioNotation } from "./toScenario.js";
+import { importedValueToScenarioNotation, listImportedServiceFields } from "./toScenario.js";
 
 /** An imported service, with the name of the format of its files. */
 export interface ServiceWithConfigFormat extends ImportedService {
@@ -71,7 +71,7 @@ function findConflicts(
     const [used, value] = [first.fields[path], other.fields[path]];
     if (!used || !value || used.isAssumed || value.isAssumed || typeof value.value === "object") return [];
     if (used.value === value.value || !(used.at ?? value.at)) return [];
-    const text = `${value.origin}: ${toScenarioNotation(value)} here, ${toScenarioNotation(used)} in ${formatSourceLocation(used.at ?? first.at)}, which is taken`;
+    const text = `${value.origin}: ${importedValueToScenarioNotation(value)} here, ${importedValueToScenarioNotation(used)} in ${formatSourceLocation(used.at ?? first.at)}, which is taken`;
     return [
       {
         code: "files-disagree",

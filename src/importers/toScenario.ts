@@ -1,31 +1,34 @@
 import { listArchitectureNames } from "../architectures/registry.js";
 import { formatSourceLocation } from "../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, pluralize } from "../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { serializeDuration } from "../input/units/duration.js";
 import { type CommentedYamlField, formatCommentedYaml } from "../input/yaml/commentedYaml.js";
-import type { ImportedService, ImportedServicePatch, ImportedValue } from "./shared/importedService.js";
+import type { ImportedService, ImportedServicePatch, ImportedValueWithOrigin } from "./shared/importedService.js";
 
 /** Lists the fields of a service that have a value, with their paths. */
 export const listImportedServiceFields = ({
   fields,
-}: Pick<ImportedService, "fields">): [path: string, value: ImportedValue][] =>
-  Object.entries(fields).filter((entry): entry is [string, ImportedValue] => entry[1] !== undefined);
+}: Pick<ImportedService, "fields">): [path: string, value: ImportedValueWithOrigin][] =>
+  Object.entries(fields).filter((entry): entry is [string, ImportedValueWithOrigin] => entry[1] !== undefined);
 
 /** Returns an imported value in scenario notation. */
-export const toScenarioNotation = ({ value, formatTime }: ImportedValue): unknown =>
+export const importedValueToScenarioNotation = ({ value, formatTime }: ImportedValueWithOrigin): unknown =>
   formatTime ? serializeDuration(Number(value)) : value;
 
 export const getServiceNodeCount = ({ fields }: ImportedService): number => Number(fields.nodes?.value ?? 1);
 
 /** Summarizes a service: "Patroni on etcd, ttl 30 s, 3 nodes". */
 export const summarizeImportedService = (service: ImportedService): string =>
-  flattenAndDropFalsy(service.summary, service.design && pluralize(getServiceNodeCount(service), "node")).join(", ");
+  flattenAndDropFalsy(
+    service.summary,
+    service.design && formatCountWithNoun(getServiceNodeCount(service), "node"),
+  ).join(", ");
 
 /**
  * Returns the architecture of a service, or undefined for an external one. A scheduler keeps its architecture even on
  * one node.
  */
-export function inferArchitecture(service: ImportedService): string | undefined {
+export function inferServiceArchitecture(service: ImportedService): string | undefined {
   const { design } = service;
   if (design === undefined) return undefined;
   const isSingleNode = getServiceNodeCount(service) === 1 && design !== "placesPods";
@@ -101,7 +104,7 @@ function buildStackFields(services: readonly ImportedService[]): CommentedYamlFi
 }
 
 function buildServiceFields(service: ImportedService): CommentedYamlField[] {
-  const architecture = inferArchitecture(service);
+  const architecture = inferServiceArchitecture(service);
   return flattenAndDropFalsy<CommentedYamlField>(
     architecture && {
       path: ["architecture"],
@@ -110,13 +113,13 @@ function buildServiceFields(service: ImportedService): CommentedYamlField[] {
     },
     listImportedServiceFields(service).map(([path, value]) => ({
       path: path.split("."),
-      value: toScenarioNotation(value),
+      value: importedValueToScenarioNotation(value),
       comment: describeOrigin(value),
     })),
   );
 }
 
-function describeOrigin({ origin, at, isAssumed, formatTime }: ImportedValue): string | undefined {
+function describeOrigin({ origin, at, isAssumed, formatTime }: ImportedValueWithOrigin): string | undefined {
   if (isAssumed) return `assumed: ${origin}`;
   if (at) return `${formatSourceLocation(at)}: ${origin}`;
   return formatTime ? `${origin} is not in the file: its default` : origin || undefined;

@@ -56,5 +56,5 @@ export const listSubsets = <Item>(items: readonly Item[]): Item[][] =>
   range(1 << items.length).map((mask) => items.filter((_, bit) => mask & (1 << bit)));
 
 /** How many of `total` items the part at `index` gets when they are spread evenly; earlier parts take the remainder. */
-export const splitEvenly = (total: number, parts: number, index: number): number =>
+export const evenSplitPartSize = (total: number, parts: number, index: number): number =>
   Math.floor((total + parts - 1 - index) / parts);

@@ -127,4 +127,4 @@ export interface Model<W extends WorldState = WorldState> {
 /** Index, in every model, of the reward that is 1 while the whole system is down. */
 export const SYSTEM_DOWN_REWARD_INDEX = 0;
 /** Index, in every model, of the reward for the fraction of services that are down. */
-export const SERVICE_DOWN_REWARD_INDEX = 1;
+export const SERVICE_DOWN_SHARE_REWARD_INDEX = 1;

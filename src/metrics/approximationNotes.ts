@@ -1,4 +1,4 @@
-import { pluralize } from "../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import type { PhaseTypeApproximationRecord } from "../solvers/markov/stateSpace/markovChain.js";
 
 /** The prefix of a note that reports an approximated distribution. */
@@ -17,21 +17,22 @@ export function formatApproximationNote(
 const MIN_REPORTED_ERROR = 1e-3;
 
 /** Formats the note about how much the approximations may change the downtime. */
-export function formatApproximationError(relativeError: number): string {
+export function formatApproximationErrorNote(relativeError: number): string {
   if (relativeError < MIN_REPORTED_ERROR)
     return "stand-ins: with the laws themselves downtime would differ by less than 0.1 %";
   return `stand-ins: with the laws themselves downtime may differ by ${Number((100 * relativeError).toPrecision(2))} %`;
 }
 
 /** Counts the approximated distributions in the notes of an exact result. */
-export const countApproximationNotes = (notes: readonly string[]): number => filterApproximationNotes(notes).length;
+export const countApproximatedDistributions = (notes: readonly string[]): number =>
+  filterApproximationNotes(notes).length;
 
 /** Summarizes the approximations of an exact result in a phrase; undefined if there are none. */
 export function summarizeApproximations(notes: readonly string[]): string | undefined {
   const replaced = filterApproximationNotes(notes);
   if (replaced.length === 0) return undefined;
   const isExponential = replaced.every((note) => note.includes(" by exponential "));
-  return `${isExponential ? "exponential " : ""}stand-ins of ${pluralize(replaced.length, "law")}`;
+  return `${isExponential ? "exponential " : ""}stand-ins of ${formatCountWithNoun(replaced.length, "law")}`;
 }
 
 const filterApproximationNotes = (notes: readonly string[]): string[] =>

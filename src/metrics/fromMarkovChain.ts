@@ -1,9 +1,9 @@
 import { listDataLossKindIndices } from "../cluster/disruption/dataLossCauses.js";
 import { type DisruptionClass, disruptionClassIndex } from "../cluster/disruption/disruptionClass.js";
 import { ObserverEventKind } from "../cluster/nodeRolesAndEventKinds.js";
-import { serviceDownRewardName, serviceOutagesMetricName } from "../cluster/stack/serviceStackModel.js";
+import { serviceDownRewardName, serviceOutagesMetricName } from "../cluster/stack/multiServiceModel.js";
 import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
-import { YEAR } from "../input/units/time.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import { memoize } from "../kernel/memoize.js";
 import {
   type Estimate,
@@ -11,18 +11,22 @@ import {
   shiftEstimate,
   UNKNOWN_ESTIMATE,
 } from "../kernel/statistics/estimateArithmetic.js";
-import { type Model, SERVICE_DOWN_REWARD_INDEX, SYSTEM_DOWN_REWARD_INDEX } from "../kernel/stochasticModel.js";
+import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX, SYSTEM_DOWN_REWARD_INDEX } from "../kernel/stochasticModel.js";
 import type { MarkovChainGenerationOptions } from "../solvers/markov/stateSpace/generateChain.js";
 import {
   getRewardVector,
   type MarkovChain,
   mapRewardsToStateVector,
-  rewardIncreaseRates,
+  rewardUpwardJumpRates,
 } from "../solvers/markov/stateSpace/markovChain.js";
 import { steadyStateMean } from "../solvers/markov/steadyState/steadyState.js";
 import { meanTimeToFirstOutage } from "../solvers/markov/transient/firstPassage.js";
 import { solveMissionReliability } from "../solvers/markov/transient/missionReliability.js";
-import { countApproximationNotes, formatApproximationError, formatApproximationNote } from "./approximationNotes.js";
+import {
+  countApproximatedDistributions,
+  formatApproximationErrorNote,
+  formatApproximationNote,
+} from "./approximationNotes.js";
 import { addOutagesInSeries, type IndependentOutageCause } from "./independentOutages.js";
 import { analyzeDowntimeSensitivity } from "./markovSensitivityAnalysis.js";
 import { measureNonDerivedMetrics } from "./metricRegistry.js";
@@ -30,7 +34,7 @@ import { type ModelMetrics, NULL_PER_OUTAGE_METRICS, parseDowntimeCause } from "
 import { getRtoRelevantIncidentRate } from "./rtoCompliance.js";
 import { getTotalAndRequiredServices, type SolverResultReader } from "./solverResultReader.js";
 import { type PhaseTypeFittedSteadyState, solveWithPhaseTypeFit } from "./solveWithPhaseTypeFit.js";
-import { solveYearlyDowntime } from "./yearlyDowntime.js";
+import { solveYearlyDowntimeDistribution } from "./yearlyDowntimeDistribution.js";
 
 export interface ExactSolverOptions extends MarkovChainGenerationOptions {
   /** Set to false to skip the sensitivity, importance and cut-set analysis. */
@@ -110,15 +114,15 @@ export function computeExactMetrics(model: Model, horizon: number, options: Exac
       : {
           insight: analyzeDowntimeSensitivity(model, chain, pi),
           yearlyDowntime:
-            solveYearlyDowntime(chain, pi) ??
-            (exponential ? solveYearlyDowntime(exponential.chain, exponential.pi) : null),
+            solveYearlyDowntimeDistribution(chain, pi) ??
+            (exponential ? solveYearlyDowntimeDistribution(exponential.chain, exponential.pi) : null),
         }),
     notes: flattenAndDropFalsy(
       `the chain has ${chain.states} states after merging nodes that are alike`,
       chain.approximated.map((approximation) =>
         formatApproximationNote(approximation, improvable.has(approximation.activity)),
       ),
-      chain.approximated.length > 0 && formatApproximationError(relativeError),
+      chain.approximated.length > 0 && formatApproximationErrorNote(relativeError),
       options.phases?.fail !== undefined &&
         "phases of a life are merged by node, so with several spares of different age it is approximate which is taken",
       !isLate && (horizon < validFrom || (isComplete && metrics.mttf === null && validFrom > 0)) && AGES_NOTE,
@@ -132,7 +136,7 @@ export function computeExactMetrics(model: Model, horizon: number, options: Exac
 
 /** Returns the steady-state rate per second at which a reward increases. */
 const riseRate = (chain: MarkovChain, pi: Float64Array, at: number): number =>
-  steadyStateMean(pi, rewardIncreaseRates(chain, getRewardVector(chain, at)));
+  steadyStateMean(pi, rewardUpwardJumpRates(chain, getRewardVector(chain, at)));
 
 /** The reward whose increase signals each kind of event. */
 const EVENT_REWARDS = {
@@ -178,7 +182,7 @@ function createChainSource(
     mean: (name) => exactEstimate(rewardMean(name)),
     frequency(event) {
       if (event !== "serviceOutages") return rising(chain.levelNames.indexOf(EVENT_REWARDS[event]));
-      if (!services.marked) return rising(SERVICE_DOWN_REWARD_INDEX);
+      if (!services.marked) return rising(SERVICE_DOWN_SHARE_REWARD_INDEX);
       return exactEstimate((steadyStateMean(pi, markRates(chain, ObserverEventKind.LOST)) / services.count) * YEAR);
     },
     siteFailovers: () => rising(chain.levelNames.indexOf(EVENT_REWARDS.siteFailovers)),
@@ -192,7 +196,8 @@ function createChainSource(
 }
 
 /** Returns whether the notes of an exact result list any approximated distribution. */
-export const hasApproximatedDistributions = (notes: readonly string[]): boolean => countApproximationNotes(notes) > 0;
+export const hasApproximatedDistributions = (notes: readonly string[]): boolean =>
+  countApproximatedDistributions(notes) > 0;
 
 /** Number of mean lifetimes after which an all-new start matters little (about 5%). */
 const LIFETIMES_TO_FORGET = 10;

@@ -1,6 +1,6 @@
 import { listDataLossKindIndices } from "../cluster/disruption/dataLossCauses.js";
 import { DISRUPTION_CLASSES, disruptionClassIndex } from "../cluster/disruption/disruptionClass.js";
-import { HOUR, YEAR } from "../input/units/time.js";
+import { HOUR, YEAR } from "../input/units/timeConstants.js";
 import { memoize } from "../kernel/memoize.js";
 import { compensatedSum } from "../kernel/statistics/compensatedSum.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
@@ -13,7 +13,7 @@ import {
   scaleEstimate,
   UNKNOWN_ESTIMATE,
 } from "../kernel/statistics/estimateArithmetic.js";
-import { inferEventStatsFromTotals } from "../kernel/statistics/eventStatsFromTotals.js";
+import { inferEventSumsFromTotals } from "../kernel/statistics/eventSumsFromTotals.js";
 import {
   compoundPoissonInterval,
   downtimeConfidenceInterval,
@@ -24,9 +24,12 @@ import { ratioEstimatorInterval } from "../kernel/statistics/means/ratioEstimato
 import { clopperPearsonInterval } from "../kernel/statistics/proportions/clopperPearson.js";
 import { timeFractionConfidenceInterval } from "../kernel/statistics/proportions/timeFractionInterval.js";
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../kernel/stochasticModel.js";
-import type { RtoViolations } from "../objectives/rtoResult.js";
+import type { RtoViolationStats } from "../objectives/rtoResult.js";
 import { incidentFreeYearProbability } from "../objectives/verdict.js";
-import { ReplicationResultColumn, UNOBSERVED_OUTAGE_SECONDS } from "../solvers/simulation/observers/measurementSpec.js";
+import {
+  ASSUMED_UNSEEN_OUTAGE_SECONDS,
+  ReplicationResultColumn,
+} from "../solvers/simulation/observers/measurementSpec.js";
 import { buildDurationQuantiles } from "./durationStatistics.js";
 import { measureNonDerivedMetrics } from "./metricRegistry.js";
 import {
@@ -40,13 +43,13 @@ import { type ModelMetrics, parseDowntimeCause } from "./modelMetrics.js";
 import {
   estimateSampleRtoCompliance,
   getDataLossCounts,
+  getRewardSecondsPerReplication,
   getServiceOutageStats,
   getSystemOutageStats,
   getUnplannedDowntimeSeconds,
   getUnservedDemandSeconds,
   type MonteCarloSample,
   type MonteCarloSampleTable,
-  sumRewardSeconds,
 } from "./monteCarloSample.js";
 import { estimateLongOutageSurcharge, estimateYearlySlaCredits } from "./outageCosts.js";
 import { getRtoRelevantIncidentRate } from "./rtoCompliance.js";
@@ -69,7 +72,7 @@ export function computeMonteCarloMetrics(
   level: number,
   mission = sample.observation.horizon,
 ): ModelMetrics {
-  const { horizon, charges, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  const { horizon, charges, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS } = sample.observation;
   const services = model.services.count;
   const metrics = measureNonDerivedMetrics(createMonteCarloSource(model, sample, mttf, level, mission));
   return {
@@ -119,13 +122,13 @@ function createMonteCarloSource(
   level: number,
   mission: number,
 ): SolverResultReader {
-  const { horizon, unseenOutage = UNOBSERVED_OUTAGE_SECONDS, unseenHitsOneService = false } = sample.observation;
+  const { horizon, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS, unseenHitsOneService = false } = sample.observation;
   const { durations, rewardNames } = sample;
   const services = model.services.count;
   const rest = mission - horizon;
   const initial = measureInitialStateRewards(model);
-  const secondsIn = (name: string) => sumRewardSeconds(sample, name);
-  const fraction = (totals: Float64Array, events = inferEventStatsFromTotals(totals, horizon), unseen = unseenOutage) =>
+  const secondsIn = (name: string) => getRewardSecondsPerReplication(sample, name);
+  const fraction = (totals: Float64Array, events = inferEventSumsFromTotals(totals, horizon), unseen = unseenOutage) =>
     downtimeConfidenceInterval(totals, horizon, events, level, unseen, 1);
   const rewardFraction = memoize((name: string) => {
     if (name === "down") return fraction(secondsIn(name), getSystemOutageStats(sample));
@@ -158,14 +161,14 @@ function createMonteCarloSource(
     mission,
     has: (name) => rewardNames.includes(name),
     share: (...names) =>
-      names.length === 1 ? rewardFraction(names[0]!) : fraction(sumRewardSeconds(sample, ...names)),
+      names.length === 1 ? rewardFraction(names[0]!) : fraction(getRewardSecondsPerReplication(sample, ...names)),
     served: () => complementEstimate(fraction(getUnservedDemandSeconds(sample))),
     planned: () => (model.plans ? perYear(secondsIn("phase:planned")) : UNKNOWN_ESTIMATE),
     unplanned: () =>
       scaleEstimate(model.plans ? fraction(getUnplannedDowntimeSeconds(sample)) : rewardFraction("down"), YEAR),
     secondsPerYear(name) {
       const totals = secondsIn(name);
-      const events = inferEventStatsFromTotals(totals, services * horizon);
+      const events = inferEventSumsFromTotals(totals, services * horizon);
       return scaleEstimate(compoundPoissonInterval(totals, horizon, events, level, unseenOutage, services), YEAR);
     },
     causes: (partition) => estimateDowntimeByCause(sample, partition, perYear),
@@ -193,7 +196,8 @@ function createMonteCarloSource(
         yearlyRate(event),
         rest / YEAR,
       ),
-    durations: (kind) => estimateDurationQuantiles(sample, durations[kind], DURATION_SUM_COUNT_COLUMNS[kind], level),
+    durations: (kind) =>
+      estimateDurationQuantiles(sample, durations[kind], SUM_AND_COUNT_COLUMNS_BY_DURATION[kind], level),
     outageQuantile: (share) => (durations.outage.count > 0 ? durations.outage.quantileInterval(share, level) : null),
   };
 }
@@ -234,14 +238,14 @@ export function estimateDowntimeByCause(
  */
 export function estimateTimeToDataLoss(sample: MonteCarloSampleTable, { mean, low, high, level }: Estimate): Estimate {
   const { horizon } = sample.observation;
-  const lostSeconds = compensatedSum(sumRewardSeconds(sample, "dataLost"));
+  const lostSeconds = compensatedSum(getRewardSecondsPerReplication(sample, "dataLost"));
   const intact = 1 - lostSeconds / (horizon * sample.replications);
   const between = (perYear: number) => (intact * YEAR) / perYear;
   return { mean: mean === null ? null : between(mean), low: between(high), high: between(low), level };
 }
 
 /** The columns with the sum and the count of each kind of duration. */
-export const DURATION_SUM_COUNT_COLUMNS = {
+export const SUM_AND_COUNT_COLUMNS_BY_DURATION = {
   detection: [ReplicationResultColumn.DETECTION_SECONDS, ReplicationResultColumn.DETECTIONS],
   recovery: [ReplicationResultColumn.RECOVERY_SECONDS, ReplicationResultColumn.RECOVERIES],
   outage: [ReplicationResultColumn.SERVICE_SECONDS, ReplicationResultColumn.SERVICE_OUTAGES],
@@ -286,7 +290,7 @@ function estimateViolations(
   services: number,
   level: number,
   column: typeof ALL_CLASS_COLUMNS,
-): RtoViolations {
+): RtoViolationStats {
   const perYear = scaleEstimate(countPerYear(sample, column.violations, level), 1 / services);
   const outages = compensatedSum(sample.column(column.outages));
   const late = compensatedSum(sample.column(column.violations));

@@ -1,6 +1,6 @@
 import { listDataLossKindIndices } from "../cluster/disruption/dataLossCauses.js";
 import { DISRUPTION_CLASSES, disruptionClassIndex } from "../cluster/disruption/disruptionClass.js";
-import { YEAR } from "../input/units/time.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import { expm1 } from "../kernel/math/deterministicMath.js";
 import { compensatedSum } from "../kernel/statistics/compensatedSum.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
@@ -16,26 +16,29 @@ import { meanConfidenceInterval } from "../kernel/statistics/means/meanInterval.
 import { zeroEventRateBound } from "../kernel/statistics/means/poissonRate.js";
 import { ratioEstimatorInterval } from "../kernel/statistics/means/ratioEstimator.js";
 import type { Model } from "../kernel/stochasticModel.js";
-import type { RtoViolations } from "../objectives/rtoResult.js";
+import type { RtoViolationStats } from "../objectives/rtoResult.js";
 import { incidentFreeYearProbability } from "../objectives/verdict.js";
-import { ReplicationResultColumn, UNOBSERVED_OUTAGE_SECONDS } from "../solvers/simulation/observers/measurementSpec.js";
 import {
-  DURATION_SUM_COUNT_COLUMNS,
+  ASSUMED_UNSEEN_OUTAGE_SECONDS,
+  ReplicationResultColumn,
+} from "../solvers/simulation/observers/measurementSpec.js";
+import {
   estimateDowntimeByCause,
   estimateDurationQuantiles,
   estimateTimeToDataLoss,
   noteIfPrecisionNotReached,
   STORAGE_DATA_LOSS_KINDS,
+  SUM_AND_COUNT_COLUMNS_BY_DURATION,
 } from "./fromMonteCarlo.js";
 import { measureNonDerivedMetrics } from "./metricRegistry.js";
 import { type ModelMetrics, NULL_PER_OUTAGE_METRICS } from "./modelMetrics.js";
 import {
   getDataLossCounts,
+  getRewardSecondsPerReplication,
   getUnplannedDowntimeSeconds,
   getUnservedDemandSeconds,
   type RareEventSample,
   sumColumnsPerReplication,
-  sumRewardSeconds,
 } from "./monteCarloSample.js";
 import { estimateRtoCompliance, getRtoRelevantIncidentRate, type OnTimeRecoveryShare } from "./rtoCompliance.js";
 import {
@@ -56,7 +59,7 @@ export function computeRareEventMetrics(
   mission: number,
   level: number,
 ): ModelMetrics {
-  const { horizon, charges, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  const { horizon, charges, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS } = sample.observation;
   const services = model.services.count;
   const column = (index: number) => sample.column(index);
   const perYear = (totals: Float64Array) => scaleEstimate(estimateRate(totals, horizon, level, 1), YEAR);
@@ -71,7 +74,12 @@ export function computeRareEventMetrics(
   // Excursions form a Poisson process. On average, each puts one of its violations within the year ahead of d years'
   // worth of moments. So the number of excursions that violate the year after a given moment is Poisson with mean rate
   // · d, and the probability of none is e^(−rate · d).
-  const violations = (count: number, ahead: number, outages: number, classes: readonly number[]): RtoViolations => ({
+  const violations = (
+    count: number,
+    ahead: number,
+    outages: number,
+    classes: readonly number[],
+  ): RtoViolationStats => ({
     perYear: scaleEstimate(perYear(column(count)), 1 / services),
     yearWithout: incidentFreeYearProbability(scaleEstimate(perYear(column(ahead)), 1 / services)),
     withinShare: estimateWithinShare(column(count), column(outages), level),
@@ -139,10 +147,10 @@ function createRareEventSource(
   mission: number,
   level: number,
 ): SolverResultReader {
-  const { horizon, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  const { horizon, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS } = sample.observation;
   const { durations, rewardNames } = sample;
   const initial = measureInitialStateRewards(model);
-  const secondsIn = (name: string) => sumRewardSeconds(sample, name);
+  const secondsIn = (name: string) => getRewardSecondsPerReplication(sample, name);
   const fraction = (totals: Float64Array) => capUpperBoundAtOne(estimateRate(totals, horizon, level, unseenOutage));
   const perYear = (totals: Float64Array) => scaleEstimate(estimateRate(totals, horizon, level, 1), YEAR);
   const missing = (name: string, whole: number) => secondsIn(name).map((x) => Math.max(0, whole * horizon - x));
@@ -158,7 +166,7 @@ function createRareEventSource(
     services: getTotalAndRequiredServices(model),
     mission,
     has: (name) => rewardNames.includes(name),
-    share: (...names) => fraction(sumRewardSeconds(sample, ...names)),
+    share: (...names) => fraction(getRewardSecondsPerReplication(sample, ...names)),
     served: () => complementEstimate(fraction(getUnservedDemandSeconds(sample))),
     planned: () => (model.plans ? scaleEstimate(fraction(secondsIn("phase:planned")), YEAR) : UNKNOWN_ESTIMATE),
     unplanned: () => scaleEstimate(model.plans ? fraction(getUnplannedDowntimeSeconds(sample)) : unavailability, YEAR),
@@ -188,7 +196,7 @@ function createRareEventSource(
     durations: (kind) =>
       durations[kind].count < MIN_DURATIONS
         ? null
-        : estimateDurationQuantiles(sample, durations[kind], DURATION_SUM_COUNT_COLUMNS[kind], level),
+        : estimateDurationQuantiles(sample, durations[kind], SUM_AND_COUNT_COLUMNS_BY_DURATION[kind], level),
     outageQuantile: (share) =>
       durations.outage.count < MIN_DURATIONS ? null : durations.outage.quantileInterval(share, level),
   };

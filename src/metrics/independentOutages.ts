@@ -1,6 +1,6 @@
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import type { DowntimePhase } from "../cluster/nodeRolesAndEventKinds.js";
-import { YEAR } from "../input/units/time.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import { exp } from "../kernel/math/deterministicMath.js";
 import { type Estimate, exactEstimate, scaleEstimate, shiftEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import type { SolverResultReader } from "./solverResultReader.js";

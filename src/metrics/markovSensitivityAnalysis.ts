@@ -6,7 +6,7 @@ import {
   labelRandomChoiceFailure,
 } from "../cluster/trace/parameterLabels.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
-import { type Model, SERVICE_DOWN_REWARD_INDEX } from "../kernel/stochasticModel.js";
+import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX } from "../kernel/stochasticModel.js";
 import { generateMarkovChain, type MarkovChainGenerationOptions } from "../solvers/markov/stateSpace/generateChain.js";
 import { getRewardVector, type MarkovChain } from "../solvers/markov/stateSpace/markovChain.js";
 import { computeBirnbaumImportance } from "../solvers/markov/steadyState/birnbaumImportance.js";
@@ -39,7 +39,7 @@ export function analyzeDowntimeSensitivity(
   chain: MarkovChain,
   pi: Float64Array,
 ): MarkovSensitivityAnalysis {
-  const down = getRewardVector(chain, SERVICE_DOWN_REWARD_INDEX);
+  const down = getRewardVector(chain, SERVICE_DOWN_SHARE_REWARD_INDEX);
   return {
     sensitivity: listSensitivities(model, chain, pi, down),
     importance: computeBirnbaumImportance(chain, pi, model, down),

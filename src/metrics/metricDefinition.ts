@@ -64,9 +64,11 @@ export interface DerivedMetricDefinition<Form extends z.ZodType> extends MetricD
   derive(base: DerivedMetricInputs): Estimate;
 }
 
+/** Returns the definition unchanged, so that its value and schema types are inferred. */
 export const defineMeasuredMetric = <Value, Form extends z.ZodType>(
   metric: MeasuredMetricDefinition<Value, Form>,
 ): MeasuredMetricDefinition<Value, Form> => metric;
+/** Returns the definition unchanged, so that its schema type is inferred. */
 export const defineDerivedMetric = <Form extends z.ZodType>(
   figure: DerivedMetricDefinition<Form>,
 ): DerivedMetricDefinition<Form> => figure;

@@ -1,12 +1,11 @@
-import { YEAR } from "../input/units/time.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import {
   complementEstimate,
   type Estimate,
   scaleEstimate,
   unavailabilityToNines,
 } from "../kernel/statistics/estimateArithmetic.js";
-import { estimateMapSchema, estimateSchema, nullableQuantilesSchema } from "../kernel/statistics/schemas.js";
-import { measureDesignSpecificMetrics } from "./designSpecificMetrics.js";
+import { estimateMapSchema, estimateSchema, nullableQuantilesSchema } from "../kernel/statistics/estimateSchemas.js";
 import {
   type DerivedMetricInputs,
   defineDerivedMetric,
@@ -19,11 +18,12 @@ import {
   perServiceDowntimeMetric,
   splitBrainMetric,
 } from "./multiValueMetrics.js";
+import { measureOptionalMetrics } from "./optionalMetrics.js";
 import type { SolverResultReader } from "./solverResultReader.js";
 
 /**
  * Every metric of a result by its key in `--json`, in display order. The schema, the details view, CSV, reports and the
- * glossary are generated from this list. Metrics that only some designs have are in `designSpecificMetrics.ts`.
+ * glossary are generated from this list. Metrics that only some designs have are in `optionalMetrics.ts`.
  */
 export const METRIC_DEFINITIONS = {
   availability: defineDerivedMetric({
@@ -108,7 +108,7 @@ export const METRIC_DEFINITIONS = {
   figures: defineMeasuredMetric({
     description: "What the architecture declares besides.",
     schema: estimateMapSchema,
-    measure: measureDesignSpecificMetrics,
+    measure: measureOptionalMetrics,
   }),
   mttf: defineMeasuredMetric({
     label: "first outage after",
@@ -193,7 +193,7 @@ export const omitClusterOnlyMetrics = <All extends object>(
   ) as never;
 
 /** Computes the derived metrics for one of several services. */
-export const deriveMetrics = (base: DerivedMetricInputs): Readonly<Record<string, Estimate>> =>
+export const derivePerServiceMetrics = (base: DerivedMetricInputs): Readonly<Record<string, Estimate>> =>
   Object.fromEntries(entries.flatMap(([key, metric]) => ("derive" in metric ? [[key, metric.derive(base)]] : [])));
 
 /** The schema of each metric, with its description. */

@@ -5,10 +5,10 @@ import {
   numberSchema,
   stringListSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 
 /** The distribution of downtime in a single year, averaged over the services. */
-export const yearlyDowntimeSchema = z.object({
+export const yearlyDowntimeDistributionSchema = z.object({
   without: estimateSchema.describe("Probability of a year without downtime."),
   within: z
     .array(z.object({ availability: numberSchema, seconds: numberSchema, probability: estimateSchema }))
@@ -45,7 +45,7 @@ export const markovSensitivitySchema = z.object({
     ),
 });
 
-export type YearlyDowntimeStats = InferReadonlySchemaType<typeof yearlyDowntimeSchema>;
+export type YearlyDowntimeDistribution = InferReadonlySchemaType<typeof yearlyDowntimeDistributionSchema>;
 export type MarkovSensitivityAnalysis = InferReadonlySchemaType<typeof markovSensitivitySchema>;
 
 /** How a result was computed: the method, the sample size, and any notes and warnings. */

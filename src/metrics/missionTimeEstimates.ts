@@ -1,26 +1,29 @@
 import { expm1 } from "../kernel/math/deterministicMath.js";
 import { compensatedSum } from "../kernel/statistics/compensatedSum.js";
 import { addDependentEstimates, type Estimate, scaleEstimate } from "../kernel/statistics/estimateArithmetic.js";
-import { inferEventStatsFromTotals } from "../kernel/statistics/eventStatsFromTotals.js";
+import { inferEventSumsFromTotals } from "../kernel/statistics/eventSumsFromTotals.js";
 import {
   compoundPoissonInterval,
   downtimeConfidenceInterval,
 } from "../kernel/statistics/means/compoundPoissonInterval.js";
 import { clopperPearsonInterval } from "../kernel/statistics/proportions/clopperPearson.js";
-import { ReplicationResultColumn, UNOBSERVED_OUTAGE_SECONDS } from "../solvers/simulation/observers/measurementSpec.js";
+import {
+  ASSUMED_UNSEEN_OUTAGE_SECONDS,
+  ReplicationResultColumn,
+} from "../solvers/simulation/observers/measurementSpec.js";
 import type { MonteCarloSampleTable } from "./monteCarloSample.js";
 
 /** Estimates the downtime in seconds of a mission that starts with everything new and is as long as a replication. */
 export function estimateMissionDowntime(sample: MonteCarloSampleTable, level: number): Estimate {
-  const { horizon, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  const { horizon, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS } = sample.observation;
   const down = sample.column(ReplicationResultColumn.MISSION_DOWN);
-  return downtimeConfidenceInterval(down, 1, inferEventStatsFromTotals(down, horizon), level, unseenOutage, horizon);
+  return downtimeConfidenceInterval(down, 1, inferEventSumsFromTotals(down, horizon), level, unseenOutage, horizon);
 }
 
 /** Estimates how often an event occurs in the mission, from the column that counts it. */
 export function estimateMissionEventCount(sample: MonteCarloSampleTable, column: number, level: number): Estimate {
   const counts = sample.column(column);
-  return compoundPoissonInterval(counts, 1, inferEventStatsFromTotals(counts), level, 1);
+  return compoundPoissonInterval(counts, 1, inferEventSumsFromTotals(counts), level, 1);
 }
 
 /**

@@ -2,11 +2,11 @@ import type { DataLossCounterCause } from "../cluster/disruption/dataLossCauses.
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import type { DurationHistogram } from "../kernel/statistics/durations/durationHistogram.js";
 import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
-import type { InferReadonlySchemaType } from "../kernel/statistics/schemas.js";
-import type { RtoViolations } from "../objectives/rtoResult.js";
+import type { InferReadonlySchemaType } from "../kernel/statistics/estimateSchemas.js";
+import type { RtoViolationStats } from "../objectives/rtoResult.js";
 import type { MarkovSteadyStateView } from "../solvers/simulation/observers/workloadTracker.js";
 import type { MeasuredMetricValues } from "./metricRegistry.js";
-import type { MarkovSensitivityAnalysis, solverProvenanceSchema, YearlyDowntimeStats } from "./metricSchemas.js";
+import type { MarkovSensitivityAnalysis, solverProvenanceSchema, YearlyDowntimeDistribution } from "./metricSchemas.js";
 
 export type SolverMethod = InferReadonlySchemaType<typeof solverProvenanceSchema>["method"];
 
@@ -18,12 +18,12 @@ export interface ModelMetrics extends MeasuredMetricValues, InferReadonlySchemaT
   /** Yearly rate of the incidents that test an objective in a disruption class (`getRtoRelevantIncidentRate`). */
   incidents(disruption: DisruptionClass): Estimate;
   /** Service outages longer than the RTO; null if the solver does not follow sample paths. */
-  readonly violations: (RtoViolations & { readonly byClass: readonly RtoViolations[] }) | null;
+  readonly violations: (RtoViolationStats & { readonly byClass: readonly RtoViolationStats[] }) | null;
   /** Data-loss incidents per year, optionally restricted to one cause, one disruption class, or both. */
   dataLosses(cause?: DataLossCounterCause, disruption?: DisruptionClass): Estimate;
   /** Absent if no chain was solved or the analysis was not requested. */
   readonly insight?: MarkovSensitivityAnalysis;
-  readonly yearlyDowntime?: YearlyDowntimeStats | null;
+  readonly yearlyDowntime?: YearlyDowntimeDistribution | null;
   /** Absent if no chain was solved. */
   readonly solved?: MarkovSteadyStateView;
   /** Workload metrics other than availability, from plain Monte Carlo; absent with other solvers. */

@@ -1,7 +1,7 @@
 import { compensatedSum } from "../kernel/statistics/compensatedSum.js";
 import type { DurationHistogram } from "../kernel/statistics/durations/durationHistogram.js";
 import type { WeightedHistogram } from "../kernel/statistics/durations/weightedHistogram.js";
-import type { EventSizeStats } from "../kernel/statistics/effectiveSampleSize.js";
+import type { EventMagnitudeSums } from "../kernel/statistics/effectiveSampleSize.js";
 import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
 import { clopperPearsonInterval } from "../kernel/statistics/proportions/clopperPearson.js";
 import type { DowntimeContributionStats } from "../solvers/rareEvent/rareEventSimulator.js";
@@ -29,7 +29,7 @@ export interface MonteCarloSample extends MonteCarloSampleTable {
     readonly detection: DurationHistogram;
     readonly recovery: DurationHistogram;
     readonly outage: DurationHistogram;
-    /** By incident kind (`impactAndDisruptionIndex`). */
+    /** By incident kind (`effectAndDisruptionClassIndex`). */
     readonly recoveries: readonly DurationHistogram[];
     readonly yearly: DurationHistogram;
     readonly yearlyCost: DurationHistogram;
@@ -69,22 +69,27 @@ export type MonteCarloSampleRows = Omit<MonteCarloSampleTable, "isTruncated">;
  * Returns each replication's time integral of a reward, or of the sum of several. A reward that the model lacks counts
  * as 0.
  */
-export function sumRewardSeconds(sample: MonteCarloSampleTable, ...rewards: readonly string[]): Float64Array {
+export function getRewardSecondsPerReplication(
+  sample: MonteCarloSampleTable,
+  ...rewards: readonly string[]
+): Float64Array {
   const indices = rewards.map((name) => sample.rewardNames.indexOf(name)).filter((at) => at >= 0);
   return sumColumnsPerReplication(sample, ReplicationResultColumn.REWARDS, indices);
 }
 
 /** Returns each replication's unplanned downtime in seconds. */
 export function getUnplannedDowntimeSeconds(sample: MonteCarloSampleTable): Float64Array {
-  const planned = sumRewardSeconds(sample, "phase:planned");
-  return sumRewardSeconds(sample, "down").map((seconds, r) => Math.max(0, seconds - planned[r]!));
+  const planned = getRewardSecondsPerReplication(sample, "phase:planned");
+  return getRewardSecondsPerReplication(sample, "down").map((seconds, r) => Math.max(0, seconds - planned[r]!));
 }
 
 /** Returns each replication's unserved demand, in seconds of full demand. */
 export const getUnservedDemandSeconds = (sample: MonteCarloSampleTable): Float64Array =>
   sample.rewardNames.includes("served")
-    ? sumRewardSeconds(sample, "served").map((seconds) => Math.max(0, sample.observation.horizon - seconds))
-    : sumRewardSeconds(sample, "down");
+    ? getRewardSecondsPerReplication(sample, "served").map((seconds) =>
+        Math.max(0, sample.observation.horizon - seconds),
+      )
+    : getRewardSecondsPerReplication(sample, "down");
 
 /** Returns each replication's number of data-loss incidents of the given kinds (`listDataLossKindIndices`). */
 export const getDataLossCounts = (sample: MonteCarloSampleTable, kinds: readonly number[]): Float64Array =>
@@ -106,7 +111,7 @@ export function sumColumnsPerReplication(
 }
 
 /** Returns the count and duration sums of the outages of the whole system. */
-export function getSystemOutageStats(sample: MonteCarloSampleRows): EventSizeStats {
+export function getSystemOutageStats(sample: MonteCarloSampleRows): EventMagnitudeSums {
   return readEventStats(
     sample,
     ReplicationResultColumn.OUTAGES,
@@ -116,7 +121,7 @@ export function getSystemOutageStats(sample: MonteCarloSampleRows): EventSizeSta
 }
 
 /** Returns the count and duration sums of the outages of individual services. */
-export function getServiceOutageStats(sample: MonteCarloSample): EventSizeStats {
+export function getServiceOutageStats(sample: MonteCarloSample): EventMagnitudeSums {
   return readEventStats(
     sample,
     ReplicationResultColumn.SERVICE_OUTAGES,
@@ -125,7 +130,7 @@ export function getServiceOutageStats(sample: MonteCarloSample): EventSizeStats 
   );
 }
 
-function readEventStats(sample: MonteCarloSampleRows, count: number, sum: number, squares: number): EventSizeStats {
+function readEventStats(sample: MonteCarloSampleRows, count: number, sum: number, squares: number): EventMagnitudeSums {
   const total = (column: number) => compensatedSum(sample.column(column));
   return { count: total(count), sum: total(sum), sumOfSquares: total(squares) };
 }
@@ -136,7 +141,7 @@ export interface IncidentAndFaultCounts {
   readonly faults: number;
 }
 
-/** Counts the incidents of the given kinds (`impactAndDisruptionIndex`). */
+/** Counts the incidents of the given kinds (`effectAndDisruptionClassIndex`). */
 export function countIncidentsOfKinds(
   { column }: Pick<MonteCarloSampleTable, "column">,
   kinds: readonly number[],

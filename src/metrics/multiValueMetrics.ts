@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { formatDuration } from "../input/units/duration.js";
-import { YEAR } from "../input/units/time.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import { type Estimate, scaleEstimate, UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
-import { estimateSchema, numberSchema } from "../kernel/statistics/schemas.js";
+import { estimateSchema, numberSchema } from "../kernel/statistics/estimateSchemas.js";
 import { defineMeasuredMetric, isInformativeEstimate } from "./metricDefinition.js";
 import type { SolverResultReader } from "./solverResultReader.js";
 

@@ -1,16 +1,16 @@
-import { YEAR } from "../input/units/time.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import {
   type Estimate,
   exactEstimate,
   scaleEstimate,
   UNKNOWN_ESTIMATE,
 } from "../kernel/statistics/estimateArithmetic.js";
-import { inferEventStatsFromTotals } from "../kernel/statistics/eventStatsFromTotals.js";
+import { inferEventSumsFromTotals } from "../kernel/statistics/eventSumsFromTotals.js";
 import { compoundPoissonInterval } from "../kernel/statistics/means/compoundPoissonInterval.js";
 import {
+  ASSUMED_UNSEEN_OUTAGE_SECONDS,
   type OutageCostModel,
   ReplicationResultColumn,
-  UNOBSERVED_OUTAGE_SECONDS,
 } from "../solvers/simulation/observers/measurementSpec.js";
 import type { MonteCarloSample } from "./monteCarloSample.js";
 
@@ -22,19 +22,19 @@ const UNSEEN_OUTAGE_FACTOR = 3;
 
 /** Estimates what long outages cost per year on top of the per-second price. */
 export function estimateLongOutageSurcharge(sample: MonteCarloSample, services: number, level: number): Estimate {
-  const { horizon, charges, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  const { horizon, charges, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS } = sample.observation;
   if (!charges) return exactEstimate(0);
   const money = sample.column(ReplicationResultColumn.SURCHARGES);
   const unseen = charges.surcharge(UNSEEN_OUTAGE_FACTOR * unseenOutage);
   return scaleEstimate(
-    compoundPoissonInterval(money, horizon, inferEventStatsFromTotals(money), level, unseen),
+    compoundPoissonInterval(money, horizon, inferEventSumsFromTotals(money), level, unseen),
     YEAR / services,
   );
 }
 
 /** Estimates the service credits paid per year. */
 export function estimateYearlySlaCredits(sample: MonteCarloSample, services: number, level: number): Estimate {
-  const { horizon, charges, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  const { horizon, charges, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS } = sample.observation;
   if (!charges?.credits) return exactEstimate(0);
   const { period } = charges.credits;
   const whole = Math.floor(horizon / period) * period;
@@ -42,7 +42,7 @@ export function estimateYearlySlaCredits(sample: MonteCarloSample, services: num
   const money = sample.column(ReplicationResultColumn.CREDITS);
   const unseen = maxSlaCreditsForOutage(charges.credits, Math.min(UNSEEN_OUTAGE_FACTOR * unseenOutage, whole));
   return scaleEstimate(
-    compoundPoissonInterval(money, whole, inferEventStatsFromTotals(money), level, unseen),
+    compoundPoissonInterval(money, whole, inferEventSumsFromTotals(money), level, unseen),
     YEAR / services,
   );
 }

@@ -1,8 +1,8 @@
 import {
-  INCIDENT_IMPACT_BUCKET_COUNT,
-  IncidentImpact,
-  impactAndDisruptionIndex,
-} from "../cluster/disruption/incidentImpact.js";
+  effectAndDisruptionClassIndex,
+  INCIDENT_EFFECT_BUCKET_COUNT,
+  IncidentEffectKind,
+} from "../cluster/disruption/incidentEffectKind.js";
 import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
 
 /** The share of incidents of one impact after which the service was back within the RTO. */
@@ -24,10 +24,10 @@ export function estimateRtoCompliance(
   classes: readonly number[],
   estimateShare: (incidentKinds: readonly number[]) => OnTimeRecoveryShare | null,
 ): Estimate | null {
-  const byImpact = Array.from({ length: INCIDENT_IMPACT_BUCKET_COUNT }, (_, impact) =>
-    estimateShare(classes.map((index) => impactAndDisruptionIndex(impact, index))),
+  const byImpact = Array.from({ length: INCIDENT_EFFECT_BUCKET_COUNT }, (_, impact) =>
+    estimateShare(classes.map((index) => effectAndDisruptionClassIndex(impact, index))),
   );
-  let worst = byImpact[IncidentImpact.OUTAGE] ?? byImpact[IncidentImpact.MEMBER_LOST] ?? null;
+  let worst = byImpact[IncidentEffectKind.OUTAGE] ?? byImpact[IncidentEffectKind.MEMBER_LOST] ?? null;
   for (const other of byImpact) {
     if (other && other.observed < 1 && (worst === null || other.share.high < worst.observed)) worst = other;
   }
@@ -42,6 +42,6 @@ export function getRtoRelevantIncidentRate(
   disruptionClass: number,
   rate: (incidentKind: number) => Estimate,
 ): Estimate {
-  const outages = rate(impactAndDisruptionIndex(IncidentImpact.OUTAGE, disruptionClass));
-  return outages.mean ? outages : rate(impactAndDisruptionIndex(IncidentImpact.MEMBER_LOST, disruptionClass));
+  const outages = rate(effectAndDisruptionClassIndex(IncidentEffectKind.OUTAGE, disruptionClass));
+  return outages.mean ? outages : rate(effectAndDisruptionClassIndex(IncidentEffectKind.MEMBER_LOST, disruptionClass));
 }

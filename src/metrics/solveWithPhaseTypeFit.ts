@@ -1,4 +1,4 @@
-import { pluralize } from "../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { toExactPhaseType } from "../kernel/distributions/phaseType.js";
 import { fitPhaseTypeToLaplaceTransform } from "../kernel/distributions/phaseTypeFit.js";
@@ -202,5 +202,5 @@ function fitSubstitute(
 ): PhaseTypeSubstitute {
   const phases = fitPhaseTypeToLaplaceTransform(distribution, [s * faultRate, t * faultRate], max);
   const count = phases.rates.length;
-  return { phases, by: `${pluralize(count, "phase")} fitted to it`, ageless: true };
+  return { phases, by: `${formatCountWithNoun(count, "phase")} fitted to it`, ageless: true };
 }

@@ -1,16 +1,16 @@
 import { z } from "zod";
 import { availabilitySchema, dailyTimeRangeSchema } from "../input/document/fieldSchemas.js";
 import { formatPercentEstimate } from "../input/format/estimates.js";
-import { pluralize } from "../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { type DailyTimeRange, formatDailyTimeRange } from "../input/units/dailyTimeRange.js";
 import { formatPercent } from "../input/units/fraction.js";
-import { DAY } from "../input/units/time.js";
+import { DAY } from "../input/units/timeConstants.js";
 import { complementEstimate, exactEstimate } from "../kernel/statistics/estimateArithmetic.js";
-import { formatShareInterval, NEEDS_SIMULATION_TEXT } from "./formatObjectives.js";
+import { formatProportionInterval, NEEDS_SIMULATION_TEXT } from "./formatObjectives.js";
 import { defineMetricLimitObjective } from "./metricLimitObjective.js";
 import {
+  type CandidateWithMetrics,
   CONSTRAINT_INDIFFERENCE_ZONES,
-  type MeasuredCandidate,
   type MetricsWithRtoRpoResults,
   type ObjectiveAssessment,
   type ObjectiveComplianceOptions,
@@ -27,7 +27,7 @@ const UNAVAILABILITY_LIMIT = defineMetricLimitObjective({
     const [got, asked] = [up, exactEstimate(min)].map(formatPercentEstimate);
     return {
       asked: formatPercent(min),
-      got: formatShareInterval(up) ?? "not known",
+      got: formatProportionInterval(up) ?? "not known",
       miss: `available ${got} of the time, ${asked} is asked`,
       reason: `it is available ${got} of the time; ${asked} is asked`,
     };
@@ -58,7 +58,7 @@ export const availabilityObjective = {
   impossible: (min) =>
     min === 1 ? { message: '"100%" is more than anything can promise', example: "99.99%" } : undefined,
   ...UNAVAILABILITY_LIMIT,
-  judge(min: number, evidence: MeasuredCandidate): ObjectiveAssessment {
+  judge(min: number, evidence: CandidateWithMetrics): ObjectiveAssessment {
     const { figures: metrics, scenario } = evidence;
     const { estimate, fewObservations } = judgeDowntimeWithSampleError(
       metrics.perService.unavailability,
@@ -68,7 +68,7 @@ export const availabilityObjective = {
     const perService = { ...metrics.perService, unavailability: estimate };
     const assessment = UNAVAILABILITY_LIMIT.judge(min, { ...evidence, figures: { ...metrics, perService } });
     if (!fewObservations) return assessment;
-    const text = `available ${formatShareInterval(complementEstimate(estimate))} of the time${formatSmallSampleCaveat(fewObservations, "measurement")}`;
+    const text = `available ${formatProportionInterval(complementEstimate(estimate))} of the time${formatSmallSampleCaveat(fewObservations, "measurement")}`;
     return { ...assessment, misses: [{ text, unclear: true }] };
   },
   rows(
@@ -90,7 +90,7 @@ export const availabilityObjective = {
         name: "availability",
         asked: `${formatPercent(min)}${hours ? ` (${formatServiceHours(hours)})` : ""}`,
         got:
-          (formatShareInterval(up) ?? (hours ? NEEDS_SIMULATION_TEXT : "not known")) +
+          (formatProportionInterval(up) ?? (hours ? NEEDS_SIMULATION_TEXT : "not known")) +
           formatSmallSampleCaveat(fewObservations, "measurement"),
         verdict,
       },
@@ -123,4 +123,4 @@ export const resolveServiceHours = ({ hours, days }: Hours): ServiceHours | unde
   hours || days ? { hours: hours ?? WHOLE_DAY, days: days ?? 7 } : undefined;
 
 const formatServiceHours = ({ hours, days }: ServiceHours): string =>
-  `${formatDailyTimeRange(hours)}, ${days === 7 ? "every day" : `${pluralize(days, "day")} a week`}`;
+  `${formatDailyTimeRange(hours)}, ${days === 7 ? "every day" : `${formatCountWithNoun(days, "day")} a week`}`;

@@ -1,5 +1,5 @@
 import { formatMoneyAmount } from "../input/format/estimates.js";
-import { DAY, HOUR, YEAR } from "../input/units/time.js";
+import { DAY, HOUR, YEAR } from "../input/units/timeConstants.js";
 import { listTimeUnitInterpretations, splitRateText } from "../input/units/timeUnits.js";
 
 /** The period in which an amount of money is quoted. */

@@ -1,11 +1,11 @@
 import { isClusterModel } from "../cluster/clusterModel.js";
 import type { CompiledCluster } from "../cluster/compiledCluster.js";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import { DISRUPTION_CLASS_BY_DOMAIN_KIND } from "../cluster/failureDomains/sitesSpec.js";
-import { serviceToleratesSlotLoss } from "../cluster/service/workSlotStates.js";
+import { DISRUPTION_CLASS_BY_DOMAIN_KIND } from "../cluster/failureDomains/failureDomainSpec.js";
+import { serviceToleratesWorkSlotLoss } from "../cluster/service/workSlotStates.js";
 import { formatDuration } from "../input/units/duration.js";
 import { formatPercent } from "../input/units/fraction.js";
-import { YEAR } from "../input/units/time.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import { convolve } from "../kernel/distributions/composite/convolution.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { exp } from "../kernel/math/deterministicMath.js";
@@ -13,13 +13,13 @@ import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval
 import type { Model } from "../kernel/stochasticModel.js";
 import type { RtoResult } from "./resultTypes.js";
 import { listRtoRpoTargets, type RtoRpoObjective, type RtoRpoTarget } from "./rtoRpoTargets.js";
-import type { ComplianceTarget } from "./verdict.js";
+import type { RtoRpoComplianceTarget } from "./verdict.js";
 
 /**
  * How quickly a service that rides through the loss of a member or a site stops sending clients to it. The service is up
  * meanwhile, but those clients are not served, so the loss meets the RTO only if they are rerouted in time.
  */
-export interface ClientReroutingTime {
+export interface ClientReroutingCompliance {
   readonly of: DisruptionClass;
   /** The RTO that applies, in seconds. */
   readonly seconds: number;
@@ -29,7 +29,7 @@ export interface ClientReroutingTime {
 }
 
 interface ReroutingOptions {
-  readonly compliance: ComplianceTarget;
+  readonly compliance: RtoRpoComplianceTarget;
   readonly rtoFrom?: RtoResult["from"];
 }
 
@@ -60,12 +60,12 @@ function computeLateShare({ detection, redirect }: MemberLoss, seconds: number, 
 }
 
 /** Computes rerouting for each disruption class that an RTO covers, leaving out those in which it is never late. */
-export function computeClientReroutingTimes(
+export function computeClientReroutingCompliance(
   model: Model,
   { of, seconds }: RtoRpoTarget,
   options: ReroutingOptions,
-): ClientReroutingTime[] {
-  if (!isClusterModel(model) || !serviceToleratesSlotLoss(model.cluster)) return [];
+): ClientReroutingCompliance[] {
+  if (!isClusterModel(model) || !serviceToleratesWorkSlotLoss(model.cluster)) return [];
   return (of === undefined ? DISRUPTION_CLASSES : [of]).flatMap((kind) => {
     const losses = listMemberLosses(model.cluster, kind);
     const perYear = losses.reduce((sum, loss) => sum + loss.perYear, 0);
@@ -77,7 +77,7 @@ export function computeClientReroutingTimes(
 /** Lowers a share of incidents, or of years, in which the RTO is met to what rerouting allows. */
 export function capRtoComplianceByRerouting(
   share: ConfidenceInterval,
-  rerouting: readonly ClientReroutingTime[],
+  rerouting: readonly ClientReroutingCompliance[],
   isByYears: boolean,
 ): ConfidenceInterval {
   if (rerouting.length === 0) return share;
@@ -96,7 +96,7 @@ export function explainSlowRerouting(
 ): string[] {
   const { compliance } = options;
   return listRtoRpoTargets(rto)
-    .flatMap((time) => computeClientReroutingTimes(model, time, options))
+    .flatMap((time) => computeClientReroutingCompliance(model, time, options))
     .filter((entry) =>
       typeof compliance === "number" ? entry.onTime < compliance : exp(-entry.latePerYear) < compliance.years,
     )

@@ -3,7 +3,7 @@ import { formatDuration } from "../input/units/duration.js";
 import { formatPercent } from "../input/units/fraction.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import { listRtoRpoTargets, type RtoRpoObjective, type RtoRpoTarget } from "./rtoRpoTargets.js";
-import type { ComplianceTarget } from "./verdict.js";
+import type { RtoRpoComplianceTarget } from "./verdict.js";
 
 /** The text for a result that only a simulation can provide. */
 export const NEEDS_SIMULATION_TEXT = "not known: simulate to see it (hasim run)";
@@ -12,7 +12,7 @@ export const NEEDS_SIMULATION_TEXT = "not known: simulate to see it (hasim run)"
  * Formats the confidence interval of a fraction. If it reaches 0 or 1, which no sample can establish, only the other
  * bound is shown; if it reaches both, the result is undefined.
  */
-export function formatShareInterval({ mean, low, high }: ConfidenceInterval): string | undefined {
+export function formatProportionInterval({ mean, low, high }: ConfidenceInterval): string | undefined {
   if (mean !== null && low === high) return formatPercent(mean);
   if (low <= 0 && high >= 1) return undefined;
   if (high >= 1) return `at least ${formatPercent(low)}`;
@@ -32,19 +32,19 @@ export const formatRtoRpoTarget = ({ of, seconds }: RtoRpoTarget): string =>
   of === undefined ? formatDuration(seconds) : `${formatDuration(seconds)} for ${of}`;
 
 /** Appends the required compliance to formatted times: "30 s after 90% of disruptions". */
-export const formatComplianceTarget = (times: string, compliance: ComplianceTarget): string =>
+export const formatComplianceTarget = (times: string, compliance: RtoRpoComplianceTarget): string =>
   typeof compliance === "number"
     ? `${times} after ${formatPercent(compliance)} of disruptions`
     : `${times} in ${formatPercent(compliance.years)} of years`;
 
 /** Formats the achieved compliance: "after 93 to 95 % of disruptions". */
-export const formatAchievedCompliance = (kept: ConfidenceInterval, compliance: ComplianceTarget): string =>
+export const formatAchievedCompliance = (kept: ConfidenceInterval, compliance: RtoRpoComplianceTarget): string =>
   typeof compliance === "number"
     ? `after ${formatRoundedPercentRange(kept)} of disruptions`
     : `in ${formatRoundedPercentRange(kept)} of years`;
 
 /** Formats all targets of an RTO or RPO with the required compliance. */
-export const formatRtoRpoObjective = (objective: RtoRpoObjective, compliance: ComplianceTarget): string =>
+export const formatRtoRpoObjective = (objective: RtoRpoObjective, compliance: RtoRpoComplianceTarget): string =>
   formatComplianceTarget(listRtoRpoTargets(objective).map(formatRtoRpoTarget).join(", "), compliance);
 
 /** Explains why an objective for a disruption class cannot be judged, and what would add that class to the model. */

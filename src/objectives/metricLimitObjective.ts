@@ -1,6 +1,6 @@
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import type {
-  MeasuredCandidate,
+  CandidateWithMetrics,
   MetricsWithRtoRpoResults,
   ObjectiveAssessment,
   ObjectiveMetrics,
@@ -49,10 +49,10 @@ export function defineMetricLimitObjective({
   return {
     rows: (value: number, result: MetricsWithRtoRpoResults): ObjectiveRow[] => assess(value, result).rows(),
     basis: "figures",
-    judge: (value: number, { figures: metrics }: MeasuredCandidate): ObjectiveAssessment => assess(value, metrics),
+    judge: (value: number, { figures: metrics }: CandidateWithMetrics): ObjectiveAssessment => assess(value, metrics),
     relaxation: {
       to: "reach",
-      reach: ({ figures: metrics }: MeasuredCandidate): number => metric(metrics).high,
+      reach: ({ figures: metrics }: CandidateWithMetrics): number => metric(metrics).high,
       toMinimized,
       text: describeRelaxed,
     },

@@ -9,7 +9,7 @@ import type { BillingPeriod } from "./billingPeriod.js";
 import type { RecoveryPointAge } from "./dataLoss/recoveryPointAge.js";
 import type { ObjectiveRow, ObjectiveVerdict, RpoResult, RtoResult, SmallSampleCaveat } from "./resultTypes.js";
 import type { RtoRpoTarget } from "./rtoRpoTargets.js";
-import type { ComplianceTarget } from "./verdict.js";
+import type { RtoRpoComplianceTarget } from "./verdict.js";
 
 /**
  * The definition of one objective: how it is specified, judged, relaxed and reported. `registry.ts` lists all of them,
@@ -60,7 +60,7 @@ interface StatedInObjectives<Value> {
  * `flag` the help text of its flag.
  */
 interface StatedElsewhere<Value> extends Partial<Pick<StatedInObjectives<Value>, "rows">> {
-  readTarget(source: NeedsAndClusterSpec): Value | undefined;
+  readTarget(source: ObjectiveTargetSources): Value | undefined;
   readonly flags?: never;
   readonly field?: z.ZodType;
   readonly flag?: string;
@@ -77,7 +77,7 @@ interface JudgedStatically<Value> {
 
 interface JudgedByBehavior<Value> {
   readonly basis: "figures" | "years";
-  judge(value: Value, evidence: MeasuredCandidate, options: ObjectiveComplianceOptions): ObjectiveAssessment;
+  judge(value: Value, evidence: CandidateWithMetrics, options: ObjectiveComplianceOptions): ObjectiveAssessment;
 }
 
 export type ObjectiveDefinition<Value> = ObjectiveBase<Value> &
@@ -86,7 +86,7 @@ export type ObjectiveDefinition<Value> = ObjectiveBase<Value> &
 
 /** The options that apply to all objectives. */
 export interface ObjectiveComplianceOptions {
-  readonly compliance: ComplianceTarget;
+  readonly compliance: RtoRpoComplianceTarget;
 }
 
 /** A sentence on how an objective is missed; `unclear` if the verdict is inconclusive. */
@@ -138,7 +138,7 @@ export interface MetricsWithRtoRpoResults extends ObjectiveMetrics {
 }
 
 /** The places other than `objectives:` where a target may be stated. */
-export interface NeedsAndClusterSpec {
+export interface ObjectiveTargetSources {
   /** The `needs:` section of a scenario. */
   readonly needs: object;
   readonly spec: ClusterSpec;
@@ -164,19 +164,19 @@ export interface PricedDesign {
 }
 
 /** A candidate with its metrics, and access to its simulated years. */
-export interface MeasuredCandidate extends PricedDesign {
+export interface CandidateWithMetrics extends PricedDesign {
   readonly figures: ObjectiveMetrics;
   /**
    * How often per year it loses data, in incidents and by split brain; for a job, how much work an interruption undoes.
    */
   readonly lossRates: DataLossRates;
   /** Estimates compliance with a recovery time, simulating more years until the verdict is conclusive. */
-  recovery(time: RtoRpoTarget, compliance: ComplianceTarget): RtoCompliance;
+  recovery(time: RtoRpoTarget, compliance: RtoRpoComplianceTarget): RtoCompliance;
   /**
    * Returns the compliance to report. A bound may be enough for a verdict, but a few simulated years are more
    * informative.
    */
-  reportedCompliance(recovery: RtoCompliance, compliance: ComplianceTarget): ConfidenceInterval;
+  reportedCompliance(recovery: RtoCompliance, compliance: RtoRpoComplianceTarget): ConfidenceInterval;
   /** Returns the workload metrics of a stage. Each of the `stages` has more years than the one before. */
   workloadMetrics(stage: number): Readonly<Record<string, ConfidenceInterval>>;
   readonly stages: number;
@@ -203,11 +203,11 @@ export interface RtoCompliance {
 export interface BestAttainableRelaxationRule<Value> {
   readonly to: "reach";
   /** Returns the value that a candidate is known to attain; lower is better. Infinite if there is none. */
-  reach(evidence: MeasuredCandidate): number;
+  reach(evidence: CandidateWithMetrics): number;
   /** If a larger target is stricter, converts between the target and the attained value, in both directions. */
   toMinimized?(value: number): number;
   /** Describes the relaxed target. */
-  text(value: number, evidence: MeasuredCandidate, options: Value): string;
+  text(value: number, evidence: CandidateWithMetrics, options: Value): string;
   /** Returns additional fields for the relaxation in the result. */
   extraFields?(options: Value): { readonly distance: number };
 }

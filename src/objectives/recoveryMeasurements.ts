@@ -5,11 +5,14 @@ import {
   DISRUPTION_CLASS_BY_DOMAIN_KIND,
   domainHoldsAllData,
   listSitesWithNodes,
-} from "../cluster/failureDomains/sitesSpec.js";
-import { serviceToleratesSlotLoss } from "../cluster/service/workSlotStates.js";
+} from "../cluster/failureDomains/failureDomainSpec.js";
+import { serviceToleratesWorkSlotLoss } from "../cluster/service/workSlotStates.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { exp } from "../kernel/math/deterministicMath.js";
-import { findMeasuredDurationSamples, type MeasuredDurationSample } from "../kernel/statistics/measuredSampleBounds.js";
+import {
+  findMeasuredDurationSamples,
+  type MeasuredDurationSample,
+} from "../kernel/statistics/measuredInputUncertainty.js";
 import type { Model } from "../kernel/stochasticModel.js";
 import type { RtoRpoTarget } from "./rtoRpoTargets.js";
 import type { MeasuredDurationSamples } from "./smallSampleVerdicts.js";
@@ -39,7 +42,7 @@ const listFaults = (
 /** Repair time counts only if the service has to wait for the repair. */
 function observeNodeRecovery(cluster: CompiledCluster, of: DisruptionClass): MeasuredDurationSample[] {
   const { config, hasSpares } = cluster;
-  if (serviceToleratesSlotLoss(cluster)) return [];
+  if (serviceToleratesWorkSlotLoss(cluster)) return [];
   return listFaults(cluster, of).flatMap(({ detection, held, takeover, repair, inPlace }) => {
     if (inPlace) return observeAll([detection, repair]);
     if (config.rebuild) return observeAll([detection, ...Object.values(config.rebuild)]);
@@ -58,7 +61,7 @@ function losesSite(cluster: CompiledCluster, of: DisruptionClass): boolean {
   if (!recovery) return false;
   if (listSitesWithNodes(sites).some(({ kind, fails }) => fails && DISRUPTION_CLASS_BY_DOMAIN_KIND[kind] === of))
     return true;
-  return !serviceToleratesSlotLoss(cluster) && listFaults(cluster, of).length > 0;
+  return !serviceToleratesWorkSlotLoss(cluster) && listFaults(cluster, of).length > 0;
 }
 
 function observeSiteRecovery(cluster: CompiledCluster, of: DisruptionClass): MeasuredDurationSample[] {

@@ -1,18 +1,18 @@
 import { omitUndefined } from "../kernel/collections.js";
 import { availabilityObjective } from "./availability.js";
-import { budgetObjective } from "./budget.js";
-import { deadlineObjective } from "./deadline.js";
-import { degradedTimeObjective } from "./degraded.js";
+import { costBudgetObjective } from "./costBudget.js";
+import { degradedTimeObjective } from "./degradedTime.js";
 import { p99LatencyObjective } from "./latencyP99.js";
 import type {
   MetricsWithRtoRpoResults,
-  NeedsAndClusterSpec,
   ObjectiveComplianceOptions,
   ObjectiveDefinition,
+  ObjectiveTargetSources,
 } from "./objectiveDefinition.js";
 import type { ObjectiveRow } from "./resultTypes.js";
 import { rpoObjective } from "./rpo.js";
 import { rtoObjective } from "./rto.js";
+import { workloadDeadlineObjective } from "./workloadDeadline.js";
 import { writeLatencyObjective } from "./writeLatency.js";
 
 /** All objectives, in the order in which they are reported, keyed by their names in scenarios and results. */
@@ -23,8 +23,8 @@ export const OBJECTIVE_REGISTRY = {
   rpo: rpoObjective,
   latency: writeLatencyObjective,
   latencyP99: p99LatencyObjective,
-  deadline: deadlineObjective,
-  budget: budgetObjective,
+  deadline: workloadDeadlineObjective,
+  budget: costBudgetObjective,
 } as const;
 
 export type ObjectiveName = keyof typeof OBJECTIVE_REGISTRY;
@@ -39,12 +39,12 @@ type ExternalName = {
   [N in ObjectiveName]: (typeof OBJECTIVE_REGISTRY)[N] extends { readTarget: unknown } ? N : never;
 }[ObjectiveName];
 /** The targets that are stated outside `objectives:`, such as the budget. */
-export type TargetsOutsideObjectives = {
+export type TargetsFromOtherSections = {
   readonly [N in ExternalName]?: ReturnType<(typeof OBJECTIVE_REGISTRY)[N]["readTarget"]>;
 };
 
 /** Reads the targets that are stated outside `objectives:`. */
-export const readTargetsOutsideObjectives = (source: NeedsAndClusterSpec): TargetsOutsideObjectives =>
+export const readTargetsFromOtherSections = (source: ObjectiveTargetSources): TargetsFromOtherSections =>
   omitUndefined(Object.fromEntries(OBJECTIVE_NAMES.map((name) => [name, UNTYPED[name].readTarget?.(source)])));
 
 /** Returns the target, result and verdict of each objective that applies to a result. */
@@ -53,11 +53,11 @@ export function listObjectiveRows(
   {
     objectives,
     spec,
-  }: { readonly objectives: ObjectiveComplianceOptions & object; readonly spec: NeedsAndClusterSpec["spec"] },
+  }: { readonly objectives: ObjectiveComplianceOptions & object; readonly spec: ObjectiveTargetSources["spec"] },
 ): ObjectiveRow[] {
   const targets: Readonly<Record<string, unknown>> = {
     ...objectives,
-    ...readTargetsOutsideObjectives({ needs: {}, spec }),
+    ...readTargetsFromOtherSections({ needs: {}, spec }),
   };
   return OBJECTIVE_NAMES.flatMap((name) =>
     targets[name] === undefined ? [] : (UNTYPED[name].rows?.(targets[name], result, objectives, spec) ?? []),

@@ -7,7 +7,7 @@ import {
   numberSchema,
   quantilesSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 
 export const verdictSchema = z.enum(["met", "missed", "undecided"]).meta({ id: "Verdict" });
 

@@ -1,9 +1,13 @@
-import { DISRUPTION_CLASS_BY_DOMAIN_KIND, domainHoldsAllData } from "../cluster/failureDomains/sitesSpec.js";
-import { type CopyOlderThanRpo, findCopyOlderThanRpo, formatCopyOlderThanRpo } from "./dataLoss/backupsOlderThanRpo.js";
+import { DISRUPTION_CLASS_BY_DOMAIN_KIND, domainHoldsAllData } from "../cluster/failureDomains/failureDomainSpec.js";
+import {
+  type BackupOlderThanRpo,
+  findBackupOlderThanRpo,
+  formatBackupOlderThanRpo,
+} from "./dataLoss/backupsOlderThanRpo.js";
 import {
   describeDataLossSources,
   explainNoStandbyReplica,
-  findRecoveryPointKind,
+  findSurvivingDataCopyKind,
   listRestoreSources,
 } from "./dataLoss/lossModes.js";
 import { computeRpoResult } from "./dataLoss/rpoResult.js";
@@ -14,12 +18,12 @@ import {
   formatRtoRpoTarget,
 } from "./formatObjectives.js";
 import { createObjectiveShortfall } from "./metricLimitObjective.js";
-import type { MeasuredCandidate, ObjectiveDefinition, ObjectiveShortfall } from "./objectiveDefinition.js";
+import type { CandidateWithMetrics, ObjectiveDefinition, ObjectiveShortfall } from "./objectiveDefinition.js";
 import type { RpoResult } from "./resultTypes.js";
 import { buildRtoRpoTableRows } from "./rtoRpoTableRows.js";
 import { listRtoRpoTargets, type RtoRpoObjective, type RtoRpoTarget, rtoRpoObjectiveSchema } from "./rtoRpoTargets.js";
 import { formatSmallSampleCaveat } from "./smallSampleVerdicts.js";
-import { type ComplianceTarget, isDisruptionClassUnmodeled, listModeledDisruptionClasses } from "./verdict.js";
+import { isDisruptionClassUnmodeled, listModeledDisruptionClasses, type RtoRpoComplianceTarget } from "./verdict.js";
 
 /**
  * The recovery point objective: the most work that a disruption may undo. It is judged by the fraction of disruptions
@@ -53,7 +57,7 @@ export const rpoObjective = {
     const { scenario, design, lossRates } = evidence;
     const query = { ...scenario, objectives: { rpo: objective, compliance }, onlyVerdict: true };
     const result = computeRpoResult(query, design.recoveryPoint, lossRates, listModeledDisruptionClasses(design.model));
-    const hasNoCopy = findRecoveryPointKind(scenario.spec, design.recoveryPoint) === "none";
+    const hasNoCopy = findSurvivingDataCopyKind(scenario.spec, design.recoveryPoint) === "none";
     const misses = result && !hasNoCopy ? listShortfalls(objective, result, evidence, compliance) : [];
     const lost = describeLoss(listRtoRpoTargets(objective), evidence);
     const verdict = result && (misses.length > 0 && result.verdict === "met" ? "missed" : result.verdict);
@@ -96,8 +100,8 @@ export const rpoObjective = {
 function listShortfalls(
   objective: RtoRpoObjective,
   result: RpoResult,
-  evidence: MeasuredCandidate,
-  compliance: ComplianceTarget,
+  evidence: CandidateWithMetrics,
+  compliance: RtoRpoComplianceTarget,
 ): ObjectiveShortfall[] {
   return listRtoRpoTargets(objective).flatMap((time): ObjectiveShortfall[] => {
     if (isDisruptionClassUnmodeled(evidence.design.model, time))
@@ -108,8 +112,9 @@ function listShortfalls(
     const own = resultFor(time, result);
     if (own.verdict === "met") return [];
     const losesBackup = "everything" in own.causes;
-    const stale = typeof compliance === "number" && !losesBackup && findCopyOlderThanRpo(own);
-    if (stale) return [{ text: `${formatCopyOlderThanRpo(stale)}, more than the RPO of ${formatRtoRpoTarget(time)}` }];
+    const stale = typeof compliance === "number" && !losesBackup && findBackupOlderThanRpo(own);
+    if (stale)
+      return [{ text: `${formatBackupOlderThanRpo(stale)}, more than the RPO of ${formatRtoRpoTarget(time)}` }];
     const why = losesBackup ? "what destroys the server destroys its backup" : (lost ?? "two nodes may write at once");
     const text = `${why}, an RPO of ${formatRtoRpoTarget(time)} is kept ${formatAchievedCompliance(selectCompliance(own, compliance), compliance)}`;
     if (own.fewObservations)
@@ -121,24 +126,24 @@ function listShortfalls(
 /** Selects the fraction that compliance refers to: of disruptions or of years. */
 const selectCompliance = (
   { kept, yearWithout }: Pick<RpoResult, "kept" | "yearWithout">,
-  compliance: ComplianceTarget,
+  compliance: RtoRpoComplianceTarget,
 ) => (typeof compliance === "number" ? kept : yearWithout);
 
 const resultFor = ({ of }: RtoRpoTarget, result: RpoResult): RpoResult =>
   of === undefined ? result : result.byClass![of]!;
 
-const findAnyStaleCopy = (objective: RtoRpoObjective, result: RpoResult): CopyOlderThanRpo | undefined =>
-  listRtoRpoTargets(objective).flatMap((time) => findCopyOlderThanRpo(resultFor(time, result)) ?? [])[0];
+const findAnyStaleCopy = (objective: RtoRpoObjective, result: RpoResult): BackupOlderThanRpo | undefined =>
+  listRtoRpoTargets(objective).flatMap((time) => findBackupOlderThanRpo(resultFor(time, result)) ?? [])[0];
 
 /** Describes what the targeted disruptions lose; null if nothing. */
-const describeLoss = (times: readonly RtoRpoTarget[], evidence: MeasuredCandidate): string | null =>
+const describeLoss = (times: readonly RtoRpoTarget[], evidence: CandidateWithMetrics): string | null =>
   [...new Set(times.flatMap(({ of }) => describeDataLossSources(evidence, of)))].join(" and ") || null;
 
 function explainMet(
   time: RtoRpoTarget,
   result: RpoResult,
-  evidence: MeasuredCandidate,
-  compliance: ComplianceTarget,
+  evidence: CandidateWithMetrics,
+  compliance: RtoRpoComplianceTarget,
 ): string {
   const kept = `the RPO of ${formatRtoRpoTarget(time)} is kept`;
   const lost = describeLoss([time], evidence);
@@ -155,7 +160,7 @@ function explainMet(
  * Explains an RPO that is met only because the targeted failure domain, which holds all the data, is assumed to come
  * back.
  */
-function explainReturningDomain({ of }: RtoRpoTarget, evidence: MeasuredCandidate): string | undefined {
+function explainReturningDomain({ of }: RtoRpoTarget, evidence: CandidateWithMetrics): string | undefined {
   const { spec } = evidence.scenario;
   const domain = spec.sites?.find(
     ({ kind, fails }, domain) =>
@@ -171,11 +176,11 @@ function formatOutcome(
   result: RpoResult,
   lost: string | null,
   isMet: boolean,
-  compliance: ComplianceTarget,
+  compliance: RtoRpoComplianceTarget,
 ): string {
   if (isMet && lost === null) return "each write is safe";
   const stale = findAnyStaleCopy(objective, result);
-  if (stale && typeof compliance === "number") return formatCopyOlderThanRpo(stale);
+  if (stale && typeof compliance === "number") return formatBackupOlderThanRpo(stale);
   // For an RPO of zero, describe the loss itself; how rare it is does not matter.
   return lost !== null && listRtoRpoTargets(objective).some(({ seconds }) => seconds === 0)
     ? lost

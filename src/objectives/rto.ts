@@ -14,8 +14,8 @@ import {
 } from "./formatObjectives.js";
 import { createObjectiveShortfall } from "./metricLimitObjective.js";
 import {
+  type CandidateWithMetrics,
   CONSTRAINT_INDIFFERENCE_ZONES,
-  type MeasuredCandidate,
   type ObjectiveComplianceOptions,
   type ObjectiveDefinition,
   type ObjectiveShortfall,
@@ -27,10 +27,10 @@ import { buildRtoRpoTableRows } from "./rtoRpoTableRows.js";
 import { listRtoRpoTargets, type RtoRpoObjective, rtoRpoObjectiveSchema } from "./rtoRpoTargets.js";
 import { formatSmallSampleCaveat } from "./smallSampleVerdicts.js";
 import {
-  type ComplianceTarget,
   combineVerdicts,
   getRequiredComplianceShare,
   isDisruptionClassUnmodeled,
+  type RtoRpoComplianceTarget,
 } from "./verdict.js";
 
 /**
@@ -137,8 +137,8 @@ export const rtoObjective = {
 
 function explainShortfall(
   { time, kept, verdict, fewObservations }: RtoCompliance,
-  { design }: MeasuredCandidate,
-  compliance: ComplianceTarget,
+  { design }: CandidateWithMetrics,
+  compliance: RtoRpoComplianceTarget,
 ): ObjectiveShortfall {
   if (isDisruptionClassUnmodeled(design.model, time))
     return { text: `nothing tells the RTO of ${time.of}: ${explainUnmodeledDisruption(time.of!)}`, unclear: true };
@@ -147,7 +147,7 @@ function explainShortfall(
   return createObjectiveShortfall(`${text}, ${formatRequired(compliance)}`, verdict);
 }
 
-const formatRequired = (compliance: ComplianceTarget): string =>
+const formatRequired = (compliance: RtoRpoComplianceTarget): string =>
   `${formatPercentEstimate(exactEstimate(getRequiredComplianceShare(compliance)))} is asked`;
 
 /** Returns the phrase that says where the RTO clock stops on a platform; empty without one. */

@@ -3,18 +3,18 @@ import {
   type DisruptionClass,
   disruptionClassIndex,
 } from "../cluster/disruption/disruptionClass.js";
-import { YEAR } from "../input/units/time.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import { minBy } from "../kernel/collections.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import { UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
-import { type ClientReroutingTime, capRtoComplianceByRerouting } from "./clientRerouting.js";
+import { type ClientReroutingCompliance, capRtoComplianceByRerouting } from "./clientRerouting.js";
 import type { MetricsWithRtoRpoResults, ObjectiveComplianceOptions } from "./objectiveDefinition.js";
 import type { RtoResult, RtoResultPerDisruption, RtoRpoDisruptionResult } from "./resultTypes.js";
 import {
   listTargetedDisruptionClasses,
+  type RtoRpoByDisruptionClass,
   type RtoRpoObjective,
   type RtoRpoTarget,
-  type TimesByDisruptionClass,
 } from "./rtoRpoTargets.js";
 import { judgeShareWithSampleError, type MeasuredDurationSamples } from "./smallSampleVerdicts.js";
 import { combineVerdicts, getRequiredComplianceShare, UNKNOWN_FRACTION_INTERVAL } from "./verdict.js";
@@ -31,7 +31,7 @@ interface RtoQuery {
 }
 
 /** Statistics on the outages of a service that exceed the RTO. */
-export interface RtoViolations {
+export interface RtoViolationStats {
   readonly perYear: ConfidenceInterval;
   readonly yearWithout: ConfidenceInterval;
   /** The fraction of outages within the RTO. */
@@ -45,13 +45,13 @@ interface RecoveryMetrics extends Pick<MetricsWithRtoRpoResults, "perService"> {
   /** Returns the annual rate of disruptions of a class that affect a service's infrastructure. */
   incidents(of: DisruptionClass): ConfidenceInterval;
   /** Null if individual outages were not tracked. */
-  readonly violations: (RtoViolations & { readonly byClass?: readonly RtoViolations[] }) | null;
+  readonly violations: (RtoViolationStats & { readonly byClass?: readonly RtoViolationStats[] }) | null;
   /** True if distributions were replaced by others with the same mean. */
   readonly isApproximate: boolean;
   /** The measured durations that recoveries depend on. Default: none. */
   collectEvidence?(time: RtoRpoTarget): MeasuredDurationSamples;
   /** How quickly clients leave a lost member. Default: at once. */
-  computeRerouting?(time: RtoRpoTarget): ClientReroutingTime[];
+  computeRerouting?(time: RtoRpoTarget): ClientReroutingCompliance[];
 }
 
 /**
@@ -68,7 +68,7 @@ export function computeRtoResult(
   if (rto === undefined) return null;
   const at = platform === undefined || spec.nodes < 2 ? null : rtoAt;
   const { violations } = metrics;
-  const judge = (observed: RtoViolations, time: RtoRpoTarget) => judgeClass(observed, time, metrics, objectives);
+  const judge = (observed: RtoViolationStats, time: RtoRpoTarget) => judgeClass(observed, time, metrics, objectives);
   if (typeof rto === "number") {
     const all = violations ?? boundViolations(metrics, rto);
     const perClass = inModel.flatMap((of) => {
@@ -123,14 +123,14 @@ export function withWorstDisruptionVerdict<Whole extends ClassVerdict>(
 
 /** Maps each class that a per-class objective states to a value. */
 export function mapTargetedDisruptionClasses<T>(
-  times: TimesByDisruptionClass,
+  times: RtoRpoByDisruptionClass,
   map: (kind: DisruptionClass, objective: number) => T,
 ): Readonly<Partial<Record<DisruptionClass, T>>> {
   return Object.fromEntries(listTargetedDisruptionClasses(times).map((kind) => [kind, map(kind, times[kind]!)]));
 }
 
 function judgeClass(
-  observed: RtoViolations,
+  observed: RtoViolationStats,
   time: RtoRpoTarget,
   metrics: RecoveryMetrics,
   { compliance }: ObjectiveComplianceOptions,
@@ -166,7 +166,7 @@ function boundViolations(
   { perService, isApproximate, incidents }: RecoveryMetrics,
   rto: number,
   of?: DisruptionClass,
-): RtoViolations {
+): RtoViolationStats {
   const { outagesPerYear, unavailability } = perService;
   const long = boundLongOutageRate(unavailability.high, rto, isApproximate);
   const perYear: ConfidenceInterval = { mean: null, low: 0, high: Math.min(outagesPerYear.high, long), level: 1 };
@@ -198,7 +198,7 @@ export function computeComplianceShare(
 }
 
 /** The violations of a disruption class that is not in the model. */
-const UNKNOWN_VIOLATIONS: RtoViolations = {
+const UNKNOWN_VIOLATIONS: RtoViolationStats = {
   perYear: UNKNOWN_ESTIMATE,
   yearWithout: UNKNOWN_FRACTION_INTERVAL,
   withinShare: null,

@@ -1,10 +1,10 @@
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { formatDuration } from "../input/units/duration.js";
-import { findCopyOlderThanRpo, formatCopyOlderThanRpo } from "./dataLoss/backupsOlderThanRpo.js";
-import { explainUnmodeledDisruption, formatComplianceTarget, formatShareInterval } from "./formatObjectives.js";
+import { findBackupOlderThanRpo, formatBackupOlderThanRpo } from "./dataLoss/backupsOlderThanRpo.js";
+import { explainUnmodeledDisruption, formatComplianceTarget, formatProportionInterval } from "./formatObjectives.js";
 import type { ObjectiveRow, RpoResult, RtoResult, RtoRpoDisruptionResult } from "./resultTypes.js";
 import { formatSmallSampleCaveat } from "./smallSampleVerdicts.js";
-import type { ComplianceTarget } from "./verdict.js";
+import type { RtoRpoComplianceTarget } from "./verdict.js";
 
 /** The wording of the rows for an RTO or RPO. */
 export interface RtoRpoRowLabels {
@@ -20,7 +20,7 @@ export interface RtoRpoRowLabels {
 /** Builds the rows for an RTO or RPO: one row, or one per stated class. */
 export function buildRtoRpoTableRows(
   result: RtoResult | RpoResult | null,
-  compliance: ComplianceTarget,
+  compliance: RtoRpoComplianceTarget,
   labels: RtoRpoRowLabels,
 ): ObjectiveRow[] {
   if (!result) return [];
@@ -31,8 +31,8 @@ export function buildRtoRpoTableRows(
     wording: typeof SINGLE_ROW_WORDING,
   ): Pick<ObjectiveRow, "asked" | "got"> => {
     const stale =
-      typeof compliance === "number" && findCopyOlderThanRpo({ objective: seconds, causes: outcome.causes ?? {} });
-    if (stale) return { asked: `at most ${formatDuration(seconds)}`, got: formatCopyOlderThanRpo(stale) };
+      typeof compliance === "number" && findBackupOlderThanRpo({ objective: seconds, causes: outcome.causes ?? {} });
+    if (stale) return { asked: `at most ${formatDuration(seconds)}`, got: formatBackupOlderThanRpo(stale) };
     const got =
       formatOutcome(outcome, compliance, labels.unknown, wording) +
       formatSmallSampleCaveat(outcome.fewObservations, labels.observation);
@@ -60,7 +60,7 @@ type Outcome = Pick<RtoResult, "yearWithout" | "kept" | "least" | "fewObservatio
 
 function formatOutcome(
   { yearWithout, kept, least: min, causes = {} }: Outcome,
-  compliance: ComplianceTarget,
+  compliance: RtoRpoComplianceTarget,
   unknown: string,
   { never, years }: typeof SINGLE_ROW_WORDING,
 ): string {
@@ -70,7 +70,7 @@ function formatOutcome(
     return max > 0 ? `at most ${formatDuration(max)} lost` : never;
   }
   const isByYears = typeof compliance !== "number";
-  const share = formatShareInterval(isByYears ? yearWithout : kept);
+  const share = formatProportionInterval(isByYears ? yearWithout : kept);
   if (share === undefined) return unknown;
   return isByYears ? `${share} ${years}` : `${share}${min === undefined ? "" : ` (${min})`}`;
 }

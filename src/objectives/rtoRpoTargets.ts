@@ -6,8 +6,8 @@ import { durationSchema, strictObjectSchema } from "../input/document/fieldSchem
 /**
  * An RTO or RPO in seconds: one for all disruptions, or one per class. Classes that are not listed are out of scope.
  */
-export type RtoRpoObjective = number | TimesByDisruptionClass;
-export type TimesByDisruptionClass = { readonly [C in DisruptionClass]?: number | undefined };
+export type RtoRpoObjective = number | RtoRpoByDisruptionClass;
+export type RtoRpoByDisruptionClass = { readonly [C in DisruptionClass]?: number | undefined };
 
 const perClassSchema = strictObjectSchema({
   application: durationSchema
@@ -38,7 +38,7 @@ export const getRtoRpoForDisruption = (
 ): number | undefined => (typeof objective === "object" ? objective[of] : objective);
 
 /** Lists the classes that a per-class objective states or, if `stated` is false, those that it omits. */
-export const listTargetedDisruptionClasses = (objective: TimesByDisruptionClass, stated = true): DisruptionClass[] =>
+export const listTargetedDisruptionClasses = (objective: RtoRpoByDisruptionClass, stated = true): DisruptionClass[] =>
   DISRUPTION_CLASSES.filter((of) => (objective[of] !== undefined) === stated);
 
 /** Reports a per-class RTO where only a single one is supported; `why` gives the reason. */

@@ -1,7 +1,7 @@
 import type { ScenarioWarning } from "../cluster/scenarioSection.js";
-import { pluralize } from "../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
-import { findFirstInteger } from "../kernel/math/bisection.js";
+import { bisectFirstTrueInteger } from "../kernel/math/bisection.js";
 import { exp, log } from "../kernel/math/deterministicMath.js";
 import { memoize } from "../kernel/memoize.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
@@ -10,7 +10,7 @@ import {
   findMeasuredDurationSamples,
   type MeasuredDurationSample,
   sampleMeanUncertaintyFactor,
-} from "../kernel/statistics/measuredSampleBounds.js";
+} from "../kernel/statistics/measuredInputUncertainty.js";
 import type { ObjectiveVerdict, RpoResult, RtoResult, SmallSampleCaveat } from "./resultTypes.js";
 import { judgeAgainstLowerLimit, judgeAgainstUpperLimit } from "./verdict.js";
 
@@ -112,7 +112,7 @@ function judgeWithUncertainty(
   if (judge(measured) !== "undecided") return { estimate, verdict: judge(estimate) };
   const count = Math.min(...observations.map(({ sample }) => sample.values.length));
   const isSettled = (minCount: number) => judge(widen(minCount)) !== "undecided";
-  const enough = findFirstInteger(count, MAX_OBSERVATIONS, isSettled);
+  const enough = bisectFirstTrueInteger(count, MAX_OBSERVATIONS, isSettled);
   return { estimate, verdict: "undecided", fewObservations: { count, needed: isSettled(enough) ? enough : null } };
 }
 
@@ -140,7 +140,7 @@ function searchForObservations(value: unknown, key: string): TaggedObservations[
 export function formatSmallSampleCaveat(few: SmallSampleCaveat | undefined, noun: string = "drill"): string {
   if (few === undefined) return "";
   const remedy = few.needed === null ? UNSETTLED : `${few.needed} ${SETTLED}`;
-  return ` from ${pluralize(few.count, noun)}; ${remedy}`;
+  return ` from ${formatCountWithNoun(few.count, noun)}; ${remedy}`;
 }
 
 const SETTLED = "would settle it";
@@ -162,7 +162,7 @@ export function warnOfSmallSample(rto: RtoResult | null, rpo: RpoResult | null =
       needed === null
         ? "the result is so close to the target that more are unlikely to settle it"
         : `${needed} in all would settle it, if the other ${needed - count} come out alike`;
-    const text = `the ${name} is inconclusive: it rests on ${pluralize(count, noun)}, too few for 95% confidence; ${remedy}`;
+    const text = `the ${name} is inconclusive: it rests on ${formatCountWithNoun(count, noun)}, too few for 95% confidence; ${remedy}`;
     return [{ code: "few-observations", text }];
   });
 }

@@ -30,10 +30,10 @@ export function combineVerdicts(verdicts: readonly ObjectiveVerdict[]): Objectiv
  * How often an RTO or RPO must be met: in a fraction of disruptions or, with `years`, in a fraction of years. Note that
  * ignoring an event that occurs once in twenty years still complies in nineteen of them.
  */
-export type ComplianceTarget = number | { readonly years: number };
+export type RtoRpoComplianceTarget = number | { readonly years: number };
 
 /** Returns the required fraction, whether of disruptions or of years. */
-export const getRequiredComplianceShare = (compliance: ComplianceTarget): number =>
+export const getRequiredComplianceShare = (compliance: RtoRpoComplianceTarget): number =>
   typeof compliance === "number" ? compliance : compliance.years;
 
 export const UNKNOWN_FRACTION_INTERVAL: ConfidenceInterval = { mean: null, low: 0, high: 1, level: 1 };

@@ -7,12 +7,12 @@ import {
   validateOverrides,
 } from "../api/argumentValidation.js";
 import type * as answers from "../api/libraryCommands.js";
-import { type Problem, quoteValue } from "../input/diagnostics/inputProblem.js";
+import { type Problem, quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { ComputationTooLargeError } from "../kernel/computationTooLargeError.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
-import type { InterimProgressResult, SolverRunOptions } from "../study/method/runOptions.js";
+import type { InterimUnavailabilityOrText, SolverRunOptions } from "../study/method/runOptions.js";
 import { createSharedAtomicInt32 } from "./taskExecutor.js";
-import { MAX_THREADS, startWorkerThread } from "./threadExecutor.js";
+import { MAX_WORKER_THREADS, startWorkerThread } from "./threadExecutor.js";
 
 /** How an async call is computed. These options never affect the result. */
 export interface ParallelExecutionOptions {
@@ -45,7 +45,7 @@ export type WorkerApiCallResponse =
       readonly progress: readonly [
         done: number,
         of: number | null,
-        soFar: InterimProgressResult,
+        soFar: InterimUnavailabilityOrText,
         what: string | undefined,
       ];
     }
@@ -98,14 +98,17 @@ function validateComputeOptions(compute: ParallelExecutionOptions): ParallelExec
   const { workers = 1, keep = ".", signal: _, ...others } = compute;
   const [other] = Object.keys(others);
   if (other !== undefined)
-    throw createArgumentError("computing", `${quoteValue(other)} is unknown; known here: workers, keep, signal`);
-  if (!Number.isInteger(workers) || workers < 1 || workers > MAX_THREADS)
     throw createArgumentError(
       "computing",
-      `workers must be a whole number from 1 to ${MAX_THREADS}, not ${quoteValue(workers)}`,
+      `${quoteValueForMessage(other)} is unknown; known here: workers, keep, signal`,
+    );
+  if (!Number.isInteger(workers) || workers < 1 || workers > MAX_WORKER_THREADS)
+    throw createArgumentError(
+      "computing",
+      `workers must be a whole number from 1 to ${MAX_WORKER_THREADS}, not ${quoteValueForMessage(workers)}`,
     );
   if (typeof keep !== "string" || keep === "")
-    throw createArgumentError("computing", `keep must name a folder, not ${quoteValue(keep)}`);
+    throw createArgumentError("computing", `keep must name a folder, not ${quoteValueForMessage(keep)}`);
   return compute;
 }
 

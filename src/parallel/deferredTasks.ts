@@ -1,9 +1,9 @@
-import type { PendingTask, PureFunctionTask } from "../kernel/tasks/taskPool.js";
+import type { PureFunctionTask, SubmittedTaskHandle } from "../kernel/tasks/taskPool.js";
 
 interface Waiting {
   readonly task: PureFunctionTask;
   /** Set once the task has been handed over to executors. */
-  pending?: PendingTask<unknown>;
+  pending?: SubmittedTaskHandle<unknown>;
 }
 
 /**
@@ -20,7 +20,7 @@ export class TasksAwaitingExecutor {
     return this.since === undefined ? 0 : (performance.now() - this.since) * this.waiting.size;
   }
 
-  submit<Result>(task: PureFunctionTask<Result>): PendingTask<Result> {
+  submit<Result>(task: PureFunctionTask<Result>): SubmittedTaskHandle<Result> {
     const waiting: Waiting = { task };
     this.waiting.add(waiting);
     return {
@@ -35,7 +35,7 @@ export class TasksAwaitingExecutor {
     };
   }
 
-  handOver(submit: (task: PureFunctionTask) => PendingTask<unknown>): void {
+  handOver(submit: (task: PureFunctionTask) => SubmittedTaskHandle<unknown>): void {
     for (const waiting of this.waiting) waiting.pending = submit(waiting.task);
     this.waiting.clear();
   }

@@ -1,4 +1,4 @@
-import type { PendingTask, PureFunctionTask, TaskPool } from "../kernel/tasks/taskPool.js";
+import type { PureFunctionTask, SubmittedTaskHandle, TaskPool } from "../kernel/tasks/taskPool.js";
 import { TasksAwaitingExecutor } from "./deferredTasks.js";
 import { serializeTask } from "./serializedTask.js";
 import {
@@ -84,7 +84,7 @@ export class TaskDispatcher implements TaskPool {
     this.remainingWorkMs = Math.max(this.remainingWorkMs, elapsed * factor);
   }
 
-  submit<Result>(task: PureFunctionTask<Result>): PendingTask<Result> {
+  submit<Result>(task: PureFunctionTask<Result>): SubmittedTaskHandle<Result> {
     return this.lookahead() === 0 ? this.deferred.submit(task) : this.dispatch(task);
   }
 
@@ -94,7 +94,7 @@ export class TaskDispatcher implements TaskPool {
     await Promise.all(this.executors.map((executor) => executor.close()));
   }
 
-  private dispatch<Result>(task: PureFunctionTask<Result>): PendingTask<Result> {
+  private dispatch<Result>(task: PureFunctionTask<Result>): SubmittedTaskHandle<Result> {
     const job = {
       ...serializeTask(task),
       id: this.nextId++,

@@ -35,6 +35,7 @@ export interface ParallelTaskExecutor {
   close(): Promise<unknown>;
 }
 
+/** The values of a job's shared status cell, which threads change atomically to claim it. */
 export const JobClaimStatus = { OPEN: 0, TAKEN: 1, OVER: 2 } as const;
 
 export const createSharedAtomicInt32 = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));

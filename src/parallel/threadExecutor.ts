@@ -16,7 +16,7 @@ const LONG_WORK_MS = 3000;
  */
 const JIT_WARMUP = { cores: 1.4, durationMs: 8000 } as const;
 
-export const MAX_THREADS = 512;
+export const MAX_WORKER_THREADS = 512;
 
 /** Starts a worker thread that runs a bundled script from `scripts/`, and returns it with its message port. */
 export function startWorkerThread(

@@ -1,45 +1,45 @@
-import type { InvalidInput } from "../input/diagnostics/inputProblem.js";
+import type { InvalidInputResult } from "../input/diagnostics/inputProblem.js";
 import { describeUnsourcedDefaultCount } from "../input/presets/assumedDefault.js";
 import { memoize } from "../kernel/memoize.js";
 import { currentTaskPool } from "../kernel/tasks/taskPool.js";
-import { readTargetsOutsideObjectives } from "../objectives/registry.js";
+import { readTargetsFromOtherSections } from "../objectives/registry.js";
 import type { PlanResult, ShortlistingStatistics } from "../results/planResultSchema.js";
 import { findFirstNonzeroCostRate } from "../scenario/prices/escalatingDowntimeCost.js";
-import { AMBIGUOUS_INPUT_WARNING_CODE, listInputWarnings } from "../study/ambiguousInputWarnings.js";
+import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/ambiguousInputWarnings.js";
 import { listDefaultsUsedByDesign } from "../study/evaluateDesign.js";
 import type { ProgressCallback } from "../study/method/runOptions.js";
 import { explainDowntimePricing } from "../study/resultNotes.js";
 import { formatBestCandidateProgress } from "./candidates/candidateNames.js";
 import {
-  addCurrentDeploymentSizes,
+  addCurrentDeploymentCandidates,
   type CurrentDeployment,
   resolveCurrentDeployment,
 } from "./candidates/currentDeployment.js";
 import {
-  type CandidateSet,
+  type CandidatesWithEvaluator,
   estimateCandidateCost,
-  estimateTotal,
+  estimateTotalAnnualCost,
   findCheapestFeasible,
   listCandidatesWithBestPractices,
   rankByTotalCost,
 } from "./candidates/findCheapestFeasible.js";
 import {
-  findClosestRejectedDesign,
+  type ExcludedDesign,
+  findClosestExcludedDesign,
   generateCandidates,
   type PlanCandidate,
-  type RejectedDesign,
 } from "./candidates/generateCandidates.js";
 import { pruneExpensiveCandidates } from "./candidates/pruneExpensive.js";
-import { refineClusterSizes } from "./candidates/refineNodeCounts.js";
+import { findNextNodeCountsToEvaluate } from "./candidates/refineNodeCounts.js";
 import { listUncoveredDisruptions } from "./coverageGaps/uncoveredDisruptions.js";
-import { chooseExternalOutageSources, rejectRtoRpoOnExternalOutages } from "./environment/assumeEnvironment.js";
+import { chooseExternalOutageSources, rejectRtoRpoOnExternalOutages } from "./environment/assumedHostingEnvironment.js";
 import { getCandidateBeforePractices } from "./environment/candidateBeforePractices.js";
 import { comparePracticesWithHardware } from "./environment/practicesVersusHardware.js";
 import {
   listExternalOutageAssumptions,
   listExternalOutageNotes,
   summarizeHostingEnvironment,
-} from "./environment/summary.js";
+} from "./environment/reportHostingEnvironment.js";
 import {
   assessCandidate,
   type CandidateAssessment,
@@ -57,15 +57,15 @@ import {
 import { findDecidingFactors } from "./explanation/decidingFactors.js";
 import { explainRecommendation } from "./explanation/explainRecommendation.js";
 import { explainIgnoredFields } from "./explanation/ignoredFields.js";
+import { listOperationalPrerequisites, rewordWarningForPaidWitness } from "./explanation/operationalPrerequisites.js";
 import {
-  describeSizeSearchLimit,
+  describeNodeCountSearchLimit,
   listPlanCaveats,
   listPrunedCandidateNotes,
   listShortlistNotes,
   SENSITIVITY_SKIPPED_NOTE,
 } from "./explanation/planCaveats.js";
-import { listOperationalPrerequisites, rewordWarningForPaidWitness } from "./explanation/prerequisites.js";
-import { withIdleNodesAsDowntimeCost } from "./idleNodeDowntimeCost.js";
+import { defaultDowntimeCostToNodePrice } from "./idleNodeDowntimeCost.js";
 import {
   buildOfferedOptionDetails,
   selectOfferedOptions,
@@ -79,8 +79,8 @@ import {
 } from "./planRequest.js";
 import { listBillOfMaterials } from "./purchase/billOfMaterials.js";
 import { exportCandidateScenario } from "./purchase/exportScenario.js";
-import { schedulePurchases } from "./purchase/purchaseSchedule.js";
-import { explainSafeguards } from "./safeguards/explainSafeguards.js";
+import { scheduleNodePurchases } from "./purchase/purchaseSchedule.js";
+import { explainDataSafeguardAssumptions } from "./safeguards/explainSafeguards.js";
 import { findUnfencedAlternative } from "./safeguards/unfencedAlternative.js";
 import { shortlistCandidates } from "./selection/shortlist.js";
 import { findBreakEvenPoints } from "./sensitivity/breakEvenPoints.js";
@@ -95,7 +95,10 @@ import { findBestTunedCandidate, planRequestIfTuningAllowed } from "./settings/t
  * the requirements to relax. Returns all problems instead if the input is invalid.
  * @param progress receives the number of candidates assessed so far.
  */
-export function createPlan(request: PlanRequest, progress: ProgressCallback = () => {}): PlanResult | InvalidInput {
+export function createPlan(
+  request: PlanRequest,
+  progress: ProgressCallback = () => {},
+): PlanResult | InvalidInputResult {
   const outcome = chooseRecommendation(request, progress);
   if ("problems" in outcome) return outcome;
   const { context, requirements, current, considered, rejected, search, evaluated, prunedCount, untuned, chosen } =
@@ -114,10 +117,10 @@ export function createPlan(request: PlanRequest, progress: ProgressCallback = ()
           candidateSet,
           requirements,
           findConstraintRelaxations(context, considered, candidateSet, requirements),
-          findClosestRejectedDesign(context, rejected),
+          findClosestExcludedDesign(context, rejected),
         ),
         ...findUnfencedAlternative(context, rejected, requirements),
-        searchEnd: describeSizeSearchLimit(context, considered),
+        searchEnd: describeNodeCountSearchLimit(context, considered),
       };
   const options = selectOfferedOptions({
     candidateSet,
@@ -184,7 +187,7 @@ export function createPlan(request: PlanRequest, progress: ProgressCallback = ()
       ...(chosen
         ? explainDowntimePricing(chosen.candidate.scenario, chosen.candidate.design.model, chosen.metrics.modelMetrics)
         : []),
-      ...(chosen ? explainSafeguards(chosen.candidate) : []),
+      ...(chosen ? explainDataSafeguardAssumptions(chosen.candidate) : []),
       ...explainIgnoredFields(context, considered, losesData),
     ],
     assumed: describeUnsourcedDefaultCount([...context.base.assumptions, ...environmentAssumptions]),
@@ -205,10 +208,10 @@ interface SearchOutcome {
   readonly current: CurrentDeployment | null;
   /** Every candidate that was considered; `rejected` lists the designs that were not. */
   readonly considered: readonly PlanCandidate[];
-  readonly rejected: readonly RejectedDesign[];
+  readonly rejected: readonly ExcludedDesign[];
   readonly search: ShortlistingStatistics | null;
   /** The candidates that were evaluated in full; `prunedCount` more were skipped on price alone. */
-  readonly evaluated: CandidateSet;
+  readonly evaluated: CandidatesWithEvaluator;
   readonly prunedCount: number;
   /** Assessments of the evaluated candidates without tuning, lowest total cost first. */
   readonly untuned: readonly CandidateAssessment[];
@@ -223,12 +226,12 @@ interface SearchOutcome {
 export function chooseRecommendation(
   request: PlanRequest,
   progress: ProgressCallback = () => {},
-): SearchOutcome | InvalidInput {
+): SearchOutcome | InvalidInputResult {
   const parsed = parsePlanRequest(request);
   if ("problems" in parsed) return parsed;
   const tooLarge = checkDemandWithinPlanLimits(parsed);
   if (tooLarge) return { problems: [parsed.problemAt(tooLarge)] };
-  const withPrice = withIdleNodesAsDowntimeCost(parsed);
+  const withPrice = defaultDowntimeCostToNodePrice(parsed);
   if ("problems" in withPrice) return withPrice;
   const context = chooseExternalOutageSources(withPrice);
   const uncoverable = rejectRtoRpoOnExternalOutages(context);
@@ -240,7 +243,7 @@ export function chooseRecommendation(
   const evaluatorAt = memoize((level: number | undefined) => createCandidateEvaluator(level));
   // The best option for a budget, or the smallest change, may be any of the more expensive candidates.
   const keepsAll = current !== null || requirements.objectives.budget !== undefined || context.needs.thorough;
-  const first = current ? addCurrentDeploymentSizes(generated, current) : generated;
+  const first = current ? addCurrentDeploymentCandidates(generated, current) : generated;
   let shortlisted = shortlistCandidates(
     first,
     requirements,
@@ -249,7 +252,7 @@ export function chooseRecommendation(
   );
   for (let considered = first; ; ) {
     const { candidates, search, level } = shortlisted;
-    const listed: CandidateSet = {
+    const listed: CandidatesWithEvaluator = {
       candidates,
       evaluator: evaluatorAt(level),
       isShortlist: search !== null,
@@ -257,7 +260,7 @@ export function chooseRecommendation(
     };
     const evaluated = keepsAll ? listed : pruneExpensiveCandidates(listed, requirements, progress);
     const untuned = assessAll(evaluated, requirements, progress);
-    const extra = refineClusterSizes(context, considered, untuned, requirements);
+    const extra = findNextNodeCountsToEvaluate(context, considered, untuned, requirements);
     if (extra.length > 0) {
       considered = [...considered, ...extra];
       shortlisted = {
@@ -281,7 +284,7 @@ export function chooseRecommendation(
  */
 function buildRecommendation(
   context: ParsedPlanRequest,
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   chosen: CandidateAssessment,
   others: readonly CandidateAssessment[],
@@ -302,13 +305,13 @@ function buildRecommendation(
     ],
     safeguards: candidate.safeguards,
     purchases: listBillOfMaterials(candidate),
-    growing: schedulePurchases(context, candidate, requirements),
+    growing: scheduleNodePurchases(context, candidate, requirements),
     strategy: candidate.strategy,
     checkpointEvery: findJobCheckpointSchedule(candidate)?.every ?? null,
     reasons: explainRecommendation(candidateSet, chosen, others, because, requirements),
     because,
     warnings: [
-      ...listInputWarnings(context.base),
+      ...listAmbiguousInputWarnings(context.base),
       ...rewordWarningForPaidWitness(candidate, metrics.warnings).filter(
         ({ code }) => code !== AMBIGUOUS_INPUT_WARNING_CODE,
       ),
@@ -326,7 +329,7 @@ function buildRecommendation(
  * requirements, so that the plan can report the budget needed.
  */
 function findCheapestOverBudget(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   considered: readonly PlanCandidate[],
   requirements: PlanRequirements,
 ): CandidateAssessment[] {
@@ -347,7 +350,7 @@ function findCheapestOverBudget(
 export function extractPlanRequirements(context: ParsedPlanRequest): PlanRequirements {
   const { base, needs } = context;
   return {
-    objectives: { ...base.objectives, ...readTargetsOutsideObjectives({ needs, spec: base.spec }) },
+    objectives: { ...base.objectives, ...readTargetsFromOtherSections({ needs, spec: base.spec }) },
     downtimeCost: base.downtimeCost ? findFirstNonzeroCostRate(base.downtimeCost) : 0,
     slaCredit: base.slaCredit !== undefined,
     dataLossCost: needs.dataLossCost?.perSecond,
@@ -359,7 +362,7 @@ export function extractPlanRequirements(context: ParsedPlanRequest): PlanRequire
  * candidate gets only a quick assessment, unless it is the same cluster under another repair contract.
  */
 function assessAll(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   progress: ProgressCallback,
 ): CandidateAssessment[] {
@@ -378,11 +381,11 @@ function assessAll(
 
 /** Sorts assessments by total cost, lowest first. */
 function sortByTotalCost(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   assessed: readonly CandidateAssessment[],
 ): CandidateAssessment[] {
-  const total = ({ candidate }: CandidateAssessment) => estimateTotal(candidateSet, candidate, requirements);
+  const total = ({ candidate }: CandidateAssessment) => estimateTotalAnnualCost(candidateSet, candidate, requirements);
   return assessed.toSorted((a, b) => total(a) - total(b));
 }
 
@@ -392,7 +395,7 @@ const isSameCluster = (candidate: PlanCandidate, other: PlanCandidate | null): b
   candidate.settings === other.settings;
 
 /** Returns the ids of the candidates on the Pareto front of infrastructure cost and downtime, cheapest first. */
-function findParetoFront({ candidates, evaluator }: CandidateSet): string[] {
+function findParetoFront({ candidates, evaluator }: CandidatesWithEvaluator): string[] {
   const points = candidates.map((candidate) => ({
     id: candidate.id,
     cost: candidate.infrastructure,

@@ -1,9 +1,10 @@
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import type { PlanRequirementsSection } from "../scenario/prices/planRequirementsSchema.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { asMapping, type RawScenarioFields } from "./rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "./rawScenarioFields.js";
 
-const asMappings = (value: unknown): readonly RawScenarioFields[] => (Array.isArray(value) ? value.map(asMapping) : []);
+const asMappings = (value: unknown): readonly RawScenarioFields[] =>
+  Array.isArray(value) ? value.map(asMappingOrEmpty) : [];
 
 /** Infers the fields that a scenario requires but a plan request may omit. */
 export const inferOmittedScenarioFields = (document: RawScenarioFields): ScenarioOverrides => ({
@@ -13,8 +14,10 @@ export const inferOmittedScenarioFields = (document: RawScenarioFields): Scenari
 
 /** An RTO or RPO for corruption implies that corruption is modeled. */
 function inferCorruption({ objectives, needs, corruption }: RawScenarioFields): ScenarioOverrides {
-  const targets = [objectives, asMapping(needs).objectives].map(asMapping).flatMap(({ rto, rpo }) => [rto, rpo]);
-  return corruption === undefined && targets.some((times) => "corruption" in asMapping(times))
+  const targets = [objectives, asMappingOrEmpty(needs).objectives]
+    .map(asMappingOrEmpty)
+    .flatMap(({ rto, rpo }) => [rto, rpo]);
+  return corruption === undefined && targets.some((times) => "corruption" in asMappingOrEmpty(times))
     ? { corruption: "{}" }
     : {};
 }

@@ -1,5 +1,5 @@
 import type { DemandAndCapacitySpec } from "../cluster/clusterSpec.js";
-import type { InvalidInput, Problem, ValidationFinding } from "../input/diagnostics/inputProblem.js";
+import type { InvalidInputResult, Problem, ValidationFinding } from "../input/diagnostics/inputProblem.js";
 import type { AssumedDefault } from "../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { formatDuration } from "../input/units/duration.js";
@@ -14,7 +14,7 @@ import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { STACK_NOT_SUPPORTED_ERROR } from "../scenario/stack/stackChecks.js";
 import type { PlanExternalOutageSources } from "./environment/externalOutageProfile.js";
 import { computeRestoreTime, inferOmittedScenarioFields, inferRestoreTimes } from "./inferScenarioFields.js";
-import { asMapping, type RawScenarioFields } from "./rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "./rawScenarioFields.js";
 
 /** The input of a plan: the text of a scenario with `needs:`, and overrides from flags. */
 export interface PlanRequest {
@@ -41,7 +41,7 @@ export interface ParsedPlanRequest {
   /** The minimum number of nodes per service. */
   readonly nodesPerService: number;
   readonly notes: readonly string[];
-  /** The downtime cost assumed in place of a missing one; see `withIdleNodesAsDowntimeCost`. */
+  /** The downtime cost assumed in place of a missing one; see `defaultDowntimeCostToNodePrice`. */
   readonly idlePrice?: AssumedDefault;
   /**
    * Set if outages from outside the cluster are added to its metrics in closed form; see `chooseExternalOutageSources`.
@@ -64,7 +64,7 @@ const SERVICE_FIELD_PATHS: Readonly<Record<string, string>> = {
 };
 
 /** Parses a plan request, or returns all problems in its text. */
-export function parsePlanRequest(request: PlanRequest): ParsedPlanRequest | InvalidInput {
+export function parsePlanRequest(request: PlanRequest): ParsedPlanRequest | InvalidInputResult {
   const { text, fileName } = request;
   const flags = mapFlagsToNeeds(request);
   const { data } = parseAndNormalizeScenario(text, fileName, request.catalog);
@@ -111,7 +111,7 @@ export function parsePlanRequest(request: PlanRequest): ParsedPlanRequest | Inva
 export function deriveCandidateScenario(
   context: ParsedPlanRequest,
   changes: RawScenarioFields,
-): Scenario | InvalidInput {
+): Scenario | InvalidInputResult {
   const { fileName, catalog } = context.request;
   const needs = {
     ...(context.document.needs as RawScenarioFields | undefined),
@@ -120,11 +120,11 @@ export function deriveCandidateScenario(
     constraints: undefined,
   };
   // The cluster model depends on the hours in which downtime counts or costs more.
-  const { downtimeCost = context.document.downtimeCost } = asMapping(context.document.needs);
-  const { hours, days } = asMapping(asMapping(context.document.needs).objectives);
+  const { downtimeCost = context.document.downtimeCost } = asMappingOrEmpty(context.document.needs);
+  const { hours, days } = asMappingOrEmpty(asMappingOrEmpty(context.document.needs).objectives);
   const inHours = (hours ?? days) !== undefined && {
     objectives: {
-      ...asMapping(context.document.objectives),
+      ...asMappingOrEmpty(context.document.objectives),
       ...(hours !== undefined && { hours }),
       ...(days !== undefined && { days }),
     },
@@ -141,7 +141,7 @@ export function deriveCandidateScenario(
   const needsLoad = (merged.requests ?? merged.stream ?? merged.pattern) !== undefined;
   const load = needsLoad ? findLargestDemand(context.needs, context.base.spec.load)?.load : undefined;
   const text = JSON.stringify(
-    load ? { ...merged, service: { ...(merged.service as object), ...loadToScenarioFields(load) } } : merged,
+    load ? { ...merged, service: { ...(merged.service as object), ...demandToScenarioFields(load) } } : merged,
   );
   const parsed = context.scenarioCache.get(text) ?? parseScenario(text, fileName, catalog);
   context.scenarioCache.set(text, parsed);
@@ -179,7 +179,7 @@ function countServices({ services = [{}] }: PlanRequirementsSection, { spec: { p
 }
 
 /** Converts a load to the notation of a scenario file. */
-export const loadToScenarioFields = ({
+export const demandToScenarioFields = ({
   demand,
   capacityPerNode,
   minimum,

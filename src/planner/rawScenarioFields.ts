@@ -3,12 +3,12 @@ import { type FieldPathSegment, formatFieldPath } from "../input/diagnostics/inp
 export type RawScenarioFields = Readonly<Record<string, unknown>>;
 
 /** Returns the value if it is a mapping, and an empty mapping otherwise. */
-export const asMapping = (value: unknown): RawScenarioFields =>
+export const asMappingOrEmpty = (value: unknown): RawScenarioFields =>
   typeof value === "object" && value !== null && !Array.isArray(value) ? (value as RawScenarioFields) : {};
 
 /** Flattens a document into its leaf values, keyed by paths such as `needs.services[0].demand`. */
-export function flattenFields(value: unknown, path: readonly FieldPathSegment[] = []): Map<string, string> {
+export function flattenToValuesByPath(value: unknown, path: readonly FieldPathSegment[] = []): Map<string, string> {
   if (typeof value !== "object" || value === null) return new Map([[formatFieldPath(path), String(value)]]);
   const entries = Array.isArray(value) ? [...value.entries()] : Object.entries(value);
-  return new Map(entries.flatMap(([key, child]) => [...flattenFields(child, [...path, key])]));
+  return new Map(entries.flatMap(([key, child]) => [...flattenToValuesByPath(child, [...path, key])]));
 }

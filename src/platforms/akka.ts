@@ -10,8 +10,8 @@ import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import {
   createSequentialFailoverModel,
   type FailoverPhase,
-  heartbeatTimeoutSteps,
-} from "./shared/incident/failoverStepsModel.js";
+  heartbeatTimeoutPhases,
+} from "./shared/incident/sequentialFailoverModel.js";
 import { createRoundDownAdjustment, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
@@ -65,7 +65,7 @@ export const akkaPlatform = definePlatform({
     const detected: FailoverPhase = { name: "unreachable", law: deterministic({ value: 0 }), ends: "detected" };
     const started: FailoverPhase = { name: "start", law: ACTOR_START, ends: "restored" };
     if (fault === "stop") return createSequentialFailoverModel([detected, started]);
-    const unreachable = [...heartbeatTimeoutSteps(timeout, heartbeat, REAPER_INTERVAL), detected];
+    const unreachable = [...heartbeatTimeoutPhases(timeout, heartbeat, REAPER_INTERVAL), detected];
     if (splitBrainResolver === false) return createSequentialFailoverModel(unreachable);
     const stable: FailoverPhase = { name: "stable", law: deterministic({ value: stableAfter }), ends: "letGo" };
     const removed: FailoverPhase = {

@@ -7,14 +7,14 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./platformFailoverModel.js";
 import { DISK_FAULTS, sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToRange,
+  createRangeClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   interval: secondsSettingSchemas.positive.describe("HealthCheckIntervalSeconds: {default}."),
@@ -38,16 +38,16 @@ const { rejectNumber, rejectTime } = createSettingRuleBuilders<Settings>(
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   rejectTime("interval", createRoundNearestAdjustment(1), "HealthCheckIntervalSeconds is a whole number of seconds"),
-  rejectTime("interval", clampToRange(5, 300), "HealthCheckIntervalSeconds must be between 5 and 300"),
+  rejectTime("interval", createRangeClampAdjustment(5, 300), "HealthCheckIntervalSeconds must be between 5 and 300"),
   rejectTime("timeout", createRoundNearestAdjustment(1), "HealthCheckTimeoutSeconds is a whole number of seconds"),
-  rejectTime("timeout", clampToRange(2, 120), "HealthCheckTimeoutSeconds must be between 2 and 120"),
+  rejectTime("timeout", createRangeClampAdjustment(2, 120), "HealthCheckTimeoutSeconds must be between 2 and 120"),
   rejectTime(
     "timeout",
     (timeout, { interval }) => Math.min(timeout, interval - 1),
     "the health check interval must be greater than the timeout",
   ),
-  rejectNumber("unhealthy", clampToRange(2, 10), "UnhealthyThresholdCount must be between 2 and 10"),
-  rejectNumber("healthy", clampToRange(2, 10), "HealthyThresholdCount must be between 2 and 10"),
+  rejectNumber("unhealthy", createRangeClampAdjustment(2, 10), "UnhealthyThresholdCount must be between 2 and 10"),
+  rejectNumber("healthy", createRangeClampAdjustment(2, 10), "HealthyThresholdCount must be between 2 and 10"),
 ];
 
 /** Time until Auto Scaling checks instance health and launches a replacement. Assumed to be at most a minute. */

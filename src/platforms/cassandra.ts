@@ -9,12 +9,12 @@ import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import {
   createSequentialFailoverModel,
   type FailoverPhase,
-  heartbeatTimeoutSteps,
-} from "./shared/incident/failoverStepsModel.js";
+  heartbeatTimeoutPhases,
+} from "./shared/incident/sequentialFailoverModel.js";
 import {
-  clampToRange,
+  createFixedValueAdjustment,
+  createRangeClampAdjustment,
   createSettingRuleBuilders,
-  replaceWithConstant,
 } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
@@ -39,8 +39,12 @@ export const cassandraPlatform = definePlatform({
   writtenEverywhere: true,
   settings,
   rules: [
-    rejectNumber("threshold", clampToRange(5, 16), "phi_convict_threshold must be between 5 and 16"),
-    rejectTime("gossip", replaceWithConstant(1), "gossip runs every second; no setting of cassandra.yaml changes that"),
+    rejectNumber("threshold", createRangeClampAdjustment(5, 16), "phi_convict_threshold must be between 5 and 16"),
+    rejectTime(
+      "gossip",
+      createFixedValueAdjustment(1),
+      "gossip runs every second; no setting of cassandra.yaml changes that",
+    ),
   ],
   faults: NODE_FAULTS,
   disk: () => ({
@@ -59,7 +63,7 @@ export const cassandraPlatform = definePlatform({
     const timeout = phiAccrualTimeout({ shape: "exponential", threshold, mean: gossip, deviation: 0 });
     const convicted: FailoverPhase = { name: "convicted", law: deterministic({ value: 0 }), ends: "both" };
     return createSequentialFailoverModel(
-      fault === "stop" ? [convicted] : [...heartbeatTimeoutSteps(timeout, gossip, gossip), convicted],
+      fault === "stop" ? [convicted] : [...heartbeatTimeoutPhases(timeout, gossip, gossip), convicted],
     );
   },
 });

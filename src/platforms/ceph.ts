@@ -10,17 +10,17 @@ import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import { nthShortestWaitDistribution, shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
-import { resumeIfUndetected } from "./shared/incident/transientFault.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { resumeNodeIfFaultUndetected } from "./shared/incident/transientFault.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
-  clampToRange,
+  createMinClampAdjustment,
+  createRangeClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   struck: z.enum(["osd", "monitor"]).describe("What is lost: an OSD, or the monitor that leads."),
@@ -38,8 +38,8 @@ type Settings = z.output<typeof settings>;
 const { rejectTime } = createSettingRuleBuilders<Settings>("Ceph 16 and later, its options: integers of seconds");
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
-  rejectTime("heartbeat", clampToRange(1, 60), "osd_heartbeat_interval must be between 1 and 60"),
-  rejectTime("grace", clampToMin(1), "it is a whole number of seconds"),
+  rejectTime("heartbeat", createRangeClampAdjustment(1, 60), "osd_heartbeat_interval must be between 1 and 60"),
+  rejectTime("grace", createMinClampAdjustment(1), "it is a whole number of seconds"),
   ...(["heartbeat", "grace", "report"] as const).map((setting) =>
     rejectTime(setting, createRoundNearestAdjustment(1), "it is a whole number of seconds"),
   ),
@@ -87,7 +87,7 @@ export const cephPlatform = definePlatform({
   // The lowest-ranked monitor wins any election it is back in time for, and with all votes in, the election ends at
   // once.
   returns: ({ struck }) =>
-    struck === "monitor" ? (detected) => (detected ? COMMIT : immediate()) : resumeIfUndetected,
+    struck === "monitor" ? (detected) => (detected ? COMMIT : immediate()) : resumeNodeIfFaultUndetected,
   disk: ({ struck }) =>
     struck === "monitor"
       ? {

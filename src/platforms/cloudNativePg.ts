@@ -11,23 +11,23 @@ import { kubernetesPlatform } from "./kubernetes.js";
 import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
+import type { OtherMemberOutage } from "./shared/incident/otherMemberOutages.js";
 import {
   createSequentialFailoverModel,
   type FailoverPhase,
-  heartbeatTimeoutSteps,
-} from "./shared/incident/failoverStepsModel.js";
-import type { OtherMemberOutage } from "./shared/incident/otherMemberOutages.js";
+  heartbeatTimeoutPhases,
+} from "./shared/incident/sequentialFailoverModel.js";
 import { createSwitchoverSettingSchema } from "./shared/incident/switchover.js";
-import { resumeIfUndetected, withTransientFault } from "./shared/incident/transientFault.js";
+import { resumeNodeIfFaultUndetected, withTransientFault } from "./shared/incident/transientFault.js";
 import { createWaitForNodeReturnModel } from "./shared/incident/waitForNodeReturn.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
+  createMinClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
-import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
+import { uniformBetweenSettingBounds } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   gracePeriod: kubernetesPlatform.settings.shape.gracePeriod,
@@ -65,7 +65,7 @@ const { rejectTime } = createSettingRuleBuilders<Settings>(
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   ...(["probePeriod", "probeTimeout", "leaseRetry"] as const).map((setting) =>
-    rejectTime(setting, clampToMin(1), "it must be 1 s at least"),
+    rejectTime(setting, createMinClampAdjustment(1), "it must be 1 s at least"),
   ),
   ...(["probePeriod", "probeTimeout", "leaseRetry", "failoverDelay", "lease", "smartShutdownTimeout"] as const).map(
     (setting) => rejectTime(setting, createRoundNearestAdjustment(1), "it is a whole number of seconds"),
@@ -164,7 +164,7 @@ function createFailoverModel(settings: Settings, fault: FaultKind, faultDuration
     return withTransientFault(
       settings.restart,
       createSequentialFailoverModel([exit, { name: decided.name, law: decided.law, decides: true }, wait, promoted]),
-      resumeIfUndetected,
+      resumeNodeIfFaultUndetected,
     );
   }
   if (!isolatesFirst(settings, fault))
@@ -200,7 +200,7 @@ function operatorReplacementTime(settings: Settings, { hostLost, lasts }: OtherM
   if (operators > 1) return OPERATOR_LEASE;
   if (!hostLost)
     return lasts === undefined ? sumDistributions([deterministic({ value: restart }), OPERATOR_LEASE]) : undefined;
-  const evicted = heartbeatTimeoutSteps(gracePeriod + operatorToleration, NODE_RENEWAL, NODE_MONITOR_PERIOD).map(
+  const evicted = heartbeatTimeoutPhases(gracePeriod + operatorToleration, NODE_RENEWAL, NODE_MONITOR_PERIOD).map(
     ({ law: distribution }) => distribution,
   );
   return sumDistributions([...evicted, OPERATOR_START, OPERATOR_LEASE]);
@@ -217,7 +217,7 @@ function operatorWarmUp(settings: Settings, fault: FaultKind): number {
 
 const promotionStep = (settings: Settings): FailoverPhase => ({
   name: "promotion",
-  law: uniformFromSettings("promote", settings),
+  law: uniformBetweenSettingBounds("promote", settings),
   ends: "restored",
 });
 
@@ -248,6 +248,6 @@ function timeToNodeNotReady({ gracePeriod, failoverDelay }: Settings, since = 0)
     throw new RangeError(`gracePeriod (${gracePeriod} s) must exceed the ${NODE_RENEWAL} s between a node's renewals`);
   const timeout = gracePeriod + STATUS_SILENT + failoverDelay - since;
   return sumDistributions(
-    heartbeatTimeoutSteps(timeout, NODE_RENEWAL, NODE_MONITOR_PERIOD).map(({ law: distribution }) => distribution),
+    heartbeatTimeoutPhases(timeout, NODE_RENEWAL, NODE_MONITOR_PERIOD).map(({ law: distribution }) => distribution),
   );
 }

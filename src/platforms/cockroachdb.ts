@@ -8,14 +8,14 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import type { Model } from "../kernel/stochasticModel.js";
 import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./platformFailoverModel.js";
+import { withDelayedFailoverStart } from "./shared/incident/delayedFailoverStart.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
-import { withDelayedFailoverStart } from "./shared/incident/initialDelay.js";
 import { longestWaitDistribution, shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
-import { countRaftFollowersAndMajority, leadershipTransferSteps } from "./shared/raft/leaderLoss.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { countRaftFollowersAndMajority, raftLeadershipTransferPhases } from "./shared/raft/leaderLossHelpers.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { voterCountSchema } from "./shared/settings/settingSchemas.js";
+import { voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
 
 const settings = strictObjectSchema({
   replicas: voterCountSchema.describe("Voting replicas of a range, the leaseholder included."),
@@ -69,7 +69,7 @@ export const cockroachdbPlatform = definePlatform({
   }),
   incident(settings, fault) {
     const raft = buildRaftRules(settings);
-    if (fault === "stop") return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
+    if (fault === "stop") return createSequentialFailoverModel(raftLeadershipTransferPhases(settings.roundTrip));
     return settings.leases === "leader" ? createLeaderLeaseModel(settings, raft) : createEpochLeaseModel(settings);
   },
 });

@@ -5,25 +5,25 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
-import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
+import { discretizeToTicks } from "./shared/raft/discretizeToTicks.js";
 import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDiskFaults.js";
 import {
   countRaftFollowersAndMajority,
-  createFixedTimings,
-  isIsolatingFault,
-  leadershipTransferSteps,
+  createConstantRaftDelays,
+  leavesLeaderAliveButUnreachable,
   listRaftFollowers,
-  resumeUnlessSteppedDown,
-} from "./shared/raft/leaderLoss.js";
+  raftLeadershipTransferPhases,
+  resumeLeaderUnlessSteppedDown,
+} from "./shared/raft/leaderLossHelpers.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { discretizeToTicks } from "./shared/raft/tickDistribution.js";
+import { voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToRange,
+  createRangeClampAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   servers: voterCountSchema.describe("Voting servers, the leader included."),
@@ -39,7 +39,11 @@ type Settings = z.output<typeof settings>;
 const { rejectNumber } = createSettingRuleBuilders<Settings>("Consul 1.0 and later, agent/config/builder.go");
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
-  rejectNumber("raftMultiplier", clampToRange(1, 10), "performance.raft_multiplier must be between 1 and 10"),
+  rejectNumber(
+    "raftMultiplier",
+    createRangeClampAdjustment(1, 10),
+    "performance.raft_multiplier must be between 1 and 10",
+  ),
 ];
 
 /** hashicorp/raft DefaultConfig: HeartbeatTimeout and ElectionTimeout 1000 ms, LeaderLeaseTimeout 500 ms. */
@@ -72,7 +76,7 @@ export const consulPlatform = definePlatform({
   clients: ({ servers, clients }, fault) =>
     buildClientRecoverySpec({ attached: 1 / servers, ...clients }, isUnresponsiveFault(fault)),
   members: ({ servers }) => listRaftFollowers("server", servers),
-  returns: resumeUnlessSteppedDown,
+  returns: resumeLeaderUnlessSteppedDown,
   disk: () => HASHICORP_DISK_FAULT_REACTIONS,
   told: () => ({
     affected: "all but those who allow stale reads",
@@ -80,8 +84,12 @@ export const consulPlatform = definePlatform({
   }),
   incident(settings, fault, _lasts, memberOutages) {
     if (fault === "stop" && settings.leaves)
-      return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
-    return createRaftElectionModel(buildHashicorpRaftParams(settings), isIsolatingFault(fault), memberOutages);
+      return createSequentialFailoverModel(raftLeadershipTransferPhases(settings.roundTrip));
+    return createRaftElectionModel(
+      buildHashicorpRaftParams(settings),
+      leavesLeaderAliveButUnreachable(fault),
+      memberOutages,
+    );
   },
 });
 
@@ -90,8 +98,10 @@ export const consulPlatform = definePlatform({
  * `extra` seconds, or undefined if the node's agent still responds. Observed: 7 to 10 s in patroni issue 522, and about
  * 14 s in issue 2868, where the node was also a Consul server.
  */
-export const consulSessionInvalidationTime = (fault: FaultKind, extra = 0): Distribution | undefined =>
-  fault === "hostLoss" || isIsolatingFault(fault) ? uniform({ from: 7 + extra, to: 14 + extra }) : undefined;
+export const consulSessionInvalidationDelay = (fault: FaultKind, extra = 0): Distribution | undefined =>
+  fault === "hostLoss" || leavesLeaderAliveButUnreachable(fault)
+    ? uniform({ from: 7 + extra, to: 14 + extra })
+    : undefined;
 
 /** Returns the Raft parameters of hashicorp/raft, for any platform that embeds it. */
 export function buildHashicorpRaftParams({
@@ -107,7 +117,7 @@ export function buildHashicorpRaftParams({
     preVote,
     lease: "known",
     leaseTicks: 0,
-    ...createFixedTimings(tick, roundTrip),
+    ...createConstantRaftDelays(tick, roundTrip),
     firstTimeout: discretizeToTicks(
       (time) => campaignDensity(time / timeout + MEAN_HEARTBEAT_AGE),
       (1 - MEAN_HEARTBEAT_AGE) * timeout,

@@ -6,15 +6,15 @@ import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { millisecondSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMax,
-  clampToMin,
+  createMaxClampAdjustment,
+  createMinClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   nodes: z.int().min(2).describe("Nodes in the nodelist, the lost one included."),
@@ -37,7 +37,7 @@ export const MAX_COROSYNC_RING_NODES = 384;
 export const corosyncRingSizeRule = <Ring extends { nodes: number }>(): PlatformSettingConstraint<Ring> =>
   createSettingRuleBuilders<Ring>("Corosync 3.1, include/corosync/totem/totem.h: PROCESSOR_COUNT_MAX").rejectNumber(
     "nodes",
-    clampToMax(MAX_COROSYNC_RING_NODES),
+    createMaxClampAdjustment(MAX_COROSYNC_RING_NODES),
     `a Corosync ring has at most ${MAX_COROSYNC_RING_NODES} nodes`,
   );
 
@@ -62,8 +62,8 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
     "the effective token, divided by token_retransmits_before_loss_const + 0.2, must be at least 30 ms",
   ),
   adjustTime("join", (join) => (join === 0 ? 0.05 : join), "0 stands for the default"),
-  rejectTime("join", clampToMin(MIN_TIMEOUT), "join may not be less than 30 ms"),
-  rejectTime("consensus", clampToMin(MIN_TIMEOUT), "consensus may not be less than 30 ms"),
+  rejectTime("join", createMinClampAdjustment(MIN_TIMEOUT), "join may not be less than 30 ms"),
+  rejectTime("consensus", createMinClampAdjustment(MIN_TIMEOUT), "consensus may not be less than 30 ms"),
   rejectTime("consensus", (consensus, { join }) => Math.max(consensus, join), "consensus may not be less than join"),
   rejectTime("join", maxJoin, "join may not be more than consensus, 1.2 times the effective token unless told"),
 ];
@@ -115,7 +115,7 @@ export const corosyncPlatform = definePlatform({
     createSequentialFailoverModel([
       ...(fault === "stop"
         ? [{ name: "leave", law: recovery, ends: "detected" as const }]
-        : corosyncMembershipSteps(settings)),
+        : corosyncNewMembershipPhases(settings)),
       { name: "members", law: immediate(), ends: "restored" },
     ]),
 });
@@ -131,7 +131,7 @@ function timeToRejoin(settings: Settings, tokenLost: boolean): Distribution {
 }
 
 /** Returns the steps from the loss of a node until the survivors have formed a new Corosync membership. */
-export function corosyncMembershipSteps(settings: Settings): readonly FailoverPhase[] {
+export function corosyncNewMembershipPhases(settings: Settings): readonly FailoverPhase[] {
   const token = effectiveToken(settings);
   const hold = holdTime(settings);
   return [

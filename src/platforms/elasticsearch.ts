@@ -7,8 +7,8 @@ import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
-import { clampToMin, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { createMinClampAdjustment, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
   struck: z.enum(["master", "data"]).describe("The node with the primary shard; master: it is the elected master too."),
@@ -54,8 +54,8 @@ export const elasticsearchPlatform = definePlatform({
   runs: ["majorityDecides"],
   settings,
   rules: [
-    rejectTime("checkInterval", clampToMin(0.1), "the interval of a check must be 100 ms at least"),
-    rejectTime("checkTimeout", clampToMin(0.001), "the timeout of a check must be 1 ms at least"),
+    rejectTime("checkInterval", createMinClampAdjustment(0.1), "the interval of a check must be 100 ms at least"),
+    rejectTime("checkTimeout", createMinClampAdjustment(0.001), "the timeout of a check must be 1 ms at least"),
   ],
   faults: NODE_FAULTS,
   disk: ({ diskCheck }) => ({

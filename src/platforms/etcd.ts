@@ -4,25 +4,25 @@ import { definePlatform } from "./platform.js";
 import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
 import {
   countRaftFollowersAndMajority,
-  createFixedTimings,
-  isIsolatingFault,
-  leadershipTransferSteps,
+  createConstantRaftDelays,
+  leavesLeaderAliveButUnreachable,
   listRaftFollowers,
-  resumeUnlessSteppedDown,
-} from "./shared/raft/leaderLoss.js";
+  raftLeadershipTransferPhases,
+  resumeLeaderUnlessSteppedDown,
+} from "./shared/raft/leaderLossHelpers.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMax,
-  clampToMin,
+  createMaxClampAdjustment,
+  createMinClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   members: voterCountSchema.describe("Voting members, the leader included."),
@@ -39,14 +39,14 @@ const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   rejectTime("heartbeat", createRoundNearestAdjustment(1000), "--heartbeat-interval is a whole number of milliseconds"),
-  rejectTime("heartbeat", clampToMin(0.001), "--heartbeat-interval must be more than 0"),
+  rejectTime("heartbeat", createMinClampAdjustment(0.001), "--heartbeat-interval must be more than 0"),
   rejectTime("election", createRoundNearestAdjustment(1000), "--election-timeout is a whole number of milliseconds"),
   rejectTime(
     "election",
     (election, { heartbeat }) => Math.max(election, (5 * Math.round(heartbeat * 1000)) / 1000),
     "--election-timeout must be at least 5 times --heartbeat-interval",
   ),
-  rejectTime("election", clampToMax(50), "--election-timeout must be at most 50 s"),
+  rejectTime("election", createMaxClampAdjustment(50), "--election-timeout must be at most 50 s"),
   adjustTime("election", truncateToTicks, "it counts in ticks of --heartbeat-interval, and cuts what is left over"),
 ];
 
@@ -71,7 +71,7 @@ export const etcdPlatform = definePlatform({
   clients: ({ members, clients }, fault) =>
     buildClientRecoverySpec({ attached: 1 / members, ...clients }, isUnresponsiveFault(fault)),
   members: ({ members }) => listRaftFollowers("member", members),
-  returns: resumeUnlessSteppedDown,
+  returns: resumeLeaderUnlessSteppedDown,
   disk: () => ({
     ...sameReactionToAllDiskFaults({
       as: "kill",
@@ -89,8 +89,8 @@ export const etcdPlatform = definePlatform({
     oldLeader: "sees the newer term and follows; what it had not committed is dropped",
   }),
   incident(settings, fault, _lasts, memberOutages) {
-    if (fault === "stop") return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
-    return createRaftElectionModel(buildRaftRules(settings), isIsolatingFault(fault), memberOutages);
+    if (fault === "stop") return createSequentialFailoverModel(raftLeadershipTransferPhases(settings.roundTrip));
+    return createRaftElectionModel(buildRaftRules(settings), leavesLeaderAliveButUnreachable(fault), memberOutages);
   },
 });
 
@@ -107,7 +107,7 @@ function buildRaftRules({ members, heartbeat, election, preVote, roundTrip }: Se
     keepsTimeout: true,
     lease: "recent",
     leaseTicks: ticks,
-    ...createFixedTimings(heartbeat, roundTrip),
+    ...createConstantRaftDelays(heartbeat, roundTrip),
     firstTimeout: uniformTickDistribution(ticks, ticks),
     retryTimeout: uniformTickDistribution(ticks, ticks),
     // CheckQuorum runs once per election timeout. The first check still sees a majority from before the fault, and the

@@ -6,9 +6,9 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./platformFailoverModel.js";
 import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodbFaultReactions.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
 import {
-  clampToMin,
+  createMinClampAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
@@ -34,7 +34,7 @@ const capAtFraction = (value: number, whole: number, divisor: number): number =>
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   rejectTime(
     "suspect",
-    clampToMin(0.3),
+    createMinClampAdjustment(0.3),
     "evs.suspect_timeout must be at least three times the least keepalive, PT0.1S",
   ),
   rejectTime(
@@ -42,8 +42,8 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
     (check, { suspect }) => capAtFraction(check, suspect, 2),
     "evs.inactive_check_period must be at most half of evs.suspect_timeout",
   ),
-  rejectTime("keepalive", clampToMin(0.1), "evs.keepalive_period must be at least PT0.1S"),
-  rejectTime("joinRetrans", clampToMin(0.1), "evs.join_retrans_period must be at least PT0.1S"),
+  rejectTime("keepalive", createMinClampAdjustment(0.1), "evs.keepalive_period must be at least PT0.1S"),
+  rejectTime("joinRetrans", createMinClampAdjustment(0.1), "evs.join_retrans_period must be at least PT0.1S"),
   rejectTime(
     "keepalive",
     (keepalive, { suspect }) => capAtFraction(keepalive, suspect, 3),

@@ -5,14 +5,14 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import type { FaultKind } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { millisecondSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMax,
+  createMaxClampAdjustment,
   createRoundUpAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   inter: millisecondSettingSchemas.positive.describe("inter: from the end of a check to the start of the next."),
@@ -38,7 +38,7 @@ const TIME_SETTINGS = ["inter", "fastinter", "timeoutConnect", "timeoutCheck"] a
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = TIME_SETTINGS.flatMap((setting) => [
   adjustTime(setting, createRoundUpAdjustment(1000), "it counts in whole milliseconds, and takes the rest up"),
-  rejectTime(setting, clampToMax(MAX_TIMER), "no timer is longer than 24.8 days"),
+  rejectTime(setting, createMaxClampAdjustment(MAX_TIMER), "no timer is longer than 24.8 days"),
 ]);
 
 /**

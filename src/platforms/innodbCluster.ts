@@ -7,15 +7,15 @@ import { definePlatform } from "./platform.js";
 import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
 import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodbFaultReactions.js";
-import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMax,
+  createFixedValueAdjustment,
+  createMaxClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-  replaceWithConstant,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   unreachable: positiveDurationSchema.describe("Silence until a member is unreachable: {default}."),
@@ -29,13 +29,17 @@ const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
 );
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
-  rejectTime("unreachable", replaceWithConstant(5), "the first 5 s of silence are fixed; no variable changes them"),
+  rejectTime(
+    "unreachable",
+    createFixedValueAdjustment(5),
+    "the first 5 s of silence are fixed; no variable changes them",
+  ),
   rejectTime(
     "expel",
     createRoundNearestAdjustment(1),
     "group_replication_member_expel_timeout is a whole number of seconds",
   ),
-  adjustTime("expel", clampToMax(3600), "group_replication_member_expel_timeout is an hour at most"),
+  adjustTime("expel", createMaxClampAdjustment(3600), "group_replication_member_expel_timeout is an hour at most"),
 ];
 
 /** Time from the expulsion to a view without the member: one second, measured with MySQL 9.5.0. */

@@ -8,22 +8,22 @@ import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFail
 import { buildClientRecoverySpec, INSTANT_CLIENT_RECOVERY } from "./shared/clients/clientRecovery.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
 import {
   countRaftFollowersAndMajority,
-  createFixedTimings,
-  isIsolatingFault,
-  leadershipTransferSteps,
+  createConstantRaftDelays,
+  leavesLeaderAliveButUnreachable,
   listRaftFollowers,
-} from "./shared/raft/leaderLoss.js";
+  raftLeadershipTransferPhases,
+} from "./shared/raft/leaderLossHelpers.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
 import {
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   version: z.literal([3, 4]).describe("Major version."),
@@ -118,8 +118,8 @@ export const kafkaPlatform = definePlatform({
       });
     }
     return fault === "stop"
-      ? createSequentialFailoverModel(leadershipTransferSteps(roundTrip))
-      : createRaftElectionModel(buildRaftRules(settings), isIsolatingFault(fault), memberOutages);
+      ? createSequentialFailoverModel(raftLeadershipTransferPhases(roundTrip))
+      : createRaftElectionModel(buildRaftRules(settings), leavesLeaderAliveButUnreachable(fault), memberOutages);
   },
 });
 
@@ -159,7 +159,7 @@ function buildRaftRules({
     preVote: version === 4,
     lease: version === 4 ? "known" : "none",
     leaseTicks: 0,
-    ...createFixedTimings(tick, roundTrip),
+    ...createConstantRaftDelays(tick, roundTrip),
     firstTimeout: uniformTickDistribution(ticks(fetchTimeout - wait) + 1, ticks(wait)),
     retryTimeout: uniformTickDistribution(ticks(electionTimeout), ticks(electionTimeout)),
     // The leader resigns after 1.5 fetch timeouts without fetches from a majority (LeaderState).

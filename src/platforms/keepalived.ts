@@ -5,15 +5,15 @@ import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
-import { resumeIfUndetected } from "./shared/incident/transientFault.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { resumeNodeIfFaultUndetected } from "./shared/incident/transientFault.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
   createRoundDownAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   version: z.literal([2, 3]).describe("vrrp_version."),
@@ -98,7 +98,7 @@ export const keepalivedPlatform = definePlatform({
       "takes the address back if its priority is higher, which breaks connections once more (not with nopreempt)",
   }),
   // A master whose link was down comes back as a backup, and the other node's timer has been running for longer.
-  returns: (_, fault) => (fault === "linkDown" ? () => undefined : resumeIfUndetected),
+  returns: (_, fault) => (fault === "linkDown" ? () => undefined : resumeNodeIfFaultUndetected),
   incident(settings, fault) {
     const { advert, missed } = settings;
     const skew = skewTime(settings);

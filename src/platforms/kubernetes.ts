@@ -8,15 +8,15 @@ import { definePlatform } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
+  createFixedValueAdjustment,
+  createMinClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-  replaceWithConstant,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   workload: z.enum(["deployment", "volume", "statefulset"]).describe("What runs; volume: a ReadWriteOnce one."),
@@ -64,7 +64,7 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
     createRoundNearestAdjustment(4),
     "the lease is renewed after a quarter of nodeLeaseDurationSeconds, a whole number of them",
   ),
-  kubelet.rejectTime("leaseRenewal", clampToMin(0.25), "nodeLeaseDurationSeconds must be more than 0"),
+  kubelet.rejectTime("leaseRenewal", createMinClampAdjustment(0.25), "nodeLeaseDurationSeconds must be more than 0"),
   api.rejectTime("toleration", createRoundNearestAdjustment(1), "tolerationSeconds is a whole number of seconds"),
   api.rejectTime("probePeriod", roundToSeconds, "periodSeconds is a whole number of seconds"),
   defaults.adjustTime("probePeriod", (period) => period || 10, "0 stands for the default"),
@@ -75,7 +75,11 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
     createRoundNearestAdjustment(1),
     "terminationGracePeriodSeconds is a whole number of seconds",
   ),
-  controller.rejectTime("detach", replaceWithConstant(360), "the 6 min until a volume is detached by force are fixed"),
+  controller.rejectTime(
+    "detach",
+    createFixedValueAdjustment(360),
+    "the 6 min until a volume is detached by force are fixed",
+  ),
 ];
 
 /** The kubelet relists its containers every second (plegRelistPeriod). */

@@ -5,15 +5,15 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
 import {
   countRaftFollowersAndMajority,
-  createFixedTimings,
-  isIsolatingFault,
-  leadershipTransferSteps,
+  createConstantRaftDelays,
+  leavesLeaderAliveButUnreachable,
   listRaftFollowers,
-  resumeUnlessSteppedDown,
-} from "./shared/raft/leaderLoss.js";
+  raftLeadershipTransferPhases,
+  resumeLeaderUnlessSteppedDown,
+} from "./shared/raft/leaderLossHelpers.js";
 import {
   type LostMemberRequestTimeout,
   type RaftElectionParams,
@@ -21,17 +21,17 @@ import {
 } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
 import {
-  clampToMax,
-  clampToMin,
+  millisecondSettingSchemas,
+  secondsSettingSchemas,
+  voterCountSchema,
+} from "./shared/settings/commonFieldSchemas.js";
+import {
+  createMaxClampAdjustment,
+  createMinClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import {
-  millisecondSettingSchemas,
-  secondsSettingSchemas,
-  voterCountSchema,
-} from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   members: voterCountSchema.describe("Voting members, the primary included."),
@@ -56,19 +56,19 @@ const { rejectNumber } = createSettingRuleBuilders<Settings>(
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   createSettingRuleBuilders<Settings>("MongoDB, SERVER-29947").rejectTime(
     "watchdog",
-    clampToMin(60),
+    createMinClampAdjustment(60),
     "watchdogPeriodSeconds must be 60 at least",
   ),
-  rejectNumber("members", clampToMax(7), "a replica set has at most 7 voting members"),
+  rejectNumber("members", createMaxClampAdjustment(7), "a replica set has at most 7 voting members"),
   rejectTime(
     "heartbeat",
     createRoundNearestAdjustment(1000),
     "heartbeatIntervalMillis is a whole number of milliseconds",
   ),
-  rejectTime("heartbeat", clampToMin(0.001), "heartbeatIntervalMillis must be more than 0"),
+  rejectTime("heartbeat", createMinClampAdjustment(0.001), "heartbeatIntervalMillis must be more than 0"),
   rejectTime("heartbeatTimeout", createRoundNearestAdjustment(1), "heartbeatTimeoutSecs is a whole number of seconds"),
   rejectTime("election", createRoundNearestAdjustment(1000), "electionTimeoutMillis is a whole number of milliseconds"),
-  rejectTime("election", clampToMin(0.001), "electionTimeoutMillis must be more than 0"),
+  rejectTime("election", createMinClampAdjustment(0.001), "electionTimeoutMillis must be more than 0"),
 ];
 
 /** MongoDB has no ticks. The model divides an election timeout into this many. */
@@ -93,7 +93,7 @@ export const mongodbPlatform = definePlatform({
   rules,
   faults: NODE_FAULTS,
   members: ({ members }) => listRaftFollowers("member", members),
-  returns: resumeUnlessSteppedDown,
+  returns: resumeLeaderUnlessSteppedDown,
   disk: ({ watchdog }) => ({
     ...sameReactionToAllDiskFaults({
       as: "kill",
@@ -116,11 +116,11 @@ export const mongodbPlatform = definePlatform({
     oldLeader: "steps down, rolls back what no majority had, and follows",
   }),
   incident(settings, fault, _lasts, memberOutages) {
-    if (fault === "stop") return createSequentialFailoverModel(leadershipTransferSteps(settings.roundTrip));
+    if (fault === "stop") return createSequentialFailoverModel(raftLeadershipTransferPhases(settings.roundTrip));
     const rules = buildRaftRules(settings);
     return createRaftElectionModel(
       isUnresponsiveFault(fault) ? { ...rules, awaits: pendingHeartbeat(settings) } : rules,
-      isIsolatingFault(fault),
+      leavesLeaderAliveButUnreachable(fault),
       memberOutages,
     );
   },
@@ -147,7 +147,7 @@ function buildRaftRules({ members, heartbeat, election, offset, roundTrip }: Set
     preVote: true,
     lease: "none",
     leaseTicks: 0,
-    ...createFixedTimings(tick, roundTrip),
+    ...createConstantRaftDelays(tick, roundTrip),
     firstTimeout: uniformTickDistribution(TICKS_PER_TIMEOUT + 1, Math.max(1, Math.round(jitter / tick))),
     retryTimeout: uniformTickDistribution(TICKS_PER_TIMEOUT, Math.max(1, Math.round(jitter / tick))),
     stepDownTimeout: uniformTickDistribution(TICKS_PER_TIMEOUT, 1),

@@ -5,12 +5,12 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
-import { leadershipTransferSteps, listRaftFollowers } from "./shared/raft/leaderLoss.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { listRaftFollowers, raftLeadershipTransferPhases } from "./shared/raft/leaderLossHelpers.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
 import { buildTimerBasedRaftParams } from "./shared/raft/timerBasedElectionParams.js";
-import { clampToMax, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
-import { voterCountSchema } from "./shared/settings/settingSchemas.js";
+import { voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { createMaxClampAdjustment, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
   replicas: voterCountSchema.describe("num_replicas of the stream, the leader included."),
@@ -37,7 +37,7 @@ export const natsPlatform = definePlatform({
   otherNames: ["jetstream", "nats-jetstream"],
   runs: ["majorityDecides"],
   settings,
-  rules: [rejectNumber("replicas", clampToMax(5), "a stream has at most 5 replicas")],
+  rules: [rejectNumber("replicas", createMaxClampAdjustment(5), "a stream has at most 5 replicas")],
   faults: NODE_FAULTS,
   clients: ({ replicas, clients }, fault) =>
     buildClientRecoverySpec({ attached: 1 / replicas, ...clients }, isUnresponsiveFault(fault)),
@@ -68,7 +68,7 @@ export const natsPlatform = definePlatform({
       roundTrip,
     });
     return fault === "stop"
-      ? createSequentialFailoverModel([TRANSFER_CAMPAIGN, ...leadershipTransferSteps(roundTrip)])
+      ? createSequentialFailoverModel([TRANSFER_CAMPAIGN, ...raftLeadershipTransferPhases(roundTrip)])
       : createRaftElectionModel(raft, false, memberOutages);
   },
 });

@@ -5,13 +5,13 @@ import { erlang } from "../kernel/distributions/gamma.js";
 import { definePlatform } from "./platform.js";
 import type { FaultKind } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   maxFails: z.int().min(0).max(1000).describe("max_fails; 0 = never unavailable."),

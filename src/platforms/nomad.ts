@@ -15,7 +15,7 @@ import { definePlatform } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
 
 const settings = strictObjectSchema({
   nodes: positiveIntegerSchema.describe("Client nodes of the region; many of them send heartbeats less often."),

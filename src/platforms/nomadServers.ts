@@ -5,10 +5,14 @@ import { buildHashicorpRaftParams } from "./consul.js";
 import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./platformFailoverModel.js";
 import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDiskFaults.js";
-import { isIsolatingFault, listRaftFollowers, resumeUnlessSteppedDown } from "./shared/raft/leaderLoss.js";
+import {
+  leavesLeaderAliveButUnreachable,
+  listRaftFollowers,
+  resumeLeaderUnlessSteppedDown,
+} from "./shared/raft/leaderLossHelpers.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { clampToRange, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
-import { voterCountSchema } from "./shared/settings/settingSchemas.js";
+import { voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { createRangeClampAdjustment, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({
   servers: voterCountSchema.describe("Voting servers, the leader included."),
@@ -35,10 +39,12 @@ export const nomadServersPlatform = definePlatform({
   name: "nomad-servers",
   runs: ["majorityDecides"],
   settings,
-  rules: [rejectNumber("raftMultiplier", clampToRange(1, 10), "raft_multiplier must be between 1 and 10")],
+  rules: [
+    rejectNumber("raftMultiplier", createRangeClampAdjustment(1, 10), "raft_multiplier must be between 1 and 10"),
+  ],
   faults: NODE_FAULTS,
   members: ({ servers }) => listRaftFollowers("server", servers),
-  returns: resumeUnlessSteppedDown,
+  returns: resumeLeaderUnlessSteppedDown,
   disk: () => HASHICORP_DISK_FAULT_REACTIONS,
   told: () => ({
     affected: "all who submit jobs or wait for a placement; tasks run on",
@@ -47,6 +53,10 @@ export const nomadServersPlatform = definePlatform({
   incident(settings, fault, _lasts, memberOutages) {
     const raft = buildHashicorpRaftParams({ ...settings, preVote: true });
     const established = deterministic({ value: settings.roundTrip + AUTOPILOT_STATS_TIMEOUT });
-    return createRaftElectionModel({ ...raft, roundTrip: established }, isIsolatingFault(fault), memberOutages);
+    return createRaftElectionModel(
+      { ...raft, roundTrip: established },
+      leavesLeaderAliveButUnreachable(fault),
+      memberOutages,
+    );
   },
 });

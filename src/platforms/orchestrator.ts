@@ -9,17 +9,17 @@ import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodbFaultReactions.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import { longestWaitDistribution } from "./shared/incident/orderStatistics.js";
-import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { createSwitchoverSettingSchema, switchoverPhases } from "./shared/incident/switchover.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
+  createMinClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
-import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
+import { uniformBetweenSettingBounds } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   poll: secondsSettingSchemas.positive.describe("InstancePollSeconds: {default}."),
@@ -39,14 +39,14 @@ const config = createSettingRuleBuilders<Settings>("Orchestrator 3.2, go/config/
 const mysql = createSettingRuleBuilders<Settings>("MySQL 5.7 and later, replica_net_timeout");
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
-  config.rejectTime("poll", clampToMin(1), "InstancePollSeconds is a whole number of seconds"),
+  config.rejectTime("poll", createMinClampAdjustment(1), "InstancePollSeconds is a whole number of seconds"),
   config.rejectTime("poll", createRoundNearestAdjustment(1), "InstancePollSeconds is a whole number of seconds"),
   config.rejectTime(
     "lag",
     createRoundNearestAdjustment(1),
     "ReasonableReplicationLagSeconds is a whole number of seconds",
   ),
-  mysql.rejectTime("netTimeout", clampToMin(1), "replica_net_timeout is a whole number of seconds"),
+  mysql.rejectTime("netTimeout", createMinClampAdjustment(1), "replica_net_timeout is a whole number of seconds"),
   mysql.rejectTime("netTimeout", createRoundNearestAdjustment(1), "replica_net_timeout is a whole number of seconds"),
 ];
 
@@ -86,10 +86,10 @@ export const orchestratorPlatform = definePlatform({
   incident(settings, fault, _lasts, memberOutages) {
     const promotion: FailoverPhase = {
       name: "promotion",
-      law: uniformFromSettings("promote", settings),
+      law: uniformBetweenSettingBounds("promote", settings),
       ends: "restored",
     };
-    if (fault === "stop" && settings.switchover) return createSequentialFailoverModel(switchoverSteps(promotion.law));
+    if (fault === "stop" && settings.switchover) return createSequentialFailoverModel(switchoverPhases(promotion.law));
     const incident = createSequentialFailoverModel([
       { name: "unreachable", law: timeToUnreachable(settings, fault) },
       // One analysis triggers a re-read of the replicas, and the next one finds the source dead.

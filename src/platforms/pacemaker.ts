@@ -4,16 +4,16 @@ import { durationSchema, strictObjectSchema } from "../input/document/fieldSchem
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
-import { corosyncMembershipSteps, corosyncPlatform } from "./corosync.js";
+import { corosyncNewMembershipPhases, corosyncPlatform } from "./corosync.js";
 import { definePlatform } from "./platform.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
   createRoundDownAdjustment,
   createSettingRuleBuilders,
   nestSettingRules,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   ring: corosyncPlatform.settings.describe("The Corosync ring below."),
@@ -92,10 +92,10 @@ const GRACEFUL_STOP_STEPS: readonly FailoverPhase[] = [
 ];
 
 function nodeLossSteps({ ring, quorum, fencing }: Settings): readonly FailoverPhase[] {
-  if (!keepsQuorum(ring.nodes, quorum)) return corosyncMembershipSteps(ring);
+  if (!keepsQuorum(ring.nodes, quorum)) return corosyncNewMembershipPhases(ring);
   return [
     // A node that returns before the new membership has formed is never considered lost.
-    ...corosyncMembershipSteps(ring).map((step, i, all) => ({ ...step, decides: i === all.length - 1 })),
+    ...corosyncNewMembershipPhases(ring).map((step, i, all) => ({ ...step, decides: i === all.length - 1 })),
     { name: "pause", law: CIB_REREAD_PAUSE, chance: CIB_REREAD_CHANCE },
     { name: "fence", law: deterministic({ value: fencing }) },
     { name: "transition", law: TRANSITION, ends: "restored" },

@@ -2,7 +2,7 @@ import {
   type IsolatedPrimaryBehavior,
   NODE_DISCONNECTION_KINDS,
   type NodeDisconnectionKind,
-} from "../cluster/membership/platformPartitions/partitionHandling.js";
+} from "../cluster/membership/platformPartitions/partitionBehavior.js";
 import type { FaultKind } from "./platformFailoverModel.js";
 import type { PlatformName } from "./registry.js";
 import type { PlatformSettings } from "./shared/settings/platformDefaults.js";

@@ -12,14 +12,14 @@ import { NODE_FAULTS } from "./platformFailoverModel.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
 import type { DistributedLockSpec } from "./shared/incident/leaseExpiry.js";
 import { computeLeaseExpiry, type LeaseExpiry } from "./shared/incident/leaseExpiry.js";
+import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
+  createMinClampAdjustment,
   createRoundDownAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
-import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
+import { uniformBetweenSettingBounds } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   store: z.enum(["etcd", "consul", "kubernetes", "zookeeper"]).describe("What keeps the leader key."),
@@ -42,11 +42,11 @@ const TTL_CONSTRAINT = "loop_wait + 2 × retry_timeout must not exceed ttl";
 /** Patroni's adjustments of its timeouts. Before 3.2 nothing was adjusted, and the constraint was only documented. */
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   adjustTime("loopWait", createRoundDownAdjustment(1), "it counts in whole seconds"),
-  adjustTime("loopWait", clampToMin(MIN.loopWait), "loop_wait cannot be less than 1 s"),
+  adjustTime("loopWait", createMinClampAdjustment(MIN.loopWait), "loop_wait cannot be less than 1 s"),
   adjustTime("retryTimeout", createRoundDownAdjustment(1), "it counts in whole seconds"),
-  adjustTime("retryTimeout", clampToMin(MIN.retryTimeout), "retry_timeout cannot be less than 3 s"),
+  adjustTime("retryTimeout", createMinClampAdjustment(MIN.retryTimeout), "retry_timeout cannot be less than 3 s"),
   adjustTime("ttl", createRoundDownAdjustment(1), "it counts in whole seconds"),
-  adjustTime("ttl", clampToMin(MIN.ttl), "ttl cannot be less than 20 s"),
+  adjustTime("ttl", createMinClampAdjustment(MIN.ttl), "ttl cannot be less than 20 s"),
   // Order matters: `loop_wait` is adjusted using the `retry_timeout` as given.
   adjustTime("loopWait", adjustLoopWait, TTL_CONSTRAINT),
   adjustTime("retryTimeout", (retryTimeout, { ttl }) => Math.min(retryTimeout, maxRetryTimeout(ttl)), TTL_CONSTRAINT),
@@ -136,7 +136,7 @@ function createAgent(
   { loopWait, retryTimeout, dcsMembers, stopFrom, stopTo }: Settings,
   { lifetime }: LeaseExpiry,
 ): PatroniAgentTiming {
-  const stop = uniformFromSettings("stop", { stopFrom, stopTo });
+  const stop = uniformBetweenSettingBounds("stop", { stopFrom, stopTo });
   return {
     nextLoop: uniform({ from: 0, to: loopWait }),
     leaseLeft: deterministic({ value: lifetime - loopWait }),

@@ -7,17 +7,17 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import { longestWaitDistribution } from "./shared/incident/orderStatistics.js";
-import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { createSwitchoverSettingSchema, switchoverPhases } from "./shared/incident/switchover.js";
 import { createWaitForNodeReturnModel } from "./shared/incident/waitForNodeReturn.js";
+import { millisecondSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMax,
-  clampToMin,
+  createMaxClampAdjustment,
+  createMinClampAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   period: millisecondSettingSchemas.positive.describe("pgautofailover.health_check_period: {default}."),
@@ -42,9 +42,9 @@ const { rejectNumber, rejectTime } = createSettingRuleBuilders<Settings>(
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   ...(["period", "timeout", "retryDelay", "unhealthy", "demote"] as const).map((setting) =>
-    rejectTime(setting, clampToMin(0.001), "the monitor's times are 1 ms at least"),
+    rejectTime(setting, createMinClampAdjustment(0.001), "the monitor's times are 1 ms at least"),
   ),
-  rejectNumber("retries", clampToMax(100), "health_check_max_retries must be between 1 and 100"),
+  rejectNumber("retries", createMaxClampAdjustment(100), "health_check_max_retries must be between 1 and 100"),
 ];
 
 /** A keeper reports every second (PG_AUTOCTL_KEEPER_SLEEP_TIME), and the monitor makes decisions only on a report. */
@@ -91,7 +91,7 @@ export const pgAutoFailoverPlatform = definePlatform({
   members: () => ({ names: ["monitor"], faults: ["kill"] }),
   plannedWork: { switchover: true },
   incident(settings, fault, faultDuration, memberOutages) {
-    if (fault === "stop" && settings.switchover) return createSequentialFailoverModel(switchoverSteps(SWITCHOVER));
+    if (fault === "stop" && settings.switchover) return createSequentialFailoverModel(switchoverPhases(SWITCHOVER));
     if (fault === "databaseKill") {
       // Without the monitor the keeper restarts the database in place, which takes about as long.
       const inPlace = memberOutages?.some(({ at }) => at === 0) && { keeps: true as const };

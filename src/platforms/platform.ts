@@ -3,10 +3,14 @@ import type { ArchitectureTraits } from "../cluster/architectureTraits.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import type { WorldState } from "../kernel/worldStateLayout.js";
 import type { FaultKind, PlatformFailoverModel } from "./platformFailoverModel.js";
+import { type InitialDelayModelState, withDelayedFailoverStart } from "./shared/incident/delayedFailoverStart.js";
 import { DISK_FAULTS, isDiskFault, type ReactionsByDiskFault } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
-import { type InitialDelayModelState, withDelayedFailoverStart } from "./shared/incident/initialDelay.js";
-import { type NodeReturnPolicy, resumeIfUndetected, withTransientFault } from "./shared/incident/transientFault.js";
+import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
+import {
+  type MidFailoverNodeReturnPolicy,
+  resumeNodeIfFaultUndetected,
+  withTransientFault,
+} from "./shared/incident/transientFault.js";
 import type { PlatformSettingConstraint } from "./shared/settings/settingConstraintRules.js";
 
 /**
@@ -39,7 +43,7 @@ export interface PlatformDefinition<Name extends string, Schema extends z.ZodObj
    * How a node recovers from a transient fault. By default it resumes at once if it returns before the cluster has
    * decided.
    */
-  returns?(settings: Settings, fault: FaultKind): NodeReturnPolicy<WorldState>;
+  returns?(settings: Settings, fault: FaultKind): MidFailoverNodeReturnPolicy<WorldState>;
   /**
    * The event marks after which a returning node is too late, if detection alone does not decide that. Step models
    * specify this in their steps.
@@ -79,8 +83,8 @@ export function definePlatform<const Name extends string, Schema extends z.ZodOb
     ...diskFaults,
   ];
 
-  const returnPolicy = (settings: Settings, fault: FaultKind): NodeReturnPolicy<WorldState> =>
-    ending.includes(fault) ? (definition.returns?.(settings, fault) ?? resumeIfUndetected) : () => undefined;
+  const returnPolicy = (settings: Settings, fault: FaultKind): MidFailoverNodeReturnPolicy<WorldState> =>
+    ending.includes(fault) ? (definition.returns?.(settings, fault) ?? resumeNodeIfFaultUndetected) : () => undefined;
 
   return {
     ...definition,
@@ -97,7 +101,7 @@ export function definePlatform<const Name extends string, Schema extends z.ZodOb
         : createSequentialFailoverModel(steps);
       const incident = after ? withDelayedFailoverStart(after, response) : response;
       if (faultDuration === undefined || !ending.includes(fault)) return incident;
-      const returns = as ? returnPolicy(settings, as) : resumeIfUndetected;
+      const returns = as ? returnPolicy(settings, as) : resumeNodeIfFaultUndetected;
       return withTransientFault(faultDuration, incident, after ? afterDelay(returns) : returns, definition.decidedAt);
     },
   };
@@ -105,6 +109,6 @@ export function definePlatform<const Name extends string, Schema extends z.ZodOb
 
 /** Wraps a return policy so that a node still tolerating its fault resumes as soon as the fault ends. */
 const afterDelay =
-  (returns: NodeReturnPolicy<WorldState>): NodeReturnPolicy<WorldState> =>
+  (returns: MidFailoverNodeReturnPolicy<WorldState>): MidFailoverNodeReturnPolicy<WorldState> =>
   (detected, world) =>
     (world as InitialDelayModelState).begun[0] === 1 ? returns(detected, world) : immediate();

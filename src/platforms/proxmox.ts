@@ -9,9 +9,9 @@ import { corosyncRingSizeRule } from "./corosync.js";
 import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
 import { createNoFailoverModel } from "./shared/incident/waitForNodeReturn.js";
-import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
+import { uniformBetweenSettingBounds } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   nodes: z.int().min(2).describe("Votes in the cluster, a QDevice's included; two keep no quorum when one is lost."),
@@ -67,7 +67,7 @@ export const proxmoxPlatform = definePlatform({
     oldLeader: "has been reset by its watchdog, and joins without its guests",
   }),
   incident(settings, fault, faultDuration) {
-    const boot: FailoverPhase = { name: "boot", law: uniformFromSettings("boot", settings), ends: "restored" };
+    const boot: FailoverPhase = { name: "boot", law: uniformBetweenSettingBounds("boot", settings), ends: "restored" };
     if (fault === "freeze") return createSequentialFailoverModel([]);
     if (fault === "kill")
       return createSequentialFailoverModel([{ name: "round", law: NEXT_ROUND, ends: "detected" }, boot]);

@@ -8,15 +8,15 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
-import { listRaftFollowers } from "./shared/raft/leaderLoss.js";
+import { listRaftFollowers } from "./shared/raft/leaderLossHelpers.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
 import { buildTimerBasedRaftParams } from "./shared/raft/timerBasedElectionParams.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
+  createMinClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   members: voterCountSchema.describe("Members of the quorum queue, the leader included."),
@@ -58,7 +58,7 @@ export const rabbitmqPlatform = definePlatform({
   settings,
   rules: [
     rejectTime("pollInterval", createRoundNearestAdjustment(1000), "poll_interval is a whole number of milliseconds"),
-    rejectTime("pollInterval", clampToMin(0.001), "poll_interval must be more than 0"),
+    rejectTime("pollInterval", createMinClampAdjustment(0.001), "poll_interval must be more than 0"),
   ],
   faults: NODE_FAULTS,
   clients: ({ members, clients }, fault) =>

@@ -7,10 +7,10 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform, type PlatformDefinition } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
 import { type ReactionsByDiskFault, sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
-import { switchoverSteps } from "./shared/incident/switchover.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { switchoverPhases } from "./shared/incident/switchover.js";
 import { createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
-import { uniformFromSettings } from "./shared/settings/uniformFromSettings.js";
+import { uniformBetweenSettingBounds } from "./shared/settings/uniformFromSettings.js";
 
 const settings = strictObjectSchema({
   from: durationSchema.describe("A failover takes at least this."),
@@ -65,7 +65,7 @@ const defineManagedDatabase = <const Name extends string>(
     incident(settings, fault, faultDuration) {
       const { from, to, patience } = settings;
       if (!(from <= to)) throw new RangeError(`a failover from ${from} s to ${to} s: from must not be the longer`);
-      if (fault === "stop") return createSequentialFailoverModel(switchoverSteps(orderedDuration(settings)));
+      if (fault === "stop") return createSequentialFailoverModel(switchoverPhases(orderedDuration(settings)));
       const decisionTime = faultDuration === undefined ? 0 : Math.min(patience, from);
       const distribution =
         from === to
@@ -87,7 +87,7 @@ function orderedDuration({ from, to, patience, orderedFrom, orderedTo }: Setting
   const detection = Math.min(patience, from);
   const longest = orderedTo ?? Math.max(to - detection, orderedFrom ?? 0);
   const shortest = orderedFrom ?? Math.min(from - detection, longest);
-  return uniformFromSettings("ordered", { orderedFrom: shortest, orderedTo: longest });
+  return uniformBetweenSettingBounds("ordered", { orderedFrom: shortest, orderedTo: longest });
 }
 
 /** Failover model of an RDS Multi-AZ instance with its standby. Source: Amazon RDS user guide, Multi-AZ. */

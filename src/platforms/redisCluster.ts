@@ -11,13 +11,13 @@ import { definePlatform } from "./platform.js";
 import { REDIS_SLOW_DISK_REACTION } from "./shared/disks/redisSlowDiskReaction.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { createIncidentModel } from "./shared/incident/incidentModel.js";
-import { resumeIfUndetected } from "./shared/incident/transientFault.js";
+import { resumeNodeIfFaultUndetected } from "./shared/incident/transientFault.js";
+import { millisecondSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   masters: positiveIntegerSchema.max(1000).describe("Masters, the lost ones included."),
@@ -94,7 +94,7 @@ export const redisClusterPlatform = definePlatform({
     affected: "clients of its slots; all, once it is declared failed (cluster-require-full-coverage)",
     oldLeader: "sees the newer epoch and becomes a replica; writes that it took meanwhile are lost",
   }),
-  returns: (settings) => (isReplicaStale(settings, 0) ? immediate : resumeIfUndetected),
+  returns: (settings) => (isReplicaStale(settings, 0) ? immediate : resumeNodeIfFaultUndetected),
   incident: createMasterLossModel,
 });
 

@@ -5,15 +5,15 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
-import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { createSwitchoverSettingSchema, switchoverPhases } from "./shared/incident/switchover.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
+  createMinClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   monitor: secondsSettingSchemas.positive.describe("monitor_interval_secs: {default}."),
@@ -34,7 +34,7 @@ const { adjustTime } = createSettingRuleBuilders<Settings>(
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   rejectTime("monitor", createRoundNearestAdjustment(1), "monitor_interval_secs is a whole number of seconds"),
-  rejectTime("monitor", clampToMin(1), "monitor_interval_secs must be 1 at least"),
+  rejectTime("monitor", createMinClampAdjustment(1), "monitor_interval_secs must be 1 at least"),
   rejectTime("interval", createRoundNearestAdjustment(1), "reconnect_interval is a whole number of seconds"),
   rejectTime("connectTimeout", createRoundNearestAdjustment(1), "connect_timeout is a whole number of seconds"),
   adjustTime(
@@ -80,7 +80,7 @@ export const repmgrPlatform = definePlatform({
   }),
   plannedWork: { switchover: true },
   incident({ monitor, attempts, interval, connectTimeout, failover, switchover }, fault) {
-    if (fault === "stop" && switchover) return createSequentialFailoverModel(switchoverSteps(SWITCHOVER));
+    if (fault === "stop" && switchover) return createSequentialFailoverModel(switchoverPhases(SWITCHOVER));
     if (fault === "freeze" && connectTimeout === 0) return createSequentialFailoverModel([]);
     const attemptTime = isUnresponsiveFault(fault) ? connectTimeout || ATTEMPT_TIMEOUT : 0;
     const firstCheck = isUnresponsiveFault(fault) ? connectTimeout || TCP_CONNECT_TIMEOUT : 0;

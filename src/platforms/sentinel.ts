@@ -8,15 +8,15 @@ import { createSentinelModel } from "./sentinel/sentinelModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
 import { REDIS_SLOW_DISK_REACTION } from "./shared/disks/redisSlowDiskReaction.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
-import { createSwitchoverSettingSchema, switchoverSteps } from "./shared/incident/switchover.js";
+import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
+import { createSwitchoverSettingSchema, switchoverPhases } from "./shared/incident/switchover.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
+  createMinClampAdjustment,
   createRoundDownAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   sentinels: voterCountSchema.describe("Sentinels that watch the master."),
@@ -39,9 +39,9 @@ const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
 
 /** Sentinel accepts a quorum larger than the number of sentinels, and then never reaches it. */
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
-  rejectTime("downAfter", clampToMin(0.001), "down-after-milliseconds must be 1 at least"),
+  rejectTime("downAfter", createMinClampAdjustment(0.001), "down-after-milliseconds must be 1 at least"),
   adjustTime("downAfter", createRoundDownAdjustment(1000), "it counts in whole milliseconds"),
-  rejectTime("failoverTimeout", clampToMin(0.001), "failover-timeout must be 1 at least"),
+  rejectTime("failoverTimeout", createMinClampAdjustment(0.001), "failover-timeout must be 1 at least"),
   adjustTime("failoverTimeout", createRoundDownAdjustment(1000), "it counts in whole milliseconds"),
 ];
 
@@ -94,7 +94,8 @@ export const sentinelPlatform = definePlatform({
     oldLeader: "takes writes until a sentinel makes it a replica; those writes are lost",
   }),
   incident(settings, fault, _lasts, memberOutages = []) {
-    if (fault === "stop" && settings.switchover) return createSequentialFailoverModel(switchoverSteps(FORCED_FAILOVER));
+    if (fault === "stop" && settings.switchover)
+      return createSequentialFailoverModel(switchoverPhases(FORCED_FAILOVER));
     const hostUnreachable = fault === "hostLoss" || fault === "partition" || fault === "linkDown";
     return createSentinelModel(
       settings,

@@ -10,8 +10,8 @@ import { createWorldStateLayout, type WorldState } from "../kernel/worldStateLay
 import { definePlatform } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel } from "./shared/incident/failoverStepsModel.js";
 import { createIncidentModel } from "./shared/incident/incidentModel.js";
+import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
 import type { PlatformSettingConstraint } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({

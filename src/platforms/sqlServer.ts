@@ -6,20 +6,20 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
+import { shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
 import {
   createSequentialFailoverModel,
   type FailoverPhase,
   getFailoverPhases,
-} from "./shared/incident/failoverStepsModel.js";
-import { shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
+} from "./shared/incident/sequentialFailoverModel.js";
 import { createNoFailoverModel, createWaitForNodeReturnModel } from "./shared/incident/waitForNodeReturn.js";
+import { millisecondSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMax,
-  clampToMin,
+  createMaxClampAdjustment,
+  createMinClampAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas } from "./shared/settings/settingSchemas.js";
 import { windowsPlatform } from "./windows.js";
 
 const settings = strictObjectSchema({
@@ -61,8 +61,8 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
         fit: (value, all) => rule.fit(value, toWsfcSettings(all)),
       }),
     ),
-  rejectTime("healthCheck", clampToMin(15), "HEALTH_CHECK_TIMEOUT must be at least 15000 ms"),
-  rejectNumber("level", clampToMax(5), "FAILURE_CONDITION_LEVEL must be between 1 and 5"),
+  rejectTime("healthCheck", createMinClampAdjustment(15), "HEALTH_CHECK_TIMEOUT must be at least 15000 ms"),
+  rejectNumber("level", createMaxClampAdjustment(5), "FAILURE_CONDITION_LEVEL must be between 1 and 5"),
 ];
 
 /**

@@ -8,20 +8,24 @@ import { buildHashicorpRaftParams } from "./consul.js";
 import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
 import { computeLeaseExpiry } from "./shared/incident/leaseExpiry.js";
 import { shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
-import { resumeIfUndetected } from "./shared/incident/transientFault.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { resumeNodeIfFaultUndetected } from "./shared/incident/transientFault.js";
 import { HASHICORP_DISK_FAULT_REACTIONS } from "./shared/raft/hashicorpDiskFaults.js";
-import { isIsolatingFault, listRaftFollowers, resumeUnlessSteppedDown } from "./shared/raft/leaderLoss.js";
+import {
+  leavesLeaderAliveButUnreachable,
+  listRaftFollowers,
+  resumeLeaderUnlessSteppedDown,
+} from "./shared/raft/leaderLossHelpers.js";
 import type { LostMemberRequestTimeout } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
+import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMax,
+  createMaxClampAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   storage: z.enum(["raft", "consul"]).describe("What keeps its data and says who is active; raft: integrated storage."),
@@ -43,7 +47,7 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
     (ttl, { sessionTtlMin = 0 }) => Math.max(ttl, sessionTtlMin),
     "the TTL of a session must be at least Consul's session_ttl_min (sessionTtlMin)",
   ),
-  rejectTime("sessionTtl", clampToMax(86_400), "the TTL of a session must be a day at most"),
+  rejectTime("sessionTtl", createMaxClampAdjustment(86_400), "the TTL of a session must be a day at most"),
 ];
 
 /**
@@ -78,7 +82,7 @@ export const vaultPlatform = definePlatform({
   rules,
   faults: NODE_FAULTS,
   returns: (settings, fault) =>
-    settings.storage === "raft" ? resumeUnlessSteppedDown(settings, fault) : resumeIfUndetected,
+    settings.storage === "raft" ? resumeLeaderUnlessSteppedDown(settings, fault) : resumeNodeIfFaultUndetected,
   disk: ({ storage }) =>
     storage === "raft"
       ? HASHICORP_DISK_FAULT_REACTIONS
@@ -104,7 +108,7 @@ export const vaultPlatform = definePlatform({
     const blocked = settings.forwards && isUnresponsiveFault(fault) && { awaits: forwardedRequest(faultDuration) };
     return createRaftElectionModel(
       { ...raft, ...blocked, roundTrip: ACTIVATION },
-      isIsolatingFault(fault),
+      leavesLeaderAliveButUnreachable(fault),
       memberOutages,
     );
   },

@@ -6,14 +6,14 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import type { FaultKind } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
+  createFixedValueAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
-  replaceWithConstant,
 } from "./shared/settings/settingConstraintRules.js";
-import { secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   heartbeat: positiveDurationSchema.describe("Between heartbeats of a host: {default}."),
@@ -37,12 +37,12 @@ const { rejectTime, adjustTime } = createSettingRuleBuilders<Settings>(
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   adjustTime(
     "heartbeat",
-    replaceWithConstant(1),
+    createFixedValueAdjustment(1),
     "das.failuredetectioninterval is ignored: hosts send a heartbeat every second",
   ),
   adjustTime(
     "hostFailed",
-    replaceWithConstant(15),
+    createFixedValueAdjustment(15),
     "das.failuredetectiontime is ignored: a host has failed after 15 s",
   ),
   rejectTime(

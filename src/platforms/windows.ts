@@ -5,15 +5,15 @@ import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
-import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
+import { millisecondSettingSchemas, secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
-  clampToRange,
+  createMinClampAdjustment,
+  createRangeClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas, secondsSettingSchemas } from "./shared/settings/settingSchemas.js";
 
 const settings = strictObjectSchema({
   delay: millisecondSettingSchemas.positive.describe("SameSubnetDelay: {default}."),
@@ -37,14 +37,18 @@ const { rejectNumber, rejectTime } = createSettingRuleBuilders<Settings>(
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   rejectTime("delay", createRoundNearestAdjustment(1000), "SameSubnetDelay is a whole number of milliseconds"),
-  rejectTime("delay", clampToRange(0.25, 2), "SameSubnetDelay must be between 250 and 2000 ms"),
-  rejectNumber("threshold", clampToRange(3, 120), "SameSubnetThreshold must be between 3 and 120"),
+  rejectTime("delay", createRangeClampAdjustment(0.25, 2), "SameSubnetDelay must be between 250 and 2000 ms"),
+  rejectNumber("threshold", createRangeClampAdjustment(3, 120), "SameSubnetThreshold must be between 3 and 120"),
   rejectTime(
     "looksAlive",
     createRoundNearestAdjustment(1000),
     "LooksAlivePollInterval is a whole number of milliseconds",
   ),
-  rejectTime("looksAlive", clampToMin(0.01), "LooksAlivePollInterval of a resource must be at least 10 ms"),
+  rejectTime(
+    "looksAlive",
+    createMinClampAdjustment(0.01),
+    "LooksAlivePollInterval of a resource must be at least 10 ms",
+  ),
 ];
 
 /** Time for the remaining nodes to agree on the new membership (regroup). Assumed. */

@@ -9,19 +9,19 @@ import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFail
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { createIncidentModel } from "./shared/incident/incidentModel.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
 import {
-  clampToMin,
+  createMinClampAdjustment,
   createRoundNearestAdjustment,
   createSettingRuleBuilders,
   type PlatformSettingConstraint,
 } from "./shared/settings/settingConstraintRules.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/settingSchemas.js";
 import {
   connectToZooKeeperLeader,
   enterZooKeeperLookingState,
-  onElectionPollTimeout,
   onZooKeeperLeaderLost,
   onZooKeeperQuorumSynced,
+  onZooKeeperVotePollTimeout,
   onZooKeeperVoteReceived,
   ZooKeeperEventKind,
 } from "./zookeeper/fastLeaderElection.js";
@@ -44,7 +44,7 @@ const { rejectTime } = createSettingRuleBuilders<Settings>(
 
 const rules: readonly PlatformSettingConstraint<Settings>[] = [
   rejectTime("tickTime", createRoundNearestAdjustment(1000), "tickTime is a whole number of milliseconds"),
-  rejectTime("tickTime", clampToMin(0.001), "tickTime must not be 0"),
+  rejectTime("tickTime", createMinClampAdjustment(0.001), "tickTime must not be 0"),
 ];
 
 /**
@@ -122,7 +122,7 @@ function handleActivity(
     case ZooKeeperEventKind.VOTE:
       return onZooKeeperVoteReceived(world, scheduler, subject, quorum);
     case ZooKeeperEventKind.POLL:
-      return onElectionPollTimeout(world, scheduler, subject);
+      return onZooKeeperVotePollTimeout(world, scheduler, subject);
     case ZooKeeperEventKind.LISTEN:
       world.state[subject] = ZooKeeperServerState.LISTENING;
       return;

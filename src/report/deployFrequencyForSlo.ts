@@ -1,10 +1,10 @@
-import { foldSpelling } from "../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { parseEventRate } from "../input/units/eventRate.js";
 import { groupBy } from "../kernel/collections.js";
 import { formatSweepPoint } from "../results/resultRows.js";
 import type { SloResult } from "../results/slo.js";
 import type { SweepCoordinates } from "../results/sweep.js";
-import { ALLOWED_SLO_MISS_SHARE } from "../study/slo/estimateSlo.js";
+import { MAX_SHARE_OF_SLO_WINDOWS_MISSED } from "../study/slo/estimateSlo.js";
 import { formatSloProbability, formatSloTarget, selectProductionSloMetrics } from "./sloNumberFormat.js";
 
 /** The SLO result at one point of a sweep. */
@@ -23,7 +23,7 @@ const MAX_SENTENCES = 6;
  */
 export function describeDeployFrequencyForSlo(varied: readonly string[], points: readonly SloPoint[]): string[] {
   const name = varied.find((candidate) =>
-    [foldSpelling("changes.deploys"), "deploys"].includes(foldSpelling(candidate)),
+    [foldCaseAndSeparators("changes.deploys"), "deploys"].includes(foldCaseAndSeparators(candidate)),
   );
   if (name === undefined) return [];
   const withTarget = points.filter(({ slo }) => slo.target !== null);
@@ -38,14 +38,14 @@ export function describeDeployFrequencyForSlo(varied: readonly string[], points:
 function describeGroup(name: string, group: readonly SloPoint[]): string {
   const sorted = group.toSorted((a, b) => readRate(a.at[name]!) - readRate(b.at[name]!));
   const miss = ({ slo }: SloPoint) => selectProductionSloMetrics(slo).intervals.missProbability!;
-  const failing = sorted.findIndex((point) => miss(point).mean! > ALLOWED_SLO_MISS_SHARE);
+  const failing = sorted.findIndex((point) => miss(point).mean! > MAX_SHARE_OF_SLO_WINDOWS_MISSED);
   const [allowed, tooMany] = failing < 0 ? [sorted.at(-1), undefined] : [sorted[failing - 1], sorted[failing]];
   const { target, inProduction } = sorted[0]!.slo;
-  const goal = `${formatSloTarget(target!)} in ${100 * (1 - ALLOWED_SLO_MISS_SHARE)}% of windows${inProduction ? " in production" : ""}`;
+  const goal = `${formatSloTarget(target!)} in ${100 * (1 - MAX_SHARE_OF_SLO_WINDOWS_MISSED)}% of windows${inProduction ? " in production" : ""}`;
   const missedAt = (point: SloPoint) => `at ${point.at[name]} it is missed in ${formatSloProbability(miss(point))}`;
   if (!allowed) return `no deploy rate tried keeps ${goal}; even ${missedAt(tooMany!)}.`;
   if (!tooMany) return `every deploy rate tried keeps ${goal}; even ${missedAt(allowed)}.`;
-  const caution = miss(allowed).high > ALLOWED_SLO_MISS_SHARE ? " (borderline)" : "";
+  const caution = miss(allowed).high > MAX_SHARE_OF_SLO_WINDOWS_MISSED ? " (borderline)" : "";
   return `you can deploy up to ${allowed.at[name]}${caution} and keep ${goal}; ${missedAt(tooMany)}.`;
 }
 

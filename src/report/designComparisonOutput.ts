@@ -3,9 +3,9 @@ import {
   formatAvailabilityEstimate,
   formatDifferenceEstimate,
   formatDurationEstimate,
-  formatRateEstimate,
+  formatYearlyRateEstimate,
 } from "../input/format/estimates.js";
-import { flattenAndDropFalsy, pluralize } from "../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { describeUnsourcedDefaultCount } from "../input/presets/assumedDefault.js";
 import type { ComparisonResult, DesignWithClusterCount, PairwiseDowntimeDifference } from "../results/comparison.js";
 import {
@@ -13,7 +13,7 @@ import {
   findLowestDowntimeResult,
   getOverallVerdict,
   getServiceDowntime,
-  groupRowsByWarning,
+  groupRunResultsByWarning,
   listObjectivesByVerdict,
   type NamedRunResult,
   toNamedRunResults,
@@ -22,11 +22,11 @@ import type { RunResult } from "../results/runResult.js";
 import {
   DOWNTIME_FORECAST_COLUMNS,
   describeBestDesignForecast,
-  describeDesignForecastGap,
+  describeDowntimeGapAmongDesigns,
   describeForecastEnvironments,
   LARGEST_CAUSES_COLUMN,
   listAtRiskTargetNames,
-  listMissingForecastColumns,
+  listExtraForecastColumns,
 } from "./forecast/designComparison.js";
 import { describeAtRiskTarget, dropWarningsCoveredByForecast, listAtRiskTargets } from "./forecast/phrases.js";
 import { buildDesignForecastsSection } from "./forecast/reportSections.js";
@@ -113,7 +113,7 @@ function formatBriefForecast(
   width: number,
 ): string[] {
   const designs = toNamedRunResults(comparison);
-  const sentence = flattenAndDropFalsy(describeDesignForecastGap(designs)).flatMap((text) =>
+  const sentence = flattenAndDropFalsy(describeDowntimeGapAmongDesigns(designs)).flatMap((text) =>
     wrapText(text, width, 2).map(paint.bold),
   );
   const context = describeBestDesignForecast(designs).flatMap((text) => wrapText(`  ${text}`, width, 4));
@@ -160,7 +160,7 @@ const OUTAGE_COLUMNS = [
  * the forecast columns.
  */
 function formatEachService(designs: readonly (RunResult & { readonly name: string })[], width: number): string[] {
-  const added = listMissingForecastColumns(designs);
+  const added = listExtraForecastColumns(designs);
   const format = (count: number): string[] =>
     alignColumns(
       tabulate(designs, createNameColumn(), ...DOWNTIME_COLUMNS, ...added, ...OUTAGE_COLUMNS.slice(0, count)),
@@ -253,7 +253,7 @@ function formatForecasts(comparison: ComparisonResult, paint: TerminalColors, wi
     paint.bold("Downtime per year and service"),
     ...alignColumns(tabulate(rows, createNameColumn(), ...DOWNTIME_FORECAST_COLUMNS)),
     ...alignColumns(tabulate(rows, createNameColumn(), LARGEST_CAUSES_COLUMN)),
-    ...flattenAndDropFalsy(describeDesignForecastGap(rows), environments).flatMap((text) =>
+    ...flattenAndDropFalsy(describeDowntimeGapAmongDesigns(rows), environments).flatMap((text) =>
       wrapText(`  ${text}`, width, 4),
     ),
   ];
@@ -283,7 +283,7 @@ const mergeWarnings = (
   comparison: ComparisonResult,
   select = ({ warnings }: NamedRunResult) => warnings,
 ): RunResult["warnings"] =>
-  groupRowsByWarning(toNamedRunResults(comparison).map((row) => ({ ...row, warnings: select(row) }))).map(
+  groupRunResultsByWarning(toNamedRunResults(comparison).map((row) => ({ ...row, warnings: select(row) }))).map(
     ({ code, text, of }) => ({
       code,
       text: `${collectDistinctTexts(of, ({ name }) => name).join(", ")}: ${text}`,
@@ -316,19 +316,19 @@ function buildCombinedRows(comparison: ComparisonResult): string[][] {
     NODES_COLUMN,
     ["services", ({ services }) => `${services} of ${unit.services}`],
     ["not all up", ({ allUp }) => formatDurationEstimate(allUp.downtimePerYear, "/year")],
-    [getMetricLabel("outagesPerYear"), ({ allUp }) => formatRateEstimate(allUp.outagesPerYear)],
+    [getMetricLabel("outagesPerYear"), ({ allUp }) => formatYearlyRateEstimate(allUp.outagesPerYear)],
     [purchases[0]?.cost.total ? "costs a year" : "costs a year, without outages", ({ cost }) => formatTotalCost(cost)],
   );
 }
 
 function buildDesignRow(result: RunResult, paint: TerminalColors): string[] {
   const { perService, understood, architecture, nodes } = result;
-  const design = wrapText(`${understood}, ${pluralize(nodes, "node")}`, DESIGN_WIDTH);
+  const design = wrapText(`${understood}, ${formatCountWithNoun(nodes, "node")}`, DESIGN_WIDTH);
   return [
     [paint.bold(architecture), ...design].join("\n"),
     // The availability omits its confidence interval, because the downtime below it shows one.
     `${stripConfidenceInterval(formatAvailabilityEstimate(perService.unavailability))}\n${breakBeforeInterval(formatDurationEstimate(perService.downtimePerYear, "/year"))}`,
-    breakBeforeInterval(formatRateEstimate(perService.outagesPerYear)),
+    breakBeforeInterval(formatYearlyRateEstimate(perService.outagesPerYear)),
     formatRecovery(result, paint),
   ];
 }
@@ -337,7 +337,7 @@ function formatRecovery({ rto, outageDuration }: RunResult, paint: TerminalColor
   const objective = rto
     ? [
         `RTO ${getVerdictColor(paint, rto.verdict)(rto.verdict)}`,
-        breakBeforeInterval(`beyond it ${formatRateEstimate(rto.violationsPerYear)}`),
+        breakBeforeInterval(`beyond it ${formatYearlyRateEstimate(rto.violationsPerYear)}`),
       ]
     : ["no RTO asked"];
   return [
@@ -391,7 +391,7 @@ const buildDifferenceRows = (differences: readonly PairwiseDowntimeDifference[])
     ],
     [
       getMetricLabel("outagesPerYear"),
-      ({ outagesPerYear }) => formatDifferenceEstimate(outagesPerYear, formatRateEstimate),
+      ({ outagesPerYear }) => formatDifferenceEstimate(outagesPerYear, formatYearlyRateEstimate),
     ],
   );
 
@@ -424,14 +424,14 @@ export function buildComparisonReport(comparison: ComparisonResult): ReportDocum
       status: "open",
       text: flattenAndDropFalsy(
         `Down least is ${best.name}, ${formatDurationEstimate(getServiceDowntime(best), " a year")}${ties}.`,
-        describeDesignForecastGap(rows),
+        describeDowntimeGapAmongDesigns(rows),
       ).join(" "),
     },
     facts: rows.map((row) => [
       row.name,
       stripConfidenceInterval(formatAvailabilityEstimate(row.perService.unavailability)),
       formatDurationEstimate(getServiceDowntime(row), "/year"),
-      ...listMissingForecastColumns(rows).map(([heading, cell]) => `${cell(row)} ${heading}`),
+      ...listExtraForecastColumns(rows).map(([heading, cell]) => `${cell(row)} ${heading}`),
     ]),
     warnings: listWarningTexts(mergeWarnings(comparison, dropWarningsCoveredByForecast)),
     sections: {
@@ -445,7 +445,7 @@ export function buildComparisonReport(comparison: ComparisonResult): ReportDocum
         { chart: "downtime" },
         ...designTable(createNameColumn(), [
           "outages of each service",
-          ({ perService }) => formatRateEstimate(perService.outagesPerYear),
+          ({ perService }) => formatYearlyRateEstimate(perService.outagesPerYear),
         ]),
         ...designTable(createNameColumn(), ...COMPARED_METRIC_COLUMNS),
         { chart: "cost" },

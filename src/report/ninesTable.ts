@@ -1,7 +1,7 @@
 import { formatMoneyAmount } from "../input/format/estimates.js";
 import { formatDuration } from "../input/units/duration.js";
 import type { MoneyRate } from "../input/units/money.js";
-import { DAY, MONTH, YEAR } from "../input/units/time.js";
+import { DAY, MONTH, YEAR } from "../input/units/timeConstants.js";
 import { log } from "../kernel/math/deterministicMath.js";
 import type { NinesRow, NinesTable } from "../results/nines.js";
 import { alignColumns, createTerminalColors, type TerminalStyle } from "./format/textLayout.js";

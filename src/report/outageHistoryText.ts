@@ -1,8 +1,8 @@
 import { decimalExponent } from "../input/format/significantDigits.js";
-import { flattenAndDropFalsy, pluralize } from "../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../input/units/duration.js";
-import { DAY } from "../input/units/time.js";
-import type { ModelVsHistoryComparison, OutageHistoryFitResult } from "../results/fitResult.js";
+import { DAY } from "../input/units/timeConstants.js";
+import type { ModelVsHistoryComparison, OutageHistoryFitResult } from "../results/outageHistoryFitResult.js";
 import type { Estimate } from "../results/runResult.js";
 import {
   alignColumns,
@@ -54,7 +54,7 @@ export function formatOutageHistoryFit(fit: OutageHistoryFitResult, style: Termi
 const sourcesSection: TextSectionFormatter<OutageHistoryFitResult> = (fit, _, width) =>
   [
     ...fit.files.map((one) => `${one.file}: ${one.understood}`),
-    `${pluralize(fit.outages, "outage")}${fit.incidents > fit.outages ? ` in ${fit.incidents} entries` : ""}, ${describeOutageHistoryPeriod(fit)}`,
+    `${formatCountWithNoun(fit.outages, "outage")}${fit.incidents > fit.outages ? ` in ${fit.incidents} entries` : ""}, ${describeOutageHistoryPeriod(fit)}`,
   ].flatMap((line) => wrapText(line, width, 2));
 
 const availabilityCells = ({ mean, low, high }: Estimate): string[] => [
@@ -80,7 +80,7 @@ const metricsSection: TextSectionFormatter<OutageHistoryFitResult> = ({
     ...(fit.outages > 0 ? [["they lasted", `${formatLengths()}, ${formatDuration(fit.downtime)} in all`]] : []),
     ...fit.causes.map(({ cause, outages, downtime }, i) => [
       i === 0 ? "they mention" : "",
-      `${cause}: ${pluralize(outages, "outage")}, ${formatDuration(downtime)}`,
+      `${cause}: ${formatCountWithNoun(outages, "outage")}, ${formatDuration(downtime)}`,
     ]),
   ]);
 };
@@ -93,7 +93,8 @@ const forecastSection: TextSectionFormatter<OutageHistoryFitResult> = (
   if (!forecast) return [];
   const { seconds, downtime, availability, fittedDowntime, notes } = forecast;
   const scope = flattenAndDropFalsy(serviceHours && "in service hours", averagedOver > 1 && "average per service");
-  const period = seconds >= DAY ? pluralize(Number((seconds / DAY).toFixed(1)), "day") : formatDuration(seconds);
+  const period =
+    seconds >= DAY ? formatCountWithNoun(Number((seconds / DAY).toFixed(1)), "day") : formatDuration(seconds);
   return [
     paint.bold([`Forecast for the next ${period}`, ...scope].join(", ")),
     ...alignColumns([
@@ -136,7 +137,11 @@ function distributionRows(
 ): string[][] {
   return distributions.slice(0, max).map(({ written, distance, fits }, i) => {
     const verdict = `${fits ? "fits" : "does not fit"}: up to ${formatRounded(100 * distance)} % off in ${ended} times`;
-    return [i === 0 ? name : "", written, fits === null ? `${pluralize(ended, "time")}: too few to judge` : verdict];
+    return [
+      i === 0 ? name : "",
+      written,
+      fits === null ? `${formatCountWithNoun(ended, "time")}: too few to judge` : verdict,
+    ];
   });
 }
 
@@ -145,7 +150,7 @@ export function formatModelVsOutageHistory(history: ModelVsHistoryComparison, st
   const { files, model, had, leftOut, rest, notes } = history;
   const wrap = (text: string) => wrapText(`  ${text}`, style.width, 4);
   const yearly = ({ downtimePerYear, outagesPerYear }: typeof model | typeof had) =>
-    `${formatDuration(downtimePerYear)} a year in ${pluralize(Number(formatRounded(outagesPerYear)), "outage")}`;
+    `${formatDuration(downtimePerYear)} a year in ${formatCountWithNoun(Number(formatRounded(outagesPerYear)), "outage")}`;
   const causes = leftOut.map(({ cause, outages, downtimePerYear, section }) => [
     `  ${cause}`,
     `${formatDuration(downtimePerYear)} a year`,

@@ -8,7 +8,7 @@ import {
   formatSweepPoint,
   getOverallVerdict,
   getServiceDowntime,
-  groupRowsByWarning,
+  groupRunResultsByWarning,
   type NamedRunResult,
   toNamedRunResults,
 } from "../results/resultRows.js";
@@ -18,7 +18,7 @@ import { type CsvCell, formatCsv } from "./csv.js";
 import {
   describeForecastEnvironments,
   listAtRiskTargetNames,
-  listMissingForecastColumns,
+  listExtraForecastColumns,
 } from "./forecast/designComparison.js";
 import { dropWarningsCoveredByForecast } from "./forecast/phrases.js";
 import { COMPARED_METRIC_KEYS, getMetricLabel } from "./format/metricRows.js";
@@ -162,7 +162,7 @@ function parseMagnitude(value: string): number {
 
 /** Lists the warnings that apply to every point of the sweep. */
 const listCommonWarnings = (rows: readonly NamedRunResult[]): RunResult["warnings"] =>
-  groupRowsByWarning(rows.map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) }))).filter(
+  groupRunResultsByWarning(rows.map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) }))).filter(
     ({ of }) => of.length === rows.length,
   );
 
@@ -173,7 +173,7 @@ const buildPointRows = ({ vary }: SweepResult, rows: readonly NamedRunResult[]):
     ...vary.map(({ name }): TableColumn<NamedRunResult> => [name, ({ at }) => at[name]!]),
     [getMetricLabel("nines"), ({ perService }) => formatMean(unavailabilityToNines(perService.unavailability))],
     createServiceMetricColumn("downtimePerYear"),
-    ...listMissingForecastColumns(rows),
+    ...listExtraForecastColumns(rows),
     [`${getMetricLabel("outagesPerYear")} a year`, ({ perService }) => formatMean(perService.outagesPerYear)],
     ...COMPARED_METRIC_COLUMNS.map(stripColumnConfidenceIntervals),
     ["costs a year", ({ cost }) => formatTotalCost(cost)],

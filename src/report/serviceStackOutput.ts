@@ -2,8 +2,8 @@ import {
   formatAvailabilityEstimate,
   formatMoneyAmount,
   formatMoneyEstimate,
-  formatRateEstimate,
   formatSimulatedYears,
+  formatYearlyRateEstimate,
 } from "../input/format/estimates.js";
 import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
 import { describeUnsourcedDefaultCount } from "../input/presets/assumedDefault.js";
@@ -16,14 +16,14 @@ import { dropWarningsCoveredByForecast } from "./forecast/phrases.js";
 import { buildForecastSection, listForecastKeyFactRows } from "./forecast/reportSections.js";
 import {
   formatAtRiskTargets,
+  formatEnvironmentScopeHeading,
   formatForecastAssumptions,
   formatForecastCauses,
   formatForecastSummary,
-  formatMetricsScopeHeading,
   selectSummaryWarnings,
 } from "./forecast/terminalText.js";
 import { ALL_METRIC_KEYS, buildMetricRows, getMetricLabel } from "./format/metricRows.js";
-import { createSummaryFormatter, getSummaryLineLimit, truncateLine, truncateLines } from "./format/summaryLayout.js";
+import { createSummaryFormatter, getSummaryLineLimit, keepFirstLines, truncateLine } from "./format/summaryLayout.js";
 import { tabulate } from "./format/tableColumns.js";
 import {
   alignColumns,
@@ -75,9 +75,9 @@ export const formatServiceStackSummary = createSummaryFormatter<StackResult>((re
     ...(summary.length > 0 ? [...summary, ""] : []),
     ...verdicts,
     ...(verdicts.length > 0 ? [""] : []),
-    ...formatMetricsScopeHeading(result),
+    ...formatEnvironmentScopeHeading(result),
     ...alignLabeledRows([...metrics, ...costSummaryRows(result.cost)], width),
-    ...truncateLines(formatSinglePoints(result, width), 3, width),
+    ...keepFirstLines(formatSinglePoints(result, width), 3, width),
   ];
   // With a forecast, blank lines are dropped to make room for services.
   const usedLines = result.forecast ? overall.filter((line) => line !== "").length - 2 : overall.length;
@@ -205,7 +205,7 @@ function describeService({ own, unavailability, outagesPerYear, ceiling }: Stack
   const format = (down: Estimate, outages: Estimate) =>
     [
       formatAvailabilityEstimate(down),
-      ...(outages.high === Number.POSITIVE_INFINITY ? [] : [formatRateEstimate(outages)]),
+      ...(outages.high === Number.POSITIVE_INFINITY ? [] : [formatYearlyRateEstimate(outages)]),
     ].join(", ");
   const withOthers = ceiling !== null && [
     `${format(unavailability, outagesPerYear)} with what it needs`,

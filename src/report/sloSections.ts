@@ -7,7 +7,7 @@ import { toNamedRunResults } from "../results/resultRows.js";
 import type { Estimate, RunResult } from "../results/runResult.js";
 import type { SloMetrics, SloResult } from "../results/slo.js";
 import type { SweepResult } from "../results/sweep.js";
-import { ALLOWED_SLO_MISS_SHARE } from "../study/slo/estimateSlo.js";
+import { MAX_SHARE_OF_SLO_WINDOWS_MISSED } from "../study/slo/estimateSlo.js";
 import type { CsvCell } from "./csv.js";
 import { describeDeployFrequencyForSlo } from "./deployFrequencyForSlo.js";
 import { alignColumns, createTerminalColors, type TerminalStyle, wrapText } from "./format/textLayout.js";
@@ -87,7 +87,7 @@ function formatTitle({ target, window, errorBudget }: SloResult): string {
   return `SLO ${formatSloTarget(target)} ${period}: error budget ${formatDuration(errorBudget)}`;
 }
 
-const PROMISE_COVERAGE = `${100 * (1 - ALLOWED_SLO_MISS_SHARE)}% of windows`;
+const PROMISE_COVERAGE = `${100 * (1 - MAX_SHARE_OF_SLO_WINDOWS_MISSED)}% of windows`;
 
 function summarizeOne(slo: SloResult): SloSummary {
   const { inProduction, longerThan, errorBudget } = slo;
@@ -128,8 +128,8 @@ function conclude(slo: SloResult): string | undefined {
   const miss = selectProductionSloMetrics(slo).intervals.missProbability;
   if (!miss) return undefined;
   const finding = `${slo.inProduction ? "in production " : ""}it is missed in ${formatSloProbability(miss)} of windows`;
-  if (miss.high <= ALLOWED_SLO_MISS_SHARE) return `Safe to promise: ${finding}.`;
-  return miss.low > ALLOWED_SLO_MISS_SHARE ? `Not safe to promise: ${finding}.` : `Borderline: ${finding}.`;
+  if (miss.high <= MAX_SHARE_OF_SLO_WINDOWS_MISSED) return `Safe to promise: ${finding}.`;
+  return miss.low > MAX_SHARE_OF_SLO_WINDOWS_MISSED ? `Not safe to promise: ${finding}.` : `Borderline: ${finding}.`;
 }
 
 function formatWithInterval(estimate: Estimate): string {

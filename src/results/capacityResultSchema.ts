@@ -4,7 +4,7 @@ import {
   type InferReadonlySchemaType,
   numberSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 import { runResultSchema } from "./runResult.js";
 
 const range = z
@@ -12,7 +12,7 @@ const range = z
   .describe("From presets: as they are, and at the ends of their ranges.");
 
 /** The schema of the `--json` output of `hasim capacity`. */
-export const capacityResultSchema = z.object({
+export const capacityPlanResultSchema = z.object({
   formatVersion: z.literal("1.0"),
   scenario: stringSchema,
   architecture: stringSchema,
@@ -55,15 +55,15 @@ export const capacityResultSchema = z.object({
 });
 
 /** The result of `hasim capacity`. */
-export interface CapacityResult extends InferReadonlySchemaType<typeof capacityResultSchema> {}
+export interface CapacityPlanResult extends InferReadonlySchemaType<typeof capacityPlanResultSchema> {}
 /**
  * How a design scales beyond one node. `shared`: all nodes serve the whole load. `pooled`: each node serves a shard,
  * and any spare can take over any shard. `own`: each shard has its own cluster.
  */
-export type LoadSharingMode = CapacityResult["spread"];
+export type LoadSharingMode = CapacityPlanResult["spread"];
 /** The number of nodes needed from a given time on. */
-export type NodeCountMilestone = CapacityResult["steps"][number];
+export type NodeCountMilestone = CapacityPlanResult["steps"][number];
 /** A value computed from presets, with its values at both ends of their ranges. */
 export interface ValueWithPresetBounds extends InferReadonlySchemaType<typeof range> {}
 /** Compares keeping headroom for a zone outage with launching nodes when it happens, at the end of the horizon. */
-export type ZoneLossHeadroomAnalysis = NonNullable<CapacityResult["zoneLoss"]>;
+export type ZoneLossHeadroomAnalysis = NonNullable<CapacityPlanResult["zoneLoss"]>;

@@ -1,11 +1,11 @@
 import { z } from "zod";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
-import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/schemas.js";
+import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import { type ConfigReview, configReviewSchema } from "./configReview.js";
 import { formatJson } from "./json.js";
 
 /** The schema of the `--json` output of `hasim check`. */
-export const checkResultSchema = z.object({
+export const checkCommandResultSchema = z.object({
   formatVersion: z.literal("1.0"),
   problems: z
     .array(

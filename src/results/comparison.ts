@@ -4,7 +4,7 @@ import {
   type InferReadonlySchemaType,
   numberSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 import { runResultSchema } from "./runResult.js";
 
 /** The schema of the `--json` output of `hasim compare`. */

@@ -5,7 +5,7 @@ import {
   numberSchema,
   stringListSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 
 const location = { file: stringSchema, line: numberSchema };
 
@@ -67,9 +67,9 @@ export const configReviewSchema = importSummary.extend({
   findings: z.array(finding).describe("The gravest first."),
 });
 
-export interface ImportSummary extends InferReadonlySchemaType<typeof importSummary> {}
+export interface ConfigImportSummary extends InferReadonlySchemaType<typeof importSummary> {}
 /** The result of `hasim import`: a cluster's config files as a scenario. */
 export interface ImportResult extends Omit<InferReadonlySchemaType<typeof importResultSchema>, "formatVersion"> {}
 /** An expert review of a cluster's config files. `hasim schema check` documents each key. */
 export interface ConfigReview extends InferReadonlySchemaType<typeof configReviewSchema> {}
-export type ReviewFinding = ConfigReview["findings"][number];
+export type ConfigReviewFinding = ConfigReview["findings"][number];

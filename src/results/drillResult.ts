@@ -7,7 +7,7 @@ import {
   possiblyInfiniteNumberSchema,
   quantilesSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 import { runResultSchema } from "./runResult.js";
 
 const { assumptions, settingChanges, warnings } = runResultSchema.shape;
@@ -223,4 +223,4 @@ export type ComponentStateTimeline = ChaosExperimentResult["lanes"][number];
 /** The request metrics before the first fault, from then until the last recovery, or afterward. */
 export type DrillPhaseRequestMetrics = ChaosExperimentResult["phases"][number];
 /** An interval in which requests are served at constant rates, given per second for the whole cluster. */
-export type ConstantRequestRateInterval = ChaosExperimentResult["requests"][number];
+export type RequestOutcomeRateInterval = ChaosExperimentResult["requests"][number];

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/schemas.js";
+import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 
 /** The schema of the `--json` output of `hasim nines`. */
 export const ninesResultSchema = z.object({

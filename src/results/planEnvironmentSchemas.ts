@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/schemas.js";
+import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 
 /** The environment that a plan assumed, or what a typical one would add. */
 export const hostingEnvironmentSummarySchema = z.object({

@@ -6,7 +6,7 @@ import {
   numberSchema,
   stringListSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
 import { objectiveRowSchema, verdictSchema } from "../objectives/resultTypes.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
@@ -15,7 +15,7 @@ import {
   hostingEnvironmentSummarySchema,
   uncoveredDisruptionSchema,
 } from "./planEnvironmentSchemas.js";
-import { safeguardSummarySchema } from "./planSafeguardsSchema.js";
+import { dataSafeguardSummarySchema } from "./planSafeguardsSchema.js";
 import { runResultSchema } from "./runResult.js";
 
 const candidateSummary = {
@@ -167,7 +167,7 @@ const candidateResult = z.object({
     })
     .nullable()
     .describe("The 95th percentile of simulated years: one in twenty is worse. Null for what is not feasible."),
-  safeguards: safeguardSummarySchema.exactOptional(),
+  safeguards: dataSafeguardSummarySchema.exactOptional(),
   warnings: runResultSchema.shape.warnings,
 });
 
@@ -211,7 +211,7 @@ export const planResultSchema = z
         takesForGranted: stringListSchema.describe(
           "What it takes for granted beside what is bought: a vote at a third site, a person who declares, what was set.",
         ),
-        safeguards: safeguardSummarySchema.exactOptional(),
+        safeguards: dataSafeguardSummarySchema.exactOptional(),
         purchases: z.array(purchase).describe("What all copies take."),
         growing: purchaseSchedule
           .nullable()
@@ -303,7 +303,7 @@ export type OfferedOptionReason = OfferedPlanOption["is"][number];
 /** A restriction on what a plan may use, identified by its path under `needs:`. */
 export type PlanConstraintPath = InferReadonlySchemaType<typeof constraint>;
 /** A factor that determines the recommendation. */
-export interface RecommendationDriver extends InferReadonlySchemaType<typeof decidingFactor> {}
+export interface RecommendationDecidingFactor extends InferReadonlySchemaType<typeof decidingFactor> {}
 /** The value of one input at which the recommendation changes, all other inputs held constant. */
 export interface BreakEvenPoint extends InferReadonlySchemaType<typeof breakEvenPoint> {}
 /** The smallest change to one objective, or the removal of one constraint, that makes a candidate feasible. */

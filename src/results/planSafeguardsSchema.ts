@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { type InferReadonlySchemaType, stringSchema } from "../kernel/statistics/schemas.js";
+import { type InferReadonlySchemaType, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
 
 const name = z.enum(DATA_SAFEGUARD_KINDS).describe("fencing includes a witness, and storage a replica.");
 
 /** The safeguards of a design in a plan. */
-export const safeguardSummarySchema = z
+export const dataSafeguardSummarySchema = z
   .object({
     required: z.boolean().describe("False for a stateless service, and where all safeguards are waived."),
     included: z.array(
@@ -21,4 +21,4 @@ export const safeguardSummarySchema = z
   })
   .meta({ id: "Safeguards" });
 
-export type SafeguardSummary = InferReadonlySchemaType<typeof safeguardSummarySchema>;
+export type DataSafeguardSummary = InferReadonlySchemaType<typeof dataSafeguardSummarySchema>;

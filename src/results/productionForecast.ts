@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/schemas.js";
+import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 
 const range = z
   .object({
@@ -12,7 +12,7 @@ const range = z
 const downtime = { downtimePerYear: range.describe("Seconds."), availability: range };
 
 /** The schema of the production forecast in the results of `run`, `solve`, `compare` and `sweep`. */
-export const productionForecastSchema = z
+export const productionDowntimeForecastSchema = z
   .object({
     environment: z.enum(["cloud", "datacenter", "server-room"]),
     isModeled: z
@@ -55,4 +55,4 @@ export const productionForecastSchema = z
   })
   .meta({ id: "Forecast", description: "What users should expect in production: the cluster and its environment." });
 
-export interface ProductionForecast extends InferReadonlySchemaType<typeof productionForecastSchema> {}
+export interface ProductionDowntimeForecast extends InferReadonlySchemaType<typeof productionDowntimeForecastSchema> {}

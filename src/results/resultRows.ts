@@ -75,7 +75,7 @@ export const meetsAllObjectives = (row: Pick<RunResult, "objectives">): boolean 
   row.objectives.every(({ verdict }) => verdict === "met");
 
 /** Lists each distinct warning with the rows that it applies to. */
-export function groupRowsByWarning(
+export function groupRunResultsByWarning(
   rows: readonly NamedRunResult[],
 ): (NamedRunResult["warnings"][number] & { readonly of: readonly NamedRunResult[] })[] {
   const concerned = new Map<string, { code: string; text: string; of: NamedRunResult[] }>();

@@ -6,16 +6,20 @@ import {
   quantilesSchema,
   stringListSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 import { METRIC_SCHEMAS } from "../metrics/metricRegistry.js";
-import { markovSensitivitySchema, solverProvenanceSchema, yearlyDowntimeSchema } from "../metrics/metricSchemas.js";
+import {
+  markovSensitivitySchema,
+  solverProvenanceSchema,
+  yearlyDowntimeDistributionSchema,
+} from "../metrics/metricSchemas.js";
 import { objectiveRowSchema, rpoResultSchema, rtoResultSchema } from "../objectives/resultTypes.js";
-import { modelVsHistorySchema } from "./fitResult.js";
-import { productionForecastSchema } from "./productionForecast.js";
+import { modelVsHistorySchema } from "./outageHistoryFitResult.js";
+import { productionDowntimeForecastSchema } from "./productionForecast.js";
 import { sloResultSchema } from "./slo.js";
 
 export type { DurationQuantiles, Estimate } from "../kernel/statistics/estimateArithmetic.js";
-export type { MarkovSensitivityAnalysis, YearlyDowntimeStats } from "../metrics/metricSchemas.js";
+export type { MarkovSensitivityAnalysis, YearlyDowntimeDistribution } from "../metrics/metricSchemas.js";
 export type { SolverMethod } from "../metrics/modelMetrics.js";
 
 /** Settings that a platform adjusts instead of using them as given. */
@@ -111,7 +115,9 @@ export const runResultSchema = z
     ),
     settingChanges,
     notModelled: stringListSchema,
-    yearlyDowntime: yearlyDowntimeSchema.nullable().describe("Downtime of a single year, averaged over the services."),
+    yearlyDowntime: yearlyDowntimeDistributionSchema
+      .nullable()
+      .describe("Downtime of a single year, averaged over the services."),
     insight: markovSensitivitySchema.nullable().describe("Of the solved chain; null where none was solved."),
     layout: layout.nullable().describe("Where the nodes stand; null where the scenario says nothing of it."),
     siteFailover: z
@@ -141,7 +147,7 @@ export const runResultSchema = z
       )
       .describe("Defaults in use, by how far they move the downtime; most first."),
     cost,
-    forecast: productionForecastSchema.exactOptional().describe("Absent with environment: none."),
+    forecast: productionDowntimeForecastSchema.exactOptional().describe("Absent with environment: none."),
     slo: sloResultSchema.exactOptional(),
     history: modelVsHistorySchema.exactOptional(),
   })
@@ -157,4 +163,4 @@ export type LayoutFailureDomain = ClusterLayout["places"][number];
 /** One step of a failover to another site, with its completion time. */
 export type SiteFailoverStep = NonNullable<RunResult["siteFailover"]>[number];
 export interface GoodputByCheckpointInterval extends InferReadonlySchemaType<typeof checkpoints> {}
-export type InfluentialDefault = RunResult["defaultsThatMatter"][number];
+export type DefaultAffectingDowntime = RunResult["defaultsThatMatter"][number];

@@ -5,7 +5,7 @@ import {
   numberSchema,
   stringListSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 import { METRIC_SCHEMAS, omitClusterOnlyMetrics } from "../metrics/metricRegistry.js";
 import { runResultSchema } from "./runResult.js";
 

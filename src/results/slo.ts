@@ -4,7 +4,7 @@ import {
   type InferReadonlySchemaType,
   numberSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 
 const metrics = z.object({
   missProbability: numberSchema

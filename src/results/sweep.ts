@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type InferReadonlySchemaType, stringSchema } from "../kernel/statistics/schemas.js";
+import { type InferReadonlySchemaType, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import { runResultSchema } from "./runResult.js";
 
 /** The schema of the `--json` output of `hasim sweep`. */

@@ -4,7 +4,7 @@ import {
   numberSchema,
   possiblyInfiniteNumberSchema,
   stringSchema,
-} from "../kernel/statistics/schemas.js";
+} from "../kernel/statistics/estimateSchemas.js";
 
 const scalar = z.union([numberSchema, stringSchema]);
 const bound = possiblyInfiniteNumberSchema.exactOptional();
@@ -21,7 +21,7 @@ const check = z.object({
 });
 
 /** The schema of the `--json` output of `hasim verify`. */
-export const verifyResultSchema = z.object({
+export const verifyCommandResultSchema = z.object({
   formatVersion: z.literal("1.0"),
   files: z.array(
     z.object({

@@ -1,4 +1,4 @@
-import { createArchitectureLookup } from "../architectures/registry.js";
+import { createArchitectureTraitsLookup } from "../architectures/registry.js";
 import type {
   ClusterSpec,
   ComponentRedundancySpec,
@@ -21,7 +21,7 @@ import type { RawFailureMode } from "./clusterSchema.js";
 import type { RawScenario } from "./schema.js";
 
 /** The sources of a cluster's defaults, apart from the raw scenario. */
-export interface ClusterSpecDefaultSources {
+export interface ClusterSpecBuildContext {
   readonly defaults: PresetDefaultsTracker;
   /** The failure modes of a node that specifies none. */
   readonly defaultModes: readonly string[];
@@ -33,7 +33,7 @@ export interface ClusterSpecDefaultSources {
 }
 
 /** Builds the cluster specification of a validated scenario, filling in defaults. `nodes` is the total node count. */
-export function buildClusterSpec(raw: RawScenario, nodes: number, context: ClusterSpecDefaultSources): ClusterSpec {
+export function buildClusterSpec(raw: RawScenario, nodes: number, context: ClusterSpecBuildContext): ClusterSpec {
   const { defaults } = context;
   const takeoverFailed = () => raw.takeoverFailed ?? defaults.word("takeoverFailed", "operations.takeoverFailed");
   return {
@@ -58,11 +58,11 @@ export function buildClusterSpec(raw: RawScenario, nodes: number, context: Clust
 function buildSectionContext(
   raw: RawScenario,
   nodes: number,
-  context: ClusterSpecDefaultSources,
+  context: ClusterSpecBuildContext,
 ): ScenarioSectionDefaultsContext {
   const { defaults } = context;
   return {
-    design: createArchitectureLookup(raw.architecture).design,
+    design: createArchitectureTraitsLookup(raw.architecture).design,
     nodes,
     defaults,
     detection: (own) => buildDetectionDistribution(own ?? resolveDefaultDetectionTime(raw, defaults), raw.network),
@@ -81,7 +81,7 @@ function resolveManualRecovery(raw: RawScenario, defaults: PresetDefaultsTracker
   return raw.manualRecovery ?? defaults.law("manualRecovery", "operations.manualRecovery");
 }
 
-function buildNodeClasses(raw: RawScenario, nodes: number, context: ClusterSpecDefaultSources): NodeClassSpec[] {
+function buildNodeClasses(raw: RawScenario, nodes: number, context: ClusterSpecBuildContext): NodeClassSpec[] {
   const classes = raw.nodeClasses ?? [{ name: "node", count: nodes, failures: raw.node?.failures }];
   return classes.map(({ name, count, failures }) => ({
     name,
@@ -93,7 +93,7 @@ function buildNodeClasses(raw: RawScenario, nodes: number, context: ClusterSpecD
 function buildFailureModes(
   raw: RawScenario,
   failures: Record<string, RawFailureMode> | undefined,
-  context: ClusterSpecDefaultSources,
+  context: ClusterSpecBuildContext,
 ): FailureModeSpec[] {
   const named: [string, RawFailureMode][] = Object.entries(failures ?? {});
   const modes =
@@ -105,7 +105,7 @@ function buildFailureMode(
   raw: RawScenario,
   name: string,
   mode: RawFailureMode,
-  context: ClusterSpecDefaultSources,
+  context: ClusterSpecBuildContext,
 ): FailureModeSpec {
   const { defaults } = context;
   const preset = (field: string) => `failures.${name}.${field}`;
@@ -183,7 +183,7 @@ export function resolveDefaultDetectionTime(raw: RawScenario, defaults: PresetDe
 function buildRepair(
   own: DistributionNotation | undefined,
   raw: RawScenario,
-  { defaults, contract }: ClusterSpecDefaultSources,
+  { defaults, contract }: ClusterSpecBuildContext,
 ): RepairSpec {
   const given = own ?? raw.repair;
   if (given !== undefined) return { repair: buildDistribution(given) };
@@ -197,7 +197,7 @@ function buildRepair(
   return { repair, aroundTheClock: defaults.word("repair.hours", preset("hours")) === "around the clock" };
 }
 
-function resolveCrews(raw: RawScenario, { defaults, contract }: ClusterSpecDefaultSources): number {
+function resolveCrews(raw: RawScenario, { defaults, contract }: ClusterSpecBuildContext): number {
   if (raw.crews !== undefined) return raw.crews;
   const withContract = raw.repairContract !== undefined || raw.repair === undefined;
   return defaults.crews("crews", withContract ? `repair.${contract()}.crews` : "operations.crews");

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { timeToFailHealthChecks } from "../cluster/detectors/healthCheckTiming.js";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
-import { restartSchemas } from "../cluster/repair/restartSchema.js";
+import { restartAttemptSchemas } from "../cluster/repair/restartSchema.js";
 import { SCENARIO_SECTIONS, type ScenarioSectionSchemas } from "../cluster/scenarioSectionRegistry.js";
 import {
   type DistributionNotation,
@@ -65,7 +65,7 @@ const failureModeSchema = strictObjectSchema({
     .optional()
     .describe("Crews that can repair this, and nothing else; those of the cluster unless told."),
   recovery: z
-    .union([z.enum(["failover", "in-place"]), ...restartSchemas])
+    .union([z.enum(["failover", "in-place"]), ...restartAttemptSchemas])
     .optional()
     .describe(
       "failover: the work leaves the node; in-place: it waits there; {restart: 10s, tries: 3}: it leaves when restarts did not help.",

@@ -1,5 +1,5 @@
-import { type FieldPathSegment, type Problem, quoteValue } from "../input/diagnostics/inputProblem.js";
-import { foldSpelling } from "../input/document/foldSpelling.js";
+import { type FieldPathSegment, type Problem, quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
+import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { parseYaml } from "../input/yaml/parseYaml.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 
@@ -42,7 +42,7 @@ const SUGGESTED_FIELD_PATHS: Readonly<Record<string, string>> = {
 };
 
 /** Rewrites a suggestion for a file as a flag: `horizon: 3y` becomes `--horizon 3y`. */
-export function toFlagSuggestion(suggestion: string): string {
+export function rewriteYamlHintAsCliFlag(suggestion: string): string {
   const [, field = "", value] = /^(\w+): (.+)$/.exec(suggestion) ?? [];
   return Object.hasOwn(SUGGESTED_FIELD_PATHS, field)
     ? `${getCliFlagForField(SUGGESTED_FIELD_PATHS[field]!)} ${value}`
@@ -55,7 +55,7 @@ const MONEY_FIELD = /^(needs\.)?(downtimeCost|budget|dataLossCost)(\.|$)/;
  * Returns a hint about quoting if an amount looks like what remains of "$5000/min" after a shell has expanded `$5` to
  * nothing; otherwise "".
  */
-export function getShellQuotingHint(path: string, text: string): string {
+export function hintIfShellExpandedDollar(path: string, text: string): string {
   if (!MONEY_FIELD.test(path) || !/^[\d.,]+\s*[kKmM]?\s*(\/|$)/.test(text.trim())) return "";
   return `; in double quotes a shell takes "$5" for a word of its own: write ${getCliFlagForField(path)} '$5000/min' in single quotes`;
 }
@@ -70,14 +70,14 @@ export function applyScenarioOverrides(
   let data = document;
   const orphans = findOrphanSettings(document, overrides);
   const problems = orphans.map((path): Problem => {
-    const message = `${quoteValue(path.replace(/^\w+\.settings\./, ""))} is a setting of a platform, and none is named`;
+    const message = `${quoteValueForMessage(path.replace(/^\w+\.settings\./, ""))} is a setting of a platform, and none is named`;
     return { file: getCliFlagForField(path), path: "", message, suggestion: "--platform etcd" };
   });
   for (const [path, text] of Object.entries(overrides)) {
     if (orphans.includes(path)) continue;
     if (path.startsWith("slo.")) data = expandSloShorthand(data);
     const parsed = parseYaml(text, getCliFlagForField(path));
-    const shellHint = getShellQuotingHint(path, text);
+    const shellHint = hintIfShellExpandedDollar(path, text);
     const reported = shellHint === "" ? parsed.problems : parsed.problems.slice(0, 1);
     problems.push(
       ...reported.map(({ file, message, suggestion }) => ({
@@ -120,17 +120,19 @@ export function findOverrideForPath(
   path: readonly FieldPathSegment[],
   overrides: ScenarioOverrides,
 ): string | undefined {
-  const text = foldSpelling(path.join("."));
+  const text = foldCaseAndSeparators(path.join("."));
   const keys = Object.keys(overrides);
-  const ancestor = keys.find((key) => text === foldSpelling(key) || text.startsWith(`${foldSpelling(key)}.`));
-  return ancestor ?? keys.find((key) => foldSpelling(key).startsWith(`${text}.`));
+  const ancestor = keys.find(
+    (key) => text === foldCaseAndSeparators(key) || text.startsWith(`${foldCaseAndSeparators(key)}.`),
+  );
+  return ancestor ?? keys.find((key) => foldCaseAndSeparators(key).startsWith(`${text}.`));
 }
 
 /** Checks whether a path has a value, ignoring how its keys are spelled. */
 const hasPath = (data: unknown, path: readonly string[]): boolean =>
   path.reduce((block: unknown, segment) => {
     const entries = listEntries(block);
-    return entries.find(([key]) => foldSpelling(key) === foldSpelling(segment))?.[1];
+    return entries.find(([key]) => foldCaseAndSeparators(key) === foldCaseAndSeparators(segment))?.[1];
   }, data) !== undefined;
 
 /**
@@ -158,6 +160,6 @@ function withField(data: unknown, [segment, ...rest]: readonly string[], value: 
   // Keep the spelling of an existing key.
   const name = Object.hasOwn(block, segment)
     ? segment
-    : (Object.keys(block).find((key) => foldSpelling(key) === foldSpelling(segment)) ?? segment);
+    : (Object.keys(block).find((key) => foldCaseAndSeparators(key) === foldCaseAndSeparators(segment)) ?? segment);
   return { ...block, [name]: withField(block[name], rest, value) };
 }

@@ -1,6 +1,10 @@
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../input/diagnostics/inputProblem.js";
-import { foldSpelling } from "../input/document/foldSpelling.js";
+import {
+  type FieldPathSegment,
+  quoteValueForMessage,
+  type ValidationFinding,
+} from "../input/diagnostics/inputProblem.js";
+import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { listPresetNames, type PresetCatalog } from "../input/presets/catalog.js";
 import { listEntries } from "../kernel/collections.js";
 
@@ -18,7 +22,7 @@ const COLLECTIONS = new Set(["nodeclasses", "services"]);
 /** Finds the `failures` blocks of a scenario that is not validated yet, regardless of how its keys are spelled. */
 function findModeBlocks(data: unknown, path: readonly FieldPathSegment[] = []): NamedModes[] {
   return listEntries(data).flatMap(([key, value]) => {
-    const [here, word] = [[...path, key], foldSpelling(key)];
+    const [here, word] = [[...path, key], foldCaseAndSeparators(key)];
     if (word === "failures") return [{ path: here, modes: Object.fromEntries(listEntries(value)) }];
     if (CONTAINERS.has(word)) return findModeBlocks(value, here);
     if (!COLLECTIONS.has(word)) return [];
@@ -35,8 +39,8 @@ function findModeBlocks(data: unknown, path: readonly FieldPathSegment[] = []): 
 export const listFailureModesSpelledAlike = (data: unknown): string[] =>
   findModeBlocks(data).flatMap(({ modes }) => {
     const counts = new Map<string, number>();
-    for (const word of Object.keys(modes).map(foldSpelling)) counts.set(word, (counts.get(word) ?? 0) + 1);
-    return Object.keys(modes).filter((name) => counts.get(foldSpelling(name))! > 1);
+    for (const word of Object.keys(modes).map(foldCaseAndSeparators)) counts.set(word, (counts.get(word) ?? 0) + 1);
+    return Object.keys(modes).filter((name) => counts.get(foldCaseAndSeparators(name))! > 1);
   });
 
 /** Lists the failure modes whose name always means the preset. `gpu` is not one: with a life of its own it is a custom mode. */
@@ -45,7 +49,7 @@ export const listReservedFailureModes = (catalog: PresetCatalog): string[] =>
 
 /** Returns the preset failure mode that a name resembles, if any. */
 export const findSimilarFailureMode = (name: string, presets: readonly string[]): string | undefined =>
-  foldSpelling(name) === "operatingsystem" ? "os" : findClosestMatch(name, presets);
+  foldCaseAndSeparators(name) === "operatingsystem" ? "os" : findClosestMatch(name, presets);
 
 /**
  * Warns of custom failure modes that are named like a preset and have no repair time. A misspelled `aplication` waits for a technician
@@ -58,7 +62,7 @@ export const warnOfMisspelledFailureModes = (data: unknown, presets: readonly st
       if (preset === undefined || Object(mode).repair !== undefined) return [];
       // A longer name that contains a preset's name, such as `wornHardware`, is deliberate.
       if (name.toLowerCase().includes(preset) && name.length > preset.length + 1) return [];
-      const message = `${quoteValue(name)} can mean the preset ${quoteValue(preset)} or a custom failure mode, and is read as a custom one. Write ${preset}, or give it a repair time`;
+      const message = `${quoteValueForMessage(name)} can mean the preset ${quoteValueForMessage(preset)} or a custom failure mode, and is read as a custom one. Write ${preset}, or give it a repair time`;
       return [{ path: [...path, name], message, at: "key" }];
     }),
   );

@@ -6,7 +6,7 @@ import {
   type Problem,
   type ValidationFinding,
 } from "../input/diagnostics/inputProblem.js";
-import { foldSpelling } from "../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { type CanonicalSpellingsByField, normalizeInputSpelling } from "../input/document/normalizeSpelling.js";
 import { mapSpellingsToEnumValues } from "../input/document/synonyms.js";
 import { listPresetNames, type PresetCatalog } from "../input/presets/catalog.js";
@@ -16,19 +16,19 @@ import {
   expandDottedKeys,
   findOverrideForPath,
   getCliFlagForField,
-  getShellQuotingHint,
+  hintIfShellExpandedDollar,
+  rewriteYamlHintAsCliFlag,
   type ScenarioOverrides,
-  toFlagSuggestion,
 } from "./commandLineOverrides.js";
 import {
   listFailureModesSpelledAlike,
   listReservedFailureModes,
   warnOfMisspelledFailureModes,
 } from "./customFailureModes.js";
+import { parseScenarioYaml } from "./parseYamlWithinLimits.js";
 import { withCustomRepairContracts } from "./prices/customRepairContracts.js";
 import { BASE_PRICE_LIST_KEY, PRICES_EXCHANGE_RATE_KEY } from "./prices/priceLists.js";
 import { scenarioSchema } from "./schema.js";
-import { parseScenarioYaml } from "./sizeLimits.js";
 import { expandSparesShorthand } from "./sparesShorthand.js";
 
 /** A scenario's text as plain data, normalized to the schema's spelling, with command-line overrides applied. */
@@ -69,10 +69,10 @@ export function parseAndNormalizeScenario(
     const value = getValueAtPath(data, finding.path);
     const rawPath = merged?.sourcePath(finding.path) ?? finding.path;
     if (flag === undefined) return { ...locate({ ...finding, path: file.sourcePath(rawPath) }), value };
-    const shellHint = getShellQuotingHint(flag, overrides[flag]!);
+    const shellHint = hintIfShellExpandedDollar(flag, overrides[flag]!);
     const message = finding.message + shellHint;
     const suggestion =
-      finding.suggestion === undefined || shellHint !== "" ? undefined : toFlagSuggestion(finding.suggestion);
+      finding.suggestion === undefined || shellHint !== "" ? undefined : rewriteYamlHintAsCliFlag(finding.suggestion);
     return { file: getCliFlagForField(flag), path: formatFieldPath(finding.path), value, message, suggestion };
   };
   const problems = [
@@ -103,7 +103,7 @@ function keepModeNames(names: CanonicalSpellingsByField, modes: readonly string[
 /** Returns the text of the flag that sets exactly this field, if any. */
 function findFlagText(path: readonly FieldPathSegment[], overrides: ScenarioOverrides): string | undefined {
   const flag = findOverrideForPath(path, overrides);
-  return flag !== undefined && foldSpelling(flag) === foldSpelling(path.join("."))
+  return flag !== undefined && foldCaseAndSeparators(flag) === foldCaseAndSeparators(path.join("."))
     ? overrides[flag]!.trim()
     : undefined;
 }
@@ -111,7 +111,10 @@ function findFlagText(path: readonly FieldPathSegment[], overrides: ScenarioOver
 /** Appends a finding's example to its message. An example is not a suggestion of what the author meant. */
 function withExample({ example, ...finding }: ValidationFinding, isFlag: boolean): ValidationFinding {
   if (example === undefined) return finding;
-  return { ...finding, message: `${finding.message} (such as ${isFlag ? toFlagSuggestion(example) : example})` };
+  return {
+    ...finding,
+    message: `${finding.message} (such as ${isFlag ? rewriteYamlHintAsCliFlag(example) : example})`,
+  };
 }
 
 /** Converts a path to its form in the source, which may use a dotted top-level key such as `objectives.rto`. */

@@ -5,7 +5,7 @@ import {
   type FieldPathSegment,
   formatFieldPath,
   type Problem,
-  quoteValue,
+  quoteValueForMessage,
   type ValidationFinding,
 } from "../input/diagnostics/inputProblem.js";
 import { zodIssuesToFindings } from "../input/diagnostics/zodIssues.js";
@@ -144,7 +144,7 @@ function explainTooFewNodes(finding: ValidationFinding, data: unknown): Validati
   if (formatFieldPath(finding.path) !== "nodes" || defaultCount === undefined || !(Number(nodes) < 1)) return finding;
   return {
     ...finding,
-    message: `${quoteValue(nodes)} is too few for ${architecture}`,
+    message: `${quoteValueForMessage(nodes)} is too few for ${architecture}`,
     suggestion: String(defaultCount),
   };
 }

@@ -1,21 +1,21 @@
 import { z } from "zod";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
-import { quoteValue, type ValidationFinding } from "../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage, type ValidationFinding } from "../input/diagnostics/inputProblem.js";
 import { createKnownKeysErrorMap, lazySchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
-import { attachSchemaSynonyms } from "../input/document/synonyms.js";
+import { attachEnumValueSynonyms } from "../input/document/synonyms.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { memoize } from "../kernel/memoize.js";
 import { MAX_COROSYNC_RING_NODES } from "../platforms/corosync.js";
 import type { FaultKind } from "../platforms/platformFailoverModel.js";
 import { getPlatform, PLATFORM_ALIASES, PLATFORM_REGISTRY, type PlatformName } from "../platforms/registry.js";
-import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/inputSchemas.js";
 import {
   listDefaultedPlatformSettings,
   listSettingPaths,
   resolvePlatformSettings,
 } from "../platforms/shared/settings/platformDefaults.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/schemasByPlatform.js";
 import { validatePlatformSettings } from "../platforms/shared/settings/validation.js";
-import { warnOfClientSettingsUnusedInRun } from "../platforms/shared/settings/warnings.js";
+import { listLongRunClientSettingWarnings } from "../platforms/shared/settings/warnings.js";
 import type { ResolvedPlatform } from "./resolvedScenarioTypes.js";
 
 /** The fault that the platform sees for each failure mode that has a preset. */
@@ -39,7 +39,7 @@ export const getPlatformSettingsSchema = memoize((name: PlatformName) =>
 function buildPlatformSchema(name: PlatformName) {
   const faults = PLATFORM_REGISTRY[name].faults as [FaultKind, ...FaultKind[]];
   return strictObjectSchema({
-    name: attachSchemaSynonyms(z.literal(name), PLATFORM_ALIASES),
+    name: attachEnumValueSynonyms(z.literal(name), PLATFORM_ALIASES),
     settings: getPlatformSettingsSchema(name),
     faults: z
       .record(z.string(), z.enum(faults))
@@ -81,7 +81,7 @@ export function resolvePlatformSection(
     name,
     settings: used,
     changes,
-    warnings: warnOfClientSettingsUnusedInRun(
+    warnings: listLongRunClientSettingWarnings(
       { name, settings: used, given: listSettingPaths(settings) },
       objectives?.rtoAt,
     ),
@@ -118,7 +118,7 @@ export function checkPlatformSection(
     ...checkStalls(name, input),
     ...checkRingSize(name, nodes),
     ...unknown.map((mode): ValidationFinding => {
-      const message = `no node fails by ${quoteValue(mode)}; failure modes here: ${modes.join(", ")}`;
+      const message = `no node fails by ${quoteValueForMessage(mode)}; failure modes here: ${modes.join(", ")}`;
       return { path: ["platform", "faults", mode], message, suggestion: findClosestMatch(mode, modes), at: "key" };
     }),
   ];

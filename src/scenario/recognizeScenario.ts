@@ -1,5 +1,5 @@
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
-import { foldSpelling } from "../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { parseAndNormalizeScenario } from "./parseNormalizedDocument.js";
 import { scenarioSchema } from "./schema.js";
@@ -11,7 +11,7 @@ const SCENARIO_KEY = /(^|^\{\s*)["']?(architecture|needs|stack|drill|experiment|
 const SAMPLE_SIZE = 2000;
 
 /** Checks, without parsing, whether a text has a top-level key that marks it as a scenario. */
-export const hasScenarioKey = (text: string): boolean => SCENARIO_KEY.test(text);
+export const textHasScenarioMarkerKey = (text: string): boolean => SCENARIO_KEY.test(text);
 
 /**
  * Checks whether a text is meant as a scenario, valid or not: it is empty, has a key that marks a scenario, or at least
@@ -19,16 +19,16 @@ export const hasScenarioKey = (text: string): boolean => SCENARIO_KEY.test(text)
  * scenario key.
  */
 export function resemblesScenario(text: string, fileName: string, catalog: PresetCatalog): boolean {
-  if (hasScenarioKey(text)) return true;
+  if (textHasScenarioMarkerKey(text)) return true;
   const { data } = parseAndNormalizeScenario(text, fileName, catalog);
   const lines = text.split("\n", SAMPLE_SIZE).filter((line) => /^\s*[^\s#]/.test(line));
   const keys = (data instanceof Object ? Object.keys(data) : findOutermostKeys(lines))
     .slice(0, SAMPLE_SIZE)
-    .map(foldSpelling);
+    .map(foldCaseAndSeparators);
   const isShort = lines.length <= 2;
   // For a short text without keys, a syntax error is more helpful, and it quotes none of the text.
   if (keys.length === 0) return data === undefined ? isShort : data instanceof Object;
-  const topLevel = Object.keys(scenarioSchema.shape).map(foldSpelling);
+  const topLevel = Object.keys(scenarioSchema.shape).map(foldCaseAndSeparators);
   const isMisspelled = (key: string) => findClosestMatch(key, topLevel) !== undefined;
   const known = keys.filter((key) => topLevel.includes(key) || (key.length > 6 && isMisspelled(key)));
   if (3 * known.length >= keys.length) return true;

@@ -1,4 +1,4 @@
-import { type Problem, quoteValue } from "../input/diagnostics/inputProblem.js";
+import { type Problem, quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { maskSecrets } from "../input/diagnostics/maskSecrets.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { resemblesScenario } from "./recognizeScenario.js";
@@ -36,9 +36,9 @@ function redactValue(problem: Problem): Problem {
   if (message.startsWith("unknown key"))
     return suggestion === undefined || isSecret || typeof value === "object" ? rest : problem;
   if (typeof value === "object" || path === "") {
-    if (!message.includes(quoteValue(value))) return rest;
+    if (!message.includes(quoteValueForMessage(value))) return rest;
     const kind = Array.isArray(value) ? "a list" : typeof value === "object" ? "a block of keys" : "a single value";
-    return { ...rest, message: message.replaceAll(quoteValue(value), () => kind), suggestion: undefined };
+    return { ...rest, message: message.replaceAll(quoteValueForMessage(value), () => kind), suggestion: undefined };
   }
   return isSecret ? { ...rest, message: WITHHELD, suggestion: undefined } : problem;
 }

@@ -14,7 +14,7 @@ import type { ClientSettingDefault } from "../platforms/shared/settings/warnings
 import type { ChaosExperimentSpec } from "./drill/experimentSpec.js";
 import type { DrillThreshold } from "./drill/passThresholds.js";
 import type { HostingEnvironment } from "./environment/hostingEnvironment.js";
-import type { DowntimeCostRates } from "./prices/escalatingDowntimeCost.js";
+import type { EscalatingDowntimeCost } from "./prices/escalatingDowntimeCost.js";
 import type { MetricExpectation } from "./prices/expectedMetricSchema.js";
 import type { PlanRequirementsSection } from "./prices/planRequirementsSchema.js";
 import type { SlaCreditTerms } from "./prices/slaCredit.js";
@@ -41,7 +41,7 @@ export interface Scenario {
   readonly objectives: Objectives;
   /** The SLO to assess; undefined if there is none. */
   readonly slo?: SloSpec | undefined;
-  readonly downtimeCost?: DowntimeCostRates | undefined;
+  readonly downtimeCost?: EscalatingDowntimeCost | undefined;
   /** The SLA credits paid to customers; undefined if there are none. */
   readonly slaCredit?: SlaCreditTerms | undefined;
   readonly state: "stateless" | "stateful";

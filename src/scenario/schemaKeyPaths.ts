@@ -1,4 +1,4 @@
-import { foldSpelling } from "../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { mapSpellingsToCanonicalKeys } from "../input/document/synonyms.js";
 import { buildScenarioJsonSchema } from "./schema.js";
 
@@ -28,7 +28,7 @@ export function findSchemaPathsForKey(key: string): readonly string[] {
     const paths = indexKeyPaths();
     keyIndex = { paths, spellings: mapSpellingsToCanonicalKeys([...paths.keys()]) };
   }
-  return keyIndex.paths.get(keyIndex.spellings.get(foldSpelling(key)) ?? "") ?? [];
+  return keyIndex.paths.get(keyIndex.spellings.get(foldCaseAndSeparators(key)) ?? "") ?? [];
 }
 
 function indexKeyPaths(): Map<string, string[]> {

@@ -1,6 +1,6 @@
 import {
   ARCHITECTURES,
-  createArchitectureLookup,
+  createArchitectureTraitsLookup,
   DEFAULT_ARCHITECTURE,
   findArchitecture,
 } from "../architectures/registry.js";
@@ -10,14 +10,14 @@ import { SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
 import {
   type FieldPathSegment,
   MAX_REPORTED_INPUT_ERRORS,
-  quoteValue,
+  quoteValueForMessage,
   type ValidationFinding,
 } from "../input/diagnostics/inputProblem.js";
-import { reportUnknownName } from "../input/diagnostics/undefinedNameCheck.js";
+import { createUnknownNameFinding } from "../input/diagnostics/undefinedNameCheck.js";
 import { buildLifetimeDistribution } from "../input/distributions/buildFromNotation.js";
 import { listPresetNames, type PresetCatalog } from "../input/presets/catalog.js";
 import { createPresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
-import { YEAR } from "../input/units/time.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import { sum } from "../kernel/collections.js";
 import type { RawFailureMode } from "./clusterSchema.js";
 import { findSimilarFailureMode } from "./customFailureModes.js";
@@ -31,7 +31,7 @@ import { checkNoCloudConstraint } from "./prices/noCloudConstraint.js";
 import { validatePricesSection } from "./prices/priceChecks.js";
 import type { RawScenario } from "./schema.js";
 import { validateServiceStack } from "./stack/stackChecks.js";
-import { serviceHasOwnCluster } from "./stack/stackSpec.js";
+import { serviceDefinesCluster } from "./stack/stackSpec.js";
 
 /**
  * Returns the total number of nodes: `nodes` if given, else the sum over node classes, sites or racks, else the
@@ -63,7 +63,7 @@ export function resolveArchitectureName(raw: Pick<RawScenario, "architecture">):
 export function withDefaultServiceNodeCounts(raw: RawScenario): RawScenario {
   if (!raw.stack) return raw;
   const services = Object.entries(raw.stack.services).map(([name, service]) => {
-    const nodes = Array.isArray(service.in) && serviceHasOwnCluster(service) ? countTotalNodes(service) : undefined;
+    const nodes = Array.isArray(service.in) && serviceDefinesCluster(service) ? countTotalNodes(service) : undefined;
     return [name, nodes !== undefined && nodes >= service.in!.length ? { ...service, nodes } : service] as const;
   });
   return { ...raw, stack: { ...raw.stack, services: Object.fromEntries(services) } };
@@ -107,7 +107,7 @@ export const listDefaultFailureModes = (catalog: PresetCatalog): string[] =>
 function checkSections(raw: RawScenario, nodes: number | undefined, catalog: PresetCatalog): ValidationFinding[] {
   const modes = listFailureModeNames(raw, listDefaultFailureModes(catalog));
   const context: SectionValidationContext = {
-    ...createArchitectureLookup(raw.architecture),
+    ...createArchitectureTraitsLookup(raw.architecture),
     nodes,
     modes,
     defaults: createPresetDefaultsTracker(catalog),
@@ -128,7 +128,7 @@ function checkNames(raw: RawScenario, catalog: PresetCatalog): ValidationFinding
     dependsOn?: readonly string[],
   ) => {
     if (name === undefined || names.includes(name)) return;
-    findings.push({ ...reportUnknownName(path, name, names), dependsOn });
+    findings.push({ ...createUnknownNameFinding(path, name, names), dependsOn });
   };
   const contracts = listPresetNames(catalog, "repair");
   const checkContract = (path: FieldPathSegment[], name: string | undefined) =>
@@ -180,7 +180,7 @@ function checkNodeCounts(raw: RawScenario): ValidationFinding[] {
   const names = nodeClasses?.map(({ name }) => name) ?? [];
   for (const [i, name] of names.entries()) {
     if (names.indexOf(name) < i)
-      findings.push({ path: ["nodeClasses", i, "name"], message: `${quoteValue(name)} names two classes` });
+      findings.push({ path: ["nodeClasses", i, "name"], message: `${quoteValueForMessage(name)} names two classes` });
   }
   const spares = service?.spares ?? 0;
   const need = service?.need ?? 1;

@@ -1,6 +1,6 @@
 import { ARCHITECTURES } from "../architectures/registry.js";
 import type { FieldPathSegment, ValidationFinding } from "../input/diagnostics/inputProblem.js";
-import { foldSpelling } from "../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 
 interface SparesShorthand {
   /** The architecture's registered name. */
@@ -13,7 +13,7 @@ interface SparesShorthand {
  */
 export function parseSparesShorthand(raw: unknown): SparesShorthand | undefined {
   for (const { name: architecture, namesWithSpares } of ARCHITECTURES) {
-    const spares = namesWithSpares?.exec(foldSpelling(String(raw)))?.[1];
+    const spares = namesWithSpares?.exec(foldCaseAndSeparators(String(raw)))?.[1];
     if (spares !== undefined) return { architecture, spares: Number(spares) };
   }
   return undefined;

@@ -7,7 +7,7 @@ import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 export const AMBIGUOUS_INPUT_WARNING_CODE = "ambiguous-input";
 
 /** Converts a scenario's input warnings to result warnings, each prefixed with the path of its field. */
-export const listInputWarnings = ({ inputWarnings = [] }: Scenario): ScenarioWarning[] =>
+export const listAmbiguousInputWarnings = ({ inputWarnings = [] }: Scenario): ScenarioWarning[] =>
   inputWarnings.map(({ path, message }) => ({ code: AMBIGUOUS_INPUT_WARNING_CODE, text: `${path}: ${message}` }));
 
 /**

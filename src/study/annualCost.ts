@@ -1,7 +1,11 @@
 import type { ClusterDesign } from "../architectures/architecture.js";
-import { createArchitectureLookup } from "../architectures/registry.js";
-import { domainHoldsAllData, type FailureDomainKind, listSitesWithNodes } from "../cluster/failureDomains/sitesSpec.js";
-import { YEAR } from "../input/units/time.js";
+import { createArchitectureTraitsLookup } from "../architectures/registry.js";
+import {
+  domainHoldsAllData,
+  type FailureDomainKind,
+  listSitesWithNodes,
+} from "../cluster/failureDomains/failureDomainSpec.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import { sumBy } from "../kernel/collections.js";
 import { shiftEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import type { ModelMetrics } from "../metrics/modelMetrics.js";
@@ -145,7 +149,7 @@ export function needsImplicitWitness({ spec, architecture, state }: Scenario): b
     state === "stateful" &&
     !isDecided &&
     countSeparateSites(spec) === 2 &&
-    !!createArchitectureLookup(architecture).design.failsOver
+    !!createArchitectureTraitsLookup(architecture).design.failsOver
   );
 }
 
@@ -175,7 +179,7 @@ export function listInfrastructureCosts(scenario: Scenario, design: PricedDesign
  * Returns the annual cost of one more node: its machine, power, rack space and repair contract. Licenses and staff are
  * not included.
  */
-export function computeAnnualNodeCost(scenario: Scenario): number {
+export function computeAnnualCostPerNode(scenario: Scenario): number {
   const buys = { clusteredNodes: 0, servingNodes: 0, loadBalancers: 0, dataCopies: 0, backup: false, staffHours: 0 };
   const total = (nodes: number): number =>
     sumBy(

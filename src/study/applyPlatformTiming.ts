@@ -2,7 +2,7 @@ import type {
   ClusterSpec,
   FailoverTimingVariant,
   FailureModeSpec,
-  PlatformFaultTiming,
+  PlatformFaultResponseTiming,
   PlatformTimingByNodeLossKind,
 } from "../cluster/clusterSpec.js";
 import { INFINITE_TIME_DISTRIBUTION } from "../cluster/faultInjection/injectedFault.js";
@@ -18,12 +18,12 @@ import { getPlatform } from "../platforms/registry.js";
 import { isDiskFault } from "../platforms/shared/incident/diskFaults.js";
 import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenario/resolvedScenarioTypes.js";
 import {
-  deriveFailoverTiming,
-  type FailoverTiming,
+  deriveFailoverTimeDistributions,
+  type FailoverTimeDistributions,
   type FaultNeverDetected,
 } from "../solvers/simulation/drill/failoverTiming.js";
 import { buildIncidentModels, listNetworkFaults } from "./networkFaultTiming.js";
-import { derivePlatformPartitionBehavior, findPlatformImpliedQuorum } from "./platformPartitions.js";
+import { derivePlatformPartitionBehavior, findPlatformImpliedQuorum } from "./platformPartitionBehavior.js";
 import { addStallFailureModes } from "./stallFailureModes.js";
 
 /** A failure mode as the platform changes it, with a note that explains the change. */
@@ -115,7 +115,7 @@ export function applyPlatformToFailureMode(
 /** Returns the failure mode with the platform's failover as its recovery. */
 const withPlatformFailover = (
   mode: FailureModeSpec,
-  distributions: FailoverTiming,
+  distributions: FailoverTimeDistributions,
   spec: ClusterSpec,
 ): FailureModeSpec => ({
   ...mode,
@@ -127,7 +127,10 @@ const withPlatformFailover = (
  * Returns the detection and failover of a fault. If the platform never recovers by itself an operator does, as after a
  * failed failover.
  */
-function toFaultResponse({ detection, classes }: FailoverTiming, { takeover }: ClusterSpec): PlatformFaultTiming {
+function toFaultResponse(
+  { detection, classes }: FailoverTimeDistributions,
+  { takeover }: ClusterSpec,
+): PlatformFaultResponseTiming {
   const byPerson = [{ share: 1, detection, recovery: takeover.manual }];
   return { detection, incidents: classes.length > 0 ? classes : byPerson };
 }
@@ -182,16 +185,16 @@ function listIncidentClasses(
   return typeof distributions === "string" ? [] : distributions.classes;
 }
 
-const distilledCache = new BoundedCache<FailoverTiming | FaultNeverDetected>();
+const distilledCache = new BoundedCache<FailoverTimeDistributions | FaultNeverDetected>();
 
 function distillFault(
   platform: ResolvedPlatform,
   fault: FaultKind,
   at: RtoMeasurementPoint,
-): FailoverTiming | FaultNeverDetected {
+): FailoverTimeDistributions | FaultNeverDetected {
   const { whole, end } = buildIncidentModels(platform, at, fault);
   const key = JSON.stringify([platform.name, platform.settings, fault, at]);
-  return getOrCompute(distilledCache, key, () => deriveFailoverTiming(whole(), end));
+  return getOrCompute(distilledCache, key, () => deriveFailoverTimeDistributions(whole(), end));
 }
 
 function replaceMode(scenario: Scenario, platform: ResolvedPlatform, mode: FailureModeSpec): ModeReplacement {
@@ -297,7 +300,7 @@ function describeOutageEnd(platform: ResolvedPlatform, fault: FaultKind, at: Rto
 }
 
 /** Returns the mean time from the fault to the end of an incident, in seconds. */
-function meanIncidentTime(distributions: FailoverTiming | FaultNeverDetected): number | undefined {
+function meanIncidentTime(distributions: FailoverTimeDistributions | FaultNeverDetected): number | undefined {
   if (typeof distributions === "string" || distributions.classes.length === 0) return undefined;
   const meanTime = ({ detection, held, recovery }: FailoverTimingVariant) =>
     detection.mean + (held?.mean ?? 0) + recovery.mean;

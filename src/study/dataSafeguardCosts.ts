@@ -1,5 +1,5 @@
 import type { ClusterDesign } from "../architectures/architecture.js";
-import { createArchitectureLookup } from "../architectures/registry.js";
+import { createArchitectureTraitsLookup } from "../architectures/registry.js";
 import { getPartitionServingRules } from "../platforms/partitionServingRules.js";
 import { getPlatform } from "../platforms/registry.js";
 import { type DataSafeguardKind, requiresDataSafeguard } from "../scenario/prices/dataSafeguardsSchema.js";
@@ -10,7 +10,7 @@ import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
  * restarts their work.
  */
 export function hasFenceDevices({ spec, platform, architecture }: Scenario): boolean {
-  const { design } = createArchitectureLookup(architecture);
+  const { design } = createArchitectureTraitsLookup(architecture);
   if (spec.nodes < 2 || design.majorityDecides) return false;
   const rules = platform && getPartitionServingRules(platform.name, platform.settings, spec.nodes);
   return spec.fencing !== undefined || design.placesPods === true || rules?.usesFenceDevices === true;

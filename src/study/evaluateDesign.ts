@@ -1,9 +1,9 @@
 import type { ClusterDesign, DesignValidationError } from "../architectures/architecture.js";
 import { buildClusterDesign, findArchitecture } from "../architectures/registry.js";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
-import { automaticFailoverProbability } from "../cluster/replication/replicationSection.js";
+import { autoFailoverSuccessProbability } from "../cluster/replication/replicationSection.js";
 import { UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
-import { countApproximationNotes } from "../metrics/approximationNotes.js";
+import { countApproximatedDistributions } from "../metrics/approximationNotes.js";
 import { computeExactMetrics, type ExactSolverOptions } from "../metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../metrics/fromMonteCarlo.js";
 import { computeRareEventMetrics } from "../metrics/fromRareEventSample.js";
@@ -12,9 +12,9 @@ import { type ModelMetrics, mergeExactAndSimulated } from "../metrics/modelMetri
 import type { MonteCarloSample } from "../metrics/monteCarloSample.js";
 import { estimateYearlySlaCredits } from "../metrics/outageCosts.js";
 import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../metrics/workloadMetrics.js";
-import { estimateYearlyDowntime } from "../metrics/yearlyDowntime.js";
+import { estimateYearlyDowntimeDistribution } from "../metrics/yearlyDowntimeDistribution.js";
 import { resolveServiceHours } from "../objectives/availability.js";
-import { computeClientReroutingTimes, explainSlowRerouting } from "../objectives/clientRerouting.js";
+import { computeClientReroutingCompliance, explainSlowRerouting } from "../objectives/clientRerouting.js";
 import { collectMeasuredRecoveryTimes } from "../objectives/recoveryMeasurements.js";
 import { listObjectiveRows } from "../objectives/registry.js";
 import { computeRtoResult } from "../objectives/rtoResult.js";
@@ -45,7 +45,7 @@ import { estimateMttfFromSample, simulateMttf } from "./method/timeToFirstOutage
 import {
   computeDefaultWarmup,
   findLongestMeanRepair,
-  findLongestRecurrenceInterval,
+  findLongestPeriodicInterval,
   hasOnlyNodeFailures,
   hasSynchronizedAging,
 } from "./method/warmup.js";
@@ -100,7 +100,7 @@ export function resolveSolverMethod(
       return chooseSolverMethod(
         measureModelForSolverChoice(
           model,
-          buildObservationSpec(scenario),
+          buildMeasurementSpec(scenario),
           scenario.seed,
           withShareOfRemainingTime(options, CHOICE_TIME_SHARE),
         ),
@@ -158,7 +158,7 @@ export function evaluateDesignWithSolver(
     );
   }
   const run =
-    choice.run ?? new ImportanceSamplingRun(model, buildObservationSpec(scenario), scenario.seed, options.effort);
+    choice.run ?? new ImportanceSamplingRun(model, buildMeasurementSpec(scenario), scenario.seed, options.effort);
   // Leave time for plain Monte Carlo in case the rare-event estimate cannot be trusted.
   const sample = run.runUntil(withShareOfRemainingTime(budgeted, RARE_EVENT_TIME_SHARE), options.progress);
   const doubts = "refused" in sample ? [sample.refused] : sample.diagnostics;
@@ -254,9 +254,9 @@ export function buildResultFromMonteCarlo(
   const simulated = computeMonteCarloMetrics(model, sample, mttf, options.level, scenario.horizon);
   const metrics = {
     ...simulated,
-    notes: [...simulated.notes, ...explainShortenedRun(sample, buildObservationSpec(scenario), options)],
+    notes: [...simulated.notes, ...explainShortenedRun(sample, buildMeasurementSpec(scenario), options)],
   };
-  const cut = getShortenedObservationLength(sample.observation, buildObservationSpec(scenario));
+  const cut = getShortenedObservationLength(sample.observation, buildMeasurementSpec(scenario));
   const methodInfo = { asked: options.method, why: choice.why, fellBack: false, ...cut };
   return buildResult(scenario, design, mergeWithExact(choice, metrics, scenario, design, options), methodInfo, options);
 }
@@ -288,7 +288,7 @@ export function simulateDesign(
   options: SolverRunOptions,
   started?: SequentialMonteCarloRun,
 ): MonteCarloSample {
-  const observation = buildWorkloadObservationSpec(scenario, design);
+  const observation = buildMeasurementSpecWithWorkload(scenario, design);
   const first = observation.accounts ? undefined : started;
   return runMonteCarloReplications(
     design.model,
@@ -300,19 +300,19 @@ export function simulateDesign(
 }
 
 /** Builds a scenario's observation, including workload trackers if the scenario has a workload to track. */
-export function buildWorkloadObservationSpec(scenario: Scenario, design: ClusterDesign): SimulationMeasurementSpec {
+export function buildMeasurementSpecWithWorkload(scenario: Scenario, design: ClusterDesign): SimulationMeasurementSpec {
   const trackers = buildWorkloadTrackers(scenario, design);
   return trackers.length === 0
-    ? buildObservationSpec(scenario)
-    : { ...buildObservationSpec(scenario), accounts: trackers };
+    ? buildMeasurementSpec(scenario)
+    : { ...buildMeasurementSpec(scenario), accounts: trackers };
 }
 
 /** Builds the specification of what each replication of a scenario records. */
-export function buildObservationSpec(scenario: Scenario): SimulationMeasurementSpec {
+export function buildMeasurementSpec(scenario: Scenario): SimulationMeasurementSpec {
   const { spec, objectives } = scenario;
   return {
     warmup: scenario.warmup ?? computeDefaultWarmup(spec),
-    cycle: findLongestRecurrenceInterval(spec),
+    cycle: findLongestPeriodicInterval(spec),
     randomAges: hasSynchronizedAging(spec),
     horizon: scenario.horizon,
     unseenOutage: findLongestMeanRepair(spec),
@@ -345,7 +345,7 @@ function buildResult(
   const extra = { ...metrics.figures, ...metrics.work, ...inHours };
   const { rto, rpo } = judgeRecovery(scenario, design, metrics, options);
   const objectives = listObjectiveRows({ ...metrics, figures: extra, rto, rpo }, scenario);
-  const forecast = forecastClusterDowntime(scenario, metrics, { objectives, rto }, buildObservationSpec);
+  const forecast = forecastClusterDowntime(scenario, metrics, { objectives, rto }, buildMeasurementSpec);
   return {
     formatVersion: "1.0",
     scenario: scenario.title,
@@ -376,7 +376,8 @@ function buildResult(
     assumptions: listDefaultsUsedByDesign(scenario, design),
     settingChanges: scenario.platform?.changes ?? [],
     notModelled: listUnmodeledEffects(scenario, design),
-    yearlyDowntime: metrics.yearlyDowntime ?? (metrics.yearly ? estimateYearlyDowntime(metrics.yearly, level) : null),
+    yearlyDowntime:
+      metrics.yearlyDowntime ?? (metrics.yearly ? estimateYearlyDowntimeDistribution(metrics.yearly, level) : null),
     insight: metrics.insight ?? null,
     layout: buildSiteLayout(scenario.spec),
     siteFailover: simulateSiteFailover(scenario, level),
@@ -409,9 +410,9 @@ function judgeRecovery(
     scenario,
     {
       ...metrics,
-      isApproximate: countApproximationNotes(metrics.notes) > 0,
+      isApproximate: countApproximatedDistributions(metrics.notes) > 0,
       collectEvidence: (time) => collectMeasuredRecoveryTimes(design.model, time),
-      computeRerouting: (time) => computeClientReroutingTimes(design.model, time, scenario.objectives),
+      computeRerouting: (time) => computeClientReroutingCompliance(design.model, time, scenario.objectives),
     },
     listModeledDisruptionClasses(design.model),
   );
@@ -441,7 +442,7 @@ export function listDefaultsUsedByDesign(
   if (!hasSpares) unused.push("standby");
   // Voting members monitor one another continuously, so they have no latent failures.
   if (recoveryPoint === "replicas") unused.push("standby.latent");
-  if (automaticFailoverProbability(spec) === 1) unused.push("manualRecovery");
+  if (autoFailoverSuccessProbability(spec) === 1) unused.push("manualRecovery");
   if (unused.includes("manualRecovery") || spec.nodes === 1) unused.push("takeoverFailed");
   if (spec.nodes === 1) unused.push("survivorsFailWhileDown");
   if (scenario.state === "stateless") unused.push("site.destroys");

@@ -1,14 +1,14 @@
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import { meanConfidenceInterval } from "../kernel/statistics/means/meanInterval.js";
-import { SERVICE_DOWN_REWARD_INDEX } from "../kernel/stochasticModel.js";
+import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../kernel/stochasticModel.js";
 import { computeExactMetrics } from "../metrics/fromMarkovChain.js";
 import type { MonteCarloSampleTable, RareEventSample } from "../metrics/monteCarloSample.js";
-import type { InfluentialDefault, RunResult } from "../results/runResult.js";
-import { nullIfTooLarge } from "../solvers/markov/stateSpace/generateChain.js";
+import type { DefaultAffectingDowntime, RunResult } from "../results/runResult.js";
+import { nullIfTooManyStates } from "../solvers/markov/stateSpace/generateChain.js";
 import type { RareEventPilotResult } from "../solvers/rareEvent/pilotRun.js";
 import { ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
-import { buildObservationSpec, type ScenarioWithDesign, simulateDesign } from "./evaluateDesign.js";
+import { buildMeasurementSpec, type ScenarioWithDesign, simulateDesign } from "./evaluateDesign.js";
 import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "./method/rareEventRun.js";
 import { isOutOfTime, type SolverRunOptions } from "./method/runOptions.js";
 import { estimateMinChainStates, hasLargeStateVector } from "./method/stateSpaceSize.js";
@@ -137,7 +137,7 @@ function rankInfluentialDefaults(
   worstCases: readonly WorstCasePreset[],
   base: number,
   varied: readonly DownEstimate[],
-): InfluentialDefault[] {
+): DefaultAffectingDowntime[] {
   if (base === 0) return [];
   return worstCases
     .slice(0, varied.length)
@@ -161,7 +161,7 @@ function solveAll(builders: readonly QueryFactory[], options: SolverRunOptions):
 function solveOne({ design: { model } }: ScenarioWithDesign): number | null {
   const maxStates = Math.floor(MAX_CELLS / model.layout.size);
   if (maxStates < estimateMinChainStates(model)) return null;
-  return nullIfTooLarge(
+  return nullIfTooManyStates(
     () => computeExactMetrics(model, 0, { maxStates, insight: false }).perService.unavailability.mean ?? 0,
   );
 }
@@ -205,7 +205,7 @@ function simulateRareEvents(
   options: SolverRunOptions,
 ): DownEstimate[] {
   const begin = ({ scenario, design }: ScenarioWithDesign, pilot?: RareEventPilotResult) =>
-    new ImportanceSamplingRun(design.model, buildObservationSpec(scenario), scenario.seed, undefined, pilot);
+    new ImportanceSamplingRun(design.model, buildMeasurementSpec(scenario), scenario.seed, undefined, pilot);
   const { pilot } = begin(baseline);
   return mapWithinTimeLimit(builders, options, (build) => {
     const query = build();
@@ -236,7 +236,9 @@ const isFrequent = (sample: RareEventSample): boolean =>
 function estimateUnavailability(sample: MonteCarloSampleTable): ConfidenceInterval {
   const { horizon } = sample.observation;
   return meanConfidenceInterval(
-    sample.column(ReplicationResultColumn.REWARDS + SERVICE_DOWN_REWARD_INDEX).map((seconds) => seconds / horizon),
+    sample
+      .column(ReplicationResultColumn.REWARDS + SERVICE_DOWN_SHARE_REWARD_INDEX)
+      .map((seconds) => seconds / horizon),
     CONFIDENCE_LEVEL,
   );
 }

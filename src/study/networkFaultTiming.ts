@@ -6,7 +6,7 @@ import {
   type NodeDisconnectionKind,
   type PartitionFailoverTiming,
   type PlatformPartitionBehavior,
-} from "../cluster/membership/platformPartitions/partitionHandling.js";
+} from "../cluster/membership/platformPartitions/partitionBehavior.js";
 import type { NetworkElementFailureSpec, NetworkSpec } from "../cluster/network/networkSpec.js";
 import type { PartitionKind } from "../cluster/network/partitions.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
@@ -18,8 +18,8 @@ import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenari
 import {
   derivePartitionResponseTiming,
   derivePostPartitionResumeTime,
+  type NetworkPartitionOutcomeGroup,
   type PartitionIncidentModels,
-  type PartitionOutcomeShare,
   type PartitionResponseTiming,
   splitPartitionsByFailover,
 } from "../solvers/simulation/drill/networkPartitionTiming.js";
@@ -50,7 +50,7 @@ type Timing = Pick<
 >;
 
 const timingCache = new BoundedCache<PartitionResponseTiming>();
-const outcomesCache = new BoundedCache<PartitionOutcomeShare[] | undefined>();
+const outcomesCache = new BoundedCache<NetworkPartitionOutcomeGroup[] | undefined>();
 const resumptionCache = new BoundedCache<PlatformPartitionBehavior["resumption"]>();
 
 /**

@@ -1,6 +1,6 @@
 import { COST_WEIGHTED_DOWNTIME_REWARD, peakDowntimeCostFactor } from "../cluster/workload/downtimeCostProfile.js";
-import { YEAR } from "../input/units/time.js";
-import { normalQuantile } from "../kernel/math/special/distributionFunctions.js";
+import { YEAR } from "../input/units/timeConstants.js";
+import { normalQuantile } from "../kernel/math/special/cdfsAndQuantiles.js";
 import type { DurationHistogram } from "../kernel/statistics/durations/durationHistogram.js";
 import {
   complementEstimate,
@@ -17,7 +17,7 @@ import { computeSlaCredit } from "../scenario/prices/slaCredit.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import type { OutageCostModel } from "../solvers/simulation/observers/measurementSpec.js";
 import type {
-  TimeOfDayDowntimeCost,
+  PeakDowntimePricing,
   TimeOfDayOutageCostModel,
 } from "../solvers/simulation/observers/timeOfDayDowntimeCost.js";
 
@@ -39,7 +39,7 @@ interface OutageCosts {
 export function getHourlyDowntimeCostProfile({
   downtimeCost,
   spec,
-}: Pick<Scenario, "downtimeCost" | "spec">): TimeOfDayDowntimeCost | undefined {
+}: Pick<Scenario, "downtimeCost" | "spec">): PeakDowntimePricing | undefined {
   if (!downtimeCost?.profile) return undefined;
   return {
     peakFactor: peakDowntimeCostFactor(downtimeCost.profile, spec.pattern),
@@ -103,10 +103,7 @@ export function buildOutagePricingSpec(scenario: OutagePricing & Pick<Scenario, 
 
 const createCharges = defineReplayableFactory(
   "charges",
-  (
-    { downtimeCost, slaCredit }: OutagePricing,
-    hourly: TimeOfDayDowntimeCost | undefined,
-  ): TimeOfDayOutageCostModel => ({
+  ({ downtimeCost, slaCredit }: OutagePricing, hourly: PeakDowntimePricing | undefined): TimeOfDayOutageCostModel => ({
     hourly,
     perSecond: downtimeCost?.perSecond ?? 0,
     surcharge: (seconds) => (downtimeCost ? computeOutageEscalationCost(downtimeCost, seconds) : 0),

@@ -1,8 +1,8 @@
 import type { ClusterDesign } from "../architectures/architecture.js";
-import { createArchitectureLookup, listArchitectureNames } from "../architectures/registry.js";
+import { createArchitectureTraitsLookup, listArchitectureNames } from "../architectures/registry.js";
 import { isMultiSiteArchitecture } from "../cluster/architectureTraits.js";
 import { isClusterModel } from "../cluster/clusterModel.js";
-import { hasVaryingSlotDemand } from "../cluster/service/demandCycle.js";
+import { hasVaryingWorkSlotDemand } from "../cluster/service/demandCycle.js";
 import { COST_WEIGHTED_DOWNTIME_REWARD } from "../cluster/workload/downtimeCostProfile.js";
 import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
 import { formatDuration } from "../input/units/duration.js";
@@ -42,7 +42,7 @@ export function listModelingAssumptionNotes(
     explainServiceHours(scenario),
     explainDowntimePricing(scenario, model, metrics),
     spec.load && !model.services.marked && explainRequestModel(spec),
-    isClusterModel(model) && hasVaryingSlotDemand(model.cluster) && explainDemandPattern(scenario, metrics),
+    isClusterModel(model) && hasVaryingWorkSlotDemand(model.cluster) && explainDemandPattern(scenario, metrics),
     listUnmodeledMetrics(model),
   );
 }
@@ -99,7 +99,7 @@ function explainDemandPattern({ spec, architecture, downtimeCost }: Scenario, { 
   const isExact =
     method === "exact" &&
     spec.survivorsFailWhileDown &&
-    !isMultiSiteArchitecture(createArchitectureLookup(architecture).design) &&
+    !isMultiSiteArchitecture(createArchitectureTraitsLookup(architecture).design) &&
     !waits;
   return flattenAndDropFalsy(
     isExact &&

@@ -1,18 +1,18 @@
 import type { ClusterDesign } from "../architectures/architecture.js";
-import { createArchitectureLookup } from "../architectures/registry.js";
+import { createArchitectureTraitsLookup } from "../architectures/registry.js";
 import { meanConcurrentRepairs } from "../cluster/repair/crewLoad.js";
 import type { ScenarioWarning, ScenarioWarningContext } from "../cluster/scenarioSection.js";
 import { SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
 import { formatDuration, serializeDuration } from "../input/units/duration.js";
 import { roundDurationDown } from "../input/units/roundDuration.js";
 import type { ModelMetrics } from "../metrics/modelMetrics.js";
-import { findCopyOlderThanRpo } from "../objectives/dataLoss/backupsOlderThanRpo.js";
+import { findBackupOlderThanRpo } from "../objectives/dataLoss/backupsOlderThanRpo.js";
 import { explainUnmodeledDisruption } from "../objectives/formatObjectives.js";
 import { getRtoRpoForDisruption, listRtoRpoTargets } from "../objectives/rtoRpoTargets.js";
 import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import { formatAdjustedSetting } from "../platforms/shared/settings/validation.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { listInputWarnings } from "./ambiguousInputWarnings.js";
+import { listAmbiguousInputWarnings } from "./ambiguousInputWarnings.js";
 import { evaluateRpo } from "./evaluateRpo.js";
 import { suggestShorterTimeout } from "./suggestShorterTimeout.js";
 import { listWorkloadWarnings } from "./workload/workloadTrackers.js";
@@ -21,7 +21,7 @@ const sections = Object.values(SCENARIO_SECTIONS);
 
 /** Lists the warnings about common mistakes that the scenario shows without any evaluation. */
 export const listPreEvaluationWarnings = (scenario: Scenario, design: ClusterDesign): ScenarioWarning[] => [
-  ...listInputWarnings(scenario),
+  ...listAmbiguousInputWarnings(scenario),
   ...warnOfChangedSettings(scenario),
   ...(scenario.platform?.warnings ?? []),
   ...warnOfRepairBacklog(scenario),
@@ -152,7 +152,7 @@ function warnOfUnjudgedClasses({ objectives: { rto, rpo } }: Scenario, { model }
  */
 function warnOfNoHeadroom({ spec, architecture }: Scenario): ScenarioWarning[] {
   const { load, nodes, need } = spec;
-  if (!createArchitectureLookup(architecture).design.sharesLoad) return [];
+  if (!createArchitectureTraitsLookup(architecture).design.sharesLoad) return [];
   const left = load ? (nodes - 1) * load.capacityPerNode : 0;
   if (load && left < load.demand) {
     const share = Math.round((100 * left) / load.demand);
@@ -172,7 +172,7 @@ function warnOfStaleBackup(scenario: Scenario, design: ClusterDesign, metrics: M
   if (!rpo) return [];
   const judged = rpo.byClass ? Object.values(rpo.byClass) : [rpo];
   const stale = judged.flatMap((result) => {
-    const copy = findCopyOlderThanRpo(result);
+    const copy = findBackupOlderThanRpo(result);
     return copy ? [{ ...copy, objective: result.objective! }] : [];
   });
   const worst = stale.sort((a, b) => b.maxAge - a.maxAge)[0];
@@ -191,7 +191,7 @@ export function listScenarioSectionWarnings(
 ): ScenarioWarning[] {
   const { mean, high } = perService.unavailability;
   const context: ScenarioWarningContext = {
-    ...createArchitectureLookup(architecture),
+    ...createArchitectureTraitsLookup(architecture),
     architecture,
     state,
     onPlatform: platform !== undefined,

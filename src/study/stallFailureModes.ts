@@ -5,13 +5,13 @@ import { exponential } from "../kernel/distributions/exponential.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { BoundedCache, getOrCompute } from "../kernel/memoize.js";
 import { getPlatform } from "../platforms/registry.js";
-import { createSequentialFailoverModel } from "../platforms/shared/incident/failoverStepsModel.js";
-import { resumeIfUndetected, withTransientFault } from "../platforms/shared/incident/transientFault.js";
+import { createSequentialFailoverModel } from "../platforms/shared/incident/sequentialFailoverModel.js";
+import { resumeNodeIfFaultUndetected, withTransientFault } from "../platforms/shared/incident/transientFault.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import {
   simulateTransientFaultOutcomes,
   type TransientFaultOutcomes,
-} from "../solvers/simulation/drill/transientFaultTiming.js";
+} from "../solvers/simulation/drill/transientFaultOutcomes.js";
 import { buildIncidentModels } from "./networkFaultTiming.js";
 
 /**
@@ -73,7 +73,7 @@ function getDistilledStalls(
         const declared = createSequentialFailoverModel([{ name: "detection", law: detection!, ends: "both" }]);
         return simulateTransientFaultOutcomes(
           lasts,
-          (seconds) => withTransientFault(seconds, declared, resumeIfUndetected),
+          (seconds) => withTransientFault(seconds, declared, resumeNodeIfFaultUndetected),
           "restored",
         );
       }

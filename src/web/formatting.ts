@@ -1,7 +1,7 @@
 import { formatMoneyAmount } from "../input/format/estimates.js";
 import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../input/units/duration.js";
-import type { WebAvailabilityMetrics } from "./engine/availabilityMetrics.js";
+import type { DisplayedAvailabilityMetrics } from "./engine/availabilityMetrics.js";
 
 /** Formats a playback time as "7.7 s" or, from one minute on, as "1:07.7" or "2:01:07.7". */
 export function formatPlaybackTime(moment: number): string {
@@ -16,7 +16,7 @@ export function formatPlaybackTime(moment: number): string {
 export const roundToTwoSignificantDigits = (value: number): number => Number(value.toPrecision(2));
 
 /** Describes how false failovers, downtime and cost differ between two designs. */
-export function describeMetricsChange(before: WebAvailabilityMetrics, now: WebAvailabilityMetrics): string {
+export function describeMetricsChange(before: DisplayedAvailabilityMetrics, now: DisplayedAvailabilityMetrics): string {
   if (Boolean(before.forecast?.isModeled) !== Boolean(now.forecast?.isModeled))
     return `the figures now ${now.forecast?.isModeled ? "include" : "leave out"} the environment`;
   const [was, is] = [before.downtimePerYear, now.downtimePerYear];
@@ -28,7 +28,7 @@ export function describeMetricsChange(before: WebAvailabilityMetrics, now: WebAv
   const failovers = now.falseFailovers - before.falseFailovers;
   // Designs with different numbers of services are compared per service, as their downtime is.
   const isPerService = now.services !== before.services;
-  const price = ({ cost, services }: WebAvailabilityMetrics): number =>
+  const price = ({ cost, services }: DisplayedAvailabilityMetrics): number =>
     cost.infrastructure / (isPerService ? services : 1);
   const money = price(now) - price(before);
   const parts = flattenAndDropFalsy(

@@ -3,7 +3,7 @@ import { render } from "preact";
 import { decodeShareLink, type ShareLinkState } from "./shareLink.js";
 import { DEFAULT_PLAYBACK_SCENARIO, restorePageState } from "./state/actions.js";
 import { currentPlayback } from "./state/player.js";
-import { ExplorePage } from "./view/page.js";
+import { FailoverExplorerPage } from "./view/page.js";
 
 const initialState: ShareLinkState = JSON.parse(document.getElementById("given")!.textContent) ?? {
   setting: DEFAULT_PLAYBACK_SCENARIO,
@@ -16,4 +16,4 @@ addEventListener("hashchange", openFromUrl);
 effect(() => {
   document.title = currentPlayback.value?.title ? `${currentPlayback.value.title} · hasim` : "hasim";
 });
-render(<ExplorePage />, document.getElementById("page")!);
+render(<FailoverExplorerPage />, document.getElementById("page")!);

@@ -10,7 +10,7 @@ import { createWorldStateLayout, getStateFieldView, type WorldState } from "../.
 import { computeExactMetrics } from "../../src/metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../../src/metrics/fromMonteCarlo.js";
 import { generateMarkovChain } from "../../src/solvers/markov/stateSpace/generateChain.js";
-import { getRewardVector, rewardIncreaseRates } from "../../src/solvers/markov/stateSpace/markovChain.js";
+import { getRewardVector, rewardUpwardJumpRates } from "../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
 import type { SimulationMeasurementSpec } from "../../src/solvers/simulation/observers/measurementSpec.js";
 import { evaluateDesign } from "../../src/study/evaluateDesign.js";
@@ -156,7 +156,7 @@ describe("a custom model that is not a cluster", () => {
     expect(steadyStateMean(pi, getRewardVector(chain, 2)) / known.degraded).toBeCloseTo(1, 12);
     expect(steadyStateMean(pi, getRewardVector(chain, 3)) / known.served).toBeCloseTo(1, 12);
     expect(
-      (steadyStateMean(pi, rewardIncreaseRates(chain, getRewardVector(chain, 0))) * YEAR) / known.outagesPerYear,
+      (steadyStateMean(pi, rewardUpwardJumpRates(chain, getRewardVector(chain, 0))) * YEAR) / known.outagesPerYear,
     ).toBeCloseTo(1, 12);
   });
 

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { parseDesignScenario } from "../../src/api/argumentValidation.js";
+import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import { isMultiSiteArchitecture, runsSingleJob } from "../../src/cluster/architectureTraits.js";
 import type { ClusterModel } from "../../src/cluster/clusterModel.js";
 
 /** Other code relies on a design's declared traits, and would be silently wrong if its model behaved differently. */
 it.each(ARCHITECTURES)("$name declares the traits that its model has", (architecture) => {
-  const { scenario, design } = parseDesignScenario({ architecture: architecture.name }, {});
+  const { scenario, design } = parseScenarioWithDesign({ architecture: architecture.name }, {});
   const { config } = (design.model as ClusterModel).cluster;
   const { slots, hosting, membership, room, restart, recovery, rebuild } = config;
   const isMajority = membership?.quorum.commits ?? false;

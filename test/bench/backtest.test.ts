@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { readRecords, readSplits } from "../../bench/backtest/records.js";
 import { calibrateOnOthers, computeIntervalScore, scoreOutcomes } from "../../bench/backtest/scores.js";
-import { normalQuantile } from "../../src/kernel/math/special/distributionFunctions.js";
+import { normalQuantile } from "../../src/kernel/math/special/cdfsAndQuantiles.js";
 
 function writeTables(tables: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), "hasim-backtest-"));

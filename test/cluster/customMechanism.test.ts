@@ -3,7 +3,7 @@ import type { ClusterConfig } from "../../src/cluster/clusterConfig.js";
 import type { ClusterMechanism } from "../../src/cluster/clusterMechanism.js";
 import { buildClusterModel } from "../../src/cluster/clusterModel.js";
 import { CLUSTER_MECHANISMS } from "../../src/cluster/mechanismWiring.js";
-import { haltService } from "../../src/cluster/service/workSlotStates.js";
+import { addServiceHaltCondition } from "../../src/cluster/service/workSlotStates.js";
 import { exponential } from "../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../src/kernel/distributions/immediate.js";
 import { computeExactMetrics } from "../../src/metrics/fromMarkovChain.js";
@@ -145,7 +145,7 @@ describe("a mechanism added from outside, in one file and one line", () => {
   it("throws if it halts the work without attributing the downtime", () => {
     const halting: ClusterMechanism = {
       name: "halting",
-      build: () => ({ bind: (context) => ({ onSignal: { begin: () => haltService(context, 0) } }) }),
+      build: () => ({ bind: (context) => ({ onSignal: { begin: () => addServiceHaltCondition(context, 0) } }) }),
     };
     const halted = buildClusterModel(server, [...CLUSTER_MECHANISMS, halting]);
     expect(() => computeExactMetrics(halted, YEAR)).toThrow("without attributing the downtime");

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { findArchitecture } from "../../src/architectures/registry.js";
-import { readSourceFile } from "../../src/cli/inputFiles.js";
+import { readThirdPartyFile } from "../../src/cli/inputFiles.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/importSystem.js";
 import { patchImportedService, serviceToScenarioValues } from "../../src/importers/toScenario.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../src/input/configFiles/configFileText.js";
@@ -80,7 +80,7 @@ export function testWithRealSample(name: string, test: (source: ImportedTextFile
   it(`imports the real-world file ${name}`, async ({ skip }) => {
     const folder = process.env.HASIM_SAMPLES;
     skip(!folder, "HASIM_SAMPLES names no folder");
-    await test(readSourceFile(join(folder!, name)));
+    await test(readThirdPartyFile(join(folder!, name)));
   });
 }
 

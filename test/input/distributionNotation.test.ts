@@ -4,7 +4,7 @@ import {
   buildDistribution,
   buildLifetimeDistribution,
   describeDistribution,
-  describeLifetime,
+  describeLifetimeDistribution,
 } from "../../src/input/distributions/buildFromNotation.js";
 import { distributionSchema, timeToFailureSchema } from "../../src/input/distributions/notationSchema.js";
 
@@ -194,5 +194,5 @@ describe("describing a distribution", () => {
   ])("%j", (notation, text) => expect(describeDistribution(distributionSchema.parse(notation))).toBe(text));
 
   test("describes a bare lifetime as exponential", () =>
-    expect(describeLifetime(timeToFailureSchema.parse("30y"))).toBe("exponential, mean 30 y"));
+    expect(describeLifetimeDistribution(timeToFailureSchema.parse("30y"))).toBe("exponential, mean 30 y"));
 });

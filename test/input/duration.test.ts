@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatDuration, parseDuration } from "../../src/input/units/duration.js";
 import { parseEventRate } from "../../src/input/units/eventRate.js";
-import { YEAR } from "../../src/input/units/time.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
 
 const seconds = (text: string) => {
   const read = parseDuration(text);

@@ -6,7 +6,7 @@ import { parseFraction } from "../../src/input/units/fraction.js";
 import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
 import type { QuantityParseResult } from "../../src/input/units/quantityParser.js";
 import { parseThroughput } from "../../src/input/units/throughput.js";
-import { YEAR } from "../../src/input/units/time.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;

@@ -6,7 +6,7 @@ import { parseDistance } from "../../src/input/units/distance.js";
 import { parseFraction } from "../../src/input/units/fraction.js";
 import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
 import { parseThroughput } from "../../src/input/units/throughput.js";
-import { YEAR } from "../../src/input/units/time.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
 import { parseTimeFraction } from "../../src/input/units/timeFraction.js";
 import { parseExpectedMetricValue } from "../../src/scenario/prices/expectedMetricSchema.js";
 

@@ -5,10 +5,10 @@ import { parseDistance } from "../../src/input/units/distance.js";
 import { parseDuration } from "../../src/input/units/duration.js";
 import { parseEventRate } from "../../src/input/units/eventRate.js";
 import { parseFraction } from "../../src/input/units/fraction.js";
-import { parseYearlyGrowth } from "../../src/input/units/growth.js";
 import { parseMoney, parseMoneyRate } from "../../src/input/units/money.js";
 import type { QuantityParseResult } from "../../src/input/units/quantityParser.js";
 import { parseThroughput } from "../../src/input/units/throughput.js";
+import { parseYearlyGrowth } from "../../src/input/units/yearlyGrowth.js";
 
 const DAY = 86_400;
 const YEAR = 365.25 * DAY;

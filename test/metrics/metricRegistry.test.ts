@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { type Estimate, simulate, stack } from "../../src/index.js";
-import { nullableQuantilesSchema } from "../../src/kernel/statistics/schemas.js";
+import { nullableQuantilesSchema } from "../../src/kernel/statistics/estimateSchemas.js";
 import type { MetricDisplaySpec } from "../../src/metrics/metricDefinition.js";
 import { METRIC_DEFINITIONS } from "../../src/metrics/metricRegistry.js";
 import type { SolverResultReader } from "../../src/metrics/solverResultReader.js";

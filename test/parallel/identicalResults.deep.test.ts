@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseDesignScenario } from "../../src/api/argumentValidation.js";
+import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";
 import { check, compare, drill, PLATFORMS, plan, simulate, stack } from "../../src/index.js";
 import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
 import { runRareEventPilot } from "../../src/solvers/rareEvent/pilotRun.js";
@@ -21,7 +21,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     // If the system is rarely healthy, even the shortest rare-event run takes minutes.
     .filter(
       (text) =>
-        runRareEventPilot(parseDesignScenario(text, {}).design.model, deriveRngKeyFromSeed("1"), 500)
+        runRareEventPilot(parseScenarioWithDesign(text, {}).design.model, deriveRngKeyFromSeed("1"), 500)
           .eventsPerExcursion < 10,
     );
 
@@ -87,7 +87,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
   });
 
   it("an experiment", async () => {
-    const { scenario, design } = parseDesignScenario(file("drills/node-shutdown"), { "experiment.trials": "50" });
+    const { scenario, design } = parseScenarioWithDesign(file("drills/node-shutdown"), { "experiment.trials": "50" });
     expect(
       await expectSameWhenIsolated(() => simulateChaosExperiment(scenario, design, scenario.experiment!)),
     ).toContain("playings");

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { burstyLossSuspicionCycle } from "../../src/cluster/detectors/suspicionCycle.js";
+import { burstyLossSuspicionCycle } from "../../src/cluster/detectors/falseSuspicionCycle.js";
 import { sumDistributions } from "../../src/kernel/distributions/composite/convolution.js";
 import { scaleDistribution } from "../../src/kernel/distributions/composite/scaled.js";
 import type { Distribution } from "../../src/kernel/distributions/distribution.js";

@@ -3,12 +3,12 @@ import { describe, expect, it } from "vitest";
 import {
   kOutOfNUnavailability,
   meanFractionOfServicesDown,
-  nodesForZoneLoss,
+  minNodesToSurviveZoneLoss,
 } from "../../src/planner/capacity/kOutOfN.js";
 import { findMinSpares } from "../../src/planner/capacity/minSpares.js";
 import { planCapacity } from "../../src/planner/capacity/planCapacity.js";
 import { parsePlanRequest } from "../../src/planner/planRequest.js";
-import { capacityResultSchema } from "../../src/results/capacityResultSchema.js";
+import { capacityPlanResultSchema } from "../../src/results/capacityResultSchema.js";
 import { buildResultJsonSchema } from "../../src/results/json.js";
 import { runHasim } from "../cli/runCli.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
@@ -67,7 +67,7 @@ describe("capacity formulas", () => {
       for (let need = 1; need <= 30; need++) {
         let nodes = need;
         while (nodes - Math.ceil(nodes / zones) < need) nodes++;
-        expect(nodesForZoneLoss(need, zones), `${need} in ${zones}`).toBe(nodes);
+        expect(minNodesToSurviveZoneLoss(need, zones), `${need} in ${zones}`).toBe(nodes);
       }
     }
   });
@@ -93,7 +93,7 @@ describe("capacity planning for a growing demand", () => {
     const threeErrors = (3 / 1.96) * (high - mean!);
     expect(Math.abs(mean! - closedForm)).toBeLessThan(threeErrors + 0.003 * closedForm);
     const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(
-      buildResultJsonSchema("capacity", capacityResultSchema),
+      buildResultJsonSchema("capacity", capacityPlanResultSchema),
     );
     expect(validate(JSON.parse(JSON.stringify(result))), JSON.stringify(validate.errors)).toBe(true);
   });

@@ -2,9 +2,9 @@ import { expect } from "vitest";
 import { simulate } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
 import {
+  type ExcludedDesign,
   generateCandidates,
   type PlanCandidate,
-  type RejectedDesign,
 } from "../../src/planner/candidates/generateCandidates.js";
 import { parsePlanRequest } from "../../src/planner/planRequest.js";
 import { exportCandidateScenario } from "../../src/planner/purchase/exportScenario.js";
@@ -22,7 +22,7 @@ export interface ExportedCandidate extends PlanCandidate {
 export function listExportedCandidates(
   text: string,
   overrides: ScenarioOverrides = {},
-): { candidates: ExportedCandidate[]; unfit: RejectedDesign[] } {
+): { candidates: ExportedCandidate[]; unfit: ExcludedDesign[] } {
   const context = parsePlanRequest({ text, fileName: "x.yaml", catalog: shippedCatalog, overrides });
   if ("problems" in context) throw new Error(context.problems.map(formatInputError).join("\n"));
   const { candidates, unfit } = generateCandidates(context);

@@ -3,7 +3,7 @@ import { getPlatform, type PlatformName } from "../../src/platforms/registry.js"
 import { clientSettingsSchema } from "../../src/platforms/shared/clients/clientSettings.js";
 import { createFailoverModelWithClients } from "../../src/platforms/shared/clients/failoverWithClients.js";
 import { mergeSettingDefaults } from "../../src/platforms/shared/settings/platformDefaults.js";
-import { warnOfUnusedClientSettings } from "../../src/platforms/shared/settings/warnings.js";
+import { listUnusedClientSettingWarnings } from "../../src/platforms/shared/settings/warnings.js";
 import { applyPlatformFailoverTiming } from "../../src/study/applyPlatformTiming.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
 import { runHasim } from "../cli/runCli.js";
@@ -217,7 +217,7 @@ describe("a client setting that the user specified", () => {
           // silenceFrom needs a silenceTo.
           if (setting === "silenceFrom" && !base.clients?.silenceTo) continue;
           const settings = mergeSettingDefaults(base, { clients: { [setting]: value } });
-          const warnings = warnOfUnusedClientSettings({ name, settings, given: [`clients.${setting}`] }, [fault]);
+          const warnings = listUnusedClientSettingWarnings({ name, settings, given: [`clients.${setting}`] }, [fault]);
           const isUnchanged = simulate(settings).every((time, i) => time === before[i]);
           if (warnings.length > 0) expect(isUnchanged, `${fault} ${setting}`).toBe(true);
           else if (fault === "kill") expect(isUnchanged, `${fault} ${setting}`).toBe(false);

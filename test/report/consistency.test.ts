@@ -3,7 +3,7 @@ import { compare, plan, simulate } from "../../src/index.js";
 import { createCostComparisonChart } from "../../src/report/charts/designComparisonCharts.js";
 import { buildComparisonReport } from "../../src/report/designComparisonOutput.js";
 import type { RunResult } from "../../src/results/runResult.js";
-import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
+import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
 import { describeMetricsChange } from "../../src/web/formatting.js";
 
 const QUICK = { method: "crude", replications: 10, mttfEvents: 1_000 } as const;
@@ -31,8 +31,8 @@ describe("a comparison of single servers, pairs and n+1", () => {
   });
 
   it("is priced per service in the page's side panel too", () => {
-    const pair = computeWebAvailabilityMetrics("architecture: active-passive", QUICK_ESTIMATE_RUN_OPTIONS);
-    const pool = computeWebAvailabilityMetrics("architecture: n+1\nnodes: 6", QUICK_ESTIMATE_RUN_OPTIONS);
+    const pair = computeDisplayedMetrics("architecture: active-passive", QUICK_ESTIMATE_RUN_OPTIONS);
+    const pool = computeDisplayedMetrics("architecture: n+1\nnodes: 6", QUICK_ESTIMATE_RUN_OPTIONS);
     const saved = pair.cost.infrastructure - pool.cost.infrastructure / 5;
     expect(describeMetricsChange(pair, pool)).toContain(`$${saved.toLocaleString("en-US")} a year cheaper per service`);
   });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { compare, rows, stack } from "../../src/index.js";
-import { YEAR } from "../../src/input/units/time.js";
-import { createResultCharts } from "../../src/report/charts/chartsByCommand.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
+import { createRunResultCharts } from "../../src/report/charts/chartsByCommand.js";
 import { formatResultsCsv } from "../../src/report/csv.js";
 import {
   buildComparisonReport,
   formatComparisonDetails,
   formatComparisonSummary,
 } from "../../src/report/designComparisonOutput.js";
-import { describeDesignForecastGap } from "../../src/report/forecast/designComparison.js";
-import { formatImpliedAvailability } from "../../src/report/forecast/phrases.js";
+import { describeDowntimeGapAmongDesigns } from "../../src/report/forecast/designComparison.js";
+import { formatDowntimeAsAvailability } from "../../src/report/forecast/phrases.js";
 import { MAX_SUMMARY_LINES } from "../../src/report/format/summaryLayout.js";
 import { buildRunResultReport } from "../../src/report/html/runResultReport.js";
 import { formatSweepCsv, formatSweepText } from "../../src/report/parameterSweepOutput.js";
@@ -20,11 +20,11 @@ import {
   formatServiceStackDetails,
   formatServiceStackSummary,
 } from "../../src/report/serviceStackOutput.js";
-import type { ProductionForecast } from "../../src/results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../src/results/productionForecast.js";
 import { toNamedRunResults } from "../../src/results/resultRows.js";
 import type { RunResult } from "../../src/results/runResult.js";
-import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
-import { applyControlToScenarioText } from "../../src/web/engine/designControls.js";
+import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
+import { applyDesignControlToScenario } from "../../src/web/engine/designControls.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { missedObjectivesResult, simulatedResult } from "./sampleResults.js";
 
@@ -33,7 +33,7 @@ const STYLE = { color: false, width: 80 };
 const QUICK = { method: "crude", replications: 2, mttfEvents: 100 } as const;
 
 /** Creates a forecast of `hours` of downtime per year, of which the cluster causes 52.6 min. */
-function createForecast(hours: number, changes: Partial<ProductionForecast> = {}): ProductionForecast {
+function createForecast(hours: number, changes: Partial<ProductionDowntimeForecast> = {}): ProductionDowntimeForecast {
   const [mean, low, high] = [hours * HOUR, (hours * HOUR) / 10, hours * HOUR * 10];
   const downtime = {
     downtimePerYear: { mean, low, high },
@@ -87,7 +87,7 @@ describe("the forecast of a cluster", () => {
     [YEAR, "0%"],
     [0, "over 99.99999999%"],
   ])("rounds the availability of %d s a year down to %s", (seconds, text) => {
-    expect(formatImpliedAvailability(seconds)).toBe(text);
+    expect(formatDowntimeAsAvailability(seconds)).toBe(text);
   });
 
   it("marks a target as at risk and keeps its verdict", () => {
@@ -121,7 +121,7 @@ describe("the forecast of a cluster", () => {
   });
 
   it("says what the metrics and a missed RTO cover when the environment is modeled", () => {
-    const format = (covers: ProductionForecast["covers"]) =>
+    const format = (covers: ProductionDowntimeForecast["covers"]) =>
       formatRunResultSummary(
         { ...missedObjectivesResult, forecast: createForecast(8.8, { isModeled: true, covers }) },
         STYLE,
@@ -139,7 +139,7 @@ describe("the forecast of a cluster", () => {
     expect(facts[1]).toEqual(["expected in production", "8.8 h/year (99.89%), 90% range 53 min to 88 h"]);
     expect(sections.forecast).toContainEqual({ chart: "forecast" });
     expect(JSON.stringify(sections.assumptions)).toContain("disruption.release.every");
-    expect(JSON.stringify(createResultCharts(result).get("forecast"))).toContain('"text":"50%, 4.4 h","mean":4.4');
+    expect(JSON.stringify(createRunResultCharts(result).get("forecast"))).toContain('"text":"50%, 4.4 h","mean":4.4');
   });
 
   it("is one row of the CSV, with its range", () => {
@@ -160,7 +160,7 @@ describe("the forecasts of several designs", () => {
       { ...simulatedResult, architecture: "b", forecast: createForecast(hours) },
       { ...simulatedResult, architecture: "a", forecast: createForecast(8) },
     ];
-    expect(describeDesignForecastGap(toNamedRunResults({ results }))).toBe(sentence);
+    expect(describeDowntimeGapAmongDesigns(toNamedRunResults({ results }))).toBe(sentence);
   });
 
   it("appear next to each design in a comparison", () => {
@@ -218,9 +218,9 @@ it("choosing an environment on the web page changes the scenario and its forecas
   const scenario = "architecture: active-passive\n";
   const before = simulateExperimentPlayback({ scenario })!;
   const choose = (text: string, value: string) =>
-    applyControlToScenarioText(text, undefined, before.drill, "environment", value).scenario;
+    applyDesignControlToScenario(text, undefined, before.drill, "environment", value).scenario;
   const inCloud = choose(scenario, "cloud");
-  expect(computeWebAvailabilityMetrics(inCloud, QUICK_ESTIMATE_RUN_OPTIONS).forecast).toMatchObject({
+  expect(computeDisplayedMetrics(inCloud, QUICK_ESTIMATE_RUN_OPTIONS).forecast).toMatchObject({
     context: expect.stringContaining("typical cloud"),
     isModeled: true,
   });

@@ -9,8 +9,8 @@ import {
   formatMoneyEstimate,
   formatNinesEstimate,
   formatPercentEstimate,
-  formatRateEstimate,
-  formatReturnPeriod,
+  formatRateAsOnceInYears,
+  formatYearlyRateEstimate,
 } from "../../src/input/format/estimates.js";
 import { complementEstimate, exactEstimate, UNKNOWN_ESTIMATE } from "../../src/kernel/statistics/estimateArithmetic.js";
 import type { Estimate } from "../../src/results/runResult.js";
@@ -72,7 +72,7 @@ describe("exact values have no confidence interval", () => {
     [formatDurationEstimate(exactEstimate(3.5)), "3.5 s"],
     [formatPercentEstimate(exactEstimate(0.999899726)), "99.98997 %"],
     [formatNinesEstimate(exactEstimate(3.99881)), "3.999"],
-    [formatRateEstimate(exactEstimate(0.03123)), "0.03123/year"],
+    [formatYearlyRateEstimate(exactEstimate(0.03123)), "0.03123/year"],
     [formatMoneyAmount(1_314_900, "USD"), "$1,314,900"],
     [formatMoneyAmount(3.5, "GBP"), "£3.50"],
     [formatMoneyEstimate(exactEstimate(43_160), "JPY"), "¥43,160"],
@@ -91,11 +91,11 @@ describe("an unobserved event is not shown as zero, nor an availability as 100%"
       formatMoneyEstimate({ mean: null, low: 30_800, high: 30_899.4, level: 0.95 }, "USD"),
       "at most $30,899",
     ],
-    ["no outage observed", formatRateEstimate(unobservedEstimate(0.003)), "none seen; at most 0.0030/year"],
+    ["no outage observed", formatYearlyRateEstimate(unobservedEstimate(0.003)), "none seen; at most 0.0030/year"],
     ["its availability", formatPercentEstimate(complementEstimate(unobservedEstimate(1.4e-6))), "at least 99.99986 %"],
     [
       "a bound of the model, not of a sample",
-      formatRateEstimate({ ...unobservedEstimate(5), level: 1 }),
+      formatYearlyRateEstimate({ ...unobservedEstimate(5), level: 1 }),
       "at most 5.0/year",
     ],
     ["a missing metric", formatDurationEstimate(UNKNOWN_ESTIMATE), "not known"],
@@ -128,9 +128,9 @@ describe("an availability keeps its significant digits however many nines it has
 });
 
 test("rare events are also shown as the mean time between them", () => {
-  expect(formatReturnPeriod(exactEstimate(0.0312))).toBe("once in 32.1 y");
-  expect(formatReturnPeriod(exactEstimate(3))).toBe("");
-  expect(formatReturnPeriod(unobservedEstimate(0.1))).toBe("");
+  expect(formatRateAsOnceInYears(exactEstimate(0.0312))).toBe("once in 32.1 y");
+  expect(formatRateAsOnceInYears(exactEstimate(3))).toBe("");
+  expect(formatRateAsOnceInYears(unobservedEstimate(0.1))).toBe("");
 });
 
 test("a difference has a sign, and is marked if it is not significant", () => {
@@ -160,7 +160,7 @@ describe("properties of number formatting", () => {
   test("rounding moves a value by at most a quarter of its confidence interval", () => {
     fc.assert(
       fc.property(estimates, ({ mean, low, high }) => {
-        const text = formatRateEstimate({ mean, low, high, level: 0.95 });
+        const text = formatYearlyRateEstimate({ mean, low, high, level: 0.95 });
         expect(Math.abs(Number.parseFloat(text) - (mean ?? 0))).toBeLessThanOrEqual(((high - low) / 4) * (1 + 1e-9));
       }),
       { seed: 2 },

@@ -5,8 +5,8 @@ import {
   formatMoneyEstimate,
   formatPercentEstimate,
   formatProbabilityEstimate,
-  formatRateEstimate,
   formatUnitlessEstimate,
+  formatYearlyRateEstimate,
 } from "../../src/input/format/estimates.js";
 import { formatPercent } from "../../src/input/units/fraction.js";
 import { exactEstimate } from "../../src/kernel/statistics/estimateArithmetic.js";
@@ -71,7 +71,7 @@ describe("no value is printed more precisely than it is known", () => {
 
   it.each([
     ["plain", formatUnitlessEstimate],
-    ["rate", formatRateEstimate],
+    ["rate", formatYearlyRateEstimate],
     ["duration", (e: Parameters<typeof formatMoneyEstimate>[0]) => formatDurationEstimate(e)],
     ["money", (e: Parameters<typeof formatMoneyEstimate>[0]) => formatMoneyEstimate(e, "USD")],
   ] as const)(

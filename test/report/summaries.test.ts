@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { loadScenarioAndDesign, readScenarioWithFlags } from "../../src/cli/scenarioLoading.js";
+import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../../src/cli/scenarioLoading.js";
 import { createPlan } from "../../src/planner/createPlan.js";
 import { formatExperimentSummary } from "../../src/report/drill/chaosExperimentText.js";
 import { formatPlatformDrillSummary } from "../../src/report/drill/platformDrillText.js";
@@ -44,7 +44,7 @@ describe("the one-screen summary", () => {
   it("has a budget of 25 lines", () => expect(MAX_SUMMARY_LINES).toBe(25));
 
   const checkScenario = (file: string) => {
-    const { scenario: parsed, design } = loadScenarioAndDesign(file, {});
+    const { scenario: parsed, design } = loadScenarioAndClusterDesign(file, {});
     const text = formatRunResultSummary(evaluateDesign(parsed, design, QUICK), PLAIN);
     expectFits(text);
     for (const label of ["availability", "down a year", "outages", "costs a year", parsed.architecture]) {
@@ -80,7 +80,7 @@ sites: [${region("eu")}, ${region("us")}]`,
   it.each(listScenarios("drills"))("fits for the drill %s", (file) => {
     const { scenario: parsed } = readScenarioWithFlags(file, file);
     if (parsed.experiment) {
-      const { design } = loadScenarioAndDesign(file, {});
+      const { design } = loadScenarioAndClusterDesign(file, {});
       const few = { ...parsed.experiment, trials: Math.min(20, parsed.experiment.trials) };
       expectFits(formatExperimentSummary(simulateChaosExperiment(parsed, design, few), PLAIN));
     } else

@@ -2,13 +2,13 @@ import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, it, test } from "vitest";
 import { createPlan } from "../../src/planner/createPlan.js";
 import { buildNinesTable } from "../../src/report/ninesTable.js";
-import { checkResultSchema, formatProblemsJson } from "../../src/results/checkResult.js";
+import { checkCommandResultSchema, formatProblemsJson } from "../../src/results/checkResult.js";
 import { comparisonResultSchema } from "../../src/results/comparison.js";
 import { buildResultJsonSchema, createJsonFormatter, formatJson } from "../../src/results/json.js";
 import { ninesResultSchema } from "../../src/results/nines.js";
 import { planResultSchema } from "../../src/results/planResultSchema.js";
 import { sweepResultSchema } from "../../src/results/sweep.js";
-import { verifyResultSchema } from "../../src/results/verifyResult.js";
+import { verifyCommandResultSchema } from "../../src/results/verifyResult.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { compareDesigns } from "../../src/study/compare/compareDesigns.js";
 import { runParameterSweep } from "../../src/study/compare/parameterSweep.js";
@@ -68,7 +68,7 @@ const printed: Readonly<Record<string, readonly [schema: object, outputs: () => 
     },
   ],
   verify: [
-    buildResultJsonSchema("verify", verifyResultSchema),
+    buildResultJsonSchema("verify", verifyCommandResultSchema),
     () => {
       const expected =
         "expect: [{figure: unavailability, value: 1}, {figure: mttf, value: 1h}, {figure: seed, equals: x}]";
@@ -89,7 +89,7 @@ const printed: Readonly<Record<string, readonly [schema: object, outputs: () => 
     ],
   ],
   check: [
-    buildResultJsonSchema("check", checkResultSchema),
+    buildResultJsonSchema("check", checkCommandResultSchema),
     () => {
       const parsed = parseScenario("nodes: [x]\ntakeover: 2 huors\nnoodles: 3\na: [\n", "s.yaml", shippedCatalog);
       const other = parseScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", shippedCatalog);

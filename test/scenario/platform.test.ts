@@ -4,12 +4,12 @@ import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { expandPresetPlaceholders } from "../../src/input/presets/catalog.js";
 import { getPlatform, type PlatformName } from "../../src/platforms/registry.js";
-import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/inputSchemas.js";
 import {
   getPlatformDefaults,
   listSettingPaths,
   mergeSettingDefaults,
 } from "../../src/platforms/shared/settings/platformDefaults.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/schemasByPlatform.js";
 import { formatAdjustedSetting } from "../../src/platforms/shared/settings/validation.js";
 import { getProtocol } from "../platforms/getProtocol.js";
 import { listScenarioProblems, parseValidScenario } from "./fixtures.js";

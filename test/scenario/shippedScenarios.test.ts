@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { ARCHITECTURES, findArchitecture } from "../../src/architectures/registry.js";
 import { TIMED_ACTIVITY_NAMES } from "../../src/cluster/trace/parameterLabels.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
-import { DESIGN_SPECIFIC_METRICS, filterRewardsShownAsMetrics } from "../../src/metrics/designSpecificMetrics.js";
+import { filterRewardsShownAsMetrics, OPTIONAL_METRIC_DEFINITIONS } from "../../src/metrics/optionalMetrics.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
 import { buildWorkloadTrackers } from "../../src/study/workload/workloadTrackers.js";
@@ -54,8 +54,8 @@ describe("every shipped scenario", () => {
         ...buildWorkloadTrackers(scenario, design).flatMap((account) => Object.keys(account.metrics)),
       ];
     });
-    const unnamed = [...new Set(figures)].filter((name) => !(name in DESIGN_SPECIFIC_METRICS));
-    expect(unnamed, "say in src/metrics/designSpecificMetrics.ts what each of these is").toEqual([]);
+    const unnamed = [...new Set(figures)].filter((name) => !(name in OPTIONAL_METRIC_DEFINITIONS));
+    expect(unnamed, "say in src/metrics/optionalMetrics.ts what each of these is").toEqual([]);
   });
 
   it.each(files)("%s starts with a comment on what it teaches, and has a title", (file) => {

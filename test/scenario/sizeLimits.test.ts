@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { DEPENDENCY_SHAPES, expectationsScenario, generateList, stackScenario } from "../../bench/sizes.js";
-import { parseScenarioYaml } from "../../src/scenario/sizeLimits.js";
+import { parseScenarioYaml } from "../../src/scenario/parseYamlWithinLimits.js";
 import { checkExpectedMetricValues } from "../../src/study/verify/checkExpectations.js";
 import { parseValidScenario } from "./fixtures.js";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { InputError } from "../../src/api/inputError.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { toDesignQuery, toStackQuery } from "../../src/api/scenarioToQuery.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../src/api/resolveScenarioDesigns.js";
 import type { FieldPathSegment, Problem } from "../../src/input/diagnostics/inputProblem.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 
@@ -26,7 +26,7 @@ function listProblems(data: unknown): readonly Problem[] {
   if ("problems" in read) return read.problems;
   if (read.isForPlan || read.scenario.drill?.alone) return [];
   try {
-    toStackQuery(read) ?? toDesignQuery(read);
+    resolveStackDesignsOrThrow(read) ?? resolveDesignOrThrow(read);
     return [];
   } catch (error) {
     if (error instanceof InputError) return error.problems;

@@ -6,7 +6,7 @@ import { computeRareEventMetrics } from "../../src/metrics/fromRareEventSample.j
 import type { ModelMetrics } from "../../src/metrics/modelMetrics.js";
 import type { Estimate } from "../../src/results/runResult.js";
 import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
-import { buildDesignFromScenario, buildObservationSpec, evaluateDesign } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario, buildMeasurementSpec, evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { ImportanceSamplingRun } from "../../src/study/method/rareEventRun.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/runOptions.js";
 import { isExactlySolvable } from "../../src/study/method/solverSelectionMetrics.js";
@@ -46,7 +46,7 @@ const byMarkovChain = ({ scenario, design }: Cluster): Result | null =>
  * has other diagnostics.
  */
 function byRareEvent({ scenario, design }: Cluster): Result | null {
-  const sample = new ImportanceSamplingRun(design.model, buildObservationSpec(scenario), "others").runUntil(OPTIONS);
+  const sample = new ImportanceSamplingRun(design.model, buildMeasurementSpec(scenario), "others").runUntil(OPTIONS);
   if ("refused" in sample || sample.diagnostics.some((doubt) => !doubt.startsWith("outages are frequent"))) return null;
   return computeRareEventMetrics(design.model, sample, scenario.horizon, OPTIONS.level);
 }

@@ -1,6 +1,6 @@
 import type { ClusterConfig } from "../../src/cluster/clusterConfig.js";
 import type { FailureModeSpec, TakeoverSpec } from "../../src/cluster/clusterSpec.js";
-import type { FailureDomainSpec } from "../../src/cluster/failureDomains/sitesSpec.js";
+import type { FailureDomainSpec } from "../../src/cluster/failureDomains/failureDomainSpec.js";
 import type { SharedStorageSpec } from "../../src/cluster/storage/storageSection.js";
 import type { Distribution } from "../../src/kernel/distributions/distribution.js";
 import { exponential } from "../../src/kernel/distributions/exponential.js";

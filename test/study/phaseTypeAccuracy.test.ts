@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { toDesignQuery } from "../../src/api/scenarioToQuery.js";
+import { resolveDesignOrThrow } from "../../src/api/resolveScenarioDesigns.js";
 import { computeExactMetrics } from "../../src/metrics/fromMarkovChain.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import type { ErlangPhaseCountByActivity } from "../../src/solvers/markov/stateSpace/phaseTypeApproximation.js";
@@ -11,7 +11,7 @@ const MEAN = 10;
 function toQuery(text: string) {
   const read = parseScenario(text, "asked.yaml", loadPresetCatalog());
   if ("problems" in read) throw new Error(JSON.stringify(read.problems));
-  return toDesignQuery(read);
+  return resolveDesignOrThrow(read);
 }
 
 /** Extracts from the notes the percentage by which the downtime may be off. */

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { parseDesignScenario } from "../../src/api/argumentValidation.js";
+import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { YEAR } from "../../src/input/units/time.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
 import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../src/study/method/runOptions.js";
 import { runHasim } from "../cli/runCli.js";
@@ -46,7 +46,7 @@ it("no metric or confidence bound of a result is outside its possible range", { 
   const found: string[] = [];
   for (let i = 0; i < 40; i++) {
     const text = scenario();
-    const { scenario: resolved, design } = parseDesignScenario(text, { horizon: oneOf("3d", "1y", "10y") });
+    const { scenario: resolved, design } = parseScenarioWithDesign(text, { horizon: oneOf("3d", "1y", "10y") });
     const options = OPTION_SETS[i % OPTION_SETS.length]!;
     const wrong = findImpossibleValues(
       evaluateDesign(resolved, design, { ...DEFAULT_RUN_OPTIONS, mttfEvents: 2_000, ...options }),
@@ -108,7 +108,7 @@ it.each(OTHER_COMMANDS)("no metric is outside its possible range in hasim %s", {
 });
 
 it("long replications are split into many short ones, and a job interrupted every 15 minutes is up for half of its ten years", () => {
-  const { scenario: resolved, design } = parseDesignScenario(
+  const { scenario: resolved, design } = parseScenarioWithDesign(
     `
 architecture: training
 nodes: 1

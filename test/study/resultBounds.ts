@@ -1,4 +1,4 @@
-import { YEAR } from "../../src/input/units/time.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
 
 const SHARES =
   /^(availability|unavailability|served|degraded|unreliability|yearWithout|withinShare|probability|without|slotsServed|belowFull|effectiveTime|checkpointTime|lostTime|ofOptimum|missionDataLoss|missionSiteFailover|onRecoverySite|timeAboveLatency|behind|dataLost|ceiling|share|withinYears|coverage|compliance|dataLossShare|lossShare|survives)$/;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { YEAR } from "../../src/input/units/time.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
 import { applyPlatformFailoverTiming } from "../../src/study/applyPlatformTiming.js";
 import { runHasim } from "../cli/runCli.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
-import { YEAR } from "../../src/input/units/time.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
 import { serializeScenario } from "../../src/scenario/serializeScenario.js";
-import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
-import { applyControlToScenarioText } from "../../src/web/engine/designControls.js";
+import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
+import { applyDesignControlToScenario } from "../../src/web/engine/designControls.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
-import { parseScenarioUnvalidated } from "../../src/web/engine/scenarioDraft.js";
+import { parseScenarioUnvalidated } from "../../src/web/engine/parseScenarioText.js";
 import { describeMetricsChange } from "../../src/web/formatting.js";
 import { PlaybackTimeScale } from "../../src/web/playbackTimeScale.js";
 import { runHasim } from "../cli/runCli.js";
@@ -16,7 +16,7 @@ const SCENARIOS = join(import.meta.dirname, "../../scenarios");
 const readScenario = (name: string) => readFileSync(join(SCENARIOS, name), "utf8");
 const PAIR = "architecture: active-passive\ndetection: {heartbeat: {every: 1s, misses: 3}}\ntakeover: 5s\n";
 const setControl = (scenario: string, name: string, value: string, service?: string) =>
-  applyControlToScenarioText(scenario, service, simulateExperimentPlayback({ scenario, service }).drill, name, value);
+  applyDesignControlToScenario(scenario, service, simulateExperimentPlayback({ scenario, service }).drill, name, value);
 
 describe("a playback", () => {
   it.each(ARCHITECTURES.map(({ name }) => name))(
@@ -107,7 +107,7 @@ describe("a design control", () => {
   });
 
   it("counts stalls that outlast the timeout as false failovers", () => {
-    const { falseFailovers } = computeWebAvailabilityMetrics(
+    const { falseFailovers } = computeDisplayedMetrics(
       setControl(PAIR, "stalls", "every 7d").scenario,
       QUICK_ESTIMATE_RUN_OPTIONS,
     );
@@ -119,7 +119,7 @@ describe("a design control", () => {
   it("reports the false failovers that a longer timeout avoids", () => {
     const lossy = setControl(PAIR, "network.loss", "0.5%").scenario;
     const [three, four] = [lossy, setControl(lossy, "timeout", "4").scenario].map((text) =>
-      computeWebAvailabilityMetrics(text, QUICK_ESTIMATE_RUN_OPTIONS),
+      computeDisplayedMetrics(text, QUICK_ESTIMATE_RUN_OPTIONS),
     );
     // One heartbeat arrives, and the next three are lost.
     expect(three.falseFailovers).toBeCloseTo(YEAR * 0.995 * 0.005 ** 3, 3);

@@ -3,7 +3,7 @@ import { type CommentedYamlField, formatCommentedYaml } from "../../input/yaml/c
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { InputError } from "../inputError.js";
 import { loadPresetCatalog } from "../presetCatalog.js";
-import { toDesignQuery } from "../scenarioToQuery.js";
+import { resolveDesignOrThrow } from "../resolveScenarioDesigns.js";
 import type { InitGoal, InitQuestion } from "./questions.js";
 
 export const initAnswerToScenarioField = ({ path, comment }: InitQuestion, text: string): CommentedYamlField => ({
@@ -43,7 +43,7 @@ export function validateInitAnswers(goal: InitGoal, fields: readonly CommentedYa
   if ("problems" in parsed) return describeProblem(parsed.problems, lastPath);
   if (goal === "plan") return undefined;
   try {
-    toDesignQuery(parsed);
+    resolveDesignOrThrow(parsed);
     return undefined;
   } catch (error) {
     if (error instanceof InputError) return describeProblem(error.problems, lastPath);

@@ -1,12 +1,12 @@
 import type { Argv } from "yargs";
 import { createInputError, extractInputProblems, InputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
-import { toStackQuery } from "../../api/scenarioToQuery.js";
+import { resolveStackDesignsOrThrow } from "../../api/resolveScenarioDesigns.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { parseDuration } from "../../input/units/duration.js";
-import { attempt } from "../../kernel/attempt.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { sha256Hex } from "../../parallel/serializedTask.js";
 import { diffConfigReviews, formatConfigReviewDiff } from "../../report/configReview/baselineDiff.js";
 import { formatConfigReview } from "../../report/configReview/reviewText.js";
@@ -14,20 +14,20 @@ import { formatSarif } from "../../report/configReview/sarif.js";
 import { formatProblemsJson } from "../../results/checkResult.js";
 import { type ConfigReview, configReviewSchema, FINDING_SEVERITIES } from "../../results/configReview.js";
 import { formatJson } from "../../results/json.js";
-import { listInputWarnings } from "../../study/ambiguousInputWarnings.js";
+import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import { reviewImportedSystem } from "../../study/configReview/reviewSystem.js";
 import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";
-import { describeStackLayout } from "../../study/stack/notesAndWarnings.js";
+import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
 import { isThirdPartyConfigFile } from "../configFileDetection.js";
-import { readImportedSystem } from "../configImport.js";
+import { readSystemFromConfigFiles } from "../configImport.js";
 import { booleanFlag, choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { withServiceFilterFlag } from "../flags/scenarioFlags.js";
 import { readFileLines, readInputText } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
-import { loadScenarioAndDesign, readScenarioWithFlags } from "../scenarioLoading.js";
-import { checkSloFile } from "../sloDefinitionFiles.js";
+import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
+import { formatCheckOutputForSloFile } from "../sloDefinitionFiles.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { printInputWarnings } from "../terminal/inputWarnings.js";
 import { clearProgressLine, createProgressLine } from "../terminal/progressLine.js";
@@ -103,7 +103,7 @@ async function checkFiles(flags: Flags): Promise<{ valid: string[]; problems: Pr
   const [valid, configs, problems]: [string[], string[], Problem[]] = [[], [], []];
   for (const file of flags.scenarios as string[]) {
     try {
-      const slo = await checkSloFile(file);
+      const slo = await formatCheckOutputForSloFile(file);
       if (slo !== undefined) valid.push(slo);
       else if (await isThirdPartyConfigFile(file)) configs.push(file);
       else valid.push(`${file}: ${describeScenario(file, flags.json === true).join("\n  ")}\n`);
@@ -114,7 +114,7 @@ async function checkFiles(flags: Flags): Promise<{ valid: string[]; problems: Pr
   if (configs.length === 0) return { valid, problems: problems.length > 0 ? problems : findUnusedFlags(flags) };
   try {
     const review = reviewImportedSystem(
-      readImportedSystem(configs, flags.service),
+      readSystemFromConfigFiles(configs, flags.service),
       loadPresetCatalog(),
       parseRtoFlag(flags),
       createProgressLine("services"),
@@ -148,7 +148,7 @@ function parseRtoFlag({ rto }: Flags): number | undefined {
  */
 function readSavedReview(file: string): ConfigReview {
   const text = readInputText(file);
-  const saved = attempt(() => configReviewSchema.parse(JSON.parse(text).review));
+  const saved = undefinedIfThrows(() => configReviewSchema.parse(JSON.parse(text).review));
   if (saved) return saved;
   throw createInputError(file, "holds no findings that hasim check --save has kept");
 }
@@ -157,14 +157,14 @@ function readSavedReview(file: string): ConfigReview {
 function describeScenario(file: string, isJson: boolean): string[] {
   const parsed = readScenarioWithFlags(file, file);
   if (isJson) printInputWarnings(parsed.scenario.inputWarnings);
-  const stack = toStackQuery(parsed);
-  const inputWarnings = formatWarnings(listInputWarnings(parsed.scenario));
-  if (stack) return [describeStackLayout(stack), ...inputWarnings];
+  const stack = resolveStackDesignsOrThrow(parsed);
+  const inputWarnings = formatWarnings(listAmbiguousInputWarnings(parsed.scenario));
+  if (stack) return [formatStackSizeSummary(stack), ...inputWarnings];
   const { drill, needs } = parsed.scenario;
   const drillText = drill && `a drill of ${drill.platform}, ${drill.fault}`;
   if (drillText && drill.alone) return [drillText, ...inputWarnings];
   if (parsed.isForPlan) return ["a question for hasim plan", ...inputWarnings];
-  const { scenario, design } = loadScenarioAndDesign(file, {});
+  const { scenario, design } = loadScenarioAndClusterDesign(file, {});
   const subject = needs ? "a question for hasim plan" : `${scenario.architecture}, ${design.understood}`;
   const warnings = needs ? inputWarnings : formatWarnings(listPreEvaluationWarnings(scenario, design));
   return [drillText ? `${subject}; ${drillText}` : subject, ...warnings];

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { createInputError, InputError, runAllValidationsAsync } from "../../api/inputError.js";
+import { createInputError, InputError, runStepsCollectingProblemsAsync } from "../../api/inputError.js";
 import { formatResultsCsv } from "../../report/csv.js";
 import { formatComparisonDetails, formatComparisonSummary } from "../../report/designComparisonOutput.js";
 import { withSloTextSection } from "../../report/sloSections.js";
@@ -7,7 +7,7 @@ import { comparisonResultSchema } from "../../results/comparison.js";
 import { createJsonFormatter } from "../../results/json.js";
 import { meetsAllObjectives } from "../../results/resultRows.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
-import type { SharedComparisonWorkload } from "../../study/compare/clusterCountForWorkload.js";
+import type { EqualWorkloadSizing } from "../../study/compare/clusterCountForWorkload.js";
 import { compareDesigns } from "../../study/compare/compareDesigns.js";
 import { sizeForEqualWorkload } from "../../study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
@@ -20,7 +20,11 @@ import { withSloFlags } from "../flags/sloFlags.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
-import { loadScenarioAndDesign, peekScenarioNodeCount, tryLoadScenarioAndDesign } from "../scenarioLoading.js";
+import {
+  loadScenarioAndClusterDesign,
+  peekScenarioNodeCount,
+  tryLoadScenarioAndClusterDesign,
+} from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
 
@@ -35,7 +39,7 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 compare a.yaml b.yaml --chart both.svg", "two scenarios, with a chart");
 
 export const parseCommandInputs = (flags: Flags) =>
-  runAllValidationsAsync(
+  runStepsCollectingProblemsAsync(
     () => readContenders(flags),
     () => parseEvaluationMethodFlags(flags),
     () => validateOutputPathFlag(flags, "csv", [".csv"]),
@@ -74,7 +78,7 @@ const listScenarioFiles = (flags: Flags): string[] => [
  * Reads the designs to compare and, if they are sized to match, their common workload.
  * @throws InputError
  */
-function readContenders(flags: Flags): { contenders: readonly ScenarioWithDesign[]; work?: SharedComparisonWorkload } {
+function readContenders(flags: Flags): { contenders: readonly ScenarioWithDesign[]; work?: EqualWorkloadSizing } {
   const overrides = readScenarioOverrides(flags);
   const files = listScenarioFiles(flags);
   const names = overrides.architecture?.split(",").map((name) => name.trim());
@@ -83,7 +87,7 @@ function readContenders(flags: Flags): { contenders: readonly ScenarioWithDesign
   const [file] = files;
   const { nodes, architecture: _, ...others } = overrides;
   const sized = sizeForEqualWorkload(names, nodes ?? readNodeCount(file), (sizing) =>
-    tryLoadScenarioAndDesign(file, { ...others, ...sizing }),
+    tryLoadScenarioAndClusterDesign(file, { ...others, ...sizing }),
   );
   if ("problems" in sized) throw new InputError(sized.problems);
   return sized;
@@ -103,10 +107,10 @@ function readUnsized(
   const contenders = names
     ? names.flatMap((architecture) =>
         (files.length === 0 ? [undefined] : files).map((file) =>
-          loadScenarioAndDesign(file, { ...overrides, architecture }),
+          loadScenarioAndClusterDesign(file, { ...overrides, architecture }),
         ),
       )
-    : files.map((file) => loadScenarioAndDesign(file, overrides));
+    : files.map((file) => loadScenarioAndClusterDesign(file, overrides));
   if (contenders.length > 1) return contenders;
   throw createInputError("compare", "needs at least two designs", "--arch active-passive,n+1, or two scenario files");
 }

@@ -1,7 +1,7 @@
 import type { Argv } from "yargs";
 import { createInputError, InputError } from "../../api/inputError.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
 import { createDrillAuditRecord, createDrillHistoryEntry, formatJunitXml } from "../../report/drill/auditRecords.js";
 import { formatExperimentDetails, formatExperimentSummary } from "../../report/drill/chaosExperimentText.js";
@@ -22,7 +22,7 @@ import {
   camelCase,
   type Flags,
   listRepeatedFlagValues,
-  parseSettingOverridesFlag,
+  parseSetFlagOverrides,
   stringFlag,
 } from "../flags/flagHelpers.js";
 import { detectTerminalStyle, withChartFlags, withDetailsFlag } from "../flags/outputFlags.js";
@@ -34,7 +34,7 @@ import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAn
 import {
   hasChaosExperimentSection,
   inferDrillPlatformOverrides,
-  loadScenarioAndDesign,
+  loadScenarioAndClusterDesign,
   readScenarioWithFlags,
 } from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
@@ -118,7 +118,7 @@ const formatDetails = (result: AnyDrillResult, style: TerminalStyle): string =>
   "lanes" in result ? formatExperimentDetails(result, style) : formatPlatformDrillDetails(result, style);
 
 function runOnCluster(file: string, overrides: ScenarioOverrides): ChaosExperimentResult {
-  const { scenario, design } = loadScenarioAndDesign(file, overrides);
+  const { scenario, design } = loadScenarioAndClusterDesign(file, overrides);
   return simulateChaosExperiment(scenario, design, scenario.experiment!, undefined, createProgressLine("playings"));
 }
 
@@ -181,7 +181,7 @@ function platformOverrides(flags: Flags): ScenarioOverrides {
     if (value !== undefined) overrides[field] = flagValueToYaml(field, value);
   }
   Object.assign(overrides, faultOverrides(listRepeatedFlagValues(flags.fault)));
-  return { ...overrides, ...parseSettingOverridesFlag(flags.set, "drill.settings"), ...trialOverrides(flags, "drill") };
+  return { ...overrides, ...parseSetFlagOverrides(flags.set, "drill.settings"), ...trialOverrides(flags, "drill") };
 }
 
 /**
@@ -201,7 +201,7 @@ function parseFault(text: string): Record<string, string> {
   if (!parts)
     throw createInputError(
       "--fault",
-      `${quoteValue(text)} is not a fault: kind, then :member, @when and +how long`,
+      `${quoteValueForMessage(text)} is not a fault: kind, then :member, @when and +how long`,
       "kill:sentinel-3@10s+90s",
     );
   const [, kind, target, at, lasts] = parts;

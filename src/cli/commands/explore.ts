@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import type { Argv } from "yargs";
 import { createInputError } from "../../api/inputError.js";
 import { loadPresetCatalog, packageRootDir } from "../../api/presetCatalog.js";
-import { toDesignQuery, toStackQuery } from "../../api/scenarioToQuery.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../api/resolveScenarioDesigns.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";
@@ -13,7 +13,7 @@ import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags
 import { readInputText } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
-import { loadScenarioAndDesign, readScenarioWithFlags } from "../scenarioLoading.js";
+import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "explore [scenario]";
@@ -58,8 +58,9 @@ function readScenarioText(file: string | undefined, overrides: ScenarioOverrides
   const hasOverrides = Object.keys(overrides).length > 0;
   if (file !== undefined) {
     const parsed = readScenarioWithFlags(file, file, overrides);
-    if (!toStackQuery(parsed) && !parsed.isForPlan && !parsed.scenario.drill?.alone) toDesignQuery(parsed);
-  } else if (hasOverrides) loadScenarioAndDesign(file, overrides);
+    if (!resolveStackDesignsOrThrow(parsed) && !parsed.isForPlan && !parsed.scenario.drill?.alone)
+      resolveDesignOrThrow(parsed);
+  } else if (hasOverrides) loadScenarioAndClusterDesign(file, overrides);
   else return undefined;
   const text = file === undefined ? "{}" : readInputText(file);
   return hasOverrides

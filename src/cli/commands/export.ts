@@ -12,7 +12,7 @@ import { choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { writeFileAtomically, writeFilesAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
-import { loadScenarioAndDesign } from "../scenarioLoading.js";
+import { loadScenarioAndClusterDesign } from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "export [scenario]";
@@ -55,7 +55,7 @@ export const builder = (yargs: Argv): Argv =>
 export async function handler(flags: Flags): Promise<number> {
   const to = String(flags.to);
   const out = validateOutput(to, flags);
-  const query = loadScenarioAndDesign(flags.scenario as string | undefined, readScenarioOverrides(flags));
+  const query = loadScenarioAndClusterDesign(flags.scenario as string | undefined, readScenarioOverrides(flags));
   if (to === "json") print(formatScenarioJson(query.scenario, query.design.understood), out);
   else if (to === "prism") exportModel(query, out);
   else exportStates(query, out, flags);

@@ -2,14 +2,14 @@ import type { Argv } from "yargs";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
 import { createOutageHistoryCharts } from "../../report/charts/chartsByCommand.js";
 import { formatOutageHistoryFit } from "../../report/outageHistoryText.js";
-import { fitResultSchema } from "../../results/fitResult.js";
 import { createJsonFormatter } from "../../results/json.js";
+import { outageHistoryFitResultSchema } from "../../results/outageHistoryFitResult.js";
 import { fitOutageHistory } from "../../study/history/fitHistory.js";
 import { CHART_FILE_EXTENSIONS, parseChartFlags, writeChartFile } from "../chartFile.js";
 import { booleanFlag, type Flags, listRepeatedFlagValues, stringFlag } from "../flags/flagHelpers.js";
 import { readOutageHistoryFlags, readServiceHoursFlags, withOutageHistoryFlags } from "../flags/outageHistoryFlags.js";
 import { withDetailsFlag } from "../flags/outputFlags.js";
-import { readSourceFile } from "../inputFiles.js";
+import { readThirdPartyFile } from "../inputFiles.js";
 import { loadOutageHistoryOrThrow, warnIfHistoryEndsInFuture } from "../outageHistoryLoading.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { ExitCode } from "../terminal/exitCodes.js";
@@ -44,13 +44,13 @@ export async function handler(flags: Flags): Promise<number> {
     ...readServiceHoursFlags(flags),
     ...(flags.forecast !== undefined && { forecast: String(flags.forecast) }),
   };
-  const observed = loadOutageHistoryOrThrow(listRepeatedFlagValues(flags.files).map(readSourceFile), options);
+  const observed = loadOutageHistoryOrThrow(listRepeatedFlagValues(flags.files).map(readThirdPartyFile), options);
   warnIfHistoryEndsInFuture(observed);
   const fit = fitOutageHistory(observed);
   await writeFilesAndPrint(
     [chart && (() => writeChartFile(chart, createOutageHistoryCharts(escapeControlCharsDeep(fit))))],
     () =>
-      formatCommandOutput(flags, fit, createJsonFormatter(fitResultSchema), (result, style) =>
+      formatCommandOutput(flags, fit, createJsonFormatter(outageHistoryFitResultSchema), (result, style) =>
         formatOutageHistoryFit(result, style, flags.details === true),
       ),
   );

@@ -11,7 +11,7 @@ import {
 } from "../../scenario/environment/environmentSchema.js";
 import { convertSystemToScenario, inferHostingEnvironment } from "../../study/configReview/systemToScenario.js";
 import { isThirdPartyConfigFile } from "../configFileDetection.js";
-import { listImportedConfigFindings, readImportedSystem } from "../configImport.js";
+import { listImportedConfigFindings, readSystemFromConfigFiles } from "../configImport.js";
 import { booleanFlag, choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { withServiceFilterFlag } from "../flags/scenarioFlags.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
@@ -44,7 +44,7 @@ export async function handler(flags: Flags): Promise<number> {
         `hasim check ${quoteShellWord(file)}`,
       );
   }
-  const system = readImportedSystem(files, flags.service);
+  const system = readSystemFromConfigFiles(files, flags.service);
   const environment = flags.environment as HostingEnvironmentName | undefined;
   const imported = convertSystemToScenario(system, environment);
   const { name, why } = inferHostingEnvironment(system, environment);

@@ -1,17 +1,17 @@
 import yargs, { type Argv } from "yargs";
 import { InputError } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { decodeTaskResult, getBuildId } from "../../parallel/serializedTask.js";
 import type { TaskResultCache } from "../../parallel/taskDispatcher.js";
 import { type Flags, listKnownFlags, listRepeatedFlagValues, stringFlag } from "../flags/flagHelpers.js";
-import { OUTAGE_COMPARISON_FLAGS } from "../flags/outageHistoryFlags.js";
+import { MODEL_VS_HISTORY_FLAGS } from "../flags/outageHistoryFlags.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
 import { WORKER_POOL_FLAGS } from "../flags/workerPoolFlags.js";
-import { registerImportedScenario, STDIN_PATH } from "../inputFiles.js";
+import { overlayFileWithScenario, STDIN_PATH } from "../inputFiles.js";
 import { readAllShardFiles } from "../parallel/readAllShardFiles.js";
 import { getReproductionArgs, setReproductionArgs } from "../parallel/reproductionArgs.js";
-import { pickResultDefiningFlags, SHARD_MERGE_ONLY_FLAG_NAMES } from "../parallel/runShard.js";
+import { MERGE_COMMAND_ONLY_FLAG_NAMES, pickResultDefiningFlags } from "../parallel/runShard.js";
 import { runWithWorkerPool } from "../parallel/runWithWorkerPool.js";
 import type { ShardResultFile } from "../parallel/shardResultFile.js";
 import * as drill from "./drill.js";
@@ -27,7 +27,7 @@ export const builder = (yargs: Argv): Argv =>
     .options({
       junit: stringFlag("Output:", "as for drill"),
       evidence: stringFlag("Output:", "as for drill"),
-      ...OUTAGE_COMPARISON_FLAGS,
+      ...MODEL_VS_HISTORY_FLAGS,
       history: stringFlag("History:", "as for drill or run"),
       workers: WORKER_POOL_FLAGS.workers,
     })
@@ -41,12 +41,12 @@ export async function handler(flags: Flags): Promise<number> {
   const { scenario } = question;
   const original = { sweep, run, drill }[question.command];
   const known = listKnownFlags(original.builder(yargs()));
-  const unknown = [...SHARD_MERGE_ONLY_FLAG_NAMES, "details"].filter(
+  const unknown = [...MERGE_COMMAND_ONLY_FLAG_NAMES, "details"].filter(
     (flag) => flags[flag] !== undefined && !known.includes(flag),
   );
   const message = `is no flag of ${question.command}, which these are parts of; leave it out`;
   if (unknown.length > 0) throw new InputError(unknown.map((flag) => ({ file: `--${flag}`, path: "", message })));
-  if (scenario) registerImportedScenario(scenario.name, scenario.text);
+  if (scenario) overlayFileWithScenario(scenario.name, scenario.text);
   // A report names the single command that gives the same result.
   const mergeArgs = ["merge", ...named, ...words.filter((word) => word === "--json" || word === "--details")];
   setReproductionArgs([
@@ -70,7 +70,7 @@ export async function handler(flags: Flags): Promise<number> {
 function describeOutdated(parts: readonly ShardResultFile[]): string {
   const outdated = parts.filter((part) => part.build !== getBuildId());
   const builds = [...new Set(outdated.map((part) => part.build))].join(", ");
-  return `merge: hasim ${builds} wrote ${outdated.length} of ${pluralize(parts.length, "part")}. Results can differ between releases, so hasim ${getBuildId()} computes that work again here. To use the stored results, merge with the release that wrote them.\n`;
+  return `merge: hasim ${builds} wrote ${outdated.length} of ${formatCountWithNoun(parts.length, "part")}. Results can differ between releases, so hasim ${getBuildId()} computes that work again here. To use the stored results, merge with the release that wrote them.\n`;
 }
 
 function createStore(parts: readonly ShardResultFile[]): TaskResultCache {

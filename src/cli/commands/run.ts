@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { createInputError, runAllValidationsAsync } from "../../api/inputError.js";
+import { createInputError, runStepsCollectingProblemsAsync } from "../../api/inputError.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
 import { formatResultsCsv } from "../../report/csv.js";
 import { listReproductionFlags } from "../../report/format/assumptionsAndProvenance.js";
@@ -20,7 +20,7 @@ import { addSloAssessment, addStackSloAssessment } from "../../study/slo/assessS
 import { evaluateStack } from "../../study/stack/evaluateStack.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
-import { readOutageHistoryFileFlag, withOutageComparisonFlags } from "../flags/outageHistoryFlags.js";
+import { readOutageHistoryFileFlag, withModelVsHistoryFlags } from "../flags/outageHistoryFlags.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
@@ -54,7 +54,7 @@ export const builder = (yargs: Argv): Argv => withShardFlags(withRunCommandFlags
 
 export const withRunCommandFlags = (yargs: Argv): Argv =>
   withOutputFlags(
-    withOutageComparisonFlags(withEvaluationMethodFlags(withSloFlags(withScenarioFlags(yargs)))),
+    withModelVsHistoryFlags(withEvaluationMethodFlags(withSloFlags(withScenarioFlags(yargs)))),
     RUN_CHART_NAMES,
   );
 
@@ -70,7 +70,7 @@ const SHARD_REJECTS_STACK = "what a stack simulates depends on what it has found
 export function parseCommandInputs(flags: Record<string, unknown>) {
   // `drill` writes its `--history` file, but here it is one of the inputs.
   const named = { ...flags, history: undefined, others: flags.history };
-  return runAllValidationsAsync(
+  return runStepsCollectingProblemsAsync(
     () => loadStackOrClusterScenario(flags.scenario as string | undefined, readScenarioOverrides(flags)),
     () => parseEvaluationMethodFlags(flags),
     () => validateOutputPathFlag(named, "csv", [".csv"]),
@@ -79,7 +79,7 @@ export function parseCommandInputs(flags: Record<string, unknown>) {
       const history = readOutageHistoryFileFlag(flags);
       return history === undefined
         ? undefined
-        : (await import("../outageHistoryLoading.js")).prepareOutageHistoryComparison(history, flags);
+        : (await import("../outageHistoryLoading.js")).prepareModelVsHistoryComparison(history, flags);
     },
   );
 }

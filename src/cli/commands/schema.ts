@@ -1,19 +1,19 @@
 import type { Argv } from "yargs";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { expandPresetPlaceholders } from "../../input/presets/catalog.js";
-import { capacityResultSchema } from "../../results/capacityResultSchema.js";
-import { checkResultSchema } from "../../results/checkResult.js";
+import { capacityPlanResultSchema } from "../../results/capacityResultSchema.js";
+import { checkCommandResultSchema } from "../../results/checkResult.js";
 import { comparisonResultSchema } from "../../results/comparison.js";
 import { importResultSchema } from "../../results/configReview.js";
 import { drillResultSchema } from "../../results/drillResult.js";
-import { fitResultSchema } from "../../results/fitResult.js";
 import { buildResultJsonSchema } from "../../results/json.js";
 import { ninesResultSchema } from "../../results/nines.js";
+import { outageHistoryFitResultSchema } from "../../results/outageHistoryFitResult.js";
 import { planResultSchema } from "../../results/planResultSchema.js";
 import { runResultSchema } from "../../results/runResult.js";
 import { stackResultSchema } from "../../results/serviceStackResult.js";
 import { sweepResultSchema } from "../../results/sweep.js";
-import { verifyResultSchema } from "../../results/verifyResult.js";
+import { verifyCommandResultSchema } from "../../results/verifyResult.js";
 import { buildScenarioJsonSchema } from "../../scenario/schema.js";
 import { choiceFlag, type Flags } from "../flags/flagHelpers.js";
 import { ExitCode } from "../terminal/exitCodes.js";
@@ -29,11 +29,11 @@ const SCHEMAS = {
   drill: drillResultSchema,
   plan: planResultSchema,
   sweep: sweepResultSchema,
-  capacity: capacityResultSchema,
-  verify: verifyResultSchema,
-  check: checkResultSchema,
+  capacity: capacityPlanResultSchema,
+  verify: verifyCommandResultSchema,
+  check: checkCommandResultSchema,
   import: importResultSchema,
-  fit: fitResultSchema,
+  fit: outageHistoryFitResultSchema,
   nines: ninesResultSchema,
 };
 

@@ -4,7 +4,7 @@ import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { formatSimulationTrace } from "../../report/drill/traceText.js";
 import { formatJson } from "../../results/json.js";
 import {
-  listOutageOrigins,
+  listModelOutageCauses,
   type SimulationEventTrace,
   traceExperimentTrial,
   traceOutage,
@@ -12,7 +12,7 @@ import {
 import { booleanFlag, type Flags, parseIntegerFlag, stringFlag } from "../flags/flagHelpers.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { formatCommandOutput } from "../outputs/writeFilesAndPrint.js";
-import { loadScenarioAndDesign } from "../scenarioLoading.js";
+import { loadScenarioAndClusterDesign } from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "trace [scenario]";
@@ -39,7 +39,7 @@ function createTrace(flags: Flags): SimulationEventTrace {
     flags[flag] === undefined ? undefined : parseIntegerFlag(`--${flag}`, flags[flag], 1);
   const replication = number("replication");
   const outage = flags.outage === "longest" ? "longest" : number("outage");
-  const { scenario, design } = loadScenarioAndDesign(
+  const { scenario, design } = loadScenarioAndClusterDesign(
     flags.scenario as string | undefined,
     readScenarioOverrides(flags),
   );
@@ -47,7 +47,7 @@ function createTrace(flags: Flags): SimulationEventTrace {
     if (outage !== undefined) throw createInputError("--outage", "an experiment is told whole", "--replication 2");
     return traceExperimentTrial(scenario, design, scenario.experiment, replication);
   }
-  const origin = validateOrigin(flags.origin as string | undefined, listOutageOrigins(design.model));
+  const origin = validateOrigin(flags.origin as string | undefined, listModelOutageCauses(design.model));
   const trace = traceOutage(scenario, design, { replication, outage: outage ?? 1, origin });
   if (trace) return trace;
   const where = replication === undefined ? "in millions of activities" : `in replication ${replication}`;

@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
 import { createInputError, extractInputProblems, InputError } from "../../api/inputError.js";
-import { createVerifyRunOptions, verifyScenarioTask } from "../../api/verifyTask.js";
+import { createVerifyRunOptions, verifyScenarioTask } from "../../api/verifyExpectationsTask.js";
 import { escapeControlChars, escapeJsonControlChars } from "../../input/diagnostics/escapeControlChars.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { yieldTaskResultsInOrder } from "../../kernel/tasks/taskPool.js";

@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
 import { createInputError } from "../../api/inputError.js";
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { JobQueueWorker } from "../../parallel/queue/queueWorker.js";
 import { getBuildId } from "../../parallel/serializedTask.js";
 import { countAvailableCores } from "../../parallel/threadExecutor.js";
@@ -37,10 +37,11 @@ export async function handler(flags: Flags): Promise<number> {
   const stopped = new Promise<string>((resolve) => process.once("SIGTERM", resolve).once("SIGINT", resolve));
   try {
     const early = await Promise.race([awaitJobQueueConnection(address, worker.open()), stopped]);
-    if (!early) logJobQueueStatus(address, `hasim ${getBuildId()} waits for work with ${pluralize(threads, "thread")}`);
+    if (!early)
+      logJobQueueStatus(address, `hasim ${getBuildId()} waits for work with ${formatCountWithNoun(threads, "thread")}`);
     const signal = await stopped;
     await worker.close();
-    logJobQueueStatus(address, `stopped by ${signal} after ${pluralize(worker.done, "block")}`);
+    logJobQueueStatus(address, `stopped by ${signal} after ${formatCountWithNoun(worker.done, "block")}`);
     return ExitCode.DONE;
   } finally {
     setTimeout(() => process.exit(), EXIT_DELAY_MS).unref();

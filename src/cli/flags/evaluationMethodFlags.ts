@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { createInputError, runAllValidations } from "../../api/inputError.js";
+import { createInputError, runStepsCollectingProblems } from "../../api/inputError.js";
 import { TIMED_ACTIVITY_NAMES } from "../../cluster/trace/parameterLabels.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { parseDuration } from "../../input/units/duration.js";
@@ -41,7 +41,7 @@ export function withEvaluationMethodFlags<T>(yargs: Argv<T>): Argv<T> {
  * @throws InputError listing every invalid flag.
  */
 export function parseEvaluationMethodFlags(flags: Flags): SolverRunOptions {
-  const [replications, length, precision, maxEvents, phases, maxStates, limit] = runAllValidations(
+  const [replications, length, precision, maxEvents, phases, maxStates, limit] = runStepsCollectingProblems(
     () => parseReplications(flags.replications, flags["max-time"] !== undefined),
     () => (flags.length === undefined ? {} : { length: parsePositiveDuration("--length", flags.length) }),
     () => parsePrecision(String(flags.precision ?? "5%")),

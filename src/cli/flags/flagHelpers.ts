@@ -1,8 +1,8 @@
 import { createInputError } from "../../api/inputError.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { stripNounFromCount } from "../../input/document/coerceScalar.js";
-import { foldSpelling } from "../../input/document/foldSpelling.js";
-import { parseWithLegacyFallback, type QuantityParseResult } from "../../input/units/quantityParser.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
+import { parseAllowingLegacyAmbiguity, type QuantityParseResult } from "../../input/units/quantityParser.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { printInputWarnings } from "../terminal/inputWarnings.js";
 
@@ -12,7 +12,8 @@ export type Flags = Readonly<Record<string, unknown>>;
 /** Defines a flag that takes one of `choices`, in any spelling. */
 export const choiceFlag = <W extends string>(choices: readonly W[]) => ({
   choices,
-  coerce: (raw: unknown): unknown => choices.find((word) => foldSpelling(word) === foldSpelling(String(raw))) ?? raw,
+  coerce: (raw: unknown): unknown =>
+    choices.find((word) => foldCaseAndSeparators(word) === foldCaseAndSeparators(String(raw))) ?? raw,
 });
 
 /** Defines a flag that takes a string, with its group and description in the help. */
@@ -22,12 +23,12 @@ export const stringFlag = (group: string, describe: string) =>
 export const booleanFlag = (group: string, describe: string) => ({ type: "boolean", group, describe }) as const;
 
 /** Converts any number of `--set name=value` flags to overrides of the settings under `blockPath`. */
-export function parseSettingOverridesFlag(raw: unknown, blockPath: string): ScenarioOverrides {
+export function parseSetFlagOverrides(raw: unknown, blockPath: string): ScenarioOverrides {
   return Object.fromEntries(
     listRepeatedFlagValues(raw).map((setting) => {
       const [, name, value] = /^([\w.-]+)=(.+)$/.exec(setting) ?? [];
       if (value === undefined)
-        throw createInputError("--set", `${quoteValue(setting)} is not name=value (such as heartbeat=200ms)`);
+        throw createInputError("--set", `${quoteValueForMessage(setting)} is not name=value (such as heartbeat=200ms)`);
       return [`${blockPath}.${name}`, value];
     }),
   );
@@ -51,7 +52,7 @@ export function parseIntegerFlag(flag: string, text: unknown, min: number): numb
  * @throws InputError
  */
 export function parseQuantityFlag<T>(flag: string, parse: (text: string) => QuantityParseResult<T>, text: unknown): T {
-  const parsed = parseWithLegacyFallback(parse, String(text));
+  const parsed = parseAllowingLegacyAmbiguity(parse, String(text));
   if (!("value" in parsed)) throw createInputError(flag, parsed.message, parsed.suggestion);
   if (parsed.warning) printInputWarnings([{ file: flag, path: "", message: parsed.warning }]);
   return parsed.value;

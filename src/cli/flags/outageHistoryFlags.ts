@@ -2,7 +2,7 @@ import type { Argv } from "yargs";
 import { createInputError } from "../../api/inputError.js";
 import { STATUSPAGE_IMPACT_LEVELS } from "../../importers/outages/historyTypes.js";
 import { OUTAGE_COLUMN_ROLES, type OutageHistoryOptions } from "../../importers/outages/options.js";
-import { parseImpactThreshold } from "../../importers/outages/severity.js";
+import { parseSeverityThreshold } from "../../importers/outages/severity.js";
 import { DATE_ORDERS } from "../../input/dates/parseDateTime.js";
 import { booleanFlag, camelCase, choiceFlag, type Flags, stringFlag } from "./flagHelpers.js";
 
@@ -13,7 +13,7 @@ const FLAGS = {
   impact: {
     ...stringFlag(GROUP, "lowest severity that counts as an outage (default: minor)"),
     choices: STATUSPAGE_IMPACT_LEVELS,
-    coerce: (raw: unknown) => choiceFlag(STATUSPAGE_IMPACT_LEVELS).coerce(parseImpactThreshold(String(raw))),
+    coerce: (raw: unknown) => choiceFlag(STATUSPAGE_IMPACT_LEVELS).coerce(parseSeverityThreshold(String(raw))),
   },
   planned: booleanFlag(GROUP, "count planned work as an outage"),
   dates: { ...stringFlag(GROUP, "how 01/02/2024 is meant, where no date settles it"), ...choiceFlag(DATE_ORDERS) },
@@ -40,14 +40,14 @@ export const withOutageHistoryFlags = (yargs: Argv): Argv =>
  * The history flags of a command that also takes a scenario, where `--service` already refers to the cluster's config
  * files.
  */
-export const OUTAGE_COMPARISON_FLAGS = {
+export const MODEL_VS_HISTORY_FLAGS = {
   history: stringFlag(GROUP, "hold the model against the outages in this file; see hasim fit"),
   "history-service": SERVICE_FLAG,
   ...FLAGS,
 };
 
 /** Adds the flags for comparing the model with a recorded outage history. */
-export const withOutageComparisonFlags = (yargs: Argv): Argv => yargs.options(OUTAGE_COMPARISON_FLAGS);
+export const withModelVsHistoryFlags = (yargs: Argv): Argv => yargs.options(MODEL_VS_HISTORY_FLAGS);
 
 export const readOutageHistoryFlags = (flags: Flags, service: unknown): OutageHistoryOptions =>
   Object.fromEntries([["service", service], ...Object.keys(FLAGS).map((flag) => [camelCase(flag), flags[flag]])]);

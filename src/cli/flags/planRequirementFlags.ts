@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { budgetObjective } from "../../objectives/budget.js";
+import { costBudgetObjective } from "../../objectives/costBudget.js";
 import { p99LatencyObjective } from "../../objectives/latencyP99.js";
 import { writeLatencyObjective } from "../../objectives/writeLatency.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
@@ -27,7 +27,7 @@ const NEEDS_FLAGS: Readonly<Record<string, NeedFlag>> = {
   season: { field: "needs.services.0.season", describe: "the busiest month, as times the demand: 1.4" },
   peak: { field: "needs.services.0.peak", describe: "the busiest hour of a day, as times the demand: 2" },
   "latency-p99": { field: "needs.services.0.latencyP99", describe: p99LatencyObjective.flag },
-  budget: { field: "needs.budget", describe: budgetObjective.flag },
+  budget: { field: "needs.budget", describe: costBudgetObjective.flag },
   "price-lists": {
     field: "needs.prices",
     describe: "price lists to choose from: own-hardware,cloud",

@@ -1,18 +1,18 @@
 import type { Argv } from "yargs";
 import type { z } from "zod";
-import { createInputError, runAllValidations } from "../../api/inputError.js";
+import { createInputError, runStepsCollectingProblems } from "../../api/inputError.js";
 import { listArchitectureNames } from "../../architectures/registry.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
-import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { OBJECTIVE_FLAG_HELP } from "../../objectives/registry.js";
 import { PLATFORM_REGISTRY } from "../../platforms/registry.js";
-import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/inputSchemas.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { MAX_HORIZON_SECONDS } from "../../scenario/semanticChecks.js";
-import { type Flags, parseSettingOverridesFlag, stringFlag } from "./flagHelpers.js";
+import { type Flags, parseSetFlagOverrides, stringFlag } from "./flagHelpers.js";
 import { readSloFlags } from "./sloFlags.js";
 
 /** The flags that objectives define for themselves: the field `rtoFrom` becomes `--rto-from`. */
@@ -128,7 +128,7 @@ export const flagValueToYaml = (field: string, text: string): string =>
  */
 export function readScenarioOverrides(flags: Flags): ScenarioOverrides {
   const present = Object.entries(SCENARIO_FLAGS).filter(([flag]) => flags[flag] !== undefined);
-  const overrides = runAllValidations(
+  const overrides = runStepsCollectingProblems(
     ...present.map(([flag, { field, toYaml }]) => () => {
       const [same] = present.find((other) => other[1].field === field)!;
       if (same !== flag) throw createInputError(`--${flag}`, `says the same as --${same}; keep one of them`);
@@ -139,7 +139,7 @@ export function readScenarioOverrides(flags: Flags): ScenarioOverrides {
   return {
     ...Object.fromEntries(overrides),
     ...readSloFlags(flags),
-    ...parseSettingOverridesFlag(flags.set, "platform.settings"),
+    ...parseSetFlagOverrides(flags.set, "platform.settings"),
   };
 }
 
@@ -147,7 +147,8 @@ export function readScenarioOverrides(flags: Flags): ScenarioOverrides {
  * Creates the override that sets `name` to `text`. The name is a flag, or else a field's path or a platform setting.
  */
 export function createScenarioOverride(name: string, text: string): ScenarioOverrides {
-  const flag = Object.keys(SCENARIO_FLAGS).find((known) => foldSpelling(known) === foldSpelling(name)) ?? name;
+  const flag =
+    Object.keys(SCENARIO_FLAGS).find((known) => foldCaseAndSeparators(known) === foldCaseAndSeparators(name)) ?? name;
   const overrides = readScenarioOverrides({ [flag]: text });
   return Object.keys(overrides).length > 0
     ? overrides
@@ -155,7 +156,7 @@ export function createScenarioOverride(name: string, text: string): ScenarioOver
 }
 
 function isSetting(path: string): boolean {
-  const key = foldSpelling(path.split(".")[0]!);
+  const key = foldCaseAndSeparators(path.split(".")[0]!);
   const isIn = (schema: z.core.$ZodType) => getAcceptedInputShapes(schema).blocks.some(({ keys }) => keys.has(key));
   return !isIn(scenarioSchema) && Object.values(PLATFORM_SETTING_SCHEMAS).some(isIn);
 }
@@ -170,7 +171,7 @@ function heartbeatToYaml(text: string): string {
     return `{heartbeat: {every: ${every}, misses: ${misses}}}`;
   throw createInputError(
     "--heartbeat",
-    `${quoteValue(text)} is not a time and a number of misses (such as 1s or 1s,5)`,
+    `${quoteValueForMessage(text)} is not a time and a number of misses (such as 1s or 1s,5)`,
   );
 }
 
@@ -182,7 +183,7 @@ function stallsToYaml(text: string): string {
   if (/[={]/.test(text)) return toYamlBlock(text);
   const [, lasts, separator, frequency = ""] = /^\s*([\d.]+ ?[a-z]+)\s*([/, ])\s*(\S.*)$/i.exec(text) ?? [];
   if (lasts === undefined)
-    throw createInputError("--stalls", `${quoteValue(text)} is not how long and how often (such as 5s/week)`);
+    throw createInputError("--stalls", `${quoteValueForMessage(text)} is not how long and how often (such as 5s/week)`);
   return `{lasts: ${lasts}, every: ${JSON.stringify(separator === "/" && /^\D/.test(frequency) ? `1/${frequency}` : frequency)}}`;
 }
 
@@ -193,7 +194,7 @@ function stallsToYaml(text: string): string {
 function yearsToYaml(text: string): string {
   const duration = [`${text}y`, text].find((candidate) => "value" in parseDuration(candidate));
   if (duration === undefined)
-    throw createInputError("--years", `${quoteValue(text)} is not a number of years (such as 10)`);
+    throw createInputError("--years", `${quoteValueForMessage(text)} is not a number of years (such as 10)`);
   const parsed = parseDuration(duration);
   if ("value" in parsed && parsed.value <= MAX_HORIZON_SECONDS) return duration;
   throw createInputError("--years", `${text} are more than a million`);

@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
 import { createInputError } from "../../api/inputError.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { stringFlag } from "./flagHelpers.js";
 
 export const withShardFlags = <T>(yargs: Argv<T>): Argv<T> =>
@@ -41,20 +41,20 @@ export function parseShardFlag(raw: string, env: NodeJS.ProcessEnv = process.env
   if (!(shards >= 1 && shards <= MAX_SHARDS))
     throw createInputError(
       "--shard",
-      `${quoteValue(raw)} is not which of how many, up to ${MAX_SHARDS} (such as 3/8, or auto/8 in an array job)`,
+      `${quoteValueForMessage(raw)} is not which of how many, up to ${MAX_SHARDS} (such as 3/8, or auto/8 in an array job)`,
     );
   // `--shard $SLURM_ARRAY_TASK_ID` would make each task the last of a different number of shards.
   const tasks = Number(env.SLURM_ARRAY_TASK_COUNT) || shards;
   if (spec.trim() === count && tasks !== shards)
     throw createInputError(
       "--shard",
-      `${quoteValue(raw)} is not the size of this array; say of how many (such as auto/${tasks})`,
+      `${quoteValueForMessage(raw)} is not the size of this array; say of how many (such as auto/${tasks})`,
     );
   if (index === undefined) return { shard: readJobShard(shards, env), shards };
   if (Number(index) >= 1 && Number(index) <= shards) return { shard: Number(index), shards };
   throw createInputError(
     "--shard",
-    `${quoteValue(raw)} is none of them: they go from 1/${shards} to ${shards}/${shards}`,
+    `${quoteValueForMessage(raw)} is none of them: they go from 1/${shards} to ${shards}/${shards}`,
   );
 }
 
@@ -66,7 +66,7 @@ function readJobShard(shards: number, env: NodeJS.ProcessEnv): number {
     if (shard <= shards) return shard;
     throw createInputError(
       name,
-      `${quoteValue(env[name])} is no index among ${shards} shards; give --shard the size of the array`,
+      `${quoteValueForMessage(env[name])} is no index among ${shards} shards; give --shard the size of the array`,
     );
   });
   if (new Set(indexes).size === 1) return indexes[0]!;

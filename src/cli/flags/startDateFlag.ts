@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
 import { createInputError } from "../../api/inputError.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { type Flags, stringFlag } from "./flagHelpers.js";
 
 /** Adds `--from`, the start date that turns times into dates. */
@@ -18,6 +18,6 @@ export function parseStartDateFlag({ from }: Flags): ((seconds: number) => strin
   if (from === undefined) return undefined;
   const day = String(from);
   const start = /^\d{4}-\d\d-\d\d$/.test(day) ? Date.parse(day) : Number.NaN;
-  if (Number.isNaN(start)) throw createInputError("--from", `${quoteValue(day)} is no day`, "2027-01-15");
+  if (Number.isNaN(start)) throw createInputError("--from", `${quoteValueForMessage(day)} is no day`, "2027-01-15");
   return (seconds) => new Date(start + 1000 * seconds).toISOString().slice(0, 10);
 }

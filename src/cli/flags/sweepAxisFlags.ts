@@ -1,8 +1,8 @@
 import type { z } from "zod";
 import { createInputError } from "../../api/inputError.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { type AcceptedInputShapes, getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
-import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { formatAmbiguousValueWarning } from "../../input/units/quantityParser.js";
 import type { SweepAxis } from "../../results/sweep.js";
 import { scenarioSchema } from "../../scenario/schema.js";
@@ -26,7 +26,7 @@ export function parseSweepAxisFlags(raw: unknown): SweepAxis[] {
   if (duplicate)
     throw createInputError(
       "--vary",
-      `varies ${quoteValue(duplicate.name)} twice`,
+      `varies ${quoteValueForMessage(duplicate.name)} twice`,
       `${duplicate.name}=${duplicate.values.join(",")}`,
     );
   const points = vary.reduce((product, { values }) => product * values.length, 1);
@@ -38,7 +38,7 @@ export function parseSweepAxisFlags(raw: unknown): SweepAxis[] {
 function parseAxis(text: string): SweepAxis {
   const [, name, values] = /^([\w.-]+)=(.+)$/.exec(text) ?? [];
   if (name === undefined || values === undefined)
-    throw createInputError("--vary", `${quoteValue(text)} is not name=values`, EXAMPLE);
+    throw createInputError("--vary", `${quoteValueForMessage(text)} is not name=values`, EXAMPLE);
   const items = expandRanges(splitItems(values, name));
   // Among fractions, 1 is a fraction too, not a percentage without its sign.
   const hasRatio = items.some((item) => /^0?\.\d+$/.test(item));
@@ -80,7 +80,7 @@ function checkDecimalCommas(items: readonly string[], text: string, name: string
     return;
   }
   const message = joined
-    ? `${quoteValue(text)} has commas within its values, where they stand between them: write ${joined}, or semicolons between them`
+    ? `${quoteValueForMessage(text)} has commas within its values, where they stand between them: write ${joined}, or semicolons between them`
     : `"0,${rest}" can mean ${decimal}, or 0 and ${rest}: write ${decimal}, or ${list}`;
   throw createInputError("--vary", message);
 }
@@ -105,8 +105,8 @@ function findForms(name: string): AcceptedInputShapes | undefined {
   const [path = ""] = Object.keys(createScenarioOverride(name, "1"));
   const schema = path.split(".").reduce<z.core.$ZodType | undefined>((above, field) => {
     const { blocks = [], list, record } = above ? getAcceptedInputShapes(above) : {};
-    const blockForm = blocks.find(({ keys }) => keys.has(foldSpelling(field)));
-    return /^\d+$/.test(field) ? list : (blockForm?.shape[blockForm.keys.get(foldSpelling(field))!] ?? record);
+    const blockForm = blocks.find(({ keys }) => keys.has(foldCaseAndSeparators(field)));
+    return /^\d+$/.test(field) ? list : (blockForm?.shape[blockForm.keys.get(foldCaseAndSeparators(field))!] ?? record);
   }, scenarioSchema);
   return schema && getAcceptedInputShapes(schema);
 }
@@ -137,9 +137,12 @@ function expandRange(item: string): string[] {
   if (!(count > 0))
     throw createInputError(
       "--vary",
-      `${quoteValue(item)} is no range of whole numbers; values with units are listed (such as repair=4h,8h,24h)`,
+      `${quoteValueForMessage(item)} is no range of whole numbers; values with units are listed (such as repair=4h,8h,24h)`,
     );
   if (count > MAX_POINTS)
-    throw createInputError("--vary", `${quoteValue(item)} has ${count} values, of which ${MAX_POINTS} are possible`);
+    throw createInputError(
+      "--vary",
+      `${quoteValueForMessage(item)} has ${count} values, of which ${MAX_POINTS} are possible`,
+    );
   return Array.from({ length: count }, (_, i) => String(Number(from) + i));
 }

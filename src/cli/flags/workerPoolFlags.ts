@@ -1,7 +1,7 @@
 import type { Argv } from "yargs";
 import { createInputError } from "../../api/inputError.js";
 import { type JobQueueServerAddress, parseJobQueueUrl } from "../../parallel/queue/queueUrl.js";
-import { MAX_THREADS } from "../../parallel/threadExecutor.js";
+import { MAX_WORKER_THREADS } from "../../parallel/threadExecutor.js";
 import type { WORKER_POOL_FLAG_NAMES } from "../parallel/reproductionArgs.js";
 import { type Flags, parseIntegerFlag, stringFlag } from "./flagHelpers.js";
 
@@ -30,8 +30,8 @@ export function parseWorkersFlag({ workers }: Flags): number | undefined {
     workers === undefined ? ["HASIM_WORKERS", process.env.HASIM_WORKERS || "auto"] : ["--workers", workers];
   if (/^(auto|all)$/i.test(String(raw))) return undefined;
   const count = parseIntegerFlag(name, raw, 1);
-  if (count > MAX_THREADS)
-    throw createInputError(name, `${count} threads are more than the ${MAX_THREADS} possible`, "auto");
+  if (count > MAX_WORKER_THREADS)
+    throw createInputError(name, `${count} threads are more than the ${MAX_WORKER_THREADS} possible`, "auto");
   return count;
 }
 

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { estimateSchema } from "../../kernel/statistics/schemas.js";
-import { checkResultSchema } from "../../results/checkResult.js";
+import { estimateSchema } from "../../kernel/statistics/estimateSchemas.js";
+import { checkCommandResultSchema } from "../../results/checkResult.js";
 import { comparisonResultSchema } from "../../results/comparison.js";
 import { importResultSchema } from "../../results/configReview.js";
 import { planResultSchema } from "../../results/planResultSchema.js";
-import { productionForecastSchema } from "../../results/productionForecast.js";
+import { productionDowntimeForecastSchema } from "../../results/productionForecast.js";
 import { runResultSchema } from "../../results/runResult.js";
 import { getScenarioFlagHelp } from "../flags/scenarioFlags.js";
 import { SLO_FLAG_HELP } from "../flags/sloFlags.js";
@@ -66,7 +66,10 @@ const metricsOutput = runResultSchema
     cost: z
       .object({ infrastructure: z.number(), outage: estimateSchema.nullable(), currency: z.string() })
       .describe("A year."),
-    forecast: productionForecastSchema.omit({ assumptions: true }).nullish().describe("What to expect in production."),
+    forecast: productionDowntimeForecastSchema
+      .omit({ assumptions: true })
+      .nullish()
+      .describe("What to expect in production."),
   });
 
 const timesOutput = z.object({ mean: estimateSchema, p95: estimateSchema }).nullish();
@@ -113,7 +116,7 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
     description:
       "What is wrong with scenarios; findings in a system's own files, each with its line, its computed effect and the change.",
     input: baseInput.extend(flagArgs("rto")),
-    output: checkResultSchema.pick({ review: true }),
+    output: checkCommandResultSchema.pick({ review: true }),
   },
   import: {
     description: "The scenario that a system's own files describe, each value with its line.",

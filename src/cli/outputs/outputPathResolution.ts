@@ -1,6 +1,6 @@
 import { type BigIntStats, readlinkSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { attempt } from "../../kernel/attempt.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 
 /** What an output path resolves to. */
 export interface ResolvedOutputPath {
@@ -25,7 +25,7 @@ export function resolveOutputPath(file: string): ResolvedOutputPath {
   if (stats) return { path: stats.isFile() ? realpathSync(file) : file, stats };
   let path = resolve(file);
   for (let links = 0; links < MAX_LINKS; links++) {
-    const next = attempt(() => readlinkSync(path));
+    const next = undefinedIfThrows(() => readlinkSync(path));
     if (next === undefined) break;
     path = resolve(dirname(path), next);
   }
@@ -44,7 +44,7 @@ export function isSameOutputFile(a: ResolvedOutputPath, b: ResolvedOutputPath): 
 
 /** Returns the canonical path of a file that does not exist yet. */
 function canonicalPath(path: string): string {
-  const folder = attempt(() => realpathSync(dirname(path))) ?? dirname(path);
+  const folder = undefinedIfThrows(() => realpathSync(dirname(path))) ?? dirname(path);
   const name = basename(path);
   return join(folder, ignoresCase(folder) ? name.normalize("NFC").toLowerCase() : name);
 }

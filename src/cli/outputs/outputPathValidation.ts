@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, fstatSync, statfsSync, statSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
 import { createInputError } from "../../api/inputError.js";
-import { attempt } from "../../kernel/attempt.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import type { Flags } from "../flags/flagHelpers.js";
 import {
@@ -84,7 +84,7 @@ function isWritable(path: string): boolean {
 
 /** Checks whether a folder's disk is full. Some file systems have no size and report 0 for everything. */
 function isFull(folder: string): boolean {
-  const { blocks = 0, bfree, bavail } = attempt(() => statfsSync(folder)) ?? {};
+  const { blocks = 0, bfree, bavail } = undefinedIfThrows(() => statfsSync(folder)) ?? {};
   return blocks > 0 && (process.getuid?.() === 0 ? bfree : bavail) === 0;
 }
 

@@ -1,6 +1,6 @@
 import { createInputError } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { JobQueueUserNotice } from "../../parallel/queue/queueExecutor.js";
 import { JobQueueError, type JobQueueServerAddress } from "../../parallel/queue/queueUrl.js";
 import { getBuildId } from "../../parallel/serializedTask.js";
@@ -27,7 +27,7 @@ export function describeJobQueueEvent(event: JobQueueUserNotice): string {
     case "asked":
       return "began to work on a question";
     case "served":
-      return `did ${pluralize(event.blocks, "block")} of a question`;
+      return `did ${formatCountWithNoun(event.blocks, "block")} of a question`;
   }
 }
 

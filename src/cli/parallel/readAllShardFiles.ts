@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { createInputError, extractInputProblems, InputError } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
-import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { groupBy } from "../../kernel/collections.js";
 import { listFolder } from "../inputFiles.js";
 import { readShardFile, type ShardResultFile, toCanonicalJson } from "./shardResultFile.js";
@@ -85,7 +85,7 @@ function groupByQuery(parts: readonly LoadedShard[]): LoadedShard[][] {
 
 function describeDifferences(part: ShardResultFile, other: ShardResultFile): string {
   const [a, b] = [getIdentity(part), getIdentity(other)];
-  const format = (value: unknown) => (value === undefined ? "none" : quoteValue([value].flat().join(" ")));
+  const format = (value: unknown) => (value === undefined ? "none" : quoteValueForMessage([value].flat().join(" ")));
   return (part.question.command === other.question.command ? Object.keys({ ...a, ...b }) : ["the command"])
     .filter((what) => toCanonicalJson(a[what]) !== toCanonicalJson(b[what]))
     .map((what) => (what === SCENARIO_TEXT ? what : `${what} (${format(a[what])} against ${format(b[what])})`))

@@ -9,7 +9,7 @@ import {
 } from "../../kernel/tasks/taskPool.js";
 import { encodeTaskResult, serializeTask } from "../../parallel/serializedTask.js";
 import type { Flags } from "../flags/flagHelpers.js";
-import { OUTAGE_COMPARISON_FLAGS } from "../flags/outageHistoryFlags.js";
+import { MODEL_VS_HISTORY_FLAGS } from "../flags/outageHistoryFlags.js";
 import { parseShardFlag } from "../flags/shardFlags.js";
 import { readInputText } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
@@ -23,7 +23,7 @@ import { MAX_SHARD_FILE_BYTES, type ShardResultFile, serializeShardFile } from "
  * The flags that name files other than the scenario, or control how they are read or drawn. They are given to `merge`,
  * not to a shard.
  */
-export const SHARD_MERGE_ONLY_FLAG_NAMES = [
+export const MERGE_COMMAND_ONLY_FLAG_NAMES = [
   "csv",
   "chart",
   "dark",
@@ -31,10 +31,10 @@ export const SHARD_MERGE_ONLY_FLAG_NAMES = [
   "report",
   "junit",
   "evidence",
-  ...Object.keys(OUTAGE_COMPARISON_FLAGS),
+  ...Object.keys(MODEL_VS_HISTORY_FLAGS),
 ];
 const NON_QUERY_FLAGS = [
-  ...SHARD_MERGE_ONLY_FLAG_NAMES,
+  ...MERGE_COMMAND_ONLY_FLAG_NAMES,
   ...WORKER_POOL_FLAG_NAMES,
   "shard",
   "out",
@@ -94,7 +94,7 @@ export async function runShardCommand(
 
 function requireDivisible(command: string, flags: Flags): void {
   const conflicts = [
-    ...SHARD_MERGE_ONLY_FLAG_NAMES.map((flag) => [
+    ...MERGE_COMMAND_ONLY_FLAG_NAMES.map((flag) => [
       flag,
       "is about the whole answer, which no shard has; give it to hasim merge",
     ]),

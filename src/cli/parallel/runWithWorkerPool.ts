@@ -1,6 +1,6 @@
-import { createInputError, runAllValidationsAsync } from "../../api/inputError.js";
+import { createInputError, runStepsCollectingProblemsAsync } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { withTaskPool } from "../../kernel/tasks/taskPool.js";
 import { DiskResultCache } from "../../parallel/diskResultCache.js";
 import { JobQueueExecutor, type JobQueueUserNotice } from "../../parallel/queue/queueExecutor.js";
@@ -30,7 +30,7 @@ export async function runWithWorkerPool(
   { run, validate = () => {}, store }: CommandWork,
 ): Promise<number> {
   const [threads, address, cache] = await openResources(flags, store).catch(async (error: unknown) => {
-    await runAllValidationsAsync(validate, () => Promise.reject(error));
+    await runStepsCollectingProblemsAsync(validate, () => Promise.reject(error));
     throw error;
   });
   const queue = address && (await connectQueue(address));
@@ -47,7 +47,7 @@ export async function runWithWorkerPool(
 }
 
 const openResources = (flags: Flags, store: TaskResultCache | undefined) =>
-  runAllValidationsAsync(
+  runStepsCollectingProblemsAsync(
     () => new ThreadExecutor(parseWorkersFlag(flags)),
     () => (store ? undefined : parseJobQueueFlag(flags)),
     () => (flags.keep === undefined ? undefined : openCache(String(flags.keep))),
@@ -64,7 +64,7 @@ function connectQueue(address: JobQueueServerAddress): Promise<JobQueueExecutor>
 }
 
 const describeQueueUse = ({ done }: JobQueueExecutor, { counts: { here, elsewhere } }: TaskDispatcher): string =>
-  done === 0 ? "all was computed here" : `workers did ${done} of ${pluralize(here + elsewhere, "block")}`;
+  done === 0 ? "all was computed here" : `workers did ${done} of ${formatCountWithNoun(here + elsewhere, "block")}`;
 
 function openCache(folder: string): DiskResultCache {
   if (folder === "") throw createInputError("--keep", '"" is no name of a folder (such as .hasim)');

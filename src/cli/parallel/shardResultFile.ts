@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { createInputError } from "../../api/inputError.js";
-import { attempt } from "../../kernel/attempt.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { getBuildId, sha256Hex } from "../../parallel/serializedTask.js";
 import {
   FILE_FORMAT_VERSION_HISTORY,
@@ -61,13 +61,13 @@ const SHARD_FILE_PATTERN = /"format"\s*:\s*"part \d|^\s*\{\s*"blocks"\s*:/;
  */
 export function readShardFile(file: string): ShardResultFile | undefined {
   const bytes = readInputBytes(file, MAX_SHARD_FILE_BYTES);
-  const text = attempt(() => decodeTextFile(bytes, file)) ?? new TextDecoder().decode(bytes);
+  const text = undefinedIfThrows(() => decodeTextFile(bytes, file)) ?? new TextDecoder().decode(bytes);
   if (!SHARD_FILE_PATTERN.test(text)) return undefined;
-  const { sha256, ...document } = attempt(() => JSON.parse(text)) ?? {};
+  const { sha256, ...document } = undefinedIfThrows(() => JSON.parse(text)) ?? {};
   const upgrade = upgradeToCurrentFormat(document, FILE_FORMAT_VERSION_HISTORY.part);
   if ("newer" in upgrade)
     throw createInputError(file, `is of part format ${upgrade.newer}, which a later hasim wrote; merge with that`);
-  const isIntact = attempt(() => sha256 === sha256Hex(toCanonicalJson(document)));
+  const isIntact = undefinedIfThrows(() => sha256 === sha256Hex(toCanonicalJson(document)));
   if (isIntact && document.build !== getBuildId() && !isEarlierRelease(String(document.build)))
     throw createInputError(
       file,

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { InputError } from "../../api/inputError.js";
 import { ARCHITECTURE_ALIASES } from "../../architectures/registry.js";
-import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { mapSpellingsToEnumValues, type SynonymTable } from "../../input/document/synonyms.js";
 import { PLATFORM_ALIASES } from "../../platforms/registry.js";
 import { parseSparesShorthand } from "../../scenario/sparesShorthand.js";
@@ -22,18 +22,18 @@ export function normalizeFlagSpellings(
   argv: readonly string[],
   flags: readonly string[],
 ): readonly string[] | undefined {
-  const known = new Map(flags.map((flag) => [foldSpelling(flag), flag]));
+  const known = new Map(flags.map((flag) => [foldCaseAndSeparators(flag), flag]));
   const normalized = argv.map((arg) => {
     const [, name = "", value = ""] = /^--?(\p{L}[\p{L}\d_-]+)(=.*)?$/su.exec(arg) ?? [];
     if (name === "" || (flags.includes(name) && arg.startsWith("--"))) return arg;
-    const flag = known.get(foldSpelling(FLAG_ALIASES[foldSpelling(name)] ?? name));
+    const flag = known.get(foldCaseAndSeparators(FLAG_ALIASES[foldCaseAndSeparators(name)] ?? name));
     return flag === undefined ? arg : `--${flag}${value}`;
   });
   return normalized.some((arg, i) => arg !== argv[i]) ? normalized : undefined;
 }
 
 /** Thrown to parse the command line again with its flags respelled. */
-export class RespelledArgsSignal extends Error {
+export class ReparseArgsSignal extends Error {
   constructor(readonly argv: readonly string[]) {
     super("the call is spelt otherwise");
   }
@@ -57,7 +57,7 @@ export function rejectRepeatedFlags(flags: Flags): void {
 
 const isOneOf = (names: readonly string[], synonyms: SynonymTable) => {
   const spellings = mapSpellingsToEnumValues(names, synonyms);
-  return (arg: string): boolean => spellings.has(foldSpelling(arg));
+  return (arg: string): boolean => spellings.has(foldCaseAndSeparators(arg));
 };
 const isArchitecture = isOneOf(Object.keys(ARCHITECTURE_ALIASES), ARCHITECTURE_ALIASES);
 const isDesign = (arg: string): boolean => parseSparesShorthand(arg) !== undefined || isArchitecture(arg);

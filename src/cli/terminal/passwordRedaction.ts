@@ -1,4 +1,4 @@
-import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 
 /** Patterns for anything that looks like a server address or password, well formed or not. */
 const ADDRESS_PATTERNS = [
@@ -11,7 +11,7 @@ const ADDRESS_PATTERNS = [
 /** Matches the part of such an argument that may be shown: its flag and its URL scheme. */
 const SAFE_PREFIX = /^(-+[a-z-]+[= ]|\w*queue=)?([a-z]+:\/\/)?/i;
 
-const isQueueFlag = (arg = ""): boolean => /^-[\w-]+$/.test(arg) && foldSpelling(arg) === "queue";
+const isQueueFlag = (arg = ""): boolean => /^-[\w-]+$/.test(arg) && foldCaseAndSeparators(arg) === "queue";
 
 /**
  * Redacts arguments that may contain a password before anything reads them, so that no message, result or file can

@@ -1,8 +1,8 @@
 import { writeSync } from "node:fs";
 import { formatDurationEstimate } from "../../input/format/estimates.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { InterimProgressResult, ProgressCallback } from "../../study/method/runOptions.js";
+import type { InterimUnavailabilityOrText, ProgressCallback } from "../../study/method/runOptions.js";
 import { ExitCode } from "./exitCodes.js";
 
 /** No progress is shown before this delay. After it, the line is refreshed at most every `REFRESH_MS`. */
@@ -14,7 +14,7 @@ const CLEAR_LINE = "\r\x1b[K";
 /** Rounds an interim value to two significant digits. */
 const toRoughEstimate = (seconds: number) => exactEstimate(Number(seconds.toPrecision(2)));
 
-function formatInterim(interim: InterimProgressResult): string {
+function formatInterim(interim: InterimUnavailabilityOrText): string {
   if (interim === null) return "";
   if (typeof interim === "string") return `; ${interim}`;
   const each = [interim]

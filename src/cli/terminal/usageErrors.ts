@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { createInputError, type InputError } from "../../api/inputError.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
-import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import type { Flags } from "../flags/flagHelpers.js";
 
@@ -53,7 +53,7 @@ export function createUsageError(message: string, argv: readonly string[], flags
 /** Suggests `--nodes 3` for the argument `nodes=3`. */
 function suggestFlag(word = "", flags: readonly string[]): string | undefined {
   const [, name = "", value = ""] = /^([\w-]+)=(.+)$/.exec(word) ?? [];
-  const flag = flags.find((known) => foldSpelling(known) === foldSpelling(name));
+  const flag = flags.find((known) => foldCaseAndSeparators(known) === foldCaseAndSeparators(name));
   return flag === undefined ? undefined : `--${flag} ${quoteShellWord(value)}`;
 }
 
@@ -85,7 +85,7 @@ function invalidChoiceError(message: string): InputError | undefined {
   const word = given.replace(/^"|"$/g, "");
   return createInputError(
     `--${flag}`,
-    `${quoteValue(word)} is not one of ${known.join(", ")}`,
+    `${quoteValueForMessage(word)} is not one of ${known.join(", ")}`,
     findClosestMatch(word, known),
   );
 }

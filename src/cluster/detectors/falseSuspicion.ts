@@ -1,4 +1,4 @@
-import { countAtMost } from "../../kernel/math/bisection.js";
+import { countSortedValuesAtMost } from "../../kernel/math/bisection.js";
 import { expm1, log, log1p } from "../../kernel/math/deterministicMath.js";
 import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
 import {
@@ -52,7 +52,7 @@ export const beatsUntilSuspicion = defineReplayableFactory(
       variance: 1 / (rate * rate) - (2 * k + 1) / rate - p / (q * q),
       hazardAfter: (n) => (n <= last ? hazards[n]! : hazards[last]! + (n - last) * perBeat),
       firstPast: (hazard) => {
-        if (hazard < hazards[last]!) return countAtMost(hazards, hazard);
+        if (hazard < hazards[last]!) return countSortedValuesAtMost(hazards, hazard);
         return last + 1 + Math.floor((hazard - hazards[last]!) / perBeat);
       },
     };

@@ -53,7 +53,7 @@ export function burstySuspicionDistribution(
 }
 
 /** The probability of each state of a link at the next heartbeat. */
-export type GoodBadLinkProbabilities = GilbertElliottStateVector;
+export type GilbertElliottStateProbabilities = GilbertElliottStateVector;
 
 /**
  * Returns the distribution of the number of heartbeats until `misses` in a row are lost, starting after a received one.
@@ -64,7 +64,7 @@ export const burstyBeatsUntilSuspicion = defineReplayableFactory(
   (
     link: GilbertElliottLink,
     misses: number,
-    initial: GoodBadLinkProbabilities = steadyState(link),
+    initial: GilbertElliottStateProbabilities = steadyState(link),
   ): HeartbeatCountDistribution => {
     assertValidLossProbability(link.lossGood);
     if (link.lossBad !== 1) assertValidLossProbability(link.lossBad);
@@ -89,7 +89,7 @@ export const burstyBeatsUntilSuspicion = defineReplayableFactory(
 export function buildMissedBeatMarkovChain(
   link: GilbertElliottLink,
   misses: number,
-  initial: GoodBadLinkProbabilities = steadyState(link),
+  initial: GilbertElliottStateProbabilities = steadyState(link),
 ): AbsorbingChain {
   const size = 2 * misses;
   const { received, lost } = heartbeatTransitionMatrices(link);
@@ -110,7 +110,7 @@ export function buildMissedBeatMarkovChain(
   return { start, steps, ends };
 }
 
-function steadyState({ toBad, toGood }: GilbertElliottLink): GoodBadLinkProbabilities {
+function steadyState({ toBad, toGood }: GilbertElliottLink): GilbertElliottStateProbabilities {
   return [toGood / (toBad + toGood), toBad / (toBad + toGood)];
 }
 
@@ -176,7 +176,7 @@ export function createMissedBeatChainSolver(
 function moments(
   link: GilbertElliottLink,
   misses: number,
-  initial: GoodBadLinkProbabilities,
+  initial: GilbertElliottStateProbabilities,
 ): { mean: number; variance: number } {
   const { received, lost } = heartbeatTransitionMatrices(link);
   const { sumOverLosses, repeat, solve } = createMissedBeatChainSolver({ received, lost }, misses);

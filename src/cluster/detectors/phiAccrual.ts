@@ -1,5 +1,5 @@
 import { exp, log1p } from "../../kernel/math/deterministicMath.js";
-import { inverseLnNormalSurvival } from "../../kernel/math/special/distributionFunctions.js";
+import { inverseLnNormalSurvival } from "../../kernel/math/special/cdfsAndQuantiles.js";
 
 /**
  * The interval distribution that a phi accrual detector assumes (Hayashibara, Défago, Yared, Katayama, SRDS 2004). The

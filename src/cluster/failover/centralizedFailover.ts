@@ -2,16 +2,21 @@ import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import type { NodeId } from "../ids.js";
 import type { SpareCandidates } from "../mechanismSignals.js";
-import { assignSlotToNode, setNodeRole, unassignNodeSlot } from "../node/nodeStates.js";
+import { assignWorkSlotToNode, setNodeRole, unassignWorkSlotFromNode } from "../node/nodeStates.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
-import { enqueueSlotAwaitingNode, recordSlotLoss, serveSlot, takeNextWaitingSlot } from "../service/workSlotStates.js";
+import {
+  enqueueWorkSlotAwaitingNode,
+  recordWorkSlotUnserved,
+  startServingWorkSlot,
+  takeNextWaitingWorkSlot,
+} from "../service/workSlotStates.js";
 
 import { allNodesAsSpareCandidates } from "./spareCandidates.js";
 
 const { ACTIVE, IDLE, BROKEN } = NodeRole;
 
 /** Failover decided in one place, as if the cluster could never be partitioned. */
-export const centralizedFailover: ClusterMechanism = {
+export const centralizedFailoverMechanism: ClusterMechanism = {
   name: "oneMind",
   build: ({ membership, config }) =>
     membership || config.recovery || config.room
@@ -23,10 +28,10 @@ export const centralizedFailover: ClusterMechanism = {
             return {
               onSignal: {
                 nodeStopped(node, origin) {
-                  if (nodes.role[node] === ACTIVE) recordSlotLoss(context, nodes.slotOf[node]!, origin);
+                  if (nodes.role[node] === ACTIVE) recordWorkSlotUnserved(context, nodes.slotOf[node]!, origin);
                 },
                 nodeDeclaredDown: (node, takeover) => failOver(context, candidates, node, takeover),
-                takeoverSucceeded: (node) => serveSlot(context, node),
+                takeoverSucceeded: (node) => startServingWorkSlot(context, node),
                 nodeRecovered: (node, asBefore) => rejoin(context, node, asBefore),
               },
             };
@@ -46,12 +51,12 @@ function failOver(
 ): void {
   const slot = nodes.slotOf[node]!;
   const leaves = cluster.hasSpares && gates.mayEvict(node);
-  if (leaves) unassignNodeSlot(nodes, node);
+  if (leaves) unassignWorkSlotFromNode(nodes, node);
   setNodeRole(nodes, node, BROKEN);
   if (slot < 0 || !leaves) return;
   const spare = gates.findSpare(slot, candidates);
-  if (spare < 0) return enqueueSlotAwaitingNode(work, slot);
-  assignSlotToNode(nodes, spare, slot);
+  if (spare < 0) return enqueueWorkSlotAwaitingNode(work, slot);
+  assignWorkSlotToNode(nodes, spare, slot);
   signals.takeoverStarted(spare, distribution);
 }
 
@@ -61,12 +66,12 @@ function failOver(
  */
 function rejoin(context: ClusterMechanismContext, node: NodeId, asBefore: boolean): void {
   const { nodes, work, signals, gates } = context;
-  if (asBefore) return serveSlot(context, node);
+  if (asBefore) return startServingWorkSlot(context, node);
   if (nodes.slotOf[node]! >= 0) return signals.resumeStarted(node);
   setNodeRole(nodes, node, IDLE);
   if (gates.lacksLatestWrites(node)) return;
-  const slot = takeNextWaitingSlot(work);
+  const slot = takeNextWaitingWorkSlot(work);
   if (slot < 0) return signals.spareReturned(node);
-  assignSlotToNode(nodes, node, slot);
+  assignWorkSlotToNode(nodes, node, slot);
   signals.resumeStarted(node);
 }

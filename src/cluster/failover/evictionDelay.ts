@@ -3,7 +3,7 @@ import { deterministic } from "../../kernel/distributions/deterministic.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { ClusterConfig } from "../clusterConfig.js";
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
-import { mapNodesToZones } from "../failureDomains/sitesSpec.js";
+import { mapNodesToZones } from "../failureDomains/failureDomainSpec.js";
 import type { NodeId } from "../ids.js";
 import type { CompiledNodeFault } from "../node/fault.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
@@ -15,12 +15,12 @@ const { BROKEN } = NodeRole;
  * The eviction state of a failed node's work: not yet cleared to leave, cleared to leave after a delay, or free to
  * leave.
  */
-export const EvictionState = { OPEN: 0, HELD: 1, RELEASED: 2 } as const;
-const { OPEN, HELD, RELEASED } = EvictionState;
+export const EvictionHoldState = { OPEN: 0, HELD: 1, RELEASED: 2 } as const;
+const { OPEN, HELD, RELEASED } = EvictionHoldState;
 
 interface Evictions extends ClusterMechanismContext {
   readonly rule: MassEvictionGuardSpec | undefined;
-  /** Each node's `EvictionState` and zone index. */
+  /** Each node's `EvictionHoldState` and zone index. */
   readonly stay: Int32Array;
   readonly zoneOf: Int32Array;
   /** The number of slots on each node, if a node can hold several. */

@@ -1,7 +1,7 @@
 import type { CompiledCluster } from "../compiledCluster.js";
 import type { NodeId } from "../ids.js";
 import type { SpareCandidates } from "../mechanismSignals.js";
-import { type NodeStates, type NodeStatesWithFailureClocks, scoreFailedComponents } from "../node/nodeStates.js";
+import { type NodeStates, type NodeStatesWithFailureClocks, scoreNodeByFailedComponents } from "../node/nodeStates.js";
 
 /** Returns spare candidates for a cluster in which any node can replace any other. */
 export function allNodesAsSpareCandidates(nodes: NodeStatesWithFailureClocks): SpareCandidates {
@@ -37,10 +37,10 @@ function createPicker(
     listEquivalent(role) {
       const picked = pick(role);
       if (picked < 0) return [];
-      const failureScore = scoreFailedComponents(cluster, nodes, picked);
+      const failureScore = scoreNodeByFailedComponents(cluster, nodes, picked);
       const among = Array.from({ length: end - first }, (_, i) => first + i);
       return among.filter(
-        (node) => nodes.role[node] === role && scoreFailedComponents(cluster, nodes, node) === failureScore,
+        (node) => nodes.role[node] === role && scoreNodeByFailedComponents(cluster, nodes, node) === failureScore,
       );
     },
   };
@@ -75,7 +75,7 @@ function findHealthiest(
   let lowestScore = Number.POSITIVE_INFINITY;
   for (let node = first; node < end; node++) {
     if (nodes.role[node] !== wanted) continue;
-    const failureScore = scoreFailedComponents(cluster, nodes, node);
+    const failureScore = scoreNodeByFailedComponents(cluster, nodes, node);
     if (failureScore < lowestScore) {
       lowestScore = failureScore;
       best = node;

@@ -2,7 +2,7 @@ import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembl
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import type { NodeId } from "../ids.js";
-import { assignSlotToNode, setNodeRole, unassignNodeSlot } from "../node/nodeStates.js";
+import { assignWorkSlotToNode, setNodeRole, unassignWorkSlotFromNode } from "../node/nodeStates.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 
 const { IDLE, TAKING_OVER, MANUAL } = NodeRole;
@@ -101,9 +101,9 @@ function rescueTakeover({ cluster, nodes, work, signals, manual }: Takeover, nod
   }
   const slot = nodes.slotOf[holder]!;
   manual.cancel(holder);
-  unassignNodeSlot(nodes, holder);
+  unassignWorkSlotFromNode(nodes, holder);
   setNodeRole(nodes, holder, IDLE);
-  assignSlotToNode(nodes, node, slot);
+  assignWorkSlotToNode(nodes, node, slot);
   signals.resumeStarted(node);
 }
 

@@ -1,6 +1,11 @@
 import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
-import type { NodeClassSpec, PlatformFaultTiming, PlatformTimingByNodeLossKind, TakeoverSpec } from "../clusterSpec.js";
+import type {
+  NodeClassSpec,
+  PlatformFaultResponseTiming,
+  PlatformTimingByNodeLossKind,
+  TakeoverSpec,
+} from "../clusterSpec.js";
 import type { VolumeFailoverSpec } from "./volumeSection.js";
 
 interface TakeoverTimes {
@@ -27,7 +32,7 @@ export function addVolumeMoveToFailoverTimes({
   // Manual recovery is left unchanged: the platform does not start it, and the takeover is still to come.
   const extend = (distribution: Distribution) =>
     distribution === takeover.manual ? distribution : addDelay(distribution);
-  const extendIncidents = <M extends PlatformFaultTiming>(response: M): M => ({
+  const extendIncidents = <M extends PlatformFaultResponseTiming>(response: M): M => ({
     ...response,
     incidents: response.incidents?.map((incident) => ({ ...incident, recovery: extend(incident.recovery) })),
   });

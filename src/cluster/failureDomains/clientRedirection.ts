@@ -1,5 +1,5 @@
 import type { ClusterMechanism } from "../clusterMechanism.js";
-import { listTopLevelDomains, mapNodesToInnermostDomain } from "./sitesSpec.js";
+import { listTopLevelDomains, mapNodesToInnermostDomain } from "./failureDomainSpec.js";
 
 /** Marks a lost site whose clients have all moved to another one. */
 const REDIRECTED = -1;

@@ -1,10 +1,10 @@
 import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
-import { IncidentImpact } from "../disruption/incidentImpact.js";
+import { IncidentEffectKind } from "../disruption/incidentEffectKind.js";
 import type { NodeFaultId, NodeId } from "../ids.js";
 import { orderNodesForSimultaneousFailure } from "../node/simultaneousFailureOrder.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
-import { notifyObserversOfIncident, recordDataLoss, serviceToleratesSlotLoss } from "../service/workSlotStates.js";
+import { notifyObserversOfIncident, recordDataLoss, serviceToleratesWorkSlotLoss } from "../service/workSlotStates.js";
 import {
   DISRUPTION_CLASS_BY_DOMAIN_KIND,
   domainHoldsAllData,
@@ -12,7 +12,7 @@ import {
   isDomainWithin,
   isNodeInDomain,
   listEnclosingDomains,
-} from "./sitesSpec.js";
+} from "./failureDomainSpec.js";
 
 const { ACTIVE, LOST, LATENT, BROKEN, RESTARTING } = NodeRole;
 
@@ -132,7 +132,7 @@ function failDomain(self: Domains, domain: number): void {
   const failureDomainSpec = domains[domain]!;
   down[domain] = 1;
   if (defeatsRedundancy(self, domain))
-    notifyObserversOfIncident(self, IncidentImpact.OUTAGE, self.cluster.faultOrigin[faults[domain]!]!);
+    notifyObserversOfIncident(self, IncidentEffectKind.OUTAGE, self.cluster.faultOrigin[faults[domain]!]!);
   announceChange(self, domain, true);
   if (failureDomainSpec.fails!.destroys) destroyContents(self, domain);
   recovers.start(domain, failureDomainSpec.fails!.repair);
@@ -150,7 +150,7 @@ function failDomain(self: Domains, domain: number): void {
  * healthy.
  */
 function defeatsRedundancy({ cluster, domains, nodes, work, gates }: Domains, domain: number): boolean {
-  if (!serviceToleratesSlotLoss(cluster) || work.halted[0]! > 0) return false;
+  if (!serviceToleratesWorkSlotLoss(cluster) || work.halted[0]! > 0) return false;
   const { first, end } = domains[domain]!;
   const site = listEnclosingDomains(domains, domain).at(-1)!;
   const members = cluster.config.recovery ? site.end - site.first : cluster.nodes;

@@ -1,5 +1,9 @@
 import { z } from "zod";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import {
+  type FieldPathSegment,
+  quoteValueForMessage,
+  type ValidationFinding,
+} from "../../input/diagnostics/inputProblem.js";
 import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
 import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import {
@@ -18,7 +22,7 @@ import {
   type FailureDomainKind,
   type FailureDomainList,
   type FailureDomainSpec,
-} from "./sitesSpec.js";
+} from "./failureDomainSpec.js";
 
 /** A failure domain as written in a scenario. It contains either nodes or other domains. */
 export interface RawFailureDomain {
@@ -89,7 +93,8 @@ export const sitesSection = defineScenarioSection({
   schema,
   reads: ["nodes", "nodeClasses", "architecture"],
   spec({ sites: raw }: Document, context): FailureDomainList | undefined {
-    const domains = raw ?? (isMultiSiteArchitecture(context.design) ? createDefaultSites(context.nodes) : undefined);
+    const domains =
+      raw ?? (isMultiSiteArchitecture(context.design) ? splitNodesAcrossTwoSites(context.nodes) : undefined);
     return domains && resolveDomains(domains, servesFromAllSites(context.design), context);
   },
   findings({ sites: raw = [] }: Document, context): ValidationFinding[] {
@@ -142,7 +147,7 @@ export const checkFailureDomainExists = (
 ): ValidationFinding[] => checkNameIsDefined("domain", path, name, listFailureDomainNames(raw), "there are no sites:");
 
 /** Returns the default sites of a multi-site design: half of the nodes at each, with the larger half at the first. */
-export function createDefaultSites(nodes: number): RawFailureDomain[] {
+export function splitNodesAcrossTwoSites(nodes: number): RawFailureDomain[] {
   const first = Math.ceil(nodes / 2);
   return [
     { name: "main", nodes: first },
@@ -207,7 +212,7 @@ function checkDuplicateNames(raw: readonly RawFailureDomain[]): ValidationFindin
       seen.add(name);
       return [];
     }
-    return [{ path: [...path, "name"], message: `${quoteValue(name)} names two domains` }];
+    return [{ path: [...path, "name"], message: `${quoteValueForMessage(name)} names two domains` }];
   });
 }
 

@@ -8,7 +8,7 @@ import {
   applyInjectedPartitions,
   type FaultInjectionContext,
   faultPartitionsCluster,
-  isFaultInjected,
+  isInjectedFaultActiveOnNode,
 } from "./injectedPartitions.js";
 
 const { LOST, LATENT, BROKEN, RESTARTING } = NodeRole;
@@ -50,7 +50,7 @@ export const faultInjectionMechanism: ClusterMechanism = {
                 suspicionCleared: (node) => clearFromNode(self, suspicion, node),
               },
           onGate: {
-            ...(membership === null && { isSuspected: (node) => isFaultInjected(self, suspicion, node) }),
+            ...(membership === null && { isSuspected: (node) => isInjectedFaultActiveOnNode(self, suspicion, node) }),
             isSilent: (node) => isSilent(self, node),
             heartbeatPassRate: (node) => getHeartbeatPassRate(self, node),
           },
@@ -83,7 +83,7 @@ function injectIntoNode(
 /** Clears a fault from all affected nodes, which return to their previous state and rejoin. */
 function clear(self: FaultInjectionContext, index: number): void {
   for (let node = 0; node < self.cluster.nodes; node++)
-    if (isFaultInjected(self, index, node)) clearFromNode(self, index, node);
+    if (isInjectedFaultActiveOnNode(self, index, node)) clearFromNode(self, index, node);
   if (faultPartitionsCluster(self.experiment.strikes[index]!)) applyInjectedPartitions(self);
 }
 
@@ -132,7 +132,7 @@ function isSilent(self: FaultInjectionContext, node: NodeId): boolean {
 function getHeartbeatPassRate(self: FaultInjectionContext, node: NodeId): number {
   let passRate = 1;
   for (const [index, { loss }] of self.experiment.strikes.entries())
-    if (isFaultInjected(self, index, node)) passRate *= 1 - loss;
+    if (isInjectedFaultActiveOnNode(self, index, node)) passRate *= 1 - loss;
   return passRate;
 }
 

@@ -84,7 +84,7 @@ export interface InjectionHeartbeatConfig {
   readonly misses: number;
 }
 
-export interface FaultExperiment {
+export interface FaultInjectionExperiment {
   /** The faults to inject. The last may be `FALSE_SUSPICION_FAULT`, which is never scheduled. */
   readonly strikes: readonly InjectedFault[];
   /** Absent if detection does not use heartbeats. The detection time is then drawn from its distribution. */

@@ -6,12 +6,12 @@ import {
   createRingPartitionPositions,
   createSplitPartitionSides,
   type PartitionKind,
-  type PartitionSides,
+  type PartitionSideByNode,
 } from "../network/partitions.js";
-import type { FaultExperiment, InjectedFault } from "./injectedFault.js";
+import type { FaultInjectionExperiment, InjectedFault } from "./injectedFault.js";
 
 /** Returns the partitions that an experiment's injected faults create, in order. */
-export function listInjectedPartitions({ strikes }: FaultExperiment): PartitionKind[] {
+export function listInjectedPartitions({ strikes }: FaultInjectionExperiment): PartitionKind[] {
   return strikes.filter(faultPartitionsCluster).map(getPartitionKind);
 }
 
@@ -31,7 +31,7 @@ export function applyInjectedPartitions(self: FaultInjectionContext): void {
   let partition = 0;
   for (const [index, fault] of experiment.strikes.entries()) {
     if (!faultPartitionsCluster(fault)) continue;
-    const isTarget = (node: number) => isFaultInjected(self, index, node);
+    const isTarget = (node: number) => isInjectedFaultActiveOnNode(self, index, node);
     const isActive = self.nodes.role.some((_, node) => isTarget(node));
     signals.partitionChanged(
       partition++,
@@ -45,14 +45,14 @@ export function applyInjectedPartitions(self: FaultInjectionContext): void {
  * Returns the sides of a partition: its targets against the other nodes or, for a bridge, its targets between two
  * halves of the others.
  */
-function buildSides(shape: PartitionKind, nodes: number, isTarget: (node: number) => boolean): PartitionSides {
+function buildSides(shape: PartitionKind, nodes: number, isTarget: (node: number) => boolean): PartitionSideByNode {
   if (shape === "ring") return createRingPartitionPositions(nodes);
   return shape === "bridge" ? createBridgePartitionSides(nodes, isTarget) : createSplitPartitionSides(nodes, isTarget);
 }
 
 /** The state of fault injection in a cluster, bound to a world. */
 export interface FaultInjectionContext extends ClusterMechanismContext {
-  readonly experiment: FaultExperiment;
+  readonly experiment: FaultInjectionExperiment;
   readonly firstFault: NodeFaultId;
   /** A matrix with one row per injected fault and one column per node: 1 if the fault is active on the node. */
   readonly struck: Int32Array;
@@ -60,5 +60,8 @@ export interface FaultInjectionContext extends ClusterMechanismContext {
 }
 
 /** Returns whether an injected fault is active on a node. */
-export const isFaultInjected = ({ struck, nodes }: FaultInjectionContext, index: number, node: NodeId): boolean =>
-  struck[index * nodes.role.length + node] === 1;
+export const isInjectedFaultActiveOnNode = (
+  { struck, nodes }: FaultInjectionContext,
+  index: number,
+  node: NodeId,
+): boolean => struck[index * nodes.role.length + node] === 1;

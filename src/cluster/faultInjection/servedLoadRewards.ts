@@ -3,7 +3,7 @@ import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechan
 import type { NodeId } from "../ids.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { getServedDemandFraction } from "../service/serviceLevel.js";
-import type { FaultExperiment } from "./injectedFault.js";
+import type { FaultInjectionExperiment } from "./injectedFault.js";
 
 const { ACTIVE, LOST } = NodeRole;
 
@@ -24,7 +24,7 @@ export const countRequestStreams = ({ hosting, slots }: ClusterConfig): number =
 export const SERVED_LOAD_REWARD_NAME = "carried";
 
 interface ServedLoadContext extends ClusterMechanismContext {
-  readonly experiment: FaultExperiment;
+  readonly experiment: FaultInjectionExperiment;
   readonly struck: Int32Array;
   /** The state of each pod position and the slot in it. A node without pod positions counts as one. */
   readonly state: Int32Array;

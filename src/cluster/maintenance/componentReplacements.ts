@@ -10,7 +10,7 @@ interface ClassWithComponents {
 }
 
 /** The fields of a cluster specification that determine whether nodes go down for maintenance. */
-export interface MaintenanceSpecFields {
+export interface MaintenanceRelevantSpecFields {
   readonly maintenance?: readonly MaintenanceSpec[] | undefined;
   readonly classes: readonly ClassWithComponents[];
 }
@@ -29,5 +29,5 @@ export const planComponentReplacements = (classes: readonly ClassWithComponents[
     );
 
 /** Returns whether a node is ever taken down for maintenance while others may keep running. */
-export const hasRollingMaintenance = ({ maintenance = [], classes }: MaintenanceSpecFields): boolean =>
+export const hasRollingMaintenance = ({ maintenance = [], classes }: MaintenanceRelevantSpecFields): boolean =>
   maintenance.some(({ rolling }) => rolling) || planComponentReplacements(classes).length > 0;

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import type { FieldPathSegment, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema, positiveDistributionSchema } from "../../input/distributions/notationSchema.js";
 import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
 import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
 import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../scenarioSection.js";
-import { hasRollingMaintenance, type MaintenanceSpecFields } from "./componentReplacements.js";
+import { hasRollingMaintenance, type MaintenanceRelevantSpecFields } from "./componentReplacements.js";
 import type { MaintenanceSpec } from "./maintenanceSpec.js";
 
 const KINDS = ["patching", "upgrade", "keyRenewal", "failoverTest", "replacement", "standstill"] as const;
@@ -69,7 +69,7 @@ type Document = {
   readonly pattern?: { readonly hours?: readonly number[] | undefined } | undefined;
 };
 type RawMaintenance = z.output<typeof schema>[number];
-type SpecFields = MaintenanceSpecFields & { readonly nodes: number };
+type SpecFields = MaintenanceRelevantSpecFields & { readonly nodes: number };
 
 /** The `maintenance:` section of a scenario. */
 export const maintenanceSection = defineScenarioSection({
@@ -146,7 +146,7 @@ function checkModeNames(
 ): ValidationFinding[] {
   return replaces.flatMap((name, i) => {
     if (modes.includes(name)) return [];
-    const message = `${quoteValue(name)} is no way in which a node fails`;
+    const message = `${quoteValueForMessage(name)} is no way in which a node fails`;
     return [{ path: [...path, "replaces", i], message, suggestion: findClosestMatch(name, modes) }];
   });
 }

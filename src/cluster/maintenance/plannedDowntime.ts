@@ -16,11 +16,11 @@ export function isUnderMaintenance(self: MaintenanceMechanismContext, node: Node
   const { cluster, nodes, state, plans, firstFault } = self;
   const plan = nodes.fault[node]! - firstFault;
   if (plan >= 0 && plan < plans.length) return state[plan * cluster.nodes + node] === MaintenanceTaskState.UNDER_WAY;
-  return nodes.role[node] === TAKING_OVER && isLostToMaintenance(self, nodes.slotOf[node]!);
+  return nodes.role[node] === TAKING_OVER && isWorkSlotLostToMaintenance(self, nodes.slotOf[node]!);
 }
 
 /** Returns whether a slot was lost because of maintenance. */
-export const isLostToMaintenance = (
+export const isWorkSlotLostToMaintenance = (
   { cluster, work, plans, firstFault }: MaintenanceMechanismContext,
   slot: WorkSlotId,
 ): boolean => plans.some((_, p) => cluster.faultOrigin[firstFault + p] === work.origin[slot]);
@@ -63,7 +63,7 @@ function listPlannedLosses(self: MaintenanceMechanismContext): WorkSlotId[] {
   const underWay = self.state.filter((state) => state === MaintenanceTaskState.UNDER_WAY).length;
   const areOthersUp = underWay > 0 && nodes.count[IDLE]! === cluster.nodes - underWay;
   const isAway = (slot: WorkSlotId) => gates.isSlotStarting(slot) || (areOthersUp && work.waitingTurn[slot]! > 0);
-  return [...work.origin.keys()].filter((slot) => isLostToMaintenance(self, slot) && isAway(slot));
+  return [...work.origin.keys()].filter((slot) => isWorkSlotLostToMaintenance(self, slot) && isAway(slot));
 }
 
 /**

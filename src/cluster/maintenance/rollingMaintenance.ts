@@ -7,8 +7,8 @@ import { NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
 import { isServiceDown, servedSlotsMeetDemand } from "../service/serviceLevel.js";
 import {
   attributePlannedDowntime,
-  isLostToMaintenance,
   isUnderMaintenance,
+  isWorkSlotLostToMaintenance,
   type MaintenanceMechanismContext,
   MaintenanceTaskState,
 } from "./plannedDowntime.js";
@@ -99,7 +99,7 @@ export const rollingMaintenanceMechanism: ClusterMechanism = {
           onGate: {
             isAttended: (node) => isUnderMaintenance(self, node),
             isOffPeakWork: () => isOffPeakWork(self),
-            isPlannedLoss: (slot) => isLostToMaintenance(self, slot),
+            isPlannedLoss: (slot) => isWorkSlotLostToMaintenance(self, slot),
             attribute: (seconds, sums, from) => attributePlannedDowntime(self, seconds, sums, from),
           },
         };

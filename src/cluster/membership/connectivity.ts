@@ -1,16 +1,16 @@
 import {
-  getNetworkSegment,
+  getNetworkSegmentOfPort,
   groupConnectedNodes,
-  hasDisconnectedPair,
+  hasDisconnectedNodePair,
   type NetworkConnectivitySnapshot,
-} from "../network/nodeGroups.js";
-import { findConnectedSwitches } from "../network/switchConnectivity.js";
+} from "../network/connectedNodeGroups.js";
+import { labelSwitchComponents } from "../network/switchConnectivity.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { isHistoryDependentQuorum } from "../quorum/quorumSpec.js";
 import type { CompiledMembership } from "./compiledMembership.js";
 import type { MembershipMechanismContext } from "./membershipContext.js";
 import type { MembershipWorld } from "./membershipWorld.js";
-import { ClientReachability } from "./platformPartitions/partitionState.js";
+import { NodeReachabilityFromClients } from "./platformPartitions/partitionState.js";
 import { markQuorateNodes, type QuorumVoteCountInput } from "./quorumPolicies/voteCounting.js";
 
 const { LOST, LATENT } = NodeRole;
@@ -30,7 +30,7 @@ export function updateActualNodeGroups({ membership, state, nodes }: MembershipM
 }
 
 /** Returns whether a connected node with this role appears to the others as a live member. */
-export const appearsAlive = (role: number): boolean => role <= LOST || role === LATENT;
+export const roleAppearsAliveToPeers = (role: number): boolean => role <= LOST || role === LATENT;
 
 /**
  * Updates the groups as the nodes perceive them: nodes not declared dead, over links not known to be down. If the
@@ -40,7 +40,7 @@ export function updatePerceivedNodeGroups({ membership, state, nodes, gates }: M
   const { present } = membership.scratch;
   const { role } = nodes;
   for (let node = 0; node < present.length; node++) {
-    present[node] = appearsAlive(role[node]!) ? 1 : 0;
+    present[node] = roleAppearsAliveToPeers(role[node]!) ? 1 : 0;
   }
   const voteInput = buildVoteCountInput(
     membership,
@@ -57,7 +57,7 @@ interface NetworkView {
   readonly ports: Int32Array;
   readonly partitions: NetworkConnectivitySnapshot["partitions"];
   readonly watch: Int32Array;
-  /** The `ClientReachability` of each node. Set only on a platform. */
+  /** The `NodeReachabilityFromClients` of each node. Set only on a platform. */
   readonly reach: Int32Array | undefined;
 }
 
@@ -102,7 +102,7 @@ function buildConnectivity(
   { topology, scratch }: CompiledMembership,
   { wires, ports, partitions, watch }: NetworkView,
 ): NetworkConnectivitySnapshot {
-  findConnectedSwitches(topology, wires, scratch.fabric);
+  labelSwitchComponents(topology, wires, scratch.fabric);
   return { fabric: scratch.fabric, portDown: ports, present: scratch.present, partitions, watch };
 }
 
@@ -114,12 +114,12 @@ function canReachWitness(
   { config, topology }: CompiledMembership,
   connectivity: NetworkConnectivitySnapshot,
   node: number,
-  reach: number = ClientReachability.REACHABLE,
+  reach: number = NodeReachabilityFromClients.REACHABLE,
 ): boolean {
   const rack = config.quorum.witness?.rack;
-  if (rack === undefined) return reach === ClientReachability.REACHABLE;
+  if (rack === undefined) return reach === NodeReachabilityFromClients.REACHABLE;
   for (let ring = 0; ring < topology.rings; ring++) {
-    const segment = getNetworkSegment(topology, connectivity, node, ring);
+    const segment = getNetworkSegmentOfPort(topology, connectivity, node, ring);
     if (segment >= 0 && segment === connectivity.fabric[ring * topology.racks + rack]) return true;
   }
   return false;
@@ -137,7 +137,7 @@ export function isFullyConnected(membership: CompiledMembership, state: Membersh
   if (topology.rings > 1 || topology.nodes === 1 || state.partitionOn.includes(1))
     return groupNodesAssumingAllAlive(membership, state).every((lowest) => lowest === 0);
   if (state.portDown.includes(1)) return false;
-  findConnectedSwitches(topology, state.wireDown, scratch.fabric);
+  labelSwitchComponents(topology, state.wireDown, scratch.fabric);
   const segment = scratch.fabric[topology.rackOf[0]!]!;
   return (
     segment >= 0 && config.network.racks.every(({ nodes }, rack) => nodes === 0 || scratch.fabric[rack] === segment)
@@ -171,12 +171,12 @@ function groupAllNodes(membership: CompiledMembership, view: NetworkView): Int32
 }
 
 /** Returns whether two nodes with the given role actually cannot reach each other, or one of them is suspected dead. */
-export function areSameRoleNodesPartitioned(
+export function hasUnreachablePairWithRole(
   { membership, state, nodes }: MembershipMechanismContext,
   role: number,
 ): boolean {
   const { topology, scratch } = membership;
   for (let node = 0; node < scratch.present.length; node++) scratch.present[node] = nodes.role[node] === role ? 1 : 0;
   const connectivity = buildConnectivity(membership, { ...actualView(membership, state), watch: state.watch });
-  return hasDisconnectedPair(topology, connectivity, scratch.sum);
+  return hasDisconnectedNodePair(topology, connectivity, scratch.sum);
 }

@@ -1,10 +1,14 @@
 import { haveEqualElements } from "../../kernel/collections.js";
 import type { NodeId } from "../ids.js";
-import { findConnectedSwitches } from "../network/switchConnectivity.js";
+import { labelSwitchComponents } from "../network/switchConnectivity.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { isHistoryDependentQuorum } from "../quorum/quorumSpec.js";
-import { appearsAlive } from "./connectivity.js";
-import { isQuorumEnforced, type MembershipMechanismContext, type PartitionGroupContext } from "./membershipContext.js";
+import { roleAppearsAliveToPeers } from "./connectivity.js";
+import {
+  isQuorumEnforced,
+  type MembershipMechanismContext,
+  type PartitionAwareFailoverContext,
+} from "./membershipContext.js";
 import type { MembershipWorld } from "./membershipWorld.js";
 
 const { CLAIMING, RIVAL_WRITER, LOST } = NodeRole;
@@ -43,7 +47,7 @@ export function excludeCutOffNodes(context: MembershipMechanismContext): void {
   const isUpToDate =
     haveEqualElements(state.wireDown, state.wireKnownDown) && haveEqualElements(state.portDown, state.portKnownDown);
   if (first < 0 || !isUpToDate) return;
-  findConnectedSwitches(topology, state.wireDown, scratch.fabric);
+  labelSwitchComponents(topology, state.wireDown, scratch.fabric);
   const main = scratch.fabric[topology.rackOf[first]!]!;
   if (main < 0) return;
   for (const [rack, segment] of scratch.fabric.entries())
@@ -64,16 +68,16 @@ function isQuorumCertain(
 }
 
 /** Updates the actual and perceived groups of a converged cluster when a node joins or leaves. */
-export function regroupOnNodeJoinOrLeave(context: PartitionGroupContext, node: NodeId): void {
+export function regroupOnNodeJoinOrLeave(context: PartitionAwareFailoverContext, node: NodeId): void {
   const { state, nodes } = context;
   const role = nodes.role[node]!;
   if (state.isCutOff(node)) {
     state.parts[0]! += updateCutOffGroup(context, state.group, node, role < LOST);
-    updateCutOffGroup(context, state.seenGroup, node, appearsAlive(role));
+    updateCutOffGroup(context, state.seenGroup, node, roleAppearsAliveToPeers(role));
     return;
   }
   updateMainGroup(state, state.group, state.able, node, role < LOST);
-  updateMainGroup(state, state.seenGroup, state.may, node, appearsAlive(role));
+  updateMainGroup(state, state.seenGroup, state.may, node, roleAppearsAliveToPeers(role));
 }
 
 /**
@@ -81,7 +85,7 @@ export function regroupOnNodeJoinOrLeave(context: PartitionGroupContext, node: N
  * @returns the change in the number of groups.
  */
 function updateCutOffGroup(
-  { state, index }: PartitionGroupContext,
+  { state, index }: PartitionAwareFailoverContext,
   group: Int32Array,
   node: NodeId,
   isPresent: boolean,
@@ -105,16 +109,16 @@ function updateMainGroup(
   isPresent: boolean,
 ): void {
   if (group[node]! >= 0 === isPresent) return;
-  const lowest = findMainPartitionId(state, group);
+  const lowest = findMainNodeGroupId(state, group);
   quorate[node] = isPresent ? 1 : 0;
   group[node] = isPresent ? lowest : -1;
   if (node > lowest) return;
-  const now = isPresent ? node : findMainPartitionId(state, group);
+  const now = isPresent ? node : findMainNodeGroupId(state, group);
   for (let other = now; other < group.length; other++) if (group[other] === lowest) group[other] = now;
 }
 
 /** Returns the id of a converged cluster's main group, which is its lowest node. */
-export function findMainPartitionId(state: MembershipWorld, group: Int32Array): number {
+export function findMainNodeGroupId(state: MembershipWorld, group: Int32Array): number {
   let node = 0;
   while (group[node]! < 0 || state.isCutOff(node)) node++;
   return node;

@@ -1,14 +1,14 @@
 import type { DowntimeOriginId, NodeId } from "../ids.js";
 import { drainNodeRoleChanges } from "../node/roleChangeList.js";
 import { NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
-import { serveSlot } from "../service/workSlotStates.js";
-import { areSameRoleNodesPartitioned, updateActualNodeGroups, updatePerceivedNodeGroups } from "./connectivity.js";
+import { startServingWorkSlot } from "../service/workSlotStates.js";
+import { hasUnreachablePairWithRole, updateActualNodeGroups, updatePerceivedNodeGroups } from "./connectivity.js";
 import { excludeCutOffNodes, isMembershipConverged, regroupOnNodeJoinOrLeave } from "./convergedFastPath.js";
-import { resolveSlotConflict, stopServingOnQuorumLoss } from "./failover/slotClaims.js";
-import { failOverUnservedSlots } from "./failover/unservedSlotFailover.js";
-import { mayNodeServe, type PartitionGroupContext } from "./membershipContext.js";
+import { failOverUnservedWorkSlots } from "./failover/unservedWorkSlotFailover.js";
+import { resolveRivalWorkSlotClaims, stopServingOnQuorumLoss } from "./failover/workSlotClaims.js";
+import { mayNodeServe, type PartitionAwareFailoverContext } from "./membershipContext.js";
 import { findOngoingDowntimeCause } from "./ongoingDowntimeCause.js";
-import { pauseOrResumeIsolatedNode } from "./platformPartitions/isolatedNodeService.js";
+import { pauseOrResumeIsolatedNode } from "./platformPartitions/isolatedNodePause.js";
 import { cleanUpAfterPartitionDecision } from "./platformPartitions/partitionStages.js";
 import { hasStaleWriter, markSplitBrainWriters, updateStaleWriters } from "./platformPartitions/staleWriters.js";
 
@@ -21,7 +21,7 @@ const { IDLE, ACTIVE, STOPPED, RIVAL_WRITER, LOST } = NodeRole;
  * While the cluster stays converged (see `isMembershipConverged`), only the nodes that changed are reevaluated.
  * @param origin the fault that just occurred, to which any loss is attributed, or −1 for none.
  */
-export function decideFailoverPerPartition(context: PartitionGroupContext, origin: DowntimeOriginId): void {
+export function decideFailoverPerPartition(context: PartitionAwareFailoverContext, origin: DowntimeOriginId): void {
   const { united, cutOff } = context.state;
   const { changed, allNodes, hadQuorum } = context.membership.scratch;
   const count = drainNodeRoleChanges(context.nodes.turned, changed);
@@ -37,7 +37,7 @@ export function decideFailoverPerPartition(context: PartitionGroupContext, origi
       regroupOnNodeJoinOrLeave(context, changed[i]!);
     }
     evaluateNodes(context, changed, count, origin < 0 && isAnyCutOff ? findOngoingDowntimeCause(context) : origin);
-    failOverUnservedSlots(context, origin);
+    failOverUnservedWorkSlots(context, origin);
     if (cutOff[0]! > 0) updateSplitBrain(context);
     return;
   }
@@ -49,11 +49,12 @@ export function decideFailoverPerPartition(context: PartitionGroupContext, origi
   updatePerceivedNodeGroups(context);
   evaluateNodes(context, allNodes, allNodes.length, cause);
   for (let node = 0; node < context.cluster.nodes; node++) {
-    if (context.state.next[node]! >= 0 && context.nodes.slotOf[node]! >= 0) resolveSlotConflict(context, node, cause);
+    if (context.state.next[node]! >= 0 && context.nodes.slotOf[node]! >= 0)
+      resolveRivalWorkSlotClaims(context, node, cause);
   }
   const { isolation } = context;
   if (isolation) updateStaleWriters(context, isolation, cause);
-  failOverUnservedSlots(context, cause);
+  failOverUnservedWorkSlots(context, cause);
   if (isolation) markSplitBrainWriters(context, isolation);
   updateSplitBrain(context);
   if (isolation) cleanUpAfterPartitionDecision(isolation);
@@ -63,7 +64,7 @@ export function decideFailoverPerPartition(context: PartitionGroupContext, origi
 
 /** Marks quorum changes of the first `count` of these nodes for observers, and enforces quorum on them. */
 function evaluateNodes(
-  context: PartitionGroupContext,
+  context: PartitionAwareFailoverContext,
   nodes: Int32Array,
   count: number,
   cause: DowntimeOriginId,
@@ -84,7 +85,7 @@ function evaluateNodes(
  * Stops a node that serves without quorum, at once or after a delay, and resumes a stopped node when its group regains
  * quorum.
  */
-function enforceQuorum(context: PartitionGroupContext, node: NodeId, cause: DowntimeOriginId): void {
+function enforceQuorum(context: PartitionAwareFailoverContext, node: NodeId, cause: DowntimeOriginId): void {
   const { stopping } = context.state;
   const { quorum } = context.membership.config;
   const role = context.nodes.role[node]!;
@@ -107,15 +108,15 @@ function enforceQuorum(context: PartitionGroupContext, node: NodeId, cause: Down
 
 const worksForSlot = (role: number): boolean => role >= ACTIVE && role <= RIVAL_WRITER && role !== STOPPED;
 
-function resume(context: PartitionGroupContext, node: NodeId): void {
+function resume(context: PartitionAwareFailoverContext, node: NodeId): void {
   const needsRestart = context.work.unfinished[node] === 1;
   context.work.unfinished[node] = 0;
   if (needsRestart) context.signals.resumeStarted(node);
-  else serveSlot(context, node);
+  else startServingWorkSlot(context, node);
 }
 
 /** Records whether any slot has two writers. Only the observer can know this, not the nodes. */
-function updateSplitBrain(context: PartitionGroupContext): void {
+function updateSplitBrain(context: PartitionAwareFailoverContext): void {
   const { split } = context.state;
   const now = hasTwoWriters(context) ? 1 : 0;
   if (now > split[0]!)
@@ -127,7 +128,7 @@ function updateSplitBrain(context: PartitionGroupContext): void {
 }
 
 /** Returns whether a slot is served twice or, where every node writes, two writers cannot reach each other. */
-function hasTwoWriters(context: PartitionGroupContext): boolean {
+function hasTwoWriters(context: PartitionAwareFailoverContext): boolean {
   if (context.cluster.hasSpares) return context.nodes.count[RIVAL_WRITER]! > 0;
   const { isolation } = context;
   if (isolation?.handling.oldPrimary === "stops") return false;
@@ -136,5 +137,5 @@ function hasTwoWriters(context: PartitionGroupContext): boolean {
   if (context.cluster.config.hosting !== "shared" || (parts[0]! < 2 && suspects[0] === 0)) return false;
   if (united[0] === 1 && context.nodes.count[ACTIVE]! > cutOff[0]!)
     return context.index.cutOff.list(cutOff[0]!).some((node) => context.nodes.role[node] === ACTIVE);
-  return areSameRoleNodesPartitioned(context, ACTIVE);
+  return hasUnreachablePairWithRole(context, ACTIVE);
 }

@@ -4,7 +4,7 @@ import type { FencingSpec } from "../fencing/fencingSpec.js";
 import type { NetworkSpec } from "../network/networkSpec.js";
 import type { PartitionKind } from "../network/partitions.js";
 import type { QuorumSpec } from "../quorum/quorumSpec.js";
-import type { PlatformPartitionBehavior } from "./platformPartitions/partitionHandling.js";
+import type { PlatformPartitionBehavior } from "./platformPartitions/partitionBehavior.js";
 
 /** How the nodes of a cluster detect connectivity, which of them may keep serving, and how they fence the others. */
 export interface MembershipConfig {

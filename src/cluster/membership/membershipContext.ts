@@ -1,8 +1,8 @@
 import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanismContext } from "../clusterMechanism.js";
 import type { NodeId } from "../ids.js";
-import type { NodesNeedingAttentionCache } from "./attentionListCache.js";
 import type { CompiledMembership } from "./compiledMembership.js";
+import type { FailoverScanCache } from "./failoverScanCache.js";
 import { MembershipWorld } from "./membershipWorld.js";
 import type { PlatformPartitionContext } from "./platformPartitions/partitionState.js";
 
@@ -13,10 +13,10 @@ export interface MembershipMechanismContext extends ClusterMechanismContext {
 }
 
 /** Binding context of the group mechanism, in which each group of connected nodes decides for itself. */
-export interface PartitionGroupContext extends MembershipMechanismContext {
+export interface PartitionAwareFailoverContext extends MembershipMechanismContext {
   readonly regroup: ActivityHandle;
   readonly stop: ActivityHandle;
-  readonly index: NodesNeedingAttentionCache;
+  readonly index: FailoverScanCache;
   /** Null unless a platform handles the network faults. */
   readonly isolation: PlatformPartitionContext | null;
 }
@@ -37,7 +37,7 @@ export function isQuorumEnforced({ membership }: MembershipMechanismContext): bo
  * Returns whether a node may serve. This follows actual quorum if writes need a majority, and otherwise its group's
  * perceived quorum.
  */
-export function mayNodeServe(context: PartitionGroupContext, node: NodeId): boolean {
+export function mayNodeServe(context: PartitionAwareFailoverContext, node: NodeId): boolean {
   const { able, may } = context.state;
   return (context.membership.config.quorum.commits ? able[node] : may[node]) === 1;
 }

@@ -2,26 +2,26 @@ import type { ClusterMechanism } from "../clusterMechanism.js";
 import type { DowntimeOriginId, NodeId } from "../ids.js";
 import { setNodeRole } from "../node/nodeStates.js";
 import { NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
-import { serveSlot } from "../service/workSlotStates.js";
-import { NodesNeedingAttentionCache } from "./attentionListCache.js";
+import { startServingWorkSlot } from "../service/workSlotStates.js";
 import {
   hasUnnoticedConnectivityChange,
   isFullyConnected,
   revealNetworkStateToNodes,
   syncPerceivedGroupsToActual,
 } from "./connectivity.js";
-import { attributeQuorumClusterDowntime } from "./failover/downtimeAttribution.js";
+import { attributePartitionAwareDowntime } from "./failover/downtimeAttribution.js";
 import {
-  abandonSlot,
-  completeSlotFailover,
-  freeSlotOfPoweredOffNode,
+  completeWorkSlotFailover,
+  freeWorkSlotOfPoweredOffNode,
+  relinquishWorkSlot,
   stopServingOnQuorumLoss,
-} from "./failover/slotClaims.js";
+} from "./failover/workSlotClaims.js";
+import { FailoverScanCache } from "./failoverScanCache.js";
 import { decideFailoverPerPartition } from "./groupFailoverDecision.js";
-import { createMembershipContext, type PartitionGroupContext } from "./membershipContext.js";
-import { resumeNodeWithoutFailover } from "./platformPartitions/isolatedNodeService.js";
+import { createMembershipContext, type PartitionAwareFailoverContext } from "./membershipContext.js";
+import { resumeNodeWithoutFailover } from "./platformPartitions/isolatedNodePause.js";
 import {
-  advancePartitionStage,
+  advancePartitionHandlingStage,
   bindPlatformPartitionHandling,
   updatePartitionOnNetworkChange,
 } from "./platformPartitions/partitionStages.js";
@@ -69,10 +69,10 @@ export const partitionAwareFailoverMechanism: ClusterMechanism = {
       rewards: ["twoWriters", "partitioned"],
       bind(base) {
         const membershipContext = createMembershipContext(base);
-        const context: PartitionGroupContext = {
+        const context: PartitionAwareFailoverContext = {
           regroup: base.activity("regroup"),
           stop: base.activity("stop"),
-          index: new NodesNeedingAttentionCache(base, membershipContext.state),
+          index: new FailoverScanCache(base, membershipContext.state),
           isolation: bindPlatformPartitionHandling(membershipContext),
           ...membershipContext,
         };
@@ -90,7 +90,7 @@ export const partitionAwareFailoverMechanism: ClusterMechanism = {
               else stopServingOnQuorumLoss(context, node, stopping[node]! - 1);
             },
             ...(isolation && {
-              cutAdvances: () => advancePartitionStage(context, isolation),
+              cutAdvances: () => advancePartitionHandlingStage(context, isolation),
               resumes: (node) => resumeNodeWithoutFailover(context, isolation, node),
             }),
           },
@@ -103,12 +103,12 @@ export const partitionAwareFailoverMechanism: ClusterMechanism = {
               syncPerceivedGroupsToActual(membership, context.state);
               decideFailoverPerPartition(context, -1);
             },
-            nodeStopped: (node, origin) => abandonSlot(context, node, origin),
-            workAbandoned: (node, origin) => abandonSlot(context, node, origin),
+            nodeStopped: (node, origin) => relinquishWorkSlot(context, node, origin),
+            workAbandoned: (node, origin) => relinquishWorkSlot(context, node, origin),
             nodeDeclaredDown: (node) => setNodeRole(base.nodes, node, NodeRole.BROKEN),
             takeoverSucceeded: (node) => onTakeoverSucceeded(context, node),
             nodeRecovered: (node, asBefore) => onNodeRecovered(context, node, asBefore),
-            nodeConfirmedOff: (node) => freeSlotOfPoweredOffNode(context, node),
+            nodeConfirmedOff: (node) => freeWorkSlotOfPoweredOffNode(context, node),
             connectivityChanged: (timelines) =>
               isolation
                 ? updatePartitionOnNetworkChange(context, isolation, timelines)
@@ -117,7 +117,7 @@ export const partitionAwareFailoverMechanism: ClusterMechanism = {
           },
           onGate: {
             keepsIncidentClass: (node) => base.nodes.slotOf[node]! >= 0,
-            attribute: (seconds, sums, from) => attributeQuorumClusterDowntime(context, seconds, sums, from),
+            attribute: (seconds, sums, from) => attributePartitionAwareDowntime(context, seconds, sums, from),
           },
           measure(rewards, from) {
             rewards[from] = split[0]!;
@@ -129,16 +129,16 @@ export const partitionAwareFailoverMechanism: ClusterMechanism = {
   },
 };
 
-function onTakeoverSucceeded(context: PartitionGroupContext, node: NodeId): void {
-  if (context.nodes.role[node] === NodeRole.CLAIMING) completeSlotFailover(context, node);
-  else serveSlot(context, node);
+function onTakeoverSucceeded(context: PartitionAwareFailoverContext, node: NodeId): void {
+  if (context.nodes.role[node] === NodeRole.CLAIMING) completeWorkSlotFailover(context, node);
+  else startServingWorkSlot(context, node);
 }
 
 /**
  * Handles a repaired node. If it still holds a slot, it waits for its group to let it serve. Otherwise it becomes a
  * standby.
  */
-function onNodeRecovered({ nodes, work }: PartitionGroupContext, node: NodeId, asBefore: boolean): void {
+function onNodeRecovered({ nodes, work }: PartitionAwareFailoverContext, node: NodeId, asBefore: boolean): void {
   const holdsSlot = nodes.slotOf[node]! >= 0;
   if (holdsSlot) work.unfinished[node] = asBefore ? 0 : 1;
   setNodeRole(nodes, node, holdsSlot ? NodeRole.STOPPED : NodeRole.IDLE);
@@ -148,7 +148,7 @@ function onNodeRecovered({ nodes, work }: PartitionGroupContext, node: NodeId, a
  * Returns the origin of the network change that the nodes are about to detect, checking links and switches first, then
  * ports, then partitions.
  */
-function findUndetectedCause({ membership, state }: PartitionGroupContext): DowntimeOriginId {
+function findUndetectedCause({ membership, state }: PartitionAwareFailoverContext): DowntimeOriginId {
   const { wireOrigin, portOrigin, partitionOrigin } = membership;
   const changed = (now: Int32Array, seen: Int32Array) => now.findIndex((value, i) => value !== seen[i]);
   const wire = changed(state.wireDown, state.wireKnownDown);
@@ -158,7 +158,7 @@ function findUndetectedCause({ membership, state }: PartitionGroupContext): Down
 }
 
 /** Handles a possible change of connectivity. The nodes detect it after a delay, which restarts with each change. */
-function onConnectivityChanged(context: PartitionGroupContext): void {
+function onConnectivityChanged(context: PartitionAwareFailoverContext): void {
   const { membership, state } = context;
   const wasConnected = state.whole[0] === 1;
   if (!wasConnected) state.united[0] = 0;

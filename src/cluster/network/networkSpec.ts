@@ -1,6 +1,6 @@
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { GilbertElliottLink } from "../detectors/gilbertElliott.js";
-import type { PartitionKind, PartitionSides } from "./partitions.js";
+import type { PartitionKind, PartitionSideByNode } from "./partitions.js";
 
 /**
  * Racks (or rooms, or sites) of nodes, each with a switch on each ring, connected by links. Switches relay traffic and
@@ -35,7 +35,7 @@ export interface NetworkSpec {
 export interface NetworkPartitionSpec extends NetworkElementFailureSpec {
   readonly kind: PartitionKind;
   /** Each node's side. If absent, the sides are drawn each time, or unset until a fault injection sets them. */
-  readonly sides?: PartitionSides | undefined;
+  readonly sides?: PartitionSideByNode | undefined;
   /**
    * True if it lies between two racks rather than around some nodes. Neither side then counts as the one that is cut
    * off.

@@ -12,7 +12,7 @@ export const PARTITION_KINDS = ["split", "one-way", "bridge", "ring", "one", "ma
 export type PartitionKind = (typeof PARTITION_KINDS)[number];
 
 /** Each node's side in a partition: 0 = unaffected, 1 and 2 = the two sides. For `ring`, its position from 1. */
-export type PartitionSides = readonly number[];
+export type PartitionSideByNode = readonly number[];
 
 /** Returns whether a partition blocks messages from node a to node b, given their sides. */
 export function partitionBlocksMessage(kind: PartitionKind, sideOfA: number, sideOfB: number, nodes: number): boolean {
@@ -32,21 +32,21 @@ function areFarOnRing(a: number, b: number, nodes: number): boolean {
 }
 
 /** Returns the sides of a split between the selected nodes and all others. */
-export const createSplitPartitionSides = (nodes: number, isInFirst: (node: number) => boolean): PartitionSides =>
+export const createSplitPartitionSides = (nodes: number, isInFirst: (node: number) => boolean): PartitionSideByNode =>
   Array.from({ length: nodes }, (_, node) => (isInFirst(node) ? 1 : 2));
 
 /** Returns the sides of a bridge partition. The other nodes are halved in index order, with the smaller half first. */
-export function createBridgePartitionSides(nodes: number, isBridge: (node: number) => boolean): PartitionSides {
+export function createBridgePartitionSides(nodes: number, isBridge: (node: number) => boolean): PartitionSideByNode {
   const others = Array.from({ length: nodes }, (_, node) => node).filter((node) => !isBridge(node));
   const first = new Set(others.slice(0, Math.floor(others.length / 2)));
   return Array.from({ length: nodes }, (_, node) => (isBridge(node) ? 0 : first.has(node) ? 1 : 2));
 }
 
 /** Returns the index of the middle node: the third of five, or the second of four. */
-export const getMiddleNode = (nodes: number): number => Math.floor((nodes - 1) / 2);
+export const getMiddleNodeIndex = (nodes: number): number => Math.floor((nodes - 1) / 2);
 
 /** Returns each node's position in a ring partition. */
-export const createRingPartitionPositions = (nodes: number): PartitionSides =>
+export const createRingPartitionPositions = (nodes: number): PartitionSideByNode =>
   Array.from({ length: nodes }, (_, node) => node + 1);
 
 /** Returns whether this kind of partition draws new sides each time it occurs. */
@@ -59,7 +59,7 @@ export function samplePartitionSides(
   kind: PartitionKind,
   nodes: number,
   choose: (weights: readonly number[]) => number,
-): PartitionSides {
+): PartitionSideByNode {
   const all = Array.from({ length: nodes }, (_, node) => node);
   const minority = new Set(sampleWithoutReplacement(all, kind === "one" ? 1 : Math.ceil(nodes / 2) - 1, choose));
   return createSplitPartitionSides(nodes, (node) => minority.has(node));

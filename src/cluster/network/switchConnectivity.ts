@@ -5,7 +5,7 @@ import type { NetworkTopology } from "./topology.js";
  * if it is down. `down` is 1 for each failed link or switch. Uses union-find with path halving, in one pass over the
  * links.
  */
-export function findConnectedSwitches(topology: NetworkTopology, down: Int32Array, fabric: Int32Array): void {
+export function labelSwitchComponents(topology: NetworkTopology, down: Int32Array, fabric: Int32Array): void {
   const { from, to, switchWire } = topology;
   for (let index = 0; index < fabric.length; index++) fabric[index] = index;
   for (let wire = 0; wire < from.length; wire++) {

@@ -99,7 +99,7 @@ function listBetaFactorShocks({ classes }: ClusterConfig): CommonCauseShock[] {
  * all identical nodes at once and the rest hit each node independently, λ = (1 − β)λ + βλ, so a node's total failure
  * rate is unchanged. Only an exponential lifetime can be split this way.
  */
-export function withoutCommonCause(mode: FailureModeSpec): FailureModeSpec {
+export function withoutCommonCauseShare(mode: FailureModeSpec): FailureModeSpec {
   const { life, beta = 0 } = mode;
   return beta > 0
     ? { ...mode, life: exponential({ mean: beta < 1 ? life.mean / (1 - beta) : Number.POSITIVE_INFINITY }) }

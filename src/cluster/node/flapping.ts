@@ -3,7 +3,7 @@ import type { NodeFaultId, NodeId } from "../ids.js";
 import { getNodeAgingRate } from "./nodeStates.js";
 
 /** Recurring failures: a repaired component may fail again soon, repeatedly. */
-export const flappingMechanism: ClusterMechanism = {
+export const componentFlappingMechanism: ClusterMechanism = {
   name: "flapping",
   build({ components, firstComponent }) {
     if (!components.some(({ mode }) => mode.repeats)) return undefined;

@@ -1,6 +1,6 @@
 import type { FailureModeSpec, NodeClassSpec } from "../clusterSpec.js";
 import type { NodeFaultId, NodeId } from "../ids.js";
-import { withoutCommonCause } from "./commonCauseShocks.js";
+import { withoutCommonCauseShare } from "./commonCauseShocks.js";
 
 /** A component of a node, the smallest unit that can fail. */
 export interface NodeComponent {
@@ -29,7 +29,7 @@ export function indexNodeComponents(classes: readonly NodeClassSpec[]): NodeComp
   for (const [c, { count, modes }] of classes.entries()) {
     const perNode = modes.flatMap((mode, m) => {
       return new Array<Omit<NodeComponent, "node">>(mode.parts.count).fill({
-        mode: withoutCommonCause(mode),
+        mode: withoutCommonCauseShare(mode),
         fault: firstFault + m,
       });
     });

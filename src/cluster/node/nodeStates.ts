@@ -81,13 +81,13 @@ export function setNodeRole(nodes: NodeStatesWithFailureClocks, node: NodeId, ro
 }
 
 /** Assigns a slot to a node that holds none. */
-export function assignSlotToNode(nodes: NodeStates, node: NodeId, slot: WorkSlotId): void {
+export function assignWorkSlotToNode(nodes: NodeStates, node: NodeId, slot: WorkSlotId): void {
   nodes.slotOf[node] = slot;
   nodes.slotsByRole[nodes.role[node]!]!++;
 }
 
 /** Removes a node's slot, if it holds one. */
-export function unassignNodeSlot(nodes: NodeStates, node: NodeId): void {
+export function unassignWorkSlotFromNode(nodes: NodeStates, node: NodeId): void {
   if (nodes.slotOf[node]! < 0) return;
   nodes.slotOf[node] = -1;
   nodes.slotsByRole[nodes.role[node]!]!--;
@@ -124,7 +124,7 @@ export function setNodeAgingRate(
 /**
  * Scores a node by the number of its failed components, with those of later modes weighted slightly more.
  */
-export function scoreFailedComponents(
+export function scoreNodeByFailedComponents(
   { firstComponent, components }: CompiledCluster,
   { failed }: NodeStates,
   node: NodeId,

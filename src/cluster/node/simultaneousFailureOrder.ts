@@ -1,7 +1,7 @@
 import type { ClusterMechanismContext } from "../clusterMechanism.js";
 import type { NodeId } from "../ids.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
-import { scoreFailedComponents } from "./nodeStates.js";
+import { scoreNodeByFailedComponents } from "./nodeStates.js";
 
 const { IDLE, LOST } = NodeRole;
 
@@ -14,7 +14,7 @@ export function orderNodesForSimultaneousFailure({ cluster, nodes, work, gates }
   const { role, slotOf } = nodes;
   const rank = (node: NodeId) => (role[node] === IDLE ? LOST : role[node]!);
   const origin = (node: NodeId) => (slotOf[node]! < 0 ? 0 : work.origin[slotOf[node]!]!);
-  const failureScore = (node: NodeId) => scoreFailedComponents(cluster, nodes, node);
+  const failureScore = (node: NodeId) => scoreNodeByFailedComponents(cluster, nodes, node);
   const working = [...role.keys()].filter((node) => role[node]! < LOST);
   const load = role.map((nodeRole, node) => (nodeRole < LOST ? gates.hostedLoad(node) : 0));
   return working.sort(

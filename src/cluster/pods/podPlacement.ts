@@ -7,7 +7,7 @@ import { NO_DOWNTIME_ORIGIN, NodeRole, ObserverEventKind } from "../nodeRolesAnd
 const { ACTIVE, IDLE } = NodeRole;
 
 /** A pod position: room for one slot (pod) on a node. Node n has positions n · room … (n + 1) · room − 1. */
-export type NodePodPositionId = BrandedId<"place">;
+export type PodPositionOnNodeId = BrandedId<"place">;
 
 /** The state of the pods mechanism, bound to a world. */
 export interface PodsMechanismContext extends ClusterMechanismContext {
@@ -37,11 +37,11 @@ export interface PodsMechanismContext extends ClusterMechanismContext {
 export function listOccupiedPodPositions(
   { room, slotAt, state, work }: PodsMechanismContext,
   node: NodeId,
-): NodePodPositionId[] {
-  const held: NodePodPositionId[] = [];
+): PodPositionOnNodeId[] {
+  const held: PodPositionOnNodeId[] = [];
   for (let position = node * room; position < (node + 1) * room; position++)
     if (slotAt[position]! >= 0) held.push(position);
-  const origin = (position: NodePodPositionId) => work.origin[slotAt[position]!]!;
+  const origin = (position: PodPositionOnNodeId) => work.origin[slotAt[position]!]!;
   return held.length < 2 ? held : held.sort((a, b) => state[a]! - state[b]! || origin(a) - origin(b));
 }
 
@@ -61,7 +61,7 @@ export function hashHostedPods(self: PodsMechanismContext, node: NodeId): number
 /** Changes the state of the pod in a position. */
 export function setPodState(
   { nodes: { slotsByRole }, state }: PodsMechanismContext,
-  position: NodePodPositionId,
+  position: PodPositionOnNodeId,
   next: number,
 ): void {
   slotsByRole[state[position]!]!--;
@@ -74,7 +74,7 @@ export function bindPodToNode(
   { nodes, room, slotAt, state, held }: PodsMechanismContext,
   slot: WorkSlotId,
   node: NodeId,
-): NodePodPositionId {
+): PodPositionOnNodeId {
   let position = node * room;
   while (slotAt[position]! >= 0) position++;
   slotAt[position] = slot;
@@ -87,7 +87,7 @@ export function bindPodToNode(
 /** Frees a position and returns the slot that it held. */
 export function unbindPod(
   { nodes, room, slotAt, state, unfinished, sure, held }: PodsMechanismContext,
-  position: NodePodPositionId,
+  position: PodPositionOnNodeId,
 ): WorkSlotId {
   const slot = slotAt[position]!;
   nodes.slotsByRole[state[position]!]!--;
@@ -99,12 +99,12 @@ export function unbindPod(
   return slot;
 }
 
-export function markPodLossDetected({ slotAt, mark }: PodsMechanismContext, position: NodePodPositionId): void {
+export function markPodLossDetected({ slotAt, mark }: PodsMechanismContext, position: PodPositionOnNodeId): void {
   mark(ObserverEventKind.DECLARED, slotAt[position]!);
 }
 
 /** Marks the pod in a position as serving. */
-export function markPodServing(self: PodsMechanismContext, position: NodePodPositionId): void {
+export function markPodServing(self: PodsMechanismContext, position: PodPositionOnNodeId): void {
   const { work, slotAt, mark } = self;
   const slot = slotAt[position]!;
   setPodState(self, position, ACTIVE);

@@ -1,18 +1,22 @@
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { ClusterMechanism } from "../clusterMechanism.js";
 import type { CompiledCluster } from "../compiledCluster.js";
-import { mapNodesToZones } from "../failureDomains/sitesSpec.js";
+import { mapNodesToZones } from "../failureDomains/failureDomainSpec.js";
 import type { NodeFaultId, NodeId, WorkSlotId } from "../ids.js";
 import { setNodeRole } from "../node/nodeStates.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
-import { enqueueSlotAwaitingNode, recordSlotLoss, takeNextWaitingSlot } from "../service/workSlotStates.js";
+import {
+  enqueueWorkSlotAwaitingNode,
+  recordWorkSlotUnserved,
+  takeNextWaitingWorkSlot,
+} from "../service/workSlotStates.js";
 import {
   bindPodToNode,
   hashHostedPods,
   listOccupiedPodPositions,
   markPodLossDetected,
   markPodServing,
-  type NodePodPositionId,
+  type PodPositionOnNodeId,
   type PodsMechanismContext,
   setPodState,
   unbindPod,
@@ -90,7 +94,7 @@ export const podReschedulingMechanism: ClusterMechanism = {
             nodeStopped(node, origin) {
               self.cordoned[node] = 0;
               for (const position of listOccupiedPodPositions(self, node)) {
-                if (self.state[position] === ACTIVE) recordSlotLoss(self, self.slotAt[position]!, origin);
+                if (self.state[position] === ACTIVE) recordWorkSlotUnserved(self, self.slotAt[position]!, origin);
                 else self.unfinished[position] = 1;
                 self.starts.cancel(position);
                 self.manualStart.cancel(position);
@@ -151,7 +155,7 @@ function drain(self: PodsMechanismContext, node: NodeId, fault: NodeFaultId): vo
   for (const position of listOccupiedPodPositions(self, node)) {
     const serves = self.state[position] === ACTIVE;
     if (serves && self.nodes.slotsByRole[ACTIVE]! <= minAvailable) continue;
-    if (serves) recordSlotLoss(self, self.slotAt[position]!, faultOrigin[fault]!);
+    if (serves) recordWorkSlotUnserved(self, self.slotAt[position]!, faultOrigin[fault]!);
     self.starts.cancel(position);
     self.manualStart.cancel(position);
     startElsewhere(self, unbindPod(self, position), faults[fault]!.takeover);
@@ -160,11 +164,11 @@ function drain(self: PodsMechanismContext, node: NodeId, fault: NodeFaultId): vo
 
 function startElsewhere(self: PodsMechanismContext, slot: WorkSlotId, distribution: Distribution): void {
   const node = chooseNodeForPod(self, slot);
-  if (node < 0) enqueueSlotAwaitingNode(self.work, slot);
+  if (node < 0) enqueueWorkSlotAwaitingNode(self.work, slot);
   else start(self, bindPodToNode(self, slot, node), distribution);
 }
 
-function start(self: PodsMechanismContext, position: NodePodPositionId, distribution: Distribution): void {
+function start(self: PodsMechanismContext, position: PodPositionOnNodeId, distribution: Distribution): void {
   const isManual = distribution === self.cluster.config.takeover.manual;
   setPodState(self, position, isManual ? MANUAL : TAKING_OVER);
   (isManual ? self.manualStart : self.starts).start(position, distribution);
@@ -180,19 +184,19 @@ function rejoin(self: PodsMechanismContext, node: NodeId, asBefore: boolean): vo
     self.unfinished[position] = 0;
   }
   while (self.work.waiting[0]! > 0 && hasRoomForPod(self)) {
-    const slot = takeNextWaitingSlot(self.work);
+    const slot = takeNextWaitingWorkSlot(self.work);
     startElsewhere(self, slot, distribution);
     markSure(self, self.slotAt.indexOf(slot));
   }
   if (self.cluster.tracksServerReturn && !self.cluster.config.takeover.waitsForPerson) rescueStarts(self, node);
 }
 
-function startWithoutRisk(self: PodsMechanismContext, position: NodePodPositionId): void {
+function startWithoutRisk(self: PodsMechanismContext, position: PodPositionOnNodeId): void {
   start(self, position, self.cluster.config.takeover.law);
   markSure(self, position);
 }
 
-function markSure({ cluster, sure }: PodsMechanismContext, position: NodePodPositionId): void {
+function markSure({ cluster, sure }: PodsMechanismContext, position: PodPositionOnNodeId): void {
   if (cluster.tracksServerReturn && !cluster.config.takeover.waitsForPerson) sure[position] = 1;
 }
 

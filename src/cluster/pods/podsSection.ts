@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { countZones, type RawFailureDomain } from "../failureDomains/sitesSection.js";
-import { hasRollingMaintenance, type MaintenanceSpecFields } from "../maintenance/componentReplacements.js";
+import { hasRollingMaintenance, type MaintenanceRelevantSpecFields } from "../maintenance/componentReplacements.js";
 import { defineScenarioSection } from "../scenarioSection.js";
 
 /** The pods that a scheduler places on nodes with room for several. */
@@ -60,7 +60,7 @@ export const podsSection = defineScenarioSection({
   reads: ["architecture", "sites"],
   spec: ({ pods: raw }: Document, { design }): PodsSpec | undefined =>
     raw && design.placesPods ? { ...raw, are: raw.are ?? "replicas" } : undefined,
-  warnings(spec: PodCapacityInput & MaintenanceSpecFields) {
+  warnings(spec: PodCapacityInput & MaintenanceRelevantSpecFields) {
     const minAvailable = spec.pods?.minAvailable;
     if (minAvailable === undefined || minAvailable < countPods(spec) || !hasRollingMaintenance(spec)) return [];
     const text = `no pod may be moved by plan while ${minAvailable} of ${countPods(spec)} must serve: planned work never begins`;

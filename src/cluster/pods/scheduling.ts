@@ -1,6 +1,6 @@
 import { chooseUniformly } from "../../kernel/assembly/modelMechanism.js";
 import type { NodeId, WorkSlotId } from "../ids.js";
-import { scoreFailedComponents } from "../node/nodeStates.js";
+import { scoreNodeByFailedComponents } from "../node/nodeStates.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import type { PodsMechanismContext } from "./podPlacement.js";
 
@@ -52,7 +52,7 @@ function listBestNodes(self: PodsMechanismContext): NodeId[] {
     if (nodes.role[node] !== IDLE || held[node] === room || cordoned[node] === 1) continue;
     const zonePods = inZone ? inZone[zoneOf[node]!]! : 0;
     if (cluster.config.spread === "required" && zonePods > emptiest) continue;
-    const failureScore = cluster.hasRedundantComponents ? scoreFailedComponents(cluster, nodes, node) : 0;
+    const failureScore = cluster.hasRedundantComponents ? scoreNodeByFailedComponents(cluster, nodes, node) : 0;
     const cost = zonePods * ZONE_SLOT_WEIGHT + held[node]! * NODE_SLOT_WEIGHT + failureScore;
     if (cost < lowestCost) best = [];
     if (cost <= lowestCost) best.push(node);

@@ -1,4 +1,4 @@
-import { regularizedBeta } from "../../kernel/math/special/distributionFunctions.js";
+import { regularizedBeta } from "../../kernel/math/special/cdfsAndQuantiles.js";
 
 /** Returns the smallest majority of n equal votes, ⌊n/2⌋ + 1. */
 export function majoritySize(votes: number): number {

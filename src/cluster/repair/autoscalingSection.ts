@@ -4,8 +4,8 @@ import { buildDistribution } from "../../input/distributions/buildFromNotation.j
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
 import { fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { FailureDomainList } from "../failureDomains/failureDomainSpec.js";
 import { flattenFailureDomains, type RawFailureDomain } from "../failureDomains/sitesSection.js";
-import type { FailureDomainList } from "../failureDomains/sitesSpec.js";
 import { defineScenarioSection, type ScenarioWarning } from "../scenarioSection.js";
 
 /** Failed nodes are replaced by launching new ones instead of being repaired. */

@@ -5,8 +5,12 @@ import { distributionSchema } from "../../input/distributions/notationSchema.js"
 import { durationSchema, fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { minBy } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
+import {
+  domainHoldsAllData,
+  type FailureDomainList,
+  listEnclosingDomains,
+} from "../failureDomains/failureDomainSpec.js";
 import { checkFailureDomainExists, listFailureDomainNames } from "../failureDomains/sitesSection.js";
-import { domainHoldsAllData, type FailureDomainList, listEnclosingDomains } from "../failureDomains/sitesSpec.js";
 import { defineScenarioSection } from "../scenarioSection.js";
 
 /** The schedule of periodic copies. The newest complete copy is between `takes` and `takes + every` old. */

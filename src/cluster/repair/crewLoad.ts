@@ -1,4 +1,4 @@
-import { DAY } from "../../input/units/time.js";
+import { DAY } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { ClusterSpec, FailureModeSpec } from "../clusterSpec.js";
 import type { CrewCalendarSpec } from "./calendar/workingHoursSection.js";

@@ -12,13 +12,13 @@ export interface CrewRepairSpecFields {
 }
 
 /** Returns the repairs that wait for a crew. */
-export const listCrewRepairs = ({ classes, commonCause }: CrewRepairSpecFields): Repair[] =>
+export const listRepairsNeedingCrew = ({ classes, commonCause }: CrewRepairSpecFields): Repair[] =>
   [...classes.flatMap(({ modes }) => modes), ...(commonCause ? [commonCause] : [])].filter(
     ({ needsCrew }) => needsCrew,
   );
 
 /** Warns that a crew-related setting has no effect if no failure needs a crew. */
 export function warnIfNoCrewNeeded(spec: CrewRepairSpecFields, what: string): ScenarioWarning[] {
-  if (listCrewRepairs(spec).length > 0) return [];
+  if (listRepairsNeedingCrew(spec).length > 0) return [];
   return [{ code: "no-crew-needed", text: `no failure here waits for a crew: ${what} change nothing` }];
 }

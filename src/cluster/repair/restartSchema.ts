@@ -12,9 +12,9 @@ const restart = strictObjectSchema({
 });
 
 /** The schemas for what is tried on a node before failover: a single restart, or a sequence of them. */
-export const restartSchemas = [restart, z.array(restart).min(1).max(10)] as const;
+export const restartAttemptSchemas = [restart, z.array(restart).min(1).max(10)] as const;
 
-type RawRestarts = z.output<(typeof restartSchemas)[number]>;
+type RawRestarts = z.output<(typeof restartAttemptSchemas)[number]>;
 
 /** Returns every restart attempt in order. `field` names the field whose defaults are filled in. */
 export function resolveRestartAttempts(

@@ -1,7 +1,7 @@
 import type { ClusterMechanism } from "../clusterMechanism.js";
 import { setNodeRole } from "../node/nodeStates.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
-import { recordDataLoss, serveSlot } from "../service/workSlotStates.js";
+import { recordDataLoss, startServingWorkSlot } from "../service/workSlotStates.js";
 
 const { DECLARING, PROVISIONING, RESTORING } = NodeRole;
 
@@ -44,7 +44,7 @@ export const rebuildFromBackupMechanism: ClusterMechanism = {
               /** The new machine serves, and all its components are new. */
               restore(node) {
                 nodes.fault[node] = -1;
-                serveSlot(context, node);
+                startServingWorkSlot(context, node);
                 signals.nodeRenewed(node);
               },
             },

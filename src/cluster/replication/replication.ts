@@ -1,10 +1,10 @@
 import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
-import { IncidentImpact } from "../disruption/incidentImpact.js";
-import { type FailureDomainSpec, isNodeInDomain, listTopLevelDomains } from "../failureDomains/sitesSpec.js";
+import { IncidentEffectKind } from "../disruption/incidentEffectKind.js";
+import { type FailureDomainSpec, isNodeInDomain, listTopLevelDomains } from "../failureDomains/failureDomainSpec.js";
 import type { DowntimeOriginId, NodeId } from "../ids.js";
 import { DOWNTIME_PHASES, NodeRole } from "../nodeRolesAndEventKinds.js";
-import { haltService, recordDataLoss, resumeService } from "../service/workSlotStates.js";
+import { addServiceHaltCondition, recordDataLoss, removeServiceHaltCondition } from "../service/workSlotStates.js";
 import type { DataReplicationSpec } from "./replicationSection.js";
 
 const STORAGE = DOWNTIME_PHASES.indexOf("storage");
@@ -143,7 +143,7 @@ function stallWrites(self: ReplicationContext, origin: DowntimeOriginId): void {
   const { spec, stalled, cut, syncTimeout } = self;
   if (!spec.stall || stalled[0] === 1 || cut[0] === 1) return;
   stalled[0] = 1;
-  haltService(self, origin, IncidentImpact.STALL);
+  addServiceHaltCondition(self, origin, IncidentEffectKind.STALL);
   syncTimeout.start(0, spec.stall);
 }
 
@@ -160,7 +160,7 @@ function endStall(self: ReplicationContext): void {
 
 function resumeWrites(self: ReplicationContext): void {
   self.stalled[0] = 0;
-  resumeService(self);
+  removeServiceHaltCondition(self);
 }
 
 /** Handles the loss of a site's last node, alone or with the site. The site no longer replicates the others' writes. */

@@ -20,7 +20,7 @@ export const isAsyncReplication = (mode: (typeof MODES)[number]): boolean => mod
  * lack writes (synchronous_mode) or lags by more than maximum_lag_on_failover (docs/replication_modes.rst), and DRBD
  * waits for its peer. A MySQL source that continues alone does not tell anyone.
  */
-export const promotesStaleStandby = (mode: (typeof MODES)[number]): boolean => mode === "semi-sync";
+export const modePromotesStaleStandby = (mode: (typeof MODES)[number]): boolean => mode === "semi-sync";
 
 /** The schema of `replication:`. */
 export const dataReplicationSchema = strictObjectSchema({

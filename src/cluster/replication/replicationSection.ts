@@ -16,7 +16,7 @@ import {
 } from "./replicationLink.js";
 import {
   isAsyncReplication,
-  promotesStaleStandby,
+  modePromotesStaleStandby,
   type RawDataReplication,
   dataReplicationSchema as schema,
 } from "./replicationSchema.js";
@@ -47,7 +47,7 @@ export interface DataReplicationSpec {
 /**
  * Returns the probability that a failover succeeds automatically: the takeover works and the replica is recent enough.
  */
-export const automaticFailoverProbability = ({ takeover, replication }: PromotionInputs): number =>
+export const autoFailoverSuccessProbability = ({ takeover, replication }: PromotionInputs): number =>
   takeover.coverage * (replication?.promotable ?? 1);
 
 interface PromotionInputs {
@@ -79,7 +79,7 @@ export const dataReplicationSection = defineScenarioSection({
     const line = raw.line && resolveReplicationLink(raw.line, raw, defaults);
     const oneWay = (raw.distance ?? 0) * FIBER_SECONDS_PER_METER;
     const preset = (field: string) => `replication.${mode}.${field}`;
-    const stale = isMultiSiteArchitecture(design) ? undefined : promotesStaleStandby(mode) ? "promoted" : "waits";
+    const stale = isMultiSiteArchitecture(design) ? undefined : modePromotesStaleStandby(mode) ? "promoted" : "waits";
     if (!isAsyncReplication(mode)) {
       const stall = buildDistribution(raw.stall ?? defaults.law("replication.stall", preset("stall")));
       return {

@@ -1,5 +1,5 @@
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
-import { domainHoldsAllData } from "../failureDomains/sitesSpec.js";
+import { domainHoldsAllData } from "../failureDomains/failureDomainSpec.js";
 import type { NodeId } from "../ids.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { recordDataLoss } from "../service/workSlotStates.js";

@@ -2,14 +2,14 @@ import { deterministic } from "../../kernel/distributions/deterministic.js";
 import { residualLifeOfFixedDuration } from "../../kernel/distributions/uniform.js";
 import type { ClusterMechanism } from "../clusterMechanism.js";
 import type { CompiledCluster } from "../compiledCluster.js";
-import { IncidentImpact } from "../disruption/incidentImpact.js";
+import { IncidentEffectKind } from "../disruption/incidentEffectKind.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import type { LoadPeriods } from "../workload/loadPeriods.js";
 import { isServiceDown } from "./serviceLevel.js";
 import { findDominantDowntimeOrigin, notifyObserversOfIncident } from "./workSlotStates.js";
 
 /** Returns whether the number of slots needed varies over the day or the year. */
-export const hasVaryingSlotDemand = ({ periods }: CompiledCluster): boolean =>
+export const hasVaryingWorkSlotDemand = ({ periods }: CompiledCluster): boolean =>
   periods !== null && periods.day.length * periods.year.length > 1;
 
 /**
@@ -20,7 +20,7 @@ export const hasVaryingSlotDemand = ({ periods }: CompiledCluster): boolean =>
 export const demandCycleMechanism: ClusterMechanism = {
   name: "demand",
   build(cluster) {
-    if (!hasVaryingSlotDemand(cluster)) return undefined;
+    if (!hasVaryingWorkSlotDemand(cluster)) return undefined;
     const { neededSlots, periods } = cluster;
     const cycles = [buildSegmentTimes(periods!.day), buildSegmentTimes(periods!.year)] as const;
     const months = periods!.year.length;
@@ -54,7 +54,11 @@ export const demandCycleMechanism: ClusterMechanism = {
           clocks[i].start(0, full[at[i]!]!);
           // If the new period takes the service down, blame whatever took the missing slots.
           if (!wasOut && isServiceDown(cluster, nodes, work))
-            notifyObserversOfIncident({ cluster, mark }, IncidentImpact.MEMBER_LOST, findDominantDowntimeOrigin(work));
+            notifyObserversOfIncident(
+              { cluster, mark },
+              IncidentEffectKind.MEMBER_LOST,
+              findDominantDowntimeOrigin(work),
+            );
         };
         return {
           onComplete: { hoursTurn: advance(0), monthsTurn: advance(1) },

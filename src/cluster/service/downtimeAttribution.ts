@@ -43,7 +43,7 @@ const UNATTRIBUTED_ERROR =
   "a mechanism halts the service without attributing the downtime: it must answer the gate `attribute` and be listed for it in MECHANISM_SIGNAL_WIRING";
 
 /** Attributes downtime: each unserved slot gets an equal share, assigned to its phase and to its origin. */
-export function attributeSlotDowntime(
+export function attributeUnservedWorkDowntime(
   context: DowntimeAttributionContext,
   seconds: number,
   sums: Float64Array,
@@ -63,7 +63,7 @@ export function attributeSlotDowntime(
   const held = moving + awaitingOperator;
   sums[from + FAILOVER]! += share * moving;
   if (awaitingOperator > 0) {
-    const returning = findDowntimePhaseOfNodeWait(context, 0, cluster.nodes, config.takeover.manual.mean);
+    const returning = findDowntimePhaseAwaitingNode(context, 0, cluster.nodes, config.takeover.manual.mean);
     sums[from + (returning ?? MANUAL_RECOVERY)]! += share * awaitingOperator;
   }
   const unplaced = waiting[0]! + staying - held;
@@ -73,7 +73,7 @@ export function attributeSlotDowntime(
     if (slots === 0) continue;
     const racesPrimary = HOLDING[i] === MANUAL && cluster.tracksServerReturn && !config.takeover.waitsForPerson;
     const returning = racesPrimary
-      ? findDowntimePhaseOfNodeWait(context, 0, cluster.nodes, config.takeover.manual.mean)
+      ? findDowntimePhaseAwaitingNode(context, 0, cluster.nodes, config.takeover.manual.mean)
       : undefined;
     // Without a spare there is nothing to fail over to: the repaired node starts its own service again.
     const phase = HOLDING[i] === TAKING_OVER && !hasSpareCapacity(cluster) ? RESTART : HOLDING_PHASE[i]!;
@@ -94,7 +94,7 @@ const hasSpareCapacity = ({ nodes, config }: CompiledCluster): boolean =>
  * @param operatorSeconds the mean time until the operator would end it.
  * @returns the phase index of a restart or a repair, or undefined if the operator is expected first.
  */
-export function findDowntimePhaseOfNodeWait(
+export function findDowntimePhaseAwaitingNode(
   { cluster, nodes, gates }: Omit<DowntimeAttributionContext, "work">,
   first: number,
   end: number,

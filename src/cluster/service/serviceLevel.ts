@@ -3,7 +3,7 @@ import type { CompiledCluster } from "../compiledCluster.js";
 import type { NodeStates } from "../node/nodeStates.js";
 import { NO_DOWNTIME_ORIGIN, NodeRole } from "../nodeRolesAndEventKinds.js";
 import { computeDemandShortfall, type DemandShortfall, type LoadPeriods } from "../workload/loadPeriods.js";
-import { attributeSlotDowntime, type DowntimeAttributionContext } from "./downtimeAttribution.js";
+import { attributeUnservedWorkDowntime, type DowntimeAttributionContext } from "./downtimeAttribution.js";
 import type { WorkSlotStates } from "./workSlotStates.js";
 
 // Destructured into module constants so that the compiler can inline their values.
@@ -39,7 +39,7 @@ export const serviceLevelMechanism: ClusterMechanism = {
       };
       return {
         measure: (rewards, from) => measure(self, misrouted(), rewards, from),
-        onGate: { attribute: (seconds, sums, from) => attributeSlotDowntime(self, seconds, sums, from) },
+        onGate: { attribute: (seconds, sums, from) => attributeUnservedWorkDowntime(self, seconds, sums, from) },
       };
     },
   }),

@@ -1,7 +1,7 @@
 import type { ClusterConfig } from "../clusterConfig.js";
 import type { ClusterMechanism } from "../clusterMechanism.js";
 import { DOWNTIME_PHASES, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
-import { haltService, recordDataLoss, resumeService } from "./workSlotStates.js";
+import { addServiceHaltCondition, recordDataLoss, removeServiceHaltCondition } from "./workSlotStates.js";
 
 const PLANNED = DOWNTIME_PHASES.indexOf("planned");
 const DETECTION = DOWNTIME_PHASES.indexOf("detection");
@@ -55,7 +55,7 @@ export const serviceWideDisruptionMechanism: ClusterMechanism = {
               state[i] = UNDETECTED;
               if (specs[i]!.losesData) recordDataLoss(context, 0, "corruption", origins[i]!);
               if (phases[i] === PLANNED) context.mark(ObserverEventKind.PLANNED, 0);
-              haltService(context, origins[i]!);
+              addServiceHaltCondition(context, origins[i]!);
               if (phases[i] !== PLANNED) context.mark(ObserverEventKind.WIDE_FAULT, 1 + i);
               detected.start(i, specs[i]!.found);
             },
@@ -66,7 +66,7 @@ export const serviceWideDisruptionMechanism: ClusterMechanism = {
             },
             disruptionMended(i) {
               state[i] = ABSENT;
-              resumeService(context);
+              removeServiceHaltCondition(context);
               arm(i);
             },
           },

@@ -1,7 +1,7 @@
 import type { MechanismBindingContext } from "../../kernel/assembly/modelMechanism.js";
 import type { CompiledCluster } from "../compiledCluster.js";
 import { type DataLossCounterCause, dataLossKindIndex } from "../disruption/dataLossCauses.js";
-import { IncidentImpact, impactAndDisruptionIndex } from "../disruption/incidentImpact.js";
+import { effectAndDisruptionClassIndex, IncidentEffectKind } from "../disruption/incidentEffectKind.js";
 import type { DowntimeOriginId, NodeId, WorkSlotId } from "../ids.js";
 import { type NodeStatesWithFailureClocks, setNodeRole } from "../node/nodeStates.js";
 import { NO_DOWNTIME_ORIGIN, NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
@@ -35,7 +35,7 @@ export interface WorkSlotStates {
 type View = (group: string, field: string) => Int32Array;
 
 /** Creates views of a world's slot states and its load period. */
-export const createSlotStateViews = (view: View, period: Int32Array): WorkSlotStates => ({
+export const createWorkSlotStateViews = (view: View, period: Int32Array): WorkSlotStates => ({
   period,
   waitingTurn: view("slot", "turn"),
   origin: view("slot", "origin"),
@@ -55,7 +55,7 @@ interface SlotContext {
 }
 
 /** Starts serving the slot that a node holds. */
-export function serveSlot({ nodes, work, mark }: SlotContext, node: NodeId): void {
+export function startServingWorkSlot({ nodes, work, mark }: SlotContext, node: NodeId): void {
   const slot = nodes.slotOf[node]!;
   setNodeRole(nodes, node, NodeRole.ACTIVE);
   work.lostBy[work.origin[slot]!]!--;
@@ -64,7 +64,11 @@ export function serveSlot({ nodes, work, mark }: SlotContext, node: NodeId): voi
 }
 
 /** Records that a slot is no longer served, because of `origin`. */
-export function recordSlotLoss(context: Omit<SlotContext, "nodes">, slot: WorkSlotId, origin: DowntimeOriginId): void {
+export function recordWorkSlotUnserved(
+  context: Omit<SlotContext, "nodes">,
+  slot: WorkSlotId,
+  origin: DowntimeOriginId,
+): void {
   const { cluster, work, mark } = context;
   work.origin[slot] = origin;
   work.lostBy[origin]!++;
@@ -74,20 +78,20 @@ export function recordSlotLoss(context: Omit<SlotContext, "nodes">, slot: WorkSl
 }
 
 function classifySlotLoss(cluster: SlotContext["cluster"], origin: DowntimeOriginId): number {
-  if (serviceToleratesSlotLoss(cluster)) return IncidentImpact.MEMBER_LOST;
+  if (serviceToleratesWorkSlotLoss(cluster)) return IncidentEffectKind.MEMBER_LOST;
   const fault = cluster.faults[cluster.faultOrigin.indexOf(origin)];
-  return fault?.passes && fault.inPlace ? IncidentImpact.STALL : IncidentImpact.OUTAGE;
+  return fault?.passes && fault.inPlace ? IncidentEffectKind.STALL : IncidentEffectKind.OUTAGE;
 }
 
 /** Returns whether several slots carry one service that can do without one of them, at least at some hours. */
-export function serviceToleratesSlotLoss({ config, neededSlots }: SlotContext["cluster"]): boolean {
+export function serviceToleratesWorkSlotLoss({ config, neededSlots }: SlotContext["cluster"]): boolean {
   if (config.hosting === "each") return false;
   for (const need of neededSlots) if (need < config.slots) return true;
   return false;
 }
 
 /**
- * Tells observers that an incident with the given `IncidentImpact` begins, and which disruption class its origin
+ * Tells observers that an incident with the given `IncidentEffectKind` begins, and which disruption class its origin
  * belongs to.
  */
 export function notifyObserversOfIncident(
@@ -95,17 +99,17 @@ export function notifyObserversOfIncident(
   impact: number,
   origin: DowntimeOriginId,
 ): void {
-  mark(ObserverEventKind.DISRUPTED + impactAndDisruptionIndex(impact, cluster.originClass[origin]!), 0);
+  mark(ObserverEventKind.DISRUPTED + effectAndDisruptionClassIndex(impact, cluster.originClass[origin]!), 0);
 }
 
 /**
  * Adds a condition that keeps all slots from being served while the nodes carry on. Served slots are lost because of
  * `origin`.
  */
-export function haltService(
+export function addServiceHaltCondition(
   context: Omit<SlotContext, "nodes">,
   origin: DowntimeOriginId,
-  impact: number = IncidentImpact.OUTAGE,
+  impact: number = IncidentEffectKind.OUTAGE,
 ): void {
   const { work, mark } = context;
   if (work.halted[0] === 0) {
@@ -116,7 +120,7 @@ export function haltService(
 }
 
 /** Removes a halting condition. If it was the last one, the slots that nodes hold are served again. */
-export function resumeService({ work, mark }: Pick<SlotContext, "work" | "mark">): void {
+export function removeServiceHaltCondition({ work, mark }: Pick<SlotContext, "work" | "mark">): void {
   work.halted[0]!--;
   if (work.halted[0] === 0) for (const slot of listServedSlots(work)) mark(ObserverEventKind.RESTORED, slot);
 }
@@ -149,19 +153,19 @@ export const takeFifoSequenceNumber = ({ tickets }: WorkSlotStates, isFirst: boo
   isFirst ? 1 : 1 + ++tickets[0]!;
 
 /** Queues a slot for which no node is free. The queue is first come, first served. */
-export function enqueueSlotAwaitingNode(work: WorkSlotStates, slot: WorkSlotId): void {
+export function enqueueWorkSlotAwaitingNode(work: WorkSlotStates, slot: WorkSlotId): void {
   work.waitingTurn[slot] = takeFifoSequenceNumber(work, work.waiting[0] === 0);
   work.waiting[0]!++;
 }
 
 /** Removes a slot from the queue once it has a node. */
-export function removeSlotFromWaitQueue({ waitingTurn, waiting }: WorkSlotStates, slot: WorkSlotId): void {
+export function removeWorkSlotFromWaitQueue({ waitingTurn, waiting }: WorkSlotStates, slot: WorkSlotId): void {
   waitingTurn[slot] = 0;
   waiting[0]!--;
 }
 
 /** Removes and returns the longest-waiting slot, or −1 if none is waiting. */
-export function takeNextWaitingSlot(work: WorkSlotStates): WorkSlotId {
+export function takeNextWaitingWorkSlot(work: WorkSlotStates): WorkSlotId {
   const { waitingTurn } = work;
   let first = -1;
   for (let slot = 0, left = work.waiting[0]!; left > 0; slot++) {
@@ -171,6 +175,6 @@ export function takeNextWaitingSlot(work: WorkSlotStates): WorkSlotId {
     if (first < 0 || turn < waitingTurn[first]!) first = slot;
   }
   if (first < 0) return -1;
-  removeSlotFromWaitQueue(work, first);
+  removeWorkSlotFromWaitQueue(work, first);
   return first;
 }

@@ -1,9 +1,14 @@
 import type { Distribution } from "../../kernel/distributions/distribution.js";
-import { isNodeInDomain } from "../failureDomains/sitesSpec.js";
+import { isNodeInDomain } from "../failureDomains/failureDomainSpec.js";
 import type { DowntimeOriginId, NodeId } from "../ids.js";
-import { assignSlotToNode, setNodeRole, unassignNodeSlot } from "../node/nodeStates.js";
+import { assignWorkSlotToNode, setNodeRole, unassignWorkSlotFromNode } from "../node/nodeStates.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
-import { enqueueSlotAwaitingNode, recordSlotLoss, serveSlot, takeNextWaitingSlot } from "../service/workSlotStates.js";
+import {
+  enqueueWorkSlotAwaitingNode,
+  recordWorkSlotUnserved,
+  startServingWorkSlot,
+  takeNextWaitingWorkSlot,
+} from "../service/workSlotStates.js";
 import { SITE_RECOVERY_IDLE_STAGE, type SiteRecoveryContext } from "./recoveryContext.js";
 
 const { ACTIVE, IDLE, TAKING_OVER, MANUAL, LOST, BROKEN } = NodeRole;
@@ -16,11 +21,11 @@ export function deactivateSite(self: SiteRecoveryContext, site: number, origin: 
     const slot = nodes.slotOf[node]!;
     if (slot < 0) continue;
     const role = nodes.role[node]!;
-    if (role === ACTIVE) recordSlotLoss(self, slot, origin);
+    if (role === ACTIVE) recordWorkSlotUnserved(self, slot, origin);
     if (role === TAKING_OVER || role === MANUAL) signals.takeoverCanceled(node);
-    unassignNodeSlot(nodes, node);
+    unassignWorkSlotFromNode(nodes, node);
     work.unfinished[node] = 0;
-    enqueueSlotAwaitingNode(work, slot);
+    enqueueWorkSlotAwaitingNode(work, slot);
     if (role < LOST) setNodeRole(nodes, node, IDLE);
   }
 }
@@ -33,8 +38,8 @@ export function activateSite(self: SiteRecoveryContext, site: number): void {
   while (work.waiting[0]! > 0) {
     const node = gates.findSpare(0, candidates[site]!);
     if (node < 0) return;
-    assignSlotToNode(nodes, node, takeNextWaitingSlot(work));
-    serveSlot(self, node);
+    assignWorkSlotToNode(nodes, node, takeNextWaitingWorkSlot(work));
+    startServingWorkSlot(self, node);
   }
 }
 
@@ -42,12 +47,12 @@ export function activateSite(self: SiteRecoveryContext, site: number): void {
 export function failOverWithinSite(self: SiteRecoveryContext, node: NodeId, distribution: Distribution): void {
   const { nodes, work, signals, gates, candidates, charge: activeSite } = self;
   const slot = nodes.slotOf[node]!;
-  unassignNodeSlot(nodes, node);
+  unassignWorkSlotFromNode(nodes, node);
   setNodeRole(nodes, node, BROKEN);
   if (slot < 0) return;
   const spare = gates.findSpare(slot, candidates[activeSite[0]!]!);
-  if (spare < 0) return enqueueSlotAwaitingNode(work, slot);
-  assignSlotToNode(nodes, spare, slot);
+  if (spare < 0) return enqueueWorkSlotAwaitingNode(work, slot);
+  assignWorkSlotToNode(nodes, spare, slot);
   signals.takeoverStarted(spare, distribution);
 }
 
@@ -56,12 +61,12 @@ export function failOverWithinSite(self: SiteRecoveryContext, node: NodeId, dist
  */
 export function rejoinRecoveredNodeToSite(self: SiteRecoveryContext, node: NodeId, asBefore: boolean): void {
   const { nodes, work, signals, sites, charge: activeSite, stage } = self;
-  if (asBefore) return serveSlot(self, node);
+  if (asBefore) return startServingWorkSlot(self, node);
   if (nodes.slotOf[node]! >= 0) return signals.resumeStarted(node);
   setNodeRole(nodes, node, IDLE);
   if (stage[0] !== SITE_RECOVERY_IDLE_STAGE || !isNodeInDomain(sites[activeSite[0]!]!, node)) return;
-  const slot = takeNextWaitingSlot(work);
+  const slot = takeNextWaitingWorkSlot(work);
   if (slot < 0) return signals.spareReturned(node);
-  assignSlotToNode(nodes, node, slot);
+  assignWorkSlotToNode(nodes, node, slot);
   signals.resumeStarted(node);
 }

@@ -1,7 +1,7 @@
-import type { FailureDomainSpec } from "../failureDomains/sitesSpec.js";
+import type { FailureDomainSpec } from "../failureDomains/failureDomainSpec.js";
 import type { NodeStates } from "../node/nodeStates.js";
 import { DOWNTIME_PHASES, NodeRole } from "../nodeRolesAndEventKinds.js";
-import { attributeDowntimeToOrigins, findDowntimePhaseOfNodeWait } from "../service/downtimeAttribution.js";
+import { attributeDowntimeToOrigins, findDowntimePhaseAwaitingNode } from "../service/downtimeAttribution.js";
 import {
   decodeRecoveryStepIndex,
   encodeManualRecoveryStep,
@@ -43,7 +43,7 @@ export function attributeSiteRecoveryDowntime(
 function getCurrentPhase(self: SiteRecoveryContext): number | undefined {
   const { stage, wish, spec, failbackStage, charge, nodes, sites, gates, cluster } = self;
   const site = sites[charge[0]!]!;
-  const returnsWithin = (seconds: number) => findDowntimePhaseOfNodeWait(self, site.first, site.end, seconds);
+  const returnsWithin = (seconds: number) => findDowntimePhaseAwaitingNode(self, site.first, site.end, seconds);
   const current = stage[0]!;
   if (current === failbackStage) return PHASE.planned;
   if (current !== SITE_RECOVERY_IDLE_STAGE) {

@@ -1,6 +1,6 @@
 import type { ActivityHandle, WeightedBranchChooser } from "../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanismContext } from "../clusterMechanism.js";
-import type { FailureDomainSpec } from "../failureDomains/sitesSpec.js";
+import type { FailureDomainSpec } from "../failureDomains/failureDomainSpec.js";
 import type { DowntimeOriginId } from "../ids.js";
 import type { SpareCandidates } from "../mechanismSignals.js";
 import type { SiteRecoverySpec } from "./recoverySpec.js";

@@ -1,10 +1,15 @@
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { ClusterMechanism } from "../clusterMechanism.js";
 import { nodeRangeAsSpareCandidates } from "../failover/spareCandidates.js";
-import { DISRUPTION_CLASS_BY_DOMAIN_KIND, listSitesWithNodes } from "../failureDomains/sitesSpec.js";
+import { DISRUPTION_CLASS_BY_DOMAIN_KIND, listSitesWithNodes } from "../failureDomains/failureDomainSpec.js";
 import { NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
 import { servedSlotsMeetDemand } from "../service/serviceLevel.js";
-import { findDominantDowntimeOrigin, recordDataLoss, recordSlotLoss, serveSlot } from "../service/workSlotStates.js";
+import {
+  findDominantDowntimeOrigin,
+  recordDataLoss,
+  recordWorkSlotUnserved,
+  startServingWorkSlot,
+} from "../service/workSlotStates.js";
 import { activateSite, deactivateSite, failOverWithinSite, rejoinRecoveredNodeToSite } from "./activeSite.js";
 import { attributeSiteRecoveryDowntime } from "./downtimeAttribution.js";
 import {
@@ -83,10 +88,10 @@ export const siteRecoveryMechanism: ClusterMechanism = {
         return {
           onSignal: {
             nodeStopped(node, origin) {
-              if (self.nodes.role[node] === ACTIVE) recordSlotLoss(self, self.nodes.slotOf[node]!, origin);
+              if (self.nodes.role[node] === ACTIVE) recordWorkSlotUnserved(self, self.nodes.slotOf[node]!, origin);
             },
             nodeDeclaredDown: (node, takeover) => failOverWithinSite(self, node, takeover),
-            takeoverSucceeded: (node) => serveSlot(self, node),
+            takeoverSucceeded: (node) => startServingWorkSlot(self, node),
             nodeRecovered: (node, asBefore) => rejoinRecoveredNodeToSite(self, node, asBefore),
             settled: () => updateWait(self),
           },

@@ -2,19 +2,19 @@ import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import type { DowntimeOriginId } from "../ids.js";
 import { DOWNTIME_PHASES, NodeRole } from "../nodeRolesAndEventKinds.js";
-import { haltService, recordDataLoss, resumeService } from "../service/workSlotStates.js";
+import { addServiceHaltCondition, recordDataLoss, removeServiceHaltCondition } from "../service/workSlotStates.js";
 import {
-  bringStorageUnitBackOnline,
-  discardAllStorageUnits,
-  failStorageUnit,
-  finishStorageUnitRebuild,
-  hasTooFewUnitsToWrite,
-  markStorageUnitOutAndRebuild,
-  StorageUnitState,
-  type StorageUnits,
-  startStorageUnitFailureClocks,
-  takeStorageUnitDown,
-} from "./storageUnits.js";
+  bringStorageDeviceBackOnline,
+  discardAllStorageDevices,
+  failStorageDevice,
+  finishStorageDeviceRebuild,
+  hasTooFewDevicesToWrite,
+  markStorageDeviceOutAndRebuild,
+  type StorageDeviceArray,
+  StorageDeviceState,
+  startStorageDeviceFailureClocks,
+  takeStorageDeviceOffline,
+} from "./storageDeviceFailures.js";
 
 const STORAGE = DOWNTIME_PHASES.indexOf("storage");
 const { DECLARING, PROVISIONING, RESTORING: RESTORING_SERVER } = NodeRole;
@@ -23,7 +23,7 @@ const { DECLARING, PROVISIONING, RESTORING: RESTORING_SERVER } = NodeRole;
 const RESTORING = 1;
 const NO_RESTORE_TARGET = 2;
 
-interface Storage extends ClusterMechanismContext, StorageUnits {
+interface Storage extends ClusterMechanismContext, StorageDeviceArray {
   readonly work: ClusterMechanismContext["work"];
   readonly origin: DowntimeOriginId;
   readonly headFails: ActivityHandle;
@@ -123,13 +123,13 @@ export const sharedStorageMechanism: ClusterMechanism = {
           onComplete: {
             unitFails: (unit) =>
               applyChange(self, () => {
-                if (failStorageUnit(self, unit)) onDataLost(self);
+                if (failStorageDevice(self, unit)) onDataLost(self);
               }),
-            unitRebuilt: (unit) => applyChange(self, () => finishStorageUnitRebuild(self, unit)),
+            unitRebuilt: (unit) => applyChange(self, () => finishStorageDeviceRebuild(self, unit)),
             ...(spec.down && {
-              unitDown: (unit: number) => applyChange(self, () => takeStorageUnitDown(self, unit)),
-              unitBack: (unit: number) => applyChange(self, () => bringStorageUnitBackOnline(self, unit)),
-              unitOut: (unit: number) => applyChange(self, () => markStorageUnitOutAndRebuild(self, unit)),
+              unitDown: (unit: number) => applyChange(self, () => takeStorageDeviceOffline(self, unit)),
+              unitBack: (unit: number) => applyChange(self, () => bringStorageDeviceBackOnline(self, unit)),
+              unitOut: (unit: number) => applyChange(self, () => markStorageDeviceOutAndRebuild(self, unit)),
             }),
             headFails() {
               self.headMended.start(0, spec.head!.repair);
@@ -140,7 +140,7 @@ export const sharedStorageMechanism: ClusterMechanism = {
               setFlag(self, headDown, 0);
             },
             restored() {
-              startStorageUnitFailureClocks(self);
+              startStorageDeviceFailureClocks(self);
               setFlag(self, dataLost, 0);
             },
           },
@@ -148,10 +148,10 @@ export const sharedStorageMechanism: ClusterMechanism = {
           onGate: { attribute: (seconds, sums, from) => attribute(self, seconds, sums, from) },
           measure(rewards, from) {
             rewards[from] = dataLost[0] === 0 && !isServerBeingRebuilt(self) ? 0 : 1;
-            if (spec.minimum !== undefined) rewards[from + 1] = hasTooFewUnitsToWrite(self) ? 1 : 0;
+            if (spec.minimum !== undefined) rewards[from + 1] = hasTooFewDevicesToWrite(self) ? 1 : 0;
           },
           countFailed(counts, from) {
-            for (const state of self.lost) if (state !== StorageUnitState.HEALTHY) counts[from]!++;
+            for (const state of self.lost) if (state !== StorageDeviceState.HEALTHY) counts[from]!++;
             if (spec.head) counts[from + 1]! += headDown[0]!;
           },
         };
@@ -161,7 +161,7 @@ export const sharedStorageMechanism: ClusterMechanism = {
 };
 
 function begin(self: Storage): void {
-  startStorageUnitFailureClocks(self);
+  startStorageDeviceFailureClocks(self);
   if (self.spec.head) self.headFails.start(0, self.spec.head.life);
 }
 
@@ -183,8 +183,8 @@ function applyChange(self: Storage, change: () => void, cause = self.origin): vo
   const now = isUnavailable(self);
   if (now === before) return;
   self.why[0] = now ? cause : 0;
-  if (now) haltService(self, cause);
-  else resumeService(self);
+  if (now) addServiceHaltCondition(self, cause);
+  else removeServiceHaltCondition(self);
 }
 
 /** Returns whether the server and its data are permanently lost, pending a restore of the backup on another server. */
@@ -192,12 +192,12 @@ const isServerBeingRebuilt = ({ nodes: { count } }: Storage): boolean =>
   count[DECLARING]! + count[PROVISIONING]! + count[RESTORING_SERVER]! > 0;
 
 const isUnavailable = (self: Storage): boolean =>
-  self.headDown[0]! + self.dataLost[0]! + self.dark[0]! > 0 || hasTooFewUnitsToWrite(self);
+  self.headDown[0]! + self.dataLost[0]! + self.dark[0]! > 0 || hasTooFewDevicesToWrite(self);
 
 /** Handles a loss with nothing left to rebuild from: the units are replaced and the backup is restored. */
 function onDataLost(self: Storage): void {
   recordDataLoss(self, 0, "storage", self.origin);
-  discardAllStorageUnits(self);
+  discardAllStorageDevices(self);
   restore(self);
 }
 
@@ -208,7 +208,7 @@ function restore({ dataLost, restored, spec }: Storage): void {
 
 /** Handles the destruction of the storage's failure domain. The data cannot be restored until the domain is back. */
 function onDestroyed(self: Storage): void {
-  discardAllStorageUnits(self);
+  discardAllStorageDevices(self);
   self.restored.cancel(0);
   self.dataLost[0] = NO_RESTORE_TARGET;
 }

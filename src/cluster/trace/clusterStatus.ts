@@ -1,7 +1,7 @@
 import type { ClusterWorld } from "../clusterWorld.js";
 import type { CompiledCluster } from "../compiledCluster.js";
 import { FencingStage } from "../fencing/fencingSpec.js";
-import { NODE_SUSPECTED } from "../network/nodeGroups.js";
+import { NODE_SUSPECTED } from "../network/connectedNodeGroups.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { describePodsOnNode } from "./podTracer.js";
 import { type ClusterTraceEvent, formatNodeName } from "./traceEvent.js";
@@ -10,7 +10,7 @@ import { type ClusterTraceEvent, formatNodeName } from "./traceEvent.js";
  * Returns whether every node and component works, every slot is served and not halted, there is no partition, and no
  * node is suspected or about to be fenced.
  */
-export function isClusterHealthy({ nodes, config, membership }: CompiledCluster, world: ClusterWorld): boolean {
+export function isClusterFullyHealthy({ nodes, config, membership }: CompiledCluster, world: ClusterWorld): boolean {
   const { count, failed, slotsByRole } = world.nodes;
   if (world.work.halted[0]! > 0) return false;
   const works =

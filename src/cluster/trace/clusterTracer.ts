@@ -1,11 +1,11 @@
 import type { ClusterModel } from "../clusterModel.js";
 import type { ClusterWorld } from "../clusterWorld.js";
 import type { CompiledCluster } from "../compiledCluster.js";
-import { EvictionState } from "../failover/evictionDelay.js";
-import { ClientReachability } from "../membership/platformPartitions/partitionState.js";
+import { EvictionHoldState } from "../failover/evictionDelay.js";
+import { NodeReachabilityFromClients } from "../membership/platformPartitions/partitionState.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import type { WorkSlotStates } from "../service/workSlotStates.js";
-import { formatPodName, PodTracer, traceDisruption } from "./podTracer.js";
+import { formatPodName, PodTracer, traceServiceWideDisruption } from "./podTracer.js";
 import { QuorumDecisionTracer } from "./quorumTracer.js";
 import { type ClusterTraceEvent, formatNodeName } from "./traceEvent.js";
 
@@ -83,7 +83,7 @@ export class ClusterTracer {
     const events: ClusterTraceEvent[] = [
       ...this.traceComponents(name, subject, world),
       ...traceJob(name, subject, world),
-      ...traceDisruption(this.cluster, name, subject, world),
+      ...traceServiceWideDisruption(this.cluster, name, subject, world),
       ...this.decisions.after(name, subject, world),
     ];
     this.fencedBy = this.describeFencing(name);
@@ -245,8 +245,8 @@ export class ClusterTracer {
     return old === TAKING_OVER || old === MANUAL ? `, in the middle of taking over ${this.slotName(slot)}` : "";
   }
 
-  private stopped(old: number, slot: number, reach: number = ClientReachability.REACHABLE): string {
-    if (old < LOST && reach !== ClientReachability.REACHABLE)
+  private stopped(old: number, slot: number, reach: number = NodeReachabilityFromClients.REACHABLE): string {
+    if (old < LOST && reach !== NodeReachabilityFromClients.REACHABLE)
       return `is cut off: clients no longer reach ${this.slotName(slot)}`;
     if (old >= LOST) return `works again; whether it may serve ${this.slotName(slot)} its group decides`;
     return `stops serving ${this.slotName(slot)}: its group has no quorum`;
@@ -288,7 +288,7 @@ export class ClusterTracer {
     const { config, faults, mayDelayEviction } = this.cluster;
     if (slot < 0 || !mayDelayEviction) return "";
     const { held } = faults[world.nodes.fault[node]!]!;
-    if (held !== config.takeover.manual && world.view("node", "stay")[node] === EvictionState.HELD)
+    if (held !== config.takeover.manual && world.view("node", "stay")[node] === EvictionHoldState.HELD)
       return `; ${this.slotName(slot)} stays with it for now, as it may be back soon`;
     if (held === config.takeover.manual)
       return `; ${this.slotName(slot)} stays with it until it is back, or a person says that it is gone`;

@@ -1,7 +1,7 @@
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { CompiledCluster } from "../compiledCluster.js";
 import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
-import type { DomainFailureTimingSpec } from "../failureDomains/sitesSpec.js";
+import type { DomainFailureTimingSpec } from "../failureDomains/failureDomainSpec.js";
 import type { NodeMaintenancePlan } from "../maintenance/maintenanceSpec.js";
 import type { NetworkElementFailureSpec } from "../network/networkSpec.js";
 

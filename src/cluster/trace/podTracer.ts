@@ -63,7 +63,7 @@ const findPodPosition = (world: ClusterWorld, slot: number): number => world.vie
  * Returns the events of a service-wide disruption as it begins, is detected and ends. `index` identifies the disruption
  * whose activity fired.
  */
-export function traceDisruption(
+export function traceServiceWideDisruption(
   { config }: CompiledCluster,
   activity: string,
   index: number,

@@ -1,8 +1,8 @@
 import { haveEqualElements, sum, sumBy, unique } from "../../kernel/collections.js";
 import type { ClusterWorld } from "../clusterWorld.js";
 import type { CompiledCluster } from "../compiledCluster.js";
-import { ClientReachability, isPartitionDetected } from "../membership/platformPartitions/partitionState.js";
-import { NODE_SUSPECTED } from "../network/nodeGroups.js";
+import { isPartitionDetected, NodeReachabilityFromClients } from "../membership/platformPartitions/partitionState.js";
+import { NODE_SUSPECTED } from "../network/connectedNodeGroups.js";
 import type { PartitionKind } from "../network/partitions.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { explainCorosyncQuorum, explainLastManStanding } from "../quorum/corosync/explainQuorum.js";
@@ -128,7 +128,7 @@ export class QuorumDecisionTracer {
     const { votes, total, config, votequorum } = this.cluster.membership!;
     const { policy, whenLost, witness } = config.quorum;
     const { handling } = config;
-    if (handling && state.isolation!.knownReach[members[0]!] !== ClientReachability.REACHABLE)
+    if (handling && state.isolation!.knownReach[members[0]!] !== NodeReachabilityFromClients.REACHABLE)
       return handling.oldPrimary === "stops"
         ? `it is cut off, and ${handling.platform} keeps it from writing`
         : "it is cut off";

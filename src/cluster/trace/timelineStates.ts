@@ -1,7 +1,7 @@
 import type { ClusterWorld } from "../clusterWorld.js";
 import type { CompiledCluster } from "../compiledCluster.js";
 import { FencingStage } from "../fencing/fencingSpec.js";
-import { NODE_SUSPECTED } from "../network/nodeGroups.js";
+import { NODE_SUSPECTED } from "../network/connectedNodeGroups.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 
 /** The states of a node, as labeled in a timeline. */

@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { durationSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { DAY } from "../../input/units/time.js";
+import { DAY } from "../../input/units/timeConstants.js";
 import { defineScenarioSection } from "../scenarioSection.js";
 
 /** A batch job that starts on a schedule and has a deadline. Times are in seconds. */

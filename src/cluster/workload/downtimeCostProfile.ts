@@ -1,4 +1,4 @@
-import { DAY, HOUR, WEEK } from "../../input/units/time.js";
+import { DAY, HOUR, WEEK } from "../../input/units/timeConstants.js";
 import { sum, sumBy } from "../../kernel/collections.js";
 
 /** The reward variable that is the share of services down, times the current cost of downtime over its peak cost. */
@@ -66,14 +66,14 @@ export const constantDowntimeCostShare = ({ windows, byDemand }: DowntimeCostPro
   windows.reduce((rest, { share }) => rest - share, 1 - byDemand);
 
 /** Returns the arithmetic mean of a non-empty list. */
-export const average = (values: readonly number[]): number => sum(values) / values.length;
+export const arithmeticMean = (values: readonly number[]): number => sum(values) / values.length;
 
 /** Returns the cost of downtime when every part of it is at its highest, as a multiple of the average cost. */
 export function peakDowntimeCostFactor(
   profile: DowntimeCostProfile,
   pattern: Readonly<Record<"hours" | "months", readonly number[]>> | undefined,
 ): number {
-  const peakOverMean = (values: readonly number[]): number => Math.max(...values) / average(values);
+  const peakOverMean = (values: readonly number[]): number => Math.max(...values) / arithmeticMean(values);
   const demand = pattern ? peakOverMean(pattern.hours) * peakOverMean(pattern.months) : 1;
   return profile.windows.reduce(
     (sum, window) => sum + windowDowntimeCostFactor(window),

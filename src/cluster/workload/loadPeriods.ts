@@ -1,4 +1,4 @@
-import { HOUR, MONTH } from "../../input/units/time.js";
+import { HOUR, MONTH } from "../../input/units/timeConstants.js";
 import type { ClusterConfig } from "../clusterConfig.js";
 import type { DemandAndCapacitySpec } from "../clusterSpec.js";
 
@@ -35,7 +35,7 @@ export const countNodesForLoad = ({ minimum, demand, capacityPerNode }: DemandAn
   Math.max(1, Math.ceil(((minimum * demand) / capacityPerNode) * (1 - TOLERANCE)));
 
 /** Returns the number of slots that must be served at peak load. */
-export const countPeakSlotsNeeded = ({ need, hosting, load }: ClusterConfig): number =>
+export const countWorkSlotsNeededAtPeak = ({ need, hosting, load }: ClusterConfig): number =>
   hosting === "each" || !load ? need : Math.max(need, countNodesForLoad(load));
 
 /**

@@ -7,7 +7,7 @@ import { defineScenarioSection } from "../scenarioSection.js";
 import { checkDemandIsSet } from "./streamBacklogSection.js";
 
 /** Requests that queue for the serving nodes. Times are in seconds. */
-export type RequestLatencySpec = Readonly<z.output<typeof schema>>;
+export type RequestQueueingSpec = Readonly<z.output<typeof schema>>;
 
 const schema = strictObjectSchema({
   takes: durationSchema.describe("Mean time a node works on one request: 50ms."),
@@ -21,10 +21,10 @@ type Document = {
     | undefined;
 };
 
-type SpecFields = { readonly requests?: RequestLatencySpec | undefined };
+type SpecFields = { readonly requests?: RequestQueueingSpec | undefined };
 
 /** Returns how many requests a node handles concurrently, by Little's law: its throughput times the service time. */
-export const requestConcurrency = (capacityPerNode: number, takes: number): number =>
+export const concurrentRequestsPerNode = (capacityPerNode: number, takes: number): number =>
   Math.round(capacityPerNode * takes);
 
 /** The 99th percentile of an exponential distribution, as a multiple of its mean. */
@@ -37,11 +37,11 @@ const MAX_CONCURRENCY = 1_000_000;
 export const requestsSection = defineScenarioSection({
   schema,
   reads: ["service"],
-  spec: ({ requests: raw }: Document): RequestLatencySpec | undefined => raw,
+  spec: ({ requests: raw }: Document): RequestQueueingSpec | undefined => raw,
   findings({ requests: raw, service }: Document, { nodes = 1 }): ValidationFinding[] {
     const capacity = service?.capacityPerNode;
     if (raw === undefined || capacity === undefined) return checkDemandIsSet("requests", raw, service);
-    const concurrency = requestConcurrency(capacity, raw.takes);
+    const concurrency = concurrentRequestsPerNode(capacity, raw.takes);
     if (concurrency >= 1 && concurrency * nodes <= MAX_CONCURRENCY) return [];
     const message =
       concurrency < 1

@@ -25,7 +25,7 @@ export const createPrismEventOutcome = (
  * Combines a first step with each of its possible continuations, so that immediate activities happen in the same
  * command.
  */
-export function sequencePrismOutcomes(
+export function combinePrismStepWithFollowUps(
   first: PrismEventOutcome,
   next: readonly PrismEventOutcome[],
 ): PrismEventOutcome[] {
@@ -50,7 +50,7 @@ export function listPrismDetectionOutcomes(
     return [createPrismEventOutcome({ [taking ? counted.restartingTaking : counted.restarting]: 1 })];
   if (!hasSpareNodes(config)) return [createPrismEventOutcome({ [counted.broken]: 1 })];
   return [
-    ...sequencePrismOutcomes(
+    ...combinePrismStepWithFollowUps(
       createPrismEventOutcome({ [counted.broken]: 1, sp: -1 }, ["sp>0"]),
       listPrismTakeoverStartOutcomes(config),
     ),
@@ -66,7 +66,10 @@ export function listPrismRepairOutcomes(
   if (!hasSpareNodes(config)) return listPrismTakeoverStartOutcomes(config);
   if (faults.every(({ fault }) => fault.inPlace)) return [createPrismEventOutcome({ sp: 1 })];
   return [
-    ...sequencePrismOutcomes(createPrismEventOutcome({ wt: -1 }, ["wt>0"]), listPrismTakeoverStartOutcomes(config)),
+    ...combinePrismStepWithFollowUps(
+      createPrismEventOutcome({ wt: -1 }, ["wt>0"]),
+      listPrismTakeoverStartOutcomes(config),
+    ),
     createPrismEventOutcome({ sp: 1 }, ["wt=0"]),
   ];
 }

@@ -1,6 +1,7 @@
 import type { ClusterConfig } from "../../cluster/clusterConfig.js";
 import { unique } from "../../kernel/collections.js";
 import {
+  combinePrismStepWithFollowUps,
   createPrismEventOutcome,
   hasSpareNodes,
   listPrismDetectionOutcomes,
@@ -8,7 +9,6 @@ import {
   listPrismTakeoverEndOutcomes,
   listPrismTakeoverStartOutcomes,
   type PrismEventOutcome,
-  sequencePrismOutcomes,
 } from "./eventOutcomes.js";
 import type { PrismFaultCounterSpec } from "./faultCounters.js";
 
@@ -85,7 +85,7 @@ function listEvents(config: ClusterConfig, faults: readonly PrismFaultCounterSpe
     independent.map((fault) => ({
       rate: [counter, ...speed, fault.rateName],
       mean: fault.arrival.mean,
-      outcomes: sequencePrismOutcomes(createPrismEventOutcome({ [counter]: -1 }, guards), outcomes(fault)),
+      outcomes: combinePrismStepWithFollowUps(createPrismEventOutcome({ [counter]: -1 }, guards), outcomes(fault)),
     }));
   const holderFails = (taking = true) =>
     failures([], (fault) =>
@@ -102,7 +102,10 @@ function listEvents(config: ClusterConfig, faults: readonly PrismFaultCounterSpe
         {
           rate: ["tak", "fo"],
           mean: takeover.law.mean,
-          outcomes: sequencePrismOutcomes(createPrismEventOutcome({ tak: -1 }), listPrismTakeoverEndOutcomes(config)),
+          outcomes: combinePrismStepWithFollowUps(
+            createPrismEventOutcome({ tak: -1 }),
+            listPrismTakeoverEndOutcomes(config),
+          ),
         },
       ];
     case "hum":
@@ -132,7 +135,7 @@ function listRecoveryEvents(
     {
       rate: [counter, fault.detectionRate],
       mean: fault.fault.detection.mean,
-      outcomes: sequencePrismOutcomes(createPrismEventOutcome({ [counter]: -1 }), outcomes),
+      outcomes: combinePrismStepWithFollowUps(createPrismEventOutcome({ [counter]: -1 }), outcomes),
     },
   ];
   const repaired = (
@@ -144,7 +147,7 @@ function listRecoveryEvents(
       {
         rate,
         mean: fault.repair.mean,
-        outcomes: sequencePrismOutcomes(createPrismEventOutcome({ [counter]: -1 }), outcomes),
+        outcomes: combinePrismStepWithFollowUps(createPrismEventOutcome({ [counter]: -1 }), outcomes),
       },
     ];
   };

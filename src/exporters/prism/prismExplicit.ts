@@ -1,6 +1,10 @@
-import { HOUR } from "../../input/units/time.js";
+import { HOUR } from "../../input/units/timeConstants.js";
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
-import { getRewardVector, type MarkovChain, rewardIncreaseRates } from "../../solvers/markov/stateSpace/markovChain.js";
+import {
+  getRewardVector,
+  type MarkovChain,
+  rewardUpwardJumpRates,
+} from "../../solvers/markov/stateSpace/markovChain.js";
 
 /** One file of a PRISM explicit model: its file name suffix and its content. */
 export interface PrismExplicitFile {
@@ -20,7 +24,7 @@ export function exportPrismExplicit(chain: MarkovChain): PrismExplicitFile[] {
   const degraded = findRewardIndex("degraded");
   const rewards: (readonly [string, Float64Array])[] = [
     ["down", down],
-    ["outages", rewardIncreaseRates(chain, down).map((perSecond) => perSecond * HOUR)],
+    ["outages", rewardUpwardJumpRates(chain, down).map((perSecond) => perSecond * HOUR)],
     ["time", new Float64Array(chain.states).fill(1)],
     ...(served < 0 ? [] : [["served", getRewardVector(chain, served)] as const]),
   ];

@@ -1,6 +1,6 @@
 import type { ClusterConfig } from "../../cluster/clusterConfig.js";
 import type { MembershipConfig } from "../../cluster/membership/membershipConfig.js";
-import { HOUR } from "../../input/units/time.js";
+import { HOUR } from "../../input/units/timeConstants.js";
 import { listPrismExportBlockers } from "./exportBlockers.js";
 import { listPrismFaultCounterSpecs, type PrismFaultCounterSpec } from "./faultCounters.js";
 import {

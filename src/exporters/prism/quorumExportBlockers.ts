@@ -1,7 +1,7 @@
 import type { ClusterConfig } from "../../cluster/clusterConfig.js";
 import type { MembershipConfig } from "../../cluster/membership/membershipConfig.js";
 import { isHistoryDependentQuorum } from "../../cluster/quorum/quorumSpec.js";
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 
 /** With more racks, the formulas become unreadable, because every path between two racks is a term. */
 const MAX_RACKS = 4;
@@ -69,7 +69,9 @@ function rackBlockers({ classes, crews }: ClusterConfig, { network, quorum }: Me
   const queues = classes.some(({ modes }) => modes.some(({ needsCrew }) => needsCrew));
   if (queues && sharing.length > 1 && crews < sharing.reduce((sum, { nodes }) => sum + nodes, 0)) {
     const names = sharing.map(({ name }) => name).join(", ");
-    blockers.push(`racks ${names} share ${pluralize(crews, "crew")}, and counters do not remember who came first`);
+    blockers.push(
+      `racks ${names} share ${formatCountWithNoun(crews, "crew")}, and counters do not remember who came first`,
+    );
   }
   return blockers;
 }

@@ -1,6 +1,6 @@
 import type { ClusterConfig } from "../../cluster/clusterConfig.js";
 import type { MembershipConfig } from "../../cluster/membership/membershipConfig.js";
-import { isNonzeroRate, listPrismComponentCounters, type PrismComponentCounter } from "./countedComponents.js";
+import { isNonzeroRate, listPrismComponentCounters, type PrismComponentCounter } from "./componentCounters.js";
 import { buildPrismQuorumFormulas, derivePostEventPrismFormulas, type PrismFormula } from "./quorumFormulas.js";
 import { formatPrismRateConstant, type PrismRateConstant } from "./rateConstants.js";
 import { buildPrismVotingLayout, type PrismVotingLayout } from "./votingLayout.js";

@@ -1,6 +1,6 @@
 import type { ClusterConfig } from "../../cluster/clusterConfig.js";
-import { countPeakSlotsNeeded } from "../../cluster/workload/loadPeriods.js";
-import { HOUR } from "../../input/units/time.js";
+import { countWorkSlotsNeededAtPeak } from "../../cluster/workload/loadPeriods.js";
+import { HOUR } from "../../input/units/timeConstants.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { PrismFaultCounterSpec } from "./faultCounters.js";
 
@@ -12,13 +12,13 @@ export interface PrismRateConstant {
 }
 
 /** Returns whether the text of a PRISM model uses an identifier. */
-export type PrismIdentifierUsageTest = (name: string) => boolean;
+export type PrismIdentifierUsedPredicate = (name: string) => boolean;
 
 /** Returns the rates that a counter model uses. */
 export function listPrismRateConstants(
   { takeover }: ClusterConfig,
   faults: readonly PrismFaultCounterSpec[],
-  uses: PrismIdentifierUsageTest,
+  uses: PrismIdentifierUsedPredicate,
 ): PrismRateConstant[] {
   const rates: PrismRateConstant[] = [
     ...faults.map(({ fault, arrival, rateName, isShock }) => ({
@@ -64,7 +64,7 @@ function mergeSharedRates(
 export function formatPrismConstants(
   config: ClusterConfig,
   rates: readonly PrismRateConstant[],
-  uses: PrismIdentifierUsageTest,
+  uses: PrismIdentifierUsedPredicate,
 ): string[] {
   const { classes, slots, crews, takeover, standby, load } = config;
   const ifUsed = (name: string, text: string) => (uses(name) ? [`const ${text}`] : []);
@@ -72,7 +72,7 @@ export function formatPrismConstants(
     `const int nodes = ${classes[0]!.count};`,
     `const int slots = ${slots};`,
     ...ifUsed("spares", "int spares = nodes-slots;"),
-    `const int need = ${countPeakSlotsNeeded(config)}; // slots that must be served`,
+    `const int need = ${countWorkSlotsNeededAtPeak(config)}; // slots that must be served`,
     ...ifUsed("crews", `int crews = ${crews}; // repairs at a time`),
     ...rates.map(formatPrismRateConstant),
     ...ifUsed("alpha", `double alpha = ${formatDouble(standby.factor)}; // failure rate of an idle spare, relative`),

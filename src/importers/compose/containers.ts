@@ -11,7 +11,7 @@ import {
 } from "../../input/configFiles/yamlConfigTree.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
-import { createAssumedValue, type ImportedValue } from "../shared/importedService.js";
+import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
 import { extractLeadingIdentifier, formatDistinctNames, groupByKey } from "../shared/replicaPlacement.js";
 
 /** An entry under `services:` in a Compose file. */
@@ -21,14 +21,14 @@ export interface ComposeContainer {
   /** Looks up a setting. A later file overrides an earlier one, and an entry overrides the one that it extends. */
   get(...path: string[]): YamlConfigNode;
   readonly software: ContainerImageTraits;
-  readonly replicas: ImportedValue<number>;
+  readonly replicas: ImportedValueWithOrigin<number>;
   readonly dependsOn: readonly string[];
   /** The mount of a named volume on the host's own disk. */
   readonly localVolume: YamlConfigNode | undefined;
 }
 
 /** The assumed size of a swarm, which no stack file states. */
-export const ASSUMED_SWARM_NODES = createAssumedValue(
+export const ASSUMED_SWARM_NODE_COUNT = createAssumedValue(
   3,
   "a swarm, as the file has settings for one; 3 nodes take each service (--nodes)",
 );
@@ -109,7 +109,7 @@ function buildContainer(
     software: classifyContainerImage(expandComposeVariableDefaults(get("image")).text),
     replicas:
       get("deploy", "mode").text === "global"
-        ? ASSUMED_SWARM_NODES
+        ? ASSUMED_SWARM_NODE_COUNT
         : (stated ?? { value: 1, origin: "replicas is not in the file" }),
     dependsOn: layers
       .map((layer) => layer.get("depends_on"))

@@ -2,8 +2,8 @@ import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { type ConfigFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../shared/importedService.js";
 import { checkVoterCount } from "../shared/quorumService.js";
-import type { ComposeReplicaGroup } from "./containerGroups.js";
 import { type ComposeContainer, expandComposeVariableDefaults } from "./containers.js";
+import type { ComposeReplicaGroup } from "./replicaGroups.js";
 
 type MaybeFinding = ConfigFinding | false | undefined;
 

@@ -1,28 +1,28 @@
 import type { ImportedTextFile, SourceLocation } from "../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
 import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import {
-  assumeRequiredReplicas,
+  assumeMinHealthyReplicas,
   dedupeFindingsAcrossServices,
   SHARED_NODES_UNMODELED_NOTE,
   singleReplicaFinding,
 } from "../shared/replicaPlacement.js";
-import { type ComposeReplicaGroup, groupComposeReplicas } from "./containerGroups.js";
 import {
-  ASSUMED_SWARM_NODES,
+  ASSUMED_SWARM_NODE_COUNT,
   type ComposeContainer,
   expandComposeVariableDefaults,
   parseComposeContainers,
 } from "./containers.js";
 import { findSwarmPlacementConstraint, hasContainerRestartPolicy, listComposeFindings } from "./findings.js";
+import { type ComposeReplicaGroup, groupComposeReplicas } from "./replicaGroups.js";
 
 /** Matches a top-level `services:` mapping. In a CI file, `services` is a list. */
 const SERVICES = /^["']?services["']? *:(?![ \t]*\n\s*-)|^[ \t]*\{[\s\S]{0,5000}?"services" *: *\{/m;
@@ -99,7 +99,7 @@ const HOST_FAILURES: ImportedScenarioFields = { "node.failures.hardware": PRESET
 const buildHostService = (at: SourceLocation, count: number): ImportedService => ({
   name: HOST,
   at,
-  summary: `the host of ${pluralize(count, "service")} of Compose`,
+  summary: `the host of ${formatCountWithNoun(count, "service")} of Compose`,
   design: "standbysFollow",
   fields: { nodes: createAssumedValue(1, "one host, as the file has no settings for a swarm"), ...HOST_FAILURES },
   findings: [
@@ -128,12 +128,12 @@ function buildService(group: ComposeReplicaGroup, isSwarm: boolean, hasOthers: b
   return {
     name,
     at: first.at,
-    summary: `${pluralize(replicas.value, "container")} of ${name}${isSwarm ? " in a swarm" : ""}`,
+    summary: `${formatCountWithNoun(replicas.value, "container")} of ${name}${isSwarm ? " in a swarm" : ""}`,
     design: DESIGNS[role],
     fields: {
       nodes: replicas,
       state: { value: first.software.hasData || first.localVolume ? "stateful" : "stateless", origin: "" },
-      "service.need": role === "replicas" && replicas.value > 1 ? assumeRequiredReplicas(replicas.value) : undefined,
+      "service.need": role === "replicas" && replicas.value > 1 ? assumeMinHealthyReplicas(replicas.value) : undefined,
       coverage: role === "standbys" && !hasPromoter ? { value: "0%", origin: "nothing promotes a replica" } : undefined,
       "node.failures.application": buildCrashMode(first, isSwarm),
     },
@@ -147,7 +147,7 @@ const MANUAL_RESTART = createAssumedValue(
   "a person takes 90 min to start a container that has no restart policy",
 );
 
-function buildCrashMode(container: ComposeContainer, isSwarm: boolean): ImportedValue {
+function buildCrashMode(container: ComposeContainer, isSwarm: boolean): ImportedValueWithOrigin {
   if (!hasContainerRestartPolicy(container, isSwarm)) return MANUAL_RESTART;
   if (!isSwarm) return PRESET;
   const { text = "", at } = expandComposeVariableDefaults(container.get("deploy", "restart_policy", "delay"));
@@ -195,7 +195,7 @@ function adaptToSwarm(
     };
   const max = first.get("deploy", "placement", "max_replicas_per_node");
   const perNode =
-    replicas === ASSUMED_SWARM_NODES
+    replicas === ASSUMED_SWARM_NODE_COUNT
       ? 1
       : Math.min(Number(expandComposeVariableDefaults(max).text) || 250, replicas.value);
   const nodes = Math.ceil(replicas.value / perNode);
@@ -206,13 +206,13 @@ function adaptToSwarm(
     fields: {
       ...fields,
       nodes:
-        nodes > ASSUMED_SWARM_NODES.value
+        nodes > ASSUMED_SWARM_NODE_COUNT.value
           ? createAssumedValue(nodes, "as many nodes as max_replicas_per_node calls for")
-          : ASSUMED_SWARM_NODES,
+          : ASSUMED_SWARM_NODE_COUNT,
       "service.need": undefined,
       "pods.count": replicas,
       "pods.perNode": max.exists ? { value: perNode, origin: max.key, at: max.at } : { value: perNode, origin: "" },
-      "pods.need": assumeRequiredReplicas(replicas.value),
+      "pods.need": assumeMinHealthyReplicas(replicas.value),
     },
   };
 }

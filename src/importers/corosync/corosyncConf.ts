@@ -7,7 +7,7 @@ import { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
-import type { ConfigFinding, ImportedScenarioFields, ImportedValue } from "../shared/importedService.js";
+import type { ConfigFinding, ImportedScenarioFields, ImportedValueWithOrigin } from "../shared/importedService.js";
 import { findDuplicate } from "../shared/listHelpers.js";
 
 /** A parsed corosync.conf. */
@@ -76,7 +76,10 @@ export const listCorosyncHosts = (conf: CorosyncConf): string[] =>
     .map(({ text }) => text.toLowerCase());
 
 /** Returns the number of nodes, or undefined if they find each other by multicast and `expected_votes` is not set. */
-export function countCorosyncNodes(conf: CorosyncConf, notes: ImportDiagnostics): ImportedValue<number> | undefined {
+export function countCorosyncNodes(
+  conf: CorosyncConf,
+  notes: ImportDiagnostics,
+): ImportedValueWithOrigin<number> | undefined {
   const members = listMembers(conf);
   if (members[0]) return { value: members.length, origin: `${members[0].key} sections`, at: members[0].at };
   const expected = notes.parseCount(conf.root.get("quorum", "expected_votes"), 1);
@@ -90,10 +93,10 @@ export function countCorosyncNodes(conf: CorosyncConf, notes: ImportDiagnostics)
  */
 export function readTotemTimeouts(
   { root: file, version }: CorosyncConf,
-  nodes: ImportedValue<number>,
+  nodes: ImportedValueWithOrigin<number>,
   notes: ImportDiagnostics,
 ): { settings: ImportedScenarioFields; summary: string } {
-  const unlessZero = (value?: ImportedValue<number>) => (value?.value ? value : undefined);
+  const unlessZero = (value?: ImportedValueWithOrigin<number>) => (value?.value ? value : undefined);
   const time = (key: string) => notes.parseTime(file.get("totem", key), "ms");
   const token = unlessZero(time("token")) ?? createImportedDuration("token", version === 3 ? 3000 : 1000, "ms");
   const isUnlisted = version === 1 || (file.get("totem") && !file.get("nodelist"));

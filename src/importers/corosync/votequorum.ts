@@ -10,7 +10,7 @@ import {
   daemonRejectsConfigFinding,
   type ImportedScenarioFields,
   type ImportedServicePatch,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 
 /** The votequorum options in effect. Source: Corosync 3.1, exec/votequorum.c (votequorum_readconfig). */
@@ -18,9 +18,9 @@ export interface VotequorumOptions {
   readonly at: SourceLocation;
   /** The votes of each node. */
   readonly perNode: readonly number[];
-  readonly twoNode?: ImportedValue<boolean> | undefined;
-  readonly device?: ImportedValue<string> | undefined;
-  readonly tieBreaker?: ImportedValue<string> | undefined;
+  readonly twoNode?: ImportedValueWithOrigin<boolean> | undefined;
+  readonly device?: ImportedValueWithOrigin<string> | undefined;
+  readonly tieBreaker?: ImportedValueWithOrigin<string> | undefined;
   readonly fields: ImportedScenarioFields;
   /** Findings for options that Corosync rejects or ignores. */
   readonly findings: readonly ConfigFinding[];
@@ -86,7 +86,7 @@ const reportTwoNodeMisuse = (at: SourceLocation, nodes: number): ConfigFinding =
 function parseQuorumDevice(
   device: ConfigFileDirective | undefined,
   notes: ImportDiagnostics,
-): ImportedValue<string> | undefined {
+): ImportedValueWithOrigin<string> | undefined {
   if (!device?.get("model")) return undefined;
   const [algorithm, heuristics] = [device.get("net", "algorithm"), device.get("heuristics")];
   if (heuristics) notes.omit(heuristics.at, "heuristics of the quorum device");

@@ -14,7 +14,7 @@ import {
   createAssumedValue,
   daemonRejectsConfigFinding,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
@@ -96,7 +96,7 @@ function buildService(
     notes.parseTime(options.get(key), "ms") ?? createImportedDuration(key, fallback, "ms");
   const election = time("election-timeout", 1000);
   const legacy = BEFORE_PRE_VOTE.map((key) => options.get(key)).find(Boolean);
-  const preVote: ImportedValue | undefined =
+  const preVote: ImportedValueWithOrigin | undefined =
     notes.parseFlag(options.get("pre-vote")) ??
     (legacy && { value: false, origin: `${legacy.key} is of etcd 3.4 or older`, at: legacy.at });
   const name = options.get("name");

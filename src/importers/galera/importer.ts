@@ -14,10 +14,10 @@ import {
   createAssumedValue,
   daemonRejectsConfigFinding,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { buildIgnoredQuorumImpactSpec, buildImportedQuorumService } from "../shared/quorumService.js";
+import { buildIgnoredQuorumBeforeAfterSpec, buildImportedQuorumService } from "../shared/quorumService.js";
 
 export const galeraImporter: ConfigFileImporter = {
   name: "Galera",
@@ -121,7 +121,7 @@ function buildService(options: ReadonlyMap<string, LocatedConfigEntry>, notes: I
         at: ignoring.at!,
         text: `with ${ignoring.origin} both sides of a partition go on writing`,
         change: `take ${ignoring.origin} out, and have an odd number of nodes or a garbd`,
-        effect: buildIgnoredQuorumImpactSpec(voters.value),
+        effect: buildIgnoredQuorumBeforeAfterSpec(voters.value),
       },
     ),
   });
@@ -133,7 +133,7 @@ function parsePeriod(
   entry: LocatedConfigEntry | undefined,
   fallback: number,
   notes: ImportDiagnostics,
-): ImportedValue<number> {
+): ImportedValueWithOrigin<number> {
   const parsed = entry && parseDuration(/^[\d.]+$/.test(entry.text!) ? `${entry.text}s` : entry.text!);
   if (parsed && !("value" in parsed)) notes.reject(entry, "a period such as PT5S");
   return {

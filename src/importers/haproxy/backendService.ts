@@ -1,23 +1,23 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
-import { formatFirstFewNames, groupByMatch, withoutFindingImpact } from "../shared/listHelpers.js";
-import { detectSharedHosts } from "../shared/sharedHosts.js";
+import { formatFirstFewNames, groupByMatch, withoutBeforeAfterSpec } from "../shared/listHelpers.js";
 import { listHaproxyBackendFindings } from "./findings.js";
 import { CLIENT_SETTINGS_FIELD_PATH } from "./healthCheck.js";
 import { createHaproxyDuration, parseHaproxyDuration } from "./parseProxies.js";
-import { checksPatroniApi, type HaproxyPool, redispatchesOnFailure } from "./serverPool.js";
+import { type HaproxyServerPool, healthCheckUsesPatroniApi, redispatchesOnFailure } from "./serverPool.js";
 
 /** Builds one service from backends that share their hosts. The first backend determines the metrics. */
 export function haproxyBackendsToService(
-  [pool, ...others]: readonly [HaproxyPool, ...HaproxyPool[]],
+  [pool, ...others]: readonly [HaproxyServerPool, ...HaproxyServerPool[]],
   notes: ImportDiagnostics,
 ): ImportedService {
   const { proxy, servers, software } = pool;
@@ -26,11 +26,11 @@ export function haproxyBackendsToService(
   const nodes = hasSlots
     ? createAssumedValue(servers.length, `${servers.length} servers, as many as server-template has room for (--nodes)`)
     : { value: servers.length, origin: `servers of ${proxy.text}`, at: servers[0]!.options.at };
-  const shared = detectSharedHosts(hasSlots ? [] : hosts, proxy.at);
+  const shared = detectNodesOnSameHost(hasSlots ? [] : hosts, proxy.at);
   const clients = buildClientFields(pool, notes);
   const all = [
     ...listHaproxyBackendFindings(pool),
-    ...others.flatMap(listHaproxyBackendFindings).map(withoutFindingImpact),
+    ...others.flatMap(listHaproxyBackendFindings).map(withoutBeforeAfterSpec),
   ];
   const findings = groupByMatch(all, (a, b) => a.code === b.code).map(([first]) => first);
   noteUnmodeledItems(pool, others, notes);
@@ -52,14 +52,14 @@ export function haproxyBackendsToService(
       provides: clients,
       findings: findings
         .filter(({ effect }) => effect)
-        .map((finding) => (finding.effect?.metric === "failover" ? finding : withoutFindingImpact(finding))),
+        .map((finding) => (finding.effect?.metric === "failover" ? finding : withoutBeforeAfterSpec(finding))),
     },
   };
 }
 
-const isPatroni = (pool: HaproxyPool): boolean => pool.findsPrimary && checksPatroniApi(pool);
+const isPatroni = (pool: HaproxyServerPool): boolean => pool.findsPrimary && healthCheckUsesPatroniApi(pool);
 
-function summarize(pool: HaproxyPool, others: readonly HaproxyPool[]): string {
+function summarize(pool: HaproxyServerPool, others: readonly HaproxyServerPool[]): string {
   const { inter, fall } = pool.check?.settings ?? {};
   const kind = isPatroni(pool) ? "Patroni behind HAProxy" : "backend of HAProxy";
   const also = others.length > 0 ? ` (with ${formatFirstFewNames(others.map(({ proxy }) => proxy.text))})` : "";
@@ -67,8 +67,8 @@ function summarize(pool: HaproxyPool, others: readonly HaproxyPool[]): string {
 }
 
 function buildFailoverFields(
-  pool: HaproxyPool,
-  nodes: ImportedValue<number>,
+  pool: HaproxyServerPool,
+  nodes: ImportedValueWithOrigin<number>,
   notes: ImportDiagnostics,
 ): ImportedScenarioFields {
   if (isPatroni(pool))
@@ -89,7 +89,7 @@ function buildFailoverFields(
 
 /** Builds the fields for how clients leave a failed server and find a new primary. */
 function buildClientFields(
-  { proxy, check, findsPrimary }: HaproxyPool,
+  { proxy, check, findsPrimary }: HaproxyServerPool,
   notes: ImportDiagnostics,
 ): ImportedScenarioFields {
   if (!check || !(check.cutsSessions || findsPrimary)) return {};
@@ -107,7 +107,11 @@ function buildClientFields(
   );
 }
 
-function noteUnmodeledItems(pool: HaproxyPool, others: readonly HaproxyPool[], notes: ImportDiagnostics): void {
+function noteUnmodeledItems(
+  pool: HaproxyServerPool,
+  others: readonly HaproxyServerPool[],
+  notes: ImportDiagnostics,
+): void {
   const { proxy, unusedBackups, check } = pool;
   if (unusedBackups[0])
     notes.omit(

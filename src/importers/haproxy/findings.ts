@@ -3,12 +3,12 @@ import { formatDuration, serializeDuration } from "../../input/units/duration.js
 import type { ConfigFinding } from "../shared/importedService.js";
 import { formatFirstFewNames } from "../shared/listHelpers.js";
 import { CLIENT_SETTINGS_FIELD_PATH } from "./healthCheck.js";
-import { type HaproxyPool, redispatchesOnFailure } from "./serverPool.js";
+import { type HaproxyServerPool, redispatchesOnFailure } from "./serverPool.js";
 
 /** An `inter` of 60 (ms) or less was probably meant in seconds. */
 const MEANT_AS_SECONDS = 0.06;
 
-export function listHaproxyBackendFindings(pool: HaproxyPool): ConfigFinding[] {
+export function listHaproxyBackendFindings(pool: HaproxyServerPool): ConfigFinding[] {
   const { proxy, servers, check, software, findsPrimary, isBalanced } = pool;
   if (servers.length < 2) return [];
   const [{ at }, name] = [proxy, proxy.text];
@@ -68,7 +68,7 @@ export function listHaproxyBackendFindings(pool: HaproxyPool): ConfigFinding[] {
 }
 
 /** Reports servers without a health check. The last backup needs none, as it is the last resort. */
-function checkMissingHealthChecks(pool: HaproxyPool): ConfigFinding | undefined {
+function checkMissingHealthChecks(pool: HaproxyServerPool): ConfigFinding | undefined {
   const last = pool.servers.findLast(({ isBackup }) => isBackup);
   const unchecked = pool.servers.filter((server) => !server.isChecked && server !== last);
   const isRetried = redispatchesOnFailure(pool);

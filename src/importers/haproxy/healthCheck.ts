@@ -1,15 +1,15 @@
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
-import type { ImportedScenarioFields, ImportedValue } from "../shared/importedService.js";
+import type { ImportedScenarioFields, ImportedValueWithOrigin } from "../shared/importedService.js";
 import { createHaproxyDuration, findHaproxyOption, type HaproxyServer, parseHaproxyDuration } from "./parseProxies.js";
 
 /** The health check of an HAProxy server. */
 export interface HaproxyHealthCheck {
   /** The settings of the `haproxy` platform. */
   readonly settings: ImportedScenarioFields & {
-    readonly inter: ImportedValue<number>;
-    readonly fall: ImportedValue<number>;
-    readonly asks: ImportedValue;
+    readonly inter: ImportedValueWithOrigin<number>;
+    readonly fall: ImportedValueWithOrigin<number>;
+    readonly asks: ImportedValueWithOrigin;
   };
   /** Client settings for how soon traffic reaches a server that starts to pass the check. */
   readonly riseSettings: ImportedScenarioFields;

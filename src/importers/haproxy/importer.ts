@@ -16,7 +16,7 @@ import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { formatFirstFewNames, groupByMatch } from "../shared/listHelpers.js";
 import { haproxyBackendsToService } from "./backendService.js";
 import { parseHaproxyProxies } from "./parseProxies.js";
-import { type HaproxyPool, isSameServerPool, parseHaproxyPool } from "./serverPool.js";
+import { type HaproxyServerPool, isSameServerPool, parseHaproxyServerPool } from "./serverPool.js";
 
 export const haproxyImporter: ConfigFileImporter = {
   name: "HAProxy",
@@ -39,7 +39,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
     .filter(({ key }) => key !== "backend")
     .flatMap((proxy) => flattenAndDropFalsy(proxy.findAll("use_backend"), proxy.get("default_backend")));
   const pools = filterServingPools(
-    proxies.flatMap((proxy) => parseHaproxyPool(proxy, proxies, notes) ?? []),
+    proxies.flatMap((proxy) => parseHaproxyServerPool(proxy, proxies, notes) ?? []),
     routes,
     notes,
   );
@@ -61,25 +61,26 @@ const isComputed = ({ text }: ConfigFileDirective): boolean => /[%$]/.test(text)
 
 /** Drops pools that receive no requests, and helpers on the balancer's own host. */
 function filterServingPools(
-  pools: readonly HaproxyPool[],
+  pools: readonly HaproxyServerPool[],
   routes: readonly ConfigFileDirective[],
   notes: ImportDiagnostics,
-): HaproxyPool[] {
+): HaproxyServerPool[] {
   const without = (
-    candidates: readonly HaproxyPool[],
-    matches: (pool: HaproxyPool) => boolean,
+    candidates: readonly HaproxyServerPool[],
+    matches: (pool: HaproxyServerPool) => boolean,
     reason: string,
-  ): HaproxyPool[] => {
+  ): HaproxyServerPool[] => {
     const omitted = candidates.filter(matches);
     if (omitted[0])
       notes.omit(omitted[0].proxy.at, `${formatFirstFewNames(omitted.map(({ proxy }) => proxy.text))}: ${reason}`);
     return candidates.filter((pool) => !matches(pool));
   };
-  const isUsed = ({ proxy }: HaproxyPool) =>
+  const isUsed = ({ proxy }: HaproxyServerPool) =>
     proxy.key === "listen" || routes.some((route) => isComputed(route) || route.text === proxy.text);
   const used =
     pools.some(isUsed) && routes[0] ? without(pools, (pool) => !isUsed(pool), "no frontend leads there") : pools;
-  const isLocal = ({ servers }: HaproxyPool) => servers.length === 1 && isLoopbackOrWildcardHost(servers[0]!.host);
+  const isLocal = ({ servers }: HaproxyServerPool) =>
+    servers.length === 1 && isLoopbackOrWildcardHost(servers[0]!.host);
   return without(used, isLocal, "on the balancer's own machine");
 }
 

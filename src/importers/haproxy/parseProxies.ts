@@ -6,7 +6,7 @@ import {
 } from "../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
-import type { ImportedValue } from "../shared/importedService.js";
+import type { ImportedValueWithOrigin } from "../shared/importedService.js";
 
 const SECTION =
   /^(global|defaults|frontend|backend|listen|peers|resolvers|userlist|mailers|cache|program|ring|http-errors|fcgi-app|log-forward|log-profile|crt-store|traces|acme)$/;
@@ -125,7 +125,7 @@ function countTemplateSlots({ key, at, args: [, text = ""] }: ConfigFileDirectiv
 
 const MS = { us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-export const createHaproxyDuration = (origin: string, value: number): ImportedValue<number> => ({
+export const createHaproxyDuration = (origin: string, value: number): ImportedValueWithOrigin<number> => ({
   value: Number(value.toPrecision(12)),
   origin,
   formatTime: (seconds) =>
@@ -136,7 +136,7 @@ export const createHaproxyDuration = (origin: string, value: number): ImportedVa
 export function parseHaproxyDuration(
   entry: ConfigFileDirective | undefined,
   notes: ImportDiagnostics,
-): ImportedValue<number> | undefined {
+): ImportedValueWithOrigin<number> | undefined {
   if (!entry) return undefined;
   const [, count, unit = "ms"] = /^(\d{1,12})(?:(us|ms|s|m|h|d)[a-z]*)?$/.exec(entry.text) ?? [];
   if (count === undefined) return notes.reject(entry, "a whole number with a unit, such as 2s or 500ms");

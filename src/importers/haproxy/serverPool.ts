@@ -4,7 +4,7 @@ import { type HaproxyHealthCheck, parseHaproxyHealthCheck } from "./healthCheck.
 import { findHaproxyOption, type HaproxyServer, parseHaproxyServers } from "./parseProxies.js";
 
 /** The servers of an HAProxy backend, and what their ports and checks reveal about them. */
-export interface HaproxyPool {
+export interface HaproxyServerPool {
   readonly proxy: ConfigFileDirective;
   /** At least one server. Backups are included only if they are standbys of a single active server. */
   readonly servers: readonly HaproxyServer[];
@@ -30,15 +30,19 @@ const SOFTWARE_BY_PORT: readonly [RegExp, string][] = [
 /** Patroni's REST API returns 200 for these paths, and for /, only on the primary. */
 const PRIMARY_CHECK = /\/(master|primary|leader|read-write)\b|role:master/;
 
-export const checksPatroniApi = ({ software, check }: Pick<HaproxyPool, "software" | "check">): boolean =>
+/** Whether a backend's health check queries Patroni's REST API. */
+export const healthCheckUsesPatroniApi = ({
+  software,
+  check,
+}: Pick<HaproxyServerPool, "software" | "check">): boolean =>
   software === "Patroni" &&
   /httpchk.*(port 800[89]|\/(master|primary|leader|read-|replica))/.test(check?.request ?? "");
 
-export function parseHaproxyPool(
+export function parseHaproxyServerPool(
   proxy: ConfigFileDirective,
   proxies: readonly ConfigFileDirective[],
   notes: ImportDiagnostics,
-): HaproxyPool | undefined {
+): HaproxyServerPool | undefined {
   const all = parseHaproxyServers(proxy, notes);
   if (all.length === 0) return undefined;
   const [check] = all
@@ -48,7 +52,8 @@ export function parseHaproxyPool(
   const request = check?.request ?? "";
   const isPatroni = /httpchk.*port 8008/.test(request) && proxy.get("mode")?.text !== "http";
   const software = isPatroni ? "Patroni" : SOFTWARE_BY_PORT.find(([port]) => port.test(all[0]!.address))?.[1];
-  const findsPrimary = PRIMARY_CHECK.test(request) || (checksPatroniApi({ software, check }) && !/ \/\w/.test(request));
+  const findsPrimary =
+    PRIMARY_CHECK.test(request) || (healthCheckUsesPatroniApi({ software, check }) && !/ \/\w/.test(request));
   const active = all.filter(({ isBackup }) => !isBackup);
   const isBalanced = active.length > 1 && !findsPrimary;
   const unusedBackups = all.filter(({ isBackup }) => isBackup && isBalanced);
@@ -69,13 +74,13 @@ function resolveTrackedServer(
 }
 
 /** Whether a pool is other ports of the same hosts as `other`, or the replicas of its primary. */
-export function isSameServerPool(pool: HaproxyPool, other: HaproxyPool): boolean {
-  const isWithin = (a: HaproxyPool, b: HaproxyPool) =>
+export function isSameServerPool(pool: HaproxyServerPool, other: HaproxyServerPool): boolean {
+  const isWithin = (a: HaproxyServerPool, b: HaproxyServerPool) =>
     a.servers.every(({ host }) => b.servers.some((known) => known.host === host));
   if (other.findsPrimary && pool.software === other.software) return isWithin(pool, other);
   return pool.servers.length === other.servers.length && isWithin(pool, other) && isWithin(other, pool);
 }
 
 /** Whether a failed connection is retried on another server even without a check. It is never retried on a backup. */
-export const redispatchesOnFailure = ({ proxy, isBalanced }: HaproxyPool): boolean =>
+export const redispatchesOnFailure = ({ proxy, isBalanced }: HaproxyServerPool): boolean =>
   isBalanced && findHaproxyOption(proxy, "redispatch") !== undefined && proxy.get("retries")?.text !== "0";

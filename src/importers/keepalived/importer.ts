@@ -7,10 +7,10 @@ import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { formatFirstFewNames, groupByMatch, withoutFindingImpact } from "../shared/listHelpers.js";
+import { formatFirstFewNames, groupByMatch, withoutBeforeAfterSpec } from "../shared/listHelpers.js";
 import { parseKeepalivedConf } from "./parseBlocks.js";
 import { parseLvsServerPools } from "./virtualServer.js";
 import {
@@ -97,7 +97,7 @@ function buildService(
   ];
   const findings = [
     ...tracking.findings,
-    ...others.flatMap((other) => analyzeVrrpTracking(other, notes).findings).map(withoutFindingImpact),
+    ...others.flatMap((other) => analyzeVrrpTracking(other, notes).findings).map(withoutBeforeAfterSpec),
     ...routers.flatMap(checkVrrpPeersAgree),
     ...routers.flat().flatMap(listVrrpInstanceFindings),
   ];
@@ -125,12 +125,12 @@ const isRepeated = (finding: ConfigFinding, first: ConfigFinding): boolean =>
   finding.at.file === first.at.file &&
   (finding.text === first.text || (finding.severity === "note" && finding.code === first.code));
 
-const IN_PLACE_RECOVERY: ImportedValue = {
+const IN_PLACE_RECOVERY: ImportedValueWithOrigin = {
   value: { hardware: {}, os: {}, application: { recovery: "in-place" } },
   origin: "a service that dies keeps the address until it is started again",
 };
 
-function countNodes(router: VirtualRouter, hosts: readonly string[]): ImportedValue<number> {
+function countNodes(router: VirtualRouter, hosts: readonly string[]): ImportedValueWithOrigin<number> {
   const [{ block }] = router;
   const peers = block.get("unicast_peer");
   const listsItself = router.length > 1 || block.get("unicast_src_ip");
@@ -141,7 +141,7 @@ function countNodes(router: VirtualRouter, hosts: readonly string[]): ImportedVa
   return createAssumedValue(2, "2 nodes, as the file does not name the others (--nodes)");
 }
 
-function getBackupPriority([first, second]: VirtualRouter, notes: ImportDiagnostics): ImportedValue<number> {
+function getBackupPriority([first, second]: VirtualRouter, notes: ImportDiagnostics): ImportedValueWithOrigin<number> {
   const backup = second ?? (first.startsAsMaster ? undefined : first);
   if (backup?.priority) return { ...backup.priority, value: Math.min(254, getHealthyVrrpPriority(backup, notes)) };
   const priority = Math.max(1, Math.min(100, (first.priority?.value ?? 101) - 1));

@@ -11,7 +11,7 @@ import type { ImportDiagnostics } from "../shared/diagnostics.js";
  * The key of a marker placed before a block whose keyword touches its `{`. keepalived splits tokens only at whitespace,
  * but this parser reads the block as intended.
  */
-export const UNSPACED_BRACE_MARKER = "{";
+export const MISSING_SPACE_BEFORE_BRACE_KEY = "{";
 
 const TOKEN = /"[^"]*"|[#!].*|[{}]|(?:\$\{[^{}]*\}|[^\s{}"#!])+/g;
 
@@ -24,7 +24,7 @@ export function parseKeepalivedConf(source: ImportedTextFile, notes: ImportDiagn
   const stack = [file];
   for (const { text, at } of preprocessLines(source, notes)) {
     let words: string[] | undefined;
-    if (/^\w+\{/.test(text)) stack.at(-1)!.add(UNSPACED_BRACE_MARKER, at, text.split("{")[0]!);
+    if (/^\w+\{/.test(text)) stack.at(-1)!.add(MISSING_SPACE_BEFORE_BRACE_KEY, at, text.split("{")[0]!);
     for (const [token] of text.matchAll(TOKEN)) {
       const parent = stack.at(-1) ?? file;
       if (token === "{") stack.push(parent.children.at(-1) ?? parent);

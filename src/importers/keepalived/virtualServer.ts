@@ -1,10 +1,10 @@
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../input/units/duration.js";
+import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
-import { formatFirstFewNames, groupByMatch, withoutFindingImpact } from "../shared/listHelpers.js";
-import { detectSharedHosts } from "../shared/sharedHosts.js";
+import { formatFirstFewNames, groupByMatch, withoutBeforeAfterSpec } from "../shared/listHelpers.js";
 
 const listRealServers = (virtual: ConfigFileDirective): ConfigFileDirective[] =>
   virtual.findAll("real_server").filter((block) => block.get("weight")?.text !== "0");
@@ -56,7 +56,7 @@ function buildService(virtual: ConfigFileDirective, notes: ImportDiagnostics): I
     },
   );
   const nodes = { value: servers.length, origin: "real_server", at: servers[0]!.at };
-  const shared = detectSharedHosts(hosts, at);
+  const shared = detectNodesOnSameHost(hosts, at);
   const uniform = down && [down.min, down.max].map((seconds) => serializeDuration(seconds));
   return {
     name: `servers of ${virtual.args.slice(0, 2).join(":")}`,
@@ -72,8 +72,8 @@ function buildService(virtual: ConfigFileDirective, notes: ImportDiagnostics): I
     },
     domains: shared.domains,
     hosts,
-    stub: { formats: [], findings: down ? [] : unchecked.map(withoutFindingImpact) },
-    findings: [...(down ? unchecked.map(withoutFindingImpact) : unchecked), ...shared.findings],
+    stub: { formats: [], findings: down ? [] : unchecked.map(withoutBeforeAfterSpec) },
+    findings: [...(down ? unchecked.map(withoutBeforeAfterSpec) : unchecked), ...shared.findings],
   };
 }
 

@@ -2,9 +2,13 @@ import { isTemplatePlaceholder } from "../../input/configFiles/configFileText.js
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
-import { type ConfigFinding, daemonRejectsConfigFinding, type ImportedValue } from "../shared/importedService.js";
+import {
+  type ConfigFinding,
+  daemonRejectsConfigFinding,
+  type ImportedValueWithOrigin,
+} from "../shared/importedService.js";
 
-import { UNSPACED_BRACE_MARKER } from "./parseBlocks.js";
+import { MISSING_SPACE_BEFORE_BRACE_KEY } from "./parseBlocks.js";
 
 /** A vrrp_instance on one node. Sources: keepalived.conf(5), vrrp.c (vrrp_complete_instance). */
 export interface VrrpInstance {
@@ -15,10 +19,10 @@ export interface VrrpInstance {
    * Undefined if it is a template placeholder. That is tolerated because priority affects timing by less than one
    * advertisement interval.
    */
-  readonly priority: ImportedValue<number> | undefined;
-  readonly advert: ImportedValue<number>;
-  readonly version: ImportedValue<number> | undefined;
-  readonly missed: ImportedValue<number> | undefined;
+  readonly priority: ImportedValueWithOrigin<number> | undefined;
+  readonly advert: ImportedValueWithOrigin<number>;
+  readonly version: ImportedValueWithOrigin<number> | undefined;
+  readonly missed: ImportedValueWithOrigin<number> | undefined;
   readonly startsAsMaster: boolean;
   /** Whether it takes the address from a live master with a lower priority. */
   readonly preempts: boolean;
@@ -77,7 +81,7 @@ export function listVrrpInstanceFindings({ file, block, startsAsMaster }: VrrpIn
   const strict = block.get("strict_mode") ?? file.get("global_defs", "vrrp_strict");
   return flattenAndDropFalsy(
     block
-      .findAll(UNSPACED_BRACE_MARKER)
+      .findAll(MISSING_SPACE_BEFORE_BRACE_KEY)
       .map((line) =>
         ignored(
           line,

@@ -1,7 +1,7 @@
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type {
   ConfigFinding,
-  FindingImpactSpec,
+  FindingBeforeAfterSpec,
   ImportedService,
   ImportedServicePatch,
 } from "../shared/importedService.js";
@@ -15,7 +15,7 @@ import {
 } from "../shared/replicaPlacement.js";
 import { HOSTNAME_LABEL_KEY, ZONE_LABEL_KEYS } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
-import { findSelectorMissingOwnPods } from "./schedulingRules.js";
+import { findSelectorNotMatchingOwnPods } from "./schedulingRules.js";
 import type { KubernetesWorkload } from "./workloads.js";
 
 /** A workload with its placement and the service built from it. */
@@ -44,7 +44,7 @@ function withPods({ nodes, zones }: PlacedWorkload, count: number, need = 1): Im
 }
 
 /** Builds the effect of pods sharing one node, where they fail together like a single pod. */
-function buildSharedNodeEffect(workload: PlacedWorkload): FindingImpactSpec {
+function buildSharedNodeEffect(workload: PlacedWorkload): FindingBeforeAfterSpec {
   const { service, nodes, replicas } = workload;
   if (service.design === "standbysFollow")
     return {
@@ -61,7 +61,7 @@ const checkSchedulable = ({ name, at, replicas, podCapacity }: PlacedWorkload): 
     code: "unschedulable",
     severity: "error",
     at: replicas.at ?? at,
-    text: `${name} has ${pluralize(replicas.value, "pod")} and the nodes have a place for ${podCapacity}, by taints, selectors, affinity and requests`,
+    text: `${name} has ${formatCountWithNoun(replicas.value, "pod")} and the nodes have a place for ${podCapacity}, by taints, selectors, affinity and requests`,
     change: "add nodes that take them, or ask for less",
   };
 
@@ -105,7 +105,7 @@ function checkBudgetBlocksDrain({ name, replicas, budgets: [budget, second] }: P
     budget?.value === replicas.value && {
       ...base,
       at: budget.at,
-      text: `${budget.origin} keeps ${budget.value} of ${pluralize(replicas.value, "pod")} of ${name}: no drain of their nodes ends, and upgrades hang`,
+      text: `${budget.origin} keeps ${budget.value} of ${formatCountWithNoun(replicas.value, "pod")} of ${name}: no drain of their nodes ends, and upgrades hang`,
       change: "maxUnavailable: 1 in its place",
     }
   );
@@ -169,7 +169,7 @@ function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
 }
 
 function checkSpreadSelector(workload: PlacedWorkload): MaybeFinding {
-  const at = workload.rules.length === 0 && findSelectorMissingOwnPods(workload)?.at;
+  const at = workload.rules.length === 0 && findSelectorNotMatchingOwnPods(workload)?.at;
   return (
     at && {
       code: "rule-selects-nothing",

@@ -75,8 +75,8 @@ function matchesExpression(expression: YamlConfigNode, labels: YamlConfigNode): 
   return results[expression.get("operator").text ?? ""] === true;
 }
 
-export const COMPUTE_RESOURCES = ["cpu", "memory"] as const;
-export type CpuMemoryAmounts = Readonly<Record<(typeof COMPUTE_RESOURCES)[number], number>>;
+export const POD_RESOURCE_NAMES = ["cpu", "memory"] as const;
+export type CpuMemoryAmounts = Readonly<Record<(typeof POD_RESOURCE_NAMES)[number], number>>;
 
 export const createCpuMemoryAmounts = (get: (resource: keyof CpuMemoryAmounts) => number): CpuMemoryAmounts => ({
   cpu: get("cpu"),
@@ -87,7 +87,10 @@ export const createCpuMemoryAmounts = (get: (resource: keyof CpuMemoryAmounts) =
  * Parses a quantity such as 250m, 2Gi or 129e6 into cores or bytes. An invalid one is reported as unmodeled, because
  * everything else can be analyzed without it.
  */
-export function parseResourceQuantity({ key, text, at }: YamlConfigNode, notes: ImportDiagnostics): number | undefined {
+export function parseCpuOrMemoryQuantity(
+  { key, text, at }: YamlConfigNode,
+  notes: ImportDiagnostics,
+): number | undefined {
   if (text === undefined) return undefined;
   const [, number, unit] = /^\+?((?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d\d?)?)(m|k|Ki|[MGTPE]i?)?$/.exec(text) ?? [];
   if (number === undefined) {

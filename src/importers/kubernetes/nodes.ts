@@ -1,6 +1,6 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
 import {
   buildPlatformScenarioFields,
@@ -8,7 +8,7 @@ import {
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import { checkVoterCount } from "../shared/quorumService.js";
 import {
@@ -25,7 +25,7 @@ import {
   createCpuMemoryAmounts,
   getManifestField,
   type KubernetesManifest,
-  parseResourceQuantity,
+  parseCpuOrMemoryQuantity,
 } from "./manifests.js";
 
 export interface KubernetesNode {
@@ -67,7 +67,7 @@ export function parseKubernetesNode(
     labels,
     zone: ZONE_LABEL_KEYS.map((key) => extractLeadingIdentifier(labels.get(key).text)).find(Boolean),
     allocatable: createCpuMemoryAmounts(
-      (resource) => parseResourceQuantity(size.get(resource), notes) || Number.POSITIVE_INFINITY,
+      (resource) => parseCpuOrMemoryQuantity(size.get(resource), notes) || Number.POSITIVE_INFINITY,
     ),
     taints: getManifestField(spec, "taints").items.filter(
       (tree) => isPermanent(tree) && getManifestField(tree, "effect").text !== "PreferNoSchedule",
@@ -88,14 +88,14 @@ export const areCloudNodes = (nodes: readonly KubernetesNode[]): boolean =>
   nodes.length > 0 && nodes.every((node) => node.isCloud);
 
 /** Returns the default node-monitor-grace-period for the nodes' version. It was raised in Kubernetes 1.32. */
-export function getNodeMonitorGracePeriod([node]: readonly KubernetesNode[]): ImportedValue<number> {
+export function getNodeMonitorGracePeriod([node]: readonly KubernetesNode[]): ImportedValueWithOrigin<number> {
   const minor = Number(/^v?1\.(\d+)/.exec(node?.version.text ?? "")?.[1]);
   return { value: minor < 32 ? 40 : 50, origin: "node-monitor-grace-period", formatTime: (seconds) => `${seconds}s` };
 }
 
 /** Builds the service fields for nodes whose workloads are unknown, assuming one pod per node. */
-export function assumeOnePodPerNode(
-  nodes: ImportedValue<number>,
+export function buildOnePodPerNodeFields(
+  nodes: ImportedValueWithOrigin<number>,
   gracePeriod = getNodeMonitorGracePeriod([]),
 ): Pick<ImportedService, "design" | "fields" | "timeoutPath" | "othersServe"> {
   if (nodes.value === 1) return { design: "sharesLoad", fields: { nodes } };
@@ -116,7 +116,7 @@ export function assumeOnePodPerNode(
 }
 
 /** Returns the field for the scheduler's default of spreading a service's pods over zones where it can. */
-export const defaultZoneSpreadFields = (zones: readonly string[]): ImportedScenarioFields =>
+export const buildDefaultZoneSpreadFields = (zones: readonly string[]): ImportedScenarioFields =>
   new Set(zones).size > 1 ? { "pods.spread": { value: "preferred", origin: "as the scheduler does unless told" } } : {};
 
 /** Builds the service for a node list without workloads. */
@@ -127,7 +127,7 @@ export function buildWorkerNodesService(all: readonly KubernetesNode[]): Importe
   const zones = listNodeZones(workers);
   const domains = buildZoneFailureDomains(zones);
   const nodes = { value: workers.length, origin: "nodes that take pods", at };
-  const base = assumeOnePodPerNode(nodes, getNodeMonitorGracePeriod(workers));
+  const base = buildOnePodPerNodeFields(nodes, getNodeMonitorGracePeriod(workers));
   const cores = groupByKey(workers, ({ allocatable }) => Math.ceil(allocatable.cpu)).map(([{ allocatable }]) =>
     Math.ceil(allocatable.cpu),
   );
@@ -139,11 +139,11 @@ export function buildWorkerNodesService(all: readonly KubernetesNode[]): Importe
       "workers of Kubernetes",
       /(?<!\d)\d+\.\d+/.exec(version.text ?? "")?.[0],
       cores.every(Number.isFinite) && `with ${cores.join(" or ")} cores`,
-      domains.length > 0 && `in ${pluralize(domains.length, "zone")}`,
+      domains.length > 0 && `in ${formatCountWithNoun(domains.length, "zone")}`,
     ).join(" "),
     fields: {
       ...base.fields,
-      ...defaultZoneSpreadFields(zones),
+      ...buildDefaultZoneSpreadFields(zones),
       ...(areCloudNodes(workers) && CLOUD_VM_SCENARIO_FIELDS),
     },
     domains,
@@ -179,7 +179,7 @@ export function buildControlPlaneService(all: readonly KubernetesNode[]): Import
     at && {
       name: "control plane",
       at,
-      summary: `the control plane (${pluralize(nodes.length, "node")})`,
+      summary: `the control plane (${formatCountWithNoun(nodes.length, "node")})`,
       design: "majorityDecides",
       fields: { nodes: { value: nodes.length, origin: "nodes of the control plane", at } },
       stub: { formats: ["etcd"], isUnmodeled: true },

@@ -1,16 +1,16 @@
 import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { sumBy } from "../../kernel/collections.js";
-import { createAssumedValue, type ImportedValue } from "../shared/importedService.js";
+import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
 import { assignZonesRoundRobin, groupByKey, PLACEHOLDER_ZONES } from "../shared/replicaPlacement.js";
-import { COMPUTE_RESOURCES, type CpuMemoryAmounts, createCpuMemoryAmounts } from "./manifests.js";
+import { type CpuMemoryAmounts, createCpuMemoryAmounts, POD_RESOURCE_NAMES } from "./manifests.js";
 import { HOSTNAME_LABEL_KEY, type KubernetesNode, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";
 import {
   countPodsThatFit,
   listPodSpreadRules,
   listRequiredNodeLabelValues,
   nodeAcceptsWorkload,
+  POD_FIT_ROUNDING_TOLERANCE,
   type PodSpreadRule,
-  RESOURCE_EPSILON,
   UNLIMITED_PODS,
 } from "./schedulingRules.js";
 import type { KubernetesWorkload } from "./workloads.js";
@@ -20,9 +20,9 @@ export interface PodPlacement {
   /** The listed nodes that accept the pods. */
   readonly eligible: readonly KubernetesNode[];
   /** The number of nodes in the scenario, and the zone of each. */
-  readonly nodes: ImportedValue<number>;
+  readonly nodes: ImportedValueWithOrigin<number>;
   readonly zones: readonly string[];
-  readonly perNode: ImportedValue<number>;
+  readonly perNode: ImportedValueWithOrigin<number>;
   /** How many pods fit on the listed nodes; infinite if none are listed. */
   readonly podCapacity: number;
   /** The resource of which all pods there request more than remains without the largest node. */
@@ -82,8 +82,9 @@ export function createPodPlacer(
             capacity || UNLIMITED_PODS,
           ),
       podCapacity: all.length > 0 ? capacity : UNLIMITED_PODS,
-      scarceResource: COMPUTE_RESOURCES.find(
-        (res) => requests[res] > 0 && eligible.some((node) => available(node)[res] > free[res] + RESOURCE_EPSILON),
+      scarceResource: POD_RESOURCE_NAMES.find(
+        (res) =>
+          requests[res] > 0 && eligible.some((node) => available(node)[res] > free[res] + POD_FIT_ROUNDING_TOLERANCE),
       ),
     };
   };
@@ -98,7 +99,7 @@ function computePodsPerNode(
   nodes: number,
   fit: number,
   capacity: number,
-): ImportedValue<number> {
+): ImportedValueWithOrigin<number> {
   const share = Math.ceil(Math.min(replicas.value, capacity) / nodes);
   const ample = Math.min(replicas.value, 4 * share, 250);
   if (fit >= ample) return { value: ample, origin: "as many as could come to be there" };
@@ -116,7 +117,7 @@ const hasOneVolume = ({ volume, replicas }: KubernetesWorkload): boolean =>
   Boolean(volume && (volume.isShared || replicas.value === 1));
 
 /** Finds what pins all the workload's pods to one node. */
-function findNodePin(workload: KubernetesWorkload): ImportedValue<number> | undefined {
+function findNodePin(workload: KubernetesWorkload): ImportedValueWithOrigin<number> | undefined {
   const { pod, volume, manifest, at } = workload;
   if (manifest.kind === "Pod") return { value: 1, origin: "a Pod that nothing makes anew", at };
   if (volume?.isLocal && hasOneVolume(workload)) return { value: 1, origin: "a local volume", at: volume.at };

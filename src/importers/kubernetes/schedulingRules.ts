@@ -2,11 +2,11 @@ import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { extractLeadingIdentifier } from "../shared/replicaPlacement.js";
 import {
-  COMPUTE_RESOURCES,
   type CpuMemoryAmounts,
   getManifestField,
   hasAllLabels,
   matchesLabelSelector,
+  POD_RESOURCE_NAMES,
 } from "./manifests.js";
 import { type KubernetesNode, ZONE_LABEL_KEYS } from "./nodes.js";
 import { type KubernetesWorkload, toleratesTaint } from "./workloads.js";
@@ -63,12 +63,12 @@ export function nodeAcceptsWorkload(node: KubernetesNode, { pod, requests }: Kub
 }
 
 /** A tolerance for rounding, because millicores do not add up exactly in floating point. */
-export const RESOURCE_EPSILON = 1e-9;
+export const POD_FIT_ROUNDING_TOLERANCE = 1e-9;
 
 export const countPodsThatFit = (requests: CpuMemoryAmounts, capacity: CpuMemoryAmounts): number =>
   Math.min(
-    ...COMPUTE_RESOURCES.map((res) =>
-      requests[res] > 0 ? Math.floor(capacity[res] / requests[res] + RESOURCE_EPSILON) : UNLIMITED_PODS,
+    ...POD_RESOURCE_NAMES.map((res) =>
+      requests[res] > 0 ? Math.floor(capacity[res] / requests[res] + POD_FIT_ROUNDING_TOLERANCE) : UNLIMITED_PODS,
     ),
   );
 
@@ -91,7 +91,11 @@ export function listRequiredNodeLabelValues(pod: YamlConfigNode, keys: readonly 
  * Finds a selector that was meant for the workload's own pods but misses them: that of a spread constraint, or one that
  * uses the workload's labels instead of the pods'.
  */
-export function findSelectorMissingOwnPods({ pod, labels, manifest }: KubernetesWorkload): YamlConfigNode | undefined {
+export function findSelectorNotMatchingOwnPods({
+  pod,
+  labels,
+  manifest,
+}: KubernetesWorkload): YamlConfigNode | undefined {
   const antiAffinity = pod
     .get("affinity", "podAntiAffinity", REQUIRED)
     .items.filter((term) => matchesLabelSelector(term.get("labelSelector"), manifest.metadata.get("labels")));

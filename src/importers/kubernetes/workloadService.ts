@@ -1,22 +1,22 @@
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import {
   assignZonesRoundRobin,
-  assumeRequiredReplicas,
+  assumeMinHealthyReplicas,
   buildZoneFailureDomains,
   CLOUD_VM_SCENARIO_FIELDS,
 } from "../shared/replicaPlacement.js";
-import { areCloudNodes, defaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
+import { areCloudNodes, buildDefaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
-import { findUnreachableToleration, type KubernetesWorkload } from "./workloads.js";
+import { findNodeUnreachableToleration, type KubernetesWorkload } from "./workloads.js";
 
 /** Builds the service for a workload on its nodes, without findings. */
 export function kubernetesWorkloadToService(
@@ -33,7 +33,9 @@ export function kubernetesWorkloadToService(
     ...(areCloudNodes(eligible) && CLOUD_VM_SCENARIO_FIELDS),
   };
   const summary = flattenAndDropFalsy(
-    manifest.kind === "Pod" ? "Kubernetes Pod" : `Kubernetes ${manifest.kind} of ${pluralize(replicas.value, "pod")}`,
+    manifest.kind === "Pod"
+      ? "Kubernetes Pod"
+      : `Kubernetes ${manifest.kind} of ${formatCountWithNoun(replicas.value, "pod")}`,
     maxReplicas !== undefined && `autoscaled up to ${maxReplicas}`,
   ).join(", ");
   const onOneNode: ImportedService = {
@@ -64,7 +66,7 @@ export function kubernetesWorkloadToService(
 /** Models the workload as Patroni, which promotes a standby long before Kubernetes reschedules a pod. */
 function withPatroni(
   service: ImportedService,
-  replicas: ImportedValue<number>,
+  replicas: ImportedValueWithOrigin<number>,
   zones: readonly string[],
 ): ImportedService {
   const origin = "Patroni's defaults: asynchronous, ttl 30 s (those in force: patronictl show-config)";
@@ -92,13 +94,13 @@ function buildPodFields(workload: KubernetesWorkload, placement: PodPlacement): 
   const { needsQuorum } = workload.software;
   const isNeed = !needsQuorum && budget?.origin === "minAvailable" && budget.value > 1 && budget.value < count.value;
   const rule = placement.rules.find(({ isZonal, strength }) => isZonal && strength !== "preferred");
-  const defaultSpread = defaultZoneSpreadFields(placement.zones)["pods.spread"];
+  const defaultSpread = buildDefaultZoneSpreadFields(placement.zones)["pods.spread"];
   return {
     "pods.count": count,
     "pods.perNode": placement.perNode,
     "pods.need": isNeed
       ? createAssumedValue(budget.value, "as many pods must serve as minAvailable keeps")
-      : assumeRequiredReplicas(count.value, needsQuorum),
+      : assumeMinHealthyReplicas(count.value, needsQuorum),
     "pods.minAvailable": budget?.value ? budget : undefined,
     "pods.spread":
       defaultSpread && rule ? { value: "required", origin: "spread over zones", at: rule.at } : defaultSpread,
@@ -108,7 +110,7 @@ function buildPodFields(workload: KubernetesWorkload, placement: PodPlacement): 
 function countRunningPods(
   { replicas, volume }: KubernetesWorkload,
   { podCapacity }: PodPlacement,
-): ImportedValue<number> {
+): ImportedValueWithOrigin<number> {
   if (volume?.isShared && replicas.value > 1)
     return { value: 1, origin: "all are on the node of their volume", at: volume.at };
   return podCapacity > 0 && podCapacity < replicas.value
@@ -126,7 +128,7 @@ function buildSettings(
   const { pod, container } = workload;
   const bound = findRescheduleBlocker(workload);
   // The API treats 0 as unset.
-  const unlessZero = (value: ImportedValue<number> | undefined) => (value?.value ? value : undefined);
+  const unlessZero = (value: ImportedValueWithOrigin<number> | undefined) => (value?.value ? value : undefined);
   return {
     workload: bound,
     freedBy:
@@ -135,7 +137,7 @@ function buildSettings(
         : undefined,
     gracePeriod: getNodeMonitorGracePeriod(eligible),
     toleration:
-      notes.parseTime(findUnreachableToleration(workload)?.get("tolerationSeconds"), "s") ?? DEFAULT_TOLERATION,
+      notes.parseTime(findNodeUnreachableToleration(workload)?.get("tolerationSeconds"), "s") ?? DEFAULT_TOLERATION,
     probePeriod: unlessZero(notes.parseTime(container.get("livenessProbe", "periodSeconds"), "s")),
     probeFailures: unlessZero(notes.parseCount(container.get("livenessProbe", "failureThreshold"))),
     termination: notes.parseTime(pod.get("terminationGracePeriodSeconds"), "s"),
@@ -144,11 +146,11 @@ function buildSettings(
 }
 
 /** Finds what prevents a pod on a lost node from restarting elsewhere automatically. */
-function findRescheduleBlocker(workload: KubernetesWorkload): ImportedValue<string> | undefined {
+function findRescheduleBlocker(workload: KubernetesWorkload): ImportedValueWithOrigin<string> | undefined {
   const { manifest, volume, at } = workload;
   if (manifest.kind === "StatefulSet") return { value: "statefulset", origin: "a StatefulSet", at };
   if (volume) return { value: "volume", origin: "a volume for one node", at: volume.at };
-  const toleration = findUnreachableToleration(workload);
+  const toleration = findNodeUnreachableToleration(workload);
   if (!toleration || toleration.get("tolerationSeconds").exists) return undefined;
   return { value: "statefulset", origin: "a toleration without tolerationSeconds", at: toleration.at };
 }

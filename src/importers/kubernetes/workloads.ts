@@ -3,7 +3,7 @@ import { firstExistingConfigNode, type YamlConfigNode } from "../../input/config
 import { sumBy } from "../../kernel/collections.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
-import type { ImportedValue } from "../shared/importedService.js";
+import type { ImportedValueWithOrigin } from "../shared/importedService.js";
 import {
   type CpuMemoryAmounts,
   createCpuMemoryAmounts,
@@ -11,7 +11,7 @@ import {
   type KubernetesManifest,
   listSameNamespaceManifests,
   matchesLabelSelector,
-  parseResourceQuantity,
+  parseCpuOrMemoryQuantity,
 } from "./manifests.js";
 
 /** A controller or pod that keeps pods running, combined with what other objects specify about it. */
@@ -24,7 +24,7 @@ export interface KubernetesWorkload {
   readonly labels: YamlConfigNode;
   readonly container: YamlConfigNode;
   readonly software: ContainerImageTraits;
-  readonly replicas: ImportedValue<number>;
+  readonly replicas: ImportedValueWithOrigin<number>;
   /** The autoscaler's upper limit. */
   readonly maxReplicas: number | undefined;
   readonly requests: CpuMemoryAmounts;
@@ -35,7 +35,7 @@ export interface KubernetesWorkload {
 }
 
 /** A PodDisruptionBudget, as the number of pods that a drain must leave running. */
-interface DisruptionBudget extends ImportedValue<number> {
+interface DisruptionBudget extends ImportedValueWithOrigin<number> {
   readonly at: SourceLocation;
 }
 
@@ -145,7 +145,7 @@ function sumPodRequests(pod: YamlConfigNode, notes: ImportDiagnostics): CpuMemor
   ];
   return createCpuMemoryAmounts((resource) => {
     const request = (tree: YamlConfigNode) =>
-      parseResourceQuantity(
+      parseCpuOrMemoryQuantity(
         firstExistingConfigNode(tree.get("resources", "requests", resource), tree.get("resources", "limits", resource)),
         notes,
       ) ?? 0;
@@ -218,5 +218,5 @@ export function toleratesTaint(toleration: YamlConfigNode, key = "", effect = ""
 }
 
 /** Finds the toleration that sets how long a workload's pods stay on an unreachable node. */
-export const findUnreachableToleration = ({ pod }: KubernetesWorkload): YamlConfigNode | undefined =>
+export const findNodeUnreachableToleration = ({ pod }: KubernetesWorkload): YamlConfigNode | undefined =>
   pod.get("tolerations").items.find((tree) => toleratesTaint(tree, "node.kubernetes.io/unreachable", "NoExecute"));

@@ -12,7 +12,7 @@ import {
   parseYamlConfigDocuments,
   YamlConfigNode,
 } from "../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
 import { type ConfigFinding, daemonRejectsConfigFinding, type ImportedService } from "../shared/importedService.js";
@@ -143,7 +143,7 @@ function buildService(
   return buildImportedQuorumService({
     name: tree.get("_id").text ?? "mongodb",
     at,
-    summary: `MongoDB${arbiters.length > 0 ? ` with ${pluralize(arbiters.length, "arbiter")}` : ""}, election time-out ${formatDuration(election.value)}`,
+    summary: `MongoDB${arbiters.length > 0 ? ` with ${formatCountWithNoun(arbiters.length, "arbiter")}` : ""}, election time-out ${formatDuration(election.value)}`,
     voters,
     hosts: voting.map((member) => extractHost(member.get("host").text!)),
     platform: "mongodb",

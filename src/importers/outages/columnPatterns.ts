@@ -9,7 +9,7 @@ export const normalizeColumnHeader = (name: string): string =>
     .trim();
 
 /** The header that serves as the end of a closed incident if no column is named so. PagerDuty exports have no other. */
-export const LAST_STATUS_CHANGE_PATTERN = /^last status change (on|at)$/;
+export const LAST_STATUS_CHANGE_HEADER_PATTERN = /^last status change (on|at)$/;
 export const HOST_COLUMN_HEADER_PATTERN =
   /^(node|host|server|machine|device|instance|asset|equipment) ?(id|name|num)?$/;
 
@@ -27,7 +27,7 @@ export const OUTAGE_COLUMN_HEADER_PATTERNS = {
     /\b(restor\w+|recover\w*|up|online|back|reconnect\w*|mitigated|fixed|repaired)\b/,
     /\b(resol\w+|clear\w*|complet\w+)\b/,
     /\b(close\w*|until)\b/,
-    LAST_STATUS_CHANGE_PATTERN,
+    LAST_STATUS_CHANGE_HEADER_PATTERN,
   ],
   length: [
     /\b(down ?time|time down|ausfallzeit)\b/,
@@ -58,15 +58,16 @@ export const UP_STATUS_PATTERN =
   /^(up|on[ -]?line|ok|operational|available|healthy|(re)?connected|restored|recovered|started|paused|resumed)\.?$/i;
 export const DOWN_STATUS_PATTERN =
   /^(down|off[ -]?line|unavailable|unreachable|unhealthy|critical|disconnected|((major|partial|full)[ _-]?)?outage|fail(ed|ure)?)\.?$/i;
-export const OPEN_STATUS_PATTERN =
+export const OPEN_INCIDENT_STATUS_PATTERN =
   /^((still )?(open|down)|ongoing|now|present|active|unresolved|investigating|identified|monitoring|verifying|in.?progress|triggered|acknowledged)\.?$/i;
-export const CLOSED_STATUS_PATTERN = /^(resolved|closed|completed|post.?mortem|done|fixed)\.?$/i;
+export const CLOSED_INCIDENT_STATUS_PATTERN = /^(resolved|closed|completed|post.?mortem|done|fixed)\.?$/i;
 export const NOT_STARTED_STATUS_PATTERN = /^(scheduled|upcoming|cancell?ed)\.?$/i;
-export const PLANNED_WORK_PATTERN =
+export const PLANNED_MAINTENANCE_PATTERN =
   /(?<!\b(un|not|non|nicht)[ _-])\b(planned(_\w+)?|geplante?|scheduled.{0,30}(maintenance|downtime|upgrade))\b|^(under[ _-])?(maintenance|wartung)([ _-]window)?\.?$|^scheduled$/i;
-export const YES_CELL_PATTERN =
+export const AFFIRMATIVE_CELL_PATTERN =
   /^(y|yes|t|true|1|x|✓|✔|j|ja|wahr|oui|vrai|s[ií]|sim|planned|scheduled|maintenance|geplant)\.?$/i;
-export const NO_CELL_PATTERN = /^(|-|n|no|f|false|0|nein|falsch|non|faux|não|nee|un(planned|scheduled)|ungeplant)\.?$/i;
+export const NEGATIVE_ANSWER_CELL_PATTERN =
+  /^(|-|n|no|f|false|0|nein|falsch|non|faux|não|nee|un(planned|scheduled)|ungeplant)\.?$/i;
 
 /** Whether a cell is meant to hold a time. Programs write year 0 or 1 for "none", and people add a total below. */
 export const looksLikeTimeCell = (cell: string): boolean => /\d/.test(cell) && !/^(000[01]-|total|sum)/i.test(cell);

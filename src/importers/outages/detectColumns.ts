@@ -1,7 +1,7 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseDateTimeAnyOrder } from "../../input/dates/parseDateTime.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import {
   DOWN_STATUS_PATTERN,
   looksLikeTimeCell,
@@ -9,9 +9,9 @@ import {
   OUTAGE_COLUMN_HEADER_PATTERNS,
   UP_STATUS_PATTERN,
 } from "./columnPatterns.js";
-import { inferTimeColumnsFromCells, isTime } from "./inferColumns.js";
+import { inferTimeColumnsFromCells, isDateOrTimeColumn } from "./inferTimeColumns.js";
 import type { ParsedOutageHistoryOptions } from "./options.js";
-import { findHeaderTimeUnit, isBareNumber, parseDurationCell, splitTimeRange } from "./parseDurationCell.js";
+import { findTimeUnitInColumnHeader, isBareNumber, parseDurationCell, splitTimeRange } from "./parseDurationCell.js";
 import type { OutageColumnsByRole, OutageTable, OutageTableColumn } from "./parseTable.js";
 
 const SAMPLE_SIZE = 20;
@@ -35,7 +35,7 @@ export function detectColumnRoles(
     else if (role === "start" || role === "end")
       roles[role] = [column, ...roles[role].filter(({ cellType }) => cellType !== column.cellType)];
     else {
-      roles.length = [{ ...column, unit: findHeaderTimeUnit(role) ?? column.unit }];
+      roles.length = [{ ...column, unit: findTimeUnitInColumnHeader(role) ?? column.unit }];
       if (!chosen.has("end")) roles.end = [];
     }
   }
@@ -56,7 +56,7 @@ function describeColumn({ header, rows }: OutageTable, index: number): OutageTab
     name: header[index] || `column ${index + 1}`,
     normalizedName,
     cellType,
-    unit: findHeaderTimeUnit(normalizedName),
+    unit: findTimeUnitInColumnHeader(normalizedName),
   };
 }
 
@@ -76,7 +76,9 @@ function detectByName(all: readonly OutageTableColumn[]): OutageColumnsByRole {
   const namesEndpoint = ({ normalizedName }: OutageTableColumn) =>
     OUTAGE_COLUMN_HEADER_PATTERNS.start[1].test(normalizedName) ||
     OUTAGE_COLUMN_HEADER_PATTERNS.end[0].test(normalizedName);
-  const hasUpTime = all.some((column) => isTime(column) && /^(up time|time up)$/.test(column.normalizedName));
+  const hasUpTime = all.some(
+    (column) => isDateOrTimeColumn(column) && /^(up time|time up)$/.test(column.normalizedName),
+  );
   const length = named(OUTAGE_COLUMN_HEADER_PATTERNS.length).filter(
     (column) =>
       !namesEndpoint(column) &&
@@ -86,10 +88,10 @@ function detectByName(all: readonly OutageTableColumn[]): OutageColumnsByRole {
   const mayBeTime = (column: OutageTableColumn) =>
     !length.includes(column) && !/\b(estimated|expected|id|number)\b/.test(column.normalizedName);
   const end = named(OUTAGE_COLUMN_HEADER_PATTERNS.end).filter(
-    (column) => mayBeTime(column) && (isTime(column) || !column.cellType),
+    (column) => mayBeTime(column) && (isDateOrTimeColumn(column) || !column.cellType),
   );
   const start = named(OUTAGE_COLUMN_HEADER_PATTERNS.start).filter(
-    (column) => mayBeTime(column) && isTime(column) && !end.includes(column),
+    (column) => mayBeTime(column) && isDateOrTimeColumn(column) && !end.includes(column),
   );
   // Pair `downtime_end` with `downtime_start` rather than `started_at`.
   const isPartner = ({ normalizedName }: OutageTableColumn) =>
@@ -134,6 +136,6 @@ function findColumn(name: string, all: readonly OutageTableColumn[], { header, f
   const column =
     all.find(({ normalizedName }) => normalizedName === normalizeColumnHeader(name)) ?? all[Number(name) - 1];
   if (column) return column;
-  const message = `has no column ${quoteValue(name)}: --columns takes a name, or a number from 1 to ${all.length}`;
+  const message = `has no column ${quoteValueForMessage(name)}: --columns takes a name, or a number from 1 to ${all.length}`;
   throw new UnparsableFileError({ file }, message, findClosestMatch(name, header));
 }

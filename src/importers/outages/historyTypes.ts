@@ -6,14 +6,14 @@ export interface TimeSpan {
 
 /** Statuspage's impact levels, from least to most severe. */
 export const STATUSPAGE_IMPACT_LEVELS = ["none", "minor", "major", "critical"] as const;
-export type IncidentImpactLevel = (typeof STATUSPAGE_IMPACT_LEVELS)[number];
+export type IncidentSeverityLevel = (typeof STATUSPAGE_IMPACT_LEVELS)[number];
 
 /** An entry of an outage history. An open incident lasts until the history ends, regardless of `to`. */
 export interface OutageIncident extends TimeSpan {
   readonly services: readonly string[];
   readonly isOpen: boolean;
   readonly isPlanned?: boolean;
-  readonly impact?: IncidentImpactLevel | undefined;
+  readonly impact?: IncidentSeverityLevel | undefined;
   /** The severity label as written, whether or not it was recognized. */
   readonly severity?: string | undefined;
   /** False if only the date is known, so that the time of day is arbitrary. */
@@ -86,5 +86,5 @@ export const enclosingTimeSpan = (spans: readonly TimeSpan[]): TimeSpan => ({
  * Removes the scheme, credentials and query from a service named by its URL, because they may contain a password or
  * token.
  */
-export const sanitizeServiceName = (raw: string): string =>
+export const stripSecretsFromServiceUrl = (raw: string): string =>
   raw.includes("://") ? raw.replace(/^.*:\/\/(.*@)?|[?#].*/g, "") : raw;

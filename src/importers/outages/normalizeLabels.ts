@@ -2,7 +2,7 @@
  * Returns the key under which spellings of one label are equal: case, spacing and a final period are ignored, so `Web Shop`,
  * `web-shop` and `webshop` share a key. A separator between digits is kept, so that `rack 1-11` and `rack 11-1` differ.
  */
-export function normalizeLabel(label: string): string {
+export function toLabelComparisonKey(label: string): string {
   const key = label
     .normalize("NFKC")
     .toLowerCase()
@@ -31,11 +31,11 @@ export function cleanPastedCell(cell: string): string {
 const MAX_LISTED = 8;
 
 /** Joins distinct labels for a message, truncating a long list. */
-export function formatLabelList(labels: Iterable<string>): string {
+export function formatTruncatedLabelList(labels: Iterable<string>): string {
   const distinct = [...new Set(labels)];
   return distinct.slice(0, MAX_LISTED).join(", ") + (distinct.length > MAX_LISTED ? "…" : "");
 }
 
 /** Distinguishes a label from free text, which may contain anything and is never printed. */
-export const isShortLabel = (text: string): boolean =>
+export const isLabelSafeToPrint = (text: string): boolean =>
   text.length <= 20 && /^[\p{L}\p{N}]+(?:[ _-]+[\p{L}\p{N}]+){0,2}$/u.test(text);

@@ -8,11 +8,11 @@ import {
   toUnixSeconds,
 } from "../../input/dates/parseDateTime.js";
 import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
-import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
-import { DAY } from "../../input/units/time.js";
-import { type IncidentImpactLevel, STATUSPAGE_IMPACT_LEVELS } from "./historyTypes.js";
-import { normalizeLabel } from "./normalizeLabels.js";
-import { parseImpactThreshold } from "./severity.js";
+import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { DAY } from "../../input/units/timeConstants.js";
+import { type IncidentSeverityLevel, STATUSPAGE_IMPACT_LEVELS } from "./historyTypes.js";
+import { toLabelComparisonKey } from "./normalizeLabels.js";
+import { parseSeverityThreshold } from "./severity.js";
 
 /**
  * Options for reading an outage history: what the file cannot state, and which entries count. Each is a flag of
@@ -29,7 +29,7 @@ export interface OutageHistoryOptions {
   /** Assigns roles to columns, by name or number: "start=Seen,minutes=3". */
   readonly columns?: string;
   /** The lowest impact that counts. Default: "minor". */
-  readonly impact?: IncidentImpactLevel;
+  readonly impact?: IncidentSeverityLevel;
   /** Counts planned maintenance as an outage. */
   readonly planned?: boolean;
   /** Maps the file's own severity labels to impact levels: "red=critical,amber=minor". */
@@ -68,7 +68,7 @@ export interface ParsedOutageHistoryOptions
   /** The column name or number for each role. */
   readonly columns: ReadonlyMap<string, string>;
   /** The impact level for each normalized label. */
-  readonly severities: ReadonlyMap<string, IncidentImpactLevel>;
+  readonly severities: ReadonlyMap<string, IncidentSeverityLevel>;
   readonly zone: TimeZone;
 }
 
@@ -79,7 +79,12 @@ export function parseOutageHistoryOptions(
   problems: Problem[],
 ): ParsedOutageHistoryOptions {
   const reject = (key: keyof OutageHistoryOptions, message: string, suggestion?: string): undefined =>
-    void problems.push({ file: `--${key}`, path: "", message: `${quoteValue(options[key])} ${message}`, suggestion });
+    void problems.push({
+      file: `--${key}`,
+      path: "",
+      message: `${quoteValueForMessage(options[key])} ${message}`,
+      suggestion,
+    });
   const parseBound = (key: "since" | "until", clock: number): number | undefined => {
     if (options[key] === undefined) return undefined;
     const text = String(options[key]);
@@ -94,19 +99,19 @@ export function parseOutageHistoryOptions(
   if (since !== undefined && until !== undefined && until <= since) reject("until", "is not after --since");
   if (options.dates && !DATE_ORDERS.includes(options.dates)) reject("dates", `is none of ${DATE_ORDERS.join(", ")}`);
   const impact = STATUSPAGE_IMPACT_LEVELS.find(
-    (item) => item === parseImpactThreshold(String(options.impact).toLowerCase()),
+    (item) => item === parseSeverityThreshold(String(options.impact).toLowerCase()),
   );
   if (options.impact && !impact) reject("impact", `is none of ${STATUSPAGE_IMPACT_LEVELS.join(", ")}`);
   const columns = new Map(parsePairs(options.columns).map(([role, name]) => [ROLE_ALIASES.get(role) ?? role, name]));
   if ([...columns].some(([role, name]) => !OUTAGE_COLUMN_ROLES.includes(role) || name === ""))
     reject("columns", `is not like start=Seen,end=Fixed; a column can be ${OUTAGE_COLUMN_ROLES.join(", ")}`);
-  const severities = new Map<string, IncidentImpactLevel>();
+  const severities = new Map<string, IncidentSeverityLevel>();
   const labels = parsePairs(options.severities);
   for (const [label, level] of labels) {
     const mapped = STATUSPAGE_IMPACT_LEVELS.find((item) => item === level.toLowerCase());
-    if (mapped) severities.set(normalizeLabel(label), mapped);
+    if (mapped) severities.set(toLabelComparisonKey(label), mapped);
   }
-  if (labels.some(([label]) => !severities.has(normalizeLabel(label))))
+  if (labels.some(([label]) => !severities.has(toLabelComparisonKey(label))))
     reject("severities", `must map labels to ${STATUSPAGE_IMPACT_LEVELS.join(", ")}`, "red=critical,amber=minor");
   return { ...options, ...(impact && { impact }), since, until, columns, severities, zone };
 }

@@ -1,5 +1,5 @@
 import { parseDuration } from "../../input/units/duration.js";
-import { DAY, HOUR } from "../../input/units/time.js";
+import { DAY, HOUR } from "../../input/units/timeConstants.js";
 
 const UNITS: readonly (readonly [RegExp, number])[] = [
   [/\b(ms|millis\w*)\b/, 0.001],
@@ -10,7 +10,7 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
 ];
 
 /** Returns the seconds in the unit that a header names, as in "duration in mins". */
-export const findHeaderTimeUnit = (header: string): number | undefined =>
+export const findTimeUnitInColumnHeader = (header: string): number | undefined =>
   UNITS.find(([name]) => name.test(header))?.[1];
 
 export const isBareNumber = (text: string): boolean => /^\d[\d.,]*(e[+-]?\d+)?$/i.test(text);

@@ -2,7 +2,7 @@ import { CsvError, parse } from "csv-parse/sync";
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseDateTimeAnyOrder } from "../../input/dates/parseDateTime.js";
 import type { OUTAGE_COLUMN_HEADER_PATTERNS } from "./columnPatterns.js";
-import { normalizeLabel } from "./normalizeLabels.js";
+import { toLabelComparisonKey } from "./normalizeLabels.js";
 
 export interface OutageTableRow {
   readonly cells: readonly string[];
@@ -90,7 +90,7 @@ function parseRuledTables(file: string, lines: readonly string[]): OutageTable[]
       .map((cell) => cell.trim());
     if (cells.length < 2) rows = undefined;
     else if (HEADER_RULE.test(lines[i + 1] ?? "") && !cells.some((cell) => parseDateTimeAnyOrder(cell))) {
-      const key = cells.map(normalizeLabel).join();
+      const key = cells.map(toLabelComparisonKey).join();
       rows = tables.get(key)?.rows ?? [];
       tables.set(key, { file, kind: "a table", header: cells, rows, notes: [] });
     } else if (cells.some(Boolean)) rows?.push({ cells, line: i + 1 });

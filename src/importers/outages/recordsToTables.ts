@@ -1,6 +1,6 @@
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { normalizeLabel } from "./normalizeLabels.js";
+import { toLabelComparisonKey } from "./normalizeLabels.js";
 import type { OutageTable } from "./parseTable.js";
 
 const OUTAGE_LIST_KEY = /incident|outage|downtime|maintenance/i;
@@ -83,7 +83,8 @@ function findPage(documents: readonly YamlConfigNode[], count: number, isStatusp
   const fields = (isEnvelope ? root!.entries : []).flatMap((entry) =>
     /^(meta|pagination|paging|links)/i.test(entry.key) ? entry.entries : [entry],
   );
-  const find = (name: RegExp): string | undefined => fields.find(({ key }) => name.test(normalizeLabel(key)))?.text;
+  const find = (name: RegExp): string | undefined =>
+    fields.find(({ key }) => name.test(toLabelComparisonKey(key)))?.text;
   const total = Number(find(TOTAL));
   if (total > count) return { reason: `holds ${count} of ${total} entries`, total };
   if (!/^(|false|0)$/i.test(find(HAS_MORE) ?? "")) return { reason: "says that more pages follow" };

@@ -8,9 +8,9 @@ import {
   toUnixSeconds,
 } from "../../input/dates/parseDateTime.js";
 import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
-import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
-import { DAY, YEAR } from "../../input/units/time.js";
-import { LAST_STATUS_CHANGE_PATTERN, looksLikeTimeCell } from "./columnPatterns.js";
+import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { DAY, YEAR } from "../../input/units/timeConstants.js";
+import { LAST_STATUS_CHANGE_HEADER_PATTERN, looksLikeTimeCell } from "./columnPatterns.js";
 import type { ParsedOutageHistoryOptions } from "./options.js";
 import { isBareNumber, parseDurationCell, splitTimeRange } from "./parseDurationCell.js";
 import type { OutageColumnsByRole, OutageTable, OutageTableColumn, OutageTableRow } from "./parseTable.js";
@@ -51,7 +51,7 @@ export class OutageRowTimeParser {
     const hints = orders.map((option) => `--dates ${option} if the ${FIRST_FIELD[option]} comes first`).join(", ");
     throw new UnparsableFileError(
       table,
-      `${quoteValue(example)} can mean more than one day, and no other date settles it: add ${hints}`,
+      `${quoteValueForMessage(example)} can mean more than one day, and no other date settles it: add ${hints}`,
     );
   }
 
@@ -66,7 +66,7 @@ export class OutageRowTimeParser {
     const start = this.parseTimeColumns(row, this.columns.start, 0);
     if (start.day === undefined) return undefined;
     const ends = this.columns.end.filter(
-      ({ normalizedName }) => isClosed || !LAST_STATUS_CHANGE_PATTERN.test(normalizedName),
+      ({ normalizedName }) => isClosed || !LAST_STATUS_CHANGE_HEADER_PATTERN.test(normalizedName),
     );
     const end = { ...this.parseTimeColumns(row, this.columns.start, 1), ...this.parseTimeColumns(row, ends, 0) };
     const isLocal = start.zone === undefined && end.zone === undefined;
@@ -105,8 +105,8 @@ export class OutageRowTimeParser {
     if (!mark && column.unit && hasAmbiguousSeparator(cell))
       this.notes.add(
         cell.includes(",")
-          ? `in ${quoteValue(column.name)}, 1,200 is read as 1200; if the comma is a decimal mark, write 1.2`
-          : `in ${quoteValue(column.name)}, 1.200 is read as 1.2; if the point separates thousands, write 1200`,
+          ? `in ${quoteValueForMessage(column.name)}, 1,200 is read as 1200; if the comma is a decimal mark, write 1.2`
+          : `in ${quoteValueForMessage(column.name)}, 1.200 is read as 1.2; if the point separates thousands, write 1200`,
       );
     return parseDurationCell(column.unit ? normalizeDecimalText(cell, mark ?? ".") : cell, column.unit);
   }
@@ -157,7 +157,7 @@ export class OutageRowTimeParser {
     }
     const [column] = filled;
     if (column && !column.unit && column.cellType === "number" && isBareNumber(getTableCell(row, column))) {
-      const message = `${quoteValue(column.name)} has numbers without a unit: say whether they are seconds, minutes or hours`;
+      const message = `${quoteValueForMessage(column.name)} has numbers without a unit: say whether they are seconds, minutes or hours`;
       throw new UnparsableFileError(this.table, message, `--columns minutes=${column.index + 1}`);
     }
     if (column) this.reject(row, column, "is no length of an outage; write one such as 45 min or 1h 30m");
@@ -165,7 +165,7 @@ export class OutageRowTimeParser {
   }
 
   private reject(row: OutageTableRow, column: OutageTableColumn, error: string): void {
-    const message = `${quoteValue(getTableCell(row, column))} ${error}`;
+    const message = `${quoteValueForMessage(getTableCell(row, column))} ${error}`;
     this.problems.push({ file: this.table.file, line: row.line, path: column.name, message });
   }
 }

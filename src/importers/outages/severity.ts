@@ -1,9 +1,9 @@
 import { normalizeColumnHeader } from "./columnPatterns.js";
-import { type IncidentImpactLevel, STATUSPAGE_IMPACT_LEVELS } from "./historyTypes.js";
-import { normalizeLabel } from "./normalizeLabels.js";
+import { type IncidentSeverityLevel, STATUSPAGE_IMPACT_LEVELS } from "./historyTypes.js";
+import { toLabelComparisonKey } from "./normalizeLabels.js";
 
 /** Severity words of status pages, monitors and ticket systems, in lowercase and without accents. */
-const SEVERITY_WORDS: Readonly<Record<IncidentImpactLevel, RegExp>> = {
+const SEVERITY_WORDS: Readonly<Record<IncidentSeverityLevel, RegExp>> = {
   critical:
     /^(crit(ical)?|catastrophic|blocker|emergency|disaster|fatal|highest|very high|urgent|(full|total|complete) outage|kritisch|sehr hoch|critique|critic[ao])$/,
   major:
@@ -22,7 +22,7 @@ const NUMBERED = /^(sev|severity|p|prio|priority|s)? ?(\d)(?: (.+))?$/;
  * 1 are critical, 2 is major and the rest are minor. After a bare number, as in `2 - High`, the word decides.
  * @param isRank whether a bare number is a rank on such a scale, rather than a count of users, for example.
  */
-export function parseSeverity(label: string, isRank = false): IncidentImpactLevel | undefined {
+export function parseSeverity(label: string, isRank = false): IncidentSeverityLevel | undefined {
   const words = normalizeColumnHeader(label);
   const [, prefix, digit, rest = ""] = NUMBERED.exec(words) ?? [];
   const word = (digit === undefined ? words : rest).replace(FILLER, "").replace(/ +/g, " ").trim();
@@ -37,7 +37,7 @@ export function parseSeverity(label: string, isRank = false): IncidentImpactLeve
  * Parses the value of `--impact`, which may also be a synonym of major or critical such as `high` or `SEV1`. Other text
  * is returned unchanged: `medium` and `low` are both minor, so neither can serve as a threshold.
  */
-export function parseImpactThreshold(text: string): string {
+export function parseSeverityThreshold(text: string): string {
   const impact = parseSeverity(text);
   return impact === "major" || impact === "critical" ? impact : text;
 }
@@ -55,15 +55,15 @@ export interface SeverityCell {
  */
 export function classifyIncidentSeverity(
   cells: readonly SeverityCell[],
-  overrides: ReadonlyMap<string, IncidentImpactLevel>,
-): { impact: IncidentImpactLevel | undefined; severity: string | undefined } {
+  overrides: ReadonlyMap<string, IncidentSeverityLevel>,
+): { impact: IncidentSeverityLevel | undefined; severity: string | undefined } {
   const rated = cells
     // A priority of "none" means that nobody set one, not that the incident was harmless.
     .filter(({ text, column }) => text !== "" && !(/prio|urgency/.test(column) && /^no(ne)?$/i.test(text)))
     .map(({ text, column }) => ({
       severity: text,
-      impact: overrides.get(normalizeLabel(text)) ?? parseSeverity(text, !column.includes("impact")),
+      impact: overrides.get(toLabelComparisonKey(text)) ?? parseSeverity(text, !column.includes("impact")),
     }));
-  const overridden = rated.find(({ severity }) => overrides.has(normalizeLabel(severity)));
+  const overridden = rated.find(({ severity }) => overrides.has(toLabelComparisonKey(severity)));
   return overridden ?? rated.find(({ impact }) => impact) ?? rated[0] ?? { impact: undefined, severity: undefined };
 }

@@ -1,26 +1,26 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import {
-  CLOSED_STATUS_PATTERN,
+  AFFIRMATIVE_CELL_PATTERN,
+  CLOSED_INCIDENT_STATUS_PATTERN,
   DOWN_STATUS_PATTERN,
   HOST_COLUMN_HEADER_PATTERN,
-  NO_CELL_PATTERN,
+  NEGATIVE_ANSWER_CELL_PATTERN,
   NOT_STARTED_STATUS_PATTERN,
   normalizeColumnHeader,
-  OPEN_STATUS_PATTERN,
-  PLANNED_WORK_PATTERN,
+  OPEN_INCIDENT_STATUS_PATTERN,
+  PLANNED_MAINTENANCE_PATTERN,
   UP_STATUS_PATTERN,
-  YES_CELL_PATTERN,
 } from "./columnPatterns.js";
 import {
   enclosingTimeSpan,
   type OutageHistory,
   type OutageHistoryTruncation,
   type OutageIncident,
-  sanitizeServiceName,
+  stripSecretsFromServiceUrl,
 } from "./historyTypes.js";
-import { formatLabelList, isShortLabel, normalizeLabel } from "./normalizeLabels.js";
+import { formatTruncatedLabelList, isLabelSafeToPrint, toLabelComparisonKey } from "./normalizeLabels.js";
 import type { ParsedOutageHistoryOptions } from "./options.js";
 import type { OutageColumnsByRole, OutageTable, OutageTableColumn, OutageTableRow } from "./parseTable.js";
 import { getTableCell, OutageRowTimeParser } from "./rowTimeParser.js";
@@ -91,7 +91,7 @@ export function tableToOutageHistory(
   const unclear = all.flatMap(({ row }) =>
     columns.planned
       .map((column) => getTableCell(row, column))
-      .filter((cell) => !YES_CELL_PATTERN.test(cell) && !NO_CELL_PATTERN.test(cell)),
+      .filter((cell) => !AFFIRMATIVE_CELL_PATTERN.test(cell) && !NEGATIVE_ANSWER_CELL_PATTERN.test(cell)),
   );
   const labels = [
     ...columns.service,
@@ -113,9 +113,10 @@ export function tableToOutageHistory(
       [{ reason: "without a date", rows: undated }, ...skipped]
         .filter((group) => group.rows.length > 0)
         .map((group) => `${group.rows.length} left out ${group.reason} (${listLines(group.rows)})`),
-      paused.length > 0 && `the monitor was paused ${pluralize(paused.length, "time")}; that time counts as up`,
+      paused.length > 0 &&
+        `the monitor was paused ${formatCountWithNoun(paused.length, "time")}; that time counts as up`,
       unclear.length > 0 &&
-        `${pluralize(unclear.length, "incident")} counted as unplanned, as the planned column says neither yes nor no (${formatLabelList(unclear.map((cell) => (isShortLabel(cell) ? cell : "free text")))})`,
+        `${formatCountWithNoun(unclear.length, "incident")} counted as unplanned, as the planned column says neither yes nor no (${formatTruncatedLabelList(unclear.map((cell) => (isLabelSafeToPrint(cell) ? cell : "free text")))})`,
       isFleet && "each node counts as there for the whole period, and those that it does not name do not count",
     ),
   };
@@ -186,7 +187,7 @@ function parseEntry(
   times: OutageRowTimeParser,
   { severities }: ParsedOutageHistoryOptions,
 ): Entry | undefined {
-  const span = times.parseRow(row, anyCellMatches(row, columns.state, CLOSED_STATUS_PATTERN));
+  const span = times.parseRow(row, anyCellMatches(row, columns.state, CLOSED_INCIDENT_STATUS_PATTERN));
   if (!span) return undefined;
   const cells = (group: readonly OutageTableColumn[]) => group.map((column) => getTableCell(row, column));
   const ratings = columns.impact.map((column) => ({ text: getTableCell(row, column), column: column.normalizedName }));
@@ -196,12 +197,16 @@ function parseEntry(
     to: span.to ?? span.from,
     row,
     hasEnd,
-    isOpen: !hasEnd && anyCellMatches(row, [...columns.state, ...columns.end, ...columns.length], OPEN_STATUS_PATTERN),
+    isOpen:
+      !hasEnd &&
+      anyCellMatches(row, [...columns.state, ...columns.end, ...columns.length], OPEN_INCIDENT_STATUS_PATTERN),
     isPlanned: cells(columns.planned).some(Boolean)
-      ? anyCellMatches(row, columns.planned, YES_CELL_PATTERN)
-      : anyCellMatches(row, [...columns.impact, ...columns.state, ...columns.cause], PLANNED_WORK_PATTERN),
+      ? anyCellMatches(row, columns.planned, AFFIRMATIVE_CELL_PATTERN)
+      : anyCellMatches(row, [...columns.impact, ...columns.state, ...columns.cause], PLANNED_MAINTENANCE_PATTERN),
     ...classifyIncidentSeverity(ratings, severities),
-    services: [...new Set(cells(columns.service).flatMap((cell) => cell.match(/.+/g) ?? []))].map(sanitizeServiceName),
+    services: [...new Set(cells(columns.service).flatMap((cell) => cell.match(/.+/g) ?? []))].map(
+      stripSecretsFromServiceUrl,
+    ),
     causeText: cells(columns.cause).join("\n"),
   };
 }
@@ -235,7 +240,7 @@ function pairDownWithUp(
   const closed: Entry[] = [];
   const down = new Map<string, Entry>();
   for (const entry of all) {
-    const service = entry.services.map(normalizeLabel).join();
+    const service = entry.services.map(toLabelComparisonKey).join();
     const first = down.get(service);
     if (anyCellMatches(entry.row, state, DOWN_STATUS_PATTERN))
       down.set(service, { ...(first ?? entry), to: entry.from, isOpen: true });
@@ -254,7 +259,8 @@ function pairDownWithUp(
 function markLastOpen(entries: readonly Entry[], { state, end, length }: OutageColumnsByRole): Entry[] {
   const last = enclosingTimeSpan(entries).to;
   const isBlank = (row: OutageTableRow) =>
-    !anyCellMatches(row, state, CLOSED_STATUS_PATTERN) && !anyCellMatches(row, [...end, ...length], /\?|unknown/i);
+    !anyCellMatches(row, state, CLOSED_INCIDENT_STATUS_PATTERN) &&
+    !anyCellMatches(row, [...end, ...length], /\?|unknown/i);
   return entries.map((entry) =>
     !entry.hasEnd && entry.from === last && isBlank(entry.row) ? { ...entry, isOpen: true } : entry,
   );
@@ -268,7 +274,7 @@ function spreadWithinDay(entries: readonly Entry[], isFleet: boolean): OutageInc
   const offsets = new Map<string, number>();
   return entries.map((entry) => {
     if (entry.hasTimeOfDay) return entry;
-    const day = `${entry.from} ${isFleet ? entry.services.map(normalizeLabel) : ""}`;
+    const day = `${entry.from} ${isFleet ? entry.services.map(toLabelComparisonKey) : ""}`;
     const offset = offsets.get(day) ?? 0;
     offsets.set(day, offset + entry.to - entry.from + 1);
     return { ...entry, from: entry.from + offset, to: entry.to + offset };

@@ -1,9 +1,14 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { parseDateTimeAnyOrder } from "../../input/dates/parseDateTime.js";
-import { DAY } from "../../input/units/time.js";
-import { enclosingTimeSpan, type OutageHistory, type OutageIncident, sanitizeServiceName } from "./historyTypes.js";
-import { normalizeLabel } from "./normalizeLabels.js";
+import { DAY } from "../../input/units/timeConstants.js";
+import {
+  enclosingTimeSpan,
+  type OutageHistory,
+  type OutageIncident,
+  stripSecretsFromServiceUrl,
+} from "./historyTypes.js";
+import { toLabelComparisonKey } from "./normalizeLabels.js";
 
 /**
  * How far back Upptime's daily data and `uptimeYear` go. Source: src/helpers/calculate-uptime.ts in
@@ -19,8 +24,8 @@ export const isUpptimeSummary = (sites: readonly YamlConfigNode[]): boolean =>
  * @throws UnreadableFileError
  */
 export function parseUpptimeSummary(file: string, sites: readonly YamlConfigNode[]): OutageHistory {
-  const names = sites.map((site) => sanitizeServiceName(site.get("name").text ?? "site"));
-  const keys = names.map(normalizeLabel);
+  const names = sites.map((site) => stripSecretsFromServiceUrl(site.get("name").text ?? "site"));
+  const keys = names.map(toLabelComparisonKey);
   const all = sites.map((site, i) => {
     const name = keys.indexOf(keys[i]!) === i ? names[i]! : `${names[i]} (${i + 1})`;
     const days = parseDailyOutages(site, name);

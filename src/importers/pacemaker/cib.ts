@@ -1,7 +1,7 @@
 import type { ImportedTextFile, LocatedConfigEntry, SourceLocation } from "../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
-import type { ImportedValue } from "../shared/importedService.js";
+import type { ImportedValueWithOrigin } from "../shared/importedService.js";
 
 /**
  * Pacemaker's configuration (the CIB), independent of the form in which it was printed. It holds:
@@ -16,7 +16,7 @@ export const createEmptyCib = ({ file }: ImportedTextFile): PacemakerCib =>
   new ConfigFileDirective("", { file, line: 1 });
 
 /** Adds the words of the form `name=value` to a block. */
-export function addNameValuePairs(
+export function addNameValuePairsToCibBlock(
   block: ConfigFileDirective | undefined,
   words: readonly string[],
   at: SourceLocation,
@@ -50,7 +50,7 @@ const UNITS: readonly [RegExp, number][] = [
 export function parsePacemakerInterval(
   entry: LocatedConfigEntry | undefined,
   notes: ImportDiagnostics,
-): ImportedValue<number> | undefined {
+): ImportedValueWithOrigin<number> | undefined {
   if (!entry?.text) return undefined;
   const text = entry.text.trim().toLowerCase();
   const parts = /^pt?(\d+[hms])+$/.test(text) ? text.match(/\d+[hms]/g)! : [text];

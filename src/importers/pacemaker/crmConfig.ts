@@ -5,7 +5,7 @@ import {
   tokenizeLine,
 } from "../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../input/configFiles/directive.js";
-import { addNameValuePairs, createEmptyCib, type PacemakerCib } from "./cib.js";
+import { addNameValuePairsToCibBlock, createEmptyCib, type PacemakerCib } from "./cib.js";
 
 export const isCrmConfig = ({ text }: ImportedTextFile): boolean =>
   /^[ \t]*primitive[ \t]+\S+[ \t]+(\w+:\w|@\w|\\|[\w-]+[ \t]+(\\|params|op|meta))/m.test(text) ||
@@ -53,7 +53,7 @@ function addStatementWords(statement: ConfigFileDirective, words: readonly Sourc
   for (const [i, { text, at }] of words.entries()) {
     if (text === "op") target = statement.add("op", at, words[i + 1]?.text ?? "");
     else if (text === "params" || text === "meta") target = statement;
-    else addNameValuePairs(target, [text], at);
+    else addNameValuePairsToCibBlock(target, [text], at);
   }
 }
 

@@ -6,7 +6,7 @@ import {
   buildTwoRackPartitionPatch,
   type ConfigFinding,
   createAssumedValue,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
   noFailoverFinding,
 } from "../shared/importedService.js";
 import { getCibProperty, isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
@@ -15,9 +15,9 @@ import { getCibProperty, isFenceDevice, type PacemakerCib, parsePacemakerInterva
 export interface PacemakerFencing {
   readonly summary: string;
   /** The setting that turns fencing off. */
-  readonly disabledBy?: ImportedValue<boolean>;
+  readonly disabledBy?: ImportedValueWithOrigin<boolean>;
   /** The time until fencing is confirmed. If undefined, the preset applies. */
-  readonly duration?: ImportedValue | undefined;
+  readonly duration?: ImportedValueWithOrigin | undefined;
   /** The finding that explains why only an operator can confirm fencing. */
   readonly manualFinding?: ConfigFinding | undefined;
   readonly findings: readonly ConfigFinding[];

@@ -4,7 +4,7 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../input/configFiles/directive.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { MAX_COROSYNC_RING_NODES } from "../../platforms/corosync.js";
 import {
   type CorosyncConf,
@@ -21,7 +21,7 @@ import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
   noFailoverFinding,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
@@ -127,7 +127,7 @@ function buildService(conf: CorosyncConf, cib: PacemakerCib | undefined, notes: 
           code: "files-disagree",
           severity: "warning",
           at: inCib.at,
-          text: `${pluralize(inCib.value, "node")} here, ${nodes.value} in ${formatSourceLocation(nodes.at!)}, which is taken`,
+          text: `${formatCountWithNoun(inCib.value, "node")} here, ${nodes.value} in ${formatSourceLocation(nodes.at!)}, which is taken`,
           change: "name the same nodes in both",
         },
     ),
@@ -136,14 +136,18 @@ function buildService(conf: CorosyncConf, cib: PacemakerCib | undefined, notes: 
 
 type Cluster = Pick<ImportedService, "summary" | "fields" | "timeoutPath" | "findings">;
 
-const describeSingleNode = (nodes: ImportedValue<number>, cib: PacemakerCib | undefined): Cluster => ({
+const describeSingleNode = (nodes: ImportedValueWithOrigin<number>, cib: PacemakerCib | undefined): Cluster => ({
   summary: cib ? "Pacemaker" : "Corosync",
   fields: { nodes },
   findings: checkVoterCount(1, nodes.at!, "node"),
 });
 
 /** Describes a Corosync ring without a CIB, so that what runs on it is unknown. */
-function describeCorosyncOnly(conf: CorosyncConf, nodes: ImportedValue<number>, notes: ImportDiagnostics): Cluster {
+function describeCorosyncOnly(
+  conf: CorosyncConf,
+  nodes: ImportedValueWithOrigin<number>,
+  notes: ImportDiagnostics,
+): Cluster {
   const [times, quorum] = [
     readTotemTimeouts(conf, nodes, notes),
     analyzePacemakerQuorum(conf, undefined, nodes.value, notes),
@@ -160,7 +164,7 @@ function describeCorosyncOnly(conf: CorosyncConf, nodes: ImportedValue<number>, 
 function describeWithPacemaker(
   conf: CorosyncConf,
   cib: PacemakerCib,
-  nodes: ImportedValue<number>,
+  nodes: ImportedValueWithOrigin<number>,
   notes: ImportDiagnostics,
 ): Cluster {
   const [times, quorum] = [
@@ -182,7 +186,7 @@ function describeWithPacemaker(
       "constraints, and how long resources take to start: they are one service that any node can run",
     );
   return {
-    summary: `Pacemaker with ${pluralize(resources.length, "resource")}, ${fencing.summary}, ${times.summary}, ${quorum.summary}`,
+    summary: `Pacemaker with ${formatCountWithNoun(resources.length, "resource")}, ${fencing.summary}, ${times.summary}, ${quorum.summary}`,
     fields: {
       nodes,
       ...quorum.fields,

@@ -5,7 +5,7 @@ import {
   tokenizeLine,
 } from "../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
-import { addNameValuePairs, createEmptyCib, type PacemakerCib } from "./cib.js";
+import { addNameValuePairsToCibBlock, createEmptyCib, type PacemakerCib } from "./cib.js";
 
 export const isPcsConfig = ({ text }: ImportedTextFile): boolean =>
   /^[ \t]*((Corosync|Pacemaker) Nodes:|Cluster Properties:|Resource: \S+ \(class=)/m.test(text);
@@ -32,7 +32,7 @@ export function parsePcsConfig(source: ImportedTextFile): PacemakerCib {
   for (const { text, at } of under("Cluster Name")) properties.add("cluster-name", at, tokenizeLine(text)[0]!);
   for (const line of under("Cluster Properties")) addPair(properties, line);
   for (const { text, at } of under("Node Attributes"))
-    addNameValuePairs(
+    addNameValuePairsToCibBlock(
       cib.findAll("node").find((node) => text.startsWith(`${node.text}:`)),
       tokenizeLine(text),
       at,
@@ -45,7 +45,7 @@ export function parsePcsConfig(source: ImportedTextFile): PacemakerCib {
 }
 
 const addPair = (block: ConfigFileDirective, { text, at }: SourceLine): void =>
-  addNameValuePairs(block, tokenizeLine(text.replace(/:\s+/, "=")), at);
+  addNameValuePairsToCibBlock(block, tokenizeLine(text.replace(/:\s+/, "=")), at);
 
 function addResources(cib: PacemakerCib, lines: readonly SourceLine[]): void {
   let resource: ConfigFileDirective | undefined;
@@ -57,7 +57,7 @@ function addResources(cib: PacemakerCib, lines: readonly SourceLine[]): void {
     else if (/^(Group|Clone|Master|Bundle):/.test(text)) resource = undefined;
     if (operation) target = resource?.add("op", at, operation);
     else if (/^[A-Z][\w ]*:/.test(text)) target = resource;
-    addNameValuePairs(target, tokenizeLine(text), at);
+    addNameValuePairsToCibBlock(target, tokenizeLine(text), at);
   }
 }
 

@@ -13,9 +13,9 @@ import {
   buildTwoRackPartitionPatch,
   type ConfigFinding,
   createAssumedValue,
-  type FindingImpactSpec,
+  type FindingBeforeAfterSpec,
   type ImportedScenarioFields,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import { getCibProperty, type PacemakerCib } from "./cib.js";
 import type { PacemakerFencing } from "./fencing.js";
@@ -115,7 +115,7 @@ function assumeTwoNode(votes: VotequorumOptions): VotequorumOptions {
 }
 
 /** Parses `no-quorum-policy`. For the service, demoting or fencing its node is the same as a stop. */
-function parseNoQuorumPolicy(cib: PacemakerCib, notes: ImportDiagnostics): ImportedValue<string> | undefined {
+function parseNoQuorumPolicy(cib: PacemakerCib, notes: ImportDiagnostics): ImportedValueWithOrigin<string> | undefined {
   const policy = getCibProperty(cib, "no-quorum-policy");
   if (!policy) return undefined;
   const value = policy.text.toLowerCase().replace(/^(demote|suicide|fence)$/, "stop");
@@ -132,7 +132,7 @@ export function listSplitBrainFindings(
   fencing: PacemakerFencing | undefined,
   nodes: number,
 ): ConfigFinding[] {
-  const fixedBy = (fields: Record<string, unknown>): FindingImpactSpec => ({
+  const fixedBy = (fields: Record<string, unknown>): FindingBeforeAfterSpec => ({
     metric: "splitBrains",
     conditions: buildTwoRackPartitionPatch(nodes),
     fixed: { fields },

@@ -1,7 +1,7 @@
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
-import type { ConfigFinding, ImportedValue } from "../shared/importedService.js";
+import type { ConfigFinding, ImportedValueWithOrigin } from "../shared/importedService.js";
 import { formatFirstFewNames } from "../shared/listHelpers.js";
 import { isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
@@ -15,7 +15,7 @@ const isOff = (pair: ConfigFileDirective | undefined): boolean => /^(false|off|n
 function findMonitorInterval(
   resource: ConfigFileDirective,
   notes: ImportDiagnostics,
-): ImportedValue<number> | undefined {
+): ImportedValueWithOrigin<number> | undefined {
   const monitors = resource.findAll("op").filter((op) => op.text === "monitor" && !isOff(op.get("enabled")));
   const promoted = monitors.filter((op) => /^(master|promoted)$/i.test(op.get("role")?.text ?? ""));
   return (promoted.length > 0 ? promoted : monitors)
@@ -28,7 +28,7 @@ function findMonitorInterval(
 export const findLongestMonitorInterval = (
   cib: PacemakerCib,
   notes: ImportDiagnostics,
-): ImportedValue<number> | undefined =>
+): ImportedValueWithOrigin<number> | undefined =>
   listCibResources(cib)
     .flatMap((resource) => findMonitorInterval(resource, notes) ?? [])
     .sort((a, b) => b.value - a.value)

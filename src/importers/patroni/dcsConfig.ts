@@ -1,7 +1,7 @@
 import { extractHost, isLoopbackOrWildcardHost, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
-import { createAssumedValue, type ImportedService, type ImportedValue } from "../shared/importedService.js";
+import { createAssumedValue, type ImportedService, type ImportedValueWithOrigin } from "../shared/importedService.js";
 import { checkVoterCount } from "../shared/quorumService.js";
 
 /** The distributed configuration store (DCS) that holds Patroni's leader key, as the file names it. */
@@ -9,7 +9,7 @@ export interface PatroniDcs {
   readonly name: string;
   readonly at: SourceLocation;
   /** The value of the platform's `store` setting. */
-  readonly store: ImportedValue<string>;
+  readonly store: ImportedValueWithOrigin<string>;
   /** One host per address; empty if they are discovered. */
   readonly hosts: readonly string[];
   /** Whether the Patroni nodes run the store themselves. */
@@ -52,7 +52,7 @@ export function parsePatroniDcs(file: YamlConfigNode, notes: ImportDiagnostics):
  * Builds the DCS as a service that the database depends on. A single local address is an agent, or one member of
  * several.
  */
-export function buildDcsService({ name, at, hosts, isBuiltIn }: PatroniDcs): ImportedService | undefined {
+export function buildPatroniDcsService({ name, at, hosts, isBuiltIn }: PatroniDcs): ImportedService | undefined {
   if (hosts.length === 0) return undefined;
   const findings =
     hosts.length === 1 && isLoopbackOrWildcardHost(hosts[0]!)

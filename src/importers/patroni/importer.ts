@@ -16,11 +16,11 @@ import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
   noFailoverFinding,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { buildDcsService, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";
+import { buildPatroniDcsService, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";
 
 const hasKey = (text: string, key: string): boolean =>
   new RegExp(`(^[ \\t]*|["{] ?)(${key})"?[ \\t]*:`, "m").test(text);
@@ -63,7 +63,7 @@ function buildServices(
     notes.parseTime(dynamic.get(key), "s") ?? createImportedDuration(key, fallback, "s");
   const ttl = time("ttl", 30);
   const dcs = parsePatroniDcs(file, notes);
-  const store = dcs && buildDcsService(dcs);
+  const store = dcs && buildPatroniDcsService(dcs);
   const hosts = inferHosts(peers, dcs);
   const nodes = inferNodeCount(hosts, peers, dcs);
   const mode = dynamic.get("synchronous_mode");
@@ -113,7 +113,7 @@ function buildServices(
  * Infers the database hosts from the files: their own addresses, the partners of Patroni's built-in Raft, or single
  * hosts allowed to replicate.
  */
-function inferHosts(peers: readonly YamlConfigNode[], dcs: PatroniDcs | undefined): ImportedValue<string>[] {
+function inferHosts(peers: readonly YamlConfigNode[], dcs: PatroniDcs | undefined): ImportedValueWithOrigin<string>[] {
   const own = peers.map((tree) =>
     firstExistingConfigNode(tree.get("postgresql", "connect_address"), tree.get("restapi", "connect_address")),
   );
@@ -141,10 +141,10 @@ function inferHosts(peers: readonly YamlConfigNode[], dcs: PatroniDcs | undefine
 
 /** Infers the node count. No Patroni file lists the nodes, which find each other through the DCS. */
 function inferNodeCount(
-  hosts: readonly ImportedValue<string>[],
+  hosts: readonly ImportedValueWithOrigin<string>[],
   peers: readonly YamlConfigNode[],
   dcs: PatroniDcs | undefined,
-): ImportedValue<number> {
+): ImportedValueWithOrigin<number> {
   const assume = (nodes: number, reason: string) => createAssumedValue(nodes, `${nodes} nodes, ${reason} (--nodes)`);
   if (hosts.length > 1) return assume(hosts.length, `as many as ${hosts[0]!.origin}`);
   const names = new Set(peers.map((tree) => tree.get("name").text));

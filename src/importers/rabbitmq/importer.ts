@@ -13,10 +13,10 @@ import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { buildIgnoredQuorumImpactSpec, buildImportedQuorumService } from "../shared/quorumService.js";
+import { buildIgnoredQuorumBeforeAfterSpec, buildImportedQuorumService } from "../shared/quorumService.js";
 
 const ERLANG_CONFIG = /\{\s*rabbit\s*,\s*\[/;
 const RABBITMQ_KEY =
@@ -63,7 +63,7 @@ function buildService(
     listed[0] ?? [...entries.values()].find(({ key }) => key.startsWith("cluster_formation.")) ?? handling;
   const at = clustered?.at ?? { file, line: 1 };
   const hosts = [...new Set(listed.map(({ text = "" }) => text))].map(extractHost);
-  const nodes: ImportedValue<number> =
+  const nodes: ImportedValueWithOrigin<number> =
     hosts.length > 1
       ? { value: hosts.length, origin: "nodes that are listed", at }
       : (notes.parseCount(entries.get("cluster_formation.target_cluster_size_hint"), 1) ??
@@ -103,7 +103,7 @@ function buildService(
           at: handling?.at ?? at,
           text: `with ${strategy} and Mnesia, both sides of a partition go on, and what one of them took outside quorum queues is lost when they join`,
           change: "cluster_partition_handling = pause_minority, on three nodes or more",
-          effect: buildIgnoredQuorumImpactSpec(voters.value),
+          effect: buildIgnoredQuorumBeforeAfterSpec(voters.value),
         },
     ),
   });

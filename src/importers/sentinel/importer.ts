@@ -6,8 +6,9 @@ import {
   splitConfigLines,
   tokenizeLine,
 } from "../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
 import {
   buildPlatformScenarioFields,
@@ -17,7 +18,6 @@ import {
   type ImportedService,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { detectSharedHosts } from "../shared/sharedHosts.js";
 
 export const sentinelImporter: ConfigFileImporter = {
   name: "Redis Sentinel",
@@ -123,7 +123,7 @@ function buildService(
     ? { value: others.length + 1, origin: "this one and each known-sentinel", at }
     : createAssumedValue(usual, `${usual} sentinels, as the file has met none yet (--set sentinels=…)`);
   const downAfter = time("down-after-milliseconds", 30_000);
-  const shared = detectSharedHosts(hosts, at);
+  const shared = detectNodesOnSameHost(hosts, at);
   // The file does not say where this sentinel runs. A lone one is assumed to be on a separate host, because it would be
   // useless otherwise.
   const oneOnMaster = others.includes(hosts[0]!)
@@ -134,7 +134,7 @@ function buildService(
   return {
     name: master,
     at,
-    summary: `Redis under ${pluralize(sentinels.value, "sentinel")}, quorum ${quorum.value}, down after ${formatDuration(downAfter.value)}`,
+    summary: `Redis under ${formatCountWithNoun(sentinels.value, "sentinel")}, quorum ${quorum.value}, down after ${formatDuration(downAfter.value)}`,
     design: "standbysFollow",
     fields: {
       nodes: hasRun
@@ -183,7 +183,7 @@ function checkSentinelCount(sentinels: number, quorum: number, at: SourceLocatio
     return {
       code: "quorum-out-of-reach",
       severity: "error",
-      text: `the quorum is ${quorum}, and with this one there ${sentinels === 1 ? "is" : "are"} ${pluralize(sentinels, "sentinel")}: no master is ever replaced`,
+      text: `the quorum is ${quorum}, and with this one there ${sentinels === 1 ? "is" : "are"} ${formatCountWithNoun(sentinels, "sentinel")}: no master is ever replaced`,
       ...fix,
     };
   const subject = sentinels === 1 ? "the only sentinel" : `all ${sentinels} sentinels`;

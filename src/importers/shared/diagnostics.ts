@@ -3,9 +3,9 @@ import {
   type LocatedConfigEntry,
   type SourceLocation,
 } from "../../input/configFiles/configFileText.js";
-import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { maskSecrets } from "../../input/diagnostics/maskSecrets.js";
-import type { ImportedValue } from "./importedService.js";
+import type { ImportedValueWithOrigin } from "./importedService.js";
 
 /** Something in a config file that affects availability but is not modeled. */
 export interface UnmodeledConfigItem {
@@ -29,12 +29,12 @@ export class ImportDiagnostics {
     const [word = "", more] = maskSecrets(text.trim()).split(/\s+/);
     const message = isTemplatePlaceholder(word)
       ? `is a placeholder that nobody has filled in; write ${expected}, or give the file that is made from this one`
-      : `${quoteValue(more === undefined ? word : `${word} …`)} is not ${expected}`;
+      : `${quoteValueForMessage(more === undefined ? word : `${word} …`)} is not ${expected}`;
     this.problems.push({ ...at, path: key, message });
   }
 
   /** Parses an integer ≥ `min`. Returns undefined if it is absent or invalid, and records a problem if invalid. */
-  parseCount(entry: LocatedConfigEntry | undefined, min = 0): ImportedValue<number> | undefined {
+  parseCount(entry: LocatedConfigEntry | undefined, min = 0): ImportedValueWithOrigin<number> | undefined {
     if (entry?.text === undefined) return undefined;
     const value = /^[+-]?\d{1,15}(\.0)?$/.test(entry.text.trim()) ? Number(entry.text) : Number.NaN;
     if (value >= min) return { value, origin: entry.key, at: entry.at };
@@ -42,14 +42,17 @@ export class ImportDiagnostics {
   }
 
   /** Parses a duration written as a bare number in the given unit. */
-  parseTime(entry: LocatedConfigEntry | undefined, unit: keyof typeof SECONDS): ImportedValue<number> | undefined {
+  parseTime(
+    entry: LocatedConfigEntry | undefined,
+    unit: keyof typeof SECONDS,
+  ): ImportedValueWithOrigin<number> | undefined {
     if (entry?.text === undefined) return undefined;
     if (!/^\+?(\d{1,15}(\.\d*)?|\.\d+)$/.test(entry.text.trim()))
       return this.reject(entry, `a number of ${unit === "s" ? "seconds" : "milliseconds"} without a unit`);
     return { ...createImportedDuration(entry.key, Number(entry.text), unit), at: entry.at };
   }
 
-  parseFlag(entry: LocatedConfigEntry | undefined): ImportedValue<boolean> | undefined {
+  parseFlag(entry: LocatedConfigEntry | undefined): ImportedValueWithOrigin<boolean> | undefined {
     if (entry?.text === undefined) return undefined;
     const value = /^(true|yes|y|on|1)$/i.test(entry.text.trim());
     if (value || /^(false|no|n|off|0)$/i.test(entry.text.trim())) return { value, origin: entry.key, at: entry.at };
@@ -62,7 +65,7 @@ export const createImportedDuration = (
   key: string,
   count: number,
   unit: keyof typeof SECONDS,
-): ImportedValue<number> => ({
+): ImportedValueWithOrigin<number> => ({
   value: roundOff(count * SECONDS[unit]),
   origin: key,
   formatTime: (seconds) => String(roundOff(seconds / SECONDS[unit])),

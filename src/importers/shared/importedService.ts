@@ -3,7 +3,7 @@ import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { FaultKind } from "../../platforms/platformFailoverModel.js";
 
 /** The value of a scenario field, and where it comes from. */
-export interface ImportedValue<T = unknown> {
+export interface ImportedValueWithOrigin<T = unknown> {
   /** The value in scenario notation, or in seconds for a duration. */
   readonly value: T;
   /** The setting's name in the file, or how the value follows from the file. */
@@ -17,7 +17,7 @@ export interface ImportedValue<T = unknown> {
 }
 
 /** Imported values by scenario path: `nodes`, `platform.settings.ttl`. */
-export type ImportedScenarioFields = Readonly<Record<string, ImportedValue | undefined>>;
+export type ImportedScenarioFields = Readonly<Record<string, ImportedValueWithOrigin | undefined>>;
 
 /** A failure domain. Services that name the same one fail together with it. */
 export interface ImportedFailureDomain {
@@ -90,11 +90,11 @@ export interface ConfigFinding {
   /** The fix: a line to write or an action to take. */
   readonly change: string;
   /** Absent if no model can quantify it, as for a line that does nothing. */
-  readonly effect?: FindingImpactSpec | undefined;
+  readonly effect?: FindingBeforeAfterSpec | undefined;
 }
 
 /** How to quantify a finding: a metric of the service before and after the fix. */
-export interface FindingImpactSpec {
+export interface FindingBeforeAfterSpec {
   readonly metric: "downtime" | "failover" | "splitBrains";
   /** The fault that triggers the failover. Defaults to the loss of a host. */
   readonly fault?: FaultKind;
@@ -111,7 +111,7 @@ export interface ImportedServicePatch extends Pick<ImportedService, "design" | "
 }
 
 /** Creates a value that the file cannot determine, marked as assumed. */
-export const createAssumedValue = <T>(value: T, origin: string): ImportedValue<T> => ({
+export const createAssumedValue = <T>(value: T, origin: string): ImportedValueWithOrigin<T> => ({
   value,
   origin,
   isAssumed: true,

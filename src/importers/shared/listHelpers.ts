@@ -16,7 +16,7 @@ export const formatFirstFewNames = (names: readonly string[]): string =>
   names.length > 4 ? `${names.slice(0, 3).join(", ")} and ${names.length - 3} more` : names.join(", ");
 
 /** Removes the effect from a finding about something that is not in the scenario. */
-export const withoutFindingImpact = (finding: ConfigFinding): ConfigFinding => ({ ...finding, effect: undefined });
+export const withoutBeforeAfterSpec = (finding: ConfigFinding): ConfigFinding => ({ ...finding, effect: undefined });
 
 /** Returns the first item whose key equals that of an earlier item. */
 export function findDuplicate<T>(items: readonly T[], getKey: (item: T) => unknown): T | undefined {

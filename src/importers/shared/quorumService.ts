@@ -1,19 +1,19 @@
 import { majoritySize } from "../../cluster/quorum/majority.js";
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import { detectNodesOnSameHost } from "./colocatedNodes.js";
 import {
   buildPlatformScenarioFields,
   buildTwoRackPartitionPatch,
   type ConfigFinding,
-  type FindingImpactSpec,
+  type FindingBeforeAfterSpec,
   type ImportedScenarioFields,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "./importedService.js";
-import { detectSharedHosts } from "./sharedHosts.js";
 
 /** A majority-quorum cluster as a config file describes it. */
 interface QuorumCluster extends Pick<ImportedService, "name" | "at" | "summary" | "findings"> {
-  readonly voters: ImportedValue<number>;
+  readonly voters: ImportedValueWithOrigin<number>;
   /** The host of each voter; empty if the file does not name them. */
   readonly hosts: readonly string[];
   readonly platform: string;
@@ -34,7 +34,7 @@ export function buildImportedQuorumService({
   findings = [],
   ...rest
 }: QuorumCluster): ImportedService {
-  const shared = detectSharedHosts(rest.hosts, rest.at);
+  const shared = detectNodesOnSameHost(rest.hosts, rest.at);
   return {
     ...rest,
     design: "majorityDecides",
@@ -72,7 +72,7 @@ export function checkVoterCount(voters: number, at: SourceLocation, voter: strin
  * Builds the effect that compares the split-brain rate when both sides of a partition continue with that when only the
  * majority does.
  */
-export function buildIgnoredQuorumImpactSpec(nodes: number): FindingImpactSpec {
+export function buildIgnoredQuorumBeforeAfterSpec(nodes: number): FindingBeforeAfterSpec {
   const { domains, fields } = buildTwoRackPartitionPatch(nodes);
   return {
     metric: "splitBrains",

@@ -8,7 +8,7 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
   type ImportedServicePatch,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "./importedService.js";
 
 /** Groups items by key, in order of first appearance. */
@@ -50,7 +50,7 @@ export const CLOUD_VM_SCENARIO_FIELDS: ImportedScenarioFields = {
 };
 
 /** Returns the assumed number of replicas that must be up, which no file states. */
-export const assumeRequiredReplicas = (replicas: number, needsQuorum = false): ImportedValue<number> => {
+export const assumeMinHealthyReplicas = (replicas: number, needsQuorum = false): ImportedValueWithOrigin<number> => {
   if (replicas === 1) return { value: 1, origin: "" };
   return needsQuorum
     ? createAssumedValue(majoritySize(replicas), "members of software that votes, known by its image, need a majority")

@@ -1,7 +1,7 @@
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
-import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
-import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatSloWindow, parseSloWindow } from "../../input/units/sloWindow.js";
 import { ImportDiagnostics } from "../shared/diagnostics.js";
@@ -18,7 +18,7 @@ export interface ImportedSlo {
 }
 
 /** The selected SLO, the problems with the files or the name, or the reason why there is no availability SLO. */
-export type SloSelection = ImportedSlo | { readonly problems: readonly Problem[] } | { readonly none: string };
+export type SloSelectionResult = ImportedSlo | { readonly problems: readonly Problem[] } | { readonly none: string };
 
 const isAboutAvailability = ({ measures }: SloDefinition): boolean =>
   measures !== "latency" && measures !== "threshold";
@@ -45,15 +45,15 @@ export function selectStrictestSlo(
   all: readonly SloDefinition[],
   name: string | undefined,
   nameOption: string,
-): SloSelection {
+): SloSelectionResult {
   const matches = (value: SloDefinition) =>
     [value.name, value.scope, qualify(value)].some(
-      (known) => known !== undefined && foldSpelling(known) === foldSpelling(name!),
+      (known) => known !== undefined && foldCaseAndSeparators(known) === foldCaseAndSeparators(name!),
     );
   const named = name === undefined ? all : all.filter(matches);
   if (all.length === 0) return { none: "defines no SLO" };
   if (named.length === 0) {
-    const message = `${quoteValue(name)} is none of these SLOs: ${listNames(all, all)}`;
+    const message = `${quoteValueForMessage(name)} is none of these SLOs: ${listNames(all, all)}`;
     const suggestion = findClosestMatch(name!, [...new Set(all.map((value) => value.name))]);
     return { problems: [{ file: nameOption, path: "", message, suggestion }] };
   }

@@ -12,7 +12,7 @@ import {
   type TerraformResourceReaders,
 } from "./machineGroup.js";
 import {
-  getNestedAttribute,
+  getNestedTerraformAttribute,
   listStringValues,
   type TerraformInventory,
   type TerraformResource,
@@ -32,7 +32,7 @@ function findSubnetZones(
   ...path: string[]
 ): TerraformMachineGroup["zones"] {
   const subnets = findReferencedResources(inventory, resource, SUBNET, ...path);
-  const ids = listStringValues(getNestedAttribute(resource.values, ...path));
+  const ids = listStringValues(getNestedTerraformAttribute(resource.values, ...path));
   const zones = subnets.flatMap(getAwsAvailabilityZones);
   if (zones.length > 0 && zones.length >= Math.max(subnets.length, ids.length)) return zones;
   return (ids.length || subnets.length) === 1 ? 1 : [];
@@ -44,7 +44,7 @@ function buildReplacementFields(
   notes: ImportDiagnostics,
 ): ImportedScenarioFields | undefined {
   if (!balancer) return undefined;
-  const check = (key: string) => getNestedAttribute(balancer.values, "health_check", key);
+  const check = (key: string) => getNestedTerraformAttribute(balancer.values, "health_check", key);
   const interval = notes.parseTime(check("interval"), "s") ?? createImportedDuration("interval", 30, "s");
   // A network load balancer's timeout may be as long as the interval.
   const isHttp = balancer.values.get("protocol").text?.startsWith("HTTP");
@@ -65,7 +65,7 @@ function buildDetectionFields(
   notes: ImportDiagnostics,
 ): ImportedScenarioFields | undefined {
   const [every, misses] = ["interval", "unhealthy_threshold"].map((key) =>
-    notes.parseCount(balancer && getNestedAttribute(balancer.values, "health_check", key), 1),
+    notes.parseCount(balancer && getNestedTerraformAttribute(balancer.values, "health_check", key), 1),
   );
   return (
     every &&
@@ -99,7 +99,7 @@ function readInstance(
     failover: buildDetectionFields(balancer, notes),
     isSpot:
       resource.type.includes("spot") ||
-      getNestedAttribute(resource.values, "instance_market_options", "market_type").text === "spot",
+      getNestedTerraformAttribute(resource.values, "instance_market_options", "market_type").text === "spot",
   };
 }
 
@@ -137,7 +137,7 @@ function readAutoScalingGroup(
   };
 }
 
-export const AWS_COMPUTE_READERS: TerraformResourceReaders = {
+export const AWS_COMPUTE_TERRAFORM_READERS: TerraformResourceReaders = {
   aws_instance: readInstance,
   aws_spot_instance_request: readInstance,
   aws_autoscaling_group: readAutoScalingGroup,
@@ -156,7 +156,10 @@ export const AWS_COMPUTE_READERS: TerraformResourceReaders = {
     label: "EKS",
     role: "kubernetes",
     partOf: findReferencedResources(inventory, resource, /^aws_eks_cluster$/, "cluster_name")[0]?.address,
-    nodes: readFirstKnownNodeCount(notes, getNestedAttribute(resource.values, "scaling_config", "desired_size")),
+    nodes: readFirstKnownNodeCount(
+      notes,
+      getNestedTerraformAttribute(resource.values, "scaling_config", "desired_size"),
+    ),
     zones: findSubnetZones(inventory, resource, "subnet_ids"),
     fix: "desired_size = 2, with subnets in two zones",
     isSpot: resource.values.get("capacity_type").text === "SPOT",

@@ -5,7 +5,7 @@ import { getAwsAvailabilityZones } from "./awsCompute.js";
 import {
   countNodesWithStandby,
   createSingleMachineGroup,
-  isAttributeTrue,
+  isTerraformAttributeTrue,
   noBackupsFinding,
   readFirstKnownNodeCount,
   SYNC_REPLICATION_FIELDS,
@@ -24,10 +24,10 @@ function readRdsInstance(resource: TerraformResource, inventory: TerraformInvent
     return "a read replica, which only a person promotes";
   const [multiAz, retention] = [values.get("multi_az"), values.get("backup_retention_period")];
   return {
-    label: isAttributeTrue(multiAz) ? "RDS with Multi-AZ" : "RDS without Multi-AZ",
+    label: isTerraformAttributeTrue(multiAz) ? "RDS with Multi-AZ" : "RDS without Multi-AZ",
     role: "database",
-    nodes: countNodesWithStandby(multiAz, isAttributeTrue(multiAz)),
-    zones: isAttributeTrue(multiAz) ? 2 : getAwsAvailabilityZones(resource),
+    nodes: countNodesWithStandby(multiAz, isTerraformAttributeTrue(multiAz)),
+    zones: isTerraformAttributeTrue(multiAz) ? 2 : getAwsAvailabilityZones(resource),
     fix: "multi_az = true",
     failover: { ...SYNC_REPLICATION_FIELDS, ...buildPlatformScenarioFields("rds", {}) },
     findings: flattenAndDropFalsy<ConfigFinding>(
@@ -63,13 +63,13 @@ function readReplicationGroup(
     ? { ...replicas, value: replicas.value + 1 }
     : readFirstKnownNodeCount(notes, values.get("num_cache_clusters"), values.get("number_cache_clusters"));
   const zones = listStringValues(values.get("preferred_cache_cluster_azs"));
-  const isManual = nodes.value > 1 && !nodes.isAssumed && !isAttributeTrue(automatic);
+  const isManual = nodes.value > 1 && !nodes.isAssumed && !isTerraformAttributeTrue(automatic);
   if (Number(values.get("num_node_groups").text) > 1) notes.omit(values.at, `${address}: all shards but one`);
   return {
     label: "ElastiCache",
     role: "database",
     nodes,
-    zones: zones.length === 0 && isAttributeTrue(values.get("multi_az_enabled")) ? 2 : zones,
+    zones: zones.length === 0 && isTerraformAttributeTrue(values.get("multi_az_enabled")) ? 2 : zones,
     fix: "num_cache_clusters = 2, with automatic_failover_enabled and multi_az_enabled",
     failover: {
       "replication.mode": { value: "async", origin: "" },
@@ -82,7 +82,7 @@ function readReplicationGroup(
   };
 }
 
-export const AWS_DATABASE_READERS: TerraformResourceReaders = {
+export const AWS_DATABASE_TERRAFORM_READERS: TerraformResourceReaders = {
   aws_db_instance: readRdsInstance,
   aws_rds_cluster_instance: readClusterInstance,
   aws_docdb_cluster_instance: readClusterInstance,

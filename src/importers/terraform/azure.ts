@@ -9,7 +9,7 @@ import {
   type TerraformResourceReaders,
 } from "./machineGroup.js";
 import {
-  getNestedAttribute,
+  getNestedTerraformAttribute,
   listStringValues,
   type TerraformInventory,
   type TerraformResource,
@@ -21,7 +21,7 @@ import { findReferencedResources } from "./references.js";
  */
 function getZones(block: YamlConfigNode, { values }: TerraformResource): TerraformMachineGroup["zones"] {
   const numbers = ["zone", "zones", "availability_zones"].flatMap((key) =>
-    listStringValues(getNestedAttribute(block, key)),
+    listStringValues(getNestedTerraformAttribute(block, key)),
   );
   return numbers.length > 0 ? numbers.map((number) => `${values.get("location").text ?? "zone"}-${number}`) : 1;
 }
@@ -50,7 +50,7 @@ const readScaleSet = (
   nodes: readFirstKnownNodeCount(
     notes,
     resource.values.get("instances"),
-    getNestedAttribute(resource.values, "sku", "capacity"),
+    getNestedTerraformAttribute(resource.values, "sku", "capacity"),
   ),
   zones: getZones(resource.values, resource),
   fix: 'instances = 2, zones = ["1", "2"]',
@@ -59,7 +59,7 @@ const readScaleSet = (
 
 function readFlexibleServer(resource: TerraformResource): TerraformMachineGroup | string {
   if (resource.values.get("create_mode").text === "Replica") return "a read replica, which only a person promotes";
-  const mode = getNestedAttribute(resource.values, "high_availability", "mode");
+  const mode = getNestedTerraformAttribute(resource.values, "high_availability", "mode");
   return {
     label: "Azure flexible server",
     role: "database",
@@ -88,8 +88,8 @@ function readNodePool(
     partOf: cluster.address,
     nodes: readFirstKnownNodeCount(
       notes,
-      getNestedAttribute(pool, "node_count"),
-      getNestedAttribute(pool, "min_count"),
+      getNestedTerraformAttribute(pool, "node_count"),
+      getNestedTerraformAttribute(pool, "min_count"),
     ),
     zones: getZones(pool, cluster),
     fix: 'node_count = 2, zones = ["1", "2"]',
@@ -97,7 +97,7 @@ function readNodePool(
   };
 }
 
-export const AZURE_RESOURCE_READERS: TerraformResourceReaders = {
+export const AZURE_TERRAFORM_READERS: TerraformResourceReaders = {
   azurerm_virtual_machine: readVirtualMachine,
   azurerm_linux_virtual_machine: readVirtualMachine,
   azurerm_windows_virtual_machine: readVirtualMachine,

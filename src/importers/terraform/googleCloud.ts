@@ -5,7 +5,7 @@ import { type ConfigFinding, createAssumedValue } from "../shared/importedServic
 import {
   countNodesWithStandby,
   createSingleMachineGroup,
-  isAttributeTrue,
+  isTerraformAttributeTrue,
   noBackupsFinding,
   readFirstKnownNodeCount,
   SYNC_REPLICATION_FIELDS,
@@ -13,7 +13,7 @@ import {
   type TerraformResourceReaders,
 } from "./machineGroup.js";
 import {
-  getNestedAttribute,
+  getNestedTerraformAttribute,
   listStringValues,
   type TerraformInventory,
   type TerraformResource,
@@ -24,7 +24,8 @@ import { findReferencedResources, findReferringResources } from "./references.js
 const ZONES_PER_REGION = 3;
 
 const isSpot = (block: YamlConfigNode): boolean =>
-  isAttributeTrue(getNestedAttribute(block, "preemptible")) || isAttributeTrue(getNestedAttribute(block, "spot"));
+  isTerraformAttributeTrue(getNestedTerraformAttribute(block, "preemptible")) ||
+  isTerraformAttributeTrue(getNestedTerraformAttribute(block, "spot"));
 
 const readInstance = (resource: TerraformResource): TerraformMachineGroup => ({
   ...createSingleMachineGroup(resource, "Compute Engine", listStringValues(resource.values.get("zone"))),
@@ -44,7 +45,7 @@ function readInstanceGroup(
     role: "machines",
     nodes: readFirstKnownNodeCount(
       notes,
-      ...scalers.map((resource) => getNestedAttribute(resource.values, "autoscaling_policy", "min_replicas")),
+      ...scalers.map((resource) => getNestedTerraformAttribute(resource.values, "autoscaling_policy", "min_replicas")),
       values.get("target_size"),
     ),
     zones: zones.length > 0 ? zones : type.includes("region") ? ZONES_PER_REGION : 1,
@@ -68,7 +69,7 @@ function readNodePool(
     notes,
     pool.get("node_count"),
     pool.get("initial_node_count"),
-    getNestedAttribute(pool, "autoscaling", "min_node_count"),
+    getNestedTerraformAttribute(pool, "autoscaling", "min_node_count"),
   );
   const nodes = perZone.value * (zones.length || ZONES_PER_REGION);
   return {
@@ -95,21 +96,21 @@ function readClusterPools(
   notes: ImportDiagnostics,
 ): TerraformMachineGroup[] | string {
   const { values } = cluster;
-  if (isAttributeTrue(values.get("enable_autopilot")))
+  if (isTerraformAttributeTrue(values.get("enable_autopilot")))
     return "Autopilot, whose nodes follow the pods: give their manifests";
   const separate = findReferringResources(inventory, cluster, /^google_container_node_pool$/, "cluster").map(
     (resource) => resource.values.get("name").text,
   );
   const listed = values.get("node_pool").items;
   const pools = listed.length > 0 ? listed.filter((tree) => !separate.includes(tree.get("name").text)) : [values];
-  return isAttributeTrue(values.get("remove_default_node_pool"))
+  return isTerraformAttributeTrue(values.get("remove_default_node_pool"))
     ? []
     : pools.map((pool) => readNodePool(pool, cluster, notes));
 }
 
 function readCloudSql(resource: TerraformResource): TerraformMachineGroup | string {
   if (resource.values.get("master_instance_name").text) return "a read replica, which only a person promotes";
-  const setting = (...path: string[]) => getNestedAttribute(resource.values, "settings", ...path);
+  const setting = (...path: string[]) => getNestedTerraformAttribute(resource.values, "settings", ...path);
   const [type, backups] = [setting("availability_type"), setting("backup_configuration", "enabled")];
   return {
     label: "Cloud SQL",
@@ -124,7 +125,7 @@ function readCloudSql(resource: TerraformResource): TerraformMachineGroup | stri
   };
 }
 
-export const GOOGLE_RESOURCE_READERS: TerraformResourceReaders = {
+export const GCP_TERRAFORM_READERS: TerraformResourceReaders = {
   google_compute_instance: readInstance,
   google_compute_instance_from_template: readInstance,
   google_compute_instance_group_manager: readInstanceGroup,

@@ -4,10 +4,10 @@ import type { ImportDiagnostics } from "../shared/diagnostics.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { dedupeFindingsAcrossServices, formatDistinctNames, groupByKey } from "../shared/replicaPlacement.js";
-import { AWS_COMPUTE_READERS, checkSingleNatGateway } from "./awsCompute.js";
-import { AWS_DATABASE_READERS } from "./awsDatabases.js";
-import { AZURE_RESOURCE_READERS } from "./azure.js";
-import { GOOGLE_RESOURCE_READERS } from "./googleCloud.js";
+import { AWS_COMPUTE_TERRAFORM_READERS, checkSingleNatGateway } from "./awsCompute.js";
+import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
+import { AZURE_TERRAFORM_READERS } from "./azure.js";
+import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type TerraformMachineGroup } from "./machineGroup.js";
 import {
   listStringValues,
@@ -53,10 +53,10 @@ export const REGION_LOSS_UNMODELED_NOTE = "the loss of a whole region";
 
 const READERS = new Map(
   Object.entries({
-    ...AWS_COMPUTE_READERS,
-    ...AWS_DATABASE_READERS,
-    ...AZURE_RESOURCE_READERS,
-    ...GOOGLE_RESOURCE_READERS,
+    ...AWS_COMPUTE_TERRAFORM_READERS,
+    ...AWS_DATABASE_TERRAFORM_READERS,
+    ...AZURE_TERRAFORM_READERS,
+    ...GCP_TERRAFORM_READERS,
   }),
 );
 const ROLES: readonly TerraformMachineGroup["role"][] = ["database", "kubernetes", "machines"];

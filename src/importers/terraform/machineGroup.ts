@@ -1,13 +1,13 @@
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
-import { assumeOnePodPerNode, defaultZoneSpreadFields } from "../kubernetes/nodes.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { buildDefaultZoneSpreadFields, buildOnePodPerNodeFields } from "../kubernetes/nodes.js";
 import type { ImportDiagnostics } from "../shared/diagnostics.js";
 import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedService,
-  type ImportedValue,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import {
   assignZonesRoundRobin,
@@ -26,7 +26,7 @@ export interface TerraformMachineGroup {
   readonly role: "machines" | "database" | "kubernetes";
   /** Machine groups with the same value form one service. Defaults to the resource's address. */
   readonly partOf?: string | undefined;
-  readonly nodes: ImportedValue<number>;
+  readonly nodes: ImportedValueWithOrigin<number>;
   /**
    * The zones to which nodes are assigned in turn, their number if the file does not name them, or an empty list if it
    * is unknown.
@@ -53,7 +53,7 @@ export type TerraformResourceReaders = Readonly<
   >
 >;
 
-export const isAttributeTrue = ({ text }: YamlConfigNode): boolean => text === "true";
+export const isTerraformAttributeTrue = ({ text }: YamlConfigNode): boolean => text === "true";
 
 /** Creates the group of one machine. Machines created by the same `count` are treated as replicas. */
 export const createSingleMachineGroup = (
@@ -73,12 +73,15 @@ export const createSingleMachineGroup = (
 export const readFirstKnownNodeCount = (
   notes: ImportDiagnostics,
   ...sizes: readonly YamlConfigNode[]
-): ImportedValue<number> =>
+): ImportedValueWithOrigin<number> =>
   notes.parseCount(sizes.find(({ text }) => text)) ??
   createAssumedValue(2, "2 nodes in a group whose size the file does not know");
 
 /** Returns a node count of 1, or 2 if the setting enables a standby. */
-export const countNodesWithStandby = ({ key, at }: YamlConfigNode, hasStandby: boolean): ImportedValue<number> => ({
+export const countNodesWithStandby = (
+  { key, at }: YamlConfigNode,
+  hasStandby: boolean,
+): ImportedValueWithOrigin<number> => ({
   value: hasStandby ? 2 : 1,
   origin: key,
   at,
@@ -119,7 +122,7 @@ export function buildServiceFromMachineGroups(
   const assumption =
     groups.find((group) => group.nodes.isAssumed)?.nodes.origin ?? (isKnown ? undefined : UNKNOWN_ZONES);
   const nodes = assumption ? createAssumedValue(summed.value, assumption) : summed;
-  const shape = role === "kubernetes" ? assumeOnePodPerNode(nodes) : buildDesign(first, nodes);
+  const shape = role === "kubernetes" ? buildOnePodPerNodeFields(nodes) : buildDesign(first, nodes);
   const pair = {
     domains: buildZoneFailureDomains(PLACEHOLDER_ZONES.slice(0, 2)),
     fields: {
@@ -139,10 +142,10 @@ export function buildServiceFromMachineGroups(
     ...shape,
     name,
     at,
-    summary: isKnown ? `${label} in ${pluralize(domains.length, "zone")}` : label,
+    summary: isKnown ? `${label} in ${formatCountWithNoun(domains.length, "zone")}` : label,
     fields: {
       ...shape.fields,
-      ...(role === "kubernetes" && defaultZoneSpreadFields(zones)),
+      ...(role === "kubernetes" && buildDefaultZoneSpreadFields(zones)),
       ...CLOUD_VM_SCENARIO_FIELDS,
     },
     domains,
@@ -171,7 +174,7 @@ function assignZones(groups: readonly TerraformMachineGroup[], defaultZones: rea
 
 function buildDesign(
   { role, failover }: TerraformMachineGroup,
-  nodes: ImportedValue<number>,
+  nodes: ImportedValueWithOrigin<number>,
 ): Pick<ImportedService, "design" | "fields" | "timeoutPath" | "othersServe"> {
   const design = role === "database" ? "standbysFollow" : "sharesLoad";
   if (nodes.value === 1) return { design, fields: { nodes } };

@@ -111,7 +111,7 @@ function parseLogLine(line: YamlConfigNode): TerraformResource[] {
 }
 
 /** Looks up an attribute through nested blocks, which Terraform's JSON represents as one-element lists. */
-export const getNestedAttribute = (tree: YamlConfigNode, ...path: readonly string[]): YamlConfigNode =>
+export const getNestedTerraformAttribute = (tree: YamlConfigNode, ...path: readonly string[]): YamlConfigNode =>
   path.reduce((block, key) => (block.items[0] ?? block).get(key), tree);
 
 /** Returns the non-empty strings of a scalar or a list. */

@@ -1,7 +1,7 @@
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import {
-  getNestedAttribute,
+  getNestedTerraformAttribute,
   listStringValues,
   type TerraformInventory,
   type TerraformResource,
@@ -26,7 +26,9 @@ export function findReferencedResources(
     [...new Set(matches)]
       .filter((text) => (typeof type === "string" ? text.type === type : type.test(text.type)))
       .sort((a, b) => position.get(a)! - position.get(b)!);
-  const byIds = select(listStringValues(getNestedAttribute(from.values, ...path)).flatMap((id) => byId.get(id) ?? []));
+  const byIds = select(
+    listStringValues(getNestedTerraformAttribute(from.values, ...path)).flatMap((id) => byId.get(id) ?? []),
+  );
   if (byIds.length > 0) return byIds;
   const prefix = MODULE.exec(from.address)![0];
   const modules = prefix.match(/module\.[\w-]+(\[[^\]]*\])?/g) ?? [];
@@ -35,7 +37,12 @@ export function findReferencedResources(
     .get("resources")
     .items.find((text) => text.get("address").text === localAddress);
   const addresses = declaration
-    ? resolveReferences(inventory, modules, getNestedAttribute(declaration.get("expressions"), ...path), new Set())
+    ? resolveReferences(
+        inventory,
+        modules,
+        getNestedTerraformAttribute(declaration.get("expressions"), ...path),
+        new Set(),
+      )
     : [];
   return select(
     addresses.flatMap((address) => [

@@ -4,7 +4,7 @@ import {
   parseKeyValueLines,
   splitConfigLines,
 } from "../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
 import { createAssumedValue, daemonRejectsConfigFinding, type ImportedService } from "../shared/importedService.js";
@@ -57,7 +57,7 @@ function buildService(
     at,
     summary: flattenAndDropFalsy(
       `ZooKeeper, tick ${formatDuration(tickTime.value)}`,
-      observers > 0 && `${pluralize(observers, "observer")} aside`,
+      observers > 0 && `${formatCountWithNoun(observers, "observer")} aside`,
     ).join(", "),
     voters: servers,
     hosts: voting.map(({ text = "" }) => extractHost(text)),

@@ -1,8 +1,8 @@
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type YAMLError } from "yaml";
-import { attempt } from "../../kernel/attempt.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { stripJsonComments } from "../yaml/cleanPastedText.js";
 import { repairYamlWhitespace } from "../yaml/invalidWhitespace.js";
-import { checkYamlLimits } from "../yaml/sizeLimits.js";
+import { checkYamlSizeLimits } from "../yaml/sizeLimits.js";
 import {
   assertTemplateRendered,
   type ImportedTextFile,
@@ -68,7 +68,7 @@ export function parseYamlConfigDocuments(source: ImportedTextFile): YamlConfigNo
   return isJson ? parseJsonTrees({ ...source, text }) : parseYamlTrees({ ...source, text });
 }
 
-const isValidJson = (json: string): boolean => typeof attempt(() => JSON.parse(json)) === "object";
+const isValidJson = (json: string): boolean => typeof undefinedIfThrows(() => JSON.parse(json)) === "object";
 
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]\n]|[^\s,:{}[\]"]+/g;
 const MAX_DEPTH = 200;
@@ -108,7 +108,7 @@ const UNLIMITED = Number.POSITIVE_INFINITY;
 
 function parseYamlTrees(source: ImportedTextFile): YamlConfigNode[] {
   const { file, text } = source;
-  const limitViolation = checkYamlLimits(text, { length: UNLIMITED, aliases: UNLIMITED, tokens: UNLIMITED });
+  const limitViolation = checkYamlSizeLimits(text, { length: UNLIMITED, aliases: UNLIMITED, tokens: UNLIMITED });
   if (limitViolation)
     throw new UnparsableFileError({ file, line: lineAtOffset(text, limitViolation.offset) }, TOO_DEEP);
   const lines = new LineCounter();

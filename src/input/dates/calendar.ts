@@ -1,4 +1,4 @@
-import { DAY, HOUR } from "../units/time.js";
+import { DAY, HOUR } from "../units/timeConstants.js";
 
 // Gregorian calendar arithmetic in UTC. A timestamp is in seconds since 1970; a month index counts from January of year
 // 0.

@@ -1,4 +1,4 @@
-import { DAY, HOUR } from "../units/time.js";
+import { DAY, HOUR } from "../units/timeConstants.js";
 import { calendarDateToTimestamp } from "./calendar.js";
 
 /** The possible orders of day, month and year in an all-numeric date that does not start with a four-digit year. */

@@ -1,4 +1,4 @@
-import { DAY, HOUR } from "../units/time.js";
+import { DAY, HOUR } from "../units/timeConstants.js";
 
 /** A time zone. Its rules come from the caller, as this layer has no time zone database. */
 export interface TimeZone {

@@ -56,7 +56,7 @@ export function formatFieldPath(path: readonly FieldPathSegment[]): string {
 }
 
 /** Quotes a value for a message, truncating long ones and escaping control characters. */
-export function quoteValue(value: unknown): string {
+export function quoteValueForMessage(value: unknown): string {
   if (value === null) return "nothing";
   const text = typeof value === "string" ? value : (JSON.stringify(value) ?? String(value));
   const short = text.length > 40 ? `${text.slice(0, 37)}…` : text;
@@ -64,4 +64,4 @@ export function quoteValue(value: unknown): string {
 }
 
 /** What a parser returns in place of its result when the input is invalid. */
-export type InvalidInput = { readonly problems: readonly Problem[] };
+export type InvalidInputResult = { readonly problems: readonly Problem[] };

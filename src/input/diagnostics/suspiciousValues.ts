@@ -1,8 +1,8 @@
-import { type AcceptedScalarTypes, THREE_ZERO_DECIMALS_PATTERN } from "../document/coerceScalar.js";
+import { type AcceptedScalarTypes, INTEGER_DOT_000_PATTERN } from "../document/coerceScalar.js";
 import { isFrequencyPhrase, parseDuration } from "../units/duration.js";
-import { formatAmbiguousValueWarning, parseWithLegacyFallback } from "../units/quantityParser.js";
+import { formatAmbiguousValueWarning, parseAllowingLegacyAmbiguity } from "../units/quantityParser.js";
 import { parseDaysPerWeek } from "../units/weekdays.js";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "./inputProblem.js";
+import { type FieldPathSegment, quoteValueForMessage, type ValidationFinding } from "./inputProblem.js";
 
 /**
  * Finds the warning for a value that is accepted but may not mean what its author meant.
@@ -17,11 +17,11 @@ export function findAmbiguousValueWarning(
   if (typeof value !== "string" && typeof value !== "number") return undefined;
   const typed = String(value).trim();
   if (!quantity) {
-    if (number !== "whole" || text || !THREE_ZERO_DECIMALS_PATTERN.test(typed)) return undefined;
+    if (number !== "whole" || text || !INTEGER_DOT_000_PATTERN.test(typed)) return undefined;
     const count = typed.slice(0, -4);
     return formatAmbiguousValueWarning(typed, [count, `${count}000`], count);
   }
-  const parsed = parseWithLegacyFallback(quantity, typed);
+  const parsed = parseAllowingLegacyAmbiguity(quantity, typed);
   if (!("value" in parsed)) return undefined;
   if (parsed.warning === undefined) return isLongTime(path) ? describeMinutesOrMonths(typed) : undefined;
   return value === 1 && "value" in quantity(getSource()) ? undefined : parsed.warning;
@@ -66,7 +66,7 @@ export function findValueUnsuitedToKey(
     "value" in parseDuration(value) &&
     !listKeys(path).some((key) => INTERVAL.test(key))
   )
-    return { message: `${quoteValue(value)} says how often, not how long (such as 30min)` };
+    return { message: `${quoteValueForMessage(value)} says how often, not how long (such as 30min)` };
   const days = number && path.at(-1) === "days" && /^[a-z]/i.test(value) ? parseDaysPerWeek(value) : undefined;
   return days && "message" in days ? { message: days.message, suggestion: days.suggestion } : undefined;
 }

@@ -1,5 +1,5 @@
 import { findClosestMatch } from "./didYouMean.js";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "./inputProblem.js";
+import { type FieldPathSegment, quoteValueForMessage, type ValidationFinding } from "./inputProblem.js";
 
 /** The maximum number of names that a message lists. */
 const MAX_LISTED_NAMES = 50;
@@ -22,21 +22,21 @@ export function checkNameIsDefined(
   return [
     {
       path,
-      message: `no ${noun} is called ${quoteValue(name)}; ${available}`,
+      message: `no ${noun} is called ${quoteValueForMessage(name)}; ${available}`,
       suggestion: findClosestMatch(name, names),
     },
   ];
 }
 
 /** The finding for a name that is not among the allowed ones, with the nearest of them as a suggestion. */
-export function reportUnknownName(
+export function createUnknownNameFinding(
   path: readonly FieldPathSegment[],
   name: string,
   allowed: readonly string[],
 ): ValidationFinding {
   return {
     path,
-    message: `${quoteValue(name)} is not one of ${allowed.join(", ")}`,
+    message: `${quoteValueForMessage(name)} is not one of ${allowed.join(", ")}`,
     suggestion: findClosestMatch(name, allowed),
   };
 }

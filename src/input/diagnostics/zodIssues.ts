@@ -1,13 +1,13 @@
 import type { z } from "zod";
 import { AMBIGUOUS_THOUSANDS_PATTERN } from "../document/coerceScalar.js";
-import { isNameOrKindKey } from "../document/fieldSchemas.js";
-import { foldSpelling } from "../document/foldSpelling.js";
+import { isShorthandKey } from "../document/fieldSchemas.js";
+import { foldCaseAndSeparators } from "../document/foldCaseAndSeparators.js";
 import { findClosestMatch } from "./didYouMean.js";
 import {
   type FieldPathSegment,
   formatFieldPath,
   MAX_REPORTED_INPUT_ERRORS,
-  quoteValue,
+  quoteValueForMessage,
   type ValidationFinding,
 } from "./inputProblem.js";
 
@@ -59,17 +59,20 @@ function describeIssue(
       if (issue.input === undefined)
         return report(`is missing: ${EXPECTED[issue.expected] ?? issue.expected} is needed`);
       if (isAmbiguousNumber(issue))
-        return report(`${quoteValue(issue.input)}: ${formatMeanings(String(issue.input))}? Write it without the sign`);
-      if (lacksSpaceAfterColon(issue)) return report(`${quoteValue(issue.input)}: a blank is missing after the colon`);
+        return report(
+          `${quoteValueForMessage(issue.input)}: ${formatMeanings(String(issue.input))}? Write it without the sign`,
+        );
+      if (lacksSpaceAfterColon(issue))
+        return report(`${quoteValueForMessage(issue.input)}: a blank is missing after the colon`);
       return report(
-        `must be ${EXPECTED[issue.expected] ?? issue.expected}, not ${quoteValue(issue.input)}`,
-        isNameOrKindKey(issue.message) ? `{${issue.message}: ${String(issue.input)}}` : undefined,
+        `must be ${EXPECTED[issue.expected] ?? issue.expected}, not ${quoteValueForMessage(issue.input)}`,
+        isShorthandKey(issue.message) ? `{${issue.message}: ${String(issue.input)}}` : undefined,
       );
     case "invalid_value": {
       const known = issue.values.map(String);
       if (issue.input === undefined) return report(`is missing: one of ${known.join(", ")} is needed`);
       return report(
-        `${quoteValue(issue.input)} is not one of ${known.join(", ")}`,
+        `${quoteValueForMessage(issue.input)} is not one of ${known.join(", ")}`,
         findClosestMatch(String(issue.input), known),
       );
     }
@@ -79,7 +82,7 @@ function describeIssue(
       if (Array.isArray(issue.input))
         return report(`may have at most ${issue.maximum} entries, not ${issue.input.length}`);
       return report(
-        `must be ${issue.inclusive === true ? "at most" : "less than"} ${issue.maximum}, not ${quoteValue(issue.input)}`,
+        `must be ${issue.inclusive === true ? "at most" : "less than"} ${issue.maximum}, not ${quoteValueForMessage(issue.input)}`,
       );
     case "invalid_key":
       return [{ path, message: issue.issues[0]!.message, at: "key" }];
@@ -129,7 +132,7 @@ function describeUnknownKey(
     suggestion,
     at: "key",
   });
-  const equivalent = known.find((other) => foldSpelling(other) === foldSpelling(key));
+  const equivalent = known.find((other) => foldCaseAndSeparators(other) === foldCaseAndSeparators(key));
   if (equivalent !== undefined) return report("unknown key", equivalent);
   const elsewhere = findPaths(key);
   if (elsewhere.length > 0) {
@@ -156,7 +159,7 @@ const MIN_PREFIX_LENGTH = 3;
 /** Finds the only known key that is a prefix of `key`: `downAfter` for the platform's own `down-after-milliseconds`. */
 function findKeyByPrefix(key: string, known: readonly string[]): string | undefined {
   const matches = known.filter(
-    (other) => other.length >= MIN_PREFIX_LENGTH && foldSpelling(key).startsWith(foldSpelling(other)),
+    (other) => other.length >= MIN_PREFIX_LENGTH && foldCaseAndSeparators(key).startsWith(foldCaseAndSeparators(other)),
   );
   return matches.length === 1 ? matches[0] : undefined;
 }
@@ -177,7 +180,7 @@ function formatParentPaths(paths: readonly string[]): string {
 
 function describeTooSmall(origin: string, minimum: string, inclusive: boolean, input: unknown): string {
   if (origin === "array") return `needs at least ${minimum} entr${minimum === "1" ? "y" : "ies"}`;
-  return `must be ${inclusive ? "at least" : "more than"} ${minimum}, not ${quoteValue(input)}`;
+  return `must be ${inclusive ? "at least" : "more than"} ${minimum}, not ${quoteValueForMessage(input)}`;
 }
 
 /** Reports a discriminated union whose discriminator matches no variant. */
@@ -189,7 +192,7 @@ function describeUnknownVariant(issue: Issue, path: readonly FieldPathSegment[])
   return [
     {
       path,
-      message: `${quoteValue(word)} is not one of ${known.join(", ")}`,
+      message: `${quoteValueForMessage(word)} is not one of ${known.join(", ")}`,
       suggestion: findClosestMatch(String(word), known),
     },
   ];
@@ -207,10 +210,10 @@ function describeUnionError(
   const words = fitting.flatMap(([first]) => (first.code === "invalid_value" ? first.values.map(String) : []));
   if (fitting.length > 1 && words.length > 0 && typeof input === "string" && /^[a-z]/i.test(input)) {
     const suggestion = findClosestMatch(input, words);
-    return [{ path, message: `${quoteValue(input)} is neither ${forms.join(" nor ")}`, suggestion }];
+    return [{ path, message: `${quoteValueForMessage(input)} is neither ${forms.join(" nor ")}`, suggestion }];
   }
   if (fitting.length > 0) return zodIssuesToFindings(fitting[fitting.length - 1], path, findPaths);
-  return [{ path, message: `must be ${forms.join(" or ")}, not ${quoteValue(input)}` }];
+  return [{ path, message: `must be ${forms.join(" or ")}, not ${quoteValueForMessage(input)}` }];
 }
 
 /** Describes what a union branch would have accepted. */

@@ -130,6 +130,6 @@ function formatParameter(name: string, value: number): string {
 /**
  * Describes a time-to-failure distribution for a report. A bare duration is the mean of an exponential distribution.
  */
-export function describeLifetime(notation: DistributionNotation): string {
+export function describeLifetimeDistribution(notation: DistributionNotation): string {
   return describeDistribution(typeof notation === "number" ? { exponential: notation } : notation);
 }

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { omitUndefined } from "../../kernel/collections.js";
-import { quoteValue } from "../diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import {
   createQuantitySchema,
   durationSchema,
@@ -52,7 +52,7 @@ function parseBareDistribution(text: string): QuantityParseResult<number | "imme
   const time = parseDuration(text);
   const frequency = "value" in time ? time : parseEventRate(text);
   if (frequency === time || !("value" in frequency)) return time;
-  const message = `${quoteValue(text)} says how often, not how long`;
+  const message = `${quoteValueForMessage(text)} says how often, not how long`;
   return { message, suggestion: /[,:#{}[\]]/.test(text) ? undefined : `{exponential: {rate: ${text.trim()}}}` };
 }
 

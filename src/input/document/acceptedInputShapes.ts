@@ -2,7 +2,7 @@ import type { z } from "zod";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { findQuantityParser, type QuantityParser } from "./fieldSchemas.js";
 import {
-  findSchemaSynonyms,
+  findEnumValueSynonyms,
   mapSpellingsToCanonicalKeys,
   mapSpellingsToEnumValues,
   type SynonymTable,
@@ -60,7 +60,7 @@ function* flattenSchema(schema: z.core.$ZodType, tag?: string): Generator<Branch
 
 function collectForms(branches: readonly Branch[]): AcceptedInputShapes {
   const literals: unknown[] = [];
-  const synonyms: SynonymTable = Object.assign({}, ...branches.map(({ def }) => findSchemaSynonyms(def)));
+  const synonyms: SynonymTable = Object.assign({}, ...branches.map(({ def }) => findEnumValueSynonyms(def)));
   const blocks: AcceptedObjectShape[] = [];
   const forms: { -readonly [K in keyof AcceptedInputShapes]: AcceptedInputShapes[K] } = {
     literals: new Map(),

@@ -2,7 +2,7 @@ import type { FieldPathSegment } from "../diagnostics/inputProblem.js";
 import { parseLeadingNumber } from "../units/parseNumber.js";
 import { parseDaysPerWeek } from "../units/weekdays.js";
 import type { AcceptedInputShapes } from "./acceptedInputShapes.js";
-import { foldSpelling } from "./foldSpelling.js";
+import { foldCaseAndSeparators } from "./foldCaseAndSeparators.js";
 import { mapSpellingsToEnumValues } from "./synonyms.js";
 
 export type AcceptedScalarTypes = Omit<AcceptedInputShapes, "blocks" | "record" | "list">;
@@ -20,7 +20,7 @@ const BOOLEANS: Readonly<Record<string, boolean>> = {
 /** Matches a number such as `1.000` or `1,000`, which is one or a thousand depending on the locale. */
 export const AMBIGUOUS_THOUSANDS_PATTERN = /^[+-]?[1-9]\d{0,2}[.,]\d{3}$/;
 /** Matches a count such as `2.000`, which release 0.1.0 read as 2. */
-export const THREE_ZERO_DECIMALS_PATTERN = /^[1-9]\d{0,2}\.000$/;
+export const INTEGER_DOT_000_PATTERN = /^[1-9]\d{0,2}\.000$/;
 /** Keywords that are accepted in place of a quantity. */
 const QUANTITY_KEYWORDS = mapSpellingsToEnumValues(["immediate", "unlimited"]);
 
@@ -36,7 +36,7 @@ export function coerceScalarToFieldType(
 ): unknown {
   // People used to JSON end YAML lines with a comma.
   const data = typeof raw === "string" && !text ? raw.replace(/[,;]\s*$/, "") : raw;
-  const word = literals.size > 0 ? literals.get(foldSpelling(String(data))) : undefined;
+  const word = literals.size > 0 ? literals.get(foldCaseAndSeparators(String(data))) : undefined;
   if (word !== undefined) return word;
   if (typeof data !== "string") {
     const isAccepted = quantity || (typeof data === "number" ? number !== undefined : flag);
@@ -44,7 +44,7 @@ export function coerceScalarToFieldType(
   }
   const trimmed = data.trim();
   if (flag && Object.hasOwn(BOOLEANS, trimmed.toLowerCase())) return BOOLEANS[trimmed.toLowerCase()];
-  if (quantity) return QUANTITY_KEYWORDS.get(foldSpelling(data)) ?? data;
+  if (quantity) return QUANTITY_KEYWORDS.get(foldCaseAndSeparators(data)) ?? data;
   if (text || number === undefined) return data;
   const days = path.at(-1) === "days" ? parseDaysPerWeek(trimmed) : undefined;
   return days && "value" in days ? days.value : (parseNumber(stripNounFromCount(trimmed, path), number) ?? data);
@@ -66,7 +66,7 @@ export function stripNounFromCount(text: string, path: readonly FieldPathSegment
 
 function parseNumber(text: string, kind: "whole" | "any"): number | undefined {
   const isAmbiguous = AMBIGUOUS_THOUSANDS_PATTERN.test(text) && (kind === "whole" || text.includes(","));
-  if (isAmbiguous && !THREE_ZERO_DECIMALS_PATTERN.test(text)) return undefined;
+  if (isAmbiguous && !INTEGER_DOT_000_PATTERN.test(text)) return undefined;
   const parsed = parseLeadingNumber(text.replace(/^[+-]/, ""));
   if (parsed?.rest !== "" || parsed.variants.length > 1) return undefined;
   return text.startsWith("-") ? -parsed.variants[0]!.number : parsed.variants[0]!.number;

@@ -1,16 +1,16 @@
 import { z } from "zod";
-import { quoteValue } from "../diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { parseDailyTimeRange } from "../units/dailyTimeRange.js";
 import { parseDataRate, parseDataSize } from "../units/dataSize.js";
 import { parseDistance } from "../units/distance.js";
 import { parseDuration } from "../units/duration.js";
 import { parseEventRate } from "../units/eventRate.js";
 import { parseFraction, parseRatio } from "../units/fraction.js";
-import { parseYearlyGrowth } from "../units/growth.js";
 import { parseMoney, parseMoneyRate, parseWage } from "../units/money.js";
-import { parseWithLegacyFallback, type QuantityParseResult } from "../units/quantityParser.js";
+import { parseAllowingLegacyAmbiguity, type QuantityParseResult } from "../units/quantityParser.js";
 import { parseThroughput } from "../units/throughput.js";
 import { parseAvailability, parseTimeFraction } from "../units/timeFraction.js";
+import { parseYearlyGrowth } from "../units/yearlyGrowth.js";
 
 /** Parses the text of one kind of quantity. */
 export type QuantityParser = (text: string) => QuantityParseResult<unknown>;
@@ -40,9 +40,9 @@ export function createQuantitySchema<T>(
       };
       if (input === undefined) return issue("is missing", { missing: true });
       if (typeof input !== "string" && typeof input !== "number") {
-        return issue(`${quoteValue(input)} is not a ${kind} (such as ${example})`, { otherType: true, kind });
+        return issue(`${quoteValueForMessage(input)} is not a ${kind} (such as ${example})`, { otherType: true, kind });
       }
-      const parsed = parseWithLegacyFallback(parse, String(input));
+      const parsed = parseAllowingLegacyAmbiguity(parse, String(input));
       return "value" in parsed ? parsed.value : issue(parsed.message, { suggestion: parsed.suggestion, kind });
     })
     .meta({ type } as Record<string, unknown>);
@@ -74,7 +74,7 @@ export const repairCrewCountSchema = createQuantitySchema(
   (text): QuantityParseResult<number> => {
     if (text === "unlimited") return { value: Number.POSITIVE_INFINITY };
     if (/^[1-9]\d{0,5}(\.0+)?( crews?)?$/.test(text)) return { value: Number.parseInt(text, 10) };
-    return { message: `${quoteValue(text)} is not a number of crews (a whole number, or unlimited)` };
+    return { message: `${quoteValueForMessage(text)} is not a number of crews (a whole number, or unlimited)` };
   },
   "number of crews",
   ["integer", "string"],
@@ -101,13 +101,13 @@ export const createKnownKeysErrorMap =
   (keys: readonly string[]) =>
   (issue: z.core.$ZodRawIssue): string | undefined => {
     if (issue.code === "unrecognized_keys") return keys.join(" ");
-    return issue.code === "invalid_type" && typeof issue.input === "string" && isNameOrKindKey(keys[0]!)
+    return issue.code === "invalid_type" && typeof issue.input === "string" && isShorthandKey(keys[0]!)
       ? keys[0]
       : undefined;
   };
 
 /** Whether a key identifies its block by itself, so that a bare string can be shorthand for the block. */
-export const isNameOrKindKey = (key: string): boolean => key === "name" || key === "kind";
+export const isShorthandKey = (key: string): boolean => key === "name" || key === "kind";
 
 /** Defers building a schema until a document first needs it. All other schemas are built at every startup. */
 export function lazySchema<Schema extends z.ZodType>(create: () => Schema): z.ZodLazy<Schema> {

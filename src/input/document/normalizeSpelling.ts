@@ -1,12 +1,12 @@
 import type { z } from "zod";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../diagnostics/inputProblem.js";
+import { type FieldPathSegment, quoteValueForMessage, type ValidationFinding } from "../diagnostics/inputProblem.js";
 import { findAmbiguousValueWarning, findValueUnsuitedToKey } from "../diagnostics/suspiciousValues.js";
 import { AROUND_THE_CLOCK_PATTERN } from "../units/dailyTimeRange.js";
 import { parseDaysPerWeek } from "../units/weekdays.js";
 import { type AcceptedObjectShape, getAcceptedInputShapes } from "./acceptedInputShapes.js";
 import { type AcceptedScalarTypes, coerceScalarToFieldType } from "./coerceScalar.js";
-import { isNameOrKindKey } from "./fieldSchemas.js";
-import { foldSpelling } from "./foldSpelling.js";
+import { isShorthandKey } from "./fieldSchemas.js";
+import { foldCaseAndSeparators } from "./foldCaseAndSeparators.js";
 
 /**
  * Known names for fields that accept any text, as maps from folded spelling to canonical name. Indexed by the key of
@@ -93,7 +93,7 @@ function normalizeValue(
   if (
     blockForm &&
     typeof data === "string" &&
-    (isNameOrKindKey(first) || getAcceptedInputShapes(blockForm.shape[first]!).literals.has(foldSpelling(data)))
+    (isShorthandKey(first) || getAcceptedInputShapes(blockForm.shape[first]!).literals.has(foldCaseAndSeparators(data)))
   ) {
     markImplicit(first);
     return normalizeValue(context, schema, { [first]: data }, path, field);
@@ -124,7 +124,7 @@ function checkAndNormalizeScalar(
 function findCanonicalName(names: CanonicalSpellingsByField, field: string, data: unknown): string | undefined {
   if (!Object.hasOwn(names, field) || typeof data !== "string") return undefined;
   const known = names[field]!;
-  return [...known.values()].includes(data) ? undefined : known.get(foldSpelling(data));
+  return [...known.values()].includes(data) ? undefined : known.get(foldCaseAndSeparators(data));
 }
 
 /** Returns the original list or block if normalization changed nothing in it. */
@@ -140,12 +140,12 @@ function reuseIfEqual<T extends object>(data: T, result: T): T {
 /** Selects a block of a union by its discriminator, or else by the most matching keys. */
 function selectVariant(blocks: readonly AcceptedObjectShape[], data: object): AcceptedObjectShape | undefined {
   if (blocks.length < 2) return blocks[0];
-  const keys = Object.keys(data).map(foldSpelling);
+  const keys = Object.keys(data).map(foldCaseAndSeparators);
   const tag = blocks[0]!.discriminator;
   if (tag !== undefined) {
-    const value = Object.entries(data).find(([key]) => blocks[0]!.keys.get(foldSpelling(key)) === tag)?.[1];
+    const value = Object.entries(data).find(([key]) => blocks[0]!.keys.get(foldCaseAndSeparators(key)) === tag)?.[1];
     const named = blocks.find(({ shape }) =>
-      getAcceptedInputShapes(shape[tag]!).literals.has(foldSpelling(String(value))),
+      getAcceptedInputShapes(shape[tag]!).literals.has(foldCaseAndSeparators(String(value))),
     );
     return named ?? blocks[0];
   }
@@ -161,7 +161,7 @@ function normalizeBlock(
 ): unknown {
   const result: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(data)) {
-    const known = Object.hasOwn(shape, key) ? key : (keys.get(foldSpelling(key)) ?? key);
+    const known = Object.hasOwn(shape, key) ? key : (keys.get(foldCaseAndSeparators(key)) ?? key);
     if (!registerKey(context, result, path, key, known)) continue;
     const schema = shape[known];
     const keyPath = [...path, known];
@@ -214,7 +214,7 @@ function registerKey(
     const other = sourceKeys.get(pathKey) ?? known;
     findings.push({
       path: [...toSourcePath(sourceKeys, path), key],
-      message: `says the same as ${quoteValue(other)}; keep one of them`,
+      message: `says the same as ${quoteValueForMessage(other)}; keep one of them`,
       at: "key",
     });
     return false;

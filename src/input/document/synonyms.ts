@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { foldSpelling } from "./foldSpelling.js";
+import { foldCaseAndSeparators } from "./foldCaseAndSeparators.js";
 
 /** Synonyms, by canonical word. */
 export type SynonymTable = Readonly<Record<string, readonly string[]>>;
@@ -39,7 +39,7 @@ const WORD_SYNONYMS: SynonymTable = {
 };
 
 const foldTable = (table: SynonymTable): ReadonlyMap<string, readonly string[]> =>
-  new Map(Object.entries(table).map(([word, synonyms]) => [word, synonyms.map(foldSpelling)]));
+  new Map(Object.entries(table).map(([word, synonyms]) => [word, synonyms.map(foldCaseAndSeparators)]));
 const keySynonyms = foldTable(KEY_SYNONYMS);
 const wordSynonyms = foldTable(WORD_SYNONYMS);
 
@@ -51,7 +51,7 @@ function indexSpellings<W>(
   synonyms: ReadonlyMap<string, readonly string[]>,
 ): ReadonlyMap<string, W> {
   const known = new Map(words.flatMap((word) => (synonyms.get(String(word)) ?? []).map((other) => [other, word])));
-  for (const word of words) known.set(foldSpelling(String(word)), word);
+  for (const word of words) known.set(foldCaseAndSeparators(String(word)), word);
   return known;
 }
 
@@ -67,10 +67,10 @@ export const mapSpellingsToEnumValues = <W>(words: readonly W[], synonyms: Synon
 const schemaSynonyms = new WeakMap<object, SynonymTable>();
 
 /** Attaches synonyms to a schema of literal words, so that the module that owns the words can declare them. */
-export function attachSchemaSynonyms<Schema extends z.ZodType>(schema: Schema, synonyms: SynonymTable): Schema {
+export function attachEnumValueSynonyms<Schema extends z.ZodType>(schema: Schema, synonyms: SynonymTable): Schema {
   schemaSynonyms.set(schema._zod.def, synonyms);
   return schema;
 }
 
-/** Finds the synonyms attached by `attachSchemaSynonyms`, by the schema's zod definition. */
-export const findSchemaSynonyms = (definition: object): SynonymTable | undefined => schemaSynonyms.get(definition);
+/** Finds the synonyms attached by `attachEnumValueSynonyms`, by the schema's zod definition. */
+export const findEnumValueSynonyms = (definition: object): SynonymTable | undefined => schemaSynonyms.get(definition);

@@ -1,7 +1,7 @@
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
 import { complementEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { formatDuration, formatRoughDuration, secondsPerTimeUnit } from "../units/duration.js";
-import { YEAR } from "../units/time.js";
+import { YEAR } from "../units/timeConstants.js";
 import { groupThousands, type RoundedEstimate, roundEstimateToItsPrecision } from "./significantDigits.js";
 
 const UNKNOWN_TEXT = "not known";
@@ -110,14 +110,14 @@ export const formatSimulatedYears = (years: number): string =>
   groupThousands(years < 10 ? String(Number(years.toPrecision(3))) : years.toFixed(0));
 
 /** Formats estimated events per year: 0.42/year (0.38–0.47). */
-export function formatRateEstimate(estimate: ConfidenceInterval): string {
+export function formatYearlyRateEstimate(estimate: ConfidenceInterval): string {
   return describeZeroOrUnknown(estimate) ?? formatWithBounds(roundEstimateToItsPrecision(estimate), "/year");
 }
 
 /**
  * Formats a rare yearly rate as the time between events: "once in 32 y". Returns "" for frequent events and for none.
  */
-export function formatReturnPeriod({ mean }: ConfidenceInterval): string {
+export function formatRateAsOnceInYears({ mean }: ConfidenceInterval): string {
   return mean !== null && mean > 0 && mean < 0.5 ? `once in ${formatDuration(YEAR / mean)}` : "";
 }
 

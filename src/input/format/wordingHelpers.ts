@@ -1,5 +1,5 @@
 /** Formats a count with its noun: "1 node", "3 nodes". */
-export const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
+export const formatCountWithNoun = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 type MaybeItems<One> = One | readonly One[] | false | null | undefined | "";
 

@@ -11,7 +11,7 @@ const MORE_IS_BETTER = /(^|\.)(coverage|success|stops)$/;
  * Returns two catalogs, with every preset that a scenario relies on set to the favorable and to the unfavorable end of
  * its range.
  */
-export function buildBestAndWorstCatalogs(
+export function buildBestAndWorstCasePresets(
   catalog: PresetCatalog,
   assumptions: readonly AssumedDefault[],
 ): { best: PresetCatalog; worst: PresetCatalog } {

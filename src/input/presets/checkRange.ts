@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { quoteValue } from "../diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { buildDistribution, buildLifetimeDistribution } from "../distributions/buildFromNotation.js";
 import { distributionSchema, timeToFailureSchema } from "../distributions/notationSchema.js";
 import {
@@ -67,10 +67,12 @@ export function checkPresetRange({ value, low, high }: RangedValue): string | un
   const [actual, ...ends] = [value, low, high].map(measure);
   // A choice between two words has those words as its range.
   if (!actual && ends.every((end) => !end) && (value === low || value === high)) return undefined;
-  const range = `its range, ${quoteValue(low)} to ${quoteValue(high)}`;
+  const range = `its range, ${quoteValueForMessage(low)} to ${quoteValueForMessage(high)}`;
   if (!actual || ends.some((end) => end?.kind !== actual.kind))
-    return `${quoteValue(value)} is ${actual?.kind ?? "no quantity"}, unlike ${range}`;
+    return `${quoteValueForMessage(value)} is ${actual?.kind ?? "no quantity"}, unlike ${range}`;
   // `low` is the favorable end, which for a lifetime is the larger value.
   const [min, max] = ends.map((end) => end!.amount).sort((a, b) => a - b);
-  return actual.amount >= min! && actual.amount <= max! ? undefined : `${quoteValue(value)} lies outside ${range}`;
+  return actual.amount >= min! && actual.amount <= max!
+    ? undefined
+    : `${quoteValueForMessage(value)} lies outside ${range}`;
 }

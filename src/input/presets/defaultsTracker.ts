@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { quoteValue } from "../diagnostics/inputProblem.js";
-import { describeDistribution, describeLifetime } from "../distributions/buildFromNotation.js";
+import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
+import { describeDistribution, describeLifetimeDistribution } from "../distributions/buildFromNotation.js";
 import { type DistributionNotation, distributionSchema, timeToFailureSchema } from "../distributions/notationSchema.js";
 import {
   dataRateSchema,
@@ -11,7 +11,7 @@ import {
   repairCrewCountSchema,
 } from "../document/fieldSchemas.js";
 import { formatDuration } from "../units/duration.js";
-import { YEAR } from "../units/time.js";
+import { YEAR } from "../units/timeConstants.js";
 import type { AssumedDefault } from "./assumedDefault.js";
 import type { Preset, PresetCatalog } from "./catalog.js";
 
@@ -63,7 +63,7 @@ export function createPresetDefaultsTracker(catalog: PresetCatalog): PresetDefau
     },
     has: (id) => catalog.presets.has(id),
     law: (field, id) => use(field, id, distributionSchema, describeDistribution),
-    life: (field, id) => use(field, id, timeToFailureSchema, describeLifetime),
+    life: (field, id) => use(field, id, timeToFailureSchema, describeLifetimeDistribution),
     seconds: (field, id) => use(field, id, durationSchema, formatDuration),
     fraction: (field, id) => use(field, id, fractionSchema, (value) => `${Number((100 * value).toPrecision(12))} %`),
     rate: (field, id) => use(field, id, eventRateSchema, (value) => `${Number((value * YEAR).toPrecision(3))}/y`),
@@ -119,6 +119,6 @@ function parsePresetCached<T>(preset: Preset, schema: z.ZodType<T>, format: (val
 function parsePresetValue<T>(schema: z.ZodType<T>, { id }: Preset, value: unknown): T {
   const parsed = schema.safeParse(value);
   if (!parsed.success)
-    throw new Error(`the preset "${id}" cannot be ${quoteValue(value)}: ${parsed.error.issues[0].message}`);
+    throw new Error(`the preset "${id}" cannot be ${quoteValueForMessage(value)}: ${parsed.error.issues[0].message}`);
   return parsed.data;
 }

@@ -1,5 +1,5 @@
 import { createQuantityParser, type QuantityInterpretation } from "./quantityParser.js";
-import { DAY, HOUR } from "./time.js";
+import { DAY, HOUR } from "./timeConstants.js";
 
 /** A range of the day, in seconds from midnight. If `to` is not after `from`, it runs past midnight. */
 export interface DailyTimeRange {

@@ -1,8 +1,8 @@
 import { parseLeadingNumber } from "./parseNumber.js";
 import { createQuantityParser } from "./quantityParser.js";
-import { createUnitTable } from "./unitTable.js";
+import { createMeasurementUnitTable } from "./unitTable.js";
 
-const METERS = createUnitTable([
+const METERS = createMeasurementUnitTable([
   [1, "m", "metre", "meter"],
   [1000, "km", "kilometre", "kilometer"],
   [1609.344, "mi", "mile"],

@@ -1,7 +1,7 @@
 import { interpretClockDuration, parseDurationParts, sumDurationParts } from "./durationParts.js";
 import { parseLeadingNumber } from "./parseNumber.js";
 import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantityParser.js";
-import { DAY, HOUR, MONTH, YEAR } from "./time.js";
+import { DAY, HOUR, MONTH, YEAR } from "./timeConstants.js";
 import {
   frequencyWordToDurationText,
   listTimeUnitInterpretations,

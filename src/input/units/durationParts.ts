@@ -1,7 +1,7 @@
 import { magnitudeWordToFactor } from "./magnitudeWords.js";
 import { type NumberInterpretation, type ParsedLeadingNumber, parseLeadingNumber } from "./parseNumber.js";
 import type { QuantityInterpretation } from "./quantityParser.js";
-import { DAY, HOUR } from "./time.js";
+import { DAY, HOUR } from "./timeConstants.js";
 import { secondsPerMonthOrQuarter, TIME_UNITS } from "./timeUnits.js";
 
 /** One part of a duration, such as `30min`, with every interpretation of its digits. */

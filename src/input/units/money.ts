@@ -2,7 +2,7 @@ import { bytesPerStorageUnit } from "./dataSize.js";
 import { magnitudeWordToFactor } from "./magnitudeWords.js";
 import { formatUnambiguousNumber, parseLeadingNumber } from "./parseNumber.js";
 import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantityParser.js";
-import { DAY } from "./time.js";
+import { DAY } from "./timeConstants.js";
 import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
 
 const CURRENCY_SYMBOLS: Readonly<Record<string, string>> = {

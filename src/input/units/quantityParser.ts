@@ -1,6 +1,6 @@
 import { BoundedCache, memoize } from "../../kernel/memoize.js";
 import { editDistance } from "../diagnostics/didYouMean.js";
-import { quoteValue } from "../diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { MAX_QUANTITY_TEXT_LENGTH, normalizeQuantityText } from "./parseNumber.js";
 
 /** The result of parsing a quantity: a value, or an error message with an optional suggestion. */
@@ -11,7 +11,7 @@ export type QuantityParseResult<T> =
       readonly suggestion?: string | undefined;
       /** Set if the text has several meanings, which the message lists. */
       readonly isAmbiguous?: true;
-      /** The meaning that release 0.1.0 gave this ambiguous text. See `parseWithLegacyFallback`. */
+      /** The meaning that release 0.1.0 gave this ambiguous text. See `parseAllowingLegacyAmbiguity`. */
       readonly fallback?: { readonly canonical: string; readonly warning: string };
     };
 
@@ -63,35 +63,35 @@ function parseUncached<T>(kind: QuantitySyntax<T>, text: string): QuantityParseR
   const variants = dedupeByValue(kind.interpret(normalized));
   if (variants.length === 1) {
     const [{ value, warning }] = variants as [QuantityInterpretation<T>];
-    return warning === undefined ? { value } : { value, warning: `${quoteValue(text)} ${warning}` };
+    return warning === undefined ? { value } : { value, warning: `${quoteValueForMessage(text)} ${warning}` };
   }
   if (variants.length > 1) {
     const meanings = variants.map(({ canonical }) => canonical);
     const canonical = kind.legacy?.pattern.test(text.trim()) ? meanings.at(kind.legacy.index) : undefined;
     return {
-      message: `${quoteValue(text)} can mean ${meanings.join(" or ")}: write which`,
+      message: `${quoteValueForMessage(text)} can mean ${meanings.join(" or ")}: write which`,
       isAmbiguous: true,
       ...(canonical && { fallback: { canonical, warning: formatAmbiguousValueWarning(text, meanings, canonical) } }),
     };
   }
   if (/^[^\w]?-\s*[^\w\s]?[\d.]/.test(normalized))
-    return { message: `${quoteValue(text)} is negative; ${nameWithArticle(kind)} cannot be` };
+    return { message: `${quoteValueForMessage(text)} is negative; ${nameWithArticle(kind)} cannot be` };
   const error = kind.diagnose?.(normalized);
-  if (error) return { message: `${quoteValue(text)} ${error.message}`, suggestion: error.suggestion };
+  if (error) return { message: `${quoteValueForMessage(text)} ${error.message}`, suggestion: error.suggestion };
   if (/[\w%] ?- ?\d/.test(normalized) && !/e-\d/i.test(normalized))
-    return { message: `${quoteValue(text)} is not ${nameWithArticle(kind)} but a range` };
+    return { message: `${quoteValueForMessage(text)} is not ${nameWithArticle(kind)} but a range` };
   return reject(kind, text, suggestWithoutBound(kind, normalized) ?? suggestTypoFix(kind, normalized));
 }
 
 /** Returns the warning for an ambiguous value that is read as `chosen`. */
 export const formatAmbiguousValueWarning = (text: string, meanings: readonly string[], chosen: string): string =>
-  `${quoteValue(text)} can mean ${meanings.join(" or ")}, and is read as ${chosen}. Write the one you mean`;
+  `${quoteValueForMessage(text)} can mean ${meanings.join(" or ")}, and is read as ${chosen}. Write the one you mean`;
 
 /**
  * Parses a value from a scenario or a flag. An ambiguous text that release 0.1.0 accepted keeps the meaning it had
  * there, with a warning that the caller must show. Other ambiguous texts are rejected.
  */
-export function parseWithLegacyFallback<T>(
+export function parseAllowingLegacyAmbiguity<T>(
   parse: (text: string) => QuantityParseResult<T>,
   text: string,
 ): QuantityParseResult<T> {
@@ -128,7 +128,7 @@ function suggestWithoutBound<T>(kind: QuantitySyntax<T>, text: string): string |
  * Returns the first successful result of several parsers. If all fail, returns the first ambiguity error, or else the
  * last error.
  */
-export function parseWithFirstMatch<T>(
+export function parseWithFirstSuccessfulParser<T>(
   text: string,
   parsers: readonly ((text: string) => QuantityParseResult<T>)[],
 ): QuantityParseResult<T> {
@@ -145,7 +145,7 @@ function dedupeByValue<T>(variants: readonly QuantityInterpretation<T>[]): reado
 }
 
 function reject<T>(kind: QuantitySyntax<T>, text: string, suggestion?: string): QuantityParseResult<never> {
-  return { message: `${quoteValue(text)} is not ${nameWithArticle(kind)} (${kind.accepted})`, suggestion };
+  return { message: `${quoteValueForMessage(text)} is not ${nameWithArticle(kind)} (${kind.accepted})`, suggestion };
 }
 
 const nameWithArticle = ({ name }: QuantitySyntax<unknown>): string => `${/^[aeio]/.test(name) ? "an" : "a"} ${name}`;

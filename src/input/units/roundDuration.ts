@@ -1,4 +1,4 @@
-import { DAY, HOUR, MINUTE } from "./time.js";
+import { DAY, HOUR, MINUTE } from "./timeConstants.js";
 
 /**
  * Rounds seconds up to three significant digits in the display unit, so that the printed value is the one that was

@@ -1,7 +1,7 @@
-import { quoteValue } from "../diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { formatDuration, parseDuration } from "./duration.js";
 import type { QuantityParseResult } from "./quantityParser.js";
-import { DAY, HOUR, YEAR } from "./time.js";
+import { DAY, HOUR, YEAR } from "./timeConstants.js";
 
 /** Calendar periods in seconds. Months and quarters have their average length. */
 const PERIODS: ReadonlyMap<string, number> = new Map([
@@ -25,11 +25,11 @@ export function parseSloWindow(text: string): QuantityParseResult<number> {
   const named = quarters ? (Number(quarters) * YEAR) / 4 : months ? (Number(months) * YEAR) / 12 : PERIODS.get(name);
   const parsed = named === undefined ? parseDuration(bare) : { value: named };
   if (!("value" in parsed)) {
-    if (/^\d+$/.test(bare)) return { message: `${quoteValue(text)} has no unit`, suggestion: `${bare}d` };
-    return { message: `${quoteValue(text)} is not a window (such as 30d, 4w, month or quarter)` };
+    if (/^\d+$/.test(bare)) return { message: `${quoteValueForMessage(text)} has no unit`, suggestion: `${bare}d` };
+    return { message: `${quoteValueForMessage(text)} is not a window (such as 30d, 4w, month or quarter)` };
   }
   if (parsed.value >= MIN_WINDOW && parsed.value <= MAX_WINDOW) return parsed;
-  return { message: `${quoteValue(text)} is not between a minute and 10 years (such as 30d)` };
+  return { message: `${quoteValueForMessage(text)} is not between a minute and 10 years (such as 30d)` };
 }
 
 /** Formats an SLO window for use before a noun or after "per": "30 days", "month", "12 h". */

@@ -1,4 +1,4 @@
-import { quoteValue } from "../diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { bytesPerStorageUnit } from "./dataSize.js";
 import { magnitudeWordToFactor, resemblesMagnitudeWord } from "./magnitudeWords.js";
 import { formatUnambiguousNumber, parseLeadingNumber } from "./parseNumber.js";
@@ -46,7 +46,7 @@ export const parseThroughput = createQuantityParser<number>({
       .find(isUnsupportedSize);
     if (size !== undefined)
       return {
-        message: `has the size ${quoteValue(size)}, which is not supported: write k, M, B, T or all the digits`,
+        message: `has the size ${quoteValueForMessage(size)}, which is not supported: write k, M, B, T or all the digits`,
       };
     const amount = parseLeadingNumber(text, true);
     if (amount?.variants.length !== 1 || magnitudeWordToFactor(amount.rest) === undefined) return undefined;
@@ -109,7 +109,7 @@ function listSizes(
     sizes.length === 0 && /\d[KBT][a-z]/.test(text) ? names[0] : names.find((word) => !isCountedNoun(word));
   const warning =
     unknown &&
-    `is read with ${quoteValue(unknown)} as the name of what is counted. If it is a size, write k, M, B, T or all the digits`;
+    `is read with ${quoteValueForMessage(unknown)} as the name of what is counted. If it is a size, write k, M, B, T or all the digits`;
   return [{ value, canonical: sizes.join(" "), warning }];
 }
 

@@ -1,6 +1,6 @@
 import type { QuantityInterpretation } from "./quantityParser.js";
-import { DAY, HOUR, MONTH, YEAR } from "./time.js";
-import { createUnitTable, type UnitTable } from "./unitTable.js";
+import { DAY, HOUR, MONTH, YEAR } from "./timeConstants.js";
+import { createMeasurementUnitTable, type MeasurementUnitTable } from "./unitTable.js";
 
 /**
  * The longest accepted duration, in seconds. It exceeds any real use, yet squares and products of times stay finite.
@@ -8,7 +8,7 @@ import { createUnitTable, type UnitTable } from "./unitTable.js";
 export const MAX_INPUT_DURATION_SECONDS = 1e15 * YEAR;
 
 /** Time units in seconds, including unambiguous names from other languages. */
-export const TIME_UNITS: UnitTable = createUnitTable(
+export const TIME_UNITS: MeasurementUnitTable = createMeasurementUnitTable(
   [
     [1e-9, "ns", "nsec", "nanosecond"],
     [1e-6, "us", "μs", "usec", "microsecond"],
@@ -31,7 +31,7 @@ export const TIME_UNITS: UnitTable = createUnitTable(
   ],
 );
 
-const MONTHS = createUnitTable(
+const MONTHS = createMeasurementUnitTable(
   [
     [1, "mo", "mon", "mth", "mnth", "month"],
     [3, "quarter"],

@@ -1,7 +1,7 @@
 type Units = readonly (readonly [worth: number, ...words: string[]])[];
 
 /** A lookup table of unit names. */
-export interface UnitTable {
+export interface MeasurementUnitTable {
   /** The names that may be suggested, in singular and plural. */
   readonly names: readonly string[];
   /** Returns the size of a unit, or undefined for an unknown name. */
@@ -12,7 +12,7 @@ export interface UnitTable {
  * Creates a table from unit sizes and their lowercase singular names. Lookups ignore case, plurals and periods.
  * @param foreign names in other languages, which are accepted but never suggested.
  */
-export function createUnitTable(units: Units, foreign: Units = []): UnitTable {
+export function createMeasurementUnitTable(units: Units, foreign: Units = []): MeasurementUnitTable {
   const known = new Map(
     [...units, ...foreign].flatMap(([factor, ...words]) => words.map((word) => [word, factor] as const)),
   );

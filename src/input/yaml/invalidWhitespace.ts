@@ -18,7 +18,9 @@ export function findInvalidWhitespace(
   for (const line of next === 0 ? [current] : [current, next]) {
     const match = SIGNIFICANT_WHITESPACE.exec(text.slice(line))?.[0];
     if (match === undefined) continue;
-    const message = match.endsWith("\t") ? "tabs are not allowed as indentation; write spaces" : UNICODE_SPACE_MESSAGE;
+    const message = match.endsWith("\t")
+      ? "tabs are not allowed as indentation; write spaces"
+      : UNICODE_SPACE_ERROR_MESSAGE;
     return { offset: line + match.length - 1, message };
   }
   return undefined;
@@ -39,4 +41,4 @@ export function repairYamlWhitespace(text: string): string | undefined {
 }
 
 /** The error message for a Unicode space that YAML does not treat as whitespace. */
-export const UNICODE_SPACE_MESSAGE = "this blank is no space, as in text copied from a web page; write a space";
+export const UNICODE_SPACE_ERROR_MESSAGE = "this blank is no space, as in text copied from a web page; write a space";

@@ -1,5 +1,5 @@
 import { type Document, LineCounter, parseDocument, visit } from "yaml";
-import { attempt } from "../../kernel/attempt.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import {
   type FieldPathSegment,
   formatFieldPath,
@@ -12,7 +12,7 @@ import { diagnoseYamlError } from "./diagnoseSyntaxError.js";
 import { fixMisparsedYaml } from "./fixMisparsed.js";
 import { repairYamlWhitespace } from "./invalidWhitespace.js";
 import { findYamlFieldOffset, getYamlNodeOffset, getYamlScalarSourceText } from "./nodeLocations.js";
-import { checkYamlLimits, SCENARIO_YAML_LIMITS, type YamlLimits } from "./sizeLimits.js";
+import { checkYamlSizeLimits, SCENARIO_YAML_SIZE_LIMITS, type YamlSizeLimits } from "./sizeLimits.js";
 import { findYamlStructureErrors } from "./structureChecks.js";
 
 /** A parsed YAML or JSON document: plain data, and the source location of each part. */
@@ -28,7 +28,7 @@ export interface ParsedYaml {
 }
 
 /** Parses one YAML document. An empty document is an empty block. Never throws because of the text's content. */
-export function parseYaml(raw: string, file: string, limits: YamlLimits = SCENARIO_YAML_LIMITS): ParsedYaml {
+export function parseYaml(raw: string, file: string, limits: YamlSizeLimits = SCENARIO_YAML_SIZE_LIMITS): ParsedYaml {
   const data = parseCompactJson(raw);
   if (data === undefined) return parseWithRepairs(raw, file, limits);
   // The full parse is lazy: a plan reads hundreds of these and rarely needs a source location.
@@ -55,13 +55,13 @@ function parseCompactJson(text: string): unknown {
   if (!text.startsWith('{"') || text.length > FAST_PATH_LIMITS.characters || NEEDS_YAML_PARSER.test(text))
     return undefined;
   if (text.split(/[[{]/).length > FAST_PATH_LIMITS.blocks) return undefined;
-  return attempt(() => {
+  return undefinedIfThrows(() => {
     const data: unknown = JSON.parse(text);
     return JSON.stringify(data) === text ? data : undefined;
   });
 }
 
-function parseWithRepairs(raw: string, file: string, limits: YamlLimits): ParsedYaml {
+function parseWithRepairs(raw: string, file: string, limits: YamlSizeLimits): ParsedYaml {
   // The parser would treat classic Mac line endings as part of a value. The replacement keeps the length, and so the
   // source locations.
   const text = stripJsonComments(raw.replace(/\r(?!\n)/g, "\n"));
@@ -72,7 +72,7 @@ function parseWithRepairs(raw: string, file: string, limits: YamlLimits): Parsed
   return retry.data === undefined ? result : retry;
 }
 
-function parseText(text: string, file: string, limits: YamlLimits): ParsedYaml {
+function parseText(text: string, file: string, limits: YamlSizeLimits): ParsedYaml {
   const lines = new LineCounter();
   const at = (
     offset: number,
@@ -83,7 +83,7 @@ function parseText(text: string, file: string, limits: YamlLimits): ParsedYaml {
     const { line, col } = lines.linePos(offset);
     return { file, line, column: col, path: formatFieldPath(path), message, suggestion };
   };
-  const violation = checkYamlLimits(text, limits);
+  const violation = checkYamlSizeLimits(text, limits);
   if (violation !== undefined) {
     recordLineStarts(text, violation.offset, lines);
     return createFailedYamlParse([at(violation.offset, violation.message)]);

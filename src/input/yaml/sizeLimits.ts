@@ -5,7 +5,7 @@ const MAX_DEPTH = 64;
 const TOO_DEEP = `nests deeper than ${MAX_DEPTH} levels; a scenario has fewer than ten: is a bracket not closed?`;
 
 /** Limits on the size of a YAML text. */
-export interface YamlLimits {
+export interface YamlSizeLimits {
   readonly length: number;
   readonly aliases: number;
   readonly tokens: number;
@@ -13,10 +13,10 @@ export interface YamlLimits {
   readonly tooLongMessage?: string;
 }
 
-export const SCENARIO_YAML_LIMITS: YamlLimits = { length: 2 ** 20, aliases: 100, tokens: 400_000 };
+export const SCENARIO_YAML_SIZE_LIMITS: YamlSizeLimits = { length: 2 ** 20, aliases: 100, tokens: 400_000 };
 
 /** The offset at which a limit is exceeded, and a message that says which. */
-export interface YamlLimitViolation {
+export interface YamlSizeLimitViolation {
   readonly offset: number;
   readonly message: string;
 }
@@ -26,10 +26,10 @@ export interface YamlLimitViolation {
  * Node 20 in a way that no `catch` can prevent. The lexer does not recurse, so it counts depth, aliases and tokens
  * first.
  */
-export function checkYamlLimits(
+export function checkYamlSizeLimits(
   text: string,
-  limits: YamlLimits = SCENARIO_YAML_LIMITS,
-): YamlLimitViolation | undefined {
+  limits: YamlSizeLimits = SCENARIO_YAML_SIZE_LIMITS,
+): YamlSizeLimitViolation | undefined {
   if (text.length > limits.length)
     return { offset: 0, message: limits.tooLongMessage ?? "is larger than 1 MiB; a scenario is a few kB" };
   const nul = text.indexOf("\0");

@@ -1,6 +1,6 @@
 import { type Document, isMap, isScalar, visit, type YAMLMap } from "yaml";
-import { type FieldPathSegment, MAX_REPORTED_INPUT_ERRORS, quoteValue } from "../diagnostics/inputProblem.js";
-import { UNICODE_SPACE_MESSAGE } from "./invalidWhitespace.js";
+import { type FieldPathSegment, MAX_REPORTED_INPUT_ERRORS, quoteValueForMessage } from "../diagnostics/inputProblem.js";
+import { UNICODE_SPACE_ERROR_MESSAGE } from "./invalidWhitespace.js";
 import { getYamlNodeOffset, yamlAncestorsToFieldPath } from "./nodeLocations.js";
 
 export interface YamlStructureError {
@@ -70,10 +70,15 @@ function* findInvalidKeys(map: YAMLMap): Generator<{ key: unknown; message: stri
     if (isMap(key)) yield { key, message: UNRENDERED_TEMPLATE, fatal: true };
     else if (value === null || typeof value === "object")
       yield { key, message: "a key must be a plain word", fatal: true };
-    else if (word.trim() !== word) yield { key, message: UNICODE_SPACE_MESSAGE, fatal: true };
-    else if (word === FORBIDDEN_KEY) yield { key, message: `${quoteValue(word)} cannot be a key`, fatal: true };
+    else if (word.trim() !== word) yield { key, message: UNICODE_SPACE_ERROR_MESSAGE, fatal: true };
+    else if (word === FORBIDDEN_KEY)
+      yield { key, message: `${quoteValueForMessage(word)} cannot be a key`, fatal: true };
     else if (seen.has(word))
-      yield { key, message: `${quoteValue(word)} stands twice in this block; keep one of them`, fatal: false };
+      yield {
+        key,
+        message: `${quoteValueForMessage(word)} stands twice in this block; keep one of them`,
+        fatal: false,
+      };
     seen.add(word);
   }
 }

@@ -6,7 +6,7 @@ import {
   type WorldStateLayout,
 } from "../worldStateLayout.js";
 import type { ActivityId, RandomChoiceId, StateGroupId } from "./brandedIds.js";
-import { connectSignalsAndGates, type NamedHandlers } from "./connectSignalsAndGates.js";
+import { connectSignalsAndGates, type NamedMechanismHandlers } from "./connectSignalsAndGates.js";
 import type {
   ActivityHandle,
   MechanismBindingContext,
@@ -216,7 +216,7 @@ function bindSubsetChoice(proxy: SchedulerProxy, id: RandomChoiceId): RandomSubs
 /** Returns the completion or attribution handler of each activity, by activity index. */
 function collectHandlers<S, G>(
   mechanisms: readonly MechanismDeclarations[],
-  bound: readonly NamedHandlers<S, G>[],
+  bound: readonly NamedMechanismHandlers<S, G>[],
   table: "onComplete" | "origins",
 ) {
   return mechanisms.flatMap((mechanism, p) =>
@@ -231,7 +231,7 @@ function collectHandlers<S, G>(
 
 function collectMeasures<S, G>(
   mechanisms: readonly MechanismDeclarations[],
-  bound: readonly NamedHandlers<S, G>[],
+  bound: readonly NamedMechanismHandlers<S, G>[],
 ): ((rewards: Float64Array) => void)[] {
   let next = 0;
   return mechanisms.flatMap(({ rewards = [] }, p) => {

@@ -1,6 +1,6 @@
 import type { MechanismDispatchOrder, MechanismHandlers } from "./modelMechanism.js";
 
-export interface NamedHandlers<S, G> {
+export interface NamedMechanismHandlers<S, G> {
   readonly name: string;
   readonly does: MechanismHandlers<S, G>;
 }
@@ -11,7 +11,7 @@ export interface NamedHandlers<S, G> {
  */
 export function connectSignalsAndGates<S, G>(
   wiring: MechanismDispatchOrder<S, G>,
-  bound: readonly NamedHandlers<S, G>[],
+  bound: readonly NamedMechanismHandlers<S, G>[],
   signals: S,
   gates: G,
 ): void {
@@ -38,11 +38,11 @@ type Call = (...args: readonly number[]) => unknown;
  * in their own order.
  */
 function orderHandlers<S, G>(
-  bound: readonly NamedHandlers<S, G>[],
+  bound: readonly NamedMechanismHandlers<S, G>[],
   order: readonly string[],
   pick: (handlers: MechanismHandlers<S, G>) => unknown,
 ): Call[] {
-  const rank = ({ name }: NamedHandlers<S, G>) => (order.includes(name) ? order.indexOf(name) : order.length);
+  const rank = ({ name }: NamedMechanismHandlers<S, G>) => (order.includes(name) ? order.indexOf(name) : order.length);
   const sorted = [...bound].sort((a, b) => rank(a) - rank(b));
   return sorted.map(({ does: handlers }) => pick(handlers) as Call | undefined).filter((call) => call !== undefined);
 }

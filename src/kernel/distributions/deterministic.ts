@@ -1,6 +1,6 @@
 import { defineReplayableFactory } from "../tasks/replayableFactories.js";
 import type { Distribution } from "./distribution.js";
-import { requireDuration } from "./validateParameters.js";
+import { requireNonNegativeDuration } from "./validateParameters.js";
 
 export interface DeterministicDistribution extends Distribution {
   readonly kind: "deterministic";
@@ -16,7 +16,7 @@ export interface DeterministicDistribution extends Distribution {
 export const deterministic = defineReplayableFactory(
   "deterministic",
   ({ value }: { readonly value: number }): DeterministicDistribution => {
-    requireDuration("deterministic", "value", value);
+    requireNonNegativeDuration("deterministic", "value", value);
     return {
       kind: "deterministic",
       value,

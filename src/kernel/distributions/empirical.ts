@@ -1,9 +1,9 @@
-import { countAtMost } from "../math/bisection.js";
+import { countSortedValuesAtMost } from "../math/bisection.js";
 import { exp, log } from "../math/deterministicMath.js";
 import type { RandomStream } from "../random/randomStream.js";
 import { defineReplayableFactory } from "../tasks/replayableFactories.js";
 import type { Distribution } from "./distribution.js";
-import { requireDuration } from "./validateParameters.js";
+import { requireNonNegativeDuration } from "./validateParameters.js";
 
 export interface EmpiricalDistribution extends Distribution {
   readonly kind: "empirical";
@@ -30,7 +30,7 @@ export const empirical = defineReplayableFactory(
   "empirical",
   ({ values, isMeasured = false }: EmpiricalOptions): EmpiricalDistribution => {
     if (values.length === 0) throw new RangeError("empirical: at least one value is needed");
-    for (const value of values) requireDuration("empirical", "a value", value);
+    for (const value of values) requireNonNegativeDuration("empirical", "a value", value);
     const sorted = [...values].sort((a, b) => a - b);
     const count = sorted.length;
     const mean = sorted.reduce((sum, value) => sum + value, 0) / count;
@@ -44,14 +44,14 @@ export const empirical = defineReplayableFactory(
       mean,
       variance: sorted.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / count,
       sample: (stream) => pick(0, stream),
-      cumulativeHazard: (age) => -log((count - countAtMost(sorted, age)) / count) + 0,
+      cumulativeHazard: (age) => -log((count - countSortedValuesAtMost(sorted, age)) / count) + 0,
       inverseHazard: (hazard) => {
         const survivors = Math.max(1, Math.ceil(count * exp(-hazard) * (1 - ROUNDING_TOLERANCE)));
         return sorted[count - survivors];
       },
       residual: (age, stream) => {
         if (age <= 0) return pick(0, stream);
-        const first = countAtMost(sorted, age);
+        const first = countSortedValuesAtMost(sorted, age);
         return first < count ? pick(first, stream) - age : 0;
       },
     };

@@ -1,9 +1,5 @@
 import { log, log1p, pow } from "../math/deterministicMath.js";
-import {
-  gammaTailContinuedFraction,
-  regularizedGammaP,
-  regularizedGammaQ,
-} from "../math/special/distributionFunctions.js";
+import { gammaTailContinuedFraction, regularizedGammaP, regularizedGammaQ } from "../math/special/cdfsAndQuantiles.js";
 import { lnGamma } from "../math/special/lnGamma.js";
 import type { RandomStream } from "../random/randomStream.js";
 import { defineReplayableFactory } from "../tasks/replayableFactories.js";

@@ -1,5 +1,5 @@
 import { defineReplayableFactory } from "../tasks/replayableFactories.js";
-import { buildSharedMixtureFields } from "./composite/mixture.js";
+import { buildBaseMixtureDistribution } from "./composite/mixture.js";
 import type { Distribution } from "./distribution.js";
 import { exponential } from "./exponential.js";
 import { requirePositive } from "./validateParameters.js";
@@ -25,7 +25,7 @@ export const hyperexponential = defineReplayableFactory(
   "hyperexponential",
   ({ branches }: { readonly branches: readonly ExponentialBranch[] }): HyperexponentialDistribution => {
     for (const { mean } of branches) requirePositive("hyperexponential", "mean", mean);
-    const { parts, ...distribution } = buildSharedMixtureFields(
+    const { parts, ...distribution } = buildBaseMixtureDistribution(
       "hyperexponential",
       branches.map(({ weight, mean }) => ({ weight, distribution: exponential({ mean }) })),
     );

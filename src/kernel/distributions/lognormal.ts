@@ -1,5 +1,5 @@
 import { exp, expm1, log, log1p } from "../math/deterministicMath.js";
-import { inverseLnNormalSurvival, lnNormalSurvival, normalQuantile } from "../math/special/distributionFunctions.js";
+import { inverseLnNormalSurvival, lnNormalSurvival, normalQuantile } from "../math/special/cdfsAndQuantiles.js";
 import { defineReplayableFactory } from "../tasks/replayableFactories.js";
 import type { Distribution } from "./distribution.js";
 import { requirePositive } from "./validateParameters.js";

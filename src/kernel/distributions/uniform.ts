@@ -2,7 +2,7 @@ import { expm1, log1p } from "../math/deterministicMath.js";
 import { defineReplayableFactory } from "../tasks/replayableFactories.js";
 import type { DeterministicDistribution } from "./deterministic.js";
 import type { Distribution } from "./distribution.js";
-import { requireDuration } from "./validateParameters.js";
+import { requireNonNegativeDuration } from "./validateParameters.js";
 
 export interface UniformDistribution extends Distribution {
   readonly kind: "uniform";
@@ -19,8 +19,8 @@ export interface UniformDistribution extends Distribution {
 export const uniform = defineReplayableFactory(
   "uniform",
   ({ from, to }: { readonly from: number; readonly to: number }): UniformDistribution => {
-    requireDuration("uniform", "from", from);
-    requireDuration("uniform", "to", to);
+    requireNonNegativeDuration("uniform", "from", from);
+    requireNonNegativeDuration("uniform", "to", to);
     if (!(from < to)) throw new RangeError(`uniform: from (${from}) must be below to (${to})`);
     const width = to - from;
 

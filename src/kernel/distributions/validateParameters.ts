@@ -12,7 +12,7 @@ export function requirePositive(distribution: string, name: string, value: numbe
  * Checks that a duration in seconds is finite and not negative.
  * @throws RangeError otherwise.
  */
-export function requireDuration(distribution: string, name: string, value: number): void {
+export function requireNonNegativeDuration(distribution: string, name: string, value: number): void {
   if (!(value >= 0 && value < Number.POSITIVE_INFINITY)) {
     throw new RangeError(`${distribution}: ${name} must be a finite number of seconds, zero or more, not ${value}`);
   }

@@ -34,11 +34,11 @@ const INTEGERS: BisectionOptions = {
 };
 
 /** The smallest integer in (low, high] for which a monotone predicate holds. It is assumed to hold at `high`. */
-export const findFirstInteger = (low: number, high: number, holds: (n: number) => boolean): number =>
+export const bisectFirstTrueInteger = (low: number, high: number, holds: (n: number) => boolean): number =>
   bisect([low, high], holds, INTEGERS).high;
 
 /** Counts the values ≤ `limit` in an ascending list, by binary search. Allocates nothing, so it is safe to call per event. */
-export function countAtMost(sorted: ArrayLike<number>, limit: number): number {
+export function countSortedValuesAtMost(sorted: ArrayLike<number>, limit: number): number {
   let low = 0;
   let high = sorted.length;
   while (low < high) {

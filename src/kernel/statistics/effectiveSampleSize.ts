@@ -2,7 +2,7 @@
  * Sufficient statistics of events that have a size, such as outages and their durations, for judging how informative
  * they are.
  */
-export interface EventSizeStats {
+export interface EventMagnitudeSums {
   readonly count: number;
   /** Σ size. */
   readonly sum: number;
@@ -15,6 +15,6 @@ export interface EventSizeStats {
  * equally well, or 0 without events. It is at most the count, and far less when a few long outages make up most of the
  * downtime. Source: L. Kish, Survey Sampling, 1965.
  */
-export function effectiveEventCount({ sum, sumOfSquares }: EventSizeStats): number {
+export function effectiveEventCount({ sum, sumOfSquares }: EventMagnitudeSums): number {
   return sumOfSquares > 0 ? (sum / sumOfSquares) * sum : 0;
 }

@@ -15,7 +15,7 @@ export interface PureFunctionTask<Result = unknown> {
 }
 
 /** A task that has been submitted to a pool. */
-export interface PendingTask<Result> {
+export interface SubmittedTaskHandle<Result> {
   /**
    * Waits for the result, or runs the task here.
    * @throws whatever the task throws.
@@ -32,7 +32,7 @@ export interface PendingTask<Result> {
 export interface TaskPool {
   /** Returns how many tasks are worth submitting before their results are needed; 0 while running inline is faster. */
   lookahead(): number;
-  submit<Result>(task: PureFunctionTask<Result>): PendingTask<Result>;
+  submit<Result>(task: PureFunctionTask<Result>): SubmittedTaskHandle<Result>;
   /**
    * Reports the completed fraction of some work, so that the pool can tell early whether it will be long; null if the
    * total is unknown.
@@ -89,7 +89,7 @@ const LOOKAHEAD_FACTOR = 8;
 
 /** Yields the results of tasks in order, while the following tasks run in the pool. */
 export function* yieldTaskResultsInOrder<Result>(tasks: readonly PureFunctionTask<Result>[]): Generator<Result> {
-  const pending: PendingTask<Result>[] = [];
+  const pending: SubmittedTaskHandle<Result>[] = [];
   try {
     for (let done = 0; done < tasks.length; done++) {
       currentTaskPool.reportProgress?.(tasks, done / tasks.length);

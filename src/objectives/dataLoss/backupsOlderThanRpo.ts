@@ -1,14 +1,14 @@
 import { formatDuration } from "../../input/units/duration.js";
 import type { DataLossByCause, RpoResult } from "../resultTypes.js";
 
-export const SCHEDULED_COPIES: Readonly<Partial<Record<DataLossByCause["from"], string>>> = {
+export const PERIODIC_RESTORE_SOURCE_LABELS: Readonly<Partial<Record<DataLossByCause["from"], string>>> = {
   backup: "backup",
   logs: "shipped log",
   snapshot: "snapshot",
 };
 
 /** A kind of copy that is made on a schedule and can be older than the RPO allows. */
-export interface CopyOlderThanRpo {
+export interface BackupOlderThanRpo {
   /** "backup", "shipped log" or "snapshot". */
   readonly name: string;
   /** Its age, in seconds, just before the next one is complete. */
@@ -16,20 +16,21 @@ export interface CopyOlderThanRpo {
 }
 
 /** Whether data is recovered from a copy that is made on a schedule. For such a copy an RPO is a limit, not a share of incidents. */
-export const isPeriodicRestoreSource = (from: DataLossByCause["from"]): boolean => from in SCHEDULED_COPIES;
+export const isPeriodicRestoreSource = (from: DataLossByCause["from"]): boolean =>
+  from in PERIODIC_RESTORE_SOURCE_LABELS;
 
 /** Finds the oldest scheduled copy that some incident falls back to, if it can be older than the RPO. */
-export function findCopyOlderThanRpo({
+export function findBackupOlderThanRpo({
   objective,
   causes,
-}: Pick<RpoResult, "objective" | "causes">): CopyOlderThanRpo | undefined {
+}: Pick<RpoResult, "objective" | "causes">): BackupOlderThanRpo | undefined {
   const stale = Object.values(causes).flatMap(({ from, longest }) =>
     isPeriodicRestoreSource(from) && objective !== null && longest !== null && longest > objective
-      ? [{ name: SCHEDULED_COPIES[from]!, maxAge: longest }]
+      ? [{ name: PERIODIC_RESTORE_SOURCE_LABELS[from]!, maxAge: longest }]
       : [],
   );
   return stale.sort((a, b) => b.maxAge - a.maxAge)[0];
 }
 
-export const formatCopyOlderThanRpo = ({ name, maxAge }: CopyOlderThanRpo): string =>
+export const formatBackupOlderThanRpo = ({ name, maxAge }: BackupOlderThanRpo): string =>
   `the newest ${name} can be ${formatDuration(maxAge)} old`;

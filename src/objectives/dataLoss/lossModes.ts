@@ -6,7 +6,7 @@ import {
   DISRUPTION_CLASS_BY_DOMAIN_KIND,
   domainHoldsAllData,
   isDomainWithin,
-} from "../../cluster/failureDomains/sitesSpec.js";
+} from "../../cluster/failureDomains/failureDomainSpec.js";
 import {
   findCleanRestoreSource,
   findRestoreSourceAfterLoss,
@@ -15,20 +15,20 @@ import {
 } from "../../cluster/repair/backupSection.js";
 import { replicaLagAfterStandbyOutage } from "../../cluster/replication/replicaLag.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
 import { addDependentEstimates, exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { MeasuredCandidate, PricedDesign } from "../objectiveDefinition.js";
+import type { CandidateWithMetrics, PricedDesign } from "../objectiveDefinition.js";
 import type { DataLossByCause } from "../resultTypes.js";
-import { formatCopyOlderThanRpo, SCHEDULED_COPIES } from "./backupsOlderThanRpo.js";
+import { formatBackupOlderThanRpo, PERIODIC_RESTORE_SOURCE_LABELS } from "./backupsOlderThanRpo.js";
 import {
   backupRecoveryPointAge,
   INFINITE_RECOVERY_POINT_AGE,
   type RecoveryPointAge,
   replicaLagRecoveryPointAge,
-  splitReplicaLagAtMax,
+  splitReplicaLagAtPromotionLimit,
 } from "./recoveryPointAge.js";
 
 /** One way in which incidents lose data, with its rate and the age of the surviving copy. */
@@ -45,7 +45,7 @@ export interface DataLossMode {
  * Returns the kind of the newest copy that survives a disruption. A crashed process leaves its disk intact. A server
  * that is repaired in place has only the backup that the scenario specifies, if any.
  */
-export function findRecoveryPointKind(
+export function findSurvivingDataCopyKind(
   { backup }: ClusterSpec,
   recoveryPoint: ClusterDesign["recoveryPoint"],
   of?: DisruptionClass,
@@ -61,7 +61,7 @@ export function findRecoveryPointKind(
  */
 export function explainNoStandbyReplica({ design, scenario: { spec, state } }: PricedDesign): MissingCopy | undefined {
   if (design.recoveryPoint !== "none" || state === "stateless") return undefined;
-  return findRecoveryPointKind(spec, "none") === "backup"
+  return findSurvivingDataCopyKind(spec, "none") === "backup"
     ? {
         hasBackup: true,
         text: "it is repaired and goes on: how often its disk is lost, and how long the restore then takes, is not counted",
@@ -85,7 +85,7 @@ export function listRestoreSources(
   if (state === "stateless") return [];
   const losses = listDataLossModes(
     spec,
-    findRecoveryPointKind(spec, design.recoveryPoint, of),
+    findSurvivingDataCopyKind(spec, design.recoveryPoint, of),
     () => exactEstimate(0),
     of,
   );
@@ -96,9 +96,9 @@ export function listRestoreSources(
 }
 
 /** Describes what disruptions of a class, or of any class, lose; empty if nothing. */
-export function describeDataLossSources(evidence: MeasuredCandidate, of?: DisruptionClass): string[] {
+export function describeDataLossSources(evidence: CandidateWithMetrics, of?: DisruptionClass): string[] {
   const restored = listRestoreSources(evidence, of).map((copy) =>
-    formatCopyOlderThanRpo({ name: SCHEDULED_COPIES[copy.from]!, maxAge: maxBackupAge(copy) }),
+    formatBackupOlderThanRpo({ name: PERIODIC_RESTORE_SOURCE_LABELS[copy.from]!, maxAge: maxBackupAge(copy) }),
   );
   const own = of === "corruption" ? null : describeInherentLoss(evidence);
   return [...new Set(restored), ...(own ? [own] : [])];
@@ -109,7 +109,7 @@ function describeInherentLoss({
   scenario: { spec, state },
   design: { recoveryPoint },
   lossRates,
-}: MeasuredCandidate): string | null {
+}: CandidateWithMetrics): string | null {
   if (state === "stateless") return null;
   if (recoveryPoint === "checkpoint")
     return `an interruption undoes up to ${formatDuration(lossRates.lostWork!.longest)} of work`;
@@ -155,7 +155,7 @@ export function listDataLossModes(
   if (lostWork && recoveryPoint === "checkpoint") add("interruption", "checkpoint", lostWork);
   if (recoveryPoint === "copy" && of !== "corruption") modes.push(...listReplicaPromotionLosses(spec, perYear));
   if (losesUnreplicatedWrites(spec) && of !== "corruption")
-    add("alone", "copy", replicaLagRecoveryPointAge(unreplicatedWriteAge(spec)));
+    add("alone", "copy", replicaLagRecoveryPointAge(timeWithoutStandbyDistribution(spec)));
   if (hasSingleCopy || destroyed.some((withBackup) => !withBackup))
     addScheduled("storage", findRestoreSourceAfterLoss(spec.backup));
   if (spec.corruption && isIncluded("corruption")) addScheduled("corruption", findCleanRestoreSource(spec.backup));
@@ -185,7 +185,7 @@ export function listReplicaPromotionLosses(
   const [newer, old] =
     promotable % 1 === 0
       ? [replicaLagRecoveryPointAge(lag), replicaLagRecoveryPointAge(lag)]
-      : splitReplicaLagAtMax(lag, maxLag);
+      : splitReplicaLagAtPromotionLimit(lag, maxLag);
   return [
     ...(promotable > 0 ? [loss(addDependentEstimates(automatic, scaleIncidentRate(manual, 1 - older)), newer)] : []),
     ...(older > 0 ? [{ ...loss(scaleIncidentRate(manual, older), old), isManual: true }] : []),
@@ -203,7 +203,10 @@ const losesUnreplicatedWrites = ({ replication, sites = [] }: ClusterSpec): bool
  * Returns the distribution of the time that a primary has been writing without its standby when it fails too, over all
  * causes of node loss.
  */
-export const unreplicatedWriteAge: (spec: ClusterSpec) => Distribution = memoize(computeUnreplicatedAge, new WeakMap());
+export const timeWithoutStandbyDistribution: (spec: ClusterSpec) => Distribution = memoize(
+  computeUnreplicatedAge,
+  new WeakMap(),
+);
 
 function computeUnreplicatedAge({ classes, sites = [], replication }: ClusterSpec): Distribution {
   const modes = classes.flatMap((kind) => kind.modes);

@@ -47,7 +47,7 @@ function ageFromLag(lag: Distribution): RecoveryPointAge {
  * Splits a lag distribution at `max` into the conditional ages up to it and above it. Both must have positive
  * probability.
  */
-export function splitReplicaLagAtMax(lag: Distribution, max: number): [RecoveryPointAge, RecoveryPointAge] {
+export function splitReplicaLagAtPromotionLimit(lag: Distribution, max: number): [RecoveryPointAge, RecoveryPointAge] {
   const hazard = lag.cumulativeHazard(max);
   const [newer, older] = [-expm1(-hazard), exp(-hazard)];
   const sum = partialExpectation(lag, max);

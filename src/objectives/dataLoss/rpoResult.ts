@@ -4,16 +4,16 @@ import type { DataLossCause, DataLossCounterCause } from "../../cluster/disrupti
 import type { DisruptionClass } from "../../cluster/disruption/disruptionClass.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
 import { addDependentEstimates, exactEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimateArithmetic.js";
-import { findMeasuredDurationSamples } from "../../kernel/statistics/measuredSampleBounds.js";
+import { findMeasuredDurationSamples } from "../../kernel/statistics/measuredInputUncertainty.js";
 import type { DataLossRates, ObjectiveComplianceOptions } from "../objectiveDefinition.js";
 import type { RpoResult, RpoResultPerDisruption } from "../resultTypes.js";
 import { computeComplianceShare, mapTargetedDisruptionClasses, withWorstDisruptionVerdict } from "../rtoResult.js";
-import { listTargetedDisruptionClasses, type RtoRpoObjective, type TimesByDisruptionClass } from "../rtoRpoTargets.js";
+import { listTargetedDisruptionClasses, type RtoRpoByDisruptionClass, type RtoRpoObjective } from "../rtoRpoTargets.js";
 import { judgeShareWithSampleError } from "../smallSampleVerdicts.js";
 import { incidentFreeYearProbability, UNKNOWN_FRACTION_INTERVAL } from "../verdict.js";
 import { isPeriodicRestoreSource } from "./backupsOlderThanRpo.js";
 import { estimateDataLossPerIncident, estimateRpoViolationRate, groupDataLossByCause } from "./lossMetrics.js";
-import { boundDiskLossRate, type DataLossMode, findRecoveryPointKind, listDataLossModes } from "./lossModes.js";
+import { boundDiskLossRate, type DataLossMode, findSurvivingDataCopyKind, listDataLossModes } from "./lossModes.js";
 
 type RecoveryPoint = ClusterDesign["recoveryPoint"];
 
@@ -67,7 +67,7 @@ function evaluateClass(
 
 /** Returns the recovery point and the loss modes of one disruption class, or of all. */
 function findLosses(spec: ClusterSpec, recoveryPoint: RecoveryPoint, lossRates: DataLossRates, of?: DisruptionClass) {
-  const point = findRecoveryPointKind(spec, recoveryPoint, of);
+  const point = findSurvivingDataCopyKind(spec, recoveryPoint, of);
   const isSingleServer = recoveryPoint === "none" && (of === undefined || of === "node");
   const perYear = (cause: DataLossCounterCause) => {
     const counted = lossRates.dataLosses(cause, of);
@@ -78,7 +78,7 @@ function findLosses(spec: ClusterSpec, recoveryPoint: RecoveryPoint, lossRates: 
 
 function evaluateByClass(
   scenario: RpoQuery,
-  times: TimesByDisruptionClass,
+  times: RtoRpoByDisruptionClass,
   recoveryPoint: RecoveryPoint,
   lossRates: DataLossRates,
   inModel: readonly DisruptionClass[],

@@ -1,4 +1,4 @@
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { CandidateIdentity } from "../../results/planResultSchema.js";
 import { formatOperatingPractices } from "../environment/operatingPractices.js";
 
@@ -8,8 +8,8 @@ export function formatCandidate(candidate: CandidateIdentity): string {
   const adopted =
     practices.length > MAX_NAMED_PRACTICES ? `${practices.length} practices` : formatOperatingPractices(practices);
   return practices.length === 0
-    ? formatCandidateCluster(candidate)
-    : `${formatCandidateCluster(candidate)}, plus ${adopted}`;
+    ? formatCandidateWithoutPractices(candidate)
+    : `${formatCandidateWithoutPractices(candidate)}, plus ${adopted}`;
 }
 
 /** More practices than this are counted, not named. */
@@ -20,21 +20,24 @@ export function formatAlternativeCandidate(candidate: CandidateIdentity, other: 
   const [own = [], others = []] = [candidate.practices, other.practices];
   const added = own.filter((name) => !others.includes(name));
   const dropped = others.filter((name) => !own.includes(name));
-  if (added.length + dropped.length === 0 || formatCandidateCluster(candidate) !== formatCandidateCluster(other))
+  if (
+    added.length + dropped.length === 0 ||
+    formatCandidateWithoutPractices(candidate) !== formatCandidateWithoutPractices(other)
+  )
     return formatCandidate(candidate);
   if (added.length === 0) return `the same cluster without ${formatOperatingPractices(dropped)}`;
   return `the same cluster with ${formatOperatingPractices(added)}${dropped.length > 0 ? ` instead of ${formatOperatingPractices(dropped)}` : ""}`;
 }
 
 /** Describes a candidate without its practices. */
-export function formatCandidateCluster({
+export function formatCandidateWithoutPractices({
   architecture,
   nodes,
   copies,
   repairContract,
   settings,
 }: CandidateIdentity): string {
-  const count = pluralize(nodes, "node");
+  const count = formatCountWithNoun(nodes, "node");
   const what = copies > 1 ? `${copies} × ${architecture} of ${count}` : `${architecture} of ${count}`;
   const more = [settings, repairContract === null ? null : `${repairContract} repair`];
   return [what, ...more.filter((text) => text !== null)].join(", ");
@@ -45,4 +48,4 @@ export const formatBestCandidateProgress = (candidate: CandidateIdentity): strin
   `best so far: ${formatCandidate(candidate)}`;
 
 /** Turns a phrase into an id: "in 2 regions, synchronous copy" becomes `in-2-regions-synchronous-copy`. */
-export const hyphenate = (text: string): string => text.replaceAll(/,? /g, "-");
+export const slugifyPhrase = (text: string): string => text.replaceAll(/,? /g, "-");

@@ -1,17 +1,17 @@
 import type { Architecture } from "../../architectures/architecture.js";
 import { findArchitecture } from "../../architectures/registry.js";
-import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
-import { type Problem, quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import type { CandidateIdentity } from "../../results/planResultSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 import { listTunedCandidateVariants } from "../settings/tuneSettings.js";
-import { hyphenate } from "./candidateNames.js";
+import { slugifyPhrase } from "./candidateNames.js";
 import {
+  buildCandidatesWithNodeCount,
   buildRepairContractChoice,
-  listCandidatesOfSize,
   listRepairContractChoices,
   type PlanCandidate,
 } from "./generateCandidates.js";
@@ -46,7 +46,7 @@ export function resolveCurrentDeployment(
   const unconstrained = { ...context, needs: { ...context.needs, sites, constraints: undefined } };
   const contracts =
     contract === undefined ? listRepairContractChoices(context) : [buildRepairContractChoice(context, contract)];
-  const attempts = listCandidatesOfSize(unconstrained, architecture, nodes, contracts);
+  const attempts = buildCandidatesWithNodeCount(unconstrained, architecture, nodes, contracts);
   const fit = attempts.filter((candidate): candidate is PlanCandidate => typeof candidate !== "string");
   const match = findBestMatch(fit, context.base, settings);
   // Settings that an earlier plan recommended may be in place by now.
@@ -76,7 +76,7 @@ function findBestMatch(
   const matches = ({ settings: own, scenario }: PlanCandidate) =>
     settings === undefined
       ? joinOccupiedSites(scenario) === joinOccupiedSites(base)
-      : hyphenate(own ?? "") === hyphenate(settings);
+      : slugifyPhrase(own ?? "") === slugifyPhrase(settings);
   const hasSameReplication = ({ scenario }: PlanCandidate) =>
     !scenario.spec.replication?.lag === !base.spec.replication?.lag;
   const first =
@@ -94,7 +94,7 @@ const joinOccupiedSites = ({ spec: { sites = [] } }: Scenario): string =>
  * Adds the current setup and its larger neighbors to the candidates, if its design is considered but not at these
  * sizes.
  */
-export function addCurrentDeploymentSizes(
+export function addCurrentDeploymentCandidates(
   candidates: readonly PlanCandidate[],
   { name, nearby }: CurrentDeployment,
 ): readonly PlanCandidate[] {
@@ -108,7 +108,7 @@ export function addCurrentDeploymentSizes(
 function listNearbySizes(context: ParsedPlanRequest, architecture: Architecture, nodes: number): PlanCandidate[] {
   if (context.request.overrides?.nodes !== undefined) return [];
   const sizes = Array.from({ length: MAX_EXTRA_NODES + 1 }, (_, more) => nodes + more);
-  const all = sizes.flatMap((size) => listCandidatesOfSize(context, architecture, size));
+  const all = sizes.flatMap((size) => buildCandidatesWithNodeCount(context, architecture, size));
   return all.filter((candidate): candidate is PlanCandidate => typeof candidate !== "string");
 }
 
@@ -117,7 +117,7 @@ function reportUnknownSettings(context: ParsedPlanRequest, fit: readonly PlanCan
   const settings = context.needs.today?.settings ?? "";
   const message =
     known.length > 0
-      ? `${quoteValue(settings)} is none of the ways to have it: ${known.join("; ")}`
+      ? `${quoteValueForMessage(settings)} is none of the ways to have it: ${known.join("; ")}`
       : "there is only one way to have it here: leave this out";
   return context.problemAt({
     path: ["needs", "today", "settings"],

@@ -3,17 +3,17 @@ import { runsSingleJob } from "../../cluster/architectureTraits.js";
 import type { ClusterSpec, FailureModeSpec } from "../../cluster/clusterSpec.js";
 import { FIVE_NINES_UNAVAILABILITY } from "../../cluster/node/commonCauseSection.js";
 import { workingTimeFraction } from "../../cluster/repair/crewLoad.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
 import { getRequiredComplianceShare } from "../../objectives/verdict.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { computeAnnualNodeCost } from "../../study/annualCost.js";
+import { computeAnnualCostPerNode } from "../../study/annualCost.js";
 import { getHourlyDowntimeCostProfile } from "../../study/outageCost.js";
 import { meanCapacityShortfall, repairQueueUnavailability } from "../capacity/kOutOfN.js";
 import { MAX_PLAN_NODES } from "../planRequest.js";
 
 /** A pool of nodes, some number of which must be up. */
-export interface NodePool {
+export interface SpareSizingNodePool {
   /** The size of the pool without spares. */
   readonly minNodes: number;
   /** Nodes that have to be up for full service; undefined if that is a majority. Fractional where hosts are not full. */
@@ -41,12 +41,12 @@ const RTO_ALLOWANCE = 0.25;
 /**
  * Estimates how many spares a pool needs with the machine-repairman model (M/M/c//N): enough for the objectives, and as
  * many as save more downtime than they cost. The range goes one step further. It only selects the candidates: each is
- * then solved or simulated, and `refineClusterSizes` continues the search if the estimate was too low.
+ * then solved or simulated, and `findNextNodeCountsToEvaluate` continues the search if the estimate was too low.
  */
 export function estimateSpareNodeCount(
   scenario: Scenario,
   architecture: Architecture,
-  pool: NodePool,
+  pool: SpareSizingNodePool,
 ): SpareNodeCountRange {
   const { spec, objectives, downtimeCost, slaCredit } = scenario;
   const { minNodes, forFullLoad, failsInParts, copies } = pool;
@@ -72,7 +72,7 @@ export function estimateSpareNodeCount(
     waits < 1 ? best((nodes) => excess(repairQueueUnavailability(nodes - 1, needed(nodes), ratio, crews), waits)) : 0;
 
   const yearlyPrice = YEAR * maxDowntimePrice(scenario);
-  const sparePrice = copies * computeAnnualNodeCost(scenario);
+  const sparePrice = copies * computeAnnualCostPerNode(scenario);
   const forMoney = best((nodes) => (nodes - minNodes) * sparePrice + down(nodes) * yearlyPrice);
 
   const forUptime = Math.max(forDowntime(allowed), forMoney);

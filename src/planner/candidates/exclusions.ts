@@ -7,8 +7,8 @@ import {
 } from "../../cluster/architectureTraits.js";
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
-import { findRequiredSafeguards } from "../safeguards/requiredSafeguards.js";
-import { countAvailableFailureDomains, MAX_SPREAD_DOMAINS } from "./choices/nodePlacement.js";
+import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
+import { countPlacementFailureDomains, MAX_SPREAD_DOMAINS } from "./choices/nodePlacement.js";
 import { allowsMultipleWriters, listAllowedPlatforms } from "./choices/platforms.js";
 import { findMaxAllowedSites } from "./choices/siteLimit.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
@@ -43,7 +43,7 @@ export function explainArchitectureExclusion(
   if (isMultiSiteArchitecture(architecture)) {
     const { max, why } = findMaxAllowedSites(context, architecture);
     if (max < 2) return `it takes two sites: ${why}`;
-    if (countAvailableFailureDomains(context) < 2 && !isNamed)
+    if (countPlacementFailureDomains(context) < 2 && !isNamed)
       return "it takes two sites, and nothing is said of sites that are lost: name it under constraints.architectures";
   }
   return undefined;
@@ -76,7 +76,7 @@ function isLimitedToPair(context: ParsedPlanRequest): boolean {
   const { needs, request, services } = context;
   const maxNodes = (needs.constraints?.maxNodes ?? Number.POSITIVE_INFINITY) / services;
   const isPair = Math.min(maxNodes, Number(request.overrides?.nodes ?? maxNodes)) < 3;
-  return isPair && requiresDataSafeguard(findRequiredSafeguards(context), "fencing");
+  return isPair && requiresDataSafeguard(findRequiredDataSafeguards(context), "fencing");
 }
 
 const NO_STANDBY_REASON =
@@ -103,7 +103,7 @@ export const isTwoSitePair = (context: ParsedPlanRequest, design: ArchitectureTr
 export function listExcludedDesignChoices(context: ParsedPlanRequest, architecture: Architecture): string[] {
   if (architecture.defaultNodes === 1) return [];
   const { max, why } = findMaxAllowedSites(context, architecture);
-  const isLimited = max < Math.min(countAvailableFailureDomains(context), MAX_SPREAD_DOMAINS);
+  const isLimited = max < Math.min(countPlacementFailureDomains(context), MAX_SPREAD_DOMAINS);
   const noWitness = context.needs.sites?.third === false && context.document.network !== undefined;
   return [
     ...(isLimited ? [`in more than ${max === 1 ? "one site" : `${max} sites`}: ${why}`] : []),

@@ -6,19 +6,19 @@ import {
   assessCandidate,
   type CandidateAssessment,
   computeCandidateCost,
-  listObjectivesMissedByDesign,
+  listObjectivesMissedUpFront,
   type PlanRequirements,
   withObjective,
 } from "../evaluation/assessCandidate.js";
 import { type CandidateEvaluator, meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
-import type { VerdictSimulationEffort } from "../evaluation/measuredCandidate.js";
+import type { VerdictSimulationEffort } from "../evaluation/candidateWithMetrics.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 import { findBestTunedCandidate } from "../settings/tuneSettings.js";
 import { formatAlternativeCandidate } from "./candidateNames.js";
 import type { PlanCandidate } from "./generateCandidates.js";
 
 /** The candidates to choose from, and the evaluator that measures them. */
-export interface CandidateSet {
+export interface CandidatesWithEvaluator {
   readonly candidates: readonly PlanCandidate[];
   readonly evaluator: CandidateEvaluator;
   /** True if the candidates are a shortlist of a larger set. Later searches cover only the shortlist. */
@@ -29,19 +29,19 @@ export interface CandidateSet {
 
 /** Returns each cluster of a set with the practices that are best for it under the requirements. */
 export const listCandidatesWithBestPractices = (
-  { candidates, evaluator }: CandidateSet,
+  { candidates, evaluator }: CandidatesWithEvaluator,
   requirements: PlanRequirements,
 ): PlanCandidate[] => candidates.map((candidate) => chooseCheapestPractices(evaluator, candidate, requirements));
 
 /** Returns a candidate set that lists each cluster once for every set of practices that could be the best. */
-export const expandPracticeVariants = (candidateSet: CandidateSet): CandidateSet => ({
+export const expandPracticeVariants = (candidateSet: CandidatesWithEvaluator): CandidatesWithEvaluator => ({
   ...candidateSet,
   candidates: candidateSet.candidates.flatMap(listPracticeVariants),
 });
 
 /** Describes what is recommended instead of `chosen`, or says that nothing is. */
-export function formatReplacementCandidate(
-  { isShortlist }: Pick<CandidateSet, "isShortlist">,
+export function formatNewRecommendation(
+  { isShortlist }: Pick<CandidatesWithEvaluator, "isShortlist">,
   next: PlanCandidate | undefined,
   chosen: PlanCandidate,
 ): string {
@@ -51,7 +51,7 @@ export function formatReplacementCandidate(
 
 /** Estimates a candidate's annual cost and its breakdown. */
 export function estimateCandidateCost(
-  { evaluator }: CandidateSet,
+  { evaluator }: CandidatesWithEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,
 ): AnnualCostBreakdown {
@@ -59,8 +59,8 @@ export function estimateCandidateCost(
 }
 
 /** The total cost per year: its mean, or its upper bound if there is no mean. */
-export const estimateTotal = (
-  candidateSet: CandidateSet,
+export const estimateTotalAnnualCost = (
+  candidateSet: CandidatesWithEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,
 ): number => meanOrUpperBound(estimateCandidateCost(candidateSet, candidate, requirements).total);
@@ -79,7 +79,7 @@ interface Ranked {
  * been yielded.
  */
 export function* rankByTotalCost(
-  { candidates, evaluator }: CandidateSet,
+  { candidates, evaluator }: CandidatesWithEvaluator,
   requirements: PlanRequirements,
 ): Generator<PlanCandidate> {
   const pending = candidates.map((candidate, index) => ({
@@ -106,7 +106,7 @@ export function* rankByTotalCost(
  * purchase. Returns null if there is none.
  */
 export const findCheapestFeasible = (
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   effort: VerdictSimulationEffort,
 ): CandidateAssessment | null =>
@@ -114,7 +114,7 @@ export const findCheapestFeasible = (
 
 /** Finds the cheapest feasible candidate without tuning. More expensive ones are not assessed. */
 function findCheapestUntuned(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   effort: VerdictSimulationEffort,
 ): CandidateAssessment | null {
@@ -127,8 +127,8 @@ function findCheapestUntuned(
  * Checks with quick assessments whether `chosen` is still the cheapest feasible candidate. Returns undefined if so.
  * Otherwise returns the cluster id of a cheaper feasible candidate, or its own if it is infeasible.
  */
-export function findRecommendationChange(
-  candidateSet: CandidateSet,
+export function findIdIfRecommendationChanges(
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
 ): string | undefined {
@@ -141,12 +141,12 @@ export function findRecommendationChange(
 }
 
 function* assessInCostOrder(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   effort: VerdictSimulationEffort,
 ): Generator<CandidateAssessment> {
   const candidates = candidateSet.candidates.filter(
-    (candidate) => listObjectivesMissedByDesign(candidate, requirements).length === 0,
+    (candidate) => listObjectivesMissedUpFront(candidate, requirements).length === 0,
   );
   for (const candidate of rankByTotalCost({ ...candidateSet, candidates }, requirements))
     yield assessCandidate(candidateSet.evaluator, candidate, requirements, effort);
@@ -154,11 +154,11 @@ function* assessInCostOrder(
 
 /** Returns the recommendation for an RTO in seconds; undefined if no candidate is known to meet it. */
 export function recommendForRto(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   rto: number,
 ): PlanCandidate | undefined {
-  return findCheapestFeasible(candidateSet, withRto(requirements, rto), "thorough")?.candidate;
+  return findCheapestFeasible(candidateSet, requirementsWithRto(requirements, rto), "thorough")?.candidate;
 }
 
 /** The longest recovery time that searches consider, in seconds. */
@@ -188,5 +188,5 @@ export function findThresholdByBisection(
 }
 
 /** Returns the requirements with a different RTO, in seconds. */
-export const withRto = (requirements: PlanRequirements, rto: number | undefined): PlanRequirements =>
+export const requirementsWithRto = (requirements: PlanRequirements, rto: number | undefined): PlanRequirements =>
   withObjective(requirements, "rto", rto);

@@ -2,12 +2,12 @@ import type { Architecture, ClusterDesign } from "../../architectures/architectu
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
 import { isClusterModel } from "../../cluster/clusterModel.js";
-import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
-import { countPeakSlotsNeeded } from "../../cluster/workload/loadPeriods.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { countWorkSlotsNeededAtPeak } from "../../cluster/workload/loadPeriods.js";
 import { parseBillingPeriod } from "../../objectives/billingPeriod.js";
 import type { PricedDesign } from "../../objectives/objectiveDefinition.js";
 import type { CandidateIdentity, PeakLoadMetrics } from "../../results/planResultSchema.js";
-import type { SafeguardSummary } from "../../results/planSafeguardsSchema.js";
+import type { DataSafeguardSummary } from "../../results/planSafeguardsSchema.js";
 import type { DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
 import {
   findPriceListOfRepairContract,
@@ -17,19 +17,19 @@ import {
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listInfrastructureCosts } from "../../study/annualCost.js";
 import { buildDesignFromScenario } from "../../study/evaluateDesign.js";
-import { findSpreadDomainKind } from "../environment/assumeEnvironment.js";
+import { findSpreadDomainKind } from "../environment/assumedHostingEnvironment.js";
 import { computeExternalOutageProfile } from "../environment/computeExternalOutages.js";
 import type { ExternalOutageProfile } from "../environment/externalOutageProfile.js";
 import type { OperatingPracticeName } from "../environment/operatingPractices.js";
 import { addMultiZoneStaffHours, expandSiteZones } from "../environment/siteZones.js";
 import { computePeakLoadMetrics } from "../evaluation/peakLoadLatency.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
-import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
-import { addSafeguards } from "../safeguards/addSafeguards.js";
-import { listSafeguards } from "../safeguards/listSafeguards.js";
-import { findRequiredSafeguards } from "../safeguards/requiredSafeguards.js";
-import { explainSplitBrainRejection, isSplitBrainReason } from "../safeguards/splitBrainRisk.js";
-import { hyphenate } from "./candidateNames.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { addMissingDataSafeguards } from "../safeguards/addSafeguards.js";
+import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
+import { explainSplitBrainRejection, isSplitBrainRejectionReason } from "../safeguards/splitBrainRisk.js";
+import { summarizeDataSafeguards } from "../safeguards/summarizeDataSafeguards.js";
+import { slugifyPhrase } from "./candidateNames.js";
 import { listDataReplicationChoices } from "./choices/dataReplication.js";
 import {
   crossProductOfDesignChoices,
@@ -39,7 +39,7 @@ import {
 } from "./choices/designChoice.js";
 import { listCheckpointIntervalChoices } from "./choices/jobCheckpointIntervals.js";
 import {
-  countAvailableFailureDomains,
+  countPlacementFailureDomains,
   FACILITY_DOMAIN_KINDS,
   listNodePlacements,
   listZoneOrRackPlacements,
@@ -53,7 +53,7 @@ import {
   isArchitectureAllowed,
   listExcludedDesignChoices,
 } from "./exclusions.js";
-import { countJobWorkers, listInitialNodeCounts, listSizesSurvivingDomainLoss } from "./initialNodeCounts.js";
+import { countJobWorkers, listInitialNodeCounts, listNodeCountsSurvivingDomainLoss } from "./initialNodeCounts.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
 
 /**
@@ -73,7 +73,7 @@ export interface PlanCandidate extends CandidateIdentity {
   readonly roundTrip: number;
   /** Null if no demand is specified. */
   readonly underLoad: PeakLoadMetrics | null;
-  readonly safeguards: SafeguardSummary;
+  readonly safeguards: DataSafeguardSummary;
   /** The candidate before `tuning` was applied. Both are absent if it is not tuned. */
   readonly untuned?: PlanCandidate;
   readonly tuning?: DesignChoice;
@@ -87,7 +87,7 @@ export interface PlanCandidate extends CandidateIdentity {
 }
 
 /** An architecture, or some of its design choices, that a plan does not consider, with the reason. */
-export interface RejectedDesign {
+export interface ExcludedDesign {
   readonly architecture: string;
   readonly why: string;
 }
@@ -101,10 +101,10 @@ const ROUNDING = 1e-9;
  */
 export function generateCandidates(context: ParsedPlanRequest): {
   readonly candidates: PlanCandidate[];
-  readonly unfit: RejectedDesign[];
+  readonly unfit: ExcludedDesign[];
 } {
   const candidates: PlanCandidate[] = [];
-  const unfit: RejectedDesign[] = [];
+  const unfit: ExcludedDesign[] = [];
   const contracts = listRepairContractChoices(context);
   for (const architecture of ARCHITECTURES) {
     const exclusion =
@@ -113,7 +113,7 @@ export function generateCandidates(context: ParsedPlanRequest): {
     const built = attempts.filter((entry): entry is PlanCandidate => typeof entry !== "string");
     const reasons = attempts.filter((entry): entry is string => typeof entry === "string");
     candidates.push(...built);
-    const unsafe = [...new Set(reasons.filter(isSplitBrainReason))];
+    const unsafe = [...new Set(reasons.filter(isSplitBrainRejectionReason))];
     const missing =
       built.length > 0
         ? [...listExcludedDesignChoices(context, architecture), ...unsafe]
@@ -127,10 +127,10 @@ export function generateCandidates(context: ParsedPlanRequest): {
  * Finds the rejected design that came closest: one excluded only for having multiple writers, else one that was tried,
  * else one that the request allows.
  */
-export function findClosestRejectedDesign(
+export function findClosestExcludedDesign(
   context: ParsedPlanRequest,
-  unfit: readonly RejectedDesign[],
-): RejectedDesign | undefined {
+  unfit: readonly ExcludedDesign[],
+): ExcludedDesign | undefined {
   const first = (matches: (architecture: Architecture) => boolean) =>
     unfit.find(({ architecture }) => matches(findArchitecture(architecture)!));
   const isAllowed = (design: Architecture) => explainArchitectureExclusion(context, design) === undefined;
@@ -163,7 +163,7 @@ function listForArchitecture(
     const applicable = sized
       .filter((entry) => entry.nodes === nodes && entry.domainCount === domainCount)
       .map(({ contract }) => contract);
-    return listCandidatesOfSize(context, architecture, nodes, applicable, domainCount);
+    return buildCandidatesWithNodeCount(context, architecture, nodes, applicable, domainCount);
   });
 }
 
@@ -171,7 +171,7 @@ function listForArchitecture(
  * Builds an architecture's candidates of one size, spread over at least `domainCount` failure domains. A string
  * explains why one does not fit.
  */
-export function listCandidatesOfSize(
+export function buildCandidatesWithNodeCount(
   context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
@@ -269,7 +269,7 @@ function listPriceChoices({ needs, base, document }: ParsedPlanRequest): readonl
   if (!needs.prices || base.contract || needs.constraints?.repairContracts) return [NO_CHANGE_DESIGN_CHOICE];
   return needs.prices.map((list, i, all) => ({
     label: all.length > 1 ? `${getPriceListName(list)} prices` : null,
-    changes: { prices: (asMapping(document.needs).prices as unknown[])[i] },
+    changes: { prices: (asMappingOrEmpty(document.needs).prices as unknown[])[i] },
   }));
 }
 
@@ -306,7 +306,7 @@ function listDesignChoices(
     context,
     architecture,
     nodes,
-    context.environment ? listSizesSurvivingDomainLoss(context, architecture) : [],
+    context.environment ? listNodeCountsSurvivingDomainLoss(context, architecture) : [],
   );
   const placed = [
     ...listNodePlacements(context, architecture, nodes, minDomains).filter(
@@ -340,11 +340,11 @@ function hostServices(
   nodes: number,
 ): DesignChoice {
   if (architecture.placesPods && base.spec.pods?.are === "services")
-    return { label: null, changes: { pods: { ...asMapping(document.pods), count: services } } };
+    return { label: null, changes: { pods: { ...asMappingOrEmpty(document.pods), count: services } } };
   const spares = nodes - services;
   if (!architecture.namesWithSpares || spares <= DEFAULT_SPARES || base.spec.spares !== undefined)
     return NO_CHANGE_DESIGN_CHOICE;
-  return { label: `${spares} spares`, changes: { service: { ...asMapping(document.service), spares } } };
+  return { label: `${spares} spares`, changes: { service: { ...asMappingOrEmpty(document.service), spares } } };
 }
 
 function buildCandidate(
@@ -358,10 +358,10 @@ function buildCandidate(
   const { name } = architecture;
   const zones = expandSiteZones(context, architecture, nodes, choice.changes);
   const chosen = { ...choice.changes, ...zones, ...contract.changes, architecture: name, nodes };
-  const { changes, added } = addSafeguards(context, architecture, nodes, chosen);
+  const { changes, added } = addMissingDataSafeguards(context, architecture, nodes, chosen);
   const parsed = deriveCandidateScenario(context, changes);
   if ("problems" in parsed) return parsed.problems[0]?.message ?? "cannot be read";
-  const derived = { ...parsed, needs: { ...parsed.needs, safeguards: findRequiredSafeguards(context) } };
+  const derived = { ...parsed, needs: { ...parsed.needs, safeguards: findRequiredDataSafeguards(context) } };
   const resolved = buildDesignFromScenario(
     allNodesServeOneService(architecture, context.base) ? withDefaultNeed(derived, context) : derived,
   );
@@ -378,7 +378,7 @@ function buildCandidate(
   if (unsafe) return unsafe;
   const outageProfile = computeExternalOutageProfile(context, changes, scenario);
   const [domain] =
-    countAvailableFailureDomains(context) === 0 && !isMultiSiteArchitecture(architecture)
+    countPlacementFailureDomains(context) === 0 && !isMultiSiteArchitecture(architecture)
       ? (scenario.spec.sites ?? [])
       : [];
   if (domain && outageProfile?.name && domain.kind !== findSpreadDomainKind(outageProfile.name))
@@ -387,7 +387,7 @@ function buildCandidate(
   const infrastructure = copyCount * lines.reduce((sum, { perYear }) => sum + perYear, 0);
   const labels = [contract.label, choice.label].filter((text) => text !== null);
   return {
-    id: hyphenate([copyCount > 1 ? `${copyCount}x-${name}` : name, nodes, ...labels].join("/")),
+    id: slugifyPhrase([copyCount > 1 ? `${copyCount}x-${name}` : name, nodes, ...labels].join("/")),
     architecture: name,
     nodes,
     copies: copyCount,
@@ -401,16 +401,16 @@ function buildCandidate(
     inputPeriods: findInputPeriods(context.document),
     roundTrip: choice.roundTrip ?? findWriteRoundTrip(context, architecture, scenario),
     underLoad: computePeakLoadMetrics(scenario, design),
-    safeguards: listSafeguards(scenario, design, [...added, ...alreadyAdded]),
+    safeguards: summarizeDataSafeguards(scenario, design, [...added, ...alreadyAdded]),
     ...(outageProfile && { outageProfile, practices: [], isSpread: domain !== undefined }),
   };
 }
 
 function findInputPeriods(document: RawScenarioFields): PlanCandidate["inputPeriods"] {
-  const { budget, downtimeCost = document.downtimeCost } = asMapping(document.needs);
+  const { budget, downtimeCost = document.downtimeCost } = asMappingOrEmpty(document.needs);
   return {
     budget: parseBillingPeriod(budget),
-    downtimeCost: parseBillingPeriod(asMapping(downtimeCost).flat ?? downtimeCost),
+    downtimeCost: parseBillingPeriod(asMappingOrEmpty(downtimeCost).flat ?? downtimeCost),
   };
 }
 
@@ -423,7 +423,7 @@ function classifyStrategy(
   { model }: ClusterDesign,
 ): Architecture["strategy"] {
   if (strategy !== "ha") return strategy;
-  if (sharesLoad && isClusterModel(model) && countPeakSlotsNeeded(model.cluster.config) >= scenario.spec.nodes)
+  if (sharesLoad && isClusterModel(model) && countWorkSlotsNeededAtPeak(model.cluster.config) >= scenario.spec.nodes)
     return "none";
   return spansFacilities(scenario) ? "ha+dr" : strategy;
 }

@@ -1,11 +1,11 @@
 import type { Architecture } from "../../architectures/architecture.js";
 import { isMultiSiteArchitecture, runsSingleJob, servesFromAllSites } from "../../cluster/architectureTraits.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { nodesForZoneLoss } from "../capacity/kOutOfN.js";
+import { minNodesToSurviveZoneLoss } from "../capacity/kOutOfN.js";
 import { countNodesForLatency } from "../evaluation/peakLoadLatency.js";
 import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../planRequest.js";
 import { countDomainsToSpreadOver, MAX_SPREAD_DOMAINS } from "./choices/nodePlacement.js";
-import { estimateSpareNodeCount, type NodePool, type SpareNodeCountRange } from "./estimateSpareNodes.js";
+import { estimateSpareNodeCount, type SpareNodeCountRange, type SpareSizingNodePool } from "./estimateSpareNodes.js";
 import { isTwoSitePair } from "./exclusions.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
 
@@ -44,7 +44,7 @@ export function listInitialNodeCounts(
   const sizes = new Map([...(forLatency > minNodes ? [minNodes] : []), ...sampled].map((nodes) => [nodes, { nodes }]));
   return [
     ...sizes.values(),
-    ...listSizesSurvivingDomainLoss(context, architecture).filter(({ nodes }) => !sizes.has(nodes)),
+    ...listNodeCountsSurvivingDomainLoss(context, architecture).filter(({ nodes }) => !sizes.has(nodes)),
   ];
 }
 
@@ -64,7 +64,7 @@ function sampleSpares({ likely, max }: SpareNodeCountRange): number[] {
 }
 
 /** Describes the nodes that a design needs for the requested services. */
-function describePool(context: ParsedPlanRequest, architecture: Architecture): NodePool {
+function describePool(context: ParsedPlanRequest, architecture: Architecture): SpareSizingNodePool {
   const { services, nodesPerService: need, base } = context;
   const common = { failsInParts: false, copies: services };
   if (runsSingleJob(architecture)) return { ...common, minNodes: countJobWorkers(base), needed: countJobWorkers(base) };
@@ -117,16 +117,20 @@ export function createNodeCountFilter(
  * For designs with interchangeable nodes, lists the sizes that leave enough nodes when one failure domain is lost. More
  * than three domains are considered as long as each further one saves a node.
  */
-export function listSizesSurvivingDomainLoss(context: ParsedPlanRequest, architecture: Architecture): ClusterSize[] {
+export function listNodeCountsSurvivingDomainLoss(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+): ClusterSize[] {
   const { needed = 1, failsInParts } = describePool(context, architecture);
   const need = Math.ceil(needed);
   const shares = architecture.sharesLoad || servesFromAllSites(architecture) || architecture.placesPods;
   if (!(failsInParts || (shares && allNodesServeOneService(architecture, context.base))) || need < 2) return [];
   const max = countDomainsToSpreadOver(context, architecture);
   return Array.from({ length: Math.max(0, max - 1) }, (_, i) => i + 2)
-    .map((domainCount) => ({ nodes: nodesForZoneLoss(need, domainCount), domainCount }))
+    .map((domainCount) => ({ nodes: minNodesToSurviveZoneLoss(need, domainCount), domainCount }))
     .filter(
-      ({ nodes, domainCount }) => domainCount <= MAX_SPREAD_DOMAINS || nodes < nodesForZoneLoss(need, domainCount - 1),
+      ({ nodes, domainCount }) =>
+        domainCount <= MAX_SPREAD_DOMAINS || nodes < minNodesToSurviveZoneLoss(need, domainCount - 1),
     );
 }
 

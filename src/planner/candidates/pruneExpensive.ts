@@ -1,9 +1,9 @@
 import { memoize } from "../../kernel/memoize.js";
 import type { ProgressCallback } from "../../study/method/runOptions.js";
-import { sumPracticeAndExternalCost, totalCostLowerBound } from "../environment/practiceVariants.js";
+import { sumPracticeAndExternalOutageCost, totalCostLowerBound } from "../environment/practiceVariants.js";
 import { assessCandidate, type PlanRequirements } from "../evaluation/assessCandidate.js";
 import { formatBestCandidateProgress } from "./candidateNames.js";
-import { type CandidateSet, estimateCandidateCost, rankByTotalCost } from "./findCheapestFeasible.js";
+import { type CandidatesWithEvaluator, estimateCandidateCost, rankByTotalCost } from "./findCheapestFeasible.js";
 import type { PlanCandidate } from "./generateCandidates.js";
 
 /**
@@ -24,16 +24,16 @@ const TIE_FACTOR = 1.01;
  * their infrastructure alone costs more than the total of a feasible candidate.
  */
 export function pruneExpensiveCandidates(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   progress: ProgressCallback,
-): CandidateSet {
+): CandidatesWithEvaluator {
   const { candidates, evaluator } = candidateSet;
   const best = findFirstFeasible(candidateSet, requirements, progress);
   if (!best) return candidateSet;
   const { high } = estimateCandidateCost(candidateSet, best, requirements).total;
   // The cost of the environment and of practices does not widen the tie margin.
-  const max = TIE_FACTOR * high - (TIE_FACTOR - 1) * sumPracticeAndExternalCost(best, requirements);
+  const max = TIE_FACTOR * high - (TIE_FACTOR - 1) * sumPracticeAndExternalOutageCost(best, requirements);
   const budget = best.outageProfile ? BUDGET_WITH_ENVIRONMENT : SIMULATION_BUDGET;
   let simulated = 0;
   let expensive = 0;
@@ -54,7 +54,11 @@ export function pruneExpensiveCandidates(
   return candidateSet;
 }
 
-function findFirstFeasible(candidateSet: CandidateSet, requirements: PlanRequirements, progress: ProgressCallback) {
+function findFirstFeasible(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  progress: ProgressCallback,
+) {
   let done = 0;
   for (const candidate of rankByTotalCost(candidateSet, requirements)) {
     progress(done++, candidateSet.candidates.length);

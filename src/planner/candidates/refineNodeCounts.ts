@@ -1,20 +1,20 @@
 import { findArchitecture } from "../../architectures/registry.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy } from "../../kernel/collections.js";
-import { computeAnnualNodeCost } from "../../study/annualCost.js";
+import { computeAnnualCostPerNode } from "../../study/annualCost.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { computeFailureFreeCost, totalCostLowerBound } from "../environment/practiceVariants.js";
 import {
   type CandidateAssessment,
   computeCandidateCost,
-  listObjectivesMissedByDesign,
+  listObjectivesMissedUpFront,
   type PlanRequirements,
 } from "../evaluation/assessCandidate.js";
 import { annualDowntime, meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
 import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../planRequest.js";
 import { isTwoSitePair } from "./exclusions.js";
-import { listCandidatesOfSize, listRepairContractChoices, type PlanCandidate } from "./generateCandidates.js";
-import { createNodeCountFilter, listSizesSurvivingDomainLoss } from "./initialNodeCounts.js";
+import { buildCandidatesWithNodeCount, listRepairContractChoices, type PlanCandidate } from "./generateCandidates.js";
+import { createNodeCountFilter, listNodeCountsSurvivingDomainLoss } from "./initialNodeCounts.js";
 
 /**
  * Finds the sizes that are still worth evaluating. For each design and repair contract it searches around the best size
@@ -24,7 +24,7 @@ import { createNodeCountFilter, listSizesSurvivingDomainLoss } from "./initialNo
  * @param considered every candidate so far, assessed or not.
  * @param assessed the assessments, lowest total cost first.
  */
-export function refineClusterSizes(
+export function findNextNodeCountsToEvaluate(
   context: ParsedPlanRequest,
   considered: readonly PlanCandidate[],
   assessed: readonly CandidateAssessment[],
@@ -44,14 +44,14 @@ export function refineClusterSizes(
     const step = architecture.majorityDecides ? 2 : 1;
     const { nodes, copies } = candidate;
     const lowerBound = totalCostLowerBound(getCandidateBeforePractices(candidate), requirements);
-    const nodePrice = copies * computeAnnualNodeCost(candidate.scenario);
+    const nodePrice = copies * computeAnnualCostPerNode(candidate.scenario);
     const smallest = Math.min(...sizes);
     const above = Math.min(nodes + 2 * Math.max(step, nodes - smallest), ...sizes.filter((size) => size > nodes));
     const below = Math.max(smallest, ...sizes.filter((size) => size < nodes));
     const goesUp =
       lowerBound + step * nodePrice < toBeat && mayBenefitFromNodes(leader, requirements, step * nodePrice);
     // Fewer nodes would not survive the loss of a failure domain.
-    const domainCount = listSizesSurvivingDomainLoss(context, architecture).find(
+    const domainCount = listNodeCountsSurvivingDomainLoss(context, architecture).find(
       (size) => size.nodes === nodes,
     )?.domainCount;
     const goesDown = leader.feasible && domainCount === undefined && lowerBound - (nodes - below) * nodePrice < toBeat;
@@ -65,7 +65,7 @@ export function refineClusterSizes(
       .filter((size) => size > smallest && size <= MAX_PLAN_NODES && !sizes.includes(size))
       .filter(createNodeCountFilter(context, architecture))
       .flatMap((size) =>
-        listCandidatesOfSize(
+        buildCandidatesWithNodeCount(
           context,
           architecture,
           size,
@@ -99,7 +99,7 @@ function findLeader(
   const feasible = assessed.find((assessment) => assessment.feasible);
   if (feasible) return feasible;
   const affordable = assessed.filter(
-    ({ candidate }) => listObjectivesMissedByDesign(candidate, requirements).length === 0,
+    ({ candidate }) => listObjectivesMissedUpFront(candidate, requirements).length === 0,
   );
   const min = Math.min(...affordable.map(({ metrics }) => annualDowntime(metrics)));
   // More nodes do not reduce the environment's downtime, so progress is measured on the cluster's alone.

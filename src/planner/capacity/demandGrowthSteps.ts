@@ -1,5 +1,5 @@
 import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
-import { DAY } from "../../input/units/time.js";
+import { DAY } from "../../input/units/timeConstants.js";
 import {
   type DemandGrowthCurve,
   findPeakDemand,

@@ -64,4 +64,4 @@ export function meanFractionOfServicesDown(nodes: number, slots: number, down: n
  * rounded up.
  * @param zones two or more.
  */
-export const nodesForZoneLoss = (need: number, zones: number): number => need + Math.ceil(need / (zones - 1));
+export const minNodesToSurviveZoneLoss = (need: number, zones: number): number => need + Math.ceil(need / (zones - 1));

@@ -1,8 +1,8 @@
 import { findArchitecture, listArchitectureNames } from "../../architectures/registry.js";
-import type { InvalidInput } from "../../input/diagnostics/inputProblem.js";
+import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { judgeAgainstUpperLimit } from "../../objectives/verdict.js";
-import type { CapacityResult, NodeCountMilestone } from "../../results/capacityResultSchema.js";
+import type { CapacityPlanResult, NodeCountMilestone } from "../../results/capacityResultSchema.js";
 import type { ProgressCallback } from "../../study/method/runOptions.js";
 import { estimateSpareNodeCount } from "../candidates/estimateSpareNodes.js";
 import { extractPlanRequirements } from "../createPlan.js";
@@ -15,14 +15,14 @@ import {
 } from "../planRequest.js";
 import { getObjectiveLabel } from "../sensitivity/relaxObjectives.js";
 import { listDemandGrowthSteps, MAX_DEMAND_GROWTH_STEPS } from "./demandGrowthSteps.js";
-import { nodesForZoneLoss } from "./kOutOfN.js";
-import { findMinSpares } from "./minSpares.js";
 import {
-  createScalableDesign,
-  getCapacityArchitecture,
-  type ScalableDesign,
+  createDesignSizingModel,
+  type DesignSizingModel,
+  getCapacityPlanArchitectureName,
   solveNodeUnavailability,
-} from "./scalableDesign.js";
+} from "./designSizingModel.js";
+import { minNodesToSurviveZoneLoss } from "./kOutOfN.js";
+import { findMinSpares } from "./minSpares.js";
 import { analyzeZoneLossHeadroom } from "./zoneLossHeadroom.js";
 
 /** At least this many spares are tried before an availability target is declared unreachable. */
@@ -45,7 +45,7 @@ export interface CapacityPlanOptions {
 export function planCapacity(
   request: PlanRequest,
   { zones, dateAfter, progress }: CapacityPlanOptions = {},
-): CapacityResult | InvalidInput {
+): CapacityPlanResult | InvalidInputResult {
   const context = parsePlanRequest(request);
   if ("problems" in context) return context;
   const { base, demand: curve } = context;
@@ -70,7 +70,7 @@ export function planCapacity(
   const tooLarge = checkDemandWithinPlanLimits(context);
   if (tooLarge) return { problems: [context.problemAt(tooLarge)] };
   const [first, last] = [needs[0]!.need, needs.at(-1)!.need];
-  const sizes = createScalableDesign(context, progress);
+  const sizes = createDesignSizingModel(context, progress);
   if ("problems" in sizes) return sizes;
   const problems = sizes.listProblems(last);
   if (problems.length > 0) return { problems };
@@ -82,7 +82,7 @@ export function planCapacity(
   const maxSpares = Math.max(MIN_SPARES_TRIED, 2 * estimateNeededSpares(context, sizes, last));
   const spares = findMinSpares(first, last, maxSpares, meetsTarget, sizes.prefetch);
   if (spares === null) {
-    const message = `is not kept by ${getCapacityArchitecture(context)} with as many spares as it can have, up to ${maxSpares}`;
+    const message = `is not kept by ${getCapacityPlanArchitectureName(context)} with as many spares as it can have, up to ${maxSpares}`;
     return flagProblem("--availability", message, "99.9%, or another --arch");
   }
 
@@ -96,14 +96,14 @@ export function planCapacity(
       need,
       nodes: sizes.nodes(need, spareCount)!,
       closedForm: sizes.closedForm(need, spareCount, down),
-      withoutZone: zones === undefined ? null : nodesForZoneLoss(need, zones),
+      withoutZone: zones === undefined ? null : minNodesToSurviveZoneLoss(need, zones),
     };
   });
   const lost = zones === undefined ? null : analyzeZoneLossHeadroom(context, sizes, last, steps.at(-1)!.nodes, zones);
   return {
     formatVersion: "1.0",
     scenario: base.title,
-    architecture: getCapacityArchitecture(context),
+    architecture: getCapacityPlanArchitectureName(context),
     spread: sizes.spread,
     availability,
     unavailability: sizes.unavailability(last, spares.at(-1)!),
@@ -118,8 +118,8 @@ export function planCapacity(
 }
 
 /** Estimates with a queueing model how many spares `need` serving nodes require. */
-function estimateNeededSpares(context: ParsedPlanRequest, { spread }: ScalableDesign, need: number): number {
-  const architecture = findArchitecture(getCapacityArchitecture(context))!;
+function estimateNeededSpares(context: ParsedPlanRequest, { spread }: DesignSizingModel, need: number): number {
+  const architecture = findArchitecture(getCapacityPlanArchitectureName(context))!;
   const minNodes = spread === "own" ? 1 : need;
   const needed = architecture.majorityDecides ? undefined : minNodes;
   return estimateSpareNodeCount(context.base, architecture, {
@@ -145,7 +145,7 @@ function listCapacityNotes(context: ParsedPlanRequest): string[] {
 }
 
 /** Checks that `--zones` applies to the design. Returns null if it does. */
-function checkZones(sizes: ScalableDesign, need: number, zones: number | undefined) {
+function checkZones(sizes: DesignSizingModel, need: number, zones: number | undefined) {
   if (zones === undefined) return null;
   if (sizes.spread === "own")
     return flagProblem(
@@ -153,7 +153,7 @@ function checkZones(sizes: ScalableDesign, need: number, zones: number | undefin
       "is for nodes that can stand in for one another: here each part has its own",
       `--arch ${ANY_SPARES_DESIGN}`,
     );
-  const spares = nodesForZoneLoss(need, zones) - need;
+  const spares = minNodesToSurviveZoneLoss(need, zones) - need;
   if (sizes.nodes(need, spares) !== undefined) return null;
   return flagProblem(
     "--zones",

@@ -1,13 +1,13 @@
 import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
-import { buildBestAndWorstCatalogs } from "../../input/presets/bestAndWorstCase.js";
+import { buildBestAndWorstCasePresets } from "../../input/presets/bestAndWorstCase.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { ValueWithPresetBounds, ZoneLossHeadroomAnalysis } from "../../results/capacityResultSchema.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
-import { nodesForZoneLoss } from "./kOutOfN.js";
-import type { ScalableDesign } from "./scalableDesign.js";
+import type { DesignSizingModel } from "./designSizingModel.js";
+import { minNodesToSurviveZoneLoss } from "./kOutOfN.js";
 
 /** The analysis, and the defaults behind it. */
 interface ZoneLossResult {
@@ -21,14 +21,14 @@ interface ZoneLossResult {
  */
 export function analyzeZoneLossHeadroom(
   context: ParsedPlanRequest,
-  sizes: ScalableDesign,
+  sizes: DesignSizingModel,
   need: number,
   nodes: number,
   zones: number,
 ): ZoneLossResult {
   const left = nodes - Math.ceil(nodes / zones);
   const launches = Math.max(0, need - left);
-  const enough = Math.max(nodes, nodesForZoneLoss(need, zones));
+  const enough = Math.max(nodes, minNodesToSurviveZoneLoss(need, zones));
   const { typical, good, bad, assumptions } = estimateZoneOutages(context, zones);
   const range = (select: (outages: ZoneOutages) => number): ValueWithPresetBounds => ({
     value: select(typical),
@@ -71,6 +71,6 @@ function estimateZoneOutages({ request, base }: ParsedPlanRequest, zones: number
     return { outages, assumptions: defaults.assumptions };
   };
   const { outages: typical, assumptions } = readPresets(request.catalog);
-  const { best, worst } = buildBestAndWorstCatalogs(request.catalog, assumptions);
+  const { best, worst } = buildBestAndWorstCasePresets(request.catalog, assumptions);
   return { typical, good: readPresets(best).outages, bad: readPresets(worst).outages, assumptions };
 }

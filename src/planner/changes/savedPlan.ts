@@ -1,4 +1,4 @@
-import { attempt } from "../../kernel/attempt.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import {
   FILE_FORMAT_VERSION_HISTORY,
   getVersionedFormatName,
@@ -16,7 +16,7 @@ export const serializePlan = (plan: PlanResult): string =>
  * undefined if the text is not a plan.
  */
 export function parseSavedPlan(text: string): PlanResult | { readonly newer: string } | undefined {
-  return attempt(() => {
+  return undefinedIfThrows(() => {
     const upgrade = upgradeToCurrentFormat(
       JSON.parse(text, reviveInfinity) as Record<string, unknown>,
       FILE_FORMAT_VERSION_HISTORY.plan,

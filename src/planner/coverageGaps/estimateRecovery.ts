@@ -4,10 +4,10 @@ import {
   domainHoldsAllData,
   type FailureDomainSpec,
   listSitesWithNodes,
-} from "../../cluster/failureDomains/sitesSpec.js";
+} from "../../cluster/failureDomains/failureDomainSpec.js";
 import { maxBackupAge } from "../../cluster/repair/backupSection.js";
-import { serviceToleratesSlotLoss } from "../../cluster/service/workSlotStates.js";
-import { YEAR } from "../../input/units/time.js";
+import { serviceToleratesWorkSlotLoss } from "../../cluster/service/workSlotStates.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { log, log1p } from "../../kernel/math/deterministicMath.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../kernel/random/namedStreams.js";
@@ -122,6 +122,7 @@ function describeSiteRecovery(
     return { untilDeclared: [detect, declare], steps: steps.map(({ takes }) => takes), success, manual };
   }
   if (hasAllData || (scenario.spec.nodes - countNodes(lost)) * room < need) return waiting;
-  if (serviceToleratesSlotLoss(model.cluster)) return { untilDeclared: [detection], steps: redirect ? [redirect] : [] };
+  if (serviceToleratesWorkSlotLoss(model.cluster))
+    return { untilDeclared: [detection], steps: redirect ? [redirect] : [] };
   return { untilDeclared: [detection], steps: [takeover.law], success: takeover.coverage, manual: takeover.manual };
 }

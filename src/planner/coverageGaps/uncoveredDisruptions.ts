@@ -1,26 +1,26 @@
 import type { Architecture } from "../../architectures/architecture.js";
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
-import type { FailureDomainKind } from "../../cluster/failureDomains/sitesSpec.js";
+import type { FailureDomainKind } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { formatMoneyAmount } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
-import { formatCandidateCluster } from "../candidates/candidateNames.js";
+import { formatCandidateWithoutPractices } from "../candidates/candidateNames.js";
 import { explainArchitectureExclusion, explainMultiWriterExclusion } from "../candidates/exclusions.js";
 import {
   applyTuningToCandidate,
-  listCandidatesOfSize,
+  buildCandidatesWithNodeCount,
   listRepairContractChoices,
   type PlanCandidate,
 } from "../candidates/generateCandidates.js";
-import { listInitialNodeCounts, listSizesSurvivingDomainLoss } from "../candidates/initialNodeCounts.js";
+import { listInitialNodeCounts, listNodeCountsSurvivingDomainLoss } from "../candidates/initialNodeCounts.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { computeOutagesUnderPractices } from "../environment/computeExternalOutages.js";
 import { sumPracticeStaffHours } from "../environment/externalOutageProfile.js";
 import { formatOperatingPractices, type OperatingPracticeName } from "../environment/operatingPractices.js";
-import { getCandidateHostingEnvironment } from "../environment/summary.js";
+import { getCandidateHostingEnvironment } from "../environment/reportHostingEnvironment.js";
 import {
-  listObjectivesMissedByDesign,
+  listObjectivesMissedUpFront,
   type PlanRequirements,
   withOnlyObjective,
 } from "../evaluation/assessCandidate.js";
@@ -172,9 +172,9 @@ function listSiteRemedies(query: CoverageQuery, kind: "zone" | "region"): Remedy
   const plusTraffic = state === "stateful" && "crossRegionTraffic" in prices.items && !context.needs.data?.writeRate;
   const listRemedies = (architecture: Architecture): Remedy[] =>
     listSpreadDesigns(elsewhere, architecture, chosen)
-      .filter((option) => listObjectivesMissedByDesign(option, withOnlyObjective(requirements, "latency")).length === 0)
+      .filter((option) => listObjectivesMissedUpFront(option, withOnlyObjective(requirements, "latency")).length === 0)
       .map((option) => ({
-        name: formatCandidateCluster(option),
+        name: formatCandidateWithoutPractices(option),
         extraCost: option.infrastructure - infrastructure,
         plusTraffic,
         ...estimate(option),
@@ -208,8 +208,10 @@ function listSpreadDesigns(
       : listInitialNodeCounts(context, architecture, context.base).find(
           ({ nodes }) => nodes >= (architecture.majorityDecides ? 3 : 2),
         );
-  return [...(smallest ? [smallest] : []), ...listSizesSurvivingDomainLoss(context, architecture)]
-    .flatMap(({ nodes, domainCount = 2 }) => listCandidatesOfSize(context, architecture, nodes, contracts, domainCount))
+  return [...(smallest ? [smallest] : []), ...listNodeCountsSurvivingDomainLoss(context, architecture)]
+    .flatMap(({ nodes, domainCount = 2 }) =>
+      buildCandidatesWithNodeCount(context, architecture, nodes, contracts, domainCount),
+    )
     .filter((candidate) => typeof candidate !== "string")
     .filter(({ scenario }) => scenario.spec.sites?.every(({ fails }) => fails));
 }

@@ -1,5 +1,5 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { listSubsets } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import {
@@ -14,11 +14,11 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listModeledEnvironmentOutages } from "../../study/forecast/environmentOutages.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
-import { createPlanPresetReader } from "../settings/planPresets.js";
-import { resolveHostingEnvironment } from "./assumeEnvironment.js";
+import { createPlanPresetReader } from "../settings/planPresetReader.js";
+import { resolveHostingEnvironment } from "./assumedHostingEnvironment.js";
 import {
   type ExternalOutageProfile,
-  type PracticesWithOutages,
+  type ExternalOutagesUnderPractices,
   sumPracticeStaffHours,
 } from "./externalOutageProfile.js";
 import {
@@ -27,7 +27,7 @@ import {
   OPERATING_PRACTICE_NAMES,
   type OperatingPracticeName,
 } from "./operatingPractices.js";
-import { computeLongOutageSurcharge, type ExternalOutage } from "./outageCosts.js";
+import { computeLongOutageSurcharge, type ExternalOutageProcess } from "./outageCosts.js";
 
 /**
  * Computes the outages from outside a candidate's cluster, under every combination of practices. Returns undefined if
@@ -66,7 +66,11 @@ export function computeExternalOutageProfile(
   });
 }
 
-const isEfficient = (set: PracticesWithOutages, index: number, byPrice: readonly PracticesWithOutages[]): boolean =>
+const isEfficient = (
+  set: ExternalOutagesUnderPractices,
+  index: number,
+  byPrice: readonly ExternalOutagesUnderPractices[],
+): boolean =>
   byPrice
     .slice(0, index)
     .every((cheaper) => set.unavailability < cheaper.unavailability || set.costWeighted < cheaper.costWeighted);
@@ -80,7 +84,7 @@ export function computeOutagesUnderPractices(
   changes: RawScenarioFields,
   environment: HostingEnvironmentName | undefined,
   practices: readonly OperatingPracticeName[],
-): PracticesWithOutages | undefined {
+): ExternalOutagesUnderPractices | undefined {
   const presets = createPlanPresetReader(context);
   const keys: RawScenarioFields = {
     environment: environment ?? context.document.environment,
@@ -107,7 +111,7 @@ export function computeOutagesUnderPractices(
       : spec;
   });
   const outages = listModeledEnvironmentOutages({ environment: { ...scenario.environment, modeledOutages } }).map(
-    ({ cause, rate, unavailability }): ExternalOutage => ({
+    ({ cause, rate, unavailability }): ExternalOutageProcess => ({
       cause,
       perYear: rate * YEAR,
       unavailability,

@@ -1,9 +1,9 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { HostingEnvironmentSummary } from "../../results/planEnvironmentSchemas.js";
-import type { ExternalOutage } from "./outageCosts.js";
+import type { ExternalOutageProcess } from "./outageCosts.js";
 
 /** Lists the downtime of each cause and its share of the total, largest first. */
-export function listDowntimeCauses(outages: readonly ExternalOutage[]): HostingEnvironmentSummary["causes"] {
+export function listDowntimeCauses(outages: readonly ExternalOutageProcess[]): HostingEnvironmentSummary["causes"] {
   const total = outages.reduce((sum, { unavailability }) => sum + unavailability, 0);
   return outages
     .map(({ cause, unavailability }) => ({

@@ -1,6 +1,6 @@
 import { formatDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/time.js";
-import type { CandidateSet } from "../candidates/findCheapestFeasible.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import type { CandidatesWithEvaluator } from "../candidates/findCheapestFeasible.js";
 import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 import { listDowntimeCauses } from "./downtimeCauses.js";
 import { listPracticeVariants } from "./practiceVariants.js";
@@ -10,7 +10,7 @@ import { listPracticeVariants } from "./practiceVariants.js";
  * whatever the cluster. Undefined if it does not.
  */
 export function explainExternalDowntimeFloor(
-  { candidates }: CandidateSet,
+  { candidates }: CandidatesWithEvaluator,
   { objectives }: PlanRequirements,
 ): string | undefined {
   const allowed = 1 - (objectives.availability ?? 0);

@@ -2,17 +2,17 @@ import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js"
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
 import type { OperatingPracticeName } from "./operatingPractices.js";
-import type { ExternalOutage } from "./outageCosts.js";
+import type { ExternalOutageProcess } from "./outageCosts.js";
 
 /** A combination of operating practices, and the outages that the environment causes under it. */
-export interface PracticesWithOutages {
+export interface ExternalOutagesUnderPractices {
   /** The practices that are adopted beyond today's. */
   readonly practices: readonly OperatingPracticeName[];
   /** Staff hours a year for each of `practices`. */
   readonly hours: readonly number[];
   /** The scenario keys `changes:` and `practices:` that describe it. */
   readonly keys: RawScenarioFields;
-  readonly outages: readonly ExternalOutage[];
+  readonly outages: readonly ExternalOutageProcess[];
   /** The fraction of time in which any of these outages is in progress. */
   readonly unavailability: number;
   /** `unavailability` weighted by the cost of downtime, as in `CandidateMetrics.costWeighted`. */
@@ -20,7 +20,7 @@ export interface PracticesWithOutages {
 }
 
 /** Sums the staff hours per year that a set of practices takes. */
-export const sumPracticeStaffHours = ({ hours }: PracticesWithOutages): number =>
+export const sumPracticeStaffHours = ({ hours }: ExternalOutagesUnderPractices): number =>
   hours.reduce((sum, value) => sum + value, 0);
 
 /** The outages that the environment causes for one candidate, under each combination of practices. */
@@ -28,11 +28,11 @@ export interface ExternalOutageProfile {
   /** Undefined if no environment is assumed, so that the only outages are the bad releases of `changes:`. */
   readonly name: HostingEnvironmentName | undefined;
   /** The practices chosen for this candidate. */
-  readonly adopted: PracticesWithOutages;
+  readonly adopted: ExternalOutagesUnderPractices;
   /** Every combination of the practices that would help, the current practices first. */
-  readonly all: readonly PracticesWithOutages[];
+  readonly all: readonly ExternalOutagesUnderPractices[];
   /** The Pareto-efficient combinations in price and downtime, cheapest first. */
-  readonly efficient: readonly PracticesWithOutages[];
+  readonly efficient: readonly ExternalOutagesUnderPractices[];
 }
 
 /** The outages from outside the cluster that a plan adds to its candidates. */

@@ -1,5 +1,5 @@
 import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
-import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
 
 /** The operating practices that a plan may recommend, in the order in which they are listed. */
 export const OPERATING_PRACTICE_NAMES = [
@@ -54,7 +54,7 @@ export function buildPracticeScenarioFields(
   presets: PresetDefaultsTracker,
 ): RawScenarioFields {
   const changes = {
-    ...asMapping(document.changes),
+    ...asMappingOrEmpty(document.changes),
     ...(names.includes("canary") && { rollout: "canary" }),
     ...(names.includes("fast-rollback") && {
       rollback: `${presets.seconds("changes.rollback", "settings.practices.fast-rollback.takes") / 60}min`,

@@ -1,17 +1,20 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
 import { exp, log } from "../../kernel/math/deterministicMath.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
-import { computeOutageEscalationCost, type DowntimeCostRates } from "../../scenario/prices/escalatingDowntimeCost.js";
+import {
+  computeOutageEscalationCost,
+  type EscalatingDowntimeCost,
+} from "../../scenario/prices/escalatingDowntimeCost.js";
 import { computeSlaCredit, type SlaCreditTerms } from "../../scenario/prices/slaCredit.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /** Outages of the whole service that arrive as a Poisson process, independently of the cluster. */
-export interface ExternalOutage {
+export interface ExternalOutageProcess {
   readonly cause: string;
   readonly perYear: number;
   readonly unavailability: number;
@@ -60,8 +63,8 @@ const cachedTails = memoize(
 
 /** Returns the annual surcharge for long outages, where the cost per second rises with their duration. */
 export function computeLongOutageSurcharge(
-  outages: readonly ExternalOutage[],
-  { perSecond, later = [] }: DowntimeCostRates,
+  outages: readonly ExternalOutageProcess[],
+  { perSecond, later = [] }: EscalatingDowntimeCost,
 ): number {
   return later.reduce((total, { after, perSecond: price }, i) => {
     const secondsBeyond = outages.reduce(
@@ -115,14 +118,14 @@ const cachedCounts = memoize(
 );
 
 /** The outage rate and unavailability of a cluster without its environment. */
-type ClusterOutages = Pick<ExternalOutage, "perYear" | "unavailability">;
+type ClusterOutages = Pick<ExternalOutageProcess, "perYear" | "unavailability">;
 
 /**
  * Returns what outages add per year to the SLA credits that a cluster already causes. A period is credited once, so the
  * two do not simply add up; to find their overlap, the cluster's own outage durations are assumed to be exponential.
  */
 export function computeAddedSlaCredits(
-  outages: readonly ExternalOutage[],
+  outages: readonly ExternalOutageProcess[],
   sla: SlaCreditTerms,
   own?: ClusterOutages,
 ): number {
@@ -143,7 +146,7 @@ export function computeAddedSlaCredits(
 
 /** Samples one year of outages, and returns its seconds of downtime and their cost. */
 export function sampleYearOfExternalOutages(
-  outages: readonly ExternalOutage[],
+  outages: readonly ExternalOutageProcess[],
   { downtimeCost, slaCredit }: Pick<Scenario, "downtimeCost" | "slaCredit">,
   stream: RandomStream,
 ): { readonly down: number; readonly cost: number } {

@@ -1,7 +1,7 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { minBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
-import { budgetObjective } from "../../objectives/budget.js";
+import { costBudgetObjective } from "../../objectives/costBudget.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   assessCandidate,
@@ -11,7 +11,7 @@ import {
 } from "../evaluation/assessCandidate.js";
 import { type CandidateEvaluator, meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
 import { getCandidateBeforePractices } from "./candidateBeforePractices.js";
-import { type PracticesWithOutages, sumPracticeStaffHours } from "./externalOutageProfile.js";
+import { type ExternalOutagesUnderPractices, sumPracticeStaffHours } from "./externalOutageProfile.js";
 import { formatPracticeIdSuffix } from "./operatingPractices.js";
 
 /*
@@ -20,13 +20,13 @@ import { formatPracticeIdSuffix } from "./operatingPractices.js";
  */
 
 /** Returns the annual cost of a set of practices. All copies of a candidate share one team. */
-const pricePractices = ({ scenario }: PlanCandidate, set: PracticesWithOutages): number =>
+const pricePractices = ({ scenario }: PlanCandidate, set: ExternalOutagesUnderPractices): number =>
   sumPracticeStaffHours(set) * (scenario.prices.items.staffHour?.amount ?? 0);
 
 const cachedVariants = memoize(
   (cluster: PlanCandidate) =>
     memoize(
-      (set: PracticesWithOutages): PlanCandidate => ({
+      (set: ExternalOutagesUnderPractices): PlanCandidate => ({
         ...cluster,
         id: cluster.id + formatPracticeIdSuffix(set.practices),
         practices: set.practices,
@@ -66,19 +66,22 @@ export const computeFailureFreeCost = (
 ): number => infrastructure + (outageProfile ? outageProfile.adopted.costWeighted * YEAR * downtimeCost : 0);
 
 /** Returns the part of a variant's total cost that is due to its practices and to the environment's outages. */
-export const sumPracticeAndExternalCost = (candidate: PlanCandidate, requirements: PlanRequirements): number =>
+export const sumPracticeAndExternalOutageCost = (candidate: PlanCandidate, requirements: PlanRequirements): number =>
   computeFailureFreeCost(candidate, requirements) - getCandidateBeforePractices(candidate).infrastructure;
 
 /** Lists the variants within the budget, or the cheapest if none is. */
 function listAffordableVariants(candidate: PlanCandidate, { objectives }: PlanRequirements): PlanCandidate[] {
   const { budget: limit } = objectives;
   return listPracticeVariants(candidate).filter(
-    (candidate, i) => i === 0 || limit === undefined || budgetObjective.judge(limit, candidate).verdict === "met",
+    (candidate, i) => i === 0 || limit === undefined || costBudgetObjective.judge(limit, candidate).verdict === "met",
   );
 }
 
 /** Finds the affordable variant of a cluster with the least downtime. */
-export const findMostAvailableVariant = (candidate: PlanCandidate, requirements: PlanRequirements): PlanCandidate =>
+export const findLeastDowntimePracticeVariant = (
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): PlanCandidate =>
   minBy(
     listAffordableVariants(candidate, requirements),
     (candidate) => candidate.outageProfile!.adopted.unavailability,
@@ -96,7 +99,7 @@ export const listViablePracticeVariants = (candidate: PlanCandidate, requirement
  */
 export function totalCostLowerBound(candidate: PlanCandidate, requirements: PlanRequirements): number {
   const plausible = listViablePracticeVariants(candidate, requirements);
-  const variants = plausible.length > 0 ? plausible : [findMostAvailableVariant(candidate, requirements)];
+  const variants = plausible.length > 0 ? plausible : [findLeastDowntimePracticeVariant(candidate, requirements)];
   return Math.min(...variants.map((candidate) => computeFailureFreeCost(candidate, requirements)));
 }
 
@@ -118,7 +121,7 @@ export function chooseCheapestPractices(
   const meetsTargets = (candidate: PlanCandidate): boolean =>
     affected.every((alone) => assessCandidate(evaluator, candidate, alone, "short").feasible);
   // A deadline requires a simulation for each variant, so the most available one is tried first.
-  const mostAvailable = findMostAvailableVariant(candidate, requirements);
+  const mostAvailable = findLeastDowntimePracticeVariant(candidate, requirements);
   if (!meetsTargets(mostAvailable)) return mostAvailable;
   return affordable
     .map((candidate) => ({

@@ -1,12 +1,12 @@
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
-import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { formatMoneyAmount } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { DowntimeReductionOption, DowntimeReductionTable } from "../../results/planEnvironmentSchemas.js";
-import type { CandidateSet } from "../candidates/findCheapestFeasible.js";
+import type { CandidatesWithEvaluator } from "../candidates/findCheapestFeasible.js";
 import {
-  listCandidatesOfSize,
+  buildCandidatesWithNodeCount,
   listRepairContractChoices,
   type PlanCandidate,
 } from "../candidates/generateCandidates.js";
@@ -23,7 +23,7 @@ import { withOperatingPractices } from "./practiceVariants.js";
  */
 export function comparePracticesWithHardware(
   context: ParsedPlanRequest,
-  { evaluator }: CandidateSet,
+  { evaluator }: CandidatesWithEvaluator,
   considered: readonly PlanCandidate[],
   chosen: PlanCandidate,
 ): DowntimeReductionTable | null {
@@ -132,7 +132,7 @@ function findLarger(
     ...context,
     needs: { ...context.needs, constraints: { ...context.needs.constraints, maxNodes: undefined } },
   };
-  const more = listCandidatesOfSize(unconstrained, architecture, nodes, contracts, domainCount).filter(
+  const more = buildCandidatesWithNodeCount(unconstrained, architecture, nodes, contracts, domainCount).filter(
     (candidate) => typeof candidate !== "string",
   );
   return findNearest(more.filter(isNext), cluster);

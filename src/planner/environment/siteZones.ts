@@ -6,8 +6,8 @@ import type { RawScenario } from "../../scenario/schema.js";
 import type { NodePlacement } from "../candidates/choices/nodePlacement.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
-import { createPlanPresetReader } from "../settings/planPresets.js";
-import { resolveHostingEnvironment } from "./assumeEnvironment.js";
+import { createPlanPresetReader } from "../settings/planPresetReader.js";
+import { resolveHostingEnvironment } from "./assumedHostingEnvironment.js";
 
 /**
  * Returns the scenario changes that spell out the zones that the environment puts inside each of several sites. Another

@@ -1,20 +1,20 @@
 import { buildClusterDesign } from "../../architectures/registry.js";
 import { NO_COMMON_CAUSE_WARNING_CODE } from "../../cluster/node/commonCauseSection.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../kernel/random/namedStreams.js";
 import { exactEstimate, shiftEstimate, sumDependentEstimates } from "../../kernel/statistics/estimateArithmetic.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import type { PracticesWithOutages } from "../environment/externalOutageProfile.js";
+import type { ExternalOutagesUnderPractices } from "../environment/externalOutageProfile.js";
 import {
   combineUnavailability,
   computeAddedSlaCredits,
-  type ExternalOutage,
+  type ExternalOutageProcess,
   sampleYearOfExternalOutages,
 } from "../environment/outageCosts.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
-import type { AnnualExternalOutageImpact } from "./stagedSimulation.js";
+import type { AnnualExternalDowntimeAndCost } from "./stagedSimulation.js";
 
 /**
  * Adds the environment's outages to the metrics of a cluster. They are independent of it, so their contribution has a
@@ -23,7 +23,7 @@ import type { AnnualExternalOutageImpact } from "./stagedSimulation.js";
 export function addExternalOutagesToMetrics(
   cluster: CandidateMetrics,
   { scenario, design }: PlanCandidate,
-  set: PracticesWithOutages,
+  set: ExternalOutagesUnderPractices,
 ): CandidateMetrics {
   const { outages, unavailability: added } = set;
   const widen = ({ mean, low, high, level }: Estimate): Estimate => ({
@@ -35,7 +35,10 @@ export function addExternalOutagesToMetrics(
   const { perService } = cluster.modelMetrics;
   const own = { perYear: perService.outagesPerYear.mean ?? 0, unavailability: cluster.unavailability.mean ?? 0 };
   const up = 1 - own.unavailability;
-  const charge = (breakdown: CandidateMetrics["origins"], shares: (outage: ExternalOutage) => [string, number][]) => {
+  const charge = (
+    breakdown: CandidateMetrics["origins"],
+    shares: (outage: ExternalOutageProcess) => [string, number][],
+  ) => {
     const totals = { ...breakdown };
     for (const outage of outages) {
       const seconds = outage.unavailability * up * YEAR * design.model.services.count;
@@ -76,7 +79,7 @@ export function addExternalOutagesToMetrics(
 /** Builds a candidate's model including the environment's outages, for deadlines, which have no closed form. */
 export function buildModelWithExternalOutages(
   { scenario, architecture }: PlanCandidate,
-  { outages }: PracticesWithOutages,
+  { outages }: ExternalOutagesUnderPractices,
 ): ScenarioWithDesign {
   const disruptions = [...(scenario.spec.disruptions ?? []), ...outages.map(({ disruption }) => disruption)];
   const spec = { ...scenario.spec, disruptions };
@@ -86,8 +89,8 @@ export function buildModelWithExternalOutages(
 /** Returns a function that samples successive years of the environment's outages. */
 export function createExternalOutageSampler(
   { scenario }: PlanCandidate,
-  { outages }: PracticesWithOutages,
-): () => AnnualExternalOutageImpact {
+  { outages }: ExternalOutagesUnderPractices,
+): () => AnnualExternalDowntimeAndCost {
   const stream = new NamedRandomStreams(deriveRngKeyFromSeed(scenario.seed), ["plan/environment"]).stream(0);
   return () => sampleYearOfExternalOutages(outages, scenario, stream);
 }

@@ -1,5 +1,5 @@
 import { findRestoreSourceAfterLoss } from "../../cluster/repair/backupSection.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
 import {
   exactEstimate,
@@ -11,7 +11,7 @@ import { estimateDataLossPerIncident } from "../../objectives/dataLoss/lossMetri
 import {
   explainNoStandbyReplica,
   listReplicaPromotionLosses,
-  unreplicatedWriteAge,
+  timeWithoutStandbyDistribution,
 } from "../../objectives/dataLoss/lossModes.js";
 import type { ObjectiveAssessment, ObjectiveShortfall } from "../../objectives/objectiveDefinition.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
@@ -19,15 +19,15 @@ import {
   getObjectiveDefinition,
   OBJECTIVE_NAMES,
   type ObjectiveName,
-  type TargetsOutsideObjectives,
+  type TargetsFromOtherSections,
 } from "../../objectives/registry.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { type CandidateEvaluator, type CandidateMetrics, meanOrUpperBound } from "./candidateEvaluator.js";
-import { createMeasuredCandidate, type VerdictSimulationEffort } from "./measuredCandidate.js";
+import { createCandidateWithMetrics, type VerdictSimulationEffort } from "./candidateWithMetrics.js";
 
 /** The objectives that a candidate must meet, and the prices of its outages. */
 export interface PlanRequirements {
-  readonly objectives: Objectives & TargetsOutsideObjectives;
+  readonly objectives: Objectives & TargetsFromOtherSections;
   /** Cost per second with all services down, at the first nonzero rate; 0 if unspecified. */
   readonly downtimeCost: number;
   /** Whether the SLA credits in the candidates' scenarios count toward the cost. */
@@ -97,8 +97,8 @@ export function assessCandidate(
   requirements: PlanRequirements,
   effort: VerdictSimulationEffort,
 ): CandidateAssessment {
-  const evidence = createMeasuredCandidate(evaluator, candidate, effort);
-  const misses = listObjectivesMissedByDesign(candidate, requirements);
+  const evidence = createCandidateWithMetrics(evaluator, candidate, effort);
+  const misses = listObjectivesMissedUpFront(candidate, requirements);
   const byObjective: Partial<Record<ObjectiveName, ObjectiveAssessment>> = {};
   for (const basis of ["figures", "years"] as const) {
     if (basis === "years" && misses.length > 0) break;
@@ -126,7 +126,7 @@ export function assessEachObjective(
   candidate: PlanCandidate,
   requirements: PlanRequirements,
 ): ObjectiveAssessment[] {
-  const evidence = createMeasuredCandidate(evaluator, candidate, "thorough");
+  const evidence = createCandidateWithMetrics(evaluator, candidate, "thorough");
   return listStatedObjectives(requirements).map((name) =>
     getObjectiveDefinition(name).judge(requirements.objectives[name], evidence, requirements.objectives),
   );
@@ -136,7 +136,7 @@ export function assessEachObjective(
  * Lists the objectives that a candidate misses by construction, without solving or simulating it. The budget comes
  * first.
  */
-export function listObjectivesMissedByDesign(
+export function listObjectivesMissedUpFront(
   candidate: PlanCandidate,
   requirements: PlanRequirements,
 ): MissedObjective[] {
@@ -184,7 +184,7 @@ function meanDataLoss({ scenario: { spec }, design }: PlanCandidate, { dataLosse
   if (design.recoveryPoint === "checkpoint") return 0;
   if (design.recoveryPoint === "copy" && spec.replication?.lag)
     return estimateDataLossPerIncident(listReplicaPromotionLosses(spec, dataLosses)).mean.mean!;
-  if (spec.replication?.stale === "promoted") return unreplicatedWriteAge(spec).mean;
+  if (spec.replication?.stale === "promoted") return timeWithoutStandbyDistribution(spec).mean;
   const { every, takes } = findRestoreSourceAfterLoss(spec.backup);
   return takes + every / 2;
 }

@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { complementEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { hasApproximatedDistributions } from "../../metrics/fromMarkovChain.js";
@@ -7,14 +7,14 @@ import type { MonteCarloSample } from "../../metrics/monteCarloSample.js";
 import { estimateLongOutageSurcharge, estimateYearlySlaCredits } from "../../metrics/outageCosts.js";
 import { estimateWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
-import type { ComplianceTarget } from "../../objectives/verdict.js";
+import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
 import type { Estimate } from "../../results/runResult.js";
 import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
 import { computeOutageCosts, estimateCostWeightedDowntime } from "../../study/outageCost.js";
 import { listResultWarnings } from "../../study/resultWarnings.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
-import type { PracticesWithOutages } from "../environment/externalOutageProfile.js";
+import type { ExternalOutagesUnderPractices } from "../environment/externalOutageProfile.js";
 import { estimateSplitBrainRate } from "../safeguards/splitBrainRisk.js";
 import {
   addExternalOutagesToMetrics,
@@ -57,7 +57,7 @@ export interface CandidateEvaluator {
     candidate: PlanCandidate,
     time: RtoRpoTarget,
     stage: number,
-    compliance: ComplianceTarget,
+    compliance: RtoRpoComplianceTarget,
   ): Estimate | null;
   /**
    * Estimates the workload metrics, such as the fraction of years in which a deadline is met, from the years of a
@@ -87,7 +87,7 @@ export function createCandidateEvaluator(level = DEFAULT_CONFIDENCE): CandidateE
     return solver.getYears(getCandidateBeforePractices(candidate));
   }
 
-  const withEnvironment = memoize((_: CandidateMetrics) => new Map<PracticesWithOutages, CandidateMetrics>());
+  const withEnvironment = memoize((_: CandidateMetrics) => new Map<ExternalOutagesUnderPractices, CandidateMetrics>());
 
   function measure(candidate: PlanCandidate, next?: () => readonly PlanCandidate[]): CandidateMetrics {
     const cluster = measureCluster(

@@ -4,7 +4,7 @@ import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disrupti
 import { usesCrewCalendar } from "../../cluster/repair/calendar/crewCalendar.js";
 import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
-import { currentTaskPool, type PendingTask, registerTaskFunction } from "../../kernel/tasks/taskPool.js";
+import { currentTaskPool, registerTaskFunction, type SubmittedTaskHandle } from "../../kernel/tasks/taskPool.js";
 import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import { computeRareEventMetrics } from "../../metrics/fromRareEventSample.js";
@@ -13,7 +13,7 @@ import type { ModelMetrics } from "../../metrics/modelMetrics.js";
 import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { MarkovSensitivityAnalysis } from "../../results/runResult.js";
 import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";
-import { buildObservationSpec, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import { buildMeasurementSpec, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import { ImportanceSamplingRun } from "../../study/method/rareEventRun.js";
 import { chooseMarkovStateLimit, estimateMinChainStates } from "../../study/method/stateSpaceSize.js";
 import { hasSynchronizedAging } from "../../study/method/warmup.js";
@@ -128,7 +128,7 @@ export class CandidateSolver {
   private readonly fits = new Map<string, boolean>();
   private readonly tooLarge: PlanCandidate[] = [];
   private readonly inputs = new Map<string, SolverInput>();
-  private readonly solving = new Map<string, PendingTask<PlainMetrics | null>>();
+  private readonly solving = new Map<string, SubmittedTaskHandle<PlainMetrics | null>>();
   private readonly simulating = memoize((input: SolverInput) => currentTaskPool.submit(simulateTask(input)));
 
   constructor(private readonly level: number) {}
@@ -199,7 +199,7 @@ export class CandidateSolver {
     return getOrCompute(this.inputs, id, () => ({ scenario, design, level: this.level }));
   }
 
-  private solve(candidate: PlanCandidate): PendingTask<PlainMetrics | null> {
+  private solve(candidate: PlanCandidate): SubmittedTaskHandle<PlainMetrics | null> {
     const { id } = candidate;
     return getOrCompute(this.solving, id, () => currentTaskPool.submit(solveTask(this.getInput(candidate))));
   }
@@ -250,7 +250,7 @@ function estimateByRareEventSimulation(
   level: number,
   precision: number = STOPPING_RULE.precision,
 ): ModelMetrics | null {
-  const run = new ImportanceSamplingRun(model, buildObservationSpec(scenario), scenario.seed);
+  const run = new ImportanceSamplingRun(model, buildMeasurementSpec(scenario), scenario.seed);
   const sample = run.runUntil({ ...STOPPING_RULE, precision, level });
   if ("refused" in sample || sample.diagnostics.length > 0) return null;
   return computeRareEventMetrics(model, sample, 0, level);

@@ -1,5 +1,5 @@
 import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { type DurationBin, DurationHistogram } from "../../kernel/statistics/durations/durationHistogram.js";
 import { clopperPearsonInterval } from "../../kernel/statistics/proportions/clopperPearson.js";
 import {
@@ -12,7 +12,7 @@ import { estimateRtoCompliance } from "../../metrics/rtoCompliance.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import { UNKNOWN_FRACTION_INTERVAL } from "../../objectives/verdict.js";
 import type { Estimate } from "../../results/runResult.js";
-import { buildWorkloadObservationSpec, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import { buildMeasurementSpecWithWorkload, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import { SequentialMonteCarloRun } from "../../study/method/runMonteCarlo.js";
 import { findLongestMeanRepair } from "../../study/method/warmup.js";
 import { BAD_YEAR_QUANTILE } from "../../study/outageCost.js";
@@ -66,7 +66,7 @@ export class StagedCandidateSimulation {
   constructor(query: ScenarioWithDesign, level: number) {
     const { design, scenario } = query;
     const observation = {
-      ...buildWorkloadObservationSpec(scenario, design),
+      ...buildMeasurementSpecWithWorkload(scenario, design),
       horizon: HORIZON,
       unseenOutage: assumeUnobservedOutageDuration(query),
     };
@@ -124,13 +124,13 @@ export class StagedCandidateSimulation {
     stage: number,
     copies: number,
     level: number,
-    drawAdded?: () => AnnualExternalOutageImpact,
+    drawAdded?: () => AnnualExternalDowntimeAndCost,
   ): P95AnnualDowntimeAndCost {
     const { down, cost } = this.getStage(stage) ?? this.stages.at(-1)!;
     const years = down.length;
     const count = Math.floor(years / copies);
     const added = drawAdded ? Array.from({ length: Math.max(count, MIN_ENVIRONMENT_YEARS) }, drawAdded) : [];
-    const quantile = (values: readonly number[], key: keyof AnnualExternalOutageImpact): Estimate => {
+    const quantile = (values: readonly number[], key: keyof AnnualExternalDowntimeAndCost): Estimate => {
       const estimate = (length: number): Estimate => {
         const histogram = new DurationHistogram();
         for (let year = 0; year < length; year++) {
@@ -221,7 +221,7 @@ interface Stage {
 }
 
 /** The seconds of downtime that the environment adds to one year, and their cost. */
-export interface AnnualExternalOutageImpact {
+export interface AnnualExternalDowntimeAndCost {
   readonly down: number;
   readonly cost: number;
 }

@@ -1,10 +1,14 @@
 import { formatDurationEstimate, formatMoneyAmount } from "../../input/format/estimates.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { scaleEstimate, shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { CandidateIdentity, CandidateResult } from "../../results/planResultSchema.js";
-import { type CandidateSet, estimateCandidateCost, estimateTotal } from "../candidates/findCheapestFeasible.js";
+import {
+  type CandidatesWithEvaluator,
+  estimateCandidateCost,
+  estimateTotalAnnualCost,
+} from "../candidates/findCheapestFeasible.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import { sumPracticeAndExternalCost } from "../environment/practiceVariants.js";
+import { sumPracticeAndExternalOutageCost } from "../environment/practiceVariants.js";
 import {
   type CandidateAssessment,
   computeCandidateCost,
@@ -22,7 +26,7 @@ const TIE_FACTOR = 1.01;
  * priced, in downtime.
  */
 export const isTiedWithRecommendation = (
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   other: CandidateAssessment,
   requirements: PlanRequirements,
@@ -30,14 +34,14 @@ export const isTiedWithRecommendation = (
   hasSameCost(candidateSet, chosen, other, requirements) && (hasPrice(requirements) || isAsAvailable(chosen, other));
 
 const hasSameCost = (
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   other: CandidateAssessment,
   requirements: PlanRequirements,
 ): boolean =>
   estimateCandidateCost(candidateSet, other.candidate, requirements).total.low <=
   TIE_FACTOR * estimateCandidateCost(candidateSet, chosen.candidate, requirements).total.high -
-    (TIE_FACTOR - 1) * sumPracticeAndExternalCost(chosen.candidate, requirements);
+    (TIE_FACTOR - 1) * sumPracticeAndExternalOutageCost(chosen.candidate, requirements);
 
 const hasPrice = ({ downtimeCost, slaCredit }: PlanRequirements): boolean => downtimeCost > 0 || slaCredit;
 
@@ -46,7 +50,7 @@ const isAsAvailable = (chosen: CandidateAssessment, other: CandidateAssessment):
 
 /** Builds the reported result of a candidate, compared with the recommendation if there is one. */
 export function buildCandidateResult(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   assessment: CandidateAssessment,
   chosen: CandidateAssessment | null,
   requirements: PlanRequirements,
@@ -85,7 +89,7 @@ export function buildCandidateResult(
 
 /** The recommendation uses a later stage, with more years, than the other candidates. */
 function estimateBadYear(
-  { evaluator }: CandidateSet,
+  { evaluator }: CandidatesWithEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,
   stage: number,
@@ -104,7 +108,7 @@ function estimateBadYear(
 
 /** Explains why a feasible candidate was not recommended. */
 function explainWhyItLost(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   assessment: CandidateAssessment,
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
@@ -115,7 +119,8 @@ function explainWhyItLost(
     return `costs the same and is down ${down(metrics)} a year, the advice ${down(chosen.metrics)}`;
   }
   const more =
-    estimateTotal(candidateSet, candidate, requirements) - estimateTotal(candidateSet, chosen.candidate, requirements);
+    estimateTotalAnnualCost(candidateSet, candidate, requirements) -
+    estimateTotalAnnualCost(candidateSet, chosen.candidate, requirements);
   return `costs ${formatMoneyAmount(more, candidate.scenario.prices.currency)} a year more`;
 }
 

@@ -1,14 +1,14 @@
 import { formatDurationEstimate, formatMoneyAmount } from "../../input/format/estimates.js";
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { maxBy } from "../../kernel/collections.js";
 import { exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { RecommendationDriver } from "../../results/planResultSchema.js";
+import type { RecommendationDecidingFactor } from "../../results/planResultSchema.js";
 import { formatAlternativeCandidate, formatCandidate } from "../candidates/candidateNames.js";
 import {
-  type CandidateSet,
-  estimateTotal,
+  type CandidatesWithEvaluator,
+  estimateTotalAnnualCost,
   findCheapestFeasible,
   listCandidatesWithBestPractices,
 } from "../candidates/findCheapestFeasible.js";
@@ -30,11 +30,11 @@ import { isTiedWithRecommendation } from "./candidateResult.js";
  * benefit of its settings. If no single one decides, it names a cheaper candidate and everything that it misses.
  */
 export function findDecidingFactors(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
-): RecommendationDriver[] {
-  const single = listStatedObjectives(requirements).flatMap((objective): RecommendationDriver[] => {
+): RecommendationDecidingFactor[] {
+  const single = listStatedObjectives(requirements).flatMap((objective): RecommendationDecidingFactor[] => {
     const other = findCheapestFeasible(candidateSet, withoutObjective(requirements, objective), "thorough")?.candidate;
     return other && other.id !== chosen.candidate.id
       ? [explainObjective(candidateSet, chosen, other, requirements, objective)]
@@ -58,10 +58,10 @@ export function findDecidingFactors(
  * a price or a target.
  */
 function explainWorseLargerDesign(
-  { candidates, evaluator }: CandidateSet,
+  { candidates, evaluator }: CandidatesWithEvaluator,
   { candidate, metrics }: CandidateAssessment,
   requirements: PlanRequirements,
-): RecommendationDriver[] {
+): RecommendationDecidingFactor[] {
   if (requirements.downtimeCost === 0 && !requirements.slaCredit && requirements.objectives.availability === undefined)
     return [];
   const down = (entry: PlanCandidate) => annualDowntime(evaluator.measure(entry));
@@ -80,12 +80,12 @@ function explainWorseLargerDesign(
 }
 
 function explainObjective(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   other: PlanCandidate,
   requirements: PlanRequirements,
   objective: ReturnType<typeof listStatedObjectives>[number],
-): RecommendationDriver {
+): RecommendationDecidingFactor {
   const { misses } = assessCandidate(candidateSet.evaluator, other, requirements, "thorough");
   const why = misses.map(({ text }) => text).join("; ");
   const text = `${getObjectiveLabel(objective)} decides: ${formatAlternativeCandidate(other, chosen.candidate)} ${formatSaving(candidateSet, chosen, other, requirements)} and does all else that is asked, but ${why}`;
@@ -93,13 +93,14 @@ function explainObjective(
 }
 
 function formatSaving(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   { candidate }: CandidateAssessment,
   other: PlanCandidate,
   requirements: PlanRequirements,
 ): string {
   const saving =
-    estimateTotal(candidateSet, candidate, requirements) - estimateTotal(candidateSet, other, requirements);
+    estimateTotalAnnualCost(candidateSet, candidate, requirements) -
+    estimateTotalAnnualCost(candidateSet, other, requirements);
   return saving > 0
     ? `costs ${formatMoneyAmount(saving, candidate.scenario.prices.currency)} a year less`
     : "costs no more";
@@ -107,10 +108,10 @@ function formatSaving(
 
 /** Explains how the downtime cost or SLA credits decide, if a cheaper candidate would meet the objectives. */
 const explainPrices = (
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
-): RecommendationDriver[] => [
+): RecommendationDecidingFactor[] => [
   ...(requirements.downtimeCost > 0
     ? explainPrice(candidateSet, chosen, requirements, "downtimeCost", { ...requirements, downtimeCost: 0 })
     : []),
@@ -124,19 +125,20 @@ const explainPrices = (
  * @param unpriced the requirements without this price.
  */
 function explainPrice(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
   decides: "downtimeCost" | "slaCredit",
   unpriced: PlanRequirements,
-): RecommendationDriver[] {
+): RecommendationDecidingFactor[] {
   const { candidate, metrics } = chosen;
   const rival = findCheapestFeasible(candidateSet, unpriced, "thorough");
   if (!rival || rival.candidate.id === candidate.id) return [];
   const { currency } = candidate.scenario.prices;
   const longer = annualDowntime(rival.metrics) - annualDowntime(metrics);
   const costs = (subject: PlanCandidate) =>
-    estimateTotal(candidateSet, subject, requirements) - estimateTotal(candidateSet, subject, unpriced);
+    estimateTotalAnnualCost(candidateSet, subject, requirements) -
+    estimateTotalAnnualCost(candidateSet, subject, unpriced);
   const saved = formatMoneyAmount(costs(rival.candidate) - costs(candidate), currency);
   const extra = formatMoneyAmount(candidate.infrastructure - rival.candidate.infrastructure, currency);
   const down = formatDurationEstimate(exactEstimate(longer));
@@ -151,11 +153,11 @@ function explainPrice(
 
 /** If every cheaper candidate misses two or more objectives, names the closest design and everything that it misses. */
 function explainJointExclusion(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
-): RecommendationDriver[] {
-  const total = (subject: PlanCandidate) => estimateTotal(candidateSet, subject, requirements);
+): RecommendationDecidingFactor[] {
+  const total = (subject: PlanCandidate) => estimateTotalAnnualCost(candidateSet, subject, requirements);
   const own = total(chosen.candidate);
   const cheaper = listCandidatesWithBestPractices(candidateSet, requirements).filter(
     (subject) => subject.infrastructure < own && total(subject) < own,
@@ -171,17 +173,18 @@ function explainJointExclusion(
 
 /** Explains the benefit of tuning: what the untuned candidate misses, or how much more it costs. */
 function explainTuning(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   { candidate }: CandidateAssessment,
   requirements: PlanRequirements,
-): RecommendationDriver[] {
+): RecommendationDecidingFactor[] {
   const { untuned, tuning, infrastructure, scenario } = candidate;
   const { misses } = assessCandidate(candidateSet.evaluator, untuned!, requirements, "thorough");
   const { currency } = scenario.prices;
   const extra = infrastructure - untuned!.infrastructure;
   const price = extra < 1 ? "costs nothing" : `costs ${formatMoneyAmount(extra, currency)} a year`;
   const saving =
-    estimateTotal(candidateSet, untuned!, requirements) - estimateTotal(candidateSet, candidate, requirements);
+    estimateTotalAnnualCost(candidateSet, untuned!, requirements) -
+    estimateTotalAnnualCost(candidateSet, candidate, requirements);
   const without =
     misses.length > 0
       ? misses.map(({ text }) => text).join("; ")
@@ -191,9 +194,9 @@ function explainTuning(
 
 /** Explains the benefit of a design choice by comparing with the same candidate without it, if there is one. */
 function explainDesignChoice(
-  { candidates, evaluator }: CandidateSet,
+  { candidates, evaluator }: CandidatesWithEvaluator,
   { candidate, metrics }: CandidateAssessment,
-): RecommendationDriver[] {
+): RecommendationDecidingFactor[] {
   const { architecture, nodes, repairContract, settings } = candidate;
   const alike = candidates.filter(
     (other) => other.architecture === architecture && other.nodes === nodes && other.repairContract === repairContract,

@@ -1,12 +1,12 @@
 import { formatDurationEstimate, formatMoneyAmount, formatMoneyEstimate } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { RecommendationDriver } from "../../results/planResultSchema.js";
+import type { RecommendationDecidingFactor } from "../../results/planResultSchema.js";
 import type { Estimate } from "../../results/runResult.js";
 import { estimateTrainingTimeLostShare } from "../../study/outageCost.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
-import { type CandidateSet, estimateTotal } from "../candidates/findCheapestFeasible.js";
+import { type CandidatesWithEvaluator, estimateTotalAnnualCost } from "../candidates/findCheapestFeasible.js";
 import {
   assessEachObjective,
   type CandidateAssessment,
@@ -18,10 +18,10 @@ import { findJobCheckpointSchedule } from "../evaluation/jobCheckpointSchedule.j
 
 /** Explains in sentences, with numbers, why a candidate is recommended. */
 export function explainRecommendation(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   others: readonly CandidateAssessment[],
-  factors: readonly RecommendationDriver[],
+  factors: readonly RecommendationDecidingFactor[],
   requirements: PlanRequirements,
 ): string[] {
   return [
@@ -37,7 +37,7 @@ export function explainRecommendation(
 }
 
 function explainCost(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   others: readonly CandidateAssessment[],
   requirements: PlanRequirements,
@@ -82,14 +82,14 @@ const formatOrBound = (estimate: Estimate, format: (estimate: Estimate) => strin
 
 /** Mentions the candidates with an inconclusive verdict, of which only the cost is known. */
 function explainInconclusive(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   { candidate }: CandidateAssessment,
   others: readonly CandidateAssessment[],
   requirements: PlanRequirements,
 ): string[] {
-  const own = estimateTotal(candidateSet, candidate, requirements);
+  const own = estimateTotalAnnualCost(candidateSet, candidate, requirements);
   const unclear = others.filter((other) => other.unclear);
-  const cheaper = unclear.filter((other) => estimateTotal(candidateSet, other.candidate, requirements) < own);
+  const cheaper = unclear.filter((other) => estimateTotalAnnualCost(candidateSet, other.candidate, requirements) < own);
   const costlier = unclear.length - cheaper.length;
   const names = cheaper.map((other) => formatCandidate(other.candidate)).join("; ");
   return [
@@ -115,17 +115,18 @@ function explainCheckpoints({ candidate }: CandidateAssessment): string[] {
 }
 
 function explainRunnerUp(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   { candidate }: CandidateAssessment,
   others: readonly CandidateAssessment[],
   requirements: PlanRequirements,
 ): string[] {
-  const total = (assessment: CandidateAssessment) => estimateTotal(candidateSet, assessment.candidate, requirements);
+  const total = (assessment: CandidateAssessment) =>
+    estimateTotalAnnualCost(candidateSet, assessment.candidate, requirements);
   const next = others
     .filter((other) => other.feasible && other.candidate.architecture !== candidate.architecture)
     .sort((a, b) => total(a) - total(b))[0];
   if (!next) return [];
-  const more = total(next) - estimateTotal(candidateSet, candidate, requirements);
+  const more = total(next) - estimateTotalAnnualCost(candidateSet, candidate, requirements);
   const costs = more > 0 ? `${formatMoneyAmount(more, candidate.scenario.prices.currency)} a year more` : "the same";
   return [
     `the next best design${candidateSet.isShortlist ? " of those shown" : ""}, ${formatCandidate(next.candidate)}, costs ${costs}`,

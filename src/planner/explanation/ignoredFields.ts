@@ -1,11 +1,11 @@
-import { createArchitectureLookup, findArchitecture } from "../../architectures/registry.js";
+import { createArchitectureTraitsLookup, findArchitecture } from "../../architectures/registry.js";
 import { runsSingleJob } from "../../cluster/architectureTraits.js";
-import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { computeRestoreTime } from "../inferScenarioFields.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
-import { asMapping } from "../rawScenarioFields.js";
+import { asMappingOrEmpty } from "../rawScenarioFields.js";
 
 /** Fields that can appear both in a scenario and under `needs:`. */
 const DUPLICATED_FIELDS = [
@@ -34,8 +34,8 @@ export function explainIgnoredFields(
 ): string[] {
   const duplicated = DUPLICATED_FIELDS.filter((field) => raw[field] !== undefined && needs[field] !== undefined);
   const grows = needs.services?.some(({ growth }) => growth);
-  const isJob = runsSingleJob(createArchitectureLookup(base.architecture).design);
-  const objectives = { ...asMapping(document.objectives), ...needs.objectives };
+  const isJob = runsSingleJob(createArchitectureTraitsLookup(base.architecture).design);
+  const objectives = { ...asMappingOrEmpty(document.objectives), ...needs.objectives };
   const { rto, rpo } = base.objectives;
   const isSingleSite = candidates.every(({ scenario }) => !isMultiSite(scenario));
   const checks: readonly (readonly [field: string, isVain: boolean, why: string])[] = [
@@ -83,13 +83,13 @@ export function explainIgnoredFields(
     ],
     [
       "restore",
-      asMapping(raw.backup).restore !== undefined && computeRestoreTime(needs) !== undefined,
+      asMappingOrEmpty(raw.backup).restore !== undefined && computeRestoreTime(needs) !== undefined,
       "a backup is restored in the time that size and restoreRate of needs.data give",
     ],
     [
       "repairContracts",
       raw.repairContracts !== undefined &&
-        candidates.every(({ repairContract }) => !((repairContract ?? "") in asMapping(raw.repairContracts))),
+        candidates.every(({ repairContract }) => !((repairContract ?? "") in asMappingOrEmpty(raw.repairContracts))),
       "none of them was looked at (repair, repairContract, needs.constraints.repairContracts)",
     ],
     [

@@ -34,7 +34,7 @@ export const listPrunedCandidateNotes = (pruned: number): string[] =>
  * Describes where the search for larger clusters ended, for a plan with no feasible candidate. Null if the node count
  * was specified.
  */
-export function describeSizeSearchLimit(
+export function describeNodeCountSearchLimit(
   { request, base }: ParsedPlanRequest,
   candidates: readonly PlanCandidate[],
 ): string | null {

@@ -9,11 +9,11 @@ import type {
 } from "../../results/planResultSchema.js";
 import type { CurrentDeployment } from "../candidates/currentDeployment.js";
 import {
-  type CandidateSet,
+  type CandidatesWithEvaluator,
   expandPracticeVariants,
   MAX_SEARCHED_RTO,
   rankByTotalCost,
-  withRto,
+  requirementsWithRto,
 } from "../candidates/findCheapestFeasible.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { formatOperatingPractices } from "../environment/operatingPractices.js";
@@ -25,11 +25,11 @@ import {
   withOnlyObjective,
 } from "../evaluation/assessCandidate.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
-import { formatAddedSafeguards } from "../safeguards/explainSafeguards.js";
+import { formatAddedDataSafeguards } from "../safeguards/explainSafeguards.js";
 
 /** The inputs of the search for options, including the plan's results so far. */
 interface OptionSearch {
-  readonly candidateSet: CandidateSet;
+  readonly candidateSet: CandidatesWithEvaluator;
   readonly requirements: PlanRequirements;
   readonly recommended: PlanCandidate | undefined;
   readonly obstacle: InfeasibilityReport | null;
@@ -59,7 +59,7 @@ export function buildOfferedOptionDetails(
   return {
     changes: current && [
       ...listMigrationSteps(current.name, candidate).texts,
-      ...formatAddedSafeguards(candidate.safeguards),
+      ...formatAddedDataSafeguards(candidate.safeguards),
     ],
     objectives: assessEachObjective(evaluator, candidate, requirements).flatMap((result) => result.rows()),
     nines: unavailabilityToNines(unavailability),
@@ -103,7 +103,7 @@ function findOptionsByKind({
 }
 
 const isFeasibleIn =
-  ({ evaluator }: CandidateSet, requirements: PlanRequirements) =>
+  ({ evaluator }: CandidatesWithEvaluator, requirements: PlanRequirements) =>
   (candidate: PlanCandidate): boolean =>
     assessCandidate(evaluator, candidate, requirements, "thorough").feasible;
 
@@ -114,7 +114,10 @@ const TIE_FACTOR = 1.01;
  * Finds the feasible candidate with the lowest upper bound on downtime; among ties, the cheapest in total. Without
  * correlated failures in the model, everything beyond five nines is a tie.
  */
-function findMostAvailable(candidateSet: CandidateSet, requirements: PlanRequirements): PlanCandidate | undefined {
+function findMostAvailable(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+): PlanCandidate | undefined {
   const down = (candidate: PlanCandidate) => {
     const { unavailability, warnings } = candidateSet.evaluator.measure(candidate);
     const min = warnings.some(({ code }) => code === NO_COMMON_CAUSE_WARNING_CODE) ? FIVE_NINES_UNAVAILABILITY : 0;
@@ -135,7 +138,7 @@ function findMostAvailable(candidateSet: CandidateSet, requirements: PlanRequire
  * With an RTO or RPO it prefers one that can recover at all.
  */
 function findNearestInBudget(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   obstacle: InfeasibilityReport | null,
 ): PlanCandidate | undefined {
@@ -149,7 +152,8 @@ function findNearestInBudget(
   const [nearest] = relaxations.flatMap(({ to }) => affordable.find(({ id }) => id === to) ?? []);
   const budgetOnly = withOnlyObjective(requirements, "budget");
   const { rto, rpo } = requirements.objectives;
-  const recovering = rto === undefined && rpo === undefined ? budgetOnly : withRto(budgetOnly, MAX_SEARCHED_RTO);
+  const recovering =
+    rto === undefined && rpo === undefined ? budgetOnly : requirementsWithRto(budgetOnly, MAX_SEARCHED_RTO);
   const inBudget = { ...candidateSet, candidates: affordable };
   return nearest ?? findMostAvailable(inBudget, recovering) ?? findMostAvailable(inBudget, budgetOnly);
 }

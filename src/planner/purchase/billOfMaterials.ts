@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { BillOfMaterialsItem } from "../../results/planResultSchema.js";
 import { listInfrastructureItems } from "../../study/annualCost.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";

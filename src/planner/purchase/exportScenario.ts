@@ -1,10 +1,10 @@
 import { omitUndefined } from "../../kernel/collections.js";
 import { p99LatencyObjective } from "../../objectives/latencyP99.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import { addEnvironmentToScenario } from "../environment/summary.js";
+import { addEnvironmentToScenario } from "../environment/reportHostingEnvironment.js";
 import { getRequestServiceTime } from "../evaluation/peakLoadLatency.js";
 import { computeRestoreTime } from "../inferScenarioFields.js";
-import { loadToScenarioFields, type ParsedPlanRequest } from "../planRequest.js";
+import { demandToScenarioFields, type ParsedPlanRequest } from "../planRequest.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
 
 /**
@@ -55,7 +55,7 @@ interface RawNeeds {
 function exportLoad({ needs, base }: ParsedPlanRequest): RawScenarioFields {
   const { load } = base.spec;
   if (!needs.services || !load) return {};
-  return loadToScenarioFields(load);
+  return demandToScenarioFields(load);
 }
 
 /** Returns the latency target, with the service time that it was computed from. */

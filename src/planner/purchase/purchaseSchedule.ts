@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { PurchaseSchedule } from "../../results/planResultSchema.js";
 import { type PlanCandidate, resizeCandidate } from "../candidates/generateCandidates.js";
 import { listDemandGrowthSteps } from "../capacity/demandGrowthSteps.js";
@@ -14,7 +14,7 @@ import type { ParsedPlanRequest } from "../planRequest.js";
  * serving node it takes the fewest spares that meet the requirements and cost no more in total than one more would.
  * Returns null if the node count does not grow.
  */
-export function schedulePurchases(
+export function scheduleNodePurchases(
   context: ParsedPlanRequest,
   recommended: PlanCandidate,
   requirements: PlanRequirements,

@@ -6,11 +6,11 @@ import { getPlatform, type PlatformName } from "../../platforms/registry.js";
 import { type DataSafeguardKind, requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import { computeRestoreTime } from "../inferScenarioFields.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
-import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
-import { createPlanPresetReader } from "../settings/planPresets.js";
-import type { CandidateBeforeSafeguards } from "./candidateDraft.js";
-import { findRequiredSafeguards } from "./requiredSafeguards.js";
-import { ensureSingleWriter } from "./singleWriter.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { createPlanPresetReader } from "../settings/planPresetReader.js";
+import type { CandidateBeforeSafeguards } from "./candidateBeforeSafeguards.js";
+import { findRequiredDataSafeguards } from "./requiredSafeguards.js";
+import { buildQuorumAndFencingFields } from "./singleWriter.js";
 
 /** The sections of a scenario that hold each safeguard. */
 const SECTIONS: Readonly<Record<DataSafeguardKind, readonly string[]>> = {
@@ -23,7 +23,7 @@ const SECTIONS: Readonly<Record<DataSafeguardKind, readonly string[]>> = {
 const STEPS: readonly (readonly [DataSafeguardKind, (draft: CandidateBeforeSafeguards) => RawScenarioFields])[] = [
   ["storage", addStorage],
   ["storage", addPromotion],
-  ["fencing", ensureSingleWriter],
+  ["fencing", buildQuorumAndFencingFields],
   ["fencing", removeStall],
   ["backup", addBackup],
 ];
@@ -32,20 +32,20 @@ const STEPS: readonly (readonly [DataSafeguardKind, (draft: CandidateBeforeSafeg
  * Adds the required safeguards that a candidate lacks to its scenario changes, and reports which were added. Each is
  * added in only one way, so that safeguards do not multiply the candidates. It is idempotent.
  */
-export function addSafeguards(
+export function addMissingDataSafeguards(
   context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
   chosen: RawScenarioFields,
 ): { readonly changes: RawScenarioFields; readonly added: readonly DataSafeguardKind[] } {
-  const required = findRequiredSafeguards(context);
+  const required = findRequiredDataSafeguards(context);
   let changes = chosen;
   const added: DataSafeguardKind[] = [];
   for (const [safeguard, add] of STEPS.filter(([safeguard]) => requiresDataSafeguard(required, safeguard))) {
     const document = { ...context.document, ...changes };
     const more = add({ context, architecture, nodes, document });
     const isNew = SECTIONS[safeguard].some(
-      (key) => key in more && (document[key] ?? asMapping(document.needs)[key]) === undefined,
+      (key) => key in more && (document[key] ?? asMappingOrEmpty(document.needs)[key]) === undefined,
     );
     if (isNew) added.push(safeguard);
     changes = { ...changes, ...more };
@@ -56,7 +56,7 @@ export function addSafeguards(
 /** Gives a standby a synchronous replica, and designs whose nodes share their data a storage system that can fail. */
 function addStorage({ context, architecture, nodes, document }: CandidateBeforeSafeguards): RawScenarioFields {
   if (document.storage !== undefined || document.replication !== undefined) return {};
-  const platform = asMapping(document.platform).name as PlatformName | undefined;
+  const platform = asMappingOrEmpty(document.platform).name as PlatformName | undefined;
   const hasOwnCopies = architecture.majorityDecides || (platform && getPlatform(platform).writtenEverywhere);
   if ((hasOwnCopies && nodes > 1) || runsSingleJob(architecture)) return {};
   if (isMultiSiteArchitecture(architecture)) return addSiteReplica(context, architecture, document);
@@ -64,9 +64,10 @@ function addStorage({ context, architecture, nodes, document }: CandidateBeforeS
   const sites = document.sites as readonly RawFailureDomain[] | undefined;
   // A server that is rebuilt at another site gets new disks there, while `storage:` would stay where it is.
   if (sites && architecture.strategy === "dr") return {};
-  const isRented = (asMapping(document.prices).like ?? document.prices ?? context.base.prices.name) === "cloud";
+  const isRented = (asMappingOrEmpty(document.prices).like ?? document.prices ?? context.base.prices.name) === "cloud";
   const seconds = computeRestoreTime(context.needs);
-  const restore = asMapping(document.backup).restore ?? createPlanPresetReader(context).rawValue("backup.restore");
+  const restore =
+    asMappingOrEmpty(document.backup).restore ?? createPlanPresetReader(context).rawValue("backup.restore");
   const domain = sites && findEnclosingDomain(sites, nodes);
   return {
     storage: {
@@ -106,7 +107,7 @@ function addPromotion({ context, architecture, document }: CandidateBeforeSafegu
  * must not count as a stall as well.
  */
 function removeStall({ context, architecture, nodes, document }: CandidateBeforeSafeguards): RawScenarioFields {
-  const replication = asMapping(document.replication) as Partial<RawDataReplication>;
+  const replication = asMappingOrEmpty(document.replication) as Partial<RawDataReplication>;
   const hasAddedMajority = nodes > 2 && context.document.quorum === undefined && document.quorum !== undefined;
   if (!architecture.standbysFollow || !hasAddedMajority || !replication.mode || isAsyncReplication(replication.mode))
     return {};
@@ -119,7 +120,7 @@ function addSiteReplica(
   { secondSite }: Architecture,
   { recovery }: RawScenarioFields,
 ): RawScenarioFields {
-  if (asMapping(recovery).lag !== undefined) return {};
+  if (asMappingOrEmpty(recovery).lag !== undefined) return {};
   return {
     replication: {
       mode: "async",
@@ -132,6 +133,9 @@ function addSiteReplica(
 function addBackup({ context, document }: CandidateBeforeSafeguards): RawScenarioFields {
   const presets = createPlanPresetReader(context);
   const defaults = { every: presets.rawValue("backup.every"), success: presets.rawValue("safeguards.backupSuccess") };
-  const needed = document.backup === context.document.backup ? asMapping(asMapping(context.document.needs).backup) : {};
-  return { backup: { ...defaults, ...asMapping(document.backup), ...needed } };
+  const needed =
+    document.backup === context.document.backup
+      ? asMappingOrEmpty(asMappingOrEmpty(context.document.needs).backup)
+      : {};
+  return { backup: { ...defaults, ...asMappingOrEmpty(document.backup), ...needed } };
 }

@@ -1,18 +1,22 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { SafeguardSummary } from "../../results/planSafeguardsSchema.js";
+import type { DataSafeguardSummary } from "../../results/planSafeguardsSchema.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { joinWithAnd } from "../environment/operatingPractices.js";
-import { SELF_FENCING_LABEL } from "./listSafeguards.js";
+import { SELF_FENCING_LABEL } from "./summarizeDataSafeguards.js";
 
 /** Says which safeguards of a design an existing cluster may lack, because the scenario does not describe them. */
-export function formatAddedSafeguards({ included }: SafeguardSummary): string[] {
+export function formatAddedDataSafeguards({ included }: DataSafeguardSummary): string[] {
   const added = included.filter((entry) => entry.added).map(({ text }) => text);
   return added.length === 0 ? [] : [`make sure it has ${joinWithAnd(added)}`];
 }
 
 /** Returns the notes on what the safeguards of a recommendation assume. */
-export function explainSafeguards({ safeguards: { required, included }, scenario, changes }: PlanCandidate): string[] {
+export function explainDataSafeguardAssumptions({
+  safeguards: { required, included },
+  scenario,
+  changes,
+}: PlanCandidate): string[] {
   if (!required) return [];
   return flattenAndDropFalsy(
     included.some(({ text }) => text === SELF_FENCING_LABEL) &&

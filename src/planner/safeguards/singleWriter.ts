@@ -4,15 +4,15 @@ import { getPartitionServingRules, type PartitionServingRules } from "../../plat
 import type { PlatformName } from "../../platforms/registry.js";
 import { resolvePlatformSettings } from "../../platforms/shared/settings/platformDefaults.js";
 import { FACILITY_DOMAIN_KINDS } from "../candidates/choices/nodePlacement.js";
-import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
-import { createPlanPresetReader } from "../settings/planPresets.js";
-import type { CandidateBeforeSafeguards } from "./candidateDraft.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { createPlanPresetReader } from "../settings/planPresetReader.js";
+import type { CandidateBeforeSafeguards } from "./candidateBeforeSafeguards.js";
 
 /**
  * Returns the sections that keep a design to one writer in a network partition: a majority of votes, with a witness if their number is
  * even, and fencing unless a primary without quorum stops writing by itself. Sections that the user wrote are completed, never replaced.
  */
-export function ensureSingleWriter(draft: CandidateBeforeSafeguards): RawScenarioFields {
+export function buildQuorumAndFencingFields(draft: CandidateBeforeSafeguards): RawScenarioFields {
   const { context, architecture, nodes, document } = draft;
   if (nodes === 1 || runsSingleJob(architecture) || isMultiSiteArchitecture(architecture)) return {};
   if (architecture.majorityDecides) return nodes === 2 ? addWitness(draft) : {};
@@ -39,20 +39,20 @@ function configurePlatform({ context, nodes, document }: CandidateBeforeSafeguar
   changes: RawScenarioFields;
   rules?: PartitionServingRules;
 } {
-  const raw = asMapping(document.platform);
+  const raw = asMappingOrEmpty(document.platform);
   const name = raw.name as PlatformName | undefined;
   if (name === undefined) return { changes: {} };
   const { platform } = context.base;
   const inForce =
     platform?.name === name ? platform.settings : resolvePlatformSettings(name, {}, context.request.catalog).settings;
   const rules = getPartitionServingRules(name, inForce, nodes);
-  const specified = asMapping(
-    asMapping(context.document.platform).name === name && asMapping(context.document.platform).settings,
+  const specified = asMappingOrEmpty(
+    asMappingOrEmpty(context.document.platform).name === name && asMappingOrEmpty(context.document.platform).settings,
   );
   const safe = rules.singleWriterSettings;
   if (!safe || Object.keys(safe).some((key) => specified[key] !== undefined)) return { changes: {}, rules };
   return {
-    changes: { platform: { ...raw, settings: { ...asMapping(raw.settings), ...safe } } },
+    changes: { platform: { ...raw, settings: { ...asMappingOrEmpty(raw.settings), ...safe } } },
     rules: getPartitionServingRules(name, { ...inForce, ...safe }, nodes),
   };
 }
@@ -84,7 +84,7 @@ function addWitness({ context: { needs }, document }: CandidateBeforeSafeguards)
 
 /** Normalizes `quorum:` to a mapping with a policy. */
 const readQuorum = (raw: unknown): RawScenarioFields =>
-  typeof raw === "string" ? { policy: raw } : { policy: "majority", ...asMapping(raw) };
+  typeof raw === "string" ? { policy: raw } : { policy: "majority", ...asMappingOrEmpty(raw) };
 
 const hasWitness = ({ witness, device }: RawScenarioFields): boolean => (witness ?? device) !== undefined;
 

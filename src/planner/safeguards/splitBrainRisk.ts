@@ -1,4 +1,4 @@
-import { createArchitectureLookup } from "../../architectures/registry.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
 import { runsSingleJob, servesFromAllSites } from "../../cluster/architectureTraits.js";
 import type { QuorumSpec } from "../../cluster/quorum/quorumSpec.js";
 import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
@@ -10,7 +10,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 const WAIVER_HINT = " (--waive fencing accepts that risk)";
 
 /** Whether a rejection reason says that the design is unsafe in a partition. */
-export const isSplitBrainReason = (why: string): boolean => why.endsWith(WAIVER_HINT);
+export const isSplitBrainRejectionReason = (why: string): boolean => why.endsWith(WAIVER_HINT);
 
 /** Explains why a design that has all the safeguards it can have must still not be recommended. Returns undefined if it is safe. */
 export function explainSplitBrainRejection(scenario: Scenario): string | undefined {
@@ -21,7 +21,7 @@ export function explainSplitBrainRejection(scenario: Scenario): string | undefin
 
 /** Explains how a complete network partition gives a design two writers. Returns undefined if it cannot. */
 export function explainHowSplitBrainOccurs({ spec, state, platform, architecture }: Scenario): string | undefined {
-  const { design } = createArchitectureLookup(architecture);
+  const { design } = createArchitectureTraitsLookup(architecture);
   const { nodes, quorum, fencing } = spec;
   if (state === "stateless" || nodes === 1 || runsSingleJob(design) || design.secondSite) return undefined;
   if (servesFromAllSites(design)) return "every site goes on writing in a network partition";
@@ -53,7 +53,7 @@ function stopsAtOnce({ policy, votequorum, whenLost, stop }: QuorumSpec): boolea
 
 /** Two votes without a third survive no loss, which `check` reports as an error (even-voters). */
 function explainTiedVotes({ spec: { nodes, quorum }, platform, architecture }: Scenario): string | undefined {
-  const { design } = createArchitectureLookup(architecture);
+  const { design } = createArchitectureTraitsLookup(architecture);
   if (nodes !== 2 || quorum?.witness || quorum?.votes || quorum?.tieBreaker !== undefined) return undefined;
   const { twoNode, autoTieBreaker } = quorum?.votequorum ?? {};
   const counts = quorum

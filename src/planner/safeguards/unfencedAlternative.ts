@@ -2,14 +2,14 @@ import type { InfeasibilityReport } from "../../results/planResultSchema.js";
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
 import { findCheapestFeasible } from "../candidates/findCheapestFeasible.js";
-import { generateCandidates, type RejectedDesign } from "../candidates/generateCandidates.js";
+import { type ExcludedDesign, generateCandidates } from "../candidates/generateCandidates.js";
 import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 import { shortlistCandidates } from "../selection/shortlist.js";
 import { planRequestIfTuningAllowed } from "../settings/tuneSettings.js";
-import { findRequiredSafeguards } from "./requiredSafeguards.js";
-import { isSplitBrainReason } from "./splitBrainRisk.js";
+import { findRequiredDataSafeguards } from "./requiredSafeguards.js";
+import { isSplitBrainRejectionReason } from "./splitBrainRisk.js";
 
 /**
  * Finds the design that would meet the requirements if fencing were waived. It searches only if a constraint rules out
@@ -17,11 +17,12 @@ import { isSplitBrainReason } from "./splitBrainRisk.js";
  */
 export function findUnfencedAlternative(
   context: ParsedPlanRequest,
-  unfit: readonly RejectedDesign[],
+  unfit: readonly ExcludedDesign[],
   requirements: PlanRequirements,
 ): Pick<InfeasibilityReport, "waiver"> {
-  const required = findRequiredSafeguards(context);
-  const isConstrained = context.needs.sites?.third === false || unfit.some(({ why }) => isSplitBrainReason(why));
+  const required = findRequiredDataSafeguards(context);
+  const isConstrained =
+    context.needs.sites?.third === false || unfit.some(({ why }) => isSplitBrainRejectionReason(why));
   if (!requiresDataSafeguard(required, "fencing") || !isConstrained) return {};
   const safeguards = { ...required, waive: [...(required?.waive ?? []), "fencing" as const] };
   const waived = { ...context, needs: { ...context.needs, safeguards } };

@@ -1,6 +1,6 @@
 import { memoize } from "../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
-import { currentTaskPool, type PendingTask, registerTaskFunction } from "../../kernel/tasks/taskPool.js";
+import { currentTaskPool, registerTaskFunction, type SubmittedTaskHandle } from "../../kernel/tasks/taskPool.js";
 import { createEngineToModelBridge, MonteCarloRunner } from "../../solvers/simulation/monteCarloRunner.js";
 import type { MonteCarloRunSpec } from "../../study/method/monteCarloSampleSource.js";
 
@@ -37,7 +37,7 @@ const batchTask = registerTaskFunction(
 export class MonteCarloSamplePrefetcher {
   private done = 0;
   private requested = 0;
-  private readonly pending: PendingTask<readonly Replication[]>[] = [];
+  private readonly pending: SubmittedTaskHandle<readonly Replication[]>[] = [];
   private ready: Replication[] = [];
 
   constructor(private readonly setup: MonteCarloRunSpec) {}

@@ -52,7 +52,7 @@ export const allocateSamplesEqually: Allocation = (survivors) => survivors;
  * time, the true best is not eliminated and the leader is within the indifference zone of it; see
  * `RankingAndSelectionStatistics`. A contender whose lower bound exceeds the best cost is never simulated.
  */
-export function selectCheapestCandidate(
+export function selectCheapestByElimination(
   contenders: readonly SelectionContender[],
   options: RankingAndSelectionOptions,
   allocate = allocateToUndecided,

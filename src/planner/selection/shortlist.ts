@@ -7,18 +7,18 @@ import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import {
   computeFailureFreeCost,
-  findMostAvailableVariant,
+  findLeastDowntimePracticeVariant,
   listViablePracticeVariants,
 } from "../environment/practiceVariants.js";
 import {
-  listObjectivesMissedByDesign,
+  listObjectivesMissedUpFront,
   listStatedObjectives,
   type PlanRequirements,
   withoutObjective,
 } from "../evaluation/assessCandidate.js";
 import { bonferroniLevel } from "../evaluation/candidateEvaluator.js";
 import type { RankingAndSelectionOptions } from "./contenderStatistics.js";
-import { selectCheapestCandidate } from "./sequentialElimination.js";
+import { selectCheapestByElimination } from "./sequentialElimination.js";
 import {
   createSelectionContender,
   listStochasticConstraints,
@@ -79,7 +79,7 @@ export function shortlistCandidates(
   const hasEnvironment = candidates.some(({ outageProfile }) => outageProfile);
   // A race sees the cluster alone, and cannot tell how the environment's outages delay work.
   if (hasEnvironment && requirements.objectives.deadline) return { candidates, search: null };
-  const eligible = candidates.filter((candidate) => listObjectivesMissedByDesign(candidate, requirements).length === 0);
+  const eligible = candidates.filter((candidate) => listObjectivesMissedUpFront(candidate, requirements).length === 0);
   const contending = eligible.flatMap((candidate) => listContendingVariants(candidate, requirements));
   const groups = groupForRaces(contending, requirements);
   const kept = new Set([...cheapestPerArchitecture(candidates), ...nearest.slice(0, NEAREST_KEPT)]);
@@ -87,7 +87,7 @@ export function shortlistCandidates(
   let replications = 0;
   for (const group of groups) {
     const contenders = group.map((candidate) => createSelectionContender(candidate, requirements));
-    const result = selectCheapestCandidate(
+    const result = selectCheapestByElimination(
       contenders,
       buildRankingAndSelectionOptions(group, requirements, ALPHA / 2 / groups.length),
       undefined,
@@ -150,9 +150,9 @@ function raceForUptime(eligible: readonly PlanCandidate[], requirements: PlanReq
     ? withoutObjective(requirements, "availability")
     : requirements;
   const contenders = eligible.map((candidate) =>
-    createSelectionContender(findMostAvailableVariant(candidate, requirements), raceRequirements, "uptime"),
+    createSelectionContender(findLeastDowntimePracticeVariant(candidate, requirements), raceRequirements, "uptime"),
   );
-  const { survivors, replications } = selectCheapestCandidate(contenders, {
+  const { survivors, replications } = selectCheapestByElimination(contenders, {
     ...buildRankingAndSelectionOptions(eligible, raceRequirements),
     maxReplications: UPTIME_RACE_BUDGET * eligible.length,
   });

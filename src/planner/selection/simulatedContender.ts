@@ -1,9 +1,9 @@
 import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
-import { IncidentImpact, impactAndDisruptionIndex } from "../../cluster/disruption/incidentImpact.js";
+import { effectAndDisruptionClassIndex, IncidentEffectKind } from "../../cluster/disruption/incidentEffectKind.js";
 import { FIVE_NINES_UNAVAILABILITY } from "../../cluster/node/commonCauseSection.js";
 import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
-import { YEAR } from "../../input/units/time.js";
-import { SERVICE_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import { maxSlaCreditsForOutage } from "../../metrics/outageCosts.js";
 import { estimateWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { StochasticConstraint, TenYearSimulationSample } from "../../objectives/objectiveDefinition.js";
@@ -14,7 +14,7 @@ import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
 } from "../../solvers/simulation/observers/measurementSpec.js";
-import { buildObservationSpec, buildWorkloadObservationSpec } from "../../study/evaluateDesign.js";
+import { buildMeasurementSpec, buildMeasurementSpecWithWorkload } from "../../study/evaluateDesign.js";
 import { findLongestMeanRepair } from "../../study/method/warmup.js";
 import { getHourlyDowntimeCostProfile } from "../../study/outageCost.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
@@ -54,7 +54,7 @@ export function createSelectionContender(
   const needsTrackers =
     limits.some(({ needsWorkload }) => needsWorkload) || checkpoints !== undefined || workingHours !== undefined;
   const observation = {
-    ...(needsTrackers ? buildWorkloadObservationSpec : buildObservationSpec)(scenario, design),
+    ...(needsTrackers ? buildMeasurementSpecWithWorkload : buildMeasurementSpec)(scenario, design),
     horizon,
     rto: DISRUPTION_CLASSES.map((of) => getRtoRpoForDisruption(rto, of) ?? Number.POSITIVE_INFINITY),
   };
@@ -86,7 +86,7 @@ export function createSelectionContender(
     prefetch: (count) => queue.prefetch(count),
     draw() {
       const { row, worstOfYears } = queue.next();
-      const down = row[ReplicationResultColumn.REWARDS + SERVICE_DOWN_REWARD_INDEX]! / horizon;
+      const down = row[ReplicationResultColumn.REWARDS + SERVICE_DOWN_SHARE_REWARD_INDEX]! / horizon;
       const work = readWork(row, observation, design);
       const atPeak = work[COST_WEIGHTED_DOWNTIME_REWARD]
         ? (work[COST_WEIGHTED_DOWNTIME_REWARD].mean ?? 0)
@@ -152,8 +152,8 @@ function readOnTimeShare(work: Readonly<Record<string, Estimate>>): number {
 function readExcessLateShare(row: Float64Array, { of }: RtoRpoTarget, share: number): number {
   // `expandRtoByClass` has given every RTO a class.
   const classIndex = disruptionClassIndex(of!);
-  const kind = [IncidentImpact.OUTAGE, IncidentImpact.MEMBER_LOST]
-    .map((impact) => impactAndDisruptionIndex(impact, classIndex))
+  const kind = [IncidentEffectKind.OUTAGE, IncidentEffectKind.MEMBER_LOST]
+    .map((impact) => effectAndDisruptionClassIndex(impact, classIndex))
     .find((kind) => row[ReplicationResultColumn.INCIDENTS_BY_KIND + kind]! > 0);
   return kind === undefined
     ? 0

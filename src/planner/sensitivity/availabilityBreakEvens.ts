@@ -2,11 +2,11 @@ import { formatPercentEstimate } from "../../input/format/estimates.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import {
-  type CandidateSet,
-  estimateTotal,
+  type CandidatesWithEvaluator,
+  estimateTotalAnnualCost,
   expandPracticeVariants,
   findCheapestFeasible,
-  formatReplacementCandidate,
+  formatNewRecommendation,
 } from "../candidates/findCheapestFeasible.js";
 import {
   assessCandidate,
@@ -25,16 +25,17 @@ const CONFIRMATION_FACTOR = 1.01;
  * the chosen one no longer is.
  */
 export function findAvailabilityBreakEvens(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
 ): (BreakEvenPoint | null)[] {
   const { availability } = requirements.objectives;
   if (availability === undefined) return [];
-  const own = estimateTotal(candidateSet, chosen.candidate, requirements);
+  const own = estimateTotalAnnualCost(candidateSet, chosen.candidate, requirements);
   const relaxed = withObjective(requirements, "availability", 0);
   const cheaper = expandPracticeVariants(candidateSet).candidates.filter(
-    (candidate) => candidate.infrastructure < own && estimateTotal(candidateSet, candidate, requirements) < own,
+    (candidate) =>
+      candidate.infrastructure < own && estimateTotalAnnualCost(candidateSet, candidate, requirements) < own,
   );
   const attainable = cheaper
     .filter((candidate) => assessCandidate(candidateSet.evaluator, candidate, relaxed, "thorough").feasible)
@@ -52,7 +53,7 @@ export function findAvailabilityBreakEvens(
  * far side. For a stricter target, the far side lies beyond the chosen candidate's whole confidence interval.
  */
 function confirmBreakEven(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   { candidate, metrics }: CandidateAssessment,
   requirements: PlanRequirements,
   unavailability: number,
@@ -70,7 +71,7 @@ function confirmBreakEven(
   const next = recommendAt(far);
   if (next?.id === candidate.id || recommendAt(near)?.id !== candidate.id) return null;
   const value = 1 - unavailability;
-  const replacement = formatReplacementCandidate(candidateSet, next, candidate);
+  const replacement = formatNewRecommendation(candidateSet, next, candidate);
   const target = formatPercentEstimate(exactEstimate(value));
   const caveat =
     unavailability / far < CONFIRMATION_FACTOR * CONFIRMATION_FACTOR

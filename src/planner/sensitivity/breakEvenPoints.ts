@@ -1,5 +1,5 @@
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
-import type { CandidateSet } from "../candidates/findCheapestFeasible.js";
+import type { CandidatesWithEvaluator } from "../candidates/findCheapestFeasible.js";
 import type { CandidateAssessment, PlanRequirements } from "../evaluation/assessCandidate.js";
 import { findAvailabilityBreakEvens } from "./availabilityBreakEvens.js";
 import { findDowntimeCostBreakEvens } from "./downtimeCostBreakEvens.js";
@@ -14,7 +14,7 @@ import { findRtoBreakEvens } from "./rtoBreakEvens.js";
  * @param onProgress called before each kind of search, as these may be slow.
  */
 export function findBreakEvenPoints(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
   others: readonly CandidateAssessment[],
   requirements: PlanRequirements,

@@ -1,4 +1,4 @@
-import { HOUR } from "../../input/units/time.js";
+import { HOUR } from "../../input/units/timeConstants.js";
 import {
   type BillingPeriod,
   DAILY_BILLING_PERIOD,
@@ -9,7 +9,7 @@ import {
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { formatAlternativeCandidate } from "../candidates/candidateNames.js";
 import {
-  type CandidateSet,
+  type CandidatesWithEvaluator,
   estimateCandidateCost,
   expandPracticeVariants,
   findCheapestFeasible,
@@ -29,7 +29,7 @@ const CHECK_OFFSET = 1e-4;
 
 /** Finds the downtime costs at which another candidate becomes cheapest in total. */
 export const findDowntimeCostBreakEvens = (
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
 ): (BreakEvenPoint | null)[] => [
@@ -39,7 +39,7 @@ export const findDowntimeCostBreakEvens = (
 
 /** Total cost is linear in the downtime cost, so the first line to cross from above takes over. */
 function findUpperBreakEven(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
 ): BreakEvenPoint | null {
@@ -52,7 +52,7 @@ function findUpperBreakEven(
 }
 
 function findLowerBreakEven(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
 ): BreakEvenPoint | null {
@@ -71,7 +71,11 @@ interface Crossing {
   readonly steeper: boolean;
 }
 
-function listCrossings(candidateSet: CandidateSet, chosen: PlanCandidate, requirements: PlanRequirements): Crossing[] {
+function listCrossings(
+  candidateSet: CandidatesWithEvaluator,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): Crossing[] {
   const unpriced = { ...requirements, downtimeCost: 0 };
   const line = (candidate: PlanCandidate) => {
     const metrics = candidateSet.evaluator.measure(candidate);
@@ -96,7 +100,7 @@ function listCrossings(candidateSet: CandidateSet, chosen: PlanCandidate, requir
 }
 
 function confirmBreakEven(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
   crossings: Crossing[],

@@ -2,10 +2,10 @@ import { formatMoneyAmount } from "../../input/format/estimates.js";
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { getMachinePriceListKey, sumCostTiedToMachinePrice } from "../../study/annualCost.js";
 import {
-  type CandidateSet,
+  type CandidatesWithEvaluator,
   findCheapestFeasible,
   findThresholdByBisection,
-  formatReplacementCandidate,
+  formatNewRecommendation,
 } from "../candidates/findCheapestFeasible.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import type { PlanRequirements } from "../evaluation/assessCandidate.js";
@@ -18,7 +18,7 @@ const MAX_PRICE_FACTOR = 10;
  * cheaper.
  */
 export function findMachinePriceBreakEvens(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
 ): (BreakEvenPoint | null)[] {
@@ -29,7 +29,7 @@ export function findMachinePriceBreakEvens(
 /** The chosen candidate loses if its own machines cost more, or if those of another price list cost less. */
 function findBreakEven(
   list: string,
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
 ): BreakEvenPoint | null {
@@ -45,7 +45,7 @@ function findBreakEven(
   const value = amount * priceAt(bracket.below ?? 1);
   const costs = `${formatMoneyAmount(value, prices.currency)}${unit === "money/year" ? " a year" : ""}`;
   const to = recommendAt(bracket.at);
-  const text = `${machine === "server" ? "a server" : "an instance"} costs ${isOwn ? "more" : "less"} than ${costs}: then ${formatReplacementCandidate(candidateSet, to, chosen)}`;
+  const text = `${machine === "server" ? "a server" : "an instance"} costs ${isOwn ? "more" : "less"} than ${costs}: then ${formatNewRecommendation(candidateSet, to, chosen)}`;
   const direction = isOwn ? "above" : "below";
   return {
     input: `${machine}Price`,
@@ -58,7 +58,11 @@ function findBreakEven(
 }
 
 /** Returns the candidate set with the machine prices of one price list multiplied by `factor`. */
-function scaleMachinePrices({ candidates, evaluator }: CandidateSet, list: string, factor: number): CandidateSet {
+function scaleMachinePrices(
+  { candidates, evaluator }: CandidatesWithEvaluator,
+  list: string,
+  factor: number,
+): CandidatesWithEvaluator {
   const changed = candidates.map((candidate) => {
     if (candidate.scenario.prices.name !== list) return candidate;
     const extra = (factor - 1) * candidate.copies * sumCostTiedToMachinePrice(candidate.scenario, candidate.design);

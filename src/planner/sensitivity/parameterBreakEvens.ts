@@ -8,11 +8,11 @@ import { registerTaskFunction, yieldTaskResultsInOrder } from "../../kernel/task
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { listFailuresFasterToRestart } from "../candidates/choices/restartInPlace.js";
 import {
-  type CandidateSet,
+  type CandidatesWithEvaluator,
   estimateCandidateCost,
   findCheapestFeasible,
-  findRecommendationChange,
-  formatReplacementCandidate,
+  findIdIfRecommendationChanges,
+  formatNewRecommendation,
 } from "../candidates/findCheapestFeasible.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
@@ -99,7 +99,7 @@ const withModes = (spec: ClusterSpec, change: (mode: Mode) => Mode): ClusterSpec
  * costs). Otherwise each step would take as long as the plan.
  */
 export function findParameterBreakEvens(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   assessments: readonly CandidateAssessment[],
   requirements: PlanRequirements,
 ): (BreakEvenPoint | null)[] {
@@ -127,7 +127,7 @@ export function findParameterBreakEvens(
 }
 
 interface BreakEvenSearch {
-  readonly solved: Pick<CandidateSet, "candidates" | "isShortlist">;
+  readonly solved: Pick<CandidatesWithEvaluator, "candidates" | "isShortlist">;
   readonly chosen: PlanCandidate;
   readonly requirements: PlanRequirements;
   /** The lowest cost bound of the unsolved candidates. Above it, one of them might be the recommendation. */
@@ -158,7 +158,7 @@ function findBreakEven(parameter: ModelParameter, search: BreakEvenSearch, end: 
     return null;
   const direction = end > 1 ? "above" : "below";
   const value = current * Math.sqrt(near * far);
-  const text = `${parameter.describe(value, direction)}: then ${formatReplacementCandidate(solved, next, chosen)}`;
+  const text = `${parameter.describe(value, direction)}: then ${formatNewRecommendation(solved, next, chosen)}`;
   return { input: parameter.input, direction, value, surelyAt: current * beyond, to: next?.id ?? null, text };
 }
 
@@ -172,7 +172,7 @@ function bracketBreakEven(
   end: number,
 ) {
   const findBlocker = (among: readonly PlanCandidate[], factor: number) =>
-    findRecommendationChange(scaleParameter(parameter, among, chosen, factor), chosen, requirements);
+    findIdIfRecommendationChanges(scaleParameter(parameter, among, chosen, factor), chosen, requirements);
   const contenders = [getCandidateBeforePractices(chosen).id];
   let near = end;
   let far = end;
@@ -194,7 +194,7 @@ function scaleParameter(
   candidates: readonly PlanCandidate[],
   chosen: PlanCandidate,
   factor: number,
-): CandidateSet {
+): CandidatesWithEvaluator {
   const applies = (candidate: PlanCandidate) =>
     parameter !== repairTime || candidate.repairContract === chosen.repairContract;
   const changed = candidates.map((candidate): PlanCandidate => {

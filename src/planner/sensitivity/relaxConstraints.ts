@@ -1,7 +1,7 @@
-import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import type { PlanConstraintPath, RequirementRelaxation } from "../../results/planResultSchema.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
-import { type CandidateSet, findCheapestFeasible } from "../candidates/findCheapestFeasible.js";
+import { type CandidatesWithEvaluator, findCheapestFeasible } from "../candidates/findCheapestFeasible.js";
 import { generateCandidates, type PlanCandidate } from "../candidates/generateCandidates.js";
 import { type PlanRequirements, withObjective, withOnlyObjective } from "../evaluation/assessCandidate.js";
 import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
@@ -34,7 +34,7 @@ const DESCRIBERS: Readonly<
 export function findConstraintRelaxations(
   context: ParsedPlanRequest,
   considered: readonly PlanCandidate[],
-  evaluated: CandidateSet,
+  evaluated: CandidatesWithEvaluator,
   requirements: PlanRequirements,
 ): RequirementRelaxation[] {
   const knownIds = new Set(considered.map(({ id }) => id));
@@ -61,7 +61,7 @@ export function findConstraintRelaxations(
 }
 
 /** Whether no candidate meets both the RPO and the write latency. No repair contract makes a copy newer or nearer. */
-const isRpoUnreachable = (evaluated: CandidateSet, requirements: PlanRequirements): boolean =>
+const isRpoUnreachable = (evaluated: CandidatesWithEvaluator, requirements: PlanRequirements): boolean =>
   !evaluated.isShortlist &&
   findCheapestFeasible(
     evaluated,

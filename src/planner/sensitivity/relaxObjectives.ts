@@ -14,14 +14,14 @@ import { isDisruptionClassUnmodeled } from "../../objectives/verdict.js";
 import type { InfeasibilityReport, RequirementRelaxation } from "../../results/planResultSchema.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
 import {
-  type CandidateSet,
+  type CandidatesWithEvaluator,
   expandPracticeVariants,
   findCheapestFeasible,
   findThresholdByBisection,
   MAX_SEARCHED_RTO,
   rankByTotalCost,
 } from "../candidates/findCheapestFeasible.js";
-import type { PlanCandidate, RejectedDesign } from "../candidates/generateCandidates.js";
+import type { ExcludedDesign, PlanCandidate } from "../candidates/generateCandidates.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { explainExternalDowntimeFloor } from "../environment/downtimeFloor.js";
 import {
@@ -38,7 +38,7 @@ import {
   withoutObjective,
 } from "../evaluation/assessCandidate.js";
 import { annualDowntime } from "../evaluation/candidateEvaluator.js";
-import { createMeasuredCandidate, type VerdictSimulationEffort } from "../evaluation/measuredCandidate.js";
+import { createCandidateWithMetrics, type VerdictSimulationEffort } from "../evaluation/candidateWithMetrics.js";
 import { applyAllTunableSettings } from "../settings/tuneSettings.js";
 
 /** A relaxation of an objective, as opposed to a constraint. */
@@ -54,10 +54,10 @@ interface ObjectiveRelaxation extends RequirementRelaxation {
  * @param nearest the rejected design that came closest.
  */
 export function explainInfeasibility(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   constraintRelaxations: readonly RequirementRelaxation[],
-  nearest: RejectedDesign | undefined,
+  nearest: ExcludedDesign | undefined,
 ): Omit<InfeasibilityReport, "searchEnd"> {
   if (candidateSet.candidates.length === 0) {
     const [first] = constraintRelaxations;
@@ -83,7 +83,7 @@ export function explainInfeasibility(
 }
 
 /** Lists the targets for disruption classes that no candidate models. With one of these, no relaxation can help. */
-const listUnmodeledTargets = ({ candidates }: CandidateSet, requirements: PlanRequirements): string[] =>
+const listUnmodeledTargets = ({ candidates }: CandidatesWithEvaluator, requirements: PlanRequirements): string[] =>
   listStatedObjectives(requirements).flatMap((objective) =>
     listTargetsToRelax(requirements, objective)
       .filter((time) => candidates.every(({ design }) => isDisruptionClassUnmodeled(design.model, time)))
@@ -97,7 +97,7 @@ const listTargetsToRelax = ({ objectives }: PlanRequirements, objective: Objecti
     : [];
 
 function formatObstacle(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   excludes: InfeasibilityReport["excludes"],
   relaxations: InfeasibilityReport["relaxations"],
@@ -117,7 +117,7 @@ function formatObstacle(
 }
 
 /** Names the cause of most of the downtime of the most available candidate, unless that is a node failure mode. */
-function explainDowntimeFloor({ candidates, evaluator }: CandidateSet): string {
+function explainDowntimeFloor({ candidates, evaluator }: CandidatesWithEvaluator): string {
   const down = (candidate: PlanCandidate) => annualDowntime(evaluator.measure(candidate));
   const mostAvailable = minBy(candidates, down);
   const modes = mostAvailable.scenario.spec.classes.flatMap((kind) => kind.modes.map(({ name }) => name));
@@ -146,7 +146,7 @@ export const getObjectiveLabel = (objective: ObjectiveName): string => getObject
  * @param relaxations the candidates that these lead to were assessed thoroughly, and are counted by that assessment.
  */
 function countExcluded(
-  { candidates, evaluator }: CandidateSet,
+  { candidates, evaluator }: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   objective: ObjectiveName,
   options: readonly RequirementRelaxation[],
@@ -166,7 +166,7 @@ function countExcluded(
 
 /** Finds the smallest relaxation of one objective that makes a candidate feasible; null if none does. */
 function relaxObjective(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   objective: ObjectiveName,
   times = listTargetsToRelax(requirements, objective),
@@ -202,7 +202,7 @@ const TIE_FACTOR = 1.01;
  * cheapest.
  */
 function relaxToAttainable(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   objective: ObjectiveName,
   gives: BestAttainableRelaxationRule<unknown>,
@@ -210,7 +210,7 @@ function relaxToAttainable(
   const others = withoutObjective(requirements, objective);
   const target = requirements.objectives[objective];
   const options = expandPracticeVariants(candidateSet).candidates.map((candidate) => {
-    const evidence = createMeasuredCandidate(candidateSet.evaluator, candidate, "short");
+    const evidence = createCandidateWithMetrics(candidateSet.evaluator, candidate, "short");
     return { candidate, known: evidence, reach: gives.reach(evidence) };
   });
   options.sort((a, b) => a.reach - b.reach || a.candidate.infrastructure - b.candidate.infrastructure);
@@ -234,7 +234,7 @@ const toMinimized = (gives: BestAttainableRelaxationRule<unknown>, value: number
  * 3%), and a thorough one finds the time that it is known to meet.
  */
 function relaxTime(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   objective: ObjectiveName,
   noun: string,
@@ -282,7 +282,7 @@ function relaxTime(
 const MIN_SPEEDUP = 1.03;
 
 /** If relaxing one objective is not enough, relaxes two, or else as many as needed. */
-function relaxSeveral(candidateSet: CandidateSet, requirements: PlanRequirements): ObjectiveRelaxation[] {
+function relaxSeveral(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
   const pairs = relaxPairs(candidateSet, requirements);
   return pairs.length > 0 ? pairs : relaxSequentially(candidateSet, requirements);
 }
@@ -291,7 +291,10 @@ function relaxSeveral(candidateSet: CandidateSet, requirements: PlanRequirements
  * Adds the objectives one by one, and time targets class by class. Each that cannot be met along with the earlier ones
  * is relaxed as far as needed.
  */
-function relaxSequentially(candidateSet: CandidateSet, requirements: PlanRequirements): ObjectiveRelaxation[] {
+function relaxSequentially(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+): ObjectiveRelaxation[] {
   const parts = listStatedObjectives(requirements).flatMap((objective) => {
     const times = listTargetsToRelax(requirements, objective).filter(({ of }) => of !== undefined);
     return (times.length > 0 ? times : [undefined]).map((time) => ({ objective, time }));
@@ -322,7 +325,7 @@ const chainRelaxations = (after: ObjectiveRelaxation, found: ObjectiveRelaxation
 });
 
 /** For each pair of objectives, relaxes the first as far as needed while ignoring the second, and then the second. */
-function relaxPairs(candidateSet: CandidateSet, requirements: PlanRequirements): ObjectiveRelaxation[] {
+function relaxPairs(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
   return listStatedObjectives(requirements).flatMap((first) =>
     listStatedObjectives(requirements).flatMap((second): ObjectiveRelaxation[] => {
       const after =

@@ -3,26 +3,26 @@ import { roundDurationDown, roundDurationUp } from "../../input/units/roundDurat
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
 import {
-  type CandidateSet,
+  type CandidatesWithEvaluator,
   estimateCandidateCost,
   findThresholdByBisection,
-  formatReplacementCandidate,
+  formatNewRecommendation,
   listCandidatesWithBestPractices,
   MAX_SEARCHED_RTO,
   MIN_SEARCHED_RTO,
   recommendForRto,
-  withRto,
+  requirementsWithRto,
 } from "../candidates/findCheapestFeasible.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { assessCandidate, type PlanRequirements } from "../evaluation/assessCandidate.js";
-import type { VerdictSimulationEffort } from "../evaluation/measuredCandidate.js";
+import type { VerdictSimulationEffort } from "../evaluation/candidateWithMetrics.js";
 
 /** A change of recommendation must hold 1% beyond the break-even RTO. */
 const CONFIRMATION_FACTOR = 1.01;
 
 /** Finds the RTOs at which the recommendation changes. */
 export function findRtoBreakEvens(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
 ): (BreakEvenPoint | null)[] {
@@ -40,13 +40,13 @@ export function findRtoBreakEvens(
  * recommendation there.
  */
 function findLowerBreakEven(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
   rto: number | undefined,
 ): BreakEvenPoint | null {
   const assess = (seconds: number, effort: VerdictSimulationEffort) =>
-    assessCandidate(candidateSet.evaluator, chosen, withRto(requirements, seconds), effort);
+    assessCandidate(candidateSet.evaluator, chosen, requirementsWithRto(requirements, seconds), effort);
   const bracket = findThresholdByBisection(
     (seconds) => assess(seconds, "thorough").feasible,
     MIN_SEARCHED_RTO,
@@ -64,7 +64,7 @@ function findLowerBreakEven(
   const missed = findThresholdByBisection(isPossible, MIN_SEARCHED_RTO, bracket.at)?.below ?? MIN_SEARCHED_RTO;
   const surelyAt = roundDurationDown(Math.min(missed, value / CONFIRMATION_FACTOR));
   const next = recommendForRto(candidateSet, requirements, surelyAt);
-  const text = `the RTO is below ${formatThreshold(value, surelyAt)}: then ${formatReplacementCandidate(candidateSet, next, chosen)}`;
+  const text = `the RTO is below ${formatThreshold(value, surelyAt)}: then ${formatNewRecommendation(candidateSet, next, chosen)}`;
   return { input: "rto", direction: "below", value, surelyAt, to: next?.id ?? null, text };
 }
 
@@ -77,18 +77,18 @@ function formatThreshold(value: number, surelyAt: number): string {
 }
 
 function describeAnyRto(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   next: PlanCandidate | undefined,
 ): BreakEvenPoint | null {
   if (next?.id === chosen.id) return null;
-  const text = `a recovery time is asked at all, were it months: then ${formatReplacementCandidate(candidateSet, next, chosen)}`;
+  const text = `a recovery time is asked at all, were it months: then ${formatNewRecommendation(candidateSet, next, chosen)}`;
   return { input: "rto", direction: "below", value: null, surelyAt: null, to: next?.id ?? null, text };
 }
 
 /** Finds the shortest RTO that a cheaper candidate is known to meet, and the recommendation just above it. */
 function findUpperBreakEven(
-  candidateSet: CandidateSet,
+  candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
   rto: number | undefined,
@@ -100,7 +100,8 @@ function findUpperBreakEven(
     if (estimateCandidateCost(candidateSet, candidate, requirements).total.low >= own.low || candidate.id === chosen.id)
       continue;
     const meets = (seconds: number) =>
-      assessCandidate(candidateSet.evaluator, candidate, withRto(requirements, seconds), "thorough").feasible;
+      assessCandidate(candidateSet.evaluator, candidate, requirementsWithRto(requirements, seconds), "thorough")
+        .feasible;
     enough = findThresholdByBisection(meets, rto, enough ?? MAX_SEARCHED_RTO)?.at ?? enough;
   }
   if (enough === null) return null;

@@ -1,12 +1,12 @@
-import { domainHoldsAllData } from "../../cluster/failureDomains/sitesSpec.js";
+import { domainHoldsAllData } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { maxBackupAge } from "../../cluster/repair/backupSection.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { HOUR, MINUTE } from "../../input/units/time.js";
+import { HOUR, MINUTE } from "../../input/units/timeConstants.js";
 import { listRestoreSources } from "../../objectives/dataLoss/lossModes.js";
 import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
-import { createPlanPresetReader } from "./planPresets.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { createPlanPresetReader } from "./planPresetReader.js";
 import type { CandidateBeingTuned, TunableSetting } from "./tunableSetting.js";
 
 /** Common backup intervals, in seconds. Each divides a day evenly. */
@@ -42,8 +42,11 @@ const areBackupsFresh = (candidate: PlanCandidate, allowed: number): boolean =>
 
 /** Returns `backup:` with more fields. The needs override the file, and earlier tuning overrides the needs. */
 function withBackup({ context, document }: CandidateBeingTuned, fields: RawScenarioFields): RawScenarioFields {
-  const stated = document.backup === context.document.backup ? asMapping(asMapping(context.document.needs).backup) : {};
-  return { backup: { ...asMapping(document.backup), ...stated, ...fields } };
+  const stated =
+    document.backup === context.document.backup
+      ? asMappingOrEmpty(asMappingOrEmpty(context.document.needs).backup)
+      : {};
+  return { backup: { ...asMappingOrEmpty(document.backup), ...stated, ...fields } };
 }
 
 /** Formats a whole number of minutes as a scenario value: `6h`, `90min`. */

@@ -1,7 +1,7 @@
 import { findArchitecture } from "../../architectures/registry.js";
-import { YEAR } from "../../input/units/time.js";
-import { asMapping, type RawScenarioFields } from "../rawScenarioFields.js";
-import { createPlanPresetReader } from "./planPresets.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { createPlanPresetReader } from "./planPresetReader.js";
 import { addStaffHours, type CandidateBeingTuned, type TunableSetting } from "./tunableSetting.js";
 
 /** Regular failover drills find some of the faults that would make a real failover fail. */
@@ -31,11 +31,11 @@ function improveSuccessRates(
   const { secondSite, failsOver, placesPods } = findArchitecture(candidate.architecture)!;
   const { takeover, recovery } = candidate.scenario.spec;
   if (secondSite && recovery) {
-    const raw = asMapping(document.recovery);
+    const raw = asMappingOrEmpty(document.recovery);
     if (raw.tests !== undefined || recovery.steps.every(({ success, rush = 1 }) => success === 1 && rush === 1))
       return undefined;
     const steps = recovery.steps.map(({ name, success, rush }, i) => ({
-      ...asMapping((raw.steps as readonly unknown[] | undefined)?.[i]),
+      ...asMappingOrEmpty((raw.steps as readonly unknown[] | undefined)?.[i]),
       name,
       success: formatPercent(improve(success)),
       ...(rush !== undefined && { rush: formatPercent(rush) }),

@@ -1,8 +1,8 @@
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
-import { asMapping } from "../rawScenarioFields.js";
-import { createPlanPresetReader } from "./planPresets.js";
+import { asMappingOrEmpty } from "../rawScenarioFields.js";
+import { createPlanPresetReader } from "./planPresetReader.js";
 import { addStaffHours, type TunableSetting } from "./tunableSetting.js";
 
 /**
@@ -27,7 +27,7 @@ export const fastDisasterDeclarationSetting: TunableSetting = {
     return {
       label: `declared within ${formatDuration(meanDelay)} by a written rule`,
       changes: {
-        [section]: { ...asMapping(document[section]), declare: presets.rawValue("settings.declaration.takes") },
+        [section]: { ...asMappingOrEmpty(document[section]), declare: presets.rawValue("settings.declaration.takes") },
         ...addStaffHours(document, hours),
       },
     };

@@ -1,7 +1,7 @@
 import { backupIntervalSetting, logShippingSetting, offsiteBackupSetting, snapshotSetting } from "./backups.js";
 import { failoverDrillSetting } from "./failoverDrills.js";
 import { fastDisasterDeclarationSetting } from "./fastDisasterDeclaration.js";
-import { shortTimeoutsSetting } from "./timeouts.js";
+import { shortTimeoutsSetting } from "./shortPlatformTimeouts.js";
 import type { TunableSetting } from "./tunableSetting.js";
 
 /** Every setting that a plan may tune, cheapest first. */

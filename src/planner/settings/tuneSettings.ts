@@ -9,7 +9,7 @@ import {
   assessCandidate,
   type CandidateAssessment,
   computeCandidateCost,
-  listObjectivesMissedByDesign,
+  listObjectivesMissedUpFront,
   type PlanRequirements,
   withoutObjective,
 } from "../evaluation/assessCandidate.js";
@@ -107,7 +107,7 @@ function findUsefulSettings(
     totalCostLowerBound(applySettings(context, candidate, requirements, [setting])!, requirements);
   if (applicable.every((setting) => costWith(setting) >= max)) return undefined;
   const fullyTuned = applySettings(context, candidate, requirements, applicable);
-  if (!fullyTuned || !coversAllMisses(applicable, listObjectivesMissedByDesign(candidate, requirements)))
+  if (!fullyTuned || !coversAllMisses(applicable, listObjectivesMissedUpFront(candidate, requirements)))
     return undefined;
   const variant = chooseCheapestPractices(evaluator, candidate, requirements);
   if (

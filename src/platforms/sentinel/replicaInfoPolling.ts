@@ -11,7 +11,7 @@ import {
   SENTINEL_FIRST_TICK_WEIGHTS,
   SENTINEL_TICK_INTERVALS,
   SENTINEL_TICK_PROBABILITIES,
-} from "./sentinelTimer.js";
+} from "./tickDistribution.js";
 
 /** The shortest INFO period, used once the master is ODOWN or the replica reports its master link as down. */
 const FAST_PERIOD = 1;

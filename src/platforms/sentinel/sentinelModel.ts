@@ -20,7 +20,7 @@ import {
   SENTINEL_FIRST_TICK_WEIGHTS,
   SENTINEL_TICK_INTERVALS,
   SENTINEL_TICK_PROBABILITIES,
-} from "./sentinelTimer.js";
+} from "./tickDistribution.js";
 
 /** SENTINEL_PING_PERIOD: the longest interval between two PINGs, in seconds. */
 const PING_PERIOD = 1;

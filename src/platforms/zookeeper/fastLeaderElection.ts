@@ -74,7 +74,11 @@ export function onZooKeeperVoteReceived(
 }
 
 /** Handles a poll that received no vote: ends the finalize wait, or resends the vote and doubles the timeout. */
-export function onElectionPollTimeout(world: ZooKeeperModelState, scheduler: ActivityScheduler, server: number): void {
+export function onZooKeeperVotePollTimeout(
+  world: ZooKeeperModelState,
+  scheduler: ActivityScheduler,
+  server: number,
+): void {
   if (world.state[server] === ZooKeeperServerState.FINALIZING) {
     finishElection(world, scheduler, server);
     return;

@@ -1,5 +1,5 @@
 import type { ChaosExperimentResult, PlatformDrillResult } from "../../results/drillResult.js";
-import type { OutageHistoryFitResult } from "../../results/fitResult.js";
+import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
 import { toNamedRunResults } from "../../results/resultRows.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
@@ -37,7 +37,7 @@ import type { Chart } from "./vegaLitePrimitives.js";
 export type ChartsByName = ReadonlyMap<string, Chart>;
 
 /** Creates the charts of `run` and `solve`, omitting those for which the result has no data. */
-export function createResultCharts(result: RunResult): ChartsByName {
+export function createRunResultCharts(result: RunResult): ChartsByName {
   const { insight, layout, siteFailover, checkpoints } = result;
   return collectCharts({
     causes: createDowntimeCausesChart(result),

@@ -1,5 +1,5 @@
 import { formatMoneyAmount } from "../../input/format/estimates.js";
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { ComparisonResult, DesignWithClusterCount } from "../../results/comparison.js";
 import type { RunResult } from "../../results/runResult.js";
 import { getMeanTotalCost } from "../run/costText.js";
@@ -9,14 +9,14 @@ import { CHART_COLORS, createDowntimePhaseColorScale } from "./style/theme.js";
 import { clampErrorBarsToLogAxis, createLogTimeAxis, formatDowntimeLabel } from "./style/timeAxis.js";
 import {
   type Chart,
+  computeChartRowLayout,
   createCategoryAxisEncoding,
+  createCategoryStyleEncoding,
   createChartRowLabelLayer,
   createChartTitle,
   createErrorBars,
   createStackedBarLayers,
   createVegaLiteLayer,
-  encodeCategory,
-  layOutRows,
   MAX_CHART_WIDTH,
   measureWidestLabel,
   SMALL_FONT_SIZE,
@@ -107,7 +107,7 @@ function phasePanel(segments: readonly StackedBarSegment[], names: string[]) {
   const y = { ...createCategoryAxisEncoding(names), axis: null };
   const axis = { format: ".0%", values: [0, 0.5, 1], grid: false };
   const x = { type: "quantitative", title: "share of it, by phase", scale: { domain: [0, 1] }, axis };
-  const color = encodeCategory("name", domain, range);
+  const color = createCategoryStyleEncoding("name", domain, range);
   return {
     width: PHASE_PANEL_WIDTH,
     height: ROW_HEIGHT,
@@ -147,7 +147,7 @@ export function createCostComparisonChart(comparison: ComparisonChartInput): Cha
   const { currency } = costs[0]!.cost;
   const services = comparison.unit?.services ?? 1;
   const labels = costs.map(({ row, cost }) => ({ row, text: formatMoneyAmount(getMeanTotalCost(cost), currency) }));
-  const { y, width } = layOutRows(labels);
+  const { y, width } = computeChartRowLayout(labels);
   const totals = costs.flatMap(({ row, cost: { total } }) => (total ? [{ row, ...total }] : []));
   const max = Math.max(
     ...costs.map(({ cost }) => cost.infrastructure),
@@ -162,7 +162,7 @@ export function createCostComparisonChart(comparison: ComparisonChartInput): Cha
   };
   const isPriced = costs.every(({ cost }) => cost.total !== null);
   const domain = isPriced ? COST_KINDS : COST_KINDS.slice(0, 1);
-  const color = encodeCategory("name", domain, CHART_COLORS.slice(0, 2));
+  const color = createCategoryStyleEncoding("name", domain, CHART_COLORS.slice(0, 2));
   return {
     title: createChartTitle(
       `Cost per year${services > 1 ? ` for ${services} services` : ""}`,
@@ -216,5 +216,5 @@ function labelDesign(results: readonly RunResult[], { architecture, nodes }: Run
   const isSame = (other: RunResult) => other.architecture === architecture && other.nodes === nodes;
   const rank = results.slice(0, i + 1).filter(isSame).length;
   const isOnly = results.filter(isSame).length === 1;
-  return `${architecture}, ${pluralize(nodes, "node")}${isOnly ? "" : ` (${rank})`}`;
+  return `${architecture}, ${formatCountWithNoun(nodes, "node")}${isOnly ? "" : ` (${rank})`}`;
 }

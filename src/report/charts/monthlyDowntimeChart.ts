@@ -1,13 +1,13 @@
-import { pluralize } from "../../input/format/wordingHelpers.js";
-import type { OutageHistoryFitResult } from "../../results/fitResult.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
 import { describeOutageHistoryPeriod, formatAvailabilityPercent } from "../outageHistoryText.js";
 import { PRIMARY_CHART_COLOR } from "./style/theme.js";
 import {
   type Chart,
+  computeChartRowLayout,
   createChartRowLabelLayer,
   createChartTitle,
   createVegaLiteLayer,
-  layOutRows,
 } from "./vegaLitePrimitives.js";
 
 const MAX_MONTHS = 36;
@@ -17,9 +17,12 @@ export function createMonthlyDowntimeChart(fit: OutageHistoryFitResult): Chart {
   const values = fit.months.slice(-MAX_MONTHS).map(({ month, outages, availability: { mean } }) => ({
     row: month,
     down: 1 - mean!,
-    text: outages === 0 ? "no outage" : `${formatAvailabilityPercent(mean!)} % up, ${pluralize(outages, "outage")}`,
+    text:
+      outages === 0
+        ? "no outage"
+        : `${formatAvailabilityPercent(mean!)} % up, ${formatCountWithNoun(outages, "outage")}`,
   }));
-  const { y, width } = layOutRows(values);
+  const { y, width } = computeChartRowLayout(values);
   const overall = 1 - fit.availability.mean!;
   const domain = [0, Math.max(overall, ...values.map(({ down }) => down)) || 0.001];
   const axis = { format: "~%", tickCount: 5 };

@@ -1,8 +1,8 @@
 import { formatMoneyAmount } from "../../input/format/estimates.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { log } from "../../kernel/math/deterministicMath.js";
-import type { InferReadonlySchemaType } from "../../kernel/statistics/schemas.js";
-import type { capacityResultSchema } from "../../results/capacityResultSchema.js";
+import type { InferReadonlySchemaType } from "../../kernel/statistics/estimateSchemas.js";
+import type { capacityPlanResultSchema } from "../../results/capacityResultSchema.js";
 import type { planResultSchema } from "../../results/planResultSchema.js";
 import { placeLabelsWithoutOverlap, samplePolyline } from "./style/labelPlacement.js";
 import { truncateToPixels } from "./style/textWidth.js";
@@ -11,10 +11,10 @@ import { createLogTimeAxis, formatDowntimeLabel } from "./style/timeAxis.js";
 import {
   type Chart,
   createBoxAndLineDiagram,
+  createCategoryStyleEncoding,
+  createChartTextLayer,
   createChartTitle,
   createVegaLiteLayer,
-  drawLabels,
-  encodeCategory,
   MAX_CHART_WIDTH,
   SMALL_FONT_SIZE,
 } from "./vegaLitePrimitives.js";
@@ -78,13 +78,22 @@ export function createParetoChart({ scenario, currency, candidates, pareto, reco
         { type: "point", filled: true, opacity: 1, size: 110 },
         {
           ...at,
-          color: encodeCategory("kind", CANDIDATE_KINDS, [CHART_COLORS[1], CHART_COLORS[0], CHART_COLORS[8]]),
-          shape: encodeCategory("kind", CANDIDATE_KINDS, ["diamond", "circle", "cross"]),
+          color: createCategoryStyleEncoding("kind", CANDIDATE_KINDS, [
+            CHART_COLORS[1],
+            CHART_COLORS[0],
+            CHART_COLORS[8],
+          ]),
+          shape: createCategoryStyleEncoding("kind", CANDIDATE_KINDS, ["diamond", "circle", "cross"]),
         },
       ),
       ...placeLabelsWithoutOverlap(numbered, [...values, ...samplePolyline(front)], PLOT_WIDTH, PLOT_HEIGHT).map(
         ({ x: left, y: top, text, isChosen }) =>
-          drawLabels([{ text }], { fontWeight: isChosen ? "bold" : "normal" }, { value: left }, { value: top }),
+          createChartTextLayer(
+            [{ text }],
+            { fontWeight: isChosen ? "bold" : "normal" },
+            { value: left },
+            { value: top },
+          ),
       ),
     ],
   };
@@ -127,7 +136,7 @@ function legendTable(lines: readonly (readonly string[])[], bold: number) {
 
 /** The fields of a `capacity` result that its chart needs. */
 export type CapacityChartData = Pick<
-  InferReadonlySchemaType<typeof capacityResultSchema>,
+  InferReadonlySchemaType<typeof capacityPlanResultSchema>,
   "scenario" | "horizon" | "steps"
 >;
 
@@ -158,9 +167,9 @@ export function createNodeCountGrowthChart({ scenario, horizon, steps }: Capacit
     encoding: {
       x: { field: "year", type: "quantitative", title: "years from now", scale: { nice: false } },
       y: { field: "count", type: "quantitative", title: "nodes", axis: { grid: true, tickMinStep: 1, format: "d" } },
-      color: encodeCategory("kind", domain, range),
+      color: createCategoryStyleEncoding("kind", domain, range),
       // Lines can coincide; distinct dash patterns keep each visible, even without color.
-      strokeDash: encodeCategory("kind", domain, dashes),
+      strokeDash: createCategoryStyleEncoding("kind", domain, dashes),
     },
   };
 }

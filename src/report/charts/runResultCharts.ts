@@ -1,8 +1,11 @@
-import { DISRUPTION_CLASS_BY_DOMAIN_KIND, type FailureDomainKind } from "../../cluster/failureDomains/sitesSpec.js";
+import {
+  DISRUPTION_CLASS_BY_DOMAIN_KIND,
+  type FailureDomainKind,
+} from "../../cluster/failureDomains/failureDomainSpec.js";
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { complementEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { ProductionForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
 import type {
   DurationQuantiles,
   Estimate,
@@ -10,15 +13,15 @@ import type {
   MarkovSensitivityAnalysis,
   RunResult,
   SiteFailoverStep,
-  YearlyDowntimeStats,
+  YearlyDowntimeDistribution,
 } from "../../results/runResult.js";
 import {
   describeProductionDowntime,
   type ForecastableResult,
   formatOpsEnvironmentName,
   formatPerServiceSuffix,
+  getResultSubjectNoun,
   listForecastCauses,
-  nameStackOrCluster,
 } from "../forecast/phrases.js";
 import { formatWholePercent, listDowntimeCauseShares } from "../run/downtimeCauses.js";
 import { truncateToPixels } from "./style/textWidth.js";
@@ -26,13 +29,13 @@ import { CHART_COLORS, PRIMARY_CHART_COLOR } from "./style/theme.js";
 import { chooseAxisTimeUnit, createLogTimeAxis } from "./style/timeAxis.js";
 import {
   type Chart,
+  computeChartRowLayout,
   createCategoryAxisEncoding,
   createChartRowLabelLayer,
+  createChartTextLayer,
   createChartTitle,
   createErrorBars,
   createVegaLiteLayer,
-  drawLabels,
-  layOutRows,
   MAX_CHART_WIDTH,
   measureWidestLabel,
   SMALL_FONT_SIZE,
@@ -55,14 +58,14 @@ export function createDowntimeCausesChart(result: RunResult): Chart {
 /** Creates a chart of the causes of one service's downtime in production. */
 export function createForecastCausesChart(
   result: ForecastableResult,
-  forecast: ProductionForecast,
+  forecast: ProductionDowntimeForecast,
   design = result.understood,
 ): Chart {
   const title = createChartTitle(
     "What the downtime in production comes from",
     `${design}, in a typical ${formatOpsEnvironmentName(forecast)}: ${describeProductionDowntime(forecast)}`,
   );
-  const causes = listForecastCauses(forecast, nameStackOrCluster(result)).map(
+  const causes = listForecastCauses(forecast, getResultSubjectNoun(result)).map(
     ({ name, downtimePerYear: mean, share }) => ({
       row: name,
       mean,
@@ -159,7 +162,7 @@ export function createOutageDurationChart({
 }: OutageTimes): Chart {
   const durations = { "to detect": timeToDetect, "to recover": timeToRecover, "the outage": outageDuration };
   const values = Object.entries(durations).flatMap(([row, times]) => (times ? [quantileRow(row, times)] : []));
-  const { y, width } = layOutRows(values);
+  const { y, width } = computeChartRowLayout(values);
   const objective = rto?.objective ?? null;
   const { domain, ...time } = createLogTimeAxis([
     ...values.flatMap(({ p5, max }) => [p5, max]),
@@ -213,12 +216,12 @@ function rtoMarker(seconds: number, x: object, unit = 1) {
   const at = { ...x, field: "at" };
   return [
     createVegaLiteLayer(values, { type: "rule", style: "alarm", strokeWidth: 2, strokeDash: [5, 3] }, { x: at }),
-    drawLabels(values, { style: "alarm", baseline: "bottom", dy: -3 }, at, { value: 0 }),
+    createChartTextLayer(values, { style: "alarm", baseline: "bottom", dy: -3 }, at, { value: 0 }),
   ];
 }
 
 /** Creates a chart of how bad a single year can be: the fraction of years whose downtime exceeds each threshold. */
-export function createDowntimeExceedanceChart({ without, within }: YearlyDowntimeStats): Chart {
+export function createDowntimeExceedanceChart({ without, within }: YearlyDowntimeDistribution): Chart {
   const limits = within.toSorted((a, b) => a.seconds - b.seconds);
   const values = [
     probabilityBar("any at all", complementEstimate(without)),
@@ -226,7 +229,7 @@ export function createDowntimeExceedanceChart({ without, within }: YearlyDowntim
       probabilityBar(`more than ${formatDuration(seconds)}`, complementEstimate(probability)),
     ),
   ];
-  const { y, width } = layOutRows(values);
+  const { y, width } = computeChartRowLayout(values);
   const max = Math.min(1, Math.max(0.01, ...values.map(({ high }) => high)));
   const x = { type: "quantitative", title: "share of years", scale: { domain: [0, max] }, axis: { format: "~%" } };
   const bars = values.filter(({ mean }) => mean !== null);
@@ -278,7 +281,7 @@ export function createSensitivityChart({ sensitivity }: MarkovSensitivityAnalysi
       elasticity,
       text: `${elasticity > 0 ? "+" : "−"}${Math.abs(elasticity).toFixed(2)} %`,
     }));
-  const { y, width } = layOutRows(values);
+  const { y, width } = computeChartRowLayout(values);
   const max = Math.max(...values.map(({ elasticity }) => Math.abs(elasticity)));
   const x = {
     field: "elasticity",

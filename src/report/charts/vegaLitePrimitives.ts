@@ -176,7 +176,7 @@ export function createBoxAndLineDiagram(width: number, height: number, groups: r
 }
 
 /** The vertical axis of a chart with one row for each value, and the plot width that the row names and labels leave. */
-export function layOutRows(values: readonly { readonly row: string; readonly text: string }[]) {
+export function computeChartRowLayout(values: readonly { readonly row: string; readonly text: string }[]) {
   const names = values.map(({ row }) => row);
   return {
     y: createCategoryAxisEncoding(names),
@@ -185,11 +185,11 @@ export function layOutRows(values: readonly { readonly row: string; readonly tex
 }
 
 /** A layer that prints the `text` of each value. */
-export const drawLabels = (values: readonly object[], mark: object, x: object, y: object) =>
+export const createChartTextLayer = (values: readonly object[], mark: object, x: object, y: object) =>
   createVegaLiteLayer(values, { type: "text", ...mark }, { x, y, text: { field: "text" } });
 
 /** Encodes a categorical field as color, shape or dash pattern. */
-export const encodeCategory = (field: string, domain: readonly string[], range: readonly unknown[]) => ({
+export const createCategoryStyleEncoding = (field: string, domain: readonly string[], range: readonly unknown[]) => ({
   field,
   type: "nominal",
   title: null,

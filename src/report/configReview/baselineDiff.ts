@@ -1,7 +1,7 @@
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatDurationEstimate } from "../../input/format/estimates.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ConfigReview, ReviewFinding } from "../../results/configReview.js";
+import type { ConfigReview, ConfigReviewFinding } from "../../results/configReview.js";
 import type { Estimate } from "../../results/runResult.js";
 import { formatBullets, prependHeading, type TerminalStyle } from "../format/textLayout.js";
 import { formatFailoverTime } from "./reviewText.js";
@@ -30,10 +30,10 @@ export function diffConfigReviews(before: ConfigReview, now: ConfigReview): stri
 export const formatConfigReviewDiff = (changes: readonly string[], { width }: TerminalStyle): string =>
   `\n${prependHeading("Since it was kept", formatBullets(changes, width)).join("\n") || "Nothing has moved since it was kept."}\n`;
 
-const findingKey = ({ service, code, text }: ReviewFinding): string =>
+const findingKey = ({ service, code, text }: ConfigReviewFinding): string =>
   `${service} ${code} ${text.replace(/:\d+/g, "")}`;
 
-const subtractFindings = ({ findings }: ConfigReview, other: ConfigReview): ReviewFinding[] =>
+const subtractFindings = ({ findings }: ConfigReview, other: ConfigReview): ConfigReviewFinding[] =>
   findings.filter((finding) => !other.findings.some((known) => findingKey(known) === findingKey(finding)));
 
 function diffService(old: Service, now: Service): string[] {

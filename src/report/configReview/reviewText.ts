@@ -1,12 +1,12 @@
 import type { ConfigFinding } from "../../importers/shared/importedService.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
-import { formatDurationEstimate, formatRateEstimate } from "../../input/format/estimates.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { formatDurationEstimate, formatYearlyRateEstimate } from "../../input/format/estimates.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import {
+  type ConfigImportSummary,
   type ConfigReview,
+  type ConfigReviewFinding,
   FINDING_SEVERITIES,
-  type ImportSummary,
-  type ReviewFinding,
 } from "../../results/configReview.js";
 import type { Estimate } from "../../results/runResult.js";
 import {
@@ -19,13 +19,13 @@ import {
 } from "../format/textLayout.js";
 
 /** Describes the imported config files, as the first line of any output about them. */
-function describeImport({ files, services }: ImportSummary): string {
+function describeImport({ files, services }: ConfigImportSummary): string {
   const formats = [...new Set(files.map(({ format }) => format))].join(", ");
   const what = services.length === 1 ? services[0]!.understood : `${formats}, ${services.length} services`;
   return `${files.map(({ file }) => file).join(", ")}: ${what}`;
 }
 
-const listAssumptions = ({ services }: ImportSummary): string[] => [
+const listAssumptions = ({ services }: ConfigImportSummary): string[] => [
   ...new Set(services.flatMap(({ assumed }) => assumed)),
 ];
 
@@ -34,14 +34,14 @@ const listAssumptions = ({ services }: ImportSummary): string[] => [
  * @param others the services in the files that the output does not cover.
  */
 export function formatConfigImportHeader(
-  imported: ImportSummary,
+  imported: ConfigImportSummary,
   findings: readonly ConfigFinding[],
   others: readonly string[],
   width: number,
 ): string {
   const more = flattenAndDropFalsy(
-    findings.length > 0 && pluralize(findings.length, "finding"),
-    imported.leftOut.length > 0 && `${pluralize(imported.leftOut.length, "thing")} left out`,
+    findings.length > 0 && formatCountWithNoun(findings.length, "finding"),
+    imported.leftOut.length > 0 && `${formatCountWithNoun(imported.leftOut.length, "thing")} left out`,
   );
   const firstError = findings.find(({ severity }) => severity === "error");
   const lines = flattenAndDropFalsy(
@@ -63,15 +63,15 @@ export const formatFailoverTime = (seconds: Estimate): string =>
 const EFFECTS = {
   downtime: ["down a year", formatDurationEstimate],
   failover: ["a failover", formatFailoverTime],
-  splitBrains: ["two writers at once", formatRateEstimate],
+  splitBrains: ["two writers at once", formatYearlyRateEstimate],
 } as const;
 
-export function describeConfigFindingImpact({ of, now, mended }: NonNullable<ReviewFinding["effect"]>): string {
+export function describeConfigFindingImpact({ of, now, mended }: NonNullable<ConfigReviewFinding["effect"]>): string {
   const [what, format] = EFFECTS[of];
   return `${what}: ${format(now)}${mended ? `; after the change: ${format(mended)}` : ""}`;
 }
 
-function formatFinding(finding: ReviewFinding, paint: TerminalColors, width: number): string[] {
+function formatFinding(finding: ConfigReviewFinding, paint: TerminalColors, width: number): string[] {
   const { severity, text, code, effect, change } = finding;
   const color = { error: paint.red, warning: paint.yellow, note: paint.dim }[severity];
   const [first = "", ...others] = wrapText(
@@ -91,7 +91,9 @@ function countFindings({ findings }: ConfigReview): string {
   const counts = FINDING_SEVERITIES.map(
     (level) => [findings.filter(({ severity }) => severity === level).length, level] as const,
   );
-  return counts.flatMap(([count, level]) => (count > 0 ? pluralize(count, level) : [])).join(", ") || "no findings";
+  return (
+    counts.flatMap(([count, level]) => (count > 0 ? formatCountWithNoun(count, level) : [])).join(", ") || "no findings"
+  );
 }
 
 const metricRows = ({ services }: ConfigReview): string[][] => [

@@ -1,6 +1,6 @@
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ReviewFinding } from "../../results/configReview.js";
+import type { ConfigReviewFinding } from "../../results/configReview.js";
 import { formatJson } from "../../results/json.js";
 import { describeConfigFindingImpact } from "./reviewText.js";
 import { describeConfigReviewRule } from "./ruleDescriptions.js";
@@ -25,7 +25,7 @@ interface Alert extends Pick<Problem, "file" | "line" | "column"> {
 /** Formats problems and findings as SARIF 2.1.0, with every property that GitHub code scanning requires. */
 export function formatSarif(
   problems: readonly Problem[],
-  findings: readonly ReviewFinding[],
+  findings: readonly ConfigReviewFinding[],
   context: SarifToolInputs,
 ): string {
   const alerts: Alert[] = [

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { attempt } from "../../kernel/attempt.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import {
   type ChaosExperimentResult,
   type DrillThresholdCheck,
@@ -120,7 +120,7 @@ export function parseDrillHistory(text: string): DrillHistory {
   for (const [i, line] of text.split("\n").entries()) {
     if (line.trim() === "") continue;
     const upgrade = upgradeToCurrentFormat(
-      anyObject.safeParse(attempt(() => JSON.parse(line))).data ?? {},
+      anyObject.safeParse(undefinedIfThrows(() => JSON.parse(line))).data ?? {},
       FILE_FORMAT_VERSION_HISTORY.history,
     );
     const entry = "newer" in upgrade ? undefined : historyEntrySchema.safeParse(upgrade.document).data;

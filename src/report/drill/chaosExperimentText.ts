@@ -82,7 +82,7 @@ export const formatExperimentDetails = createSectionedFormatter<ChaosExperimentR
       : [paint.bold(`Faults${trials ? ", the first time" : ""}`), ...alignColumns(buildInjectedFaultRows(faults))],
   (result, paint) => [
     paint.bold("Requests"),
-    ...alignColumns(buildBeforeDuringAfterRows(result)),
+    ...alignColumns(buildRequestStatsByPhaseRows(result)),
     "",
     ...alignColumns(buildExperimentImpactRows(result)),
   ],
@@ -160,7 +160,7 @@ const formatErrorRate = (share: number): string => (share === 0 ? "none" : forma
  * Builds a table of error rate and latency in three phases: before the first fault, until the last recovery, and
  * afterward.
  */
-export function buildBeforeDuringAfterRows({ phases, latency }: ChaosExperimentResult): string[][] {
+export function buildRequestStatsByPhaseRows({ phases, latency }: ChaosExperimentResult): string[][] {
   const rows = phases.map(({ phase, from, to, errorRate, latency }) => [
     PHASE_LABELS[phase],
     `${formatSeconds(from)} to ${formatSeconds(to)} s`,

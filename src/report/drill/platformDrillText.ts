@@ -48,7 +48,7 @@ export const formatPlatformDrillSummary = createSummaryFormatter<PlatformDrillRe
     ...formatDrillThresholdSummary(thresholds, paint, width),
     ...alignColumns(buildDrillRecoveryTimeRows(result).filter(([name]) => !DETAIL_ONLY_ROWS.includes(name!))),
     ...formatOutcome(result, width),
-    ...describeIncompleteTrials(result).map((text) => paint.yellow(`  ${text}`)),
+    ...describeTrialsMissingMilestones(result).map((text) => paint.yellow(`  ${text}`)),
     ...(result.warnings?.length ? ["", ...formatWarnings(result, paint, width)] : []),
     ...formatEventSummary(result, paint, width),
     "",
@@ -144,7 +144,7 @@ const formatTimeline = ({ timeline }: PlatformDrillResult): string[] =>
   alignColumns(timeline.map(({ at, subject, detail }) => [`${at.toFixed(3)} s`, subject, detail]));
 
 function formatDistribution(result: PlatformDrillResult, paint: TerminalColors, width: number): string[] {
-  const missing = describeIncompleteTrials(result);
+  const missing = describeTrialsMissingMilestones(result);
   return [
     paint.bold("From the fault"),
     ...alignColumns(buildDrillRecoveryTimeRows(result)),
@@ -177,7 +177,7 @@ export function buildDrillRecoveryTimeRows({
  * Builds the rows for the outcome of a temporary or disk fault: whether it caused a failover, who lost service and for
  * how long, and what happens to the node.
  */
-export function buildDrillOutcomeRows(result: PlatformDrillResult): [about: string, text: string][] {
+export function buildTransientOrDiskFaultRows(result: PlatformDrillResult): [about: string, text: string][] {
   const { lasts, reaction, affected, oldLeader, timeToClients, clientsNotBack, unharmed, trials } = result;
   const splitBrain: [string, string][] = result.twoWriters
     ? [["two writers", "yes, because nothing fences the old primary"]]
@@ -207,12 +207,12 @@ function describeFailovers({ failovers, riddenOut, notRecovered, trials: { count
 }
 
 const formatOutcome = (result: PlatformDrillResult, width: number): string[] =>
-  buildDrillOutcomeRows(result).flatMap(([about, text]) =>
+  buildTransientOrDiskFaultRows(result).flatMap(([about, text]) =>
     wrapText(about === FAILOVER_ROW ? `  ${text}` : `  ${about}: ${text}`, width, 4),
   );
 
 /** Describes how many trials had no outage, no detection, no recovery or no client recovery. */
-export function describeIncompleteTrials({
+export function describeTrialsMissingMilestones({
   notDetected,
   notRecovered,
   clientsNotBack,

@@ -1,6 +1,6 @@
 import { groupThousands } from "../../input/format/significantDigits.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { HOUR } from "../../input/units/time.js";
+import { HOUR } from "../../input/units/timeConstants.js";
 import type { DrillTimelineEvent, NodeStatusEntry } from "../../results/drillResult.js";
 import type { SimulationEventTrace } from "../../study/drill/eventTrace.js";
 import { quoteShellWord } from "../format/assumptionsAndProvenance.js";

@@ -1,4 +1,4 @@
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { alignColumns, createTerminalColors, type TerminalStyle } from "../format/textLayout.js";
@@ -20,7 +20,7 @@ export function formatDrillTrend(entries: readonly DrillHistoryEntry[], style: T
     latencyP99 === null ? "" : formatDuration(latencyP99),
     sha256.slice(0, 8),
   ]);
-  const title = `Trend: ${pluralize(entries.length, "drill")} kept${entries.length > MAX_ENTRIES ? `, the last ${MAX_ENTRIES}` : ""}`;
+  const title = `Trend: ${formatCountWithNoun(entries.length, "drill")} kept${entries.length > MAX_ENTRIES ? `, the last ${MAX_ENTRIES}` : ""}`;
   const head = ["", "played", "ttd", "ttr", "failed", "latency 99 %", "scenario"];
   const isUsed = head.map((_, column) => rows.some((row) => row[column] !== ""));
   const visible = [head, ...rows].map((row) => row.filter((_, column) => isUsed[column]));

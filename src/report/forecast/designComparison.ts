@@ -1,5 +1,5 @@
 // Compares the production forecasts of several designs.
-import type { ProductionForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
 import { collectDistinctTexts, getServiceDowntime, type NamedRunResult } from "../../results/resultRows.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { TableColumn } from "../format/tableColumns.js";
@@ -14,7 +14,7 @@ import {
 /** Creates a table column that shows a dash for results without a forecast. */
 const createColumn = (
   heading: string,
-  format: (forecast: ProductionForecast, result: RunResult) => string,
+  format: (forecast: ProductionDowntimeForecast, result: RunResult) => string,
 ): TableColumn<RunResult> => [heading, (result) => (result.forecast ? format(result.forecast, result) : "–")];
 
 const CLUSTER_COLUMN = createColumn("cluster alone", (forecast, { perService }) =>
@@ -26,7 +26,7 @@ const PRODUCTION_COLUMN = createColumn("in production", formatProductionDowntime
  * Lists the columns to add to a table of modeled downtime so that it shows each result's downtime both for the cluster
  * alone and in production.
  */
-export const listMissingForecastColumns = (results: readonly RunResult[]): TableColumn<RunResult>[] => [
+export const listExtraForecastColumns = (results: readonly RunResult[]): TableColumn<RunResult>[] => [
   ...(results.some(({ forecast }) => forecast?.isModeled) ? [CLUSTER_COLUMN] : []),
   ...(results.some(({ forecast }) => forecast?.isModeled === false) ? [PRODUCTION_COLUMN] : []),
 ];
@@ -42,7 +42,7 @@ export const LARGEST_CAUSES_COLUMN: TableColumn<RunResult> = createColumn("large
   describeLargestCauses(forecast),
 );
 
-type Design = NamedRunResult & { readonly forecast: ProductionForecast };
+type Design = NamedRunResult & { readonly forecast: ProductionDowntimeForecast };
 
 /** Returns the designs that have a forecast, in order of increasing downtime in production. */
 export function rankDesignsByForecast(rows: readonly NamedRunResult[]): Design[] {
@@ -62,7 +62,7 @@ const SMALL_RATIO = 1.25;
  * Describes in one sentence how much the choice of design matters in production. Returns undefined unless at least two
  * designs have a forecast.
  */
-export function describeDesignForecastGap(rows: readonly NamedRunResult[]): string | undefined {
+export function describeDowntimeGapAmongDesigns(rows: readonly NamedRunResult[]): string | undefined {
   const [best, ...others] = rankDesignsByForecast(rows);
   const worst = others.at(-1);
   if (!best || !worst) return undefined;

@@ -3,8 +3,8 @@
 import { decimalExponent } from "../../input/format/significantDigits.js";
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/time.js";
-import type { ProductionForecast } from "../../results/productionForecast.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 
@@ -12,7 +12,8 @@ import type { StackResult } from "../../results/serviceStackResult.js";
 export type ForecastableResult = RunResult | StackResult;
 
 /** Returns "stack" or "cluster": what a result models, apart from its environment. */
-export const nameStackOrCluster = (result: ForecastableResult): string => ("services" in result ? "stack" : "cluster");
+export const getResultSubjectNoun = (result: ForecastableResult): string =>
+  "services" in result ? "stack" : "cluster";
 
 /** Returns " per service" if a cluster hosts several services, otherwise an empty string. */
 export const formatPerServiceSuffix = (result: ForecastableResult): string =>
@@ -22,7 +23,7 @@ export const formatPerServiceSuffix = (result: ForecastableResult): string =>
  * Formats the availability implied by an annual downtime, with two significant digits of unavailability: 7.1 h gives
  * "99.919%". It rounds down, so that it never appears to reach a target that it misses.
  */
-export function formatImpliedAvailability(downtimePerYear: number): string {
+export function formatDowntimeAsAvailability(downtimePerYear: number): string {
   const missing = Number(((100 * downtimePerYear) / YEAR).toPrecision(9));
   if (missing < 1e-8) return "over 99.99999999%";
   const decimals = Math.max(0, 1 - decimalExponent(missing));
@@ -31,11 +32,11 @@ export function formatImpliedAvailability(downtimePerYear: number): string {
 }
 
 /** Formats the 90% range of one service's yearly downtime: "43 min to 71 h". */
-export const formatForecastRange = ({ perService: { downtimePerYear } }: ProductionForecast): string =>
+export const formatForecastRange = ({ perService: { downtimePerYear } }: ProductionDowntimeForecast): string =>
   `${formatRoughDuration(downtimePerYear.low)} to ${formatRoughDuration(downtimePerYear.high)}`;
 
 /** Formats one service's yearly downtime in production: "7.1 h". */
-export const formatProductionDowntime = ({ perService }: ProductionForecast): string =>
+export const formatProductionDowntime = ({ perService }: ProductionDowntimeForecast): string =>
   formatRoughDuration(perService.downtimePerYear.mean);
 
 /**
@@ -43,7 +44,7 @@ export const formatProductionDowntime = ({ perService }: ProductionForecast): st
  * @param modeled the result's own downtime per service, whose upper bound is shown if no outage was observed.
  */
 export function formatClusterOnlyDowntime(
-  { clusterDowntimePerYear }: ProductionForecast,
+  { clusterDowntimePerYear }: ProductionDowntimeForecast,
   modeled: Estimate,
   unit = "",
 ): string {
@@ -54,18 +55,18 @@ export function formatClusterOnlyDowntime(
 }
 
 /** Describes the downtime without the environment: "1.5 min/year per service (99.99972%)". */
-function describeCluster(result: ForecastableResult, forecast: ProductionForecast): string {
+function describeCluster(result: ForecastableResult, forecast: ProductionDowntimeForecast): string {
   const { downtimePerYear } = "perService" in result ? result.perService : result;
   const downtime = formatClusterOnlyDowntime(forecast, downtimePerYear, "/year");
   const seconds = forecast.clusterDowntimePerYear;
   return seconds > 0
-    ? `${downtime}${formatPerServiceSuffix(result)} (${formatImpliedAvailability(seconds)})`
+    ? `${downtime}${formatPerServiceSuffix(result)} (${formatDowntimeAsAvailability(seconds)})`
     : downtime;
 }
 
 /** Describes the downtime in production: "7.1 h/year (99.919%), 90% range 43 min to 71 h". */
-export const describeProductionDowntime = (forecast: ProductionForecast): string =>
-  `${formatProductionDowntime(forecast)}/year (${formatImpliedAvailability(forecast.perService.downtimePerYear.mean)}), 90% range ${formatForecastRange(forecast)}`;
+export const describeProductionDowntime = (forecast: ProductionDowntimeForecast): string =>
+  `${formatProductionDowntime(forecast)}/year (${formatDowntimeAsAvailability(forecast.perService.downtimePerYear.mean)}), 90% range ${formatForecastRange(forecast)}`;
 
 const CAUSE_NAMES: Readonly<Record<string, string>> = {
   release: "releases",
@@ -84,7 +85,10 @@ export interface ForecastDowntimeCause {
  * Lists the causes of a forecast's downtime, largest first.
  * @param subject what the scenario itself describes: "cluster" or "stack".
  */
-export const listForecastCauses = ({ causes }: ProductionForecast, subject = "cluster"): ForecastDowntimeCause[] =>
+export const listForecastCauses = (
+  { causes }: ProductionDowntimeForecast,
+  subject = "cluster",
+): ForecastDowntimeCause[] =>
   causes.map(({ cause, downtimePerYear, share }) => ({
     name: cause === "cluster" ? `the ${subject}` : (CAUSE_NAMES[cause] ?? camelCaseToWords(cause)),
     downtimePerYear,
@@ -98,16 +102,17 @@ function formatPercent(share: number): string {
 }
 
 /** Describes a forecast's three largest causes: "releases 35%, configuration 20%, overload 15%". */
-export const describeLargestCauses = (forecast: ProductionForecast, subject?: string): string =>
+export const describeLargestCauses = (forecast: ProductionDowntimeForecast, subject?: string): string =>
   listForecastCauses(forecast, subject)
     .slice(0, 3)
     .map(({ name, share }) => `${name} ${share}`)
     .join(", ");
 
-export const formatOpsEnvironmentName = ({ environment }: ProductionForecast): string => environment.replace("-", " ");
+export const formatOpsEnvironmentName = ({ environment }: ProductionDowntimeForecast): string =>
+  environment.replace("-", " ");
 
 /** Describes which environment a forecast is for, and how to change it if it was assumed. */
-export const describeForecastEnvironment = (forecast: ProductionForecast): string =>
+export const describeForecastEnvironment = (forecast: ProductionDowntimeForecast): string =>
   forecast.isModeled
     ? `${formatOpsEnvironmentName(forecast)}, included in ${forecast.covers === "all" ? "all figures and verdicts" : "all but the RTO and RPO"}`
     : `typical ${formatOpsEnvironmentName(forecast)} assumed; set with --environment`;
@@ -115,9 +120,9 @@ export const describeForecastEnvironment = (forecast: ProductionForecast): strin
 /** Lists labeled rows for the downtime alone and in production, the largest causes and the environment. */
 export function listForecastSummaryRows(
   result: ForecastableResult,
-  forecast: ProductionForecast,
+  forecast: ProductionDowntimeForecast,
 ): [label: string, value: string][] {
-  const subject = nameStackOrCluster(result);
+  const subject = getResultSubjectNoun(result);
   return [
     [`Downtime, ${subject} alone`, describeCluster(result, forecast)],
     ["Expected in production", describeProductionDowntime(forecast)],
@@ -127,24 +132,26 @@ export function listForecastSummaryRows(
 }
 
 /** Lists the targets that are at risk in production, each with the value to expect instead. */
-export const listAtRiskTargets = (forecast: ProductionForecast | null | undefined): ProductionForecast["atRisk"] =>
+export const listAtRiskTargets = (
+  forecast: ProductionDowntimeForecast | null | undefined,
+): ProductionDowntimeForecast["atRisk"] =>
   (forecast?.atRisk ?? []).map((risk) =>
     risk.name === "availability"
-      ? { ...risk, expected: formatImpliedAvailability(forecast!.perService.downtimePerYear.mean) }
+      ? { ...risk, expected: formatDowntimeAsAvailability(forecast!.perService.downtimePerYear.mean) }
       : risk,
   );
 
-export const describeAtRiskTarget = ({ name, expected }: ProductionForecast["atRisk"][number]): string =>
+export const describeAtRiskTarget = ({ name, expected }: ProductionDowntimeForecast["atRisk"][number]): string =>
   `${name}: in production, expect ${expected}`;
 
 /** Suggests how to judge the cluster alone, if a missed RTO also covers the outages of the environment. */
-export function suggestClusterOnlyRto({ forecast, rto }: ForecastableResult): string[] {
+export function formatClusterOnlyRtoHint({ forecast, rto }: ForecastableResult): string[] {
   const applies = forecast?.isModeled && forecast.covers === "all" && rto?.verdict === "missed";
   return applies ? ["The RTO also covers the environment; objectives: {covers: cluster} excludes it."] : [];
 }
 
 /** Explains what a forecast's range means, and whether the result's other metrics include the environment. */
-export const explainForecastRange = (forecast: ProductionForecast): string =>
+export const explainForecastRange = (forecast: ProductionDowntimeForecast): string =>
   `90% of real services of this design in a ${formatOpsEnvironmentName(forecast)} should have a long-run downtime within the range. ${
     forecast.isModeled
       ? `The environment is part of the model, so the figures and verdicts include it${forecast.covers === "all" ? "" : ", except those of the RTO and RPO"}.`

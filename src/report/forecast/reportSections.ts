@@ -4,14 +4,14 @@ import { createNameColumn, tabulate } from "../format/tableColumns.js";
 import { createReportTableBlock, type ReportBlock } from "../html/reportDocument.js";
 import { DOWNTIME_FORECAST_COLUMNS, describeForecastEnvironments } from "./designComparison.js";
 import { explainForecastRange, type ForecastableResult, listForecastSummaryRows } from "./phrases.js";
-import { formatMetricsScopeHeading } from "./terminalText.js";
+import { formatEnvironmentScopeHeading } from "./terminalText.js";
 
 /** Lists the forecast rows that open a report's key facts. */
 export const listForecastKeyFactRows = (result: ForecastableResult): string[][] =>
   result.forecast
     ? [
         ...listForecastSummaryRows(result, result.forecast).map(([label, value]) => [label.toLowerCase(), value]),
-        formatMetricsScopeHeading(result).map((text) => text.toLowerCase()),
+        formatEnvironmentScopeHeading(result).map((text) => text.toLowerCase()),
       ]
     : [];
 

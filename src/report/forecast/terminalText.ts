@@ -1,7 +1,7 @@
 // Formats the production forecast of a cluster or a stack for the terminal.
 
 import { formatRoughDuration } from "../../input/units/duration.js";
-import type { ProductionForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
 import { formatAssumption } from "../format/assumptionsAndProvenance.js";
 import type { TerminalSummaryParts } from "../format/summaryLayout.js";
 import { alignColumns, prependHeading, type TerminalColors, wrapText } from "../format/textLayout.js";
@@ -10,12 +10,12 @@ import {
   dropWarningsCoveredByForecast,
   explainForecastRange,
   type ForecastableResult,
+  formatClusterOnlyRtoHint,
   formatPerServiceSuffix,
+  getResultSubjectNoun,
   listAtRiskTargets,
   listForecastCauses,
   listForecastSummaryRows,
-  nameStackOrCluster,
-  suggestClusterOnlyRto,
 } from "./phrases.js";
 
 /**
@@ -50,7 +50,7 @@ export function formatAtRiskTargets(
       : risks.map(describeAtRiskTarget);
   return [
     ...texts.flatMap((text) => formatAtRiskWarningLine(text, paint, width)),
-    ...suggestClusterOnlyRto(result).flatMap((text) => wrapText(text, width, 2)),
+    ...formatClusterOnlyRtoHint(result).flatMap((text) => wrapText(text, width, 2)),
   ];
 }
 
@@ -65,7 +65,7 @@ export const formatAtRiskWarningLine = (text: string, paint: TerminalColors, wid
  * Returns the heading that says whether a result's other metrics include the environment, or nothing if there is no
  * forecast to confuse them with.
  */
-export const formatMetricsScopeHeading = ({ forecast }: ForecastableResult): string[] =>
+export const formatEnvironmentScopeHeading = ({ forecast }: ForecastableResult): string[] =>
   forecast ? [`Figures ${forecast.isModeled ? "with" : "without"} the environment:`] : [];
 
 /**
@@ -93,8 +93,8 @@ export function formatForecastCauses(result: ForecastableResult, paint: Terminal
 }
 
 /** Lists one row per cause, with its name, share and downtime. */
-const listCauseRows = (result: ForecastableResult, forecast: ProductionForecast): [string, string, string][] =>
-  listForecastCauses(forecast, nameStackOrCluster(result)).map(({ name, share, downtimePerYear }) => [
+const listCauseRows = (result: ForecastableResult, forecast: ProductionDowntimeForecast): [string, string, string][] =>
+  listForecastCauses(forecast, getResultSubjectNoun(result)).map(({ name, share, downtimePerYear }) => [
     name,
     share,
     `${formatRoughDuration(downtimePerYear)}/year`,

@@ -1,6 +1,6 @@
 import { formatSimulatedYears } from "../../input/format/estimates.js";
 import { groupThousands } from "../../input/format/significantDigits.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { ReportedAssumption, RunResult } from "../../results/runResult.js";
 import { formatBullets, prependHeading, type TerminalColors, wrapText } from "./textLayout.js";
 
@@ -32,7 +32,7 @@ export function formatAssumption({ what, value, grade, source }: ReportedAssumpt
 }
 
 /** Formats how a result was computed and how to reproduce it. */
-export function formatProvenance(result: RunResult, paint: TerminalColors, width: number): string[] {
+export function formatRunProvenance(result: RunResult, paint: TerminalColors, width: number): string[] {
   const { asked, why } = result.choice;
   return [
     paint.bold("Made by"),

@@ -5,14 +5,14 @@ import {
   formatNinesEstimate,
   formatPercentEstimate,
   formatProbabilityEstimate,
-  formatRateEstimate,
-  formatReturnPeriod,
+  formatRateAsOnceInYears,
   formatUnitlessEstimate,
+  formatYearlyRateEstimate,
 } from "../../input/format/estimates.js";
 import { scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import { DESIGN_SPECIFIC_METRICS } from "../../metrics/designSpecificMetrics.js";
 import type { MetricDisplayFormat, MetricDisplaySpec, MetricTableRow } from "../../metrics/metricDefinition.js";
-import { type AllMetricValues, deriveMetrics, METRIC_DEFINITIONS } from "../../metrics/metricRegistry.js";
+import { type AllMetricValues, derivePerServiceMetrics, METRIC_DEFINITIONS } from "../../metrics/metricRegistry.js";
+import { OPTIONAL_METRIC_DEFINITIONS } from "../../metrics/optionalMetrics.js";
 import type { Estimate } from "../../results/runResult.js";
 
 const DAYS_PER_YEAR = 365.25;
@@ -25,11 +25,11 @@ const UNIT_FORMATTERS: Readonly<Record<MetricDisplayFormat, (estimate: Estimate)
   chance: formatProbabilityEstimate,
   seconds: (estimate) => formatDurationEstimate(estimate),
   secondsPerYear: (estimate) => formatDurationEstimate(estimate, "/year"),
-  rate: formatRateEstimate,
-  onceIn: formatReturnPeriod,
+  rate: formatYearlyRateEstimate,
+  onceIn: formatRateAsOnceInYears,
   perDay: (estimate) =>
     (estimate.mean ?? estimate.high) < 1
-      ? formatRateEstimate(scaleEstimate(estimate, DAYS_PER_YEAR))
+      ? formatYearlyRateEstimate(scaleEstimate(estimate, DAYS_PER_YEAR))
       : `${formatUnitlessEstimate(estimate)} a day`,
   // An unstable queue has no finite waiting time.
   wait: (estimate) =>
@@ -79,7 +79,7 @@ export function splitPerServiceAndTotalMetrics(result: AllMetricValues): [each: 
   const moved = Object.fromEntries(PER_SERVICE_KEYS.map((key) => [key, result[key]]));
   const cleared = Object.fromEntries(PER_SERVICE_KEYS.map((key) => [key, undefined]));
   return [
-    { ...perService, ...deriveMetrics(perService), ...moved },
+    { ...perService, ...derivePerServiceMetrics(perService), ...moved },
     { ...result, ...cleared },
   ];
 }
@@ -96,4 +96,4 @@ export const formatServiceMetric = (key: keyof AllMetricValues, result: AllMetri
 
 /** Formats a design-specific metric in its unit, or as a plain number if it has no definition. */
 export const formatDesignSpecificMetric = (name: string, value: Estimate): string =>
-  UNIT_FORMATTERS[DESIGN_SPECIFIC_METRICS[name]?.unit ?? "number"](value);
+  UNIT_FORMATTERS[OPTIONAL_METRIC_DEFINITIONS[name]?.unit ?? "number"](value);

@@ -56,7 +56,7 @@ export function fitSummaryToLineLimit(
 function warningLines(warnings: RunResult["warnings"], room: number, paint: TerminalColors, width: number): string[] {
   const lines: string[] = [];
   for (const [i, { code, text }] of warnings.entries()) {
-    const wrapped = truncateLines(wrapText(`warning: ${text} [${code}]`, width, 2), WARNING_LINES, width);
+    const wrapped = keepFirstLines(wrapText(`warning: ${text} [${code}]`, width, 2), WARNING_LINES, width);
     const left = warnings.length - i;
     const isLast = left === 1;
     if (lines.length + wrapped.length + (isLast ? 0 : 1) > room) {
@@ -69,7 +69,7 @@ function warningLines(warnings: RunResult["warnings"], room: number, paint: Term
 }
 
 /** Keeps the first `max` lines, ending with an ellipsis if any were dropped. */
-export function truncateLines(lines: readonly string[], max: number, width: number): string[] {
+export function keepFirstLines(lines: readonly string[], max: number, width: number): string[] {
   if (lines.length <= max) return [...lines];
   return [...lines.slice(0, max - 1), truncateLine(`${lines[max - 1]} …`, width)];
 }

@@ -7,15 +7,15 @@ import type {
 import { formatThresholdValue } from "../../scenario/drill/passThresholds.js";
 import { listDrillThresholds } from "../drill/auditRecords.js";
 import {
-  buildBeforeDuringAfterRows,
   buildExperimentImpactRows,
   buildInjectedFaultRows,
+  buildRequestStatsByPhaseRows,
 } from "../drill/chaosExperimentText.js";
 import {
-  buildDrillOutcomeRows,
   buildDrillRecoveryTimeRows,
-  describeIncompleteTrials,
+  buildTransientOrDiskFaultRows,
   describePlatformDrill,
+  describeTrialsMissingMilestones,
 } from "../drill/platformDrillText.js";
 import {
   buildReportCaveatSections,
@@ -59,7 +59,7 @@ function buildClusterContent(result: ChaosExperimentResult): DrillContent {
       state: [losesData ? "Data was lost, or written twice: see the figures above." : "No data was lost."],
       automation: [
         ...createReportTableBlock(buildInjectedFaultRows(faults), true),
-        ...createReportTableBlock(buildBeforeDuringAfterRows(result), true),
+        ...createReportTableBlock(buildRequestStatsByPhaseRows(result), true),
       ],
       testing: ["What happened, moment by moment:", ...eventTable(timeline, 1)],
     },
@@ -74,8 +74,8 @@ function buildPlatformContent(result: PlatformDrillResult): DrillContent {
   return {
     facts: [
       ["what was done", describePlatformDrill(result)],
-      ...buildDrillOutcomeRows(result),
-      ...describeIncompleteTrials(result).map((text) => ["not always", text]),
+      ...buildTransientOrDiskFaultRows(result),
+      ...describeTrialsMissingMilestones(result).map((text) => ["not always", text]),
     ],
     warnings: (result.warnings ?? []).map(({ text }) => text),
     sections: {

@@ -3,13 +3,13 @@ import { formatDuration } from "../../input/units/duration.js";
 import { summarizeApproximations } from "../../metrics/approximationNotes.js";
 import { getOverallVerdict, listObjectivesByVerdict } from "../../results/resultRows.js";
 import type { Estimate, MarkovSensitivityAnalysis, RunResult } from "../../results/runResult.js";
-import { dropWarningsCoveredByForecast, listAtRiskTargets, suggestClusterOnlyRto } from "../forecast/phrases.js";
+import { dropWarningsCoveredByForecast, formatClusterOnlyRtoHint, listAtRiskTargets } from "../forecast/phrases.js";
 import { buildForecastSection, listForecastKeyFactRows } from "../forecast/reportSections.js";
 import { createServiceMetricColumn, P95_OUTAGE_COLUMN, type TableColumn, tabulate } from "../format/tableColumns.js";
 import { buildCostRows, describeTotalCost } from "../run/costText.js";
 import { describeWorstDataLoss } from "../run/dataLossPhrases.js";
 import { listDowntimeCauseShares } from "../run/downtimeCauses.js";
-import { buildAllMetricRows, formatInputUncertaintyRange } from "../run/metricsText.js";
+import { buildAllMetricRows, formatDowntimeRangeOverPresets } from "../run/metricsText.js";
 import {
   buildRtoComplianceRows,
   describeAchievableRto,
@@ -129,7 +129,7 @@ function objectivesSection(result: RunResult): ReportBlock[] {
     ...(rto
       ? createReportTableBlock(buildRtoComplianceRows(rto))
       : [`Recovery time one could promise: ${describeAchievableRto(result)}.`]),
-    ...suggestClusterOnlyRto(result),
+    ...formatClusterOnlyRtoHint(result),
     ...describeDisruptionsWithoutRtoRpo(result),
     cost.outage
       ? `Outages cost ${formatMoneyEstimate(cost.outage, cost.currency)} a year.`
@@ -187,7 +187,7 @@ export const buildSpofReportList = (insight: MarkovSensitivityAnalysis | null): 
 /** Builds the section on uncertainty, keeping sampling error apart from uncertainty in the inputs. */
 function trustSection(result: RunResult): ReportBlock[] {
   const { perService, defaultsThatMatter, downtimeByOrigin, notes } = result;
-  const range = formatInputUncertaintyRange(result);
+  const range = formatDowntimeRangeOverPresets(result);
   const sensitive = defaultsThatMatter.map(({ what, value, worst, factor }) => [
     what,
     value,

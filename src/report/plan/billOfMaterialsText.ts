@@ -1,6 +1,6 @@
 import { formatMoneyAmount } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import { formatCandidate } from "../../planner/candidates/candidateNames.js";
 import type { BillOfMaterialsItem, PlanResult, PurchaseSchedule } from "../../results/planResultSchema.js";

@@ -1,7 +1,7 @@
 import { formatAvailabilityEstimate } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
-import type { CapacityResult } from "../../results/capacityResultSchema.js";
+import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
 import {
   buildAssumptionsTable,
   createReportListBlocks,
@@ -16,7 +16,7 @@ import {
 } from "./capacityText.js";
 
 /** Builds the report document for `hasim capacity`. */
-export function buildCapacityReport(result: CapacityResult): ReportDocument {
+export function buildCapacityReport(result: CapacityPlanResult): ReportDocument {
   const { architecture, steps, unavailability, zoneLoss, spread, growth, horizon, assumptions } = result;
   const [now, last] = [steps[0]!, steps.at(-1)!];
   return {

@@ -2,7 +2,7 @@ import { formatAvailabilityEstimate, formatMoneyAmount } from "../../input/forma
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type {
-  CapacityResult,
+  CapacityPlanResult,
   LoadSharingMode,
   NodeCountMilestone,
   ValueWithPresetBounds,
@@ -20,7 +20,7 @@ import {
 const MAX_ROWS = 15;
 
 /** Formats a capacity plan for the terminal: when to buy the next node, every step, and the impact of a zone outage. */
-export function formatCapacityPlan(result: CapacityResult, style: TerminalStyle): string {
+export function formatCapacityPlan(result: CapacityPlanResult, style: TerminalStyle): string {
   const paint = createTerminalColors(style);
   const { steps, zoneLoss, unavailability, spread } = result;
   const last = steps.at(-1)!;
@@ -52,7 +52,7 @@ export function formatCapacityHeadline({
   availability: target,
   horizon,
   growth,
-}: CapacityResult): string {
+}: CapacityPlanResult): string {
   const [now] = steps;
   const next = steps.find(({ nodes }) => nodes > now!.nodes);
   const current = `${now!.nodes} nodes of ${architecture} keep ${formatPercent(target)} now`;
@@ -91,7 +91,10 @@ export const LOAD_SHARING_EXPLANATIONS: Readonly<Record<LoadSharingMode, string 
 };
 
 /** Describes the options for surviving a zone outage: headroom, or launching nodes. */
-export function describeZoneLossOptions(loss: ZoneLossHeadroomAnalysis, { currency, steps }: CapacityResult): string[] {
+export function describeZoneLossOptions(
+  loss: ZoneLossHeadroomAnalysis,
+  { currency, steps }: CapacityPlanResult,
+): string[] {
   const { zones, lossesPerYear, launches, shortPerYear, extraNodes, extraCost } = loss;
   const last = steps.at(-1)!;
   if (launches === 0) return [`the others carry everything: ${last.nodes} nodes in ${zones} zones are enough`];

@@ -1,6 +1,6 @@
 import { formatDurationEstimate, formatMoneyAmount, formatMoneyEstimate } from "../../input/format/estimates.js";
 import { formatCandidate } from "../../planner/candidates/candidateNames.js";
-import { flattenFields } from "../../planner/rawScenarioFields.js";
+import { flattenToValuesByPath } from "../../planner/rawScenarioFields.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import {
   alignColumns,
@@ -47,7 +47,7 @@ function describeRecommendationChange(before: PlanResult, after: PlanResult): st
 }
 
 function listRequestChanges(before: PlanResult, after: PlanResult): string[] {
-  const [then, now] = [flattenFields(before.asked), flattenFields(after.asked)];
+  const [then, now] = [flattenToValuesByPath(before.asked), flattenToValuesByPath(after.asked)];
   return [...new Set([...then.keys(), ...now.keys()])]
     .filter((path) => then.get(path) !== now.get(path) && !path.startsWith("expect"))
     .map((path) => `${path}: ${then.get(path) ?? "not said"} → ${now.get(path) ?? "not said"}`);

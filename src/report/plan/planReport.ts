@@ -16,12 +16,12 @@ import { buildObjectivesTable, buildSpofReportList } from "../html/runResultRepo
 import { describePlanAlternatives, listPlanAlternativeRows } from "./alternativesText.js";
 import { listPurchaseScheduleRows } from "./billOfMaterialsText.js";
 import {
+  formatExcludedArchitectures,
   formatPlanHeadline,
-  formatUnfit,
-  listP95YearRows,
+  listP95BadYearRows,
   listPlanCandidateRows,
   listPlanInfeasibilityReasons,
-  P95_YEAR_FOOTNOTE,
+  P95_BAD_YEAR_FOOTNOTE,
 } from "./planText.js";
 import { formatOperationalDowntimeCauses, listImprovementCostBenefitRows } from "./residualRiskText.js";
 import { describeConstraintRelaxations, formatKeptAndWaivedSafeguards } from "./safeguardsText.js";
@@ -32,7 +32,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
   const { environment, measures, notCovered = [] } = plan;
   const growing = recommendation?.growing;
   const chosen = candidates.find(({ id }) => id === recommendation?.candidate.id);
-  const badYear = listP95YearRows(plan);
+  const badYear = listP95BadYearRows(plan);
   return {
     title: plan.scenario,
     verdict: { status: recommendation ? "good" : "bad", text: formatPlanHeadline(plan) },
@@ -93,12 +93,12 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
           ]),
           true,
         ),
-        ...(badYear.length > 0 ? [P95_YEAR_FOOTNOTE] : []),
+        ...(badYear.length > 0 ? [P95_BAD_YEAR_FOOTNOTE] : []),
         ...createReportTableBlock(
           badYear.map(([, ...cells]) => cells),
           true,
         ),
-        ...createReportListBlocks("Not considered:", formatUnfit(plan)),
+        ...createReportListBlocks("Not considered:", formatExcludedArchitectures(plan)),
       ],
       state: chosen?.dataLossCost
         ? [`Data lost costs ${formatMoneyAmount(chosen.dataLossCost, currency)} a year.`]

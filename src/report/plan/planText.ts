@@ -12,8 +12,8 @@ import {
   fitTableToWidth,
   formatDetailsHint,
   getSummaryLineLimit,
+  keepFirstLines,
   truncateLine,
-  truncateLines,
 } from "../format/summaryLayout.js";
 import { type TableColumn, tabulate } from "../format/tableColumns.js";
 import {
@@ -136,7 +136,7 @@ function fitItems(texts: readonly string[], width: number, maxLines: number): st
     if (lines.length + own.length <= maxLines) lines.push(...own);
     else if (lines.length === 0)
       lines.push(
-        ...(maxLines < LIST_LINES ? truncateLines(own, maxLines, width) : [truncateLine(`  - ${text}`, width)]),
+        ...(maxLines < LIST_LINES ? keepFirstLines(own, maxLines, width) : [truncateLine(`  - ${text}`, width)]),
       );
   }
   return lines;
@@ -191,7 +191,7 @@ export function formatPlanDetails(plan: PlanResult, style: TerminalStyle): strin
     ...formatSensitivity(plan, paint, width),
     ...section("A bad year", formatBadYears(plan, width)),
     ...section("Considered, per service", alignColumns(listPlanCandidateRows(plan))),
-    ...section("Not considered", formatBullets(formatUnfit(plan), width)),
+    ...section("Not considered", formatBullets(formatExcludedArchitectures(plan), width)),
     ...section("Notes", formatBullets([...plan.notes, ...[plan.assumed ?? []].flat()], width)),
     "",
   ].join("\n");
@@ -213,16 +213,16 @@ function formatSensitivity({ recommendation, services }: PlanResult, paint: Term
 }
 
 function formatBadYears(plan: PlanResult, width: number): string[] {
-  const rows = listP95YearRows(plan);
-  return rows.length === 0 ? [] : [...alignColumns(rows), ...wrapText(P95_YEAR_FOOTNOTE, width)];
+  const rows = listP95BadYearRows(plan);
+  return rows.length === 0 ? [] : [...alignColumns(rows), ...wrapText(P95_BAD_YEAR_FOOTNOTE, width)];
 }
 
 /** The footnote that defines a bad year. */
-export const P95_YEAR_FOOTNOTE =
+export const P95_BAD_YEAR_FOOTNOTE =
   "One year in twenty is as bad or worse: the 95th percentile of simulated years, without what lost data costs.";
 
 /** Returns the table of 95th-percentile years of the feasible candidates; empty if there are none. */
-export function listP95YearRows({ candidates, recommendation, currency }: PlanResult): string[][] {
+export function listP95BadYearRows({ candidates, recommendation, currency }: PlanResult): string[][] {
   const years = candidates.flatMap(({ id, badYear }) => (badYear ? [{ id, ...badYear }] : []));
   if (years.length === 0) return [];
   return tabulate(
@@ -338,5 +338,5 @@ function formatInconclusive({ candidates, asked }: PlanResult, width: number): s
 }
 
 /** Lists the architectures that were not considered, each with the reason. */
-export const formatUnfit = ({ unfit }: PlanResult): string[] =>
+export const formatExcludedArchitectures = ({ unfit }: PlanResult): string[] =>
   unfit.map(({ architecture, why }) => `${architecture}: ${why}`);

@@ -1,9 +1,9 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { InfeasibilityReport } from "../../results/planResultSchema.js";
-import type { SafeguardSummary } from "../../results/planSafeguardsSchema.js";
+import type { DataSafeguardSummary } from "../../results/planSafeguardsSchema.js";
 
 /** Returns a line for the safeguards that a design includes, and one for the risks of those that are waived. */
-export function formatKeptAndWaivedSafeguards(safeguards: SafeguardSummary | undefined): string[] {
+export function formatKeptAndWaivedSafeguards(safeguards: DataSafeguardSummary | undefined): string[] {
   if (!safeguards) return [];
   const { required, included, waived } = safeguards;
   return flattenAndDropFalsy(

@@ -29,7 +29,7 @@ export const formatDataLoss = (seconds: number | null): string =>
  * Formats the most data that a cause can lose, separating automatic recovery from an operator's promotion of an older
  * copy.
  */
-export const formatMaxDataLoss = ({ longest, longestByItself }: DataLossByCause): string =>
+export const formatMaxDataLossOfCause = ({ longest, longestByItself }: DataLossByCause): string =>
   longestByItself === undefined
     ? formatDataLoss(longest)
     : `${formatDataLoss(longestByItself)}, or ${formatDataLoss(longest)} if a person promotes an older copy`;

@@ -2,13 +2,13 @@ import { formatDurationEstimate, formatProbabilityEstimate } from "../../input/f
 import { formatDuration } from "../../input/units/duration.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
 import { formatForecastAssumptions, formatForecastCauses, formatForecastSummary } from "../forecast/terminalText.js";
-import { formatCaveats, formatProvenance } from "../format/assumptionsAndProvenance.js";
+import { formatCaveats, formatRunProvenance } from "../format/assumptionsAndProvenance.js";
 import { alignColumns, createSectionedFormatter, type TerminalColors } from "../format/textLayout.js";
 import { formatCostSection } from "./costText.js";
 import { formatDowntimeCauses } from "./downtimeCauses.js";
 import { formatMarkovAnalysis } from "./markovAnalysisText.js";
 import { formatMetricsSection } from "./metricsText.js";
-import { formatObjectivesSection, formatResultHeader, formatWarningLines } from "./objectiveVerdictText.js";
+import { formatObjectivesSection, formatTitleAndDesignHeader, formatWarningLines } from "./objectiveVerdictText.js";
 import { formatOutageDurationsSection } from "./outageDurationsText.js";
 
 /**
@@ -16,7 +16,7 @@ import { formatOutageDurationsSection } from "./outageDurationsText.js";
  * assumptions.
  */
 export const formatRunResultDetails = createSectionedFormatter<RunResult>(
-  (result, paint) => formatResultHeader(result, paint),
+  (result, paint) => formatTitleAndDesignHeader(result, paint),
   formatWarningLines,
   formatForecastSummary,
   formatForecastCauses,
@@ -29,7 +29,7 @@ export const formatRunResultDetails = createSectionedFormatter<RunResult>(
   formatCostSection,
   formatCaveats,
   formatForecastAssumptions,
-  formatProvenance,
+  formatRunProvenance,
 );
 
 /**

@@ -1,8 +1,8 @@
 import { formatDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { summarizeApproximations } from "../../metrics/approximationNotes.js";
-import { DESIGN_SPECIFIC_METRICS } from "../../metrics/designSpecificMetrics.js";
 import type { AllMetricValues } from "../../metrics/metricRegistry.js";
+import { OPTIONAL_METRIC_DEFINITIONS } from "../../metrics/optionalMetrics.js";
 import type { RunResult } from "../../results/runResult.js";
 import {
   ALL_METRIC_KEYS,
@@ -43,7 +43,7 @@ const OTHER_KEYS = ALL_METRIC_KEYS.filter((key) => !LEADING_KEYS.some((leading) 
 export function buildAllMetricRows(result: RunResult): string[][] {
   const hasSeveral = result.perService.services > 1;
   const specific = Object.entries(result.figures).map(([name, value]) => [
-    DESIGN_SPECIFIC_METRICS[name]?.label ?? name,
+    OPTIONAL_METRIC_DEFINITIONS[name]?.label ?? name,
     ...(hasSeveral ? [""] : []),
     formatDesignSpecificMetric(name, value),
   ]);
@@ -77,7 +77,7 @@ const combinedHeading = ({ services, needed }: RunResult["perService"]): string 
   needed < services ? `${needed} of ${services} up` : `all ${services} up`;
 
 function uncertaintyLines(result: RunResult): string[] {
-  const range = formatInputUncertaintyRange(result);
+  const range = formatDowntimeRangeOverPresets(result);
   const scope = result.perService.services > 1 ? " of each service" : "";
   return range ? [`  what the presets do not know makes the downtime${scope} anything from ${range}`] : [];
 }
@@ -86,7 +86,7 @@ function uncertaintyLines(result: RunResult): string[] {
  * Formats the range of annual downtime with the presets at either extreme. Returns undefined if both ends format the
  * same.
  */
-export function formatInputUncertaintyRange({ inputUncertainty }: RunResult): string | undefined {
+export function formatDowntimeRangeOverPresets({ inputUncertainty }: RunResult): string | undefined {
   if (!inputUncertainty) return undefined;
   const { low, high } = inputUncertainty;
   const [min, max] = [formatDuration(low * YEAR), formatDuration(high * YEAR)];

@@ -1,5 +1,5 @@
-import { formatProbabilityEstimate, formatRateEstimate } from "../../input/format/estimates.js";
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatProbabilityEstimate, formatYearlyRateEstimate } from "../../input/format/estimates.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { ObjectiveVerdict, RtoResult, RtoResultPerDisruption } from "../../objectives/resultTypes.js";
 import { describeWhereRtoClockStops } from "../../objectives/rto.js";
@@ -10,10 +10,10 @@ import { alignColumns, type TerminalColors, wrapText } from "../format/textLayou
 
 /** Describes the design that was modeled: its architecture, layout and node count. */
 export const describeModeledDesign = ({ architecture, understood, nodes }: RunResult): string =>
-  `${architecture}: ${understood}, ${pluralize(nodes, "node")}`;
+  `${architecture}: ${understood}, ${formatCountWithNoun(nodes, "node")}`;
 
 /** Formats the scenario's title and the modeled design, one line each, truncated only if `width` is given. */
-export function formatResultHeader(
+export function formatTitleAndDesignHeader(
   result: RunResult,
   paint: TerminalColors,
   width = Number.POSITIVE_INFINITY,
@@ -87,7 +87,7 @@ export function buildRtoComplianceRows(rto: RtoResult): string[][] {
       ? "outages longer than asked for their class,"
       : `outages longer than ${formatDuration(objective)}`;
   return [
-    [`${label}${since}`, formatRateEstimate(violationsPerYear)],
+    [`${label}${since}`, formatYearlyRateEstimate(violationsPerYear)],
     ...(withinShare ? [["outages within it, of any kind", formatProbabilityEstimate(withinShare)]] : []),
     ...Object.entries(rto.byClass ?? {}).flatMap(([name, entry]) => (entry.inModel ? [classRow(name, entry)] : [])),
   ];
@@ -95,7 +95,10 @@ export function buildRtoComplianceRows(rto: RtoResult): string[][] {
 
 function classRow(name: string, { objective, violationsPerYear, kept }: RtoResultPerDisruption): string[] {
   const within = kept.low > 0 || kept.high < 1 ? `, met in ${formatProbabilityEstimate(kept)} of incidents` : "";
-  return [`  ${name}: longer than ${formatDuration(objective)}`, `${formatRateEstimate(violationsPerYear)}${within}`];
+  return [
+    `  ${name}: longer than ${formatDuration(objective)}`,
+    `${formatYearlyRateEstimate(violationsPerYear)}${within}`,
+  ];
 }
 
 /** Formats the labeled line with the recovery time one could promise. */

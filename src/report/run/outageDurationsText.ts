@@ -1,9 +1,13 @@
 import type { DataLossCause } from "../../cluster/disruption/dataLossCauses.js";
-import { formatDurationEstimate, formatProbabilityEstimate, formatRateEstimate } from "../../input/format/estimates.js";
+import {
+  formatDurationEstimate,
+  formatProbabilityEstimate,
+  formatYearlyRateEstimate,
+} from "../../input/format/estimates.js";
 import { groupThousands } from "../../input/format/significantDigits.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import { nullableQuantilesSchema } from "../../kernel/statistics/schemas.js";
+import { nullableQuantilesSchema } from "../../kernel/statistics/estimateSchemas.js";
 import type { MetricDisplaySpec } from "../../metrics/metricDefinition.js";
 import { METRIC_DEFINITIONS } from "../../metrics/metricRegistry.js";
 import type { DataLossQuantiles, RpoResult } from "../../objectives/resultTypes.js";
@@ -14,7 +18,7 @@ import {
   DATA_LOSS_CAUSE_LABELS,
   DATA_RECOVERY_SOURCE_LABELS,
   formatDataLoss,
-  formatMaxDataLoss,
+  formatMaxDataLossOfCause,
 } from "./dataLossPhrases.js";
 
 const QUANTILES = [
@@ -85,7 +89,7 @@ export function buildDataLossRows({ rpo }: RunResult): string[][] {
 const causeRows = (causes: RpoResult["causes"]): string[][] =>
   Object.entries(causes).map(([cause, loss]) => [
     `  ${DATA_LOSS_CAUSE_LABELS[cause as DataLossCause]}`,
-    `${DATA_RECOVERY_SOURCE_LABELS[loss.from]}: at most ${formatMaxDataLoss(loss)}, ${formatRateEstimate(loss.perYear)}`,
+    `${DATA_RECOVERY_SOURCE_LABELS[loss.from]}: at most ${formatMaxDataLossOfCause(loss)}, ${formatYearlyRateEstimate(loss.perYear)}`,
   ]);
 
 /**
@@ -94,9 +98,9 @@ const causeRows = (causes: RpoResult["causes"]): string[][] =>
  */
 function formatViolations(perYear: Estimate, causes: RpoResult["causes"]): string {
   const isBound = perYear.mean === null && Number.isFinite(perYear.high);
-  if (!isBound) return formatRateEstimate(perYear);
+  if (!isBound) return formatYearlyRateEstimate(perYear);
   const reason = causes.storage?.perYear.mean === null ? "each repair of the server may" : "each split-brain may";
-  return `at most ${formatRateEstimate(exactEstimate(perYear.high))}: ${reason}`;
+  return `at most ${formatYearlyRateEstimate(exactEstimate(perYear.high))}: ${reason}`;
 }
 
 function formatLossQuantiles({ mean, p50, p95, max }: DataLossQuantiles): string {

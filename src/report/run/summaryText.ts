@@ -1,14 +1,14 @@
 import { formatDurationEstimate, formatMoneyAmount, formatSimulatedYears } from "../../input/format/estimates.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { describeUnsourcedDefaultCount } from "../../input/presets/assumedDefault.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { complementEstimate, scaleEstimate, shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { summarizeApproximations } from "../../metrics/approximationNotes.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
 import {
   formatAtRiskTargets,
+  formatEnvironmentScopeHeading,
   formatForecastSummary,
-  formatMetricsScopeHeading,
   selectSummaryWarnings,
 } from "../forecast/terminalText.js";
 import { createSummaryFormatter, getSummaryLineLimit, truncateLine } from "../format/summaryLayout.js";
@@ -16,12 +16,12 @@ import { alignColumns, type TerminalColors, wrapText } from "../format/textLayou
 import { formatCostWithOutages } from "./costText.js";
 import { describeWorstDataLoss } from "./dataLossPhrases.js";
 import { formatWholePercent, listDowntimeCauseShares } from "./downtimeCauses.js";
-import { buildPerServiceAndTotalRows, formatInputUncertaintyRange } from "./metricsText.js";
+import { buildPerServiceAndTotalRows, formatDowntimeRangeOverPresets } from "./metricsText.js";
 import {
   describeDisruptionsWithoutRtoRpo,
   formatAchievableRto,
   formatObjectiveVerdictSummary,
-  formatResultHeader,
+  formatTitleAndDesignHeader,
 } from "./objectiveVerdictText.js";
 import { buildWorkloadMetricRows } from "./workloadMetricRows.js";
 
@@ -43,7 +43,7 @@ const MAX_OBJECTIVES = 5;
  */
 export const formatRunResultSummary = createSummaryFormatter<RunResult>((result, paint, width) => {
   const { forecast } = result;
-  const head = formatResultHeader(result, paint, width);
+  const head = formatTitleAndDesignHeader(result, paint, width);
   const { warnings = [], minWarningLines = 1 } = selectSummaryWarnings(result);
   const work = alignLabeledRows(buildWorkloadMetricRows(result), width);
   const lead = forecast ? formatForecastSummary(result, paint, width) : work;
@@ -51,7 +51,7 @@ export const formatRunResultSummary = createSummaryFormatter<RunResult>((result,
     ...(lead.length > 0 ? [...lead, ""] : []),
     ...formatVerdicts(result, paint, width),
     "",
-    ...(forecast ? [...formatMetricsScopeHeading(result), ...work] : []),
+    ...(forecast ? [...formatEnvironmentScopeHeading(result), ...work] : []),
     ...alignLabeledRows(metricRows(result), width),
     ...alignLabeledRows(textRows(result), width),
   ];
@@ -181,7 +181,7 @@ function costRow({ cost }: RunResult): string[][] {
 
 /** Formats the range of downtime that the uncertainty in the presets allows. */
 function formatPresetUncertainty(result: RunResult, width: number): string[] {
-  const range = formatInputUncertaintyRange(result);
+  const range = formatDowntimeRangeOverPresets(result);
   if (!range) return [];
   const scope = result.perService.services > 1 ? " of a service" : "";
   return wrapText(`  with other presets the downtime${scope} could be anything from ${range}`, width, 4);

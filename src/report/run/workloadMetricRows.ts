@@ -1,5 +1,5 @@
 import { formatDuration } from "../../input/units/duration.js";
-import { DAY } from "../../input/units/time.js";
+import { DAY } from "../../input/units/timeConstants.js";
 import type { RunResult } from "../../results/runResult.js";
 import { formatDesignSpecificMetric } from "../format/metricRows.js";
 

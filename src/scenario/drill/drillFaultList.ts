@@ -1,6 +1,10 @@
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
-import { reportUnknownName } from "../../input/diagnostics/undefinedNameCheck.js";
+import {
+  type FieldPathSegment,
+  quoteValueForMessage,
+  type ValidationFinding,
+} from "../../input/diagnostics/inputProblem.js";
+import { createUnknownNameFinding } from "../../input/diagnostics/undefinedNameCheck.js";
 import type { FaultableClusterMembers, FaultKind } from "../../platforms/platformFailoverModel.js";
 import type { OtherMemberOutage } from "../../platforms/shared/incident/otherMemberOutages.js";
 import type { DrillSpec } from "../resolvedScenarioTypes.js";
@@ -23,7 +27,7 @@ type DrillFaults = Pick<DrillSpec, "fault" | "lasts" | "absences">;
 const isPrimary = ({ target = PRIMARY }: RawDrillFault): boolean => target === PRIMARY;
 
 /** Splits a validated list of faults into the primary's fault and the absences of other members. */
-export function resolveDrillFaults(
+export function splitLeaderAndMemberFaults(
   faults: readonly RawDrillFault[],
   members: FaultableClusterMembers | undefined,
 ): DrillFaults {
@@ -76,7 +80,7 @@ function checkPrimaryFault(
   known: readonly string[],
   path: FieldPathSegment[],
 ): ValidationFinding[] {
-  if (!known.includes(kind)) return [reportUnknownName([...path, "kind"], kind, known)];
+  if (!known.includes(kind)) return [createUnknownNameFinding([...path, "kind"], kind, known)];
   if (at === 0) return [];
   return [
     { path: [...path, "at"], message: "must be 0 s: all times run from the fault of whoever leads", suggestion: "0s" },
@@ -94,11 +98,11 @@ function checkMemberFault(
     return [{ path: [...path, "target"], message, suggestion: PRIMARY }];
   }
   if (!members.names.includes(target)) {
-    const message = `no member is called ${quoteValue(target)}; there are ${PRIMARY}, ${members.names.join(", ")}`;
+    const message = `no member is called ${quoteValueForMessage(target)}; there are ${PRIMARY}, ${members.names.join(", ")}`;
     return [{ path: [...path, "target"], message, suggestion: findClosestMatch(target, members.names) }];
   }
   const known = [...members.faults, "hostLoss"];
-  return known.includes(kind) ? [] : [reportUnknownName([...path, "kind"], kind, known)];
+  return known.includes(kind) ? [] : [createUnknownNameFinding([...path, "kind"], kind, known)];
 }
 
 /** Rejects a fault on a member that is already unavailable. */

@@ -6,7 +6,7 @@ import {
   positiveIntegerSchema,
   strictObjectSchema,
 } from "../../input/document/fieldSchemas.js";
-import { attachSchemaSynonyms } from "../../input/document/synonyms.js";
+import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { type RtoRpoObjective, rejectPerDisruptionRto } from "../../objectives/rtoRpoTargets.js";
 import type { FaultableClusterMembers, FaultKind } from "../../platforms/platformFailoverModel.js";
@@ -20,13 +20,13 @@ import {
 } from "../../platforms/shared/settings/platformDefaults.js";
 import { validatePlatformSettings } from "../../platforms/shared/settings/validation.js";
 import {
+  listAssumedConfigWarnings,
   listOverriddenClientDefaults,
-  warnOfAssumedConfiguration,
-  warnOfUnusedClientSettings,
+  listUnusedClientSettingWarnings,
 } from "../../platforms/shared/settings/warnings.js";
 import { getPlatformSettingsSchema } from "../platformSection.js";
 import type { DrillSpec } from "../resolvedScenarioTypes.js";
-import { checkDrillFaults, type RawDrillFault, resolveDrillFaults } from "./drillFaultList.js";
+import { checkDrillFaults, type RawDrillFault, splitLeaderAndMemberFaults } from "./drillFaultList.js";
 import { drillThresholdSchema, MAX_TRIALS } from "./experimentSchema.js";
 
 const DEFAULT_TRIALS = 1000;
@@ -71,7 +71,7 @@ const EVALUATION_FIELDS = {
 function buildDrillSchema(platform: PlatformName) {
   const { faults, passing = [] } = getPlatform(platform);
   return strictObjectSchema({
-    platform: attachSchemaSynonyms(z.literal(platform), PLATFORM_ALIASES),
+    platform: attachEnumValueSynonyms(z.literal(platform), PLATFORM_ALIASES),
     fault: z
       .enum([...faults, ...passing] as [FaultKind, ...FaultKind[]])
       .optional()
@@ -113,7 +113,7 @@ export function resolveDrillSpec(
   if (raw === undefined) return undefined;
   const { platform, settings = {}, trials = DEFAULT_TRIALS, thresholds = [] } = raw;
   const { settings: used, changes } = resolvePlatformSettings(platform, settings, catalog);
-  const injected = resolveDrillFaults(listFaults(raw), getPlatform(platform).members?.(used));
+  const injected = splitLeaderAndMemberFaults(listFaults(raw), getPlatform(platform).members?.(used));
   const configured = { name: platform, settings: used, given: listSettingPaths(settings) };
   return {
     platform,
@@ -121,8 +121,8 @@ export function resolveDrillSpec(
     settings: used,
     changes,
     warnings: [
-      ...warnOfUnusedClientSettings(configured, [injected.fault]),
-      ...warnOfAssumedConfiguration(configured, injected.fault),
+      ...listUnusedClientSettingWarnings(configured, [injected.fault]),
+      ...listAssumedConfigWarnings(configured, injected.fault),
     ],
     clientDefaults: listOverriddenClientDefaults(configured, getPlatformDefaults(platform, catalog), injected.fault),
     trials,
@@ -160,7 +160,7 @@ export function validateDrillSection(
     ];
   const errors = faults === undefined ? [] : checkMultipleFaults(raw, faults, catalog);
   if (errors.length > 0) return [...findings, ...errors];
-  const { fault: first, lasts, absences } = resolveDrillFaults(listFaults(raw), getMembers(raw, catalog));
+  const { fault: first, lasts, absences } = splitLeaderAndMemberFaults(listFaults(raw), getMembers(raw, catalog));
   if (lasts !== undefined) findings.push(...checkFaultDuration(platform, first));
   if (absences.length > 0 && first === "stop") {
     const message = "in good order hands over to a member; with others away that is not known: kill";

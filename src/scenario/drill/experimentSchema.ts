@@ -5,7 +5,7 @@ import {
   INJECTED_FAULT_KINDS,
 } from "../../cluster/faultInjection/injectedFault.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { distributionSchema, positiveDurationSchema } from "../../input/distributions/notationSchema.js";
 import {
   createQuantitySchema,
@@ -15,7 +15,7 @@ import {
   ratioSchema,
   strictObjectSchema,
 } from "../../input/document/fieldSchemas.js";
-import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { nameSchema } from "../../input/document/nameSchema.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseDrillThreshold } from "./passThresholds.js";
@@ -28,14 +28,14 @@ const targetName = createQuantitySchema(
   (text): QuantityParseResult<string> => {
     const word = text.trim();
     const selector = FAULT_TARGET_SELECTORS.find(
-      (known) => known === foldSpelling(word) || known === word.toLowerCase(),
+      (known) => known === foldCaseAndSeparators(word) || known === word.toLowerCase(),
     );
     if (selector !== undefined) return { value: selector };
     const [, node] = /^node[-_ ]?([1-9]\d{0,5})$/i.exec(word) ?? [];
     if (node !== undefined) return { value: `node-${node}` };
     const [, zone] = /^zone:\s*(.{1,200})$/i.exec(word) ?? [];
     if (zone !== undefined) return { value: `zone:${zone}` };
-    const message = `${quoteValue(text)} is not a target (${FAULT_TARGET_SELECTORS.join(", ")}, node-2, zone:a)`;
+    const message = `${quoteValueForMessage(text)} is not a target (${FAULT_TARGET_SELECTORS.join(", ")}, node-2, zone:a)`;
     return { message, suggestion: findClosestMatch(word, FAULT_TARGET_SELECTORS) };
   },
   "target",

@@ -1,8 +1,8 @@
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
-import { foldSpelling } from "../../input/document/foldSpelling.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { formatDuration, parseDuration } from "../../input/units/duration.js";
 import { formatPercent, parseFraction } from "../../input/units/fraction.js";
-import { parseWithLegacyFallback, type QuantityParseResult } from "../../input/units/quantityParser.js";
+import { parseAllowingLegacyAmbiguity, type QuantityParseResult } from "../../input/units/quantityParser.js";
 
 /** A condition that a drill must meet: "ttr p95 < 30s", "errorRate == 0", "p99 latency < 500ms". */
 export interface DrillThreshold {
@@ -49,14 +49,16 @@ const SYNTAX_HELP = `${Object.keys(METRICS).join(", ")}; mean, p5, p50, p95, p99
 /** Parses a threshold: a metric, an optional statistic, an operator and a limit. */
 export function parseDrillThreshold(text: string): QuantityParseResult<DrillThreshold> {
   const [, subject = "", operator = "", limit = ""] = THRESHOLD_PATTERN.exec(text.trim().slice(0, 100)) ?? [];
-  const known = METRICS_BY_SPELLING.get(foldSpelling(subject.replace(/[()]/g, "")));
+  const known = METRICS_BY_SPELLING.get(foldCaseAndSeparators(subject.replace(/[()]/g, "")));
   if (known === undefined)
-    return { message: `${quoteValue(text)} is not a threshold, such as ttr p95 < 30s (${SYNTAX_HELP})` };
+    return { message: `${quoteValueForMessage(text)} is not a threshold, such as ttr p95 < 30s (${SYNTAX_HELP})` };
   const { metric, statistic } = known;
   if (metric === "latency" && statistic === undefined) {
-    return { message: `${quoteValue(text)} does not say which latency: write p99, p95, p50, mean or max before it` };
+    return {
+      message: `${quoteValueForMessage(text)} does not say which latency: write p99, p95, p50, mean or max before it`,
+    };
   }
-  const parsed = parseWithLegacyFallback(METRICS[metric] === "share" ? parseFraction : parseDuration, limit);
+  const parsed = parseAllowingLegacyAmbiguity(METRICS[metric] === "share" ? parseFraction : parseDuration, limit);
   const comparison = OPERATORS[operator] ?? (operator as Operator);
   if (!("value" in parsed)) return parsed;
   return { ...parsed, value: createThreshold(metric, statistic, comparison, parsed.value) };
@@ -65,9 +67,11 @@ export function parseDrillThreshold(text: string): QuantityParseResult<DrillThre
 /** Maps every spelling to its metric and statistic: "ttr", "p95 ttr", "TTR p95". */
 const METRICS_BY_SPELLING: ReadonlyMap<string, Pick<DrillThreshold, "metric" | "statistic">> = new Map(
   (Object.keys(METRICS) as DrillThresholdMetric[]).flatMap((metric) => [
-    [foldSpelling(metric), { metric }] as const,
+    [foldCaseAndSeparators(metric), { metric }] as const,
     ...STATISTICS.flatMap((statistic) =>
-      [statistic + metric, metric + statistic].map((word) => [foldSpelling(word), { metric, statistic }] as const),
+      [statistic + metric, metric + statistic].map(
+        (word) => [foldCaseAndSeparators(word), { metric, statistic }] as const,
+      ),
     ),
   ]),
 );

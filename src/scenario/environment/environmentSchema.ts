@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { quoteValue, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
 import { createQuantitySchema, fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
-import { attachSchemaSynonyms } from "../../input/document/synonyms.js";
+import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 import { parseEventRate } from "../../input/units/eventRate.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { outageCalibrationSchema } from "./outageCalibration.js";
@@ -13,9 +13,9 @@ export type HostingEnvironmentName = (typeof HOSTING_ENVIRONMENT_NAMES)[number];
 
 /** Practices against outages that redundancy does not prevent, other than the release process. */
 const PRACTICES = ["on-call", "overload-protection", "dependency-fallbacks"] as const;
-export type OperationalPractice = (typeof PRACTICES)[number];
+export type OutageMitigationPracticeName = (typeof PRACTICES)[number];
 
-const environment = attachSchemaSynonyms(z.enum(HOSTING_ENVIRONMENT_NAMES), {
+const environment = attachEnumValueSynonyms(z.enum(HOSTING_ENVIRONMENT_NAMES), {
   datacenter: ["data centre", "colocation", "colo", "on-premises", "on-prem"],
   cloud: ["public cloud", "aws", "azure", "gcp"],
 });
@@ -23,7 +23,10 @@ const environment = attachSchemaSynonyms(z.enum(HOSTING_ENVIRONMENT_NAMES), {
 /** Parses a deployment frequency into a rate per second: `20/month`, `5 deploys a day`, `weekly`. */
 function parseDeploys(text: string): QuantityParseResult<number> {
   if (/\/\s*m\s*$/i.test(text))
-    return { message: `${quoteValue(text)} could mean per minute or per month`, suggestion: `${text.trim()}onth` };
+    return {
+      message: `${quoteValueForMessage(text)} could mean per minute or per month`,
+      suggestion: `${text.trim()}onth`,
+    };
   const plain = text.trim().replace(/(?<=\d)\s*(?:deploy(?:ment)?|release)s?\b/i, "");
   const parsed = parseEventRate(/^\p{L}+ly$/u.test(plain) ? `once ${plain}` : plain);
   return "value" in parsed ? parsed : parseEventRate(text);
@@ -36,7 +39,9 @@ const changes = strictObjectSchema({
   failureRate: fractionSchema
     .optional()
     .describe("Share of the deploys that take the service down if they reach every node: 5%."),
-  rollout: attachSchemaSynonyms(z.enum(["all-at-once", "canary", "blueGreen"]), { "all-at-once": ["none", "big bang"] })
+  rollout: attachEnumValueSynonyms(z.enum(["all-at-once", "canary", "blueGreen"]), {
+    "all-at-once": ["none", "big bang"],
+  })
     .optional()
     .describe("canary and blueGreen stop most bad changes before they reach all users. Default: all-at-once."),
   rollback: distributionSchema.optional().describe("Time from noticing a bad change until it is undone: 10min."),

@@ -1,4 +1,4 @@
-import { createArchitectureLookup } from "../../architectures/registry.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
@@ -6,7 +6,7 @@ import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import type { RawScenario } from "../schema.js";
-import { serviceHasOwnCluster } from "../stack/stackSpec.js";
+import { serviceDefinesCluster } from "../stack/stackSpec.js";
 import { type HostingEnvironment, NO_HOSTING_ENVIRONMENT } from "./hostingEnvironment.js";
 import { type EnvironmentNameExceptNone, listClusterSites, placeNodesInEnvironment } from "./nodePlacement.js";
 import { scaleOutageRateAndDuration } from "./outageCalibration.js";
@@ -75,9 +75,9 @@ type Cluster = Pick<
 
 function listAdditions(raw: RawScenario, facts: ClusterFacts, name: EnvironmentNameExceptNone) {
   const { stack } = raw;
-  const { design } = createArchitectureLookup(raw.architecture);
+  const { design } = createArchitectureTraitsLookup(raw.architecture);
   const services = Object.values(stack?.services ?? {});
-  const clusters: readonly Cluster[] = stack ? services.filter(serviceHasOwnCluster) : [raw];
+  const clusters: readonly Cluster[] = stack ? services.filter(serviceDefinesCluster) : [raw];
   const described = [raw, ...clusters].flatMap(({ disruptions = [] }) => disruptions.map(({ kind }): string => kind));
   const sites = stack ? listStackSites(raw, clusters) : listClusterSites(raw, design, facts.nodes, name);
   const placement = placeNodesInEnvironment(name, sites, described);
@@ -118,7 +118,7 @@ function listStackSites({ stack }: RawScenario, clusters: readonly Cluster[]): r
 
 /** Checks whether a cluster keeps its data on one volume or array that the scenario does not describe. */
 function hasUndescribedStorage(cluster: Cluster, isStatefulByDefault: boolean): boolean {
-  const { design } = createArchitectureLookup(cluster.architecture);
+  const { design } = createArchitectureTraitsLookup(cluster.architecture);
   const isStateful = cluster.state === undefined ? isStatefulByDefault : cluster.state === "stateful";
   const hasReplicas = cluster.replication !== undefined || design.majorityDecides || isMultiSiteArchitecture(design);
   return isStateful && !hasReplicas && cluster.storage === undefined;
@@ -130,7 +130,7 @@ function hasUndescribedStorage(cluster: Cluster, isStatefulByDefault: boolean): 
  * years.
  */
 function isExposedToPartitions({ architecture, network, quorum, fencing }: RawScenario, nodes: number): boolean {
-  const { design } = createArchitectureLookup(architecture);
+  const { design } = createArchitectureTraitsLookup(architecture);
   if (nodes < 2 || isMultiSiteArchitecture(design) || design.placesPods || runsSingleJob(design)) return false;
   if (network?.partitions || network?.nic || (network?.racks?.length ?? 1) > 1) return false;
   return (nodes === 2 && design.failsOver === true) || (network ?? quorum ?? fencing) !== undefined;

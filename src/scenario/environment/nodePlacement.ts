@@ -1,12 +1,12 @@
 import type { ArchitectureTraits } from "../../cluster/architectureTraits.js";
 import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
+import type { FailureDomainKind } from "../../cluster/failureDomains/failureDomainSpec.js";
 import {
   countNodesInDomain,
-  createDefaultSites,
   flattenFailureDomains,
   type RawFailureDomain,
+  splitNodesAcrossTwoSites,
 } from "../../cluster/failureDomains/sitesSection.js";
-import type { FailureDomainKind } from "../../cluster/failureDomains/sitesSpec.js";
 import type { RawScenario } from "../schema.js";
 import type { HostingEnvironmentName } from "./environmentSchema.js";
 
@@ -25,7 +25,7 @@ const DOMAIN_WIDTH: Readonly<Record<FailureDomainKind, number>> = {
 };
 
 /** A failure domain that contains every cluster in an environment. */
-export interface EnclosingFailureDomain {
+export interface FailureDomainHoldingAllNodes {
   /** The cause under which its downtime is reported. */
   readonly cause: string;
   /** The kind of domain whose presets apply. */
@@ -38,7 +38,7 @@ const BUILDING_KINDS = ["zone", "room", "overheating", "first-year"];
 
 /** The failure domains of each environment, the wider one first. */
 const ENCLOSING_DOMAINS: Readonly<
-  Record<EnvironmentNameExceptNone, readonly [EnclosingFailureDomain, EnclosingFailureDomain]>
+  Record<EnvironmentNameExceptNone, readonly [FailureDomainHoldingAllNodes, FailureDomainHoldingAllNodes]>
 > = {
   cloud: [
     { cause: "region", kind: "region", replacedBy: ["region", "site"] },
@@ -57,7 +57,7 @@ const ENCLOSING_DOMAINS: Readonly<
 /** Where the nodes are in an environment. */
 export interface NodePlacementInEnvironment {
   /** Domains that the scenario does not describe and that hold all nodes. */
-  readonly enclosures: readonly EnclosingFailureDomain[];
+  readonly enclosures: readonly FailureDomainHoldingAllNodes[];
   /** True if the nodes are in several zones (racks outside a cloud), which have separate networks. */
   readonly isSpread: boolean;
   /** `sites:` with the domains that the environment adds inside them; undefined if it adds none. */
@@ -95,7 +95,7 @@ export function listClusterSites(
   environment: EnvironmentNameExceptNone,
 ): RawFailureDomain[] {
   if (raw.sites || !isMultiSiteArchitecture(design)) return raw.sites ?? [];
-  return createDefaultSites(nodes).map((site) => (environment === "cloud" ? { ...site, kind: "region" } : site));
+  return splitNodesAcrossTwoSites(nodes).map((site) => (environment === "cloud" ? { ...site, kind: "region" } : site));
 }
 
 /** Counts the separate domains of at least this width that hold nodes. The domains of a stack name no nodes, and all count. */
@@ -108,7 +108,7 @@ function countOccupied(sites: readonly RawFailureDomain[], width: number): numbe
 }
 
 /** Puts the contents of each innermost site or region into one domain of the enclosure's kind. */
-function encloseNodes(domain: RawFailureDomain, enclosure: EnclosingFailureDomain): RawFailureDomain {
+function encloseNodes(domain: RawFailureDomain, enclosure: FailureDomainHoldingAllNodes): RawFailureDomain {
   const { nodes, inside, crews, ...outer } = domain;
   if (countNodesInDomain(domain) === 0 || DOMAIN_WIDTH[domain.kind ?? "site"] < DOMAIN_WIDTH.site) return domain;
   if (inside && countOccupied(inside, DOMAIN_WIDTH.site) > 0)

@@ -1,12 +1,12 @@
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import { type RawDisruption, resolveDisruptionSpec } from "../../cluster/disruption/disruptionsSection.js";
-import { DISRUPTION_CLASS_BY_DOMAIN_KIND } from "../../cluster/failureDomains/sitesSpec.js";
+import { DISRUPTION_CLASS_BY_DOMAIN_KIND } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
-import type { OperationalPractice, SoftwareReleaseProcess } from "./environmentSchema.js";
-import type { EnclosingFailureDomain } from "./nodePlacement.js";
+import type { OutageMitigationPracticeName, SoftwareReleaseProcess } from "./environmentSchema.js";
+import type { FailureDomainHoldingAllNodes } from "./nodePlacement.js";
 
 /** The kinds of disruption that an environment has. */
 export const TYPICAL_OUTAGE_KINDS = [
@@ -22,7 +22,7 @@ export type TypicalOutageKind = (typeof TYPICAL_OUTAGE_KINDS)[number];
 /** How the team that runs a service works. */
 export interface TeamOperationalPractices {
   readonly changes?: SoftwareReleaseProcess | undefined;
-  readonly practices?: readonly OperationalPractice[] | undefined;
+  readonly practices?: readonly OutageMitigationPracticeName[] | undefined;
 }
 
 /** Builds an outage of the environment from its presets, adjusted for the team's practices. */
@@ -37,7 +37,7 @@ export function buildPresetEnvironmentOutage(
 
 /** Builds the loss of a failure domain that holds all nodes: the service is down until it is back, plus their mean restart time. */
 export function buildEnclosingDomainOutage(
-  { cause, kind }: EnclosingFailureDomain,
+  { cause, kind }: FailureDomainHoldingAllNodes,
   defaults: PresetDefaultsTracker,
 ): DisruptionSpec {
   const preset = (field: string) => [`site.${kind}.${field}`, `site.${kind}.${field}`] as const;
@@ -75,7 +75,7 @@ function applyPractices(
   { practices = [] }: TeamOperationalPractices,
   defaults: PresetDefaultsTracker,
 ): Partial<RawDisruption> {
-  const preset = (practice: OperationalPractice, field: string) =>
+  const preset = (practice: OutageMitigationPracticeName, field: string) =>
     [`practice.${practice}.${field}`, `practice.${practice}.${field}`] as const;
   // Outages of a dependency, the network or the storage end when their operator has fixed them, whoever is on call here.
   const isOwn = kind === "release" || kind === "configuration" || kind === "overload";

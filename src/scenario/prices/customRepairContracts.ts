@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
-import { reportUnknownName } from "../../input/diagnostics/undefinedNameCheck.js";
+import { createUnknownNameFinding } from "../../input/diagnostics/undefinedNameCheck.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
 import { moneyRateSchema, repairCrewCountSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { listPresetNames, type Preset, type PresetCatalog } from "../../input/presets/catalog.js";
@@ -72,6 +72,6 @@ export function checkCustomRepairContracts(
   return Object.entries(raw).flatMap(([name, { like }]) =>
     like === undefined || names.includes(like)
       ? []
-      : [reportUnknownName(["repairContracts", name, "like"], like, names)],
+      : [createUnknownNameFinding(["repairContracts", name, "like"], like, names)],
   );
 }

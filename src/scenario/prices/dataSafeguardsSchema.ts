@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
-import { attachSchemaSynonyms } from "../../input/document/synonyms.js";
+import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 
 /** What a stateful design needs to be safe: one writer at a time, data that outlives a server, and a copy to restore. */
 export const DATA_SAFEGUARD_KINDS = ["fencing", "storage", "backup"] as const;
 export type DataSafeguardKind = (typeof DATA_SAFEGUARD_KINDS)[number];
 
-const name = attachSchemaSynonyms(z.enum(DATA_SAFEGUARD_KINDS), {
+const name = attachEnumValueSynonyms(z.enum(DATA_SAFEGUARD_KINDS), {
   fencing: ["witness", "stonith"],
   storage: ["replica"],
 });

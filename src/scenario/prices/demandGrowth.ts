@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { log1p, pow } from "../../kernel/math/deterministicMath.js";
 
 /** Demand that grows or shrinks at a constant yearly rate. */

@@ -9,7 +9,7 @@ import {
   wageSchema,
 } from "../../input/document/fieldSchemas.js";
 import type { MoneyRate } from "../../input/units/money.js";
-import { buildEscalatingDowntimeCost, type DowntimeCostRates } from "./escalatingDowntimeCost.js";
+import { buildEscalatingDowntimeCost, type EscalatingDowntimeCost } from "./escalatingDowntimeCost.js";
 
 const HOURS_PER_DAY = 24;
 const DAYS_PER_WEEK = 7;
@@ -68,7 +68,7 @@ type ItemizedCost = z.output<typeof itemizedCost>;
 export const downtimeCostSchema = z
   .union([
     moneyRateSchema,
-    itemizedCost.transform((items, context): DowntimeCostRates => {
+    itemizedCost.transform((items, context): EscalatingDowntimeCost => {
       const rates = listCostItems(items);
       const steps = Object.entries(items.after ?? {});
       const [first, ...others] = [...rates, ...steps.map(([, rate]) => rate)];

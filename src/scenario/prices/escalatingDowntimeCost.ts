@@ -3,7 +3,7 @@ import { parseDuration } from "../../input/units/duration.js";
 import type { MoneyRate } from "../../input/units/money.js";
 
 /** The cost of an outage per second: an initial rate, and higher rates once the outage has lasted long. */
-export interface DowntimeCostRates extends MoneyRate {
+export interface EscalatingDowntimeCost extends MoneyRate {
   /** Higher rates in time order, each replacing the previous one. Absent if the rate is constant. */
   readonly later?: readonly CostStep[] | undefined;
   /** How the price varies around its average, `perSecond`; absent if it is the same at any hour. */
@@ -17,7 +17,10 @@ interface CostStep {
 }
 
 /** Returns how much more an outage of this length costs than it would at the initial rate. */
-export function computeOutageEscalationCost({ perSecond, later = [] }: DowntimeCostRates, seconds: number): number {
+export function computeOutageEscalationCost(
+  { perSecond, later = [] }: EscalatingDowntimeCost,
+  seconds: number,
+): number {
   let before = perSecond;
   let extra = 0;
   for (const { after, perSecond: rate } of later) {
@@ -28,7 +31,7 @@ export function computeOutageEscalationCost({ perSecond, later = [] }: DowntimeC
 }
 
 /** Returns the cost per second of the first stretch of an outage that costs anything. */
-export const findFirstNonzeroCostRate = ({ perSecond, later = [] }: DowntimeCostRates): number =>
+export const findFirstNonzeroCostRate = ({ perSecond, later = [] }: EscalatingDowntimeCost): number =>
   perSecond || (later[0]?.perSecond ?? 0);
 
 /** An invalid or inconsistent step of an escalating cost. `at` is the step's key. */
@@ -45,7 +48,7 @@ export interface DowntimeCostStepError {
 export function buildEscalatingDowntimeCost(
   start: number | undefined,
   steps: readonly (readonly [text: string, rate: MoneyRate])[],
-): Omit<DowntimeCostRates, "currency"> | DowntimeCostStepError {
+): Omit<EscalatingDowntimeCost, "currency"> | DowntimeCostStepError {
   const later: (CostStep & { readonly at: string })[] = [];
   for (const [at, { perSecond }] of steps) {
     const after = parseDuration(at);

@@ -1,16 +1,16 @@
 import { z } from "zod";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { createQuantitySchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { parseEventRate } from "../../input/units/eventRate.js";
 import { parseFraction } from "../../input/units/fraction.js";
 import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
 import {
-  parseWithFirstMatch,
+  parseWithFirstSuccessfulParser,
   type QuantityParseResult,
   startsWithComparator,
 } from "../../input/units/quantityParser.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 
 /**
  * Parses an expected value into the unit that metrics are printed in. A duration becomes seconds, a rate (`1.96e-5/h`)
@@ -20,8 +20,8 @@ import { YEAR } from "../../input/units/time.js";
 export function parseExpectedMetricValue(text: string): QuantityParseResult<number> {
   if (/^[+-]?[\d.]+([eE][+-]?\d+)?$/.test(text) && Number.isFinite(Number(text))) return { value: Number(text) };
   if (startsWithComparator(text))
-    return { message: `${quoteValue(text)} is a bound, not a figure; write between: [1.1s, 1.4s]` };
-  return parseWithFirstMatch(text, [
+    return { message: `${quoteValueForMessage(text)} is a bound, not a figure; write between: [1.1s, 1.4s]` };
+  return parseWithFirstSuccessfulParser(text, [
     parseFraction,
     mapParser(parseEventRate, (perSecond) => perSecond * YEAR),
     mapParser(parseMoney, ({ amount }) => amount),

@@ -1,4 +1,8 @@
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import {
+  type FieldPathSegment,
+  quoteValueForMessage,
+  type ValidationFinding,
+} from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { getPlatform } from "../../platforms/registry.js";
 import type { RawScenario } from "../schema.js";
@@ -12,7 +16,11 @@ export function checkNoCloudConstraint(raw: RawScenario, catalog: PresetCatalog)
   if (cloud !== false) return [];
   const isRented = (contract: string) => findPriceListOfRepairContract(catalog, contract) === CLOUD;
   const requiresCloud = (path: readonly FieldPathSegment[], name: string, suggestion?: string): ValidationFinding => {
-    return { path, message: `${quoteValue(name)} takes a cloud, and the constraints say cloud: false`, suggestion };
+    return {
+      path,
+      message: `${quoteValueForMessage(name)} takes a cloud, and the constraints say cloud: false`,
+      suggestion,
+    };
   };
   const { prices = "", repairContract = "", platform, autoscaling } = raw;
   const constraint = (list: string, i: number) => ["needs", "constraints", list, i];

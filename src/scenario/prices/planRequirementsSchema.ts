@@ -10,8 +10,8 @@ import {
   throughputSchema,
   yearlyGrowthSchema,
 } from "../../input/document/fieldSchemas.js";
-import { attachSchemaSynonyms } from "../../input/document/synonyms.js";
-import { budgetObjective } from "../../objectives/budget.js";
+import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
+import { costBudgetObjective } from "../../objectives/costBudget.js";
 import { p99LatencyObjective } from "../../objectives/latencyP99.js";
 import { objectivesSchema } from "../../objectives/objectivesSchema.js";
 import { PLATFORM_ALIASES, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
@@ -73,7 +73,7 @@ export const planRequirementsSchema = strictObjectSchema({
   downtimeCost: downtimeCostSchema.optional(),
   slaCredit: slaCreditSchema.optional(),
   dataLossCost: moneyRateSchema.optional().describe("What losing data costs, per time of data lost: $100/min."),
-  budget: budgetObjective.field,
+  budget: costBudgetObjective.field,
   prices: z
     .array(pricesSchema)
     .min(1)
@@ -99,7 +99,7 @@ export const planRequirementsSchema = strictObjectSchema({
     repairContracts: z.array(z.string()).min(1).optional().describe("Repair contracts to consider."),
     architectures: z.array(z.string()).min(1).optional().describe("Architectures to consider."),
     platforms: z
-      .array(attachSchemaSynonyms(z.enum(PLATFORM_NAMES), PLATFORM_ALIASES))
+      .array(attachEnumValueSynonyms(z.enum(PLATFORM_NAMES), PLATFORM_ALIASES))
       .min(1)
       .optional()
       .describe("Cluster software to consider: designs that fail over then run on one of these, with its timeouts."),

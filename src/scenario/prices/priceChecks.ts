@@ -1,6 +1,10 @@
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
-import { reportUnknownName } from "../../input/diagnostics/undefinedNameCheck.js";
+import {
+  type FieldPathSegment,
+  quoteValueForMessage,
+  type ValidationFinding,
+} from "../../input/diagnostics/inputProblem.js";
+import { createUnknownNameFinding } from "../../input/diagnostics/undefinedNameCheck.js";
 import { listPresetNames, type PresetCatalog } from "../../input/presets/catalog.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import type { PriceListItem } from "../resolvedScenarioTypes.js";
@@ -8,7 +12,7 @@ import type { RawScenario } from "../schema.js";
 import {
   BASE_PRICE_LIST_KEY,
   findPriceListOfRepairContract,
-  getCurrency,
+  getCurrencyIfMoney,
   getPriceListCurrency,
   getPriceListName,
   getPricePreset,
@@ -80,7 +84,7 @@ function checkPriceList(
     return [{ path, message: `needs the list it starts from (${lists.join(", ")})`, example: `like: ${defaultList}` }];
   }
   if (!lists.includes(name))
-    return [reportUnknownName(typeof given === "string" ? path : [...path, BASE_PRICE_LIST_KEY], name, lists)];
+    return [createUnknownNameFinding(typeof given === "string" ? path : [...path, BASE_PRICE_LIST_KEY], name, lists)];
   return listPriceOverrides(given).flatMap(([item, value]) =>
     checkPriceUnit([...path, item], item, value, name, catalog),
   );
@@ -123,7 +127,7 @@ function checkContractMatchesList(
   const own = findPriceListOfRepairContract(catalog, contract);
   if (own === undefined || own === list) return [];
   const example = listRepairContractsForPriceList(catalog, list).join(" or ");
-  return [{ path, message: `${quoteValue(contract)} goes with the prices of ${own}, not ${list}`, example }];
+  return [{ path, message: `${quoteValueForMessage(contract)} goes with the prices of ${own}, not ${list}`, example }];
 }
 
 function checkPriceUnit(
@@ -169,7 +173,7 @@ function checkCurrencies(raw: RawScenario, currency: string): ValidationFinding[
 }
 
 function checkCurrency(path: FieldPathSegment[], amount: unknown, currency: string): ValidationFinding[] {
-  const own = getCurrency(amount);
+  const own = getCurrencyIfMoney(amount);
   return own === undefined || own === currency ? [] : [reportCurrencyMismatch(path, own, currency)];
 }
 

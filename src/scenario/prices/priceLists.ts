@@ -2,8 +2,8 @@ import { listPresetNames, type Preset, type PresetCatalog } from "../../input/pr
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
-import { parseWithFirstMatch } from "../../input/units/quantityParser.js";
-import { YEAR } from "../../input/units/time.js";
+import { parseWithFirstSuccessfulParser } from "../../input/units/quantityParser.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { PriceList, PriceListItem, RepairContract } from "../resolvedScenarioTypes.js";
 import type { RawPriceListValue } from "./pricesSchema.js";
 
@@ -45,11 +45,11 @@ export function getPriceListName(given: PriceListNameOrOverrides): string | unde
  * own.
  */
 export function getPriceListCurrency(catalog: PresetCatalog, given: PriceListNameOrOverrides): string {
-  const into = typeof given === "object" ? getCurrency(given[PRICES_EXCHANGE_RATE_KEY]) : undefined;
+  const into = typeof given === "object" ? getCurrencyIfMoney(given[PRICES_EXCHANGE_RATE_KEY]) : undefined;
   if (into !== undefined) return into;
   const list = `prices.${getPriceListName(given) ?? ""}`;
   for (const item of listPresetNames(catalog, list)) {
-    const currency = getCurrency(parsePriceValue(catalog.presets.get(`${list}.${item}`)?.value));
+    const currency = getCurrencyIfMoney(parsePriceValue(catalog.presets.get(`${list}.${item}`)?.value));
     if (currency !== undefined) return currency;
   }
   return "USD";
@@ -108,7 +108,7 @@ export function presetToPrice({ id, value, per = "cluster", grade, source }: Pre
 /** Parses money, money per time or a duration; undefined if the text is none of them. */
 function parsePriceValue(value: unknown): Exclude<RawPriceListValue, string> | undefined {
   const text = String(value);
-  const parsed = parseWithFirstMatch<Exclude<RawPriceListValue, string>>(text, [
+  const parsed = parseWithFirstSuccessfulParser<Exclude<RawPriceListValue, string>>(text, [
     parseMoney,
     parseMoneyRate,
     parseDuration,
@@ -136,6 +136,6 @@ export function priceToAmountAndUnit(value: RawPriceListValue): Pick<PriceListIt
 }
 
 /** Returns the currency of an amount of money, or undefined for any other value. */
-export function getCurrency(value: unknown): string | undefined {
+export function getCurrencyIfMoney(value: unknown): string | undefined {
   return typeof value === "object" && value !== null && "currency" in value ? String(value.currency) : undefined;
 }

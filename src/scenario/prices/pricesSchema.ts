@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { createQuantitySchema } from "../../input/document/fieldSchemas.js";
 import { parseDuration } from "../../input/units/duration.js";
 import {
@@ -10,7 +10,7 @@ import {
   parseMoneyRate,
   parsePricePerTerabyte,
 } from "../../input/units/money.js";
-import { parseWithFirstMatch, type QuantityParseResult } from "../../input/units/quantityParser.js";
+import { parseWithFirstSuccessfulParser, type QuantityParseResult } from "../../input/units/quantityParser.js";
 
 export type RawPriceListValue = string | number | Money | MoneyRate | MoneyPerTerabyte;
 
@@ -22,7 +22,7 @@ export const formatExampleExchangeRate = (currency: string): string =>
 /** Parses a price or the name of a list: `$9000`, `$500/y`, `$0.08/GB-month`, `5y`, `cloud`. */
 function parsePrice(text: string): QuantityParseResult<RawPriceListValue> {
   if (/^[a-z][a-z-]*$/.test(text)) return { value: text };
-  const parsed = parseWithFirstMatch<RawPriceListValue>(text, [
+  const parsed = parseWithFirstSuccessfulParser<RawPriceListValue>(text, [
     parsePricePerTerabyte,
     parseMoney,
     parseMoneyRate,
@@ -32,10 +32,10 @@ function parsePrice(text: string): QuantityParseResult<RawPriceListValue> {
   if (/^[A-Z]{3}$/.test(text)) {
     const example = `exchange: ${formatExampleExchangeRate(text)}`;
     return {
-      message: `${quoteValue(text)} is a currency, not a price; a list is exchanged into it, such as ${example}`,
+      message: `${quoteValueForMessage(text)} is a currency, not a price; a list is exchanged into it, such as ${example}`,
     };
   }
-  return { message: `${quoteValue(text)} is not a price (such as $9000, $500/y, $0.08/GB-month)` };
+  return { message: `${quoteValueForMessage(text)} is not a price (such as $9000, $500/y, $0.08/GB-month)` };
 }
 
 /** Schema of a price, or of the name of the base list. */

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { fractionSchema, moneyRateSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { parseRatio } from "../../input/units/fraction.js";
 import type { MoneyRate } from "../../input/units/money.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 
 /**
  * The share of their fee that customers get back for a period in which availability was lower than promised. It is

@@ -2,7 +2,7 @@ import { flattenFailureDomains, listFailureDomainNames } from "../../cluster/fai
 import {
   type FieldPathSegment,
   MAX_REPORTED_INPUT_ERRORS,
-  quoteValue,
+  quoteValueForMessage,
   type ValidationFinding,
 } from "../../input/diagnostics/inputProblem.js";
 import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
@@ -21,7 +21,7 @@ import {
   getDependencyNamesAndQuorum,
   listUserFacingServices,
   STACK_WIDE_CLUSTER_DEFAULT_KEYS,
-  serviceHasOwnCluster,
+  serviceDefinesCluster,
 } from "./stackSpec.js";
 
 /** The error for a stack given to a command that needs a single cluster. */
@@ -111,7 +111,7 @@ function checkService(
 ): ValidationFinding[] {
   const path = ["stack", "services", name];
   const { availability, outage } = service;
-  if (availability !== undefined && serviceHasOwnCluster(service)) {
+  if (availability !== undefined && serviceDefinesCluster(service)) {
     const message = "stands beside a cluster, whose availability is what is asked; keep one of them";
     return [{ path: [...path, "availability"], message, at: "key" }];
   }
@@ -129,7 +129,7 @@ function checkService(
     ];
   }
   const misplaced = checkPlacement(path, service, raw.stack?.sites ?? []);
-  if (misplaced.length > 0 || !serviceHasOwnCluster(service)) return misplaced;
+  if (misplaced.length > 0 || !serviceDefinesCluster(service)) return misplaced;
   const work = WORKLOAD_KEYS.filter((key) => service[key] !== undefined);
   if (work.length > 0) return work.map((key) => ({ path: [...path, key], message: CLUSTER_ONLY_MESSAGE, at: "key" }));
   const isOwn = ([key = ""]: readonly FieldPathSegment[]) => key in service || !(key in raw);
@@ -150,7 +150,7 @@ function checkPlacement(
   const { in: placement, nodes } = service;
   if (placement === undefined) return [];
   const at = [...path, "in"];
-  if (!serviceHasOwnCluster(service))
+  if (!serviceDefinesCluster(service))
     return [{ path: at, message: "is told of a cluster, whose nodes are somewhere", at: "key" }];
   if (service.sites) return [{ path: at, message: "stands beside sites of its own; keep one of them", at: "key" }];
   const names = Array.isArray(placement) ? placement : Object.keys(placement);
@@ -163,7 +163,7 @@ function checkPlacement(
   const parent = domains.find(({ name, inside }) => inside && names.includes(name));
   if (parent) {
     const message = `has others inside: say in which of them (${listFailureDomainNames(parent.inside).join(", ")})`;
-    return [{ path: at, message: `${quoteValue(parent.name)} ${message}` }];
+    return [{ path: at, message: `${quoteValueForMessage(parent.name)} ${message}` }];
   }
   if (names.some((name, i) => names.indexOf(name) < i)) return [{ path: at, message: "names one of them twice" }];
   if (nodes !== undefined || !Array.isArray(placement)) return [];
@@ -192,8 +192,8 @@ function checkSites({ sites = [], services }: RawServiceStack): ValidationFindin
     const at = [...path, "name"];
     return [
       ...stray.map((key): ValidationFinding => ({ path: [...path, key], message, at: "key" })),
-      ...(inside || used.has(name) ? [] : [{ path: at, message: `no service is in ${quoteValue(name)}` }]),
-      ...(twice ? [{ path: at, message: `${quoteValue(name)} names two sites` }] : []),
+      ...(inside || used.has(name) ? [] : [{ path: at, message: `no service is in ${quoteValueForMessage(name)}` }]),
+      ...(twice ? [{ path: at, message: `${quoteValueForMessage(name)} names two sites` }] : []),
     ];
   });
 }
@@ -228,7 +228,7 @@ function getDependencyPath(
 
 function checkAnyOf(path: readonly FieldPathSegment[], names: readonly string[], need: number): ValidationFinding[] {
   const twice = names.find((name, i) => names.indexOf(name) < i);
-  if (twice !== undefined) return [{ path: [...path, "anyOf"], message: `names ${quoteValue(twice)} twice` }];
+  if (twice !== undefined) return [{ path: [...path, "anyOf"], message: `names ${quoteValueForMessage(twice)} twice` }];
   if (need <= names.length) return [];
   return [{ path: [...path, "need"], message: `${need} are needed of ${names.length}`, suggestion: `${names.length}` }];
 }

@@ -86,7 +86,7 @@ interface OrderedDomain {
 const getDomain = ({ domain }: OrderedDomain): RawFailureDomain => domain;
 
 /** Checks whether a service of a stack describes a cluster of its own. */
-export const serviceHasOwnCluster = ({
+export const serviceDefinesCluster = ({
   availability,
   outage,
   dependsOn,
@@ -130,7 +130,7 @@ export function resolveServiceStackSpec(
     return { of: names.map((name) => indexes.get(name)!), need, hard, takesDown };
   };
   const resolveOwn = (name: string, service: RawStackService): StackServiceSpec["own"] => {
-    if (serviceHasOwnCluster(service)) {
+    if (serviceDefinesCluster(service)) {
       const scenario = buildScenario(extractServiceScenario(raw, name, service));
       return { kind: "cluster", scenario, sharesSites: service.in !== undefined };
     }

@@ -7,7 +7,7 @@ import { memoize } from "../../kernel/memoize.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
 import { pickWeightedBranch } from "../simulation/pickWeightedBranch.js";
 import { createLengthBiasedSampler, type DurationSampler } from "./lengthBiasedSampler.js";
-import { isRareOutcome, type SamplingStrategy } from "./samplingStrategy.js";
+import { isRareOutcome, type PathSamplingStrategy } from "./samplingStrategy.js";
 import type { SplittableSamplePath } from "./splittableSamplePath.js";
 
 /**
@@ -70,7 +70,7 @@ const FREQUENT_HAZARD = 0.5;
  * Sources: forcing, E. E. Lewis, F. Böhm, Nuclear Engineering and Design 77, 1984; branches for the numerator, Nicola,
  * Shahabuddin, Heidelberger, Glynn, FTCS-23, 1993; balancing, P. Shahabuddin, Management Science 40, 1994.
  */
-export class FailureBiasing implements SamplingStrategy {
+export class FailureBiasing implements PathSamplingStrategy {
   isActive = false;
   /** The time at which the plan ends; +Infinity if nothing is biased. */
   until = 0;

@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { withRoom } from "../../kernel/portable.js";
 import { WeightedHistogram } from "../../kernel/statistics/durations/weightedHistogram.js";
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";

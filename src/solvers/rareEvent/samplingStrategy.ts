@@ -3,7 +3,7 @@ import type { RandomStream } from "../../kernel/random/randomStream.js";
 import { pickWeightedBranch } from "../simulation/pickWeightedBranch.js";
 
 /** How a sample path draws its random values: unbiased, or with importance sampling. */
-export interface SamplingStrategy {
+export interface PathSamplingStrategy {
   /** Draws the duration in seconds of an activity that is not a failure clock. */
   delay(distribution: Distribution): number;
   /** Draws the residual life of clock `id` given its age, in seconds at speed 1. */
@@ -15,7 +15,7 @@ export interface SamplingStrategy {
 }
 
 /** Returns a strategy that samples everything from its true distribution. */
-export function createUnbiasedSampling(stream: RandomStream): SamplingStrategy {
+export function createUnbiasedSampling(stream: RandomStream): PathSamplingStrategy {
   return {
     delay: (distribution) => distribution.sample(stream),
     residualLife: (_id, distribution, age) => distribution.residual(age, stream),

@@ -2,7 +2,7 @@ import type { Distribution } from "../../kernel/distributions/distribution.js";
 import {
   type ActivityScheduler,
   type Model,
-  SERVICE_DOWN_REWARD_INDEX,
+  SERVICE_DOWN_SHARE_REWARD_INDEX,
   SYSTEM_DOWN_REWARD_INDEX,
 } from "../../kernel/stochasticModel.js";
 import type { WorldState } from "../../kernel/worldStateLayout.js";
@@ -10,7 +10,7 @@ import { getActivityNumbering } from "../simulation/activityNumbering.js";
 import { pickWeightedBranch } from "../simulation/pickWeightedBranch.js";
 import type { SimulationEventListener } from "../simulation/stepwiseSimulation.js";
 import { MergedExponentialClocks } from "./mergedExponentialClocks.js";
-import { isRareOutcome, rareOutcomeProbability, type SamplingStrategy } from "./samplingStrategy.js";
+import { isRareOutcome, type PathSamplingStrategy, rareOutcomeProbability } from "./samplingStrategy.js";
 
 const IMMEDIATE_LIMIT = 100_000;
 
@@ -30,7 +30,7 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
   events = 0;
   /** Number of choices that had a rare outcome. */
   rareOutcomes = 0;
-  sampling: SamplingStrategy;
+  sampling: PathSamplingStrategy;
   listener: SimulationEventListener = { onMark() {} };
 
   /**
@@ -68,7 +68,7 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
   private readonly initialCells: Int32Array;
   private sequence = 0;
 
-  constructor(model: Model<W>, sampling: SamplingStrategy) {
+  constructor(model: Model<W>, sampling: PathSamplingStrategy) {
     this.model = model;
     this.sampling = sampling;
     this.world = model.newWorld();
@@ -132,7 +132,7 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
     return (
       this.timerCount === 0 &&
       this.rewards[SYSTEM_DOWN_REWARD_INDEX] === 0 &&
-      this.rewards[SERVICE_DOWN_REWARD_INDEX] === 0
+      this.rewards[SERVICE_DOWN_SHARE_REWARD_INDEX] === 0
     );
   }
 

@@ -1,5 +1,5 @@
 import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { DurationHistogram } from "../../kernel/statistics/durations/durationHistogram.js";
 import type { Model } from "../../kernel/stochasticModel.js";
 import { EngineToModelBridge } from "./engine/modelHandlerBridge.js";
@@ -8,7 +8,7 @@ import { type EngineMemoryViewGetter, selectWasmOrJsEngine } from "./engine/sele
 import { enforceEventLimit, type SimulationProgressCallback } from "./eventLimit.js";
 import {
   DISRUPTION_CLASS_COUNT,
-  DurationHistogramIndex,
+  DurationHistogramKind,
   getMeasurementStartTime,
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
@@ -20,7 +20,7 @@ import { CostWeightedDowntimeTracker, type TimeOfDayOutageCostModel } from "./ob
 import type { WorkloadTracker } from "./observers/workloadTracker.js";
 
 const { REWARDS, EVENTS, CREDITS } = ReplicationResultColumn;
-const { YEARLY, YEARLY_COST } = DurationHistogramIndex;
+const { YEARLY, YEARLY_COST } = DurationHistogramKind;
 
 /** The columns that describe the mission, which starts with everything new. */
 const MISSION_COLUMNS = [
@@ -77,7 +77,7 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
   /** Downtime by year weighted by its price, if that depends on the time of day. */
   private readonly priced: CostWeightedDowntimeTracker | null;
   private readonly pricedTotal = new Float64Array(1);
-  /** Histograms indexed by `DurationHistogramIndex`, excluding durations that are still in the engine. */
+  /** Histograms indexed by `DurationHistogramKind`, excluding durations that are still in the engine. */
   private collected: DurationHistogram[];
 
   /** @param collects false if durations are not needed; the histograms then stay empty. */
@@ -111,9 +111,9 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
     this.integrator = integrator;
     this.views = {
       row: engine.floats(calls.getReplicationResultRow(integrator)),
-      worstOfYears: engine.floats(calls.getYearlyWorstRecovery(integrator)),
-      yearDown: engine.floats(calls.getYearlyDowntime(integrator)),
-      dearerOfYears: engine.floats(calls.getYearlyOutageSurcharges(integrator)),
+      worstOfYears: engine.floats(calls.getWorstRecoveryPerYearBuffer(integrator)),
+      yearDown: engine.floats(calls.getDowntimePerYearBuffer(integrator)),
+      dearerOfYears: engine.floats(calls.getSurchargesPerYearBuffer(integrator)),
     };
     this.row = new Float64Array(trackers.reduce((sum, { width }) => sum + width, this.firstTrackerColumn));
     this.worstOfYears = new Float64Array(this.views.worstOfYears().length);
@@ -150,7 +150,7 @@ export class MonteCarloRunner implements OutageBilling, WorkloadTrackerHooks {
   }
 
   /**
-   * Returns the duration histograms of all replications so far, indexed by `DurationHistogramIndex`. Callers may add to
+   * Returns the duration histograms of all replications so far, indexed by `DurationHistogramKind`. Callers may add to
    * them.
    */
   durations(): readonly DurationHistogram[] {

@@ -9,7 +9,7 @@ import {
 } from "./observers/measurementSpec.js";
 
 /** What is counted in each window. All in seconds; a limit of +Infinity is never exceeded. */
-export interface SloWindowLimits {
+export interface SloWindowThresholds {
   readonly window: number;
   /** The downtime allowed in a window. */
   readonly budget: number;
@@ -51,7 +51,7 @@ export class SloWindowSimulator extends MonteCarloRunner {
   constructor(
     bridge: EngineToModelBridge,
     private readonly windowSpec: SimulationMeasurementSpec,
-    private readonly limits: SloWindowLimits,
+    private readonly limits: SloWindowThresholds,
   ) {
     super(bridge, { ...windowSpec, charges: FREE }, false);
     const services = bridge.model.services.count;

@@ -1,5 +1,5 @@
 import { isClusterModel } from "../../cluster/clusterModel.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { exp, expm1, log1p } from "../../kernel/math/deterministicMath.js";
 import { scaleEstimate, shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { Model } from "../../kernel/stochasticModel.js";
@@ -19,7 +19,7 @@ export interface ClusterCountForWorkload {
 }
 
 /** The workload that all designs are compared on, in services, and the copies bought to carry it. */
-export interface SharedComparisonWorkload {
+export interface EqualWorkloadSizing {
   readonly services: number;
   /** The reason for that number, as text: "what n+1 of 6 nodes carries". */
   readonly because: string;
@@ -27,7 +27,7 @@ export interface SharedComparisonWorkload {
 }
 
 /** Gives every design enough copies to carry as many services as the largest one does. */
-export function scaleDesignsToLargestWorkload(contenders: readonly ScenarioWithDesign[]): SharedComparisonWorkload {
+export function countCopiesForEqualWorkload(contenders: readonly ScenarioWithDesign[]): EqualWorkloadSizing {
   const services = Math.max(...contenders.map(({ design }) => design.model.services.count));
   return {
     services,

@@ -1,15 +1,15 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { subtractIndependentEstimates } from "../../kernel/statistics/estimateArithmetic.js";
 import { pairedDifferenceInterval } from "../../kernel/statistics/means/meanInterval.js";
-import { SERVICE_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import type { MonteCarloSample } from "../../metrics/monteCarloSample.js";
 import type { ComparisonResult, PairwiseDowntimeDifference } from "../../results/comparison.js";
 import type { RunResult } from "../../results/runResult.js";
 import { ReplicationResultColumn } from "../../solvers/simulation/observers/measurementSpec.js";
 import {
+  buildMeasurementSpecWithWorkload,
   buildResultFromMonteCarlo,
-  buildWorkloadObservationSpec,
   evaluateDesignWithSolver,
   resolveSolverMethod,
   type ScenarioWithDesign,
@@ -26,9 +26,9 @@ import {
 } from "../method/runOptions.js";
 import { addSloAssessment } from "../slo/assessSlo.js";
 import {
+  countCopiesForEqualWorkload,
+  type EqualWorkloadSizing,
   evaluateIdenticalClusters,
-  type SharedComparisonWorkload,
-  scaleDesignsToLargestWorkload,
 } from "./clusterCountForWorkload.js";
 
 /**
@@ -41,7 +41,7 @@ import {
 export function compareDesigns(
   contenders: readonly ScenarioWithDesign[],
   options: SolverRunOptions,
-  work: SharedComparisonWorkload = scaleDesignsToLargestWorkload(contenders),
+  work: EqualWorkloadSizing = countCopiesForEqualWorkload(contenders),
 ): ComparisonResult {
   const partials: PartialEvaluation[] = [];
   const means: (number | null)[] = [];
@@ -153,7 +153,7 @@ function simulatePaired(
   choices: readonly SolverMethodChoice[],
   options: SolverRunOptions,
 ): (MonteCarloSample | null)[] {
-  const observed = contenders.map(({ scenario, design }) => buildWorkloadObservationSpec(scenario, design));
+  const observed = contenders.map(({ scenario, design }) => buildMeasurementSpecWithWorkload(scenario, design));
   const warmup = Math.max(...observed.map((observation) => observation.warmup));
   const cycle = Math.max(...observed.map((observation) => observation.cycle ?? 0));
   const simulated = contenders.flatMap(({ scenario, design }, i) =>
@@ -205,7 +205,9 @@ function independentDifferences({ perService: a }: RunResult, { perService: b }:
 
 function downtimePerYear(sample: MonteCarloSample): Float64Array {
   const perYear = YEAR / sample.observation.horizon;
-  return sample.column(ReplicationResultColumn.REWARDS + SERVICE_DOWN_REWARD_INDEX).map((seconds) => seconds * perYear);
+  return sample
+    .column(ReplicationResultColumn.REWARDS + SERVICE_DOWN_SHARE_REWARD_INDEX)
+    .map((seconds) => seconds * perYear);
 }
 
 function outagesPerYear(sample: MonteCarloSample, services: number): Float64Array {

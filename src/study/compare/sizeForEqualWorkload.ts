@@ -4,7 +4,7 @@ import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import {
   type ClusterCountForWorkload,
   countClustersForWorkload,
-  type SharedComparisonWorkload,
+  type EqualWorkloadSizing,
 } from "./clusterCountForWorkload.js";
 import type { SweepPointDesignOrProblems } from "./parameterSweep.js";
 
@@ -14,7 +14,7 @@ export type DesignFromOverridesFn = (overrides: ScenarioOverrides) => SweepPoint
 /** The designs to compare, and the number of copies of each. */
 interface SizedDesigns {
   readonly contenders: readonly ScenarioWithDesign[];
-  readonly work: SharedComparisonWorkload;
+  readonly work: EqualWorkloadSizing;
 }
 
 /**

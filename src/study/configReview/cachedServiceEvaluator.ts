@@ -1,4 +1,4 @@
-import { getImportedPlatformSettings } from "../../importers/effectiveSettings.js";
+import { getImportedPlatformSettings } from "../../importers/daemonSettingLimits.js";
 import type { ImportedService } from "../../importers/shared/importedService.js";
 import { serviceToScenarioValues } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";

@@ -1,15 +1,15 @@
-import { applyDaemonSettingLimits } from "../../importers/effectiveSettings.js";
+import { applyDaemonSettingLimits } from "../../importers/daemonSettingLimits.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
-import type { ConfigFinding, FindingImpactSpec, ImportedService } from "../../importers/shared/importedService.js";
+import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
 import {
   getServiceNodeCount,
+  importedValueToScenarioNotation,
   listImportedServiceFields,
   patchImportedService,
-  toScenarioNotation,
 } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { type ConfigReview, FINDING_SEVERITIES, type ReviewFinding } from "../../results/configReview.js";
+import { type ConfigReview, type ConfigReviewFinding, FINDING_SEVERITIES } from "../../results/configReview.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { ProgressCallback } from "../method/runOptions.js";
 import { ROUND_NUMBER_TIMEOUTS } from "../suggestShorterTimeout.js";
@@ -34,10 +34,12 @@ export function reviewImportedSystem(
       rto === undefined || getServiceNodeCount(service) < 2
         ? []
         : checkFailoverAgainstRto(service, rto, evaluator, catalog);
-    return [...(service.findings ?? []), ...late].map(({ code, severity, at, text, change, effect }): ReviewFinding => {
-      const computed = effect ? computeEffect(service, effect, evaluator) : null;
-      return { code, severity, service: service.name, ...at, text, change, effect: computed };
-    });
+    return [...(service.findings ?? []), ...late].map(
+      ({ code, severity, at, text, change, effect }): ConfigReviewFinding => {
+        const computed = effect ? computeEffect(service, effect, evaluator) : null;
+        return { code, severity, service: service.name, ...at, text, change, effect: computed };
+      },
+    );
   });
   const summary = summarizeImportedSystem(system);
   return {
@@ -53,9 +55,9 @@ export function reviewImportedSystem(
 
 function computeEffect(
   service: ImportedService,
-  effect: FindingImpactSpec,
+  effect: FindingBeforeAfterSpec,
   evaluator: ImportedServiceEvaluator,
-): ReviewFinding["effect"] {
+): ConfigReviewFinding["effect"] {
   const current = patchImportedService(service, effect.conditions);
   const now = evaluateMetric(current, effect, evaluator);
   const fixed = effect.fixed && evaluateMetric(patchImportedService(current, effect.fixed), effect, evaluator);
@@ -64,7 +66,7 @@ function computeEffect(
 
 const evaluateMetric = (
   service: ImportedService,
-  { metric, fault }: FindingImpactSpec,
+  { metric, fault }: FindingBeforeAfterSpec,
   evaluator: ImportedServiceEvaluator,
 ): Estimate | null =>
   (metric === "failover" ? evaluator.failover(service, fault)?.mean : evaluator[metric](service)) ?? null;
@@ -96,7 +98,7 @@ function checkFailoverAgainstRto(
         ...finding,
         at,
         change,
-        effect: { metric: "failover", fixed: { fields: { [path!]: toScenarioNotation(shorter) } } },
+        effect: { metric: "failover", fixed: { fields: { [path!]: importedValueToScenarioNotation(shorter) } } },
       },
     ];
   }

@@ -9,11 +9,11 @@ import {
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
-import type { ImportResult, ImportSummary } from "../../results/configReview.js";
+import type { ConfigImportSummary, ImportResult } from "../../results/configReview.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
 
 /** Summarizes what was understood of an imported system, as plain data. */
-export const summarizeImportedSystem = ({ files, services, omissions }: ImportedSystem): ImportSummary => ({
+export const summarizeImportedSystem = ({ files, services, omissions }: ImportedSystem): ConfigImportSummary => ({
   files,
   services: services.map((service) => ({
     name: service.name,

@@ -1,16 +1,16 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
 import { type ClusterModel, isClusterModel } from "../../cluster/clusterModel.js";
-import { describeNodeStatuses, isClusterHealthy } from "../../cluster/trace/clusterStatus.js";
+import { describeNodeStatuses, isClusterFullyHealthy } from "../../cluster/trace/clusterStatus.js";
 import { ClusterTracer } from "../../cluster/trace/clusterTracer.js";
 import type { ClusterTraceEvent } from "../../cluster/trace/traceEvent.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
-import { type Model, SERVICE_DOWN_REWARD_INDEX, SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX, SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import { parseDowntimeCause } from "../../metrics/modelMetrics.js";
 import type { DrillTimelineEvent, NodeStatusEntry } from "../../results/drillResult.js";
 import type { ChaosExperimentSpec } from "../../scenario/drill/experimentSpec.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { withActivityListener } from "../../solvers/simulation/drill/activityListener.js";
-import type { EventLogEntry } from "../../solvers/simulation/drill/eventLog.js";
+import type { EventLogEntry } from "../../solvers/simulation/drill/heartbeatThinningEventLog.js";
 import { StepwiseSimulation } from "../../solvers/simulation/stepwiseSimulation.js";
 import { prepareChaosExperiment, runAndRecordExperimentTrial } from "./prepareExperiment.js";
 
@@ -43,12 +43,12 @@ export interface OutageTraceSelector {
   readonly replication?: number | undefined;
   /** The outage's number, from 1, or the longest. */
   readonly outage: number | "longest";
-  /** Counts only outages attributed to this origin, one of `listOutageOrigins`. */
+  /** Counts only outages attributed to this origin, one of `listModelOutageCauses`. */
   readonly origin?: string | undefined;
 }
 
 /** Lists the origins to which a model attributes outages: failure modes, planned work, zones… */
-export const listOutageOrigins = ({ causes }: Model): string[] => [
+export const listModelOutageCauses = ({ causes }: Model): string[] => [
   ...new Set(causes.map(parseDowntimeCause).flatMap((cause) => (cause?.partition === "origin" ? [cause.name] : []))),
 ];
 
@@ -191,7 +191,7 @@ class OutageSearch {
         outages++;
         wentDown = simulation.now;
       } else if (newState !== undefined && wasDown) longest = Math.max(longest, simulation.now - wentDown);
-      if (!isClusterHealthy(model.cluster, simulation.world)) continue;
+      if (!isClusterFullyHealthy(model.cluster, simulation.world)) continue;
       if (outages > 0 && this.isWanted && visit(outages, longest)) return true;
       outages = 0;
       longest = 0;
@@ -236,7 +236,8 @@ class OutageSearch {
 
   private currentState(): string {
     this.model.measure(this.simulation.world, this.levels);
-    if (this.levels[SYSTEM_DOWN_REWARD_INDEX]! > 0 || this.levels[SERVICE_DOWN_REWARD_INDEX]! > 0) return DOWN_TEXT;
+    if (this.levels[SYSTEM_DOWN_REWARD_INDEX]! > 0 || this.levels[SERVICE_DOWN_SHARE_REWARD_INDEX]! > 0)
+      return DOWN_TEXT;
     const degraded = this.levels[this.model.levels.indexOf("degraded")]!;
     if (degraded === 0) return UP_TEXT;
     return degraded < 1 ? "is up, and degraded in busy hours" : "is degraded";

@@ -1,4 +1,4 @@
-import { createArchitectureLookup } from "../../architectures/registry.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
 import type { FailureModeSpec } from "../../cluster/clusterSpec.js";
 import type { InjectedFault, InjectedFaultKind } from "../../cluster/faultInjection/injectedFault.js";
 import { createInjectedFailureMode, INFINITE_TIME_DISTRIBUTION } from "../../cluster/faultInjection/injectedFault.js";
@@ -10,7 +10,7 @@ import { getPlatform } from "../../platforms/registry.js";
 import type { ChaosExperimentSpec, ExperimentFault } from "../../scenario/drill/experimentSpec.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { applyPlatformToFailureMode } from "../applyPlatformTiming.js";
-import { NOT_MODELED_WARNING_CODE } from "../platformPartitions.js";
+import { PLATFORM_UNMODELED_WARNING_CODE } from "../platformPartitionBehavior.js";
 
 /**
  * Builds the faults that an experiment injects into a scenario's cluster, with how each is detected, failed over and
@@ -33,7 +33,7 @@ const DEGRADING_FAULTS: readonly InjectedFaultKind[] = ["slow", "latency", "loss
  * applies where a scheduler or a site decides, rather than groups of nodes.
  */
 export function treatsPartitionAsNodeLoss({ platform, architecture }: Scenario): boolean {
-  const { placesPods, secondSite } = createArchitectureLookup(architecture).design;
+  const { placesPods, secondSite } = createArchitectureTraitsLookup(architecture).design;
   return platform !== undefined && (placesPods ?? secondSite) !== undefined;
 }
 
@@ -59,7 +59,7 @@ export function warnOfUnmodeledFaults(scenario: Scenario, { faults }: ChaosExper
       ];
     return [];
   });
-  return texts.map((text) => ({ code: NOT_MODELED_WARNING_CODE, text }));
+  return texts.map((text) => ({ code: PLATFORM_UNMODELED_WARNING_CODE, text }));
 }
 
 /**

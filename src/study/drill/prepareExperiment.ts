@@ -22,13 +22,16 @@ import { SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import type { ComponentStateTimeline } from "../../results/drillResult.js";
 import type { ChaosExperimentSpec, ExperimentFault } from "../../scenario/drill/experimentSpec.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { CompactEventLog, type EventLogEntry } from "../../solvers/simulation/drill/eventLog.js";
 import {
   FaultInjectionSimulator,
   type FaultInjectionTrialResult,
 } from "../../solvers/simulation/drill/faultInjectionSimulator.js";
+import {
+  type EventLogEntry,
+  HeartbeatThinningEventLog,
+} from "../../solvers/simulation/drill/heartbeatThinningEventLog.js";
 import { listNetworkFaults, type NetworkFault } from "../networkFaultTiming.js";
-import { derivePlatformPartitionBehavior } from "../platformPartitions.js";
+import { derivePlatformPartitionBehavior } from "../platformPartitionBehavior.js";
 import { buildInjectedFaults, treatsPartitionAsNodeLoss } from "./injectedFaults.js";
 import { ClusterStateTimelineRecorder } from "./timelineRecorder.js";
 
@@ -114,7 +117,7 @@ export function runAndRecordExperimentTrial(
 ): RecordedTrial {
   const { simulation } = solver;
   const narrator = new FaultInjectionTracer(model);
-  const log = new CompactEventLog<ClusterTraceEvent>(HEARTBEAT_HEARD_EVENT, HEARTBEAT_MISSED_EVENT);
+  const log = new HeartbeatThinningEventLog<ClusterTraceEvent>(HEARTBEAT_HEARD_EVENT, HEARTBEAT_MISSED_EVENT);
   const levels = new Float64Array(model.levels.length);
   const { cluster } = model;
   const lanes = new ClusterStateTimelineRecorder(cluster);

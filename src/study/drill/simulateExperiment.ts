@@ -28,9 +28,9 @@ import { prepareChaosExperiment, runAndRecordExperimentTrial } from "./prepareEx
 import {
   buildExperimentRequestLoad,
   checkThresholdAcrossTrials,
+  computeExperimentRequestFlow,
   computeExperimentTrialMetrics,
   computePreFaultMetrics,
-  computeServedRequests,
   type ExperimentTrialMetrics,
   splitIntoFaultPhases,
 } from "./trialMetrics.js";
@@ -50,7 +50,7 @@ export function simulateChaosExperiment(
   const setup = getSetup(input);
   const requests = buildExperimentRequestLoad(scenario, experiment);
   const { trial: first, before, log, after, lanes } = runAndRecordExperimentTrial(setup, 0);
-  const served = computeServedRequests(first, setup.model, requests);
+  const served = computeExperimentRequestFlow(first, setup.model, requests);
   const metrics = [
     computeExperimentTrialMetrics(scenario, design, first, served, requests, setup.model),
     ...runTrialsInParallelBatches(
@@ -114,7 +114,7 @@ const runTrialsTask = registerTaskFunction(
         scenario,
         design,
         trial,
-        computeServedRequests(trial, model, requests),
+        computeExperimentRequestFlow(trial, model, requests),
         requests,
         model,
       );

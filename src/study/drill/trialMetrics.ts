@@ -17,13 +17,17 @@ import type { FaultInjectionTrialResult } from "../../solvers/simulation/drill/f
 import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
 import {
   computeTrialRequestOutcomes,
-  countRequests,
   type FluidQueueSegment,
+  integrateRequestRate,
   type RequestRateAndNodeCapacity,
   type TrialRequestOutcomes,
 } from "../requests/fluidQueue.js";
 import type { LatencyStats } from "../requests/latency.js";
-import { clipFluidQueueSegments, computeLatencyIfKnown, UNLIMITED_NODE_CAPACITY } from "../requests/requestTimeline.js";
+import {
+  clipFluidQueueSegments,
+  computeLatencyIfCapacityKnown,
+  UNLIMITED_NODE_CAPACITY,
+} from "../requests/requestTimeline.js";
 
 /**
  * The metrics of one trial of an experiment. Times are in seconds, +Infinity for events that never occurred; shares are
@@ -56,7 +60,7 @@ export function buildExperimentRequestLoad(
 }
 
 /** Computes how the requests were served over the course of a trial. */
-export function computeServedRequests(
+export function computeExperimentRequestFlow(
   { trajectory }: FaultInjectionTrialResult,
   { levels, cluster }: FaultInjectionModel,
   requests: RequestRateAndNodeCapacity,
@@ -87,7 +91,7 @@ export function computeExperimentTrialMetrics(
     ttr: effective.map(({ at, recovered }) => recovered - at),
     errorRate: served.failed / served.offered,
     availability: 1 - sumNonzeroTime(trial, SYSTEM_DOWN_REWARD_INDEX, 0, trajectory.end) / trajectory.end,
-    latency: computeLatencyIfKnown(served.segments, requests),
+    latency: computeLatencyIfCapacityKnown(served.segments, requests),
     // The divergent writes of two writers cannot both be kept.
     dataLoss:
       splitBrain + (recoveryPoint === "backup" && isStateful ? computeWorstDataLoss(scenario, dataLosses.length) : 0),
@@ -108,7 +112,7 @@ export function computePreFaultMetrics(
     ttr: [],
     errorRate: computeErrorRate(before),
     availability: until > 0 ? 1 - sumNonzeroTime(trial, SYSTEM_DOWN_REWARD_INDEX, 0, until) / until : 1,
-    latency: computeLatencyIfKnown(before, requests),
+    latency: computeLatencyIfCapacityKnown(before, requests),
     dataLoss: 0,
     splitBrain: 0,
   };
@@ -132,7 +136,7 @@ export function splitIntoFaultPhases(
         from,
         to,
         errorRate: computeErrorRate(clipped),
-        latency: computeLatencyIfKnown(clipped, requests),
+        latency: computeLatencyIfCapacityKnown(clipped, requests),
       },
     ];
   };
@@ -140,8 +144,8 @@ export function splitIntoFaultPhases(
 }
 
 function computeErrorRate(segments: readonly FluidQueueSegment[]): number {
-  const offered = countRequests(segments, "offered");
-  return offered > 0 ? countRequests(segments, "failed") / offered : 0;
+  const offered = integrateRequestRate(segments, "offered");
+  return offered > 0 ? integrateRequestRate(segments, "failed") / offered : 0;
 }
 
 /** Returns the seconds in which a reward variable is nonzero; 0 if the model lacks it. */

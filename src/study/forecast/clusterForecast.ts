@@ -1,17 +1,17 @@
 import { buildClusterDesign } from "../../architectures/registry.js";
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/modelMetrics.js";
-import type { ProductionForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
 import { runMonteCarloReplications } from "../method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
 import { combineOutageUnavailability } from "./environmentOutages.js";
 import { forecastProductionDowntime, type UnavailabilityByCause } from "./productionForecast.js";
-import { replaceClusterSpec } from "./removeEnvironmentOutages.js";
+import { replaceSpecAndReapplyPlatform } from "./removeEnvironmentOutages.js";
 import type { ObjectiveVerdicts } from "./targetsMissedInProduction.js";
 
 /** Forecasts a cluster's downtime in production from its model's metrics. Returns null without an environment. */
@@ -20,7 +20,7 @@ export function forecastClusterDowntime(
   metrics: ModelMetrics,
   verdicts: Omit<ObjectiveVerdicts, "incidents">,
   observe: (scenario: Scenario) => SimulationMeasurementSpec,
-): ProductionForecast | null {
+): ProductionDowntimeForecast | null {
   const { name, isModeled, modeledOutages, simulatedCauses } = scenario.environment;
   if (name === "none") return null;
   const shared = modeledOutages.map(({ origin }) => origin);
@@ -81,7 +81,7 @@ function simulateAdditions(
 ): UnavailabilityByCause[] {
   const { otherSpec } = scenario.environment;
   if (otherSpec === undefined) return [];
-  const { spec } = replaceClusterSpec(scenario, otherSpec);
+  const { spec } = replaceSpecAndReapplyPlatform(scenario, otherSpec);
   const quiet = { ...scenario, spec: stopNodeFailures(spec), horizon: SHORT_RUN.years * YEAR, warmup: 0 };
   const { model } = buildClusterDesign(scenario.architecture, quiet.spec);
   const { replications, maxEvents } = SHORT_RUN;

@@ -1,6 +1,6 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { ProductionForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import {
   combineOutageUnavailability,
@@ -38,7 +38,7 @@ export interface UnavailabilityByCause {
 export function forecastProductionDowntime(
   scenario: Scenario,
   modeled: ProductionForecastInput,
-): ProductionForecast | null {
+): ProductionDowntimeForecast | null {
   const { name, isModeled, rangeFactor, assumptions } = scenario.environment;
   if (name === "none") return null;
   const outages = listEnvironmentOutages(scenario);
@@ -85,7 +85,10 @@ const inSeries = (a: number, b: number): number => Math.min(1, a + b - a * b);
 const scaleOdds = (down: number, factor: number): number => (down * factor) / (1 - down + down * factor);
 
 /** Divides the downtime among its causes, in proportion to what each would cause alone. */
-function apportion(downtimePerYear: number, causes: readonly UnavailabilityByCause[]): ProductionForecast["causes"] {
+function apportion(
+  downtimePerYear: number,
+  causes: readonly UnavailabilityByCause[],
+): ProductionDowntimeForecast["causes"] {
   const total = causes.reduce((sum, { unavailability }) => sum + unavailability, 0);
   return causes
     .filter(({ unavailability }) => unavailability > 0)

@@ -4,7 +4,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { applyPlatformFailoverTiming } from "../applyPlatformTiming.js";
 
 /** Replaces a scenario's cluster specification with another as parsed, and applies the platform to it again. */
-export const replaceClusterSpec = (scenario: Scenario, spec: ClusterSpec): Scenario =>
+export const replaceSpecAndReapplyPlatform = (scenario: Scenario, spec: ClusterSpec): Scenario =>
   applyPlatformFailoverTiming({
     ...scenario,
     spec,
@@ -23,7 +23,7 @@ export function removeEnvironmentOutages(spec: ClusterSpec): ClusterSpec {
 /** Removes everything that `environment:` and `changes:` add to a scenario's model, and its production forecast. */
 export function withoutHostingEnvironment(scenario: Scenario): Scenario {
   const { isModeled, otherSpec } = scenario.environment;
-  const bare = isModeled && otherSpec ? replaceClusterSpec(scenario, otherSpec) : scenario;
+  const bare = isModeled && otherSpec ? replaceSpecAndReapplyPlatform(scenario, otherSpec) : scenario;
   return { ...bare, spec: removeEnvironmentOutages(bare.spec), environment: NO_HOSTING_ENVIRONMENT };
 }
 

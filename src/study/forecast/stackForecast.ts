@@ -1,6 +1,6 @@
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
 import type { ModelMetrics } from "../../metrics/modelMetrics.js";
-import type { ProductionForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
 import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { combineOutageUnavailability, listModeledEnvironmentOutages } from "./environmentOutages.js";
 import { forecastProductionDowntime } from "./productionForecast.js";
@@ -35,7 +35,7 @@ export function forecastStackDowntime(
   { unavailability, incidents }: ModelMetrics,
   verdicts: Omit<ObjectiveVerdicts, "incidents">,
   assumptions: readonly { readonly what: string }[],
-): ProductionForecast | null {
+): ProductionDowntimeForecast | null {
   return forecastProductionDowntime(scenario, {
     ...verdicts,
     incidents,

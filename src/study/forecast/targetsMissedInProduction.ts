@@ -1,10 +1,10 @@
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../../cluster/disruption/disruptionClass.js";
 import { formatPercentEstimate } from "../../input/format/estimates.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { exp } from "../../kernel/math/deterministicMath.js";
 import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ObjectiveRow, RtoResult } from "../../objectives/resultTypes.js";
-import type { ProductionForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { HostingEnvironmentOutage } from "./environmentOutages.js";
 
@@ -25,7 +25,7 @@ export function listTargetsMissedInProduction(
   verdicts: ObjectiveVerdicts,
   availability: number,
   outages: readonly HostingEnvironmentOutage[],
-): ProductionForecast["atRisk"] {
+): ProductionDowntimeForecast["atRisk"] {
   const added = outages.filter(({ isModeled }) => !isModeled);
   const explainMiss = (name: string): string | undefined => {
     if (name === "availability")

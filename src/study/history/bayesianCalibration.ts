@@ -1,6 +1,6 @@
-import { YEAR } from "../../input/units/time.js";
-import type { ModelVsHistoryComparison } from "../../results/fitResult.js";
-import type { ProductionForecast } from "../../results/productionForecast.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import type { ModelVsHistoryComparison } from "../../results/outageHistoryFitResult.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
 import { MAX_CALIBRATION_FACTOR, scaleOutageRateAndDuration } from "../../scenario/environment/outageCalibration.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import {
@@ -8,8 +8,8 @@ import {
   type HostingEnvironmentOutage,
   listEnvironmentOutages,
 } from "../forecast/environmentOutages.js";
-import type { FilteredOutageHistory } from "./loadOutageHistory.js";
 import { sumTimeSpanDurations } from "./outageTimelines.js";
+import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
 import { serviceHoursShare } from "./serviceHoursClock.js";
 
 /** The presets count as much as a record of this many outages, both for the rate and for the mean duration. */
@@ -33,7 +33,7 @@ const round = (factor: number): number =>
  */
 export function calibrateEnvironmentToHistory(
   scenario: Pick<Scenario, "environment">,
-  forecast: Pick<ProductionForecast, "environment" | "isModeled" | "perService">,
+  forecast: Pick<ProductionDowntimeForecast, "environment" | "isModeled" | "perService">,
   { timelines, serviceHours }: Pick<FilteredOutageHistory, "timelines" | "serviceHours">,
 ): ModelVsHistoryComparison["updatedEnvironment"] {
   const current = combineOutageUnavailability(listEnvironmentOutages(scenario));

@@ -1,19 +1,24 @@
 import type { OutageHistoryOptions } from "../../importers/outages/options.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { resolveServiceHours, type ServiceHours } from "../../objectives/availability.js";
-import type { ModelVsHistoryComparison } from "../../results/fitResult.js";
+import type { ModelVsHistoryComparison } from "../../results/outageHistoryFitResult.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { calibrateEnvironmentToHistory } from "./bayesianCalibration.js";
 import { forecastDowntimeFromHistory } from "./downtimeForecast.js";
 import type { IncidentCausePattern } from "./incidentCauses.js";
-import type { FilteredOutageHistory } from "./loadOutageHistory.js";
 import { sampleModelErrorMultipliers } from "./outageRateDrift.js";
-import { sumTimeSpanDurations, tallyOutages, tallyOutagesByCause, timeSpanDuration } from "./outageTimelines.js";
+import {
+  sumTimeSpanDurations,
+  tallyOutageCountAndDowntime,
+  tallyOutagesByCause,
+  timeSpanDuration,
+} from "./outageTimelines.js";
+import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
 import { samplePeriodDowntimes, sampleServiceHourDowntimes } from "./samplePeriodDowntimes.js";
 import { serviceHoursShare } from "./serviceHoursClock.js";
 
@@ -99,7 +104,11 @@ function compareWithHistory(
       low: quantile(TAIL_PROBABILITY),
       high: quantile(1 - TAIL_PROBABILITY),
     },
-    had: { ...tallyOutages(outages), outagesPerYear: outages.length / years, ...assess(sumTimeSpanDurations(outages)) },
+    had: {
+      ...tallyOutageCountAndDowntime(outages),
+      outagesPerYear: outages.length / years,
+      ...assess(sumTimeSpanDurations(outages)),
+    },
     leftOut: leftOut.map(({ cause: { name, section }, ...tally }) => ({
       cause: name,
       ...tally,

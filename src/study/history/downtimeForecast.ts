@@ -1,12 +1,11 @@
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { DAY, HOUR } from "../../input/units/time.js";
+import { DAY, HOUR } from "../../input/units/timeConstants.js";
 import { gamma } from "../../kernel/distributions/gamma.js";
 import { exp, expm1, log, log1p } from "../../kernel/math/deterministicMath.js";
-import { inverseLnNormalSurvival, lnNormalSurvival } from "../../kernel/math/special/distributionFunctions.js";
+import { inverseLnNormalSurvival, lnNormalSurvival } from "../../kernel/math/special/cdfsAndQuantiles.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
-import type { DowntimeForecastFromHistory } from "../../results/fitResult.js";
-import type { FilteredOutageHistory } from "./loadOutageHistory.js";
+import type { DowntimeForecastFromHistory } from "../../results/outageHistoryFitResult.js";
 import {
   createFixedSeedRandomStream,
   medianAndPredictionInterval,
@@ -15,6 +14,7 @@ import {
   sampleOutageDriftMultipliers,
 } from "./outageRateDrift.js";
 import { type ObservedOutage, type OutageTimeline, sumTimeSpanDurations, timeSpanDuration } from "./outageTimelines.js";
+import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
 import { serviceHoursShare } from "./serviceHoursClock.js";
 
 const DRAWS = 10_000;
@@ -72,8 +72,9 @@ export function forecastDowntimeFromHistory(
       outages.length === 0 && "the record has no outage, so the forecast assumes outages of about an hour",
       outages.length > 0 &&
         outages.length < FEW_OUTAGES &&
-        `with only ${pluralize(outages.length, "outage")}, the forecast leans on the outage durations of other services`,
-      open > 0 && `the forecast includes the rest of ${pluralize(open, "outage")} still open at the end of the record`,
+        `with only ${formatCountWithNoun(outages.length, "outage")}, the forecast leans on the outage durations of other services`,
+      open > 0 &&
+        `the forecast includes the rest of ${formatCountWithNoun(open, "outage")} still open at the end of the record`,
       seconds > 4 * recorded &&
         `the forecast extrapolates from only ${formatDuration(recorded)} of record, and may be too narrow`,
     ),

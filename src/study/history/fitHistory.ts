@@ -1,7 +1,7 @@
 import type { TimeSpan } from "../../importers/outages/historyTypes.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { HOUR, YEAR } from "../../input/units/time.js";
+import { HOUR, YEAR } from "../../input/units/timeConstants.js";
 import {
   type FittedDistribution,
   fitDistributions,
@@ -10,17 +10,17 @@ import {
 import { complementEstimate, type Estimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { compoundPoissonInterval } from "../../kernel/statistics/means/compoundPoissonInterval.js";
 import { poissonRateInterval } from "../../kernel/statistics/means/poissonRate.js";
-import type { OutageHistoryFitResult } from "../../results/fitResult.js";
+import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
 import { forecastDowntimeFromHistory } from "./downtimeForecast.js";
-import type { FilteredOutageHistory } from "./loadOutageHistory.js";
 import {
   type OutageTimeline,
   sumTimeSpanDurations,
-  tallyOutages,
+  tallyOutageCountAndDowntime,
   tallyOutagesByCause,
   timeSpanDuration,
 } from "./outageTimelines.js";
+import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
 import { serviceHoursShare } from "./serviceHoursClock.js";
 
 /**
@@ -52,7 +52,7 @@ export function fitOutageHistory({
     ...basis,
     averagedOver: timelines.length,
     incidents,
-    ...tallyOutages(outages),
+    ...tallyOutageCountAndDowntime(outages),
     open: outages.filter(({ isOpen }) => isOpen).length,
     longest: outages.reduce((max, tally) => Math.max(max, timeSpanDuration(tally)), 0),
     availability: complementEstimate(share),
@@ -114,7 +114,7 @@ function estimateUnavailability(outages: readonly TimeSpan[], observed: number, 
 }
 
 const summarizeOutages = (outages: readonly TimeSpan[], observed: number, meanLength: number) => ({
-  ...tallyOutages(outages),
+  ...tallyOutageCountAndDowntime(outages),
   availability: complementEstimate(estimateUnavailability(outages, observed, meanLength)),
 });
 

@@ -1,10 +1,10 @@
 import { normalizeColumnHeader } from "../../importers/outages/columnPatterns.js";
 import type { OutageHistory, OutageIncident } from "../../importers/outages/historyTypes.js";
-import { formatLabelList, normalizeLabel } from "../../importers/outages/normalizeLabels.js";
+import { formatTruncatedLabelList, toLabelComparisonKey } from "../../importers/outages/normalizeLabels.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { editDistance, findClosestMatch } from "../../input/diagnostics/didYouMean.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 
 const UNNAMED = "(not named)";
 const EVERY_SERVICE = /^(all( ?(services|systems|components|sites|nodes|hosts))?|everything|\*)$/i;
@@ -30,23 +30,24 @@ export function groupIncidentsByService(
 ): IncidentsByService {
   const groups = new Map<string, { spellings: Map<string, number>; incidents: Set<OutageIncident> }>();
   const add = (name: string, incident?: OutageIncident): void => {
-    const key = normalizeLabel(name);
+    const key = toLabelComparisonKey(name);
     const group = groups.get(key) ?? { spellings: new Map<string, number>(), incidents: new Set<OutageIncident>() };
     group.spellings.set(name, (group.spellings.get(name) ?? 0) + 1);
     if (incident) group.incidents.add(incident);
     groups.set(key, group);
   };
-  const wanted = selected === undefined ? undefined : normalizeLabel(selected);
-  const cells = new Set([...known, ...incidents.flatMap(({ services }) => services)].map(normalizeLabel));
+  const wanted = selected === undefined ? undefined : toLabelComparisonKey(selected);
+  const cells = new Set([...known, ...incidents.flatMap(({ services }) => services)].map(toLabelComparisonKey));
   // "shop, api" is a list if one of its parts is a service by itself; "Frankfurt, Germany" is one name.
   const split = (name: string): string[] => {
     const parts = name.split(/[,;|&+]| \/ | and /).map((part) => part.trim());
-    const isList = parts.every(Boolean) && parts.map(normalizeLabel).some((key) => cells.has(key) || key === wanted);
-    return isList && normalizeLabel(name) !== wanted ? parts : [name];
+    const isList =
+      parts.every(Boolean) && parts.map(toLabelComparisonKey).some((key) => cells.has(key) || key === wanted);
+    return isList && toLabelComparisonKey(name) !== wanted ? parts : [name];
   };
   for (const name of known) add(name);
   const isGlobal = ({ services }: OutageIncident): boolean =>
-    known.length === 0 && services.some((name) => EVERY_SERVICE.test(name) && normalizeLabel(name) !== wanted);
+    known.length === 0 && services.some((name) => EVERY_SERVICE.test(name) && toLabelComparisonKey(name) !== wanted);
   const hasNames = incidents.some((incident) => incident.services.length > 0 && !isGlobal(incident));
   const [global, unnamed] = [incidents.filter(isGlobal), incidents.filter(({ services }) => services.length === 0)];
   for (const incident of incidents) {
@@ -66,33 +67,37 @@ export function groupIncidentsByService(
     const list = `${names.slice(0, 20).join(", ")}${names.length > 20 ? "…" : ""}` || "none (--columns service=NAME)";
     throw new UnparsableFileError(
       history,
-      `has no service ${quoteValue(selected)}; it names ${list}`,
+      `has no service ${quoteValueForMessage(selected)}; it names ${list}`,
       findClosestMatch(selected, names),
     );
   }
   const merged = kept
     .filter(({ spellings }) => spellings.length > 1)
-    .map(({ spellings }) => spellings.map(quoteValue).join(" = "));
+    .map(({ spellings }) => spellings.map(quoteValueForMessage).join(" = "));
   const similar = selected === undefined ? [] : names.filter((name) => isSimilar(name, selected));
   return {
     incidents: new Map(kept.map(({ spellings, incidents: own }) => [spellings[0]!, own])),
     notes: flattenAndDropFalsy(
-      merged.length > 0 && `names that differ only in case or spacing count as one service: ${formatLabelList(merged)}`,
-      hasNames && global.length > 0 && `${pluralize(global.length, "incident")} of all services: counted for each one`,
+      merged.length > 0 &&
+        `names that differ only in case or spacing count as one service: ${formatTruncatedLabelList(merged)}`,
+      hasNames &&
+        global.length > 0 &&
+        `${formatCountWithNoun(global.length, "incident")} of all services: counted for each one`,
       names.some((name) => name.includes("\ufffd")) &&
         "some service names have letters that are not UTF-8, so different names may count as one: save the file as UTF-8",
-      similar.length > 0 && `services with similar names are not counted: ${formatLabelList(similar.map(quoteValue))}`,
+      similar.length > 0 &&
+        `services with similar names are not counted: ${formatTruncatedLabelList(similar.map(quoteValueForMessage))}`,
       selected !== undefined &&
-        wanted !== normalizeLabel(UNNAMED) &&
+        wanted !== toLabelComparisonKey(UNNAMED) &&
         unnamed.length > 0 &&
-        `${pluralize(unnamed.length, "incident")} without a service name: not counted for ${quoteValue(selected)}`,
+        `${formatCountWithNoun(unnamed.length, "incident")} without a service name: not counted for ${quoteValueForMessage(selected)}`,
     ),
   };
 }
 
 /** Checks whether another service's name contains the selected one, or is a likely typo of it. */
 function isSimilar(name: string, selected: string): boolean {
-  const [key, wanted] = [normalizeLabel(name), normalizeLabel(selected)];
+  const [key, wanted] = [toLabelComparisonKey(name), toLabelComparisonKey(selected)];
   if (key === wanted) return false;
   const isTypo = wanted.length > 3 && editDistance(key, wanted) === 1 && !/\d/.test(key + wanted);
   return isTypo || ` ${normalizeColumnHeader(name)} `.includes(` ${normalizeColumnHeader(selected)} `);

@@ -1,12 +1,12 @@
 import { type OutageIncident, STATUSPAGE_IMPACT_LEVELS } from "../../importers/outages/historyTypes.js";
-import { formatLabelList, isShortLabel } from "../../importers/outages/normalizeLabels.js";
+import { formatTruncatedLabelList, isLabelSafeToPrint } from "../../importers/outages/normalizeLabels.js";
 import type { ParsedOutageHistoryOptions } from "../../importers/outages/options.js";
-import { quoteValue } from "../../input/diagnostics/inputProblem.js";
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 
 /** Checks whether an incident is below the `--impact` threshold. One of unknown severity never is. */
-export const isBelowImpactThreshold = (
+export const isIncidentBelowMinSeverity = (
   { impact }: OutageIncident,
   { impact: minImpact = "minor" }: ParsedOutageHistoryOptions,
 ): boolean =>
@@ -22,18 +22,20 @@ export function describeCountedIncidents(
   choices: ParsedOutageHistoryOptions,
 ): string[] {
   const describe = (subset: readonly OutageIncident[], what: string) =>
-    subset.length > 0 && `${pluralize(subset.length, "incident")}, ${formatDuration(downtime(subset))}: ${what}`;
+    subset.length > 0 &&
+    `${formatCountWithNoun(subset.length, "incident")}, ${formatDuration(downtime(subset))}: ${what}`;
   const planned = incidents.filter(({ isPlanned }) => isPlanned);
   const belowThreshold = incidents.filter(
-    (incident) => !incident.isPlanned && isBelowImpactThreshold(incident, choices),
+    (incident) => !incident.isPlanned && isIncidentBelowMinSeverity(incident, choices),
   );
-  const rest = incidents.filter((incident) => !incident.isPlanned && !isBelowImpactThreshold(incident, choices));
+  const rest = incidents.filter((incident) => !incident.isPlanned && !isIncidentBelowMinSeverity(incident, choices));
   const [minor, open] = [rest.filter(({ impact }) => impact === "minor"), rest.filter(({ isOpen }) => isOpen)];
   return flattenAndDropFalsy(
     describe(planned, choices.planned ? "planned, and counted" : "planned, and not counted (--planned)"),
     describe(belowThreshold, `less than ${choices.impact ?? "minor"}, and not counted (--impact)`),
     describe(minor, "minor, and counted as down though much may have worked (--impact major)"),
-    open.length > 0 && `${pluralize(open.length, "incident")} still open, and counted to the end of the period`,
+    open.length > 0 &&
+      `${formatCountWithNoun(open.length, "incident")} still open, and counted to the end of the period`,
   );
 }
 
@@ -44,12 +46,12 @@ export function describeSeverityMapping(
   incidents: readonly OutageIncident[],
   choices: ParsedOutageHistoryOptions,
 ): string[] {
-  const show = (label: string): string => (isShortLabel(label) ? quoteValue(label) : "free text");
+  const show = (label: string): string => (isLabelSafeToPrint(label) ? quoteValueForMessage(label) : "free text");
   const translated = STATUSPAGE_IMPACT_LEVELS.toReversed().flatMap((level) => {
     const labels = incidents.flatMap(({ impact, severity = level }) =>
       impact === level && severity.toLowerCase() !== level ? [show(severity)] : [],
     );
-    return labels.length > 0 ? [`${formatLabelList(labels.sort())} as ${level}`] : [];
+    return labels.length > 0 ? [`${formatTruncatedLabelList(labels.sort())} as ${level}`] : [];
   });
   const unrated = incidents.filter(({ impact, isPlanned }) => !impact && !isPlanned);
   const unknown = unrated.flatMap(({ severity }) => severity ?? []);
@@ -59,11 +61,11 @@ export function describeSeverityMapping(
     translated.length > 0 && `severity is read as follows: ${translated.join("; ")} (--severities changes that)`,
     unknown.length > 0 &&
       (choices.impact !== undefined || hasRatings) &&
-      `${pluralize(unknown.length, "incident")} of unknown severity counted as down (${formatLabelList(unknown.map(show))}): map such labels with --severities LABEL=minor`,
+      `${formatCountWithNoun(unknown.length, "incident")} of unknown severity counted as down (${formatTruncatedLabelList(unknown.map(show))}): map such labels with --severities LABEL=minor`,
     choices.impact &&
       blank > 0 &&
       (hasRatings || unknown.length > 0
-        ? `${pluralize(blank, "incident")} without a severity counted as down, whatever --impact says`
+        ? `${formatCountWithNoun(blank, "incident")} without a severity counted as down, whatever --impact says`
         : "no entry says its impact, so --impact changes nothing; if a column does, add --columns impact=NAME"),
   );
 }

@@ -53,13 +53,16 @@ export function mergeIncidentsIntoTimeline(period: TimeSpan, incidents: readonly
   return { ...period, outages: clipSpansToPeriod(period, outages) };
 }
 
-export const tallyOutages = (outages: readonly TimeSpan[]) => ({
+export const tallyOutageCountAndDowntime = (outages: readonly TimeSpan[]) => ({
   outages: outages.length,
   downtime: sumTimeSpanDurations(outages),
 });
 
 /** Tallies outages by their named cause, most downtime first. */
 export const tallyOutagesByCause = (outages: readonly ObservedOutage[]) =>
-  INCIDENT_CAUSE_PATTERNS.map((cause) => ({ cause, ...tallyOutages(outages.filter((tally) => tally.cause === cause)) }))
+  INCIDENT_CAUSE_PATTERNS.map((cause) => ({
+    cause,
+    ...tallyOutageCountAndDowntime(outages.filter((tally) => tally.cause === cause)),
+  }))
     .filter((tally) => tally.outages > 0)
     .sort((a, b) => b.downtime - a.downtime);

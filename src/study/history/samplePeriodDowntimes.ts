@@ -1,7 +1,7 @@
-import { WEEK } from "../../input/units/time.js";
+import { WEEK } from "../../input/units/timeConstants.js";
 import { bisect } from "../../kernel/math/bisection.js";
 import { pow } from "../../kernel/math/deterministicMath.js";
-import { normalQuantile } from "../../kernel/math/special/distributionFunctions.js";
+import { normalQuantile } from "../../kernel/math/special/cdfsAndQuantiles.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
 import { compensatedSum } from "../../kernel/statistics/compensatedSum.js";
 import type { DurationQuantiles } from "../../kernel/statistics/estimateArithmetic.js";

@@ -4,9 +4,9 @@ import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { dailyTimeRangeSeconds, parseDailyTimeRange } from "../../input/units/dailyTimeRange.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
-import { DAY } from "../../input/units/time.js";
+import { DAY } from "../../input/units/timeConstants.js";
 import { parseDaysPerWeek } from "../../input/units/weekdays.js";
-import { countAtMost } from "../../kernel/math/bisection.js";
+import { countSortedValuesAtMost } from "../../kernel/math/bisection.js";
 import { resolveServiceHours, type ServiceHours } from "../../objectives/availability.js";
 import type { OutageTimeline } from "./outageTimelines.js";
 
@@ -55,7 +55,7 @@ export function createServiceHoursClock(
   }
   const openings = windows.map(({ from }) => from);
   return (moment) => {
-    const last = windows[countAtMost(openings, moment) - 1];
+    const last = windows[countSortedValuesAtMost(openings, moment) - 1];
     return last ? last.elapsed + Math.min(moment, last.to) - last.from : 0;
   };
 }

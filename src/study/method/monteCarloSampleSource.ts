@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { ComputationTooLargeError } from "../../kernel/computationTooLargeError.js";
 import { memoize } from "../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
@@ -8,7 +8,7 @@ import { enforceEventLimit, type SimulationProgressCallback } from "../../solver
 import { createEngineToModelBridge, MonteCarloRunner } from "../../solvers/simulation/monteCarloRunner.js";
 import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
 import { MonteCarloBatchScheduler } from "./replicationBatchScheduler.js";
-import { OutOfTimeError } from "./replicationLengthLimits.js";
+import { WallClockLimitReachedError } from "./replicationLengthLimits.js";
 
 /** A model and what to observe in its replications. */
 export interface MonteCarloRunSpec {
@@ -73,11 +73,11 @@ export function assertSimulationNotTooLong(setup: MonteCarloRunSpec): void {
   try {
     trial.replicate(0, (events, now) => {
       const next = enforceEventLimit(events, now, warmup + horizon);
-      if (events > 0) throw new OutOfTimeError();
+      if (events > 0) throw new WallClockLimitReachedError();
       return next;
     });
   } catch (error) {
-    if (!(error instanceof OutOfTimeError)) throw error;
+    if (!(error instanceof WallClockLimitReachedError)) throw error;
   }
 }
 

@@ -14,11 +14,14 @@ import {
   RareEventSimulator,
   type RareEventTuning,
 } from "../../solvers/rareEvent/rareEventSimulator.js";
-import { recordRareEventReplication, replayRareEventReplication } from "../../solvers/rareEvent/recordReplay.js";
 import {
+  mergePackedRareEventReplication,
+  runAndPackRareEventReplication,
+} from "../../solvers/rareEvent/replicationTransfer.js";
+import {
+  ASSUMED_UNSEEN_OUTAGE_SECONDS,
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
-  UNOBSERVED_OUTAGE_SECONDS,
 } from "../../solvers/simulation/observers/measurementSpec.js";
 import type { MonteCarloRunSpec } from "./monteCarloSampleSource.js";
 import { MonteCarloBatchScheduler } from "./replicationBatchScheduler.js";
@@ -157,7 +160,7 @@ const getRecorder = memoize(createSimulator, new WeakMap());
 const replicateBlockTask = registerTaskFunction(
   "accelerated replications",
   (setup: RareEventSetup, from: number, count: number) =>
-    Array.from({ length: count }, (_, i) => recordRareEventReplication(getRecorder(setup), from + i)),
+    Array.from({ length: count }, (_, i) => runAndPackRareEventReplication(getRecorder(setup), from + i)),
 );
 
 /** The replications of a run so far. */
@@ -186,7 +189,7 @@ class RunState {
     // The first replications show whether it is worth continuing.
     if (done >= MIN_REPLICATIONS) this.recorded = blocks.takeBlock(done, events)?.toReversed() ?? this.recorded;
     const recorded = this.recorded.pop();
-    const row = recorded ? replayRareEventReplication(simulator, done, recorded) : simulator.replicate(done);
+    const row = recorded ? mergePackedRareEventReplication(simulator, done, recorded) : simulator.replicate(done);
     const { failed, failedSeconds } = simulator.tally;
     this.rows.push(row.slice());
     this.failed.push(failed);
@@ -243,7 +246,7 @@ function checkWorthAccelerating(
   };
   const [crude, own] = [
     predictMonteCarloEventsNeeded(sample, eventsPerSecond, precision),
-    predictRareEventEffort(sample, precision),
+    predictRareEventStepsNeeded(sample, precision),
   ];
   if (!(crude < own)) return [];
   return [
@@ -252,7 +255,7 @@ function checkWorthAccelerating(
 }
 
 /** Estimates the overall unavailability, with a Student's t interval over replications. */
-export function estimateRareUnavailability(sample: SampleTotals, level: number): ConfidenceInterval {
+export function estimateRareEventUnavailability(sample: SampleTotals, level: number): ConfidenceInterval {
   return estimateRate(
     sample.column(ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX),
     sample.observation,
@@ -274,7 +277,7 @@ export function predictMonteCarloEventsNeeded(
   const squares = total(ReplicationResultColumn.OUTAGE_SQUARES);
   const seconds = total(ReplicationResultColumn.OUTAGE_SECONDS);
   if (!(seconds > 0)) return Number.POSITIVE_INFINITY;
-  const { horizon, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  const { horizon, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS } = sample.observation;
   const time = sample.replications * horizon;
   const effectivePerSecond = ((seconds / squares) * seconds) / time;
   const width = precision / (1 + precision);
@@ -286,8 +289,8 @@ export function predictMonteCarloEventsNeeded(
 /**
  * Predicts how many activities the rare-event simulation needs for a precision, from the variance of its replications.
  */
-export function predictRareEventEffort(sample: SampleTotals, precision: number): number {
-  const { mean: center, high } = estimateRareUnavailability(sample, 0.95);
+export function predictRareEventStepsNeeded(sample: SampleTotals, precision: number): number {
+  const { mean: center, high } = estimateRareEventUnavailability(sample, 0.95);
   if (center === null || !(center > 0)) return Number.POSITIVE_INFINITY;
   const ratio = ((high - center) / center) * ((1 + precision) / precision);
   return Math.max(MIN_REPLICATIONS / sample.replications, ratio * ratio) * sample.events;

@@ -1,4 +1,4 @@
-import { currentTaskPool, type PendingTask, type PureFunctionTask } from "../../kernel/tasks/taskPool.js";
+import { currentTaskPool, type PureFunctionTask, type SubmittedTaskHandle } from "../../kernel/tasks/taskPool.js";
 
 /** The bounds on activities per block: enough to be worth dispatching, and few enough to discard. */
 const BLOCK_EVENTS = { min: 20_000, max: 1_000_000 } as const;
@@ -31,7 +31,7 @@ export class MonteCarloBatchScheduler<Block> {
    * The submitted blocks. Each stop starts a new list, so that the pool measures each list's pace without the pauses in
    * between.
    */
-  private pending: BlockRange<PendingTask<Block>>[] = [];
+  private pending: BlockRange<SubmittedTaskHandle<Block>>[] = [];
 
   /**
    * Creates a scheduler for the blocks that `task` computes.

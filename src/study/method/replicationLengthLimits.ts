@@ -1,5 +1,5 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { MonteCarloSampleTable } from "../../metrics/monteCarloSample.js";
 import { enforceEventLimit, type SimulationProgressCallback } from "../../solvers/simulation/eventLimit.js";
 import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
@@ -21,7 +21,7 @@ const MIN_TIME_MS = 300;
 const MAX_TIME_MS = 1000;
 
 /** Thrown when the first replication is so long that only a few would fit the budget. */
-export class SimulationRunTooLongError extends Error {
+export class ReplicationOverBudgetError extends Error {
   /**
    * Creates the error.
    * @param maxSeconds the simulated time that one replication may last, including warm-up.
@@ -36,16 +36,16 @@ export class SimulationRunTooLongError extends Error {
 }
 
 /** Thrown from a run's only replication when the time limit is reached. */
-export class OutOfTimeError extends Error {}
+export class WallClockLimitReachedError extends Error {}
 
 type RunBudget = WallClockLimit & Pick<SolverRunOptions, "maxEvents" | "replications">;
 
 /**
  * Creates a check that the first replication is short enough for many to fit the event budget or time limit. The check
- * throws `SimulationRunTooLongError` otherwise.
+ * throws `ReplicationOverBudgetError` otherwise.
  * @param models the number of models that share the time.
  */
-export function createFirstRunLengthGuard(
+export function createReplicationLengthGuard(
   { maxEvents, replications, left }: RunBudget,
   models: number,
 ): SimulationProgressCallback {
@@ -56,22 +56,22 @@ export function createFirstRunLengthGuard(
   const next = left ? TIME_CHECK_EVENTS : maxPerRun;
   return (events, now, end) => {
     if (events === 0) return next;
-    if (left && begin - left() > time) throw new SimulationRunTooLongError(now / HEADROOM / HEADROOM, true);
+    if (left && begin - left() > time) throw new ReplicationOverBudgetError(now / HEADROOM / HEADROOM, true);
     if (!left) enforceEventLimit(events, now, end);
     if (events >= maxPerRun && events * end > maxPerRun * now)
-      throw new SimulationRunTooLongError((now * maxPerRun) / events / HEADROOM, false);
+      throw new ReplicationOverBudgetError((now * maxPerRun) / events / HEADROOM, false);
     return events + next;
   };
 }
 
-/** Creates a check of the time limit for a run's only replication. The check throws `OutOfTimeError`. */
+/** Creates a check of the time limit for a run's only replication. The check throws `WallClockLimitReachedError`. */
 export function createSingleRunTimeoutGuard(
   { left }: WallClockLimit,
   otherwise: SimulationProgressCallback,
 ): SimulationProgressCallback {
   if (!left) return otherwise;
   return (events, now, end) => {
-    if (left() <= 0) throw new OutOfTimeError();
+    if (left() <= 0) throw new WallClockLimitReachedError();
     if (events > 0) otherwise(events, now, end);
     return events + TIME_CHECK_EVENTS;
   };
@@ -83,7 +83,7 @@ export function createSingleRunTimeoutGuard(
  */
 export function shortenObservedTimeToBudget(
   observation: SimulationMeasurementSpec,
-  { maxSeconds, isTimeLimited }: SimulationRunTooLongError,
+  { maxSeconds, isTimeLimited }: ReplicationOverBudgetError,
 ): SimulationMeasurementSpec {
   const from = meanWarmup(observation);
   if (isTimeLimited && maxSeconds < 2 * from) return limitObservationLength(observation, maxSeconds / 2);

@@ -17,10 +17,10 @@ import {
 import { enforceEventLimit, type SimulationProgressCallback } from "../../solvers/simulation/eventLimit.js";
 import type { MonteCarloRunner } from "../../solvers/simulation/monteCarloRunner.js";
 import {
-  DurationHistogramIndex,
+  ASSUMED_UNSEEN_OUTAGE_SECONDS,
+  DurationHistogramKind,
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
-  UNOBSERVED_OUTAGE_SECONDS,
 } from "../../solvers/simulation/observers/measurementSpec.js";
 import { ColumnStore } from "./columnStore.js";
 import {
@@ -29,12 +29,12 @@ import {
   MonteCarloSampleSource,
 } from "./monteCarloSampleSource.js";
 import {
-  createFirstRunLengthGuard,
+  createReplicationLengthGuard,
   createSingleRunTimeoutGuard,
   limitObservationLength,
-  OutOfTimeError,
-  SimulationRunTooLongError,
+  ReplicationOverBudgetError,
   shortenObservedTimeToBudget,
+  WallClockLimitReachedError,
 } from "./replicationLengthLimits.js";
 import { isOutOfTime, type ProgressCallback, type SolverRunOptions, type WallClockLimit } from "./runOptions.js";
 
@@ -132,7 +132,7 @@ export class SequentialMonteCarloRun {
       rows.add(row);
       this.events += row[ReplicationResultColumn.EVENTS]!;
     } catch (error) {
-      if (!(error instanceof OutOfTimeError)) throw error;
+      if (!(error instanceof WallClockLimitReachedError)) throw error;
       this.isComplete = true;
       return;
     }
@@ -171,12 +171,12 @@ export class SequentialMonteCarloRun {
     return {
       ...totals,
       durations: {
-        detection: all[DurationHistogramIndex.DETECTION]!,
-        recovery: all[DurationHistogramIndex.RECOVERY]!,
-        outage: all[DurationHistogramIndex.OUTAGE]!,
-        recoveries: all.slice(DurationHistogramIndex.RECOVERY_BY_KIND, DurationHistogramIndex.YEARLY),
-        yearly: all[DurationHistogramIndex.YEARLY]!,
-        yearlyCost: all[DurationHistogramIndex.YEARLY_COST]!,
+        detection: all[DurationHistogramKind.DETECTION]!,
+        recovery: all[DurationHistogramKind.RECOVERY]!,
+        outage: all[DurationHistogramKind.OUTAGE]!,
+        recoveries: all.slice(DurationHistogramKind.RECOVERY_BY_KIND, DurationHistogramKind.YEARLY),
+        yearly: all[DurationHistogramKind.YEARLY]!,
+        yearlyCost: all[DurationHistogramKind.YEARLY_COST]!,
       },
       isTruncated: totals.replications === 0 || !isPreciseEnough(totals, plan),
     };
@@ -238,10 +238,10 @@ export function startEqualLengthMonteCarloRuns(
   for (let setups = initial; ; ) {
     const runs = start(setups);
     try {
-      for (const run of runs) run.advance(createFirstRunLengthGuard(plan, initial.length));
+      for (const run of runs) run.advance(createReplicationLengthGuard(plan, initial.length));
       return runs;
     } catch (error) {
-      if (!(error instanceof SimulationRunTooLongError)) throw error;
+      if (!(error instanceof ReplicationOverBudgetError)) throw error;
       const shortened = setups.map((setups) => ({
         ...setups,
         observation: shortenObservedTimeToBudget(setups.observation, error),
@@ -275,7 +275,7 @@ function isRtoDecided(sample: MonteCarloSampleRows, { level }: MonteCarloStoppin
 
 /** Estimates the steady-state unavailability of the whole system, with its confidence interval. */
 function estimateUnavailability(sample: MonteCarloSampleRows, level: number) {
-  const { horizon, unseenOutage = UNOBSERVED_OUTAGE_SECONDS } = sample.observation;
+  const { horizon, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS } = sample.observation;
   return downtimeConfidenceInterval(
     sample.column(ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX),
     horizon,

@@ -26,7 +26,7 @@ export function withShareOfRemainingTime<A extends WallClockLimit>(options: A, s
 export const isOutOfTime = ({ goOn }: WallClockLimit): boolean => goOn?.() === false;
 
 /** An interim result: an unavailability, or one per design (null if nothing was down), or a text. */
-export type InterimProgressResult = number | readonly (number | null)[] | string | null;
+export type InterimUnavailabilityOrText = number | readonly (number | null)[] | string | null;
 
 /**
  * Reports the progress of a long run: the replications (or other units) done and their maximum, if known. `soFar`
@@ -35,7 +35,7 @@ export type InterimProgressResult = number | readonly (number | null)[] | string
 export type ProgressCallback = (
   done: number,
   total: number | null,
-  soFar?: () => InterimProgressResult,
+  soFar?: () => InterimUnavailabilityOrText,
   unit?: string,
 ) => void;
 

@@ -1,9 +1,9 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
 import { effectiveEventCount } from "../../kernel/statistics/effectiveSampleSize.js";
 import type { Model } from "../../kernel/stochasticModel.js";
 import { getSystemOutageStats } from "../../metrics/monteCarloSample.js";
-import { generateMarkovChain, nullIfTooLarge } from "../../solvers/markov/stateSpace/generateChain.js";
+import { generateMarkovChain, nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import { type RareEventPilotResult, runRareEventPilot } from "../../solvers/rareEvent/pilotRun.js";
 import { DEFAULT_RARE_EVENT_TUNING, type RareEventTuning } from "../../solvers/rareEvent/rareEventSimulator.js";
 import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
@@ -12,7 +12,7 @@ import {
   ImportanceSamplingRun,
   PILOT_RUN_EVENT_COUNT,
   predictMonteCarloEventsNeeded,
-  predictRareEventEffort,
+  predictRareEventStepsNeeded,
   RARE_EVENT_TIMEOUT_REASON,
 } from "./rareEventRun.js";
 import { SequentialMonteCarloRun } from "./runMonteCarlo.js";
@@ -103,7 +103,7 @@ function probeChain(
 ): SolverSelectionMetrics["chain"] {
   if (nonExponential > 0 && !arePhasesAccepted(options)) return null;
   const { exact } = options;
-  return nullIfTooLarge(() => {
+  return nullIfTooManyStates(() => {
     const { states, approximated } = generateMarkovChain(model, {
       maxStates: chooseMarkovStateLimit(model, SMALL_CHAIN_STATES),
       ...exact,
@@ -206,7 +206,7 @@ function predictEffort(run: ImportanceSamplingRun, options: SolverRunOptions): S
     if ("refused" in sample) return sample;
     prediction = {
       crudeEvents: predictMonteCarloEventsNeeded(sample, sample.eventsPerSecond, precision),
-      acceleratedEvents: predictRareEventEffort(sample, precision),
+      acceleratedEvents: predictRareEventStepsNeeded(sample, precision),
     };
     const isSettled = sample.terms.effective > MIN_OUTAGES && prediction.crudeEvents * BUDGET_MARGIN < maxEvents;
     if (isSettled || sample.events > maxEvents / BUDGET_MARGIN) return prediction;

@@ -1,9 +1,9 @@
 import type { ClusterSpec, FailureModeSpec } from "../../cluster/clusterSpec.js";
-import { listEnclosingDomains, mapNodesToInnermostDomain } from "../../cluster/failureDomains/sitesSpec.js";
+import { listEnclosingDomains, mapNodesToInnermostDomain } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { isHistoryDependentQuorum } from "../../cluster/quorum/quorumSpec.js";
-import { automaticFailoverProbability } from "../../cluster/replication/replicationSection.js";
+import { autoFailoverSuccessProbability } from "../../cluster/replication/replicationSection.js";
 import { SCENARIO_SECTIONS } from "../../cluster/scenarioSectionRegistry.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy, unique } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 
@@ -62,7 +62,7 @@ const MAX_REGULAR_CV = 0.3;
  * Returns the longest interval of anything that recurs regularly, such as planned work or the end of a fixed lifetime;
  * 0 if nothing does.
  */
-export function findLongestRecurrenceInterval(spec: ClusterSpec): number {
+export function findLongestPeriodicInterval(spec: ClusterSpec): number {
   const regular = [...listNodeLifetimes(spec), ...listOtherLifetimes(spec)].filter(
     ({ mean, variance }) => mean < MAX_WARMUP_SECONDS && variance < (MAX_REGULAR_CV * mean) ** 2,
   );
@@ -75,8 +75,7 @@ export function findLongestRecurrenceInterval(spec: ClusterSpec): number {
  */
 export function hasSynchronizedAging({ maintenance = [], ...rest }: ClusterSpec): boolean {
   return (
-    findLongestRecurrenceInterval({ ...rest, maintenance: maintenance.filter(({ replaces }) => replaces.length > 0) }) >
-    0
+    findLongestPeriodicInterval({ ...rest, maintenance: maintenance.filter(({ replaces }) => replaces.length > 0) }) > 0
   );
 }
 
@@ -145,7 +144,7 @@ function listDelays(spec: ClusterSpec): Distribution[] {
       ...(parts.nodeDown ? [parts.nodeDown] : []),
     ]),
     spec.takeover.law,
-    ...(automaticFailoverProbability(spec) < 1 ? [spec.takeover.manual] : []),
+    ...(autoFailoverSuccessProbability(spec) < 1 ? [spec.takeover.manual] : []),
     ...sections.flatMap((section) => section.delays?.(spec) ?? []),
   ];
 }

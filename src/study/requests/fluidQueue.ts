@@ -115,7 +115,11 @@ export function computeTrialRequestOutcomes(
   let lost = 0;
   for (let lane = 0; lane < lanes.count; lane++)
     lost += traceLane(trajectory, lanes.first + REQUEST_STREAM_REWARD_NAMES.length * lane, requests, segments);
-  return { segments, offered: countRequests(segments, "offered"), failed: lost + countRequests(segments, "failed") };
+  return {
+    segments,
+    offered: integrateRequestRate(segments, "offered"),
+    failed: lost + integrateRequestRate(segments, "failed"),
+  };
 }
 
 /** Appends one lane's segments to `into`, and returns how many queued requests lost their servers. */
@@ -144,5 +148,5 @@ function readLane(row: Float64Array, at: number): RequestServingCapacity {
 }
 
 /** Integrates a request rate over the segments. */
-export const countRequests = (segments: readonly FluidQueueSegment[], rate: "offered" | "failed"): number =>
+export const integrateRequestRate = (segments: readonly FluidQueueSegment[], rate: "offered" | "failed"): number =>
   sumBy(segments, (segment) => segment[rate] * (segment.to - segment.from));

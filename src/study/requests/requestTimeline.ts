@@ -1,5 +1,5 @@
 import { sumBy } from "../../kernel/collections.js";
-import type { ConstantRequestRateInterval } from "../../results/drillResult.js";
+import type { RequestOutcomeRateInterval } from "../../results/drillResult.js";
 import type { FluidQueueSegment, RequestRateAndNodeCapacity } from "./fluidQueue.js";
 import { computeRequestLatency, type LatencyStats } from "./latency.js";
 
@@ -7,12 +7,12 @@ import { computeRequestLatency, type LatencyStats } from "./latency.js";
 export function buildRequestTimeline(
   segments: readonly FluidQueueSegment[],
   requests: RequestRateAndNodeCapacity,
-): ConstantRequestRateInterval[] {
+): RequestOutcomeRateInterval[] {
   const times = [...new Set(segments.flatMap(listBreakpoints))].sort((a, b) => a - b);
-  return times.slice(1).flatMap((to, i): ConstantRequestRateInterval[] => {
+  return times.slice(1).flatMap((to, i): RequestOutcomeRateInterval[] => {
     const from = times[i]!;
     const parts = clipFluidQueueSegments(segments, from, to);
-    const latency = computeLatencyIfKnown(parts, requests);
+    const latency = computeLatencyIfCapacityKnown(parts, requests);
     return [
       {
         from,
@@ -65,7 +65,7 @@ export const clipFluidQueueSegments = (
     .map((segment) => clipFluidQueueSegment(segment, from, to));
 
 /** Computes the request latency over the segments, if node capacity is specified. */
-export const computeLatencyIfKnown = (
+export const computeLatencyIfCapacityKnown = (
   segments: readonly FluidQueueSegment[],
   requests: RequestRateAndNodeCapacity,
 ): LatencyStats | null => (isNodeCapacitySpecified(requests) ? computeRequestLatency(segments, requests) : null);

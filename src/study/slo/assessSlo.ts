@@ -1,22 +1,22 @@
 import { buildClusterDesign } from "../../architectures/registry.js";
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import type { SloResult } from "../../results/slo.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { SloSpec } from "../../scenario/sloSection.js";
-import { buildObservationSpec, type ScenarioWithDesign } from "../evaluateDesign.js";
+import { buildMeasurementSpec, type ScenarioWithDesign } from "../evaluateDesign.js";
 import {
   type HostingEnvironmentOutage,
   listEnvironmentOutages,
   listModeledEnvironmentOutages,
 } from "../forecast/environmentOutages.js";
-import { replaceClusterSpec } from "../forecast/removeEnvironmentOutages.js";
+import { replaceSpecAndReapplyPlatform } from "../forecast/removeEnvironmentOutages.js";
 import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/runOptions.js";
-import { buildStackObservationSpec } from "../stack/endToEndMetrics.js";
+import { buildStackMeasurementSpec } from "../stack/endToEndMetrics.js";
 import { buildWholeStackModel, type ServiceStackWithDesigns } from "../stack/stackWithDesigns.js";
 import { computeErrorBudget, estimateSloMetrics, type PrecomputedServiceDowntime } from "./estimateSlo.js";
 import type { SloSimulationInput } from "./simulateWindows.js";
@@ -104,7 +104,7 @@ function placeInProduction(scenario: Scenario): ScenarioWithDesign {
     disruptions: [...(spec.disruptions ?? []), ...outages],
   });
   const placed = otherSpec
-    ? replaceClusterSpec(scenario, addOutages(otherSpec, [...modeledOutages, ...otherOutages]))
+    ? replaceSpecAndReapplyPlatform(scenario, addOutages(otherSpec, [...modeledOutages, ...otherOutages]))
     : { ...scenario, spec: addOutages(scenario.spec, otherOutages) };
   return { scenario: placed, design: buildClusterDesign(placed.architecture, placed.spec) };
 }
@@ -124,12 +124,12 @@ function placeStackInProduction({ scenario, clusters }: ServiceStackWithDesigns)
 
 const describeCluster = ({ scenario, design }: ScenarioWithDesign): SloSimulationInput => ({
   model: design.model,
-  observation: { ...buildObservationSpec(scenario), charges: undefined },
+  observation: { ...buildMeasurementSpec(scenario), charges: undefined },
   seed: scenario.seed,
 });
 
 const describeStack = (query: ServiceStackWithDesigns): SloSimulationInput => ({
   model: buildWholeStackModel(query, false),
-  observation: { ...buildStackObservationSpec(query), charges: undefined },
+  observation: { ...buildStackMeasurementSpec(query), charges: undefined },
   seed: query.scenario.seed,
 });

@@ -1,7 +1,7 @@
 import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { SloMetrics } from "../../results/slo.js";
 import type { SloSpec } from "../../scenario/sloSection.js";
-import type { SloWindowLimits } from "../../solvers/simulation/sloWindowSimulator.js";
+import type { SloWindowThresholds } from "../../solvers/simulation/sloWindowSimulator.js";
 import type { SolverRunOptions } from "../method/runOptions.js";
 import { computeLongOutageProbability, computeSloMissProbability } from "./compoundPoisson.js";
 import {
@@ -10,7 +10,7 @@ import {
   type MarkovChainWithSteadyState,
   solveDowntimeExceedance,
   solveDowntimeQuantile,
-  solveSmallMarkovChain,
+  solveModelIfChainFits,
 } from "./exactWindowDowntime.js";
 import { RareOutageProbabilityEstimator } from "./rareOutages.js";
 import {
@@ -30,7 +30,7 @@ export interface PrecomputedServiceDowntime {
 }
 
 /** The share of windows in which a target may be missed and still be promised. */
-export const ALLOWED_SLO_MISS_SHARE = 0.05;
+export const MAX_SHARE_OF_SLO_WINDOWS_MISSED = 0.05;
 /** With fewer occurrences than this, a count of windows is too rough. */
 const MIN_OCCURRENCES = 200;
 /** Above this share of windows, the Poisson approximation is not used. */
@@ -84,7 +84,7 @@ function findExactChain(
   const outagesPerWindow = (sample.outages.count * window) / sample.exposure;
   if (options.method === "crude" || options.method === "accelerated" || outagesPerWindow > MAX_EXACT_SLO_OUTAGES)
     return null;
-  const solved = solveSmallMarkovChain(model, MAX_EXACT_SLO_STATES);
+  const solved = solveModelIfChainFits(model, MAX_EXACT_SLO_STATES);
   return solved?.chain.approximated.length === 0 ? solved : null;
 }
 
@@ -95,7 +95,7 @@ function estimateMisses(
   { missed }: SimulatedSloWindowStats,
   chain: MarkovChainWithSteadyState | null,
   rare: RareOutageProbabilityEstimator,
-  { window, budget }: SloWindowLimits,
+  { window, budget }: SloWindowThresholds,
   level: number,
 ): { estimate: Estimate; method: SloMetrics["method"] } {
   const exact = chain && solveDowntimeExceedance(chain, window, budget);
@@ -110,7 +110,7 @@ function estimateMisses(
 function estimateLongOutages(
   { withLongOutage: counted }: SimulatedSloWindowStats,
   rare: RareOutageProbabilityEstimator,
-  { window, longerThan }: SloWindowLimits,
+  { window, longerThan }: SloWindowThresholds,
   level: number,
 ): Estimate {
   const extrapolated =
@@ -125,8 +125,8 @@ function estimatePromisable(
   window: number,
   level: number,
 ): Estimate {
-  const simulated = sample.downtimes.quantileInterval(1 - ALLOWED_SLO_MISS_SHARE, level);
-  const exact = chain && solveDowntimeQuantile(chain, window, ALLOWED_SLO_MISS_SHARE, simulated.mean!);
+  const simulated = sample.downtimes.quantileInterval(1 - MAX_SHARE_OF_SLO_WINDOWS_MISSED, level);
+  const exact = chain && solveDowntimeQuantile(chain, window, MAX_SHARE_OF_SLO_WINDOWS_MISSED, simulated.mean!);
   // Outages of a fixed length give many windows the same downtime. A budget just below that would be missed in all of them.
   const [mean, high] = [simulated.mean!, simulated.high].map((seconds) => sample.downtimes.roundUp(seconds));
   const downtime = exact === null ? { ...simulated, mean: mean!, high: high! } : exactEstimate(exact);

@@ -1,5 +1,5 @@
-import { type Model, SERVICE_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
-import { generateMarkovChain, nullIfTooLarge } from "../../solvers/markov/stateSpace/generateChain.js";
+import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { generateMarkovChain, nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import { getRewardVector, type MarkovChain } from "../../solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState } from "../../solvers/markov/steadyState/steadyState.js";
 import { solveOccupationTime } from "../../solvers/markov/transient/occupationTime.js";
@@ -15,9 +15,9 @@ export interface MarkovChainWithSteadyState {
  * Solves the chain of a single-service model. Returns null if it exceeds `maxStates`, or for several services, which a
  * chain does not tell apart.
  */
-export function solveSmallMarkovChain(model: Model, maxStates: number): MarkovChainWithSteadyState | null {
+export function solveModelIfChainFits(model: Model, maxStates: number): MarkovChainWithSteadyState | null {
   if (model.services.count > 1) return null;
-  return nullIfTooLarge(() => {
+  return nullIfTooManyStates(() => {
     const chain = generateMarkovChain(model, { maxStates: chooseMarkovStateLimit(model, maxStates) });
     return { chain, pi: solveSteadyState(chain) };
   });
@@ -42,7 +42,9 @@ export function solveDowntimeExceedance(
   seconds: number,
 ): number | null {
   if (!(seconds > 0 && seconds <= MAX_SHARE_OF_WINDOW * window)) return null;
-  const result = solveOccupationTime(chain, pi, getRewardVector(chain, SERVICE_DOWN_REWARD_INDEX), window, [seconds]);
+  const result = solveOccupationTime(chain, pi, getRewardVector(chain, SERVICE_DOWN_SHARE_REWARD_INDEX), window, [
+    seconds,
+  ]);
   return result && Number((1 - result.within[0]!.mean).toFixed(7));
 }
 

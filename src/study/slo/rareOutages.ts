@@ -8,7 +8,7 @@ import {
 import { ImportanceSamplingRun } from "../method/rareEventRun.js";
 import type { SolverRunOptions } from "../method/runOptions.js";
 import { isExactlySolvable } from "../method/solverSelectionMetrics.js";
-import { type MarkovChainWithSteadyState, solveSmallMarkovChain } from "./exactWindowDowntime.js";
+import { type MarkovChainWithSteadyState, solveModelIfChainFits } from "./exactWindowDowntime.js";
 import type { SimulatedSloWindowStats, SloSimulationInput, SloWindowEventFrequency } from "./simulateWindows.js";
 
 /** Computes a probability per window from the rates of outages by length. */
@@ -89,7 +89,7 @@ export class RareOutageProbabilityEstimator {
   }
 
   private findChain(): MarkovChainWithSteadyState | null {
-    if (this.chain === undefined) this.chain = solveSmallMarkovChain(this.subject.model, MAX_STATES);
+    if (this.chain === undefined) this.chain = solveModelIfChainFits(this.subject.model, MAX_STATES);
     return this.chain;
   }
 

@@ -1,21 +1,21 @@
-import { YEAR } from "../../input/units/time.js";
-import { betaQuantile } from "../../kernel/math/special/distributionFunctions.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { betaQuantile } from "../../kernel/math/special/cdfsAndQuantiles.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
 import { compensatedSum, sumSquaredDeviations } from "../../kernel/statistics/compensatedSum.js";
 import type { WeightedHistogram } from "../../kernel/statistics/durations/weightedHistogram.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
-import { type Model, SERVICE_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import { parseDowntimeCause } from "../../metrics/modelMetrics.js";
 import { createEngineToModelBridge } from "../../solvers/simulation/monteCarloRunner.js";
 import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
 } from "../../solvers/simulation/observers/measurementSpec.js";
-import { type SloWindowLimits, SloWindowSimulator } from "../../solvers/simulation/sloWindowSimulator.js";
+import { SloWindowSimulator, type SloWindowThresholds } from "../../solvers/simulation/sloWindowSimulator.js";
 import type { MonteCarloRunSpec } from "../method/monteCarloSampleSource.js";
 import {
-  createFirstRunLengthGuard,
-  SimulationRunTooLongError,
+  createReplicationLengthGuard,
+  ReplicationOverBudgetError,
   shortenObservedTimeToBudget,
 } from "../method/replicationLengthLimits.js";
 import { isOutOfTime, type SolverRunOptions } from "../method/runOptions.js";
@@ -73,7 +73,7 @@ const MAX_SERVICE_YEARS = 100_000;
  */
 export function simulateSloWindows(
   subject: SloSimulationInput,
-  limits: SloWindowLimits,
+  limits: SloWindowThresholds,
   options: SolverRunOptions,
 ): SimulatedSloWindowStats {
   const { model } = subject;
@@ -113,7 +113,8 @@ export function simulateSloWindows(
     outages: runner.outages,
     replications: missed.length,
     exposure: windows * limits.window * services,
-    unavailability: sums[ReplicationResultColumn.REWARDS + SERVICE_DOWN_REWARD_INDEX]! / (windows * limits.window),
+    unavailability:
+      sums[ReplicationResultColumn.REWARDS + SERVICE_DOWN_SHARE_REWARD_INDEX]! / (windows * limits.window),
     causes: sumByOrigin(model, sums),
   };
 }
@@ -124,7 +125,7 @@ export function simulateSloWindows(
  */
 function runFirstReplication(
   { model, observation, seed }: SloSimulationInput,
-  limits: SloWindowLimits,
+  limits: SloWindowThresholds,
   options: SolverRunOptions,
 ): SloWindowSimulator {
   const inWindows = (given: SimulationMeasurementSpec): SimulationMeasurementSpec => ({
@@ -139,10 +140,10 @@ function runFirstReplication(
   for (;;) {
     const runner = new SloWindowSimulator(handlers, current, limits);
     try {
-      runner.replicate(0, current.horizon > limits.window ? createFirstRunLengthGuard(allowed, 1) : undefined);
+      runner.replicate(0, current.horizon > limits.window ? createReplicationLengthGuard(allowed, 1) : undefined);
       return runner;
     } catch (error) {
-      if (!(error instanceof SimulationRunTooLongError)) throw error;
+      if (!(error instanceof ReplicationOverBudgetError)) throw error;
       const shortened = shortenObservedTimeToBudget(current, error);
       current = inWindows({ ...shortened, horizon: Math.min(shortened.horizon, current.horizon / 2) });
     }
@@ -157,7 +158,7 @@ function attributePerService(model: Model): Model {
     ...model,
     attribute(world, seconds, sums, from) {
       model.measure(world, levels);
-      model.attribute(world, seconds * levels[SERVICE_DOWN_REWARD_INDEX]!, sums, from);
+      model.attribute(world, seconds * levels[SERVICE_DOWN_SHARE_REWARD_INDEX]!, sums, from);
     },
   };
 }

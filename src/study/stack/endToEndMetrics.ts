@@ -19,13 +19,17 @@ import { estimateMttfFromSample, simulateMttf } from "../method/timeToFirstOutag
 import { buildOutagePricingSpec } from "../outageCost.js";
 import { evaluateServicesInIsolation, type IsolatedAndCombinedResults } from "./evaluateServicesInIsolation.js";
 import { evaluateStackWithSharedSites } from "./sharedSiteFailures.js";
-import { buildWholeStackModel, listSharedFailureDomains, type ServiceStackWithDesigns } from "./stackWithDesigns.js";
+import {
+  buildWholeStackModel,
+  listCrossServiceFailureDomains,
+  type ServiceStackWithDesigns,
+} from "./stackWithDesigns.js";
 import {
   computeStackSteadyState,
   computeStackWarmup,
   createSteadyStateMetricSource,
   findLongestMeanOutage,
-  findLongestStackRecurrence,
+  findLongestStackPeriodicInterval,
   type StackSteadyStateMetrics,
   stackHasSynchronizedAging,
 } from "./steadyState.js";
@@ -38,7 +42,7 @@ const MIN_OUTAGES = 100;
 const MAX_RARE_EVENT_SERVICES = 100;
 
 /** The results of the individual services, and the stack's steady state derived from them. */
-export interface ServiceResultsAndSteadyState extends IsolatedAndCombinedResults {
+export interface StackDecompositionResult extends IsolatedAndCombinedResults {
   /** Null if only a joint model of all services can give it. */
   readonly longRun: StackSteadyStateMetrics | null;
 }
@@ -47,9 +51,9 @@ export interface ServiceResultsAndSteadyState extends IsolatedAndCombinedResults
 export function analyzeStackByDecomposition(
   query: ServiceStackWithDesigns,
   options: SolverRunOptions,
-): ServiceResultsAndSteadyState {
+): StackDecompositionResult {
   const isSampled = options.method === "crude" || options.method === "accelerated";
-  if (listSharedFailureDomains(query).length === 0) {
+  if (listCrossServiceFailureDomains(query).length === 0) {
     const members = evaluateServicesInIsolation(query, options);
     return { ...members, longRun: isSampled ? null : computeStackSteadyState(members.diagram) };
   }
@@ -69,7 +73,7 @@ export function analyzeStackByDecomposition(
  */
 export function computeEndToEndMetrics(
   query: ServiceStackWithDesigns,
-  { longRun: steady }: ServiceResultsAndSteadyState,
+  { longRun: steady }: StackDecompositionResult,
   options: SolverRunOptions,
 ): ModelMetrics {
   if (options.method === "crude") return simulatePlain(query, options);
@@ -113,7 +117,7 @@ function evaluateJointModel(query: ServiceStackWithDesigns, options: SolverRunOp
   if (options.method === "exact")
     return computeExactMetrics(model, horizon, { insight: false, ...options.exact, goOn: options.goOn });
   const { method, sampling, run, started } = chooseSolverMethod(
-    measureModelForSolverChoice(model, buildStackObservationSpec(query), seed, options),
+    measureModelForSolverChoice(model, buildStackMeasurementSpec(query), seed, options),
   );
   const sampled =
     (sampling === "accelerated" ? simulateRareEvents(query, options, run) : null) ??
@@ -147,7 +151,7 @@ function simulatePlain(
   const { scenario } = query;
   const sample = runMonteCarloReplications(
     model,
-    buildStackObservationSpec(query),
+    buildStackMeasurementSpec(query),
     { seed: scenario.seed, ...options },
     options.progress,
     started,
@@ -156,7 +160,7 @@ function simulatePlain(
   const metrics = computeMonteCarloMetrics(model, sample, mttf, options.level, scenario.horizon);
   return {
     ...metrics,
-    notes: [...metrics.notes, ...explainShortenedRun(sample, buildStackObservationSpec(query), options)],
+    notes: [...metrics.notes, ...explainShortenedRun(sample, buildStackMeasurementSpec(query), options)],
   };
 }
 
@@ -168,7 +172,7 @@ function simulateRareEvents(
 ): ModelMetrics | null {
   const { scenario } = query;
   const model = buildWholeStackModel(query);
-  const run = started ?? new ImportanceSamplingRun(model, buildStackObservationSpec(query), scenario.seed);
+  const run = started ?? new ImportanceSamplingRun(model, buildStackMeasurementSpec(query), scenario.seed);
   const sample = run.runUntil(options, options.progress);
   if ("refused" in sample || sample.diagnostics.length > 0) return null;
   const metrics = computeRareEventMetrics(model, sample, scenario.horizon, options.level);
@@ -181,17 +185,17 @@ function estimateCredits(query: ServiceStackWithDesigns, options: SolverRunOptio
   if (!slaCredit) return UNKNOWN_ESTIMATE;
   const model = buildWholeStackModel(query);
   const reduced = { seed, ...options, maxEvents: options.maxEvents * OUTAGE_EVENT_SHARE };
-  const sample = runMonteCarloReplications(model, buildStackObservationSpec(query), reduced);
+  const sample = runMonteCarloReplications(model, buildStackMeasurementSpec(query), reduced);
   return estimateYearlySlaCredits(sample, model.services.count, options.level);
 }
 
 /** Builds the specification of what each replication of the whole stack records. */
-export function buildStackObservationSpec(query: ServiceStackWithDesigns): SimulationMeasurementSpec {
+export function buildStackMeasurementSpec(query: ServiceStackWithDesigns): SimulationMeasurementSpec {
   const { horizon, warmup, objectives } = query.scenario;
   const rto = getRtoRpoForDisruption(objectives.rto, "node") ?? Number.POSITIVE_INFINITY;
   return {
     warmup: warmup ?? computeStackWarmup(query),
-    cycle: findLongestStackRecurrence(query),
+    cycle: findLongestStackPeriodicInterval(query),
     randomAges: stackHasSynchronizedAging(query),
     horizon,
     unseenOutage: findLongestMeanOutage(query),

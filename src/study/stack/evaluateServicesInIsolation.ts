@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
@@ -6,7 +6,7 @@ import type { ExternalService } from "../../scenario/resolvedScenarioTypes.js";
 import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";
 import { DEFAULT_RARE_EVENT_TUNING } from "../../solvers/rareEvent/rareEventSimulator.js";
 import {
-  buildObservationSpec,
+  buildMeasurementSpec,
   evaluateDesignWithSolver,
   resolveSolverMethod,
   type ScenarioWithDesign,
@@ -142,7 +142,7 @@ function chooseServiceMethod({ scenario, design }: ScenarioWithDesign, options: 
   if (isExactlySolvable(design.model, scenario.seed, options))
     return { method: "exact", sampling: null, why: "the chain is small" };
   if (isOutOfTime(options)) return FALLBACK_SOLVER_ON_TIMEOUT;
-  const run = new ImportanceSamplingRun(design.model, buildObservationSpec(scenario), scenario.seed, SERVICE_TUNING);
+  const run = new ImportanceSamplingRun(design.model, buildMeasurementSpec(scenario), scenario.seed, SERVICE_TUNING);
   return { method: "accelerated", sampling: "accelerated", why: "one of several services", run };
 }
 

@@ -1,9 +1,9 @@
 import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
 import { square } from "../../kernel/statistics/estimateArithmetic.js";
-import { findMeasuredDurationSamples } from "../../kernel/statistics/measuredSampleBounds.js";
-import { countApproximationNotes } from "../../metrics/approximationNotes.js";
+import { findMeasuredDurationSamples } from "../../kernel/statistics/measuredInputUncertainty.js";
+import { countApproximatedDistributions } from "../../metrics/approximationNotes.js";
 import { omitClusterOnlyMetrics, withDerivedMetrics } from "../../metrics/metricRegistry.js";
-import { estimateYearlyDowntime } from "../../metrics/yearlyDowntime.js";
+import { estimateYearlyDowntimeDistribution } from "../../metrics/yearlyDowntimeDistribution.js";
 import { collectMeasuredRecoveryTimes } from "../../objectives/recoveryMeasurements.js";
 import { listObjectiveRows } from "../../objectives/registry.js";
 import { computeRtoResult } from "../../objectives/rtoResult.js";
@@ -20,10 +20,10 @@ import { computeOutageCosts } from "../outageCost.js";
 import { analyzeStackByDecomposition, computeEndToEndMetrics } from "./endToEndMetrics.js";
 import {
   countStackNodes,
-  describeStackLayout,
+  formatStackSizeSummary,
   getStackSolverMethod,
-  listStackAssumptions,
-  listStackNotes,
+  listDefaultsUsedByStack,
+  listStackModelingCaveats,
   listStackWarnings,
   listUnmodeledStackEffects,
 } from "./notesAndWarnings.js";
@@ -45,7 +45,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
   const { alone: isolated, diagram } = analysis;
   const metrics = computeEndToEndMetrics(query, analysis, options);
   const { unavailability, yearly } = metrics;
-  const isApproximate = isolated.some((isolated) => countApproximationNotes(isolated?.result?.notes ?? []) > 0);
+  const isApproximate = isolated.some((isolated) => countApproximatedDistributions(isolated?.result?.notes ?? []) > 0);
   const rto = rtoAndRpoExcludeEnvironment(scenario)
     ? evaluateStack(withoutEnvironment(query), { ...options, progress: undefined }).rto
     : computeRtoResult(
@@ -61,12 +61,12 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
   const { outage, credits } = computeOutageCosts(scenario, unavailability, metrics);
   const isOwn = (service: number) => stack.members[service]?.own?.kind === "cluster";
   const objectives = listObjectiveRows({ ...metrics, rto, rpo: null, inputs: stack.members }, scenario);
-  const assumptions = listStackAssumptions(query);
+  const assumptions = listDefaultsUsedByStack(query);
   const forecast = forecastStackDowntime(scenario, metrics, { objectives, rto }, assumptions);
   return {
     formatVersion: "1.0",
     scenario: scenario.title,
-    understood: describeStackLayout(query),
+    understood: formatStackSizeSummary(query),
     nodes: countStackNodes(query),
     seed: scenario.seed,
     method: getStackSolverMethod(query, analysis, metrics),
@@ -74,7 +74,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
     simulatedYears: metrics.simulatedYears,
     ...reported,
     meanOutage: estimateMeanOutage(reported.downtimePerYear, reported.outagesPerYear),
-    yearlyDowntime: yearly && estimateYearlyDowntime(yearly, options.level),
+    yearlyDowntime: yearly && estimateYearlyDowntimeDistribution(yearly, options.level),
     rto,
     objectives,
     ceiling: stack.members.some(({ own }) => own?.kind === "external")
@@ -96,7 +96,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
       ...warnIfRtoRpoMetOnlyPerYear(scenario, rto),
     ],
     notModelled: listUnmodeledStackEffects(query, isolated),
-    notes: [...listStackNotes(query, isolated, single.unchecked), ...metrics.notes],
+    notes: [...listStackModelingCaveats(query, isolated, single.unchecked), ...metrics.notes],
     assumptions,
     ...(forecast && { forecast }),
   };

@@ -1,18 +1,18 @@
-import { flattenAndDropFalsy, pluralize } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
-import { APPROXIMATION_NOTE_PREFIX, countApproximationNotes } from "../../metrics/approximationNotes.js";
+import { APPROXIMATION_NOTE_PREFIX, countApproximatedDistributions } from "../../metrics/approximationNotes.js";
 import type { ModelMetrics } from "../../metrics/modelMetrics.js";
 import type { Estimate, ReportedAssumption, RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
-import { listInputWarnings } from "../ambiguousInputWarnings.js";
+import { listAmbiguousInputWarnings } from "../ambiguousInputWarnings.js";
 import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
 import { OVERRIDDEN_SETTING_WARNING_CODE } from "../resultWarnings.js";
-import type { ServiceResultsAndSteadyState } from "./endToEndMetrics.js";
+import type { StackDecompositionResult } from "./endToEndMetrics.js";
 import type { IsolatedServiceResult } from "./evaluateServicesInIsolation.js";
 import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
-import { listSharedFailureDomains, type ServiceStackWithDesigns } from "./stackWithDesigns.js";
+import { listCrossServiceFailureDomains, type ServiceStackWithDesigns } from "./stackWithDesigns.js";
 
 export const countStackNodes = ({ clusters }: ServiceStackWithDesigns): number =>
   clusters.reduce((sum, cluster) => sum + (cluster?.scenario.spec.nodes ?? 0), 0);
@@ -20,16 +20,16 @@ export const countStackNodes = ({ clusters }: ServiceStackWithDesigns): number =
 const isEnvironment = ({ own }: StackServiceSpec): boolean => own?.kind === "external" && own.isEnvironment === true;
 
 /** Describes a stack in one line: its services, clusters and nodes. */
-export function describeStackLayout(query: ServiceStackWithDesigns): string {
+export function formatStackSizeSummary(query: ServiceStackWithDesigns): string {
   const members = query.stack.members.filter((member) => !isEnvironment(member));
   const ofKind = (kind: string) => members.filter(({ own }) => own?.kind === kind).length;
   const [clusters, external] = [ofKind("cluster"), ofKind("external")];
   const nodes = countStackNodes(query);
   const parts = [
-    clusters > 0 ? `${pluralize(clusters, "cluster")} of ${pluralize(nodes, "node")}` : "",
+    clusters > 0 ? `${formatCountWithNoun(clusters, "cluster")} of ${formatCountWithNoun(nodes, "node")}` : "",
     external > 0 ? `${external} run by others` : "",
   ];
-  return `${pluralize(members.length, "service")}: ${parts.filter((part) => part !== "").join(", ")}`;
+  return `${formatCountWithNoun(members.length, "service")}: ${parts.filter((part) => part !== "").join(", ")}`;
 }
 
 /** Describes one service of a stack in one line. */
@@ -44,12 +44,12 @@ export function describeStackService({ stack, clusters }: ServiceStackWithDesign
 
 export function getStackSolverMethod(
   query: ServiceStackWithDesigns,
-  { alone: isolated, longRun: steady }: ServiceResultsAndSteadyState,
+  { alone: isolated, longRun: steady }: StackDecompositionResult,
   whole: ModelMetrics,
 ): StackResult["method"] {
   if (steady === null) return whole.method;
   const isSolved = isolated.every((isolated) => !isolated?.result || isolated.result.method === "exact");
-  return isSolved && listSharedFailureDomains(query).length === 0 ? "exact" : "combined";
+  return isSolved && listCrossServiceFailureDomains(query).length === 0 ? "exact" : "combined";
 }
 
 /** With more than `max` services only the first `few` are named, so that the message stays readable. */
@@ -131,7 +131,7 @@ export function listStackWarnings(
   const isOutOfReach = availability !== undefined && externalDown > 1 - availability;
   const cause = stack.members.some(isEnvironment) ? "the environment, with what others run," : "what others run";
   return flattenAndDropFalsy(
-    listInputWarnings(scenario),
+    listAmbiguousInputWarnings(scenario),
     isOutOfReach && {
       code: "out-of-reach",
       text: `${formatPercent(availability)} is out of reach by replicas of your own: ${cause} leaves ${formatPercent(1 - externalDown)}`,
@@ -150,14 +150,14 @@ export function listStackWarnings(
 const formatApproximationNote = (services: readonly string[]): string =>
   `${APPROXIMATION_NOTE_PREFIX}laws of ${services.join(", ")} by exponential ones or phases, which a chain can hold`;
 
-export function listStackNotes(
+export function listStackModelingCaveats(
   query: ServiceStackWithDesigns,
   isolated: readonly (IsolatedServiceResult | null)[],
   unchecked: readonly string[],
 ): string[] {
   const { stack } = query;
-  const replaced = stack.members.filter((_, s) => countApproximationNotes(isolated[s]?.result?.notes ?? []) > 0);
-  const isShared = listSharedFailureDomains(query).length > 0;
+  const replaced = stack.members.filter((_, s) => countApproximatedDistributions(isolated[s]?.result?.notes ?? []) > 0);
+  const isShared = listCrossServiceFailureDomains(query).length > 0;
   return flattenAndDropFalsy(
     `services share ${isShared ? "sites and " : ""}what they depend on; each has crews and common causes of its own`,
     query.scenario.downtimeCost?.profile &&
@@ -178,7 +178,7 @@ const listEnvironmentAssumptions = ({ assumptions, environment }: Scenario): Sce
     : assumptions.filter(({ preset }) => /^(disruption|site|changes|rollout|practice)\./.test(preset));
 
 /** Lists each default once, with the services that use it. */
-export function listStackAssumptions({
+export function listDefaultsUsedByStack({
   scenario,
   stack,
   clusters,

@@ -2,8 +2,8 @@ import {
   avoidableDowntimeRewardNames,
   serviceDownRewardName,
   serviceOutagesMetricName,
-} from "../../cluster/stack/serviceStackModel.js";
-import { YEAR } from "../../input/units/time.js";
+} from "../../cluster/stack/multiServiceModel.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { complementEstimate, scaleEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ModelMetrics } from "../../metrics/modelMetrics.js";
 import type { Estimate } from "../../results/runResult.js";
@@ -11,7 +11,7 @@ import type { ServiceOutageMetrics, StackServiceResult } from "../../results/ser
 import type { IsolatedServiceResult } from "./evaluateServicesInIsolation.js";
 import { describeStackService } from "./notesAndWarnings.js";
 import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
-import { listSharedFailureDomains, type ServiceStackWithDesigns } from "./stackWithDesigns.js";
+import { listCrossServiceFailureDomains, type ServiceStackWithDesigns } from "./stackWithDesigns.js";
 
 /** The results for all services: combined as if independent, and measured on the whole stack. */
 interface StackMetrics {
@@ -52,7 +52,7 @@ export function buildStackServiceResult(
  */
 function evaluateIfPerfect(query: ServiceStackWithDesigns, service: number, { diagram, metrics }: StackMetrics) {
   const [saved, others] = avoidableDowntimeRewardNames(service);
-  const isShared = listSharedFailureDomains(query).length > 0;
+  const isShared = listCrossServiceFailureDomains(query).length > 0;
   const getShare = (reward: string) => metrics.figures[reward]?.mean ?? 0;
   const left = () =>
     isShared ? getShare(others) : diagram.shareIfPerfect(diagram.services[service]!.down, (index) => index === service);
@@ -72,7 +72,7 @@ function withDependencies(
   { diagram, metrics }: StackMetrics,
 ): ServiceOutageMetrics {
   const { down } = diagram.services[service]!;
-  if (listSharedFailureDomains(query).length === 0)
+  if (listCrossServiceFailureDomains(query).length === 0)
     return toOutageMetrics(diagram.timeShare(down), diagram.perYear(down));
   return toOutageMetrics(
     metrics.figures[serviceDownRewardName(service)] ?? UNKNOWN_ESTIMATE,

@@ -1,13 +1,13 @@
 import { NO_COMMON_CAUSE_WARNING_CODE } from "../../cluster/node/commonCauseSection.js";
-import { sortServicesTopologically } from "../../cluster/stack/serviceDependencies.js";
 import {
   avoidableDowntimeRewardNames,
-  type ServiceStackModel,
+  type MultiServiceModel,
   serviceDownRewardName,
   serviceOutagesMetricName,
   serviceOwnHealthRewardNames,
-} from "../../cluster/stack/serviceStackModel.js";
-import { YEAR } from "../../input/units/time.js";
+} from "../../cluster/stack/multiServiceModel.js";
+import { sortServicesTopologically } from "../../cluster/stack/serviceDependencies.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { memoize } from "../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
 import { compensatedSum } from "../../kernel/statistics/compensatedSum.js";
@@ -17,7 +17,7 @@ import {
   exactEstimate,
   scaleEstimate,
 } from "../../kernel/statistics/estimateArithmetic.js";
-import { inferEventStatsFromTotals } from "../../kernel/statistics/eventStatsFromTotals.js";
+import { inferEventSumsFromTotals } from "../../kernel/statistics/eventSumsFromTotals.js";
 import { compoundPoissonInterval } from "../../kernel/statistics/means/compoundPoissonInterval.js";
 import { nextStopCheckReplicationCount } from "../../kernel/statistics/sequentialStopping.js";
 import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
@@ -28,7 +28,7 @@ import {
   type RareFaultSpec,
   type RareFaultTimeScales,
   totalRareFaultRate,
-} from "../../solvers/rareEvent/rareFaultSampler.js";
+} from "../../solvers/rareEvent/rareFaultAftermathSampler.js";
 import { ColumnStore } from "../method/columnStore.js";
 import { MonteCarloBatchScheduler } from "../method/replicationBatchScheduler.js";
 import { isOutOfTime, type SolverRunOptions, withShareOfRemainingTime } from "../method/runOptions.js";
@@ -43,9 +43,9 @@ import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
 import {
   buildWholeStackModel,
   getServiceFailureDomainSpec,
-  listSharedFailureDomains,
+  listCrossServiceFailureDomains,
   type ServiceStackWithDesigns,
-  withoutSharedDomainFailures,
+  withoutCrossServiceDomainFailures,
 } from "./stackWithDesigns.js";
 import {
   computeStackWarmup,
@@ -91,7 +91,7 @@ export function evaluateStackWithSharedSites(
   const rate = clocks.reduce((sum, { life }) => sum + 1 / life.mean, 0);
   const settle = computeStackWarmup(query);
   if (rate * settle > MAX_FAILURES_PER_SETTLE || clocks.some(({ life }) => life.kind !== "exponential")) return null;
-  const baseline = evaluateServicesInIsolation(withoutSharedDomainFailures(query), {
+  const baseline = evaluateServicesInIsolation(withoutCrossServiceDomainFailures(query), {
     ...withShareOfRemainingTime(options, BASELINE_TIME_SHARE),
     precision: BASELINE_ERROR_SHARE * options.precision,
   });
@@ -104,7 +104,9 @@ export function evaluateStackWithSharedSites(
     options,
   );
   episodes.sampleUntilPrecise(baseline.diagram.timeShare(baseline.diagram.whole.down));
-  const inSites = new Set(listSharedFailureDomains(query).flatMap((domain) => domain.map(({ service }) => service)));
+  const inSites = new Set(
+    listCrossServiceFailureDomains(query).flatMap((domain) => domain.map(({ service }) => service)),
+  );
   const isolated = baseline.alone.map((other, service) =>
     other && inSites.has(service) ? addSiteFailures(query, other, service, episodes) : other,
   );
@@ -188,7 +190,7 @@ function combineSteadyState(
 
 /** Everything that an episode depends on, apart from its number. */
 interface EpisodeSetup {
-  readonly model: ServiceStackModel;
+  readonly model: MultiServiceModel;
   readonly seed: string;
   readonly strikes: readonly RareFaultSpec[];
   readonly durations: RareFaultTimeScales;
@@ -278,7 +280,7 @@ class SiteFailureSample {
   /** Estimates a reward's mean total per episode. */
   private perEpisode(table: ColumnStore, reward: string, unseen: number): Estimate {
     const totals = table.column(this.columns.get(reward)!);
-    return compoundPoissonInterval(totals, 1, inferEventStatsFromTotals(totals), this.options.level, unseen);
+    return compoundPoissonInterval(totals, 1, inferEventSumsFromTotals(totals), this.options.level, unseen);
   }
 
   private toSteadyState(baseline: Estimate, after: Estimate, unit: number): Estimate {

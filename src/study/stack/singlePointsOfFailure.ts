@@ -3,7 +3,7 @@ import { listNamedCutSets } from "../../metrics/markovSensitivityAnalysis.js";
 import type { MarkovSensitivityAnalysis } from "../../results/runResult.js";
 import type { SinglePointOfFailure } from "../../results/serviceStackResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { generateMarkovChain, nullIfTooLarge } from "../../solvers/markov/stateSpace/generateChain.js";
+import { generateMarkovChain, nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
 import { getStackFailureDomains, type ServiceStackWithDesigns, withoutDomainFailures } from "./stackWithDesigns.js";
@@ -81,7 +81,7 @@ function findLastingFaults({ scenario, design: { model } }: ScenarioWithDesign):
   const isLasting = ({ faults, outage }: MarkovSensitivityAnalysis["cutSets"][number]) =>
     faults.length === 1 && outage === "lasting";
   const restarted = listRestartedModes(scenario);
-  return nullIfTooLarge(() => {
+  return nullIfTooManyStates(() => {
     const sets = listNamedCutSets(model, generateMarkovChain(model, { maxStates: MAX_STATES, oneFault: true }));
     return sets.filter(isLasting).flatMap(({ faults }) => faults.filter((fault) => !restarted.includes(fault)));
   });

@@ -1,9 +1,9 @@
 import type { DesignValidationError } from "../../architectures/architecture.js";
 import { buildClusterDesign } from "../../architectures/registry.js";
-import type { FailureDomainSpec } from "../../cluster/failureDomains/sitesSpec.js";
+import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
+import type { ServiceFailureDomainRef } from "../../cluster/stack/crossServiceFailureDomains.js";
 import { buildExternalServiceModel } from "../../cluster/stack/externalService.js";
-import { buildServiceStackModel, type ServiceStackModel } from "../../cluster/stack/serviceStackModel.js";
-import type { ServiceFailureDomainRef } from "../../cluster/stack/sharedFailureDomains.js";
+import { buildMultiServiceModel, type MultiServiceModel } from "../../cluster/stack/multiServiceModel.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
 import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
@@ -44,14 +44,14 @@ export const buildWholeStackModel = defineReplayableFactory(
   "stack",
   (
     query: ServiceStackWithDesigns,
-    perService: boolean = listSharedFailureDomains(query).length > 0,
-  ): ServiceStackModel => {
+    perService: boolean = listCrossServiceFailureDomains(query).length > 0,
+  ): MultiServiceModel => {
     const { stack, clusters } = query;
     const models = stack.members.map(({ own }, member) => {
       if (own?.kind === "external") return buildExternalServiceModel(own.unavailability, own.outage);
       return clusters[member]?.design.model ?? null;
     });
-    return buildServiceStackModel(models, stack, listSharedFailureDomains(query), perService);
+    return buildMultiServiceModel(models, stack, listCrossServiceFailureDomains(query), perService);
   },
 );
 
@@ -76,7 +76,9 @@ function collectDomains({ stack, clusters }: ServiceStackWithDesigns): Domains {
 }
 
 /** Lists the failure domains that contain more than one service. */
-export const listSharedFailureDomains = (query: ServiceStackWithDesigns): (readonly ServiceFailureDomainRef[])[] =>
+export const listCrossServiceFailureDomains = (
+  query: ServiceStackWithDesigns,
+): (readonly ServiceFailureDomainRef[])[] =>
   [...getStackFailureDomains(query).values()].filter((domain) => domain.length > 1);
 
 /** Returns the specification of a failure domain within one service. */
@@ -86,8 +88,8 @@ export const getServiceFailureDomainSpec = (
 ): FailureDomainSpec => clusters[service]!.scenario.spec.sites![domain]!;
 
 /** Returns the stack with failures disabled in every domain that several services share. */
-export function withoutSharedDomainFailures(query: ServiceStackWithDesigns): ServiceStackWithDesigns {
-  const shared = listSharedFailureDomains(query).flat();
+export function withoutCrossServiceDomainFailures(query: ServiceStackWithDesigns): ServiceStackWithDesigns {
+  const shared = listCrossServiceFailureDomains(query).flat();
   const clusters = query.clusters.map((cluster, service) => {
     const disabled = shared.filter((entry) => entry.service === service).map(({ domain }) => domain);
     return cluster && disabled.length > 0 ? withoutDomainFailures(cluster, disabled) : cluster;

@@ -1,5 +1,5 @@
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import {
   addIndependentEstimates,
   complementEstimate,
@@ -12,7 +12,7 @@ import { EMPTY_SOLVER_RESULT_READER, type SolverResultReader } from "../../metri
 import {
   computeDefaultWarmup,
   findLongestMeanRepair,
-  findLongestRecurrenceInterval,
+  findLongestPeriodicInterval,
   hasSynchronizedAging,
   MAX_WARMUP_SECONDS,
 } from "../method/warmup.js";
@@ -80,8 +80,8 @@ export const computeStackWarmup = (query: ServiceStackWithDesigns): number =>
   maxOverServices(query, computeDefaultWarmup, (outage) => Math.min(MAX_WARMUP_SECONDS, WARMUP_OUTAGES * outage));
 
 /** Returns the longest interval of anything that recurs regularly in a stack. */
-export const findLongestStackRecurrence = (query: ServiceStackWithDesigns): number =>
-  maxOverServices(query, findLongestRecurrenceInterval, () => 0);
+export const findLongestStackPeriodicInterval = (query: ServiceStackWithDesigns): number =>
+  maxOverServices(query, findLongestPeriodicInterval, () => 0);
 
 /** Checks whether any service has components that start new together and age together. */
 export const stackHasSynchronizedAging = ({ clusters }: ServiceStackWithDesigns): boolean =>

@@ -5,7 +5,7 @@ import type { StackResult } from "../../results/serviceStackResult.js";
 import type { ExpectedMetricCheck } from "../../results/verifyResult.js";
 import type { ChaosExperimentSpec } from "../../scenario/drill/experimentSpec.js";
 import type { DrillSpec, Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { nullIfTooLarge } from "../../solvers/markov/stateSpace/generateChain.js";
+import { nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import { simulateChaosExperiment } from "../drill/simulateExperiment.js";
 import { simulatePlatformDrill } from "../drill/simulatePlatformDrill.js";
 import { evaluateDesign } from "../evaluateDesign.js";
@@ -65,7 +65,7 @@ function checkResults(
   solve: () => RunResult | StackResult,
   [first, ...others]: readonly (RunResult | StackResult)[],
 ): ExpectedMetricCheck[] {
-  const exact = nullIfTooLarge(solve);
+  const exact = nullIfTooManyStates(solve);
   return [
     ...checkExpectedMetricValues(
       expect,

@@ -1,11 +1,11 @@
 import type { BatchJobSpec } from "../../cluster/workload/batchSection.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import type { WorkloadTracker } from "../../solvers/simulation/observers/workloadTracker.js";
 import {
   estimateViolationFreeYearChance,
   estimateViolationsPerYear,
-  ObjectiveViolationCounter,
+  WorkloadViolationCounter,
 } from "./objectiveViolationRates.js";
 
 const MISSED = 0;
@@ -29,7 +29,7 @@ export function createBatchDeadlineTracker(
   let startedAt = 0;
   let left = 0;
   let next = 0;
-  let missed = new ObjectiveViolationCounter(0);
+  let missed = new WorkloadViolationCounter(0);
   /** Records `count` missed deadlines, the first of which is for the job that started at `from`. */
   const recordMisses = (count: number, from: number) => {
     const skipped = Math.max(0, Math.ceil((start - from) / every));
@@ -58,7 +58,7 @@ export function createBatchDeadlineTracker(
     },
     begin(into, first, from, to) {
       [row, at, start, end] = [into, first, from, to];
-      missed = new ObjectiveViolationCounter(Math.floor((to - from) / YEAR));
+      missed = new WorkloadViolationCounter(Math.floor((to - from) / YEAR));
       left = 0;
       next = 0;
     },

@@ -1,5 +1,5 @@
 import type { DemandPatternSpec } from "../../cluster/workload/demandPatternSection.js";
-import { DAY, HOUR, MONTH, YEAR } from "../../input/units/time.js";
+import { DAY, HOUR, MONTH, YEAR } from "../../input/units/timeConstants.js";
 import { compensatedSum } from "../../kernel/statistics/compensatedSum.js";
 
 /**

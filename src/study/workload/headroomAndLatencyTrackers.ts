@@ -1,6 +1,6 @@
 import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
-import { type RequestLatencySpec, requestConcurrency } from "../../cluster/workload/requestsSection.js";
-import { YEAR } from "../../input/units/time.js";
+import { concurrentRequestsPerNode, type RequestQueueingSpec } from "../../cluster/workload/requestsSection.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { bisect } from "../../kernel/math/bisection.js";
 import { log, log1p } from "../../kernel/math/deterministicMath.js";
 import { mmcSojournTime } from "../../kernel/math/mmcQueue.js";
@@ -53,7 +53,7 @@ export function computeSteadyP99Latency(
   const lane = { reached: 1, servers, speed: 1, delay: 0 };
   const segment = { from: 0, to: 1, offered: demand, served: demand, failed: 0, backlog: [0, 0] as const, lane };
   // A pod that shares a node could otherwise get less than one request at a time.
-  const concurrency = Math.max(1, requestConcurrency(capacityPerNode, takes));
+  const concurrency = Math.max(1, concurrentRequestsPerNode(capacityPerNode, takes));
   const server = { rate: demand, perNode: capacityPerNode, concurrency, patience: Number.POSITIVE_INFINITY };
   return computeRequestLatency([segment], server)?.p99 ?? Number.POSITIVE_INFINITY;
 }
@@ -67,7 +67,7 @@ function shareSlowerThan(
 ): number {
   const capacity = servers * capacityPerNode;
   if (capacity <= demand) return 1;
-  const channels = servers * Math.max(1, requestConcurrency(capacityPerNode, takes));
+  const channels = servers * Math.max(1, concurrentRequestsPerNode(capacityPerNode, takes));
   return mmcSojournTime(channels, capacity / channels, demand).tail(within);
 }
 
@@ -84,7 +84,7 @@ const ALLOWED_SLOW_SHARE = 0.01;
  * @param load its capacity is that of one slot.
  */
 export function createRequestLatencyTracker(
-  spec: RequestLatencySpec,
+  spec: RequestQueueingSpec,
   load: DemandAndCapacitySpec,
   demand: DemandProfile,
   { slots, lostAtOnce }: LoadSharingPoolSize,
@@ -142,7 +142,7 @@ function findMaxLoadShare(
   p99: number,
   nodes: number,
   reached: number,
-  { takes }: RequestLatencySpec,
+  { takes }: RequestQueueingSpec,
   load: DemandAndCapacitySpec,
 ): number {
   const meetsLimit = (share: number) => {

@@ -1,4 +1,4 @@
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { exp } from "../../kernel/math/deterministicMath.js";
 import { compensatedSum } from "../../kernel/statistics/compensatedSum.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
@@ -8,7 +8,7 @@ import { clopperPearsonInterval } from "../../kernel/statistics/proportions/clop
 import type { WorkloadTrackerSums } from "../../solvers/simulation/observers/workloadTracker.js";
 
 /** Counts the violations in a replication, and the whole steady-state years that have any. */
-export class ObjectiveViolationCounter {
+export class WorkloadViolationCounter {
   count = 0;
   years = 0;
   private lastYear = -1;

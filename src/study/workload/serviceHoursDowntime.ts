@@ -1,10 +1,10 @@
 import { WORKDAY_START_HOUR } from "../../cluster/workload/downtimeCostProfile.js";
 import { dailyTimeRangeSeconds } from "../../input/units/dailyTimeRange.js";
-import { DAY, WEEK, YEAR } from "../../input/units/time.js";
+import { DAY, WEEK, YEAR } from "../../input/units/timeConstants.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
 import { complementEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { timeFractionConfidenceInterval } from "../../kernel/statistics/proportions/timeFractionInterval.js";
-import { SERVICE_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -43,7 +43,7 @@ export function createServiceHoursTracker(hours: ServiceHours): WorkloadTracker 
       [row, at, start, end] = [into, first, from, to];
     },
     advance(levels, from, to) {
-      const isDown = levels[SERVICE_DOWN_REWARD_INDEX]!;
+      const isDown = levels[SERVICE_DOWN_SHARE_REWARD_INDEX]!;
       const [begins, ends] = [Math.max(from, start), Math.min(to, end)];
       if (isDown > 0 && ends > begins)
         row[at]! +=

@@ -1,6 +1,6 @@
 import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
 import type { StreamBacklogSpec } from "../../cluster/workload/streamBacklogSection.js";
-import { DAY, YEAR } from "../../input/units/time.js";
+import { DAY, YEAR } from "../../input/units/timeConstants.js";
 import { DurationHistogram } from "../../kernel/statistics/durations/durationHistogram.js";
 import { ratioEstimatorInterval } from "../../kernel/statistics/means/ratioEstimator.js";
 import { timeFractionConfidenceInterval } from "../../kernel/statistics/proportions/timeFractionInterval.js";
@@ -10,7 +10,7 @@ import type { DemandProfile } from "./demandProfile.js";
 import {
   estimateViolationFreeYearChance,
   estimateViolationsPerYear,
-  ObjectiveViolationCounter,
+  WorkloadViolationCounter,
 } from "./objectiveViolationRates.js";
 
 /**
@@ -50,7 +50,7 @@ export function createStreamBacklogTracker(
   let since = 0;
   let backSince = 0;
   let isLate = false;
-  let late = new ObjectiveViolationCounter(0);
+  let late = new WorkloadViolationCounter(0);
   /** The state at the start of a day in which only the demand changes, and the catch-ups since. */
   const day = { from: 0, waiting: 0, row: new Float64Array(WIDTH), took: [] as number[], hasEmptied: false };
   const isObserved = () => since >= start && since < end;
@@ -133,7 +133,7 @@ export function createStreamBacklogTracker(
     },
     begin(into, first, from, to) {
       [row, at, start, end] = [into, first, from, to];
-      late = new ObjectiveViolationCounter(Math.floor((to - from) / YEAR));
+      late = new WorkloadViolationCounter(Math.floor((to - from) / YEAR));
       waiting = 0;
     },
     advance(levels, from, until) {

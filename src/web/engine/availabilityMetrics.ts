@@ -1,7 +1,7 @@
 import { createPresetRangeVariants } from "../../api/presetRangeVariants.js";
-import { toDesignQuery, toStackQuery } from "../../api/scenarioToQuery.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../api/resolveScenarioDesigns.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
-import { YEAR } from "../../input/units/time.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import {
   describeAtRiskTarget,
   describeLargestCauses,
@@ -11,8 +11,8 @@ import {
   formatForecastRange,
   formatOpsEnvironmentName,
   formatProductionDowntime,
+  getResultSubjectNoun,
   listAtRiskTargets,
-  nameStackOrCluster,
 } from "../../report/forecast/phrases.js";
 import { formatRunResultSummary } from "../../report/run/summaryText.js";
 import { formatServiceStackSummary } from "../../report/serviceStackOutput.js";
@@ -29,10 +29,10 @@ import {
   parseScenarioOrThrow,
   parseScenarioUnvalidated,
   type UnvalidatedScenarioObject,
-} from "./scenarioDraft.js";
+} from "./parseScenarioText.js";
 
 /** The long-run metrics that the page shows. Unavailability, downtime and outages are per service. */
-export interface WebAvailabilityMetrics
+export interface DisplayedAvailabilityMetrics
   extends Pick<RunResult, "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings"> {
   readonly forecast: ProductionForecastText | undefined;
   readonly name: string;
@@ -63,7 +63,7 @@ function formatForecast(
   modeled: RunResult["downtimePerYear"],
 ): ProductionForecastText | undefined {
   const { forecast } = result;
-  const subject = nameStackOrCluster(result);
+  const subject = getResultSubjectNoun(result);
   return (
     forecast && {
       isModeled: forecast.isModeled,
@@ -86,11 +86,11 @@ export const QUICK_ESTIMATE_RUN_OPTIONS: Partial<SolverRunOptions> = {
  * Evaluates a scenario as `hasim run` does or, if `limit` is given, computes a rough first estimate.
  * @throws InputError
  */
-export function computeWebAvailabilityMetrics(text: string, limit?: Partial<SolverRunOptions>): WebAvailabilityMetrics {
+export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunOptions>): DisplayedAvailabilityMetrics {
   const options = { ...DEFAULT_RUN_OPTIONS, ...limit };
   const parsed = parseScenarioOrThrow(text);
   const fields = describeFields(parseScenarioUnvalidated(text)).filter((field) => !OMITTED_FIELDS.test(field));
-  const stack = toStackQuery(parsed);
+  const stack = resolveStackDesignsOrThrow(parsed);
   if (stack) {
     const result = evaluateStack(stack, options);
     const metrics = {
@@ -111,7 +111,7 @@ export function computeWebAvailabilityMetrics(text: string, limit?: Partial<Solv
       },
     };
   }
-  const query = toDesignQuery(parsed);
+  const query = resolveDesignOrThrow(parsed);
   const evaluated = evaluateDesign(query.scenario, query.design, options);
   const { architecture, understood, perService, cost, objectives } = evaluated;
   const name = `${architecture}: ${understood}`;

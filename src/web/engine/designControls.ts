@@ -1,8 +1,8 @@
 import { extractInputProblems, InputError } from "../../api/inputError.js";
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
-import { listSitesWithNodes } from "../../cluster/failureDomains/sitesSpec.js";
-import { splitEvenly } from "../../kernel/collections.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { evenSplitPartSize } from "../../kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
 import { applyScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
@@ -14,7 +14,7 @@ import {
   parseScenarioUnvalidated,
   requireRunnableScenario,
   type UnvalidatedScenarioObject,
-} from "./scenarioDraft.js";
+} from "./parseScenarioText.js";
 
 /** A control for one design setting: a list of options, a slider, or a text field in scenario notation. */
 export interface DesignSettingControl {
@@ -130,7 +130,7 @@ function spread(nodes: number, domains: UnvalidatedScenarioObject[] = []): void 
   const innermost = (all: UnvalidatedScenarioObject[]): UnvalidatedScenarioObject[] =>
     all.flatMap((draft) => (draft.inside ? innermost(draft.inside) : [draft]));
   const used = innermost(domains).filter((draft) => draft.nodes > 0);
-  for (const [i, domain] of used.entries()) domain.nodes = splitEvenly(nodes, used.length, i);
+  for (const [i, domain] of used.entries()) domain.nodes = evenSplitPartSize(nodes, used.length, i);
 }
 
 function setNodes(cluster: UnvalidatedScenarioObject, nodes: number): void {
@@ -214,7 +214,7 @@ function setField(block: UnvalidatedScenarioObject, path: string, value: string)
  * @param drill the scenario text of the cluster being played.
  * @throws InputError
  */
-export function applyControlToScenarioText(
+export function applyDesignControlToScenario(
   text: string,
   service: string | undefined,
   drill: string,

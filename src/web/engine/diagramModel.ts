@@ -3,7 +3,7 @@ import { formatNodeName } from "../../cluster/trace/traceEvent.js";
 import type { ChaosExperimentResult, ComponentStateTimeline } from "../../results/drillResult.js";
 import { resolveFaultTargetNodes } from "../../scenario/drill/experimentSpec.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
-import type { UnvalidatedScenarioObject } from "./scenarioDraft.js";
+import type { UnvalidatedScenarioObject } from "./parseScenarioText.js";
 
 /** A node in the cluster diagram. */
 export interface DiagramNode extends ComponentStateTimeline {

@@ -1,6 +1,6 @@
 import { extractInputProblems } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
-import { toDesignQuery } from "../../api/scenarioToQuery.js";
+import { resolveDesignOrThrow } from "../../api/resolveScenarioDesigns.js";
 import { ARCHITECTURES } from "../../architectures/registry.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -22,7 +22,7 @@ import {
   parseScenarioUnvalidated,
   requireRunnableScenario,
   type UnvalidatedScenarioObject,
-} from "./scenarioDraft.js";
+} from "./parseScenarioText.js";
 
 /** One simulated experiment, with everything that the diagram, the timeline and the controls show. */
 export interface ExperimentPlayback extends ClusterDiagram {
@@ -149,7 +149,7 @@ function buildExperiment(
     setting.scenario,
   );
   try {
-    return { ...toDesignQuery(parseScenarioOrThrow(drill, "drill.yaml")), drill, faults };
+    return { ...resolveDesignOrThrow(parseScenarioOrThrow(drill, "drill.yaml")), drill, faults };
   } catch (error) {
     const invalid = extractInputProblems(error).map(
       ({ path }) => /^experiment\.faults\[(\d+)\]\.(target|kind)/.exec(path)?.[1],

@@ -4,14 +4,14 @@ import {
   initAnswerToScenarioField,
   validateInitAnswers,
 } from "../../api/init/scenarioFromAnswers.js";
-import { requireValid } from "../../api/inputError.js";
+import { unwrapOrThrowInputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { createPlan } from "../../planner/createPlan.js";
 import { formatPlanHeadline, formatPlanSummary, listPlanInfeasibilityReasons } from "../../report/plan/planText.js";
 import { formatRecommendedScenario } from "../../report/plan/recommendedScenario.js";
-import { PLAIN_TEXT_STYLE } from "./scenarioDraft.js";
+import { PLAIN_TEXT_STYLE } from "./parseScenarioText.js";
 
 export interface PlannerFormQuestion extends Pick<InitQuestion, "question" | "answer"> {
   readonly name: string;
@@ -60,7 +60,7 @@ export interface PlannerRecommendation {
  * @throws InputError
  */
 export function computePlannerRecommendation(needs: string): PlannerRecommendation {
-  const plan = requireValid(
+  const plan = unwrapOrThrowInputError(
     createPlan({ text: needs, fileName: "needs.yaml", catalog: loadPresetCatalog(), overrides: {} }),
   );
   const { recommendation, obstacle } = plan;

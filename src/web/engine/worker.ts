@@ -2,8 +2,8 @@ import "./disableEval.js";
 import { InputError } from "../../api/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import type { WallClockLimit } from "../../study/method/runOptions.js";
-import { computeWebAvailabilityMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
-import { applyControlToScenarioText } from "./designControls.js";
+import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
+import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { buildPlannerQuestionnaire, computePlannerRecommendation } from "./plannerRecommendation.js";
 
@@ -14,15 +14,15 @@ function timeLimit(milliseconds: number): WallClockLimit {
 }
 
 const computeQuickMetrics = (text: string) =>
-  computeWebAvailabilityMetrics(text, { ...QUICK_ESTIMATE_RUN_OPTIONS, ...timeLimit(150) });
-const computeRefinedMetrics = (text: string) => computeWebAvailabilityMetrics(text, timeLimit(700));
+  computeDisplayedMetrics(text, { ...QUICK_ESTIMATE_RUN_OPTIONS, ...timeLimit(150) });
+const computeRefinedMetrics = (text: string) => computeDisplayedMetrics(text, timeLimit(700));
 
 const CALLS = {
   simulateExperimentPlayback,
-  applyControlToScenarioText,
+  applyControlToScenarioText: applyDesignControlToScenario,
   computeQuickMetrics,
   computeRefinedMetrics,
-  computeWebAvailabilityMetrics,
+  computeWebAvailabilityMetrics: computeDisplayedMetrics,
   buildPlannerQuestionnaire,
   computePlannerRecommendation,
 };

@@ -30,12 +30,12 @@ downtimeCost: $500/min
 };
 
 /** The worker for calls that return at once. Long computations have their own workers. */
-export const interactiveWorker = new EngineWorker();
+export const quickCallEngineWorker = new EngineWorker();
 
 /** The message shown to the user: why something was not done, or what else was done. */
 export const userNoticeMessage = signal("");
 /** Control values that the playback does not reflect yet. */
-export const pendingControlValues = signal<Readonly<Record<string, string | undefined>>>({});
+export const pendingDesignControlValues = signal<Readonly<Record<string, string | undefined>>>({});
 export const pendingScenarioEditCount = signal(0);
 
 let queue = Promise.resolve();
@@ -62,7 +62,7 @@ async function loadSetup(
   other: ExperimentPlayback | undefined,
   from?: number,
 ): Promise<void> {
-  const play = await interactiveWorker.call("simulateExperimentPlayback", setting);
+  const play = await quickCallEngineWorker.call("simulateExperimentPlayback", setting);
   if (!play) return loadRecommendation(setting.scenario);
   batch(() => {
     currentPlayback.value = play;
@@ -73,7 +73,7 @@ async function loadSetup(
   });
   const { scenario } = play.setting;
   if (metricsByScenario.value.has(scenario)) return;
-  interactiveWorker
+  quickCallEngineWorker
     .call("computeQuickMetrics", scenario)
     .then((metrics) => storeScenarioMetrics(scenario, metrics), ignoreQuickEstimateFailure);
 }
@@ -123,13 +123,13 @@ export function changeDesignControlAndReplay(
   value: string,
   baseline?: ExperimentPlayback,
 ): Promise<void> {
-  pendingControlValues.value = { ...pendingControlValues.value, [name]: value };
-  const isLatest = () => pendingControlValues.value[name] === value;
+  pendingDesignControlValues.value = { ...pendingDesignControlValues.value, [name]: value };
+  const isLatest = () => pendingDesignControlValues.value[name] === value;
   return enqueue(async () => {
     if (!isLatest()) return;
     try {
       const { setting, drill } = currentPlayback.value!;
-      const { scenario, dropped } = await interactiveWorker.call(
+      const { scenario, dropped } = await quickCallEngineWorker.call(
         "applyControlToScenarioText",
         setting.scenario,
         setting.service,
@@ -141,7 +141,7 @@ export function changeDesignControlAndReplay(
       userNoticeMessage.value =
         dropped.length > 0 ? `Left out, as it does not fit this design: ${dropped.join(", ")}.` : "";
     } finally {
-      if (isLatest()) pendingControlValues.value = { ...pendingControlValues.value, [name]: undefined };
+      if (isLatest()) pendingDesignControlValues.value = { ...pendingDesignControlValues.value, [name]: undefined };
     }
   });
 }
@@ -170,7 +170,7 @@ export const restorePageState = (
       const state = await load();
       await loadSetup(
         state.setting,
-        (state.before && (await interactiveWorker.call("simulateExperimentPlayback", state.before))) ?? undefined,
+        (state.before && (await quickCallEngineWorker.call("simulateExperimentPlayback", state.before))) ?? undefined,
         0,
       );
       if (state.moment !== undefined) seekPlayback(state.moment);

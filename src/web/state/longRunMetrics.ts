@@ -1,5 +1,5 @@
 import { computed, effect, signal } from "@preact/signals";
-import type { WebAvailabilityMetrics } from "../engine/availabilityMetrics.js";
+import type { DisplayedAvailabilityMetrics } from "../engine/availabilityMetrics.js";
 import { EngineWorker } from "../engineWorker.js";
 import { currentPlayback, previousPlayback } from "./player.js";
 
@@ -8,11 +8,11 @@ export const MAX_COMPARED_SCENARIOS = 6;
 /** The scenarios kept for comparison. */
 export const scenariosKeptForComparison = signal<readonly string[]>([]);
 /** The long-run metrics of each scenario, keyed by its text. `errorsByScenario` says why a scenario has none. */
-export const metricsByScenario = signal<ReadonlyMap<string, WebAvailabilityMetrics>>(new Map());
+export const metricsByScenario = signal<ReadonlyMap<string, DisplayedAvailabilityMetrics>>(new Map());
 export const errorsByScenario = signal<ReadonlyMap<string, string>>(new Map());
 
 /** Stores a scenario's metrics, unless its final metrics are already known. */
-export function storeScenarioMetrics(scenario: string, metrics: WebAvailabilityMetrics): void {
+export function storeScenarioMetrics(scenario: string, metrics: DisplayedAvailabilityMetrics): void {
   if (!metricsByScenario.value.get(scenario)?.printed)
     metricsByScenario.value = new Map(metricsByScenario.value).set(scenario, metrics);
 }

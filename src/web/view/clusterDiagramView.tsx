@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { pluralize } from "../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { DiagramNode } from "../engine/diagramModel.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { findTimelineSpanAt } from "../playbackTimeScale.js";
@@ -9,12 +9,12 @@ import { userNoticeMessage } from "../state/actions.js";
 import { playbackTime, playbackTimeScale } from "../state/player.js";
 import { layOutClusterDiagram, NODE_TO_NETWORK_PX } from "./diagramLayout.js";
 import {
-  DISK_LOSS_FAULT_OPTION,
   injectSelectedFault,
   PARTITION_FAULT_OPTION,
+  STORAGE_DISCONNECT_FAULT_OPTION,
   selectedFaultOption,
 } from "./faultControls.js";
-import { describeClientImpact, TIMELINE_STATE_STYLES } from "./stateStyles.js";
+import { describeClientImpact, TIMELINE_STATE_STYLES } from "./timelineStateStyles.js";
 
 /**
  * Draws the cluster at the current playback time. All animation derives from that time, so it pauses with the playback.
@@ -128,7 +128,7 @@ function Server({ node, now, timeout }: { node: DiagramNode; now: number; timeou
   const [tone, sign] = TIMELINE_STATE_STYLES[state];
   const arc = getRingFraction(node, now, timeout);
   const down = isDown(node, now);
-  const hasDisk = !(down && findActiveFault(node, DISK_LOSS_FAULT_OPTION.kind, now));
+  const hasDisk = !(down && findActiveFault(node, STORAGE_DISCONNECT_FAULT_OPTION.kind, now));
   const inject = (action = selectedFaultOption.value) => {
     if (down && action.kind !== PARTITION_FAULT_OPTION.kind)
       userNoticeMessage.value = `${name} is down already. Strike another, or go to another moment.`;
@@ -154,12 +154,15 @@ function Server({ node, now, timeout }: { node: DiagramNode; now: number; timeou
       </Target>
       {votes > 0 && (
         <g class={down ? "vote idle" : "vote busy"} transform="translate(-36 29)">
-          <title>{pluralize(down ? 0 : votes, "vote")}</title>
+          <title>{formatCountWithNoun(down ? 0 : votes, "vote")}</title>
           <rect x="-8" y="-8" width="16" height="16" rx="3" />
           <text>{down ? 0 : votes}</text>
         </g>
       )}
-      <Target label={`${DISK_LOSS_FAULT_OPTION.verb} ${name}`} onActivate={() => inject(DISK_LOSS_FAULT_OPTION)}>
+      <Target
+        label={`${STORAGE_DISCONNECT_FAULT_OPTION.verb} ${name}`}
+        onActivate={() => inject(STORAGE_DISCONNECT_FAULT_OPTION)}
+      >
         <g class={hasDisk ? "disk idle" : "disk bad"} transform="translate(37 29)">
           <circle class="touch" r="14" />
           <path d="M-7-5v10a7 3 0 0 0 14 0v-10a7 3 0 0 0-14 0a7 3 0 0 0 14 0" />
@@ -174,7 +177,8 @@ function Server({ node, now, timeout }: { node: DiagramNode; now: number; timeou
 function Link({ node, now, beat }: { node: DiagramNode; now: number; beat: number }) {
   const top = NODE_TO_NETWORK_PX - 27;
   const isCut = findActiveFault(node, PARTITION_FAULT_OPTION.kind, now) !== undefined;
-  const beats = !isCut && (!isDown(node, now) || findActiveFault(node, DISK_LOSS_FAULT_OPTION.kind, now) !== undefined);
+  const beats =
+    !isCut && (!isDown(node, now) || findActiveFault(node, STORAGE_DISCONNECT_FAULT_OPTION.kind, now) !== undefined);
   return (
     <Target
       label={`cut the link of ${node.name}`}

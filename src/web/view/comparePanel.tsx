@@ -1,5 +1,5 @@
 import { formatDurationEstimate, formatMoneyAmount } from "../../input/format/estimates.js";
-import type { WebAvailabilityMetrics } from "../engine/availabilityMetrics.js";
+import type { DisplayedAvailabilityMetrics } from "../engine/availabilityMetrics.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { playScenarioFromStart } from "../state/actions.js";
 import {
@@ -10,10 +10,10 @@ import {
 } from "../state/longRunMetrics.js";
 
 /** Returns the annual cost per service, so that five services on six nodes can be compared with five pairs. */
-const costPerService = ({ cost, services }: WebAvailabilityMetrics): number =>
+const costPerService = ({ cost, services }: DisplayedAvailabilityMetrics): number =>
   (cost.infrastructure + (cost.outage?.mean ?? 0)) / services;
 
-export function ComparePanel({ play }: { play: ExperimentPlayback }) {
+export function ScenarioComparisonPanel({ play }: { play: ExperimentPlayback }) {
   const { scenario } = play.setting;
   const scenarios = [...new Set([...scenariosKeptForComparison.value, scenario])].slice(0, MAX_COMPARED_SCENARIOS);
   const isFull = scenariosKeptForComparison.value.length === MAX_COMPARED_SCENARIOS;

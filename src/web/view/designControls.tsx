@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { DesignSettingControl } from "../engine/designControls.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
-import { changeDesignControlAndReplay, pendingControlValues } from "../state/actions.js";
+import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/actions.js";
 import { currentPlayback } from "../state/player.js";
 
 const VISIBLE_CONTROLS = 6;
@@ -10,7 +10,9 @@ const VISIBLE_CONTROLS = 6;
 export function DesignControls({ play: { controls } }: { play: ExperimentPlayback }) {
   const fields = controls.map((control) => {
     const Kind = control.options ? Choice : control.range ? Slider : TextField;
-    return <Kind key={control.name} {...control} value={pendingControlValues.value[control.name] ?? control.value} />;
+    return (
+      <Kind key={control.name} {...control} value={pendingDesignControlValues.value[control.name] ?? control.value} />
+    );
   });
   if (fields.length === 0) return null;
   return (

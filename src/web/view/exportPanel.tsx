@@ -43,7 +43,7 @@ export const ShareButtons = () => (
   </div>
 );
 
-export function ExportPanel({ play: { setting, drill, json } }: { play: ExperimentPlayback }) {
+export function ScenarioEditAndExportPanel({ play: { setting, drill, json } }: { play: ExperimentPlayback }) {
   const { scenario } = setting;
   const typed = useSignal({ base: scenario, text: scenario });
   const text = typed.value.base === scenario ? typed.value.text : scenario;

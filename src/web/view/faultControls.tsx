@@ -7,12 +7,12 @@ import { currentPlayback } from "../state/player.js";
 const KILL_ACTION = { verb: "kill", kind: "shutdown", lasts: "4h" };
 const FREEZE_ACTION = { verb: "freeze", kind: "freeze", lasts: "5s" };
 export const PARTITION_FAULT_OPTION = { verb: "cut off", kind: "partition", lasts: "1min" };
-export const DISK_LOSS_FAULT_OPTION = { verb: "take the disk of", kind: "storageDisconnect", lasts: "1min" };
+export const STORAGE_DISCONNECT_FAULT_OPTION = { verb: "take the disk of", kind: "storageDisconnect", lasts: "1min" };
 const FAULT_ACTIONS = [
   KILL_ACTION,
   FREEZE_ACTION,
   PARTITION_FAULT_OPTION,
-  DISK_LOSS_FAULT_OPTION,
+  STORAGE_DISCONNECT_FAULT_OPTION,
   { verb: "crash the process of", kind: "kill", lasts: "1min" },
   { verb: "gently stop", kind: "stop", lasts: "1min" },
 ];

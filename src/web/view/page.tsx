@@ -2,18 +2,18 @@ import { computed } from "@preact/signals";
 import { pendingScenarioEditCount, userNoticeMessage } from "../state/actions.js";
 import { currentPlayback } from "../state/player.js";
 import { AnimatedClusterDiagram } from "./clusterDiagramView.js";
-import { ComparePanel } from "./comparePanel.js";
+import { ScenarioComparisonPanel } from "./comparePanel.js";
 import { DesignControls } from "./designControls.js";
-import { EventLog, LatestEvents } from "./eventLog.js";
-import { ExportPanel, ShareButtons } from "./exportPanel.js";
+import { LatestPlaybackEvents, PlaybackEventLogPanel } from "./eventLog.js";
+import { ScenarioEditAndExportPanel, ShareButtons } from "./exportPanel.js";
 import { ExampleFaultButtons, FaultPicker } from "./faultControls.js";
 import { PlannerFormPanel } from "./plannerPanel.js";
-import { ResultsPanel } from "./resultsPanel.js";
+import { LongRunMetricsPanel } from "./resultsPanel.js";
 import { PlaybackTimeline } from "./timeline.js";
 
 const isBusy = computed(() => pendingScenarioEditCount.value > 0);
 
-export function ExplorePage() {
+export function FailoverExplorerPage() {
   const play = currentPlayback.value;
   return (
     <>
@@ -30,20 +30,20 @@ export function ExplorePage() {
                 <ExampleFaultButtons play={play} />
                 <AnimatedClusterDiagram play={play} />
                 <FaultPicker />
-                <LatestEvents play={play} />
+                <LatestPlaybackEvents play={play} />
                 <PlaybackTimeline play={play} />
-                <EventLog play={play} />
+                <PlaybackEventLogPanel play={play} />
               </section>
             </div>
             <div class="column">
               <section class="card" aria-label="The design over the years">
                 <DesignControls play={play} />
-                <ResultsPanel play={play} />
+                <LongRunMetricsPanel play={play} />
               </section>
-              <ExportPanel play={play} />
+              <ScenarioEditAndExportPanel play={play} />
             </div>
             <div class="column">
-              <ComparePanel play={play} />
+              <ScenarioComparisonPanel play={play} />
               <PlannerFormPanel />
             </div>
           </>

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { PlannerFormQuestion, PlannerRecommendation } from "../engine/plannerRecommendation.js";
-import { interactiveWorker, playScenarioFromStart } from "../state/actions.js";
+import { playScenarioFromStart, quickCallEngineWorker } from "../state/actions.js";
 import {
   clearPlannerRecommendation,
   plannerFormAnswers,
@@ -12,7 +12,10 @@ import { EquivalentCliCommand } from "./exportPanel.js";
 export function PlannerFormPanel() {
   const fields = useSignal<readonly PlannerFormQuestion[]>([]);
   const refresh = async () => {
-    const { questions, needs } = await interactiveWorker.call("buildPlannerQuestionnaire", plannerFormAnswers.value);
+    const { questions, needs } = await quickCallEngineWorker.call(
+      "buildPlannerQuestionnaire",
+      plannerFormAnswers.value,
+    );
     fields.value = questions;
     return questions.some(({ complaint: validationError }) => validationError) ? undefined : needs;
   };

@@ -4,10 +4,10 @@ import {
   formatDurationEstimate,
   formatMoneyAmount,
   formatMoneyEstimate,
-  formatRateEstimate,
+  formatYearlyRateEstimate,
 } from "../../input/format/estimates.js";
-import { pluralize } from "../../input/format/wordingHelpers.js";
-import type { ProductionForecastText, WebAvailabilityMetrics } from "../engine/availabilityMetrics.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import type { DisplayedAvailabilityMetrics, ProductionForecastText } from "../engine/availabilityMetrics.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { describeMetricsChange, roundToTwoSignificantDigits } from "../formatting.js";
 import { errorsByScenario, metricsByScenario, scenarioAwaitingMetrics } from "../state/longRunMetrics.js";
@@ -15,7 +15,7 @@ import { previousPlayback } from "../state/player.js";
 
 const VERDICT_CLASSES = { met: "good", missed: "bad", undecided: "doubt" };
 
-export function ResultsPanel({ play }: { play: ExperimentPlayback }) {
+export function LongRunMetricsPanel({ play }: { play: ExperimentPlayback }) {
   const { scenario } = play.setting;
   const metrics = metricsByScenario.value.get(scenario);
   // While a slider moves, the previous metrics stay grayed out until the next ones arrive.
@@ -54,8 +54,8 @@ export function ResultsPanel({ play }: { play: ExperimentPlayback }) {
           ))}
           <details>
             <summary>
-              Why{metrics.warnings.length > 0 && `, ${pluralize(metrics.warnings.length, "warning")}`}, and what is
-              assumed
+              Why{metrics.warnings.length > 0 && `, ${formatCountWithNoun(metrics.warnings.length, "warning")}`}, and
+              what is assumed
             </summary>
             <pre>{metrics.printed.text}</pre>
           </details>
@@ -89,7 +89,7 @@ function HeadlineMetrics({
   cost,
   services,
   falseFailovers,
-}: WebAvailabilityMetrics) {
+}: DisplayedAvailabilityMetrics) {
   const all = services > 1 ? `, all ${services}` : "";
   return (
     <dl>
@@ -99,7 +99,7 @@ function HeadlineMetrics({
       {cost.outage ? (
         <Metric name={`outages cost${all}`} text={formatMoneyEstimate(cost.outage, cost.currency)} />
       ) : (
-        <Metric name="outages" text={formatRateEstimate(outagesPerYear)} />
+        <Metric name="outages" text={formatYearlyRateEstimate(outagesPerYear)} />
       )}
       {falseFailovers >= 0.01 && (
         <Metric name="false failovers" text={`${roundToTwoSignificantDigits(falseFailovers)}/year`} />
@@ -121,7 +121,7 @@ function Metric({ name, text }: { name: string; text: string }) {
   );
 }
 
-function describeChange({ controls, setting }: ExperimentPlayback, now: WebAvailabilityMetrics): string {
+function describeChange({ controls, setting }: ExperimentPlayback, now: DisplayedAvailabilityMetrics): string {
   const other = previousPlayback.value;
   const was =
     other && other.setting.scenario !== setting.scenario && metricsByScenario.value.get(other.setting.scenario);

@@ -14,7 +14,7 @@ import {
   stepToPreviousEvent,
   togglePlayback,
 } from "../state/player.js";
-import { describeClientImpact, TIMELINE_STATE_STYLES } from "./stateStyles.js";
+import { describeClientImpact, TIMELINE_STATE_STYLES } from "./timelineStateStyles.js";
 
 interface Segment {
   readonly from: number;

@@ -9,7 +9,7 @@ import {
   formatAvailabilityEstimate,
   formatDurationEstimate,
   formatMoneyAmount,
-  formatRateEstimate,
+  formatYearlyRateEstimate,
 } from "../../../src/input/format/estimates.js";
 import { REPORT_SECTION_TITLES } from "../../../src/report/html/reportDocument.js";
 import type { RunResult } from "../../../src/results/runResult.js";
@@ -34,7 +34,7 @@ const REPORTS: [string, string[], (json: any) => string[]][] = [
     ({ perService, outageDuration, objectives, cost, assumptions }) => [
       formatAvailabilityEstimate(perService.unavailability),
       formatDurationEstimate(perService.downtimePerYear),
-      formatRateEstimate(perService.outagesPerYear),
+      formatYearlyRateEstimate(perService.outagesPerYear),
       formatDurationEstimate(outageDuration.p95),
       objectives[0].got,
       formatMoneyAmount(cost.infrastructure, cost.currency),
@@ -46,7 +46,7 @@ const REPORTS: [string, string[], (json: any) => string[]][] = [
     ["run", file("stack/web-and-database-tiers"), ...few],
     ({ unavailability, outagesPerYear }) => [
       formatAvailabilityEstimate(unavailability),
-      formatRateEstimate(outagesPerYear),
+      formatYearlyRateEstimate(outagesPerYear),
     ],
   ],
   [

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import {
+  burstyLossSuspicionCycle,
+  independentLossSuspicionCycle,
+} from "../../../src/cluster/detectors/falseSuspicionCycle.js";
+import {
   createBurstyLink,
   type GilbertElliottLink,
   meanHeartbeatLossRate,
 } from "../../../src/cluster/detectors/gilbertElliott.js";
-import {
-  burstyLossSuspicionCycle,
-  independentLossSuspicionCycle,
-} from "../../../src/cluster/detectors/suspicionCycle.js";
 import type { RandomStream } from "../../../src/kernel/random/randomStream.js";
 import { criticalDistance, twoSampleDistance } from "./kolmogorovSmirnov.js";
 import { average, createSeededStream } from "./referenceSampling.js";

@@ -7,7 +7,7 @@ import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/gene
 import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
-import { estimateRareUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
+import { estimateRareEventUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
 import { buildModel, simulateLongRun } from "./longRun.js";
 
 const YEAR = 8766 * 3600;
@@ -91,7 +91,7 @@ network: {loss: 1%, resync: {exponential: 1000h}}\n`;
   const plan = { seed: "a", replications: "auto", precision: 0.05, maxEvents: 4e6, level: 0.999 } as const;
   const sample = new ImportanceSamplingRun(model, observation, plan.seed).runUntil(plan);
   if ("refused" in sample) throw new Error(sample.refused);
-  const { low, high } = estimateRareUnavailability(sample, 0.999);
+  const { low, high } = estimateRareEventUnavailability(sample, 0.999);
   expect([low < exact, exact < high]).toEqual([true, true]);
   expect(high - low).toBeLessThan(0.2 * exact);
   expect(sample.diagnostics).toEqual([]);
@@ -108,7 +108,7 @@ it("rare-event simulation stays unbiased with frequent suspicions", { tags: "dee
     level: 0.999,
   });
   if ("refused" in sample) throw new Error(sample.refused);
-  const { low, high } = estimateRareUnavailability(sample, 0.999);
+  const { low, high } = estimateRareEventUnavailability(sample, 0.999);
   const { mean, error } = simulateLongRun(model, 5 * YEAR, 100).of("down");
   expect(mean + 3.5 * error).toBeGreaterThan(low);
   expect(mean - 3.5 * error).toBeLessThan(high);

@@ -8,7 +8,7 @@ import {
 import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
 import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
-import { estimateRareUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
+import { estimateRareEventUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
 import { buildModel, simulateLongRun } from "./longRun.js";
 
 const HOUR = 3600;
@@ -100,7 +100,7 @@ it("rare-event simulation matches the Markov chain for a rare partition", () => 
   const plan = { seed: "rare", replications: 200, precision: 0.05, maxEvents: 2e7, level: 0.9995 };
   const sample = new ImportanceSamplingRun(model, observation, plan.seed).runUntil(plan);
   if ("refused" in sample) throw new Error(sample.refused);
-  const { low, high } = estimateRareUnavailability(sample, 0.9995);
+  const { low, high } = estimateRareEventUnavailability(sample, 0.9995);
   expect(exact).toBeGreaterThan(low);
   expect(exact).toBeLessThan(high);
   expect(high / low).toBeLessThan(2);

@@ -1,9 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import {
+  groupConnectedNodes,
+  type NetworkConnectivitySnapshot,
+} from "../../../src/cluster/network/connectedNodeGroups.js";
 import type { NetworkSpec } from "../../../src/cluster/network/networkSpec.js";
-import { groupConnectedNodes, type NetworkConnectivitySnapshot } from "../../../src/cluster/network/nodeGroups.js";
-import { createBridgePartitionSides, getMiddleNode } from "../../../src/cluster/network/partitions.js";
-import { findConnectedSwitches } from "../../../src/cluster/network/switchConnectivity.js";
+import { createBridgePartitionSides, getMiddleNodeIndex } from "../../../src/cluster/network/partitions.js";
+import { labelSwitchComponents } from "../../../src/cluster/network/switchConnectivity.js";
 import { buildNetworkTopology, type NetworkTopology } from "../../../src/cluster/network/topology.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
 
@@ -74,7 +77,7 @@ function buildCondition(topology: NetworkTopology, seed: readonly boolean[], wit
     partitions: withPartitions ? threePartitions(topology.nodes, seed) : NONE,
     watch: withPartitions ? drawFlags(topology.nodes, seed, 6).map((flag) => 1 + flag) : new Int32Array(0),
   };
-  findConnectedSwitches(topology, down, connectivity.fabric);
+  labelSwitchComponents(topology, down, connectivity.fabric);
   return { down, contact: connectivity };
 }
 
@@ -156,7 +159,7 @@ describe("groups of nodes", () => {
     const partitions: NetworkConnectivitySnapshot["partitions"] = {
       kinds: ["bridge"],
       on: Int32Array.of(1),
-      sides: Int32Array.from(createBridgePartitionSides(5, (node) => node === getMiddleNode(5))),
+      sides: Int32Array.from(createBridgePartitionSides(5, (node) => node === getMiddleNodeIndex(5))),
     };
     const tested = new Int32Array(5).fill(1);
     const watch = new Int32Array(0);

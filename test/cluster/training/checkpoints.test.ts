@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import {
-  countValidCheckpoints,
+  countCompletedCheckpoints,
   dalyCheckpointInterval,
   meanWorkSavedPerInterruption,
   optimalCheckpointInterval,
@@ -52,7 +52,7 @@ it.each([
   const step = 0.5;
   let sum = 0;
   for (let run = step / 2; run < 60 * between; run += step)
-    sum += ((countValidCheckpoints(plan, run) * plan.every * step) / between) * Math.exp(-run / between);
+    sum += ((countCompletedCheckpoints(plan, run) * plan.every * step) / between) * Math.exp(-run / between);
   expect(meanWorkSavedPerInterruption(plan, between) / sum).toBeCloseTo(1, 4);
 });
 
@@ -66,7 +66,7 @@ it.each([
   const segment = plan.every + plan.stall;
   let [mean, half, longest] = [0, 0, 0];
   for (let run = step / 2; run < 60 * between; run += step) {
-    const lost = run - countValidCheckpoints(plan, run) * segment;
+    const lost = run - countCompletedCheckpoints(plan, run) * segment;
     const chance = (step / between) * Math.exp(-run / between);
     longest = Math.max(longest, lost);
     mean += lost * chance;

@@ -2,8 +2,8 @@ import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ARCHITECTURES, createArchitectureLookup } from "../../../src/architectures/registry.js";
-import { loadScenarioAndDesign } from "../../../src/cli/scenarioLoading.js";
+import { ARCHITECTURES, createArchitectureTraitsLookup } from "../../../src/architectures/registry.js";
+import { loadScenarioAndClusterDesign } from "../../../src/cli/scenarioLoading.js";
 import { isMultiSiteArchitecture } from "../../../src/cluster/architectureTraits.js";
 import type { ClusterConfig } from "../../../src/cluster/clusterConfig.js";
 import type { ClusterModel } from "../../../src/cluster/clusterModel.js";
@@ -26,12 +26,12 @@ const counted = ARCHITECTURES.filter((design) => !isMultiSiteArchitecture(design
 const references = readdirSync(folder).filter(
   (name) =>
     name.endsWith(".yaml") &&
-    !isMultiSiteArchitecture(createArchitectureLookup(reference(name).scenario.architecture).design) &&
+    !isMultiSiteArchitecture(createArchitectureTraitsLookup(reference(name).scenario.architecture).design) &&
     !reference(name).scenario.spec.storage,
 );
 
 function reference(name: string) {
-  const { scenario, design } = loadScenarioAndDesign(`${folder}${name}`, {});
+  const { scenario, design } = loadScenarioAndClusterDesign(`${folder}${name}`, {});
   return { scenario, model: design.model as ClusterModel };
 }
 

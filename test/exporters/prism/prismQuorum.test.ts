@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import fc, { type Arbitrary } from "fast-check";
 import { describe, expect, it } from "vitest";
 import { quorumArchitecture } from "../../../src/architectures/quorum.js";
-import { loadScenarioAndDesign } from "../../../src/cli/scenarioLoading.js";
+import { loadScenarioAndClusterDesign } from "../../../src/cli/scenarioLoading.js";
 import type { ClusterConfig } from "../../../src/cluster/clusterConfig.js";
 import type { ClusterModel } from "../../../src/cluster/clusterModel.js";
 import type { ClusterSpec, FailureModeSpec } from "../../../src/cluster/clusterSpec.js";
@@ -20,7 +20,10 @@ const hours = (mean: number) => exponential({ mean: mean * HOUR });
 const now = immediate();
 
 const reference = (name: string) =>
-  loadScenarioAndDesign(fileURLToPath(new URL(`../../../scenarios/reference/${name}.yaml`, import.meta.url)), {});
+  loadScenarioAndClusterDesign(
+    fileURLToPath(new URL(`../../../scenarios/reference/${name}.yaml`, import.meta.url)),
+    {},
+  );
 
 function exportOrThrow(config: ClusterConfig, title = "votes", horizon = 300 * HOUR) {
   const text = exportPrismModel(config, title, horizon);

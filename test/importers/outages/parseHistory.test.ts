@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fit as fitted, ScenarioError } from "../../../src/index.js";
-import { fitResultSchema } from "../../../src/results/fitResult.js";
 import { toPublicJson } from "../../../src/results/json.js";
+import { outageHistoryFitResultSchema } from "../../../src/results/outageHistoryFitResult.js";
 import { getImportErrors, readExampleFile, testWithRealSample } from "../importHelpers.js";
 
 const [A, B, C, D] = ["2024-01-13 23:45", "2024-01-14 00:15", "2024-02-03 10:00", "2024-02-03 11:00"];
@@ -62,7 +62,7 @@ describe.each(Object.entries(FORMS))("a history with %s", (_, text) => {
       fc.property(fc.array(fc.tuple(fc.nat(parts.length), fc.nat(3), junk), { maxLength: 3 }), (edits) => {
         const damaged = edits.reduce((all, [at, gone, put]) => all.toSpliced(at, gone, put), parts).join("");
         try {
-          const { low, mean, high } = toPublicJson(fitResultSchema, fitted(damaged)).availability;
+          const { low, mean, high } = toPublicJson(outageHistoryFitResultSchema, fitted(damaged)).availability;
           expect(0 <= low && low <= mean! && mean! <= high && high <= 1).toBe(true);
         } catch (error) {
           if (!(error instanceof ScenarioError)) throw error;

@@ -13,7 +13,7 @@ import {
   regularizedGammaP,
   regularizedGammaQ,
   studentTQuantile,
-} from "../../../src/kernel/math/special/distributionFunctions.js";
+} from "../../../src/kernel/math/special/cdfsAndQuantiles.js";
 
 /**
  * For each function, the allowed relative error and rows of arguments and expected value, computed by mpmath with 50 or

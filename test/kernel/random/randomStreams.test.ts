@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { chiSquareQuantile, normalCdf } from "../../../src/kernel/math/special/distributionFunctions.js";
+import { chiSquareQuantile, normalCdf } from "../../../src/kernel/math/special/cdfsAndQuantiles.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../src/kernel/random/namedStreams.js";
 import { RandomStream } from "../../../src/kernel/random/randomStream.js";
 

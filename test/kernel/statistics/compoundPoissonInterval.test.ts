@@ -5,7 +5,7 @@ import type { Distribution } from "../../../src/kernel/distributions/distributio
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { lognormal } from "../../../src/kernel/distributions/lognormal.js";
 import type { RandomStream } from "../../../src/kernel/random/randomStream.js";
-import type { EventSizeStats } from "../../../src/kernel/statistics/effectiveSampleSize.js";
+import type { EventMagnitudeSums } from "../../../src/kernel/statistics/effectiveSampleSize.js";
 import { effectiveEventCount } from "../../../src/kernel/statistics/effectiveSampleSize.js";
 import { compoundPoissonInterval } from "../../../src/kernel/statistics/means/compoundPoissonInterval.js";
 import { meanConfidenceInterval } from "../../../src/kernel/statistics/means/meanInterval.js";
@@ -13,7 +13,7 @@ import { COVERAGE_BAND_400, COVERAGE_BAND_1000, seededStream } from "./coverageH
 
 interface Run {
   readonly totals: Float64Array;
-  readonly events: EventSizeStats;
+  readonly events: EventMagnitudeSums;
 }
 
 /** Generates Poisson outages, `expected` of them on average in total over replications of one year each. */

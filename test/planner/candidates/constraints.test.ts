@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
-import { generateCandidates, type RejectedDesign } from "../../../src/planner/candidates/generateCandidates.js";
+import { type ExcludedDesign, generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
 import { createPlan } from "../../../src/planner/createPlan.js";
 import { parsePlanRequest } from "../../../src/planner/planRequest.js";
 import type { CandidateIdentity } from "../../../src/results/planResultSchema.js";
@@ -28,7 +28,7 @@ function generate(text: string) {
 }
 interface Generated {
   readonly candidates: readonly CandidateIdentity[];
-  readonly unfit: readonly RejectedDesign[];
+  readonly unfit: readonly ExcludedDesign[];
 }
 
 const listSettings = ({ candidates }: Generated, design: string) =>

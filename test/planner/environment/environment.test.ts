@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { plan, simulate, solve } from "../../../src/index.js";
-import { YEAR } from "../../../src/input/units/time.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { formatPlanSummary } from "../../../src/report/plan/planText.js";
 import { formatRecommendedScenario } from "../../../src/report/plan/recommendedScenario.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { YEAR } from "../../../src/input/units/time.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
@@ -7,12 +7,12 @@ import { immediate } from "../../../src/kernel/distributions/immediate.js";
 import {
   computeAddedSlaCredits,
   computeLongOutageSurcharge,
-  type ExternalOutage,
+  type ExternalOutageProcess,
 } from "../../../src/planner/environment/outageCosts.js";
 
 const HOUR = 3600;
 
-const outage = (perYear: number, mended: Distribution, found: Distribution = immediate()): ExternalOutage => ({
+const outage = (perYear: number, mended: Distribution, found: Distribution = immediate()): ExternalOutageProcess => ({
   cause: "release",
   perYear,
   unavailability: (perYear * (found.mean + mended.mean)) / YEAR,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { YEAR } from "../../../src/input/units/time.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
 import { parsePlanRequest } from "../../../src/planner/planRequest.js";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
 import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
-import { chooseExternalOutageSources } from "../../../src/planner/environment/assumeEnvironment.js";
+import { chooseExternalOutageSources } from "../../../src/planner/environment/assumedHostingEnvironment.js";
 import { assessCandidate, computeCandidateCost } from "../../../src/planner/evaluation/assessCandidate.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
 import { explainIgnoredFields, parseIgnoredFieldsFromNotes } from "../../../src/planner/explanation/ignoredFields.js";

@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
 import { listRtoRpoTargets, withRtoRpoTarget } from "../../../src/objectives/rtoRpoTargets.js";
 import {
-  type CandidateSet,
+  type CandidatesWithEvaluator,
   estimateCandidateCost,
   findCheapestFeasible,
 } from "../../../src/planner/candidates/findCheapestFeasible.js";
@@ -27,7 +27,7 @@ import { shippedCatalog } from "../../scenario/fixtures.js";
 
 /** The candidates and requirements of a request. */
 export interface SelectionProblem {
-  readonly candidateSet: CandidateSet;
+  readonly candidateSet: CandidatesWithEvaluator;
   readonly requirements: PlanRequirements;
 }
 
@@ -122,7 +122,7 @@ function listLooserRequirements(requirements: PlanRequirements): PlanRequirement
 const TOLERANCE = 1 + 1e-12;
 
 /** Returns the recommended candidate's id, total cost and unavailability. */
-export function recommendFrom(candidateSet: CandidateSet, requirements: PlanRequirements) {
+export function recommendFrom(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements) {
   const found = findCheapestFeasible(candidateSet, requirements, "thorough");
   if (!found) return { id: null, total: Number.POSITIVE_INFINITY, down: 1 };
   const { candidate, metrics } = found;

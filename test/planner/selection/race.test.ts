@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { normalQuantile } from "../../../src/kernel/math/special/distributionFunctions.js";
+import { normalQuantile } from "../../../src/kernel/math/special/cdfsAndQuantiles.js";
 import { RandomStream } from "../../../src/kernel/random/randomStream.js";
 import { confidenceSequenceMargin } from "../../../src/kernel/statistics/means/confidenceSequence.js";
 import type { SelectionContender } from "../../../src/planner/selection/contenderStatistics.js";
 import {
   allocateSamplesEqually,
-  selectCheapestCandidate,
+  selectCheapestByElimination,
 } from "../../../src/planner/selection/sequentialElimination.js";
 import { formatPlanSummary } from "../../../src/report/plan/planText.js";
 import { planResultSchema } from "../../../src/results/planResultSchema.js";
@@ -56,7 +56,7 @@ describe("a race", () => {
     const TRIALS = 60;
     const won = Array.from(
       { length: TRIALS },
-      (_, trial) => selectCheapestCandidate(contenders(trial, 20, 3), options).survivors[0]!,
+      (_, trial) => selectCheapestByElimination(contenders(trial, 20, 3), options).survivors[0]!,
     );
     // Number 3 is the best, and 4 and 5 are within the zone. At a success rate of 95%, only 50 of 60 would occur once
     // in a thousand times.
@@ -66,8 +66,8 @@ describe("a race", () => {
 
   test("needs at most a tenth of the replications of equal allocation for the same decision", () => {
     const fair = contenders(1, 150, 0);
-    const result = selectCheapestCandidate(fair, options);
-    const equal = selectCheapestCandidate(
+    const result = selectCheapestByElimination(fair, options);
+    const equal = selectCheapestByElimination(
       contenders(1, 150, 0),
       { ...options, maxReplications: Number.POSITIVE_INFINITY },
       allocateSamplesEqually,
@@ -81,7 +81,11 @@ describe("a race", () => {
     const expensive = { lowerBound: 1000, unseen: [1], draw: () => expect.fail("was drawn") };
     const cheap = Array.from({ length: 10 }, (_, i) => ({ lowerBound: i, unseen: [0], draw: () => [i] }));
     expect(
-      selectCheapestCandidate([expensive, ...cheap], { alpha: 0.05, indifferenceZones: [0.1], maxReplications: 1000 }),
+      selectCheapestByElimination([expensive, ...cheap], {
+        alpha: 0.05,
+        indifferenceZones: [0.1],
+        maxReplications: 1000,
+      }),
     ).toMatchObject({
       ending: "decided",
       survivors: [1],
@@ -89,10 +93,10 @@ describe("a race", () => {
   });
 
   test("reports when none is feasible, and when two are tied", () => {
-    expect(selectCheapestCandidate(contenders(1, 5, 5), options)).toMatchObject({ ending: "none", survivors: [] });
+    expect(selectCheapestByElimination(contenders(1, 5, 5), options)).toMatchObject({ ending: "none", survivors: [] });
     const same = () => ({ lowerBound: 0, unseen: [0], draw: () => [5] });
     expect(
-      selectCheapestCandidate([same(), same()], { alpha: 0.05, indifferenceZones: [0.1], maxReplications: 1000 }),
+      selectCheapestByElimination([same(), same()], { alpha: 0.05, indifferenceZones: [0.1], maxReplications: 1000 }),
     ).toMatchObject({
       ending: "tie",
       survivors: [0, 1],
@@ -100,7 +104,7 @@ describe("a race", () => {
   });
 
   test("stops when its budget is spent, and returns the survivors", () => {
-    const { ending, survivors, replications } = selectCheapestCandidate(contenders(1, 30, 0), {
+    const { ending, survivors, replications } = selectCheapestByElimination(contenders(1, 30, 0), {
       ...options,
       indifferenceZones: [1e-9, 1e-9],
       maxReplications: 1000,

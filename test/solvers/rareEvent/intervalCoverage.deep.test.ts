@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { DEFAULT_RARE_EVENT_TUNING } from "../../../src/solvers/rareEvent/rareEventSimulator.js";
-import { estimateRareUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
+import { estimateRareEventUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
 import { RARE_EVENT_ORACLES } from "./rareOracles.js";
 
 /**
@@ -27,7 +27,7 @@ describe("95% intervals of sequentially stopped runs have nominal coverage", () 
       const plan = { seed: `run ${run}`, replications: "auto" as const, precision: 0.05, maxEvents: 2e7, level: 0.95 };
       const sample = new ImportanceSamplingRun(model, observation, plan.seed).runUntil(plan);
       if ("refused" in sample) throw new Error(sample.refused);
-      const { low, high } = estimateRareUnavailability(sample, 0.95);
+      const { low, high } = estimateRareEventUnavailability(sample, 0.95);
       return low <= exact && exact <= high;
     });
     expect(found.accepted).toBe(true);
@@ -48,7 +48,7 @@ it("a likelihood ratio that is wrong by 1% is detected", () => {
       misweight,
     }).runUntil(plan);
     if ("refused" in sample) throw new Error(sample.refused);
-    const { low, high } = estimateRareUnavailability(sample, 0.999);
+    const { low, high } = estimateRareEventUnavailability(sample, 0.999);
     return exact < low || exact > high;
   };
   expect(off(1)).toBe(false);

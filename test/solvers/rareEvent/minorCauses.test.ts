@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { YEAR } from "../../../src/input/units/time.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { meanConfidenceInterval } from "../../../src/kernel/statistics/means/meanInterval.js";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { RareEventSimulator } from "../../../src/solvers/rareEvent/rareEventSimulator.js";
 import { ReplicationResultColumn } from "../../../src/solvers/simulation/observers/measurementSpec.js";
-import { buildDesignFromScenario, buildObservationSpec } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario, buildMeasurementSpec } from "../../../src/study/evaluateDesign.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Both nodes are rarely lost at once, while minutes of downtime from other causes are frequent. */
@@ -39,7 +39,7 @@ function replicate(text: string, excursion: number, phase: string): { values: nu
   const found = buildDesignFromScenario(parseValidScenario(text));
   if ("validationErrors" in found) throw new Error(JSON.stringify(found.validationErrors));
   const { model } = found.design;
-  const observation = { ...buildObservationSpec(found.scenario), horizon: YEAR };
+  const observation = { ...buildMeasurementSpec(found.scenario), horizon: YEAR };
   const simulator = new RareEventSimulator(model, deriveRngKeyFromSeed("small causes"), observation, excursion);
   const column = ReplicationResultColumn.REWARDS + model.levels.length + model.causes.indexOf(`phase:${phase}`);
   const values = Array.from({ length: REPLICATIONS }, (_, r) => simulator.replicate(r)[column]! / observation.horizon);

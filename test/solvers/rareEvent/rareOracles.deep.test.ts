@@ -32,7 +32,7 @@ import {
   type SimulationMeasurementSpec,
 } from "../../../src/solvers/simulation/observers/measurementSpec.js";
 import {
-  estimateRareUnavailability,
+  estimateRareEventUnavailability,
   ImportanceSamplingRun,
   predictMonteCarloEventsNeeded,
 } from "../../../src/study/method/rareEventRun.js";
@@ -87,7 +87,7 @@ describe("rare downtime is estimated to ±5% and agrees with known results", () 
       const sample = runRareEvent(model, observe(warmup), plan(name));
       const z = sigmasOff(sample, exact);
       squares.push(z * z);
-      const { mean, high } = estimateRareUnavailability(sample, 0.95);
+      const { mean, high } = estimateRareEventUnavailability(sample, 0.95);
       expect((high - mean!) / mean!).toBeLessThan(0.05);
       expect(sample.isTruncated).toBe(false);
       expect(Math.abs(z)).toBeLessThan(Z);

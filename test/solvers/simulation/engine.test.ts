@@ -2,10 +2,10 @@ import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
-import { parseDesignScenario } from "../../../src/api/argumentValidation.js";
+import { parseScenarioWithDesign } from "../../../src/api/argumentValidation.js";
 import { ARCHITECTURES } from "../../../src/architectures/registry.js";
-import { loadScenarioAndDesign } from "../../../src/cli/scenarioLoading.js";
-import { YEAR } from "../../../src/input/units/time.js";
+import { loadScenarioAndClusterDesign } from "../../../src/cli/scenarioLoading.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
 import { UNCACHED_STATE_ID } from "../../../src/solvers/simulation/engine/handlerScriptOpcodes.js";
@@ -18,7 +18,7 @@ import {
   type SimulationMeasurementSpec,
 } from "../../../src/solvers/simulation/observers/measurementSpec.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
-import { buildWorkloadObservationSpec } from "../../../src/study/evaluateDesign.js";
+import { buildMeasurementSpecWithWorkload } from "../../../src/study/evaluateDesign.js";
 import { anyDraft, buildDraftModel, HOUR, runOptions } from "../../architectures/specArbitraries.js";
 import { createReplicationRunner } from "./createRunner.js";
 
@@ -70,13 +70,13 @@ function compareWithUncached(model: Model, observe: () => SimulationMeasurementS
 }
 
 function fromFile(file: string, flags = {}): [Model, () => SimulationMeasurementSpec] {
-  const { scenario, design } = loadScenarioAndDesign(`scenarios/${file}`, flags);
-  return [design.model, () => buildWorkloadObservationSpec(scenario, design)];
+  const { scenario, design } = loadScenarioAndClusterDesign(`scenarios/${file}`, flags);
+  return [design.model, () => buildMeasurementSpecWithWorkload(scenario, design)];
 }
 
 function fromText(text: string): [Model, () => SimulationMeasurementSpec] {
-  const { scenario, design } = parseDesignScenario(text, {});
-  return [design.model, () => buildWorkloadObservationSpec(scenario, design)];
+  const { scenario, design } = parseScenarioWithDesign(text, {});
+  return [design.model, () => buildMeasurementSpecWithWorkload(scenario, design)];
 }
 
 const zones = ["a", "b", "c"].map((name) => `{name: ${name}, kind: zone, nodes: 20}`);

@@ -2,7 +2,10 @@ import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../src/kernel/random/namedStreams.js";
 import type { PlatformName } from "../../../src/platforms/registry.js";
-import { deriveFailoverTiming, type FailoverTiming } from "../../../src/solvers/simulation/drill/failoverTiming.js";
+import {
+  deriveFailoverTimeDistributions,
+  type FailoverTimeDistributions,
+} from "../../../src/solvers/simulation/drill/failoverTiming.js";
 import { simulateFailoverIncident } from "../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { getProtocol } from "../../platforms/getProtocol.js";
@@ -30,7 +33,7 @@ function simulateProtocol(
   });
 }
 
-function sampleTiming({ classes }: FailoverTiming): Pair[] {
+function sampleTiming({ classes }: FailoverTimeDistributions): Pair[] {
   const streams = new NamedRandomStreams(deriveRngKeyFromSeed("drawn"), ["class", "ttd", "held", "rest"]);
   return Array.from({ length: INCIDENTS }, (_, i) => {
     streams.startReplication(i);
@@ -93,7 +96,7 @@ const cases = (Object.keys(PLATFORMS) as PlatformName[]).flatMap((platform) =>
 describe.each(cases)("$platform with the fault $fault", ({ platform, fault, tags }) => {
   it("matches its derived timing in each time, their sum and their correlation", { tags }, () => {
     const platformWithDefaults = getProtocol(platform);
-    const timing = deriveFailoverTiming(platformWithDefaults.incident(platformWithDefaults.defaults, fault));
+    const timing = deriveFailoverTimeDistributions(platformWithDefaults.incident(platformWithDefaults.defaults, fault));
     const pairs = simulateProtocol(platform, fault);
     if (typeof timing === "string" || timing.classes.length === 0) {
       const last = typeof timing === "string" ? ("ttd" as const) : ("rest" as const);
@@ -112,9 +115,9 @@ describe.each(cases)("$platform with the fault $fault", ({ platform, fault, tags
 
 describe("exactly derived timings", () => {
   it("keepalived: three advertisement intervals plus the skew, minus the time since the last advertisement", () => {
-    const { detection, classes, sampled } = deriveFailoverTiming(
+    const { detection, classes, sampled } = deriveFailoverTimeDistributions(
       PLATFORMS.keepalived.incident(PLATFORMS.keepalived.defaults, "kill"),
-    ) as FailoverTiming;
+    ) as FailoverTimeDistributions;
     const skew = 156 / 256;
     expect(sampled).toBe(0);
     expect(detection.mean).toBeCloseTo(2.5 + skew, 12);
@@ -124,9 +127,9 @@ describe("exactly derived timings", () => {
   });
 
   it("corosync: the consensus timeout, plus an extra join in one case in ten", () => {
-    const { classes } = deriveFailoverTiming(
+    const { classes } = deriveFailoverTimeDistributions(
       PLATFORMS.corosync.incident(PLATFORMS.corosync.defaults, "kill"),
-    ) as FailoverTiming;
+    ) as FailoverTimeDistributions;
     // 1.2 × (3 s + 650 ms), 4 ms, and 50 ms × 0.1.
     expect(classes[0]!.recovery.mean).toBeCloseTo(1.2 * 3.65 + 0.004 + 0.005, 12);
   });

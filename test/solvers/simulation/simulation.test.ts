@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { ClusterConfig } from "../../../src/cluster/clusterConfig.js";
 import { buildClusterModel } from "../../../src/cluster/clusterModel.js";
 import { NodeRole } from "../../../src/cluster/nodeRolesAndEventKinds.js";
-import { YEAR } from "../../../src/input/units/time.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
@@ -14,7 +14,7 @@ import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
 import { createWorldStateLayout } from "../../../src/kernel/worldStateLayout.js";
 import {
-  DurationHistogramIndex,
+  DurationHistogramKind,
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
 } from "../../../src/solvers/simulation/observers/measurementSpec.js";
@@ -98,7 +98,7 @@ describe("a replication", () => {
     expect(row[ReplicationResultColumn.SERVICE_OUTAGES]).toBe(1);
     expect(row[ReplicationResultColumn.SERVICE_SECONDS]).toBe(50 * HOUR);
     expect(row[ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX]).toBe(20 * HOUR);
-    expect(runner.durations()[DurationHistogramIndex.OUTAGE].max).toBe(50 * HOUR);
+    expect(runner.durations()[DurationHistogramKind.OUTAGE].max).toBe(50 * HOUR);
   });
 
   it("does not count an outage that was in progress when the observation period began", () => {
@@ -116,7 +116,7 @@ describe("a replication", () => {
     expect(
       runner
         .durations()
-        [DurationHistogramIndex.YEARLY].bins()
+        [DurationHistogramKind.YEARLY].bins()
         .map(({ min, count }) => [min / YEAR, count]),
     ).toEqual([
       [0, 4],

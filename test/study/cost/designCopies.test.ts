@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../../src/results/runResult.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import {
+  countCopiesForEqualWorkload,
   evaluateIdenticalClusters,
-  scaleDesignsToLargestWorkload,
 } from "../../../src/study/compare/clusterCountForWorkload.js";
 import { sizeForEqualWorkload } from "../../../src/study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../../../src/study/evaluateDesign.js";
@@ -150,9 +150,7 @@ describe("sizing designs for an equal workload", () => {
       toQuery(independent("active-active", 4)),
     ];
     expect(
-      scaleDesignsToLargestWorkload(files).bought.map(
-        ({ copies, servicesPerCopy }) => `${copies} × ${servicesPerCopy}`,
-      ),
+      countCopiesForEqualWorkload(files).bought.map(({ copies, servicesPerCopy }) => `${copies} × ${servicesPerCopy}`),
     ).toEqual(["1 × 5", "5 × 1", "2 × 3"]);
   });
 });

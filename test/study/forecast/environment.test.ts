@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../../src/architectures/registry.js";
 import { check, simulate, solve, stack } from "../../../src/index.js";
-import { YEAR } from "../../../src/input/units/time.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 
 const MINUTE = 60;
 const QUICK = { method: "crude", replications: 4, mttfEvents: 1 } as const;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import { compareDesigns } from "../../../src/study/compare/compareDesigns.js";
-import { buildDesignFromScenario, buildObservationSpec, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario, buildMeasurementSpec, evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { chooseSolverMethod, type SolverSelectionMetrics } from "../../../src/study/method/chooseSolverMethod.js";
 import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "../../../src/study/method/rareEventRun.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
@@ -102,7 +102,7 @@ describe("--method auto", () => {
 
   it("detects frequent outages with a plain pilot, whose prediction matches that of a rare-event pilot", () => {
     const { scenario, design } = toQuery(servers("active-passive", 2, "100h", LOGNORMAL));
-    const observation = buildObservationSpec(scenario);
+    const observation = buildMeasurementSpec(scenario);
     const options = { ...DEFAULT_RUN_OPTIONS, seed: scenario.seed, replications: 300 };
     const { pilot } = measureModelForSolverChoice(design.model, observation, scenario.seed, DEFAULT_RUN_OPTIONS);
     expect(pilot).toMatchObject({ acceleratedEvents: null });
@@ -119,7 +119,7 @@ describe("--method auto", () => {
     const { scenario, design } = toQuery(many);
     const { pilot } = measureModelForSolverChoice(
       design.model,
-      buildObservationSpec(scenario),
+      buildMeasurementSpec(scenario),
       scenario.seed,
       DEFAULT_RUN_OPTIONS,
     );

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { parseDesignScenario } from "../../../src/api/argumentValidation.js";
+import { parseScenarioWithDesign } from "../../../src/api/argumentValidation.js";
 import { check } from "../../../src/index.js";
 import { generateMarkovChain, TooManyStatesError } from "../../../src/solvers/markov/stateSpace/generateChain.js";
 import { chooseMarkovStateLimit, estimateMinChainStates } from "../../../src/study/method/stateSpaceSize.js";
 import { ANY_DISTRIBUTIONS, randomCluster } from "../../solvers/randomClusters.js";
 
-const buildModel = (text: string) => parseDesignScenario(text, {}).design.model;
+const buildModel = (text: string) => parseScenarioWithDesign(text, {}).design.model;
 
 it("six nodes with three failure modes have at least C(12, 6) states", () => {
   expect(estimateMinChainStates(buildModel("{architecture: n+1, nodes: 6}"))).toBe(924);

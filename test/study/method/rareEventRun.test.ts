@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
-import { toDesignQuery } from "../../../src/api/scenarioToQuery.js";
+import { resolveDesignOrThrow } from "../../../src/api/resolveScenarioDesigns.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
-import { buildObservationSpec } from "../../../src/study/evaluateDesign.js";
+import { buildMeasurementSpec } from "../../../src/study/evaluateDesign.js";
 import { ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
 
 const THREE_OF_FOUR = `
@@ -15,11 +15,11 @@ crews: unlimited`;
 function toQuery(text: string) {
   const read = parseScenario(text, "scenario", loadPresetCatalog());
   if ("problems" in read) throw new Error(JSON.stringify(read.problems));
-  return toDesignQuery(read);
+  return resolveDesignOrThrow(read);
 }
 
 const { scenario, design } = toQuery(THREE_OF_FOUR);
-const observation = buildObservationSpec(scenario);
+const observation = buildMeasurementSpec(scenario);
 const TARGET = { replications: "auto", maxEvents: 1e6, level: 0.95 } as const;
 
 /** Summarizes a run's sample, including its sums. */
@@ -62,7 +62,7 @@ test("a resumed run gives the same sample as a fresh one", { tags: "deep" }, () 
 test("a fully healthy state is not a renewal point if repaired components may fail again soon", () => {
   const renews = (text: string) => {
     const { design, scenario } = toQuery(text);
-    const sample = new ImportanceSamplingRun(design.model, buildObservationSpec(scenario), "s").runUntil({
+    const sample = new ImportanceSamplingRun(design.model, buildMeasurementSpec(scenario), "s").runUntil({
       ...TARGET,
       precision: 0.1,
       replications: 2,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseDesignScenario, parseStackScenario } from "../../../src/api/argumentValidation.js";
+import { parseScenarioWithDesign, parseStackScenario } from "../../../src/api/argumentValidation.js";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
@@ -15,7 +15,7 @@ function fakeClock(milliseconds: number): Pick<SolverRunOptions, "left" | "goOn"
 
 describe("a time limit", () => {
   it("also ends a fixed number of replications, says so, and can be replayed from the reported length", () => {
-    const { scenario, design } = parseDesignScenario("architecture: n+1\nnodes: 4", {});
+    const { scenario, design } = parseScenarioWithDesign("architecture: n+1\nnodes: 4", {});
     const options: SolverRunOptions = { ...DEFAULT_RUN_OPTIONS, method: "crude", replications: 5_000 };
     const limited = evaluateDesign(scenario, design, { ...options, ...fakeClock(60) });
     const { replications, choice } = limited;
@@ -27,7 +27,7 @@ describe("a time limit", () => {
   });
 
   it("ends the generation of a chain with advice", () => {
-    const { scenario, design } = parseDesignScenario("architecture: n+1\nnodes: 5", {});
+    const { scenario, design } = parseScenarioWithDesign("architecture: n+1\nnodes: 5", {});
     expect(() =>
       evaluateDesign(scenario, design, { ...DEFAULT_RUN_OPTIONS, method: "exact", ...fakeClock(2) }),
     ).toThrow(/--max-time/);

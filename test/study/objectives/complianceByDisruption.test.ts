@@ -3,7 +3,7 @@ import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionCl
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../../../src/metrics/fromMonteCarlo.js";
 import { onTimeRecoveryInterval } from "../../../src/metrics/monteCarloSample.js";
-import { buildDesignFromScenario, buildObservationSpec, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario, buildMeasurementSpec, evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
@@ -111,7 +111,7 @@ objectives: {rpo: ${rpo}}
     const plan = { seed: "struck", replications: 40, precision: 1, maxEvents: Infinity, level: 0.9999 };
     const simulated = computeMonteCarloMetrics(
       model,
-      runMonteCarloReplications(model, buildObservationSpec(resolved.scenario), plan),
+      runMonteCarloReplications(model, buildMeasurementSpec(resolved.scenario), plan),
       null,
       0.9999,
     );

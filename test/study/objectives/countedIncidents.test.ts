@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { toDesignQuery, toStackQuery } from "../../../src/api/scenarioToQuery.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../../src/api/resolveScenarioDesigns.js";
 import { chooseRecommendation } from "../../../src/planner/createPlan.js";
 import type { Estimate, RunResult } from "../../../src/results/runResult.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
-import { parseScenarioOrThrow } from "../../../src/web/engine/scenarioDraft.js";
+import { parseScenarioOrThrow } from "../../../src/web/engine/parseScenarioText.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 const RUN_OPTIONS: SolverRunOptions = {
@@ -17,7 +17,7 @@ const RUN_OPTIONS: SolverRunOptions = {
 };
 
 function run(yaml: string, options: Partial<SolverRunOptions> = {}): RunResult {
-  const { scenario, design } = toDesignQuery(parseScenarioOrThrow(yaml));
+  const { scenario, design } = resolveDesignOrThrow(parseScenarioOrThrow(yaml));
   return evaluateDesign(scenario, design, { ...RUN_OPTIONS, ...options });
 }
 
@@ -190,7 +190,7 @@ describe("a stack is judged by the incidents that test it", () => {
   const indent = (yaml: string) => yaml.trimEnd().replaceAll(/^/gm, "      ");
   const runStack = (database: string, other = "") =>
     evaluateStack(
-      toStackQuery(
+      resolveStackDesignsOrThrow(
         parseScenarioOrThrow(
           `stack:\n  services:\n    db:\n${indent(database)}\n${other}horizon: 100y\nobjectives: {rto: 60s}\n`,
         ),

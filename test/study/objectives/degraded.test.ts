@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { YEAR } from "../../../src/input/units/time.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { compareDesigns } from "../../../src/study/compare/compareDesigns.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { toDesignQuery } from "../../../src/api/scenarioToQuery.js";
+import { resolveDesignOrThrow } from "../../../src/api/resolveScenarioDesigns.js";
 import { plan } from "../../../src/index.js";
 import { formatPlanSummary } from "../../../src/report/plan/planText.js";
 import type { RunResult } from "../../../src/results/runResult.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
-import { PLAIN_TEXT_STYLE, parseScenarioOrThrow } from "../../../src/web/engine/scenarioDraft.js";
+import { PLAIN_TEXT_STYLE, parseScenarioOrThrow } from "../../../src/web/engine/parseScenarioText.js";
 
 function run(yaml: string): RunResult {
-  const { scenario, design } = toDesignQuery(parseScenarioOrThrow(yaml));
+  const { scenario, design } = resolveDesignOrThrow(parseScenarioOrThrow(yaml));
   return evaluateDesign(scenario, design, {
     ...DEFAULT_RUN_OPTIONS,
     method: "crude",

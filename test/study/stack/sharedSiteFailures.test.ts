@@ -2,7 +2,10 @@ import { describe, expect, it } from "vitest";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
-import { RareFaultAftermathSampler, totalRareFaultRate } from "../../../src/solvers/rareEvent/rareFaultSampler.js";
+import {
+  RareFaultAftermathSampler,
+  totalRareFaultRate,
+} from "../../../src/solvers/rareEvent/rareFaultAftermathSampler.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
 import { evaluateStackWithSharedSites } from "../../../src/study/stack/sharedSiteFailures.js";
 import { buildWholeStackModel } from "../../../src/study/stack/stackWithDesigns.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { YEAR } from "../../../src/input/units/time.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { createDependencyChart } from "../../../src/report/charts/dependencyChart.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { formatSimulationTrace } from "../../../src/report/drill/traceText.js";
 import {
-  listOutageOrigins,
+  listModelOutageCauses,
   type SimulationEventTrace,
   traceExperimentTrial,
   traceOutage,
@@ -243,7 +243,7 @@ maintenance: [{kind: standstill}, {kind: patching}]
 `;
     const resolved = buildDesignFromScenario(parseValidScenario(text));
     if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
-    const origins = listOutageOrigins(resolved.design.model);
+    const origins = listModelOutageCauses(resolved.design.model);
     expect(origins).toEqual(expect.arrayContaining(["hardware", "patching", "standstill", "release", "zone"]));
     for (const origin of origins)
       expect(trace(text, { origin }).story.map(({ detail }) => detail)).toContain("is down");

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { InputError, runAllValidationsAsync } from "../../../api/inputError.js";
+import { InputError, runStepsCollectingProblemsAsync } from "../../../api/inputError.js";
 import { formatSweepCsv, formatSweepText } from "../../../report/parameterSweepOutput.js";
 import { withSloTextSection } from "../../../report/sloSections.js";
 import { createJsonFormatter } from "../../../results/json.js";
@@ -21,7 +21,7 @@ import { parseSweepAxisFlags } from "../../flags/sweepAxisFlags.js";
 import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
-import { tryLoadScenarioAndDesign } from "../../scenarioLoading.js";
+import { tryLoadScenarioAndClusterDesign } from "../../scenarioLoading.js";
 import { ExitCode } from "../../terminal/exitCodes.js";
 import { clearProgressLine } from "../../terminal/progressLine.js";
 
@@ -47,7 +47,7 @@ export const builder = (yargs: Argv): Argv =>
     .example("$0 sweep --arch active-active --vary nodes=3..6 --vary repair=4h,8h,24h --chart s.svg", "two at once");
 
 export const parseCommandInputs = (flags: Flags) =>
-  runAllValidationsAsync(
+  runStepsCollectingProblemsAsync(
     () => {
       const vary = parseSweepAxisFlags(flags.vary);
       return { vary, questions: readPointQueries(listSweepPoints(vary), flags) };
@@ -82,7 +82,10 @@ function readPointQueries(points: readonly SweepCoordinates[], flags: Flags): Sw
   const overrides = readScenarioOverrides(flags);
   const queries = points.map((point) => {
     const varied = Object.entries(point).map(([name, text]) => createScenarioOverride(name, text));
-    return tryLoadScenarioAndDesign(flags.scenario as string | undefined, Object.assign({ ...overrides }, ...varied));
+    return tryLoadScenarioAndClusterDesign(
+      flags.scenario as string | undefined,
+      Object.assign({ ...overrides }, ...varied),
+    );
   });
   const [first] = queries;
   if (first && "problems" in first && queries.every((query) => "problems" in query))

@@ -1,5 +1,5 @@
 import { findClosestMatch } from "../../../input/diagnostics/didYouMean.js";
-import { quoteValue, type ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage, type ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../../input/distributions/buildFromNotation.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
@@ -34,7 +34,7 @@ export interface FencingValidationInput {
 function checkFailsWith({ fencing }: FencingValidationInput, modes: readonly string[]): ValidationFinding[] {
   return (fencing?.failsWith ?? []).flatMap((name, i): ValidationFinding[] => {
     if (modes.includes(name) || name === "commonCause") return [];
-    const message = `no failure mode is called ${quoteValue(name)}; there are ${modes.join(", ")}`;
+    const message = `no failure mode is called ${quoteValueForMessage(name)}; there are ${modes.join(", ")}`;
     return [{ path: ["fencing", "failsWith", i], message, suggestion: findClosestMatch(name, modes) }];
   });
 }

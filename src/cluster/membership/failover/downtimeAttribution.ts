@@ -2,7 +2,7 @@ import { FencingStage } from "../../fencing/fencingSpec.js";
 import type { NodeId } from "../../ids.js";
 import { DOWNTIME_PHASES, type DowntimePhase, NODE_ROLE_COUNT, NodeRole } from "../../nodeRolesAndEventKinds.js";
 import { DOWNTIME_PHASE_BY_ROLE } from "../../service/downtimeAttribution.js";
-import { isQuorumEnforced, mayNodeServe, type PartitionGroupContext } from "../membershipContext.js";
+import { isQuorumEnforced, mayNodeServe, type PartitionAwareFailoverContext } from "../membershipContext.js";
 import {
   IsolatedNodePauseState,
   isPartitionDetected,
@@ -16,8 +16,8 @@ const { ACTIVE, LOST, BROKEN, STOPPED, RECONCILING } = NodeRole;
  * Attributes downtime to phases and origins in a partitionable cluster, where a slot may also be waiting for quorum or
  * fencing.
  */
-export function attributeQuorumClusterDowntime(
-  context: PartitionGroupContext,
+export function attributePartitionAwareDowntime(
+  context: PartitionAwareFailoverContext,
   seconds: number,
   sums: Float64Array,
   from: number,
@@ -46,7 +46,7 @@ export function attributeQuorumClusterDowntime(
 }
 
 /** Returns the downtime phase of a slot that its holder does not serve. */
-function getHolderPhase(context: PartitionGroupContext, holder: NodeId): DowntimePhase {
+function getHolderPhase(context: PartitionAwareFailoverContext, holder: NodeId): DowntimePhase {
   const role = context.nodes.role[holder]!;
   const stage = context.gates.fencingStage(holder);
   if (stage === FencingStage.MANUAL) return "manualRecovery";
@@ -54,7 +54,7 @@ function getHolderPhase(context: PartitionGroupContext, holder: NodeId): Downtim
 }
 
 /** Returns the downtime phase of a slot from its holder's role, if the holder is not being fenced. */
-function getRolePhase(context: PartitionGroupContext, role: number): DowntimePhase {
+function getRolePhase(context: PartitionAwareFailoverContext, role: number): DowntimePhase {
   if (role === RECONCILING) return "storage";
   if (role === BROKEN) return context.cluster.hasSpares ? getWaitingPhase(context) : "capacityLost";
   if (role === STOPPED && context.isolation) return getPartitionPhase(context, context.isolation);
@@ -63,20 +63,20 @@ function getRolePhase(context: PartitionGroupContext, role: number): DowntimePha
 }
 
 /** Returns the downtime phase of a slot whose holder is cut off or has no quorum, on a platform. */
-function getPartitionPhase(context: PartitionGroupContext, isolation: PlatformPartitionContext): DowntimePhase {
+function getPartitionPhase(context: PartitionAwareFailoverContext, isolation: PlatformPartitionContext): DowntimePhase {
   if (isolation.stage[0] !== PartitionHandlingStage.NONE)
     return isPartitionDetected(isolation) ? "failover" : "detection";
   return isolation.interruption.includes(IsolatedNodePauseState.RESUMING) ? "restart" : getWaitingPhase(context);
 }
 
 /** Returns the downtime phase of a slot that waits for a node, or for a quorate group to assign one. */
-function getWaitingPhase(context: PartitionGroupContext): DowntimePhase {
+function getWaitingPhase(context: PartitionAwareFailoverContext): DowntimePhase {
   if (isQuorumEnforced(context) && !hasQuorum(context)) return "quorumLost";
   return context.cluster.config.load && context.nodes.count[ACTIVE]! > 0 ? "overload" : "capacityLost";
 }
 
 /** Returns whether any working node may serve. */
-function hasQuorum(context: PartitionGroupContext): boolean {
+function hasQuorum(context: PartitionAwareFailoverContext): boolean {
   for (let node = 0; node < context.cluster.nodes; node++)
     if (context.nodes.role[node]! < LOST && mayNodeServe(context, node)) return true;
   return false;

@@ -1,24 +1,24 @@
 import type { NodeId } from "../../ids.js";
 import type { SpareCandidates } from "../../mechanismSignals.js";
-import { scoreFailedComponents } from "../../node/nodeStates.js";
+import { scoreNodeByFailedComponents } from "../../node/nodeStates.js";
 import { NodeRole } from "../../nodeRolesAndEventKinds.js";
-import type { PartitionGroupContext } from "../membershipContext.js";
-import { ClientReachability } from "../platformPartitions/partitionState.js";
+import type { PartitionAwareFailoverContext } from "../membershipContext.js";
+import { NodeReachabilityFromClients } from "../platformPartitions/partitionState.js";
 
 const { IDLE } = NodeRole;
 
 /** Returns the spare candidates within a perceived group, which is identified by its lowest node. */
-export const getSparesInPartition = (context: PartitionGroupContext, group: NodeId): SpareCandidates => ({
+export const getSparesInPartition = (context: PartitionAwareFailoverContext, group: NodeId): SpareCandidates => ({
   count: (role) => countInGroup(context, group, role),
   pick: (role) => listHealthiest(context, group, role, 1)[0] ?? -1,
   listEquivalent: (role) => listHealthiest(context, group, role),
 });
 
 /** Returns the nodes with a role that looks idle: truly idle, or failed undetected. */
-const listByRole = ({ index, nodes }: PartitionGroupContext, role: number): readonly NodeId[] =>
+const listByRole = ({ index, nodes }: PartitionAwareFailoverContext, role: number): readonly NodeId[] =>
   (role === IDLE ? index.idle : index.latent).list(nodes.count[role]!);
 
-function countInGroup(context: PartitionGroupContext, group: number, role: number): number {
+function countInGroup(context: PartitionAwareFailoverContext, group: number, role: number): number {
   const { seenGroup } = context.state;
   let total = 0;
   for (const node of listByRole(context, role)) if (seenGroup[node] === group) total++;
@@ -27,7 +27,7 @@ function countInGroup(context: PartitionGroupContext, group: number, role: numbe
 
 /** Returns the group's usable nodes with the given role that have the fewest failed components. */
 function listHealthiest(
-  context: PartitionGroupContext,
+  context: PartitionAwareFailoverContext,
   group: number,
   role: number,
   limit = context.cluster.nodes,
@@ -39,9 +39,10 @@ function listHealthiest(
   for (const node of listByRole(context, role)) {
     if (seenGroup[node] !== group) continue;
     if (commits && role === IDLE && able[node] === 0) continue;
-    if (context.isolation && role === IDLE && context.isolation.reach[node] !== ClientReachability.REACHABLE) continue;
+    if (context.isolation && role === IDLE && context.isolation.reach[node] !== NodeReachabilityFromClients.REACHABLE)
+      continue;
     const failureScore = context.cluster.hasRedundantComponents
-      ? scoreFailedComponents(context.cluster, context.nodes, node)
+      ? scoreNodeByFailedComponents(context.cluster, context.nodes, node)
       : 0;
     if (failureScore < lowestScore) best = [];
     if (failureScore <= lowestScore) best.push(node);

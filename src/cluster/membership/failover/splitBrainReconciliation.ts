@@ -1,7 +1,7 @@
 import type { ClusterMechanism } from "../../clusterMechanism.js";
 import { setNodeRole } from "../../node/nodeStates.js";
 import { NodeRole } from "../../nodeRolesAndEventKinds.js";
-import { recordSlotLoss, serveSlot } from "../../service/workSlotStates.js";
+import { recordWorkSlotUnserved, startServingWorkSlot } from "../../service/workSlotStates.js";
 
 /**
  * Mechanism for recovery from a split-brain: when two writers reconnect, the service is down until their data is
@@ -18,10 +18,10 @@ export const splitBrainRecoveryMechanism: ClusterMechanism = {
         const { nodes } = context;
         const resync = context.activity("resync");
         return {
-          onComplete: { resync: (node) => serveSlot(context, node) },
+          onComplete: { resync: (node) => startServingWorkSlot(context, node) },
           onSignal: {
             writersReconnected(node, origin) {
-              recordSlotLoss(context, nodes.slotOf[node]!, origin);
+              recordWorkSlotUnserved(context, nodes.slotOf[node]!, origin);
               setNodeRole(nodes, node, NodeRole.RECONCILING);
               resync.start(node, distribution);
             },

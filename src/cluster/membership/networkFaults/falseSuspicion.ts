@@ -1,8 +1,8 @@
 import type { ActivityHandle } from "../../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanism } from "../../clusterMechanism.js";
 import type { NodeId } from "../../ids.js";
+import { NODE_SUSPECTED } from "../../network/connectedNodeGroups.js";
 import type { FalseSuspicionSpec } from "../../network/networkSpec.js";
-import { NODE_SUSPECTED } from "../../network/nodeGroups.js";
 import { recordNodeRoleChange } from "../../node/roleChangeList.js";
 import { NodeRole, ObserverEventKind } from "../../nodeRolesAndEventKinds.js";
 import { createMembershipContext, type MembershipMechanismContext } from "../membershipContext.js";

@@ -1,11 +1,11 @@
 import type { WeightedBranchChooser } from "../../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanism } from "../../clusterMechanism.js";
-import { type PartitionSides, partitionHasRandomSides, samplePartitionSides } from "../../network/partitions.js";
+import { type PartitionSideByNode, partitionHasRandomSides, samplePartitionSides } from "../../network/partitions.js";
 import { createMembershipContext, type MembershipMechanismContext } from "../membershipContext.js";
 import { startNetworkRepair } from "./networkRepair.js";
 
 /** Mechanism for network partitions that occur while all links work, either at random or injected by an experiment. */
-export const partitionMechanism: ClusterMechanism = {
+export const networkPartitionMechanism: ClusterMechanism = {
   name: "partitions",
   origins: ({ membership }) =>
     membership?.injected?.length || membership?.network.partitions?.length
@@ -110,7 +110,7 @@ function onPartitionHeal(context: MembershipMechanismContext, partition: number)
 function setSides(
   { cluster, membership, state }: MembershipMechanismContext,
   partition: number,
-  sides: PartitionSides,
+  sides: PartitionSideByNode,
 ): void {
   const { length } = membership.partitions;
   for (let node = 0; node < cluster.nodes; node++) state.sides[node * length + partition] = sides[node] ?? 0;

@@ -5,13 +5,13 @@ import {
   hasUnnoticedConnectivityChange,
   syncPerceivedGroupsToActual,
 } from "../connectivity.js";
-import type { MembershipMechanismContext, PartitionGroupContext } from "../membershipContext.js";
+import type { MembershipMechanismContext, PartitionAwareFailoverContext } from "../membershipContext.js";
 import type { MembershipWorld } from "../membershipWorld.js";
-import { NODE_DISCONNECTION_KINDS, type PartitionFailoverTiming } from "./partitionHandling.js";
+import { NODE_DISCONNECTION_KINDS, type PartitionFailoverTiming } from "./partitionBehavior.js";
 import {
-  ClientReachability,
   IsolatedNodePauseState,
   isPartitionDetected,
+  NodeReachabilityFromClients,
   PartitionHandlingStage,
   type PlatformPartitionContext,
 } from "./partitionState.js";
@@ -47,7 +47,7 @@ export function bindPlatformPartitionHandling(context: MembershipMechanismContex
  * @param set the index of the timelines that a new fault follows, if its outcome has been drawn.
  */
 export function updatePartitionOnNetworkChange(
-  context: PartitionGroupContext,
+  context: PartitionAwareFailoverContext,
   isolation: PlatformPartitionContext,
   set: number | undefined,
 ): void {
@@ -79,19 +79,24 @@ function hasNewFault(state: MembershipWorld): boolean {
 
 function beginPartition(isolation: PlatformPartitionContext, set: number | undefined): void {
   const { reach, knownReach, timelines, sets } = isolation;
-  const isUnplugged = reach.some((now, node) => now === ClientReachability.UNPLUGGED && knownReach[node] !== now);
+  const isUnplugged = reach.some(
+    (now, node) => now === NodeReachabilityFromClients.UNPLUGGED && knownReach[node] !== now,
+  );
   const { offset, shares } = sets[set ?? NODE_DISCONNECTION_KINDS.indexOf(isUnplugged ? "linkDown" : "partition")]!;
   const index = offset + (shares.length > 1 ? isolation.chooseTimeline(0, shares) : 0);
   const { first } = timelines[index]!;
   isolation.timeline[0] = 1 + index;
   isolation.stage[0] = PartitionHandlingStage.UNDETECTED;
-  isolation.total[0] = reach.includes(ClientReachability.REACHABLE) ? 0 : 1;
+  isolation.total[0] = reach.includes(NodeReachabilityFromClients.REACHABLE) ? 0 : 1;
   isolation.advance.cancel(0);
   if (first) isolation.advance.start(0, first);
 }
 
 /** Ends the current stage of the partition: the platform detects it, passes the point of no return, or both. */
-export function advancePartitionStage(context: PartitionGroupContext, isolation: PlatformPartitionContext): void {
+export function advancePartitionHandlingStage(
+  context: PartitionAwareFailoverContext,
+  isolation: PlatformPartitionContext,
+): void {
   const { second, commitsFirst, outcome } = currentTimeline(isolation)!;
   const isLast = outcome !== "brief" && (isolation.stage[0] !== PartitionHandlingStage.UNDETECTED || !second);
   if (!isPartitionDetected(isolation) && (isLast || !commitsFirst)) detectPartition(context, isolation);
@@ -100,7 +105,10 @@ export function advancePartitionStage(context: PartitionGroupContext, isolation:
   if (second) isolation.advance.start(0, second);
 }
 
-function detectPartition({ mark, nodes }: PartitionGroupContext, { interruption }: PlatformPartitionContext): void {
+function detectPartition(
+  { mark, nodes }: PartitionAwareFailoverContext,
+  { interruption }: PlatformPartitionContext,
+): void {
   mark(ObserverEventKind.REGROUPED, 0);
   for (let node = 0; node < interruption.length; node++) {
     if (interruption[node] !== IsolatedNodePauseState.UNDETECTED) continue;
@@ -113,21 +121,21 @@ function detectPartition({ mark, nodes }: PartitionGroupContext, { interruption 
  * Makes the platform act on the current state of the network. Interrupted nodes that are reachable again have returned
  * too late.
  */
-function decideFailover(context: PartitionGroupContext, isolation: PlatformPartitionContext): void {
+function decideFailover(context: PartitionAwareFailoverContext, isolation: PlatformPartitionContext): void {
   const { interruption, reach, stale, handling } = isolation;
   const hadStandby = isolation.total[0] === 0;
   closePartition(context, isolation);
   if (!handling.failsOver) return;
   for (let node = 0; node < interruption.length; node++) {
     if (interruption[node] !== IsolatedNodePauseState.DETECTED) continue;
-    if (reach[node] === ClientReachability.REACHABLE && hadStandby)
+    if (reach[node] === NodeReachabilityFromClients.REACHABLE && hadStandby)
       interruption[node] = IsolatedNodePauseState.REPLACED;
     else if (stale[node] === 0) interruption[node] = IsolatedNodePauseState.DEMOTED;
   }
 }
 
 function closePartition(
-  { membership, state }: PartitionGroupContext,
+  { membership, state }: PartitionAwareFailoverContext,
   { stage, total, reach, knownReach }: PlatformPartitionContext,
 ): void {
   stage[0] = PartitionHandlingStage.NONE;
@@ -179,8 +187,10 @@ function updateClientReachability(context: MembershipMechanismContext, reach: In
   const { witness } = config.quorum;
   const weight = scratch.sum.fill(0);
   for (let node = 0; node < reach.length; node++) {
-    reach[node] = isPluggedIn(context, node) ? ClientReachability.REACHABLE : ClientReachability.UNPLUGGED;
-    if (reach[node] === ClientReachability.REACHABLE) weight[group[node]!]! += votes[node]!;
+    reach[node] = isPluggedIn(context, node)
+      ? NodeReachabilityFromClients.REACHABLE
+      : NodeReachabilityFromClients.UNPLUGGED;
+    if (reach[node] === NodeReachabilityFromClients.REACHABLE) weight[group[node]!]! += votes[node]!;
   }
   const nearWitness = witness?.rack === undefined ? -1 : topology.rackOf.indexOf(witness.rack);
   if (nearWitness >= 0) weight[group[nearWitness]!]! += witness!.votes;
@@ -188,9 +198,10 @@ function updateClientReachability(context: MembershipMechanismContext, reach: In
   const rank = (node: number): number => 2 * weight[group[node]!]! + (isSingledOut(context, group[node]!) ? 0 : 1);
   let best = 0;
   for (let node = 0; node < reach.length; node++)
-    if (reach[node] === ClientReachability.REACHABLE) best = Math.max(best, rank(node));
+    if (reach[node] === NodeReachabilityFromClients.REACHABLE) best = Math.max(best, rank(node));
   for (let node = 0; node < reach.length; node++)
-    if (reach[node] === ClientReachability.REACHABLE && rank(node) < best) reach[node] = ClientReachability.CUT_OFF;
+    if (reach[node] === NodeReachabilityFromClients.REACHABLE && rank(node) < best)
+      reach[node] = NodeReachabilityFromClients.CUT_OFF;
 }
 
 function isPluggedIn({ membership: { topology }, state }: MembershipMechanismContext, node: number): boolean {

@@ -3,10 +3,10 @@ import type {
   MechanismDeclarations,
   WeightedBranchChooser,
 } from "../../../kernel/assembly/modelMechanism.js";
-import type { PartitionFailoverTiming, PlatformPartitionBehavior } from "./partitionHandling.js";
+import type { PartitionFailoverTiming, PlatformPartitionBehavior } from "./partitionBehavior.js";
 
 /** Whether clients, and any arbiter outside the cluster, can reach a node. */
-export const ClientReachability = {
+export const NodeReachabilityFromClients = {
   REACHABLE: 0,
   /** On the losing side of a partition. Other hosts on that side can still reach it. */
   CUT_OFF: 1,
@@ -61,7 +61,7 @@ export const PARTITION_STATE_DECLARATIONS = {
 
 /** Views of the cells that `PARTITION_STATE_DECLARATIONS` declares. */
 export interface PlatformPartitionState {
-  /** Per node: its `ClientReachability` now, and as of the platform's last decision. */
+  /** Per node: its `NodeReachabilityFromClients` now, and as of the platform's last decision. */
   readonly reach: Int32Array;
   readonly knownReach: Int32Array;
   /** Per node: its `IsolatedNodePauseState`. */

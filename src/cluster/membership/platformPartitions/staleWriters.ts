@@ -1,11 +1,11 @@
 import type { DowntimeOriginId, NodeId } from "../../ids.js";
 import { setNodeRole } from "../../node/nodeStates.js";
 import { NodeRole } from "../../nodeRolesAndEventKinds.js";
-import type { PartitionGroupContext } from "../membershipContext.js";
+import type { PartitionAwareFailoverContext } from "../membershipContext.js";
 import { isPartitionFailoverJustDecided } from "./partitionStages.js";
 import {
-  ClientReachability,
   IsolatedNodePauseState,
+  NodeReachabilityFromClients,
   PartitionHandlingStage,
   type PlatformPartitionContext,
 } from "./partitionState.js";
@@ -20,7 +20,7 @@ const { IDLE, ACTIVE, TAKING_OVER, MANUAL, RIVAL_WRITER } = NodeRole;
 
 /** Updates the stale nodes after an event: which become stale, which begin to stop, and which rejoin. */
 export function updateStaleWriters(
-  context: PartitionGroupContext,
+  context: PartitionAwareFailoverContext,
   isolation: PlatformPartitionContext,
   cause: DowntimeOriginId,
 ): void {
@@ -29,7 +29,7 @@ export function updateStaleWriters(
   if (isPartitionFailoverJustDecided(isolation)) promoteCutOffStandbys(context, isolation);
   for (let node = 0; node < stale.length; node++) {
     if (stale[node] === 0) continue;
-    if (reach[node] === ClientReachability.REACHABLE) {
+    if (reach[node] === NodeReachabilityFromClients.REACHABLE) {
       rejoin(context, isolation, node, cause);
       continue;
     }
@@ -44,7 +44,10 @@ export function updateStaleWriters(
  * Counts stale nodes as second writers. One that nothing will stop counts from the moment another node is promoted, so that a short
  * overlap is not missed while clients reconnect. One that is stopping counts only if the other node serves first.
  */
-export function markSplitBrainWriters(context: PartitionGroupContext, isolation: PlatformPartitionContext): void {
+export function markSplitBrainWriters(
+  context: PartitionAwareFailoverContext,
+  isolation: PlatformPartitionContext,
+): void {
   const { count, role } = context.nodes;
   const { stale } = isolation;
   const isServed = count[ACTIVE]! > 0 && count[TAKING_OVER]! + count[MANUAL]! === 0;
@@ -60,13 +63,13 @@ export function markSplitBrainWriters(context: PartitionGroupContext, isolation:
  * elsewhere.
  */
 function promoteCutOffStandbys(
-  { nodes, state, gates }: PartitionGroupContext,
+  { nodes, state, gates }: PartitionAwareFailoverContext,
   { stale, reach, handling }: PlatformPartitionContext,
 ): void {
   if (handling.hasArbiter || !handling.failsOver || gates.canFence()) return;
   const { seenGroup, may } = state;
   for (let node = 0; node < stale.length; node++) {
-    if (reach[node] !== ClientReachability.CUT_OFF || nodes.role[node] !== IDLE || may[node] === 0) continue;
+    if (reach[node] !== NodeReachabilityFromClients.CUT_OFF || nodes.role[node] !== IDLE || may[node] === 0) continue;
     if (!stale.some((flag, other) => flag === 1 && seenGroup[other] === seenGroup[node])) stale[node] = 1;
   }
 }
@@ -75,21 +78,25 @@ function promoteCutOffStandbys(
  * Returns whether a stale node counts as a writer. One without any network gets no writes, but still counts if its data
  * diverges permanently and must be reconciled.
  */
-const canWrite = ({ membership }: PartitionGroupContext, { reach }: PlatformPartitionContext, node: NodeId): boolean =>
-  reach[node] === ClientReachability.CUT_OFF || membership.config.network.resync.kind !== "immediate";
+const canWrite = (
+  { membership }: PartitionAwareFailoverContext,
+  { reach }: PlatformPartitionContext,
+  node: NodeId,
+): boolean =>
+  reach[node] === NodeReachabilityFromClients.CUT_OFF || membership.config.network.resync.kind !== "immediate";
 
 function mustStop(
-  { membership, state }: PartitionGroupContext,
+  { membership, state }: PartitionAwareFailoverContext,
   { handling, knownReach }: PlatformPartitionContext,
   node: NodeId,
 ): boolean {
   if (handling.oldPrimary !== "stopsWithoutQuorum" || membership.config.quorum.whenLost !== "stop") return false;
-  return state.may[node] === 0 || (handling.hasArbiter && knownReach[node] !== ClientReachability.REACHABLE);
+  return state.may[node] === 0 || (handling.hasArbiter && knownReach[node] !== NodeReachabilityFromClients.REACHABLE);
 }
 
 /** Stops a stale node from writing because it has no quorum. */
 export function stopStaleWriter(
-  context: PartitionGroupContext,
+  context: PartitionAwareFailoverContext,
   isolation: PlatformPartitionContext,
   node: NodeId,
 ): void {
@@ -99,7 +106,7 @@ export function stopStaleWriter(
 }
 
 function rejoin(
-  context: PartitionGroupContext,
+  context: PartitionAwareFailoverContext,
   isolation: PlatformPartitionContext,
   node: NodeId,
   cause: DowntimeOriginId,
@@ -112,7 +119,7 @@ function rejoin(
 }
 
 function endStaleness(
-  { nodes, state, stop }: PartitionGroupContext,
+  { nodes, state, stop }: PartitionAwareFailoverContext,
   { stale }: PlatformPartitionContext,
   node: NodeId,
 ): void {
@@ -127,9 +134,9 @@ function endStaleness(
  * which every node serves.
  */
 export function hasStaleWriter(
-  { nodes }: PartitionGroupContext,
+  { nodes }: PartitionAwareFailoverContext,
   { stale, reach, stage }: PlatformPartitionContext,
 ): boolean {
   if (stage[0] !== PartitionHandlingStage.NONE || nodes.count[ACTIVE] === 0) return false;
-  return stale.some((flag, node) => flag === 1 && reach[node] === ClientReachability.CUT_OFF);
+  return stale.some((flag, node) => flag === 1 && reach[node] === NodeReachabilityFromClients.CUT_OFF);
 }

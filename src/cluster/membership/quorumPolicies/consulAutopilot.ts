@@ -1,5 +1,5 @@
 import type { ClusterMechanism } from "../../clusterMechanism.js";
-import { mapNodesToZones } from "../../failureDomains/sitesSpec.js";
+import { mapNodesToZones } from "../../failureDomains/failureDomainSpec.js";
 import type { NodeId } from "../../ids.js";
 import { NodeRole } from "../../nodeRolesAndEventKinds.js";
 import { selectAutopilotVoters } from "../../quorum/autopilot/voters.js";

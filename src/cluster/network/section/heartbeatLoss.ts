@@ -5,12 +5,12 @@ import { shiftDistribution } from "../../../kernel/distributions/composite/shift
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
 import { integerPower } from "../../detectors/falseSuspicion.js";
-import { createBurstyLink, type GilbertElliottLink } from "../../detectors/gilbertElliott.js";
 import {
   burstyLossSuspicionCycle,
   type HeartbeatConfig,
   independentLossSuspicionCycle,
-} from "../../detectors/suspicionCycle.js";
+} from "../../detectors/falseSuspicionCycle.js";
+import { createBurstyLink, type GilbertElliottLink } from "../../detectors/gilbertElliott.js";
 import type { FalseSuspicionSpec } from "../networkSpec.js";
 import type { RawNetwork } from "./networkSchema.js";
 

@@ -1,8 +1,11 @@
 import type { FieldPathSegment, ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
-import type { NetworkDocument } from "./networkSchema.js";
+import type { NetworkValidationInput } from "./networkSchema.js";
 
 /** Returns findings for heartbeat loss and latency settings that are invalid or would have no effect. */
-export function validateHeartbeatLoss(document: NetworkDocument, nodes: number | undefined): ValidationFinding[] {
+export function validateHeartbeatLoss(
+  document: NetworkValidationInput,
+  nodes: number | undefined,
+): ValidationFinding[] {
   return [
     ...checkApplicability(document, nodes),
     ...checkLossRates(document),
@@ -17,7 +20,7 @@ export function validateHeartbeatLoss(document: NetworkDocument, nodes: number |
  */
 const MAX_MISSES = { independent: 100_000, bursty: 1000 };
 
-function checkMisses({ network, detection }: NetworkDocument): ValidationFinding[] {
+function checkMisses({ network, detection }: NetworkValidationInput): ValidationFinding[] {
   if ((network?.loss ?? network?.latency) === undefined || !usesHeartbeats(detection)) return [];
   const { misses } = (detection as { heartbeat: { misses: number } }).heartbeat;
   const limit = typeof network?.loss === "object" ? MAX_MISSES.bursty : MAX_MISSES.independent;
@@ -28,7 +31,7 @@ function checkMisses({ network, detection }: NetworkDocument): ValidationFinding
 
 /** Checks that loss and latency apply, which needs heartbeat detection and more than one node. */
 function checkApplicability(
-  { network, detection, platform }: NetworkDocument,
+  { network, detection, platform }: NetworkValidationInput,
   nodes: number | undefined,
 ): ValidationFinding[] {
   const specified = (["loss", "latency"] as const).filter((field) => network?.[field] !== undefined);
@@ -45,7 +48,7 @@ function checkApplicability(
   });
 }
 
-function checkLossRates({ network }: NetworkDocument): ValidationFinding[] {
+function checkLossRates({ network }: NetworkValidationInput): ValidationFinding[] {
   const loss = network?.loss;
   if (loss === undefined) return [];
   const path: FieldPathSegment[] = ["network", "loss"];
@@ -80,7 +83,7 @@ function checkLossRates({ network }: NetworkDocument): ValidationFinding[] {
   return findings;
 }
 
-function checkJitter({ network }: NetworkDocument): ValidationFinding[] {
+function checkJitter({ network }: NetworkValidationInput): ValidationFinding[] {
   if (network?.jitter === undefined) return [];
   const { latency, jitter } = network;
   const path: FieldPathSegment[] = ["network", "jitter"];

@@ -144,7 +144,7 @@ export const networkSchema = strictObjectSchema({
 export type RawNetwork = z.output<typeof networkSchema>;
 
 /** The fields of a scenario that the network checks read. */
-export interface NetworkDocument {
+export interface NetworkValidationInput {
   readonly network?: RawNetwork | undefined;
   readonly detection?: unknown;
   readonly platform?: unknown;

@@ -3,7 +3,7 @@ import { defineScenarioSection, type ScenarioWarning, type SectionValidationCont
 import type { NetworkElementFailureSpec, NetworkSpec } from "../networkSpec.js";
 import { buildNetworkSpec } from "./buildNetworkSpec.js";
 import { validateHeartbeatLoss } from "./heartbeatLossValidation.js";
-import { type NetworkDocument, networkSchema as schema } from "./networkSchema.js";
+import { type NetworkValidationInput, networkSchema as schema } from "./networkSchema.js";
 import { validateInterRackLinks, validateRacks } from "./networkValidation.js";
 import { validatePartitions } from "./partitionValidation.js";
 
@@ -19,8 +19,8 @@ type SpecFields = {
 export const networkSection = defineScenarioSection({
   schema,
   reads: ["nodes", "nodeClasses", "architecture"],
-  spec: ({ network: raw }: NetworkDocument, context) => buildNetworkSpec(raw, context),
-  findings: (document: NetworkDocument, { nodes }: SectionValidationContext): ValidationFinding[] => [
+  spec: ({ network: raw }: NetworkValidationInput, context) => buildNetworkSpec(raw, context),
+  findings: (document: NetworkValidationInput, { nodes }: SectionValidationContext): ValidationFinding[] => [
     ...validateRacks(document, nodes),
     ...validateInterRackLinks(document),
     ...validatePartitions(document, nodes),

@@ -1,16 +1,20 @@
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
+import {
+  type FieldPathSegment,
+  quoteValueForMessage,
+  type ValidationFinding,
+} from "../../../input/diagnostics/inputProblem.js";
 import { checkNameIsDefined } from "../../../input/diagnostics/undefinedNameCheck.js";
-import type { NetworkDocument } from "./networkSchema.js";
+import type { NetworkValidationInput } from "./networkSchema.js";
 
 /** The most racks that are fully meshed by default. A larger full mesh is unrealistic. */
 const MAX_MESH_RACKS = 8;
 
 /** Returns the names of a network's racks, or one default name if it lists none. */
-export const listRackNames = ({ network }: NetworkDocument): string[] =>
+export const listRackNames = ({ network }: NetworkValidationInput): string[] =>
   network?.racks?.map(({ name }) => name) ?? ["rack"];
 
 /** Returns findings for racks whose nodes do not add up to the cluster's, that share a name, or that have no votes. */
-export function validateRacks(document: NetworkDocument, nodes: number | undefined): ValidationFinding[] {
+export function validateRacks(document: NetworkValidationInput, nodes: number | undefined): ValidationFinding[] {
   const racks = document.network?.racks;
   if (racks === undefined) return [];
   const findings: ValidationFinding[] = [];
@@ -25,7 +29,10 @@ export function validateRacks(document: NetworkDocument, nodes: number | undefin
   const names = listRackNames(document);
   for (const [i, name] of names.entries()) {
     if (names.indexOf(name) < i)
-      findings.push({ path: ["network", "racks", i, "name"], message: `${quoteValue(name)} names two racks` });
+      findings.push({
+        path: ["network", "racks", i, "name"],
+        message: `${quoteValueForMessage(name)} names two racks`,
+      });
   }
   const votes = racks.reduce((total, rack) => total + rack.nodes * (rack.votes ?? 1), 0);
   if (votes === 0) findings.push({ path: ["network", "racks"], message: "no node has a vote" });
@@ -33,7 +40,7 @@ export function validateRacks(document: NetworkDocument, nodes: number | undefin
 }
 
 /** Returns findings for links that are missing or connect unknown racks. */
-export function validateInterRackLinks(document: NetworkDocument): ValidationFinding[] {
+export function validateInterRackLinks(document: NetworkValidationInput): ValidationFinding[] {
   const { network } = document;
   if (network === undefined) return [];
   const names = listRackNames(document);
@@ -42,7 +49,7 @@ export function validateInterRackLinks(document: NetworkDocument): ValidationFin
     return [{ path: ["network", "links"], message: `is missing: ${message}`, example: "links: [{between: [A, B]}]" }];
   }
   return (network.links ?? []).flatMap(({ between }, i) => [
-    ...between.flatMap((name, end) => checkRackName(["network", "links", i, "between", end], name, names)),
+    ...between.flatMap((name, end) => checkRackExists(["network", "links", i, "between", end], name, names)),
     ...(between[0] === between[1]
       ? [{ path: ["network", "links", i, "between"], message: "joins a rack with itself" }]
       : []),
@@ -50,5 +57,8 @@ export function validateInterRackLinks(document: NetworkDocument): ValidationFin
 }
 
 /** Returns a finding if `name` is not the name of a rack. */
-export const checkRackName = (path: FieldPathSegment[], name: string, names: readonly string[]): ValidationFinding[] =>
-  checkNameIsDefined("rack", path, name, names);
+export const checkRackExists = (
+  path: FieldPathSegment[],
+  name: string,
+  names: readonly string[],
+): ValidationFinding[] => checkNameIsDefined("rack", path, name, names);

@@ -1,14 +1,18 @@
 import { findClosestMatch } from "../../../input/diagnostics/didYouMean.js";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
+import {
+  type FieldPathSegment,
+  quoteValueForMessage,
+  type ValidationFinding,
+} from "../../../input/diagnostics/inputProblem.js";
 import {
   createBridgePartitionSides,
   createRingPartitionPositions,
   createSplitPartitionSides,
-  getMiddleNode,
-  type PartitionSides,
+  getMiddleNodeIndex,
+  type PartitionSideByNode,
   partitionHasRandomSides,
 } from "../partitions.js";
-import type { NetworkDocument, RawNetwork } from "./networkSchema.js";
+import type { NetworkValidationInput, RawNetwork } from "./networkSchema.js";
 
 type RawPartition = NonNullable<RawNetwork["partitions"]>[number];
 type Field = "between" | "racks" | "nodes";
@@ -30,7 +34,10 @@ const FIELDS_BY_KIND: Readonly<Record<RawPartition["kind"], readonly Field[]>> =
  * Returns findings for invalid partitions: unknown nodes or racks, an empty side, or fields that the kind does not
  * accept.
  */
-export function validatePartitions({ network }: NetworkDocument, nodes: number | undefined): ValidationFinding[] {
+export function validatePartitions(
+  { network }: NetworkValidationInput,
+  nodes: number | undefined,
+): ValidationFinding[] {
   const racks = network?.racks ?? [{ name: "rack", nodes: nodes ?? 0 }];
   const names = racks.map(({ name }) => name);
   return (network?.partitions ?? []).flatMap((partition, i) => {
@@ -74,7 +81,7 @@ function checkNames(
   const unknown = (field: Field, listed: readonly string[] = []): ValidationFinding[] =>
     listed.flatMap((name, i): ValidationFinding[] => {
       if (names.includes(name)) return [];
-      const message = `no rack is called ${quoteValue(name)}; there are ${names.join(", ")}`;
+      const message = `no rack is called ${quoteValueForMessage(name)}; there are ${names.join(", ")}`;
       return [
         { path: [...path, field, i], message, suggestion: findClosestMatch(name, names), dependsOn: ["network.racks"] },
       ];
@@ -118,7 +125,7 @@ function checkSides(
 export function resolvePartitionSides(
   { kind, between, racks: named, nodes: members }: RawPartition,
   racks: readonly { readonly name: string; readonly nodes: number }[],
-): PartitionSides | undefined {
+): PartitionSideByNode | undefined {
   if (partitionHasRandomSides(kind)) return undefined;
   const rackOf = racks.flatMap(({ name, nodes }) => new Array<string>(nodes).fill(name));
   if (kind === "ring") return createRingPartitionPositions(rackOf.length);
@@ -127,7 +134,7 @@ export function resolvePartitionSides(
   const isNamed = (node: number): boolean =>
     named === undefined ? listed.has(`node-${node + 1}`) : named.includes(rackOf[node]!);
   if (kind !== "bridge") return createSplitPartitionSides(rackOf.length, isNamed);
-  const middle = getMiddleNode(rackOf.length);
+  const middle = getMiddleNodeIndex(rackOf.length);
   return createBridgePartitionSides(
     rackOf.length,
     named === undefined && members === undefined ? (node) => node === middle : isNamed,

@@ -1,5 +1,5 @@
 /** Input to Autopilot. Per server: whether it is present, whether it votes (1 or 0), and its zone index from 0. */
-export interface AutopilotServers {
+export interface ConsulAutopilotServerStates {
   readonly present: readonly boolean[];
   readonly votes: ArrayLike<number>;
   readonly zones: ArrayLike<number>;
@@ -12,7 +12,7 @@ export interface AutopilotServers {
  * Source: HashiCorp, documentation of Consul's Autopilot (dead server cleanup, redundancy zones).
  */
 export function selectAutopilotVoters(
-  { present, votes, zones: zoneOf }: AutopilotServers,
+  { present, votes, zones: zoneOf }: ConsulAutopilotServerStates,
   redundancyZones: boolean,
 ): Int32Array {
   if (!redundancyZones) return Int32Array.from(present, (flag) => (flag ? 1 : 0));
@@ -50,7 +50,11 @@ function countZones(zoneOf: ArrayLike<number>): number {
 /**
  * Returns a server to vote for a lost zone: a current substitute, or else one from the zone with the most non-voters.
  */
-function pickSubstitute({ present, votes, zones }: AutopilotServers, voters: Int32Array, spares: Int32Array): number {
+function pickSubstitute(
+  { present, votes, zones }: ConsulAutopilotServerStates,
+  voters: Int32Array,
+  spares: Int32Array,
+): number {
   const priority = (server: number) => votes[server]! * 1e6 + spares[zones[server]!]!;
   let best = NONE;
   for (let server = 0; server < present.length; server++) {

@@ -1,4 +1,4 @@
-import { type FailureDomainList, listEnclosingDomains } from "../../failureDomains/sitesSpec.js";
+import { type FailureDomainList, listEnclosingDomains } from "../../failureDomains/failureDomainSpec.js";
 import type { NetworkSpec } from "../../network/networkSpec.js";
 import { defineScenarioSection, type ScenarioWarning } from "../../scenarioSection.js";
 import type { QuorumSpec } from "../quorumSpec.js";

@@ -1,8 +1,12 @@
 import { findClosestMatch } from "../../../input/diagnostics/didYouMean.js";
-import { type FieldPathSegment, quoteValue, type ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
+import {
+  type FieldPathSegment,
+  quoteValueForMessage,
+  type ValidationFinding,
+} from "../../../input/diagnostics/inputProblem.js";
 import { checkFailureDomainExists, countZones, type RawFailureDomain } from "../../failureDomains/sitesSection.js";
 import type { RawNetwork } from "../../network/section/networkSchema.js";
-import { checkRackName, listRackNames } from "../../network/section/networkValidation.js";
+import { checkRackExists, listRackNames } from "../../network/section/networkValidation.js";
 import type { SectionValidationContext } from "../../scenarioSection.js";
 import type { RawQuorum, RawQuorumBlock } from "./quorumSchema.js";
 
@@ -28,9 +32,10 @@ function checkReferences(document: QuorumValidationInput): ValidationFinding[] {
   const names = listRackNames(document);
   const { policy, tieBreaker, witness, noQuorumPolicy } = quorum;
   const findings: ValidationFinding[] = [];
-  if (tieBreaker !== undefined) findings.push(...checkRackName(["quorum", "tieBreaker"], tieBreaker, names));
+  if (tieBreaker !== undefined) findings.push(...checkRackExists(["quorum", "tieBreaker"], tieBreaker, names));
   if (typeof witness === "object") {
-    if (witness.rack !== undefined) findings.push(...checkRackName(["quorum", "witness", "rack"], witness.rack, names));
+    if (witness.rack !== undefined)
+      findings.push(...checkRackExists(["quorum", "witness", "rack"], witness.rack, names));
     findings.push(...checkFailureDomainExists(["quorum", "witness", "in"], witness.in, document.sites));
   }
   if (policy === "none") {
@@ -168,7 +173,7 @@ function checkVotequorumNames(
   if (device.tieBreaker !== undefined) checkNode(["quorum", "device", "tieBreaker"], device.tieBreaker);
   const racks = listRackNames(document);
   if (device.rack !== undefined && !racks.includes(device.rack)) {
-    const message = `no rack is called ${quoteValue(device.rack)}; there are ${racks.join(", ")}`;
+    const message = `no rack is called ${quoteValueForMessage(device.rack)}; there are ${racks.join(", ")}`;
     findings.push({ path: ["quorum", "device", "rack"], message, suggestion: findClosestMatch(device.rack, racks) });
   }
   return findings;

@@ -1,4 +1,4 @@
-import { DAY } from "../../../input/units/time.js";
+import { DAY } from "../../../input/units/timeConstants.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";

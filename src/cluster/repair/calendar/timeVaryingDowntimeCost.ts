@@ -1,11 +1,11 @@
 import { range } from "../../../kernel/collections.js";
-import { SERVICE_DOWN_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
+import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
 import type { ClusterMechanism } from "../../clusterMechanism.js";
 import type { CompiledCluster } from "../../compiledCluster.js";
-import { hasVaryingSlotDemand } from "../../service/demandCycle.js";
+import { hasVaryingWorkSlotDemand } from "../../service/demandCycle.js";
 import type { DemandPatternSpec } from "../../workload/demandPatternSection.js";
 import {
-  average,
+  arithmeticMean,
   COST_WEIGHTED_DOWNTIME_REWARD,
   constantDowntimeCostShare,
   type DowntimeCostProfile,
@@ -35,7 +35,7 @@ export const downtimeCostByTimeMechanism: ClusterMechanism = {
     const { workingHours, pattern, maintenance = [] } = cluster.config;
     const week = usesCrewCalendar(cluster) && workingHours?.prices ? workingHours : undefined;
     const hasQuietWork = maintenance.some(({ inQuietHours }) => inQuietHours);
-    const profile = week?.prices ?? (hasVaryingSlotDemand(cluster) || hasQuietWork ? pattern?.prices : undefined);
+    const profile = week?.prices ?? (hasVaryingWorkSlotDemand(cluster) || hasQuietWork ? pattern?.prices : undefined);
     if (!profile) return undefined;
     const periods = listPeriods(cluster);
     const quiet = periods.length - 1;
@@ -51,7 +51,7 @@ export const downtimeCostByTimeMechanism: ClusterMechanism = {
         return {
           measure(rewards, from) {
             const period = work.period[0] === 0 && hasQuietWork && gates.isOffPeakWork() ? quiet : work.period[0]!;
-            rewards[from] = rewards[SERVICE_DOWN_REWARD_INDEX]! * prices[phase[0]!]![period]!;
+            rewards[from] = rewards[SERVICE_DOWN_SHARE_REWARD_INDEX]! * prices[phase[0]!]![period]!;
           },
         };
       },
@@ -78,11 +78,11 @@ function priceAt(
   phase: { readonly from: number; readonly length: number } | undefined,
 ): number {
   const relative = (values: readonly number[], at: readonly number[]): number =>
-    average(at.map((i) => values[i]!)) / average(values);
+    arithmeticMean(at.map((i) => values[i]!)) / arithmeticMean(values);
   const demand = pattern ? relative(pattern.hours, hours) * relative(pattern.months, months) : 1;
   const covered = (window: DowntimeCostWindow): number => {
     const yearShare = pattern
-      ? average(months.map((i) => peakShare(pattern.months, window.months, i)))
+      ? arithmeticMean(months.map((i) => peakShare(pattern.months, window.months, i)))
       : window.months / 12;
     if (phase) return yearShare * fractionOfSpanInCostWindow(window, phase.from, phase.from + phase.length);
     if (!pattern) return yearShare * fractionOfWeekInCostWindow(window);
@@ -90,7 +90,7 @@ function priceAt(
       window.atPeakDemand
         ? peakShare(pattern.hours, window.hours, hour)
         : clamp(window.hours - ((hour - WORKDAY_START_HOUR + 24) % 24));
-    return yearShare * average(hours.map(hourShare)) * (window.days / 7);
+    return yearShare * arithmeticMean(hours.map(hourShare)) * (window.days / 7);
   };
   return profile.windows.reduce(
     (sum, window) => sum + windowDowntimeCostFactor(window) * covered(window),

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
 import { durationSchema, strictObjectSchema } from "../../../input/document/fieldSchemas.js";
-import { DAY } from "../../../input/units/time.js";
+import { DAY } from "../../../input/units/timeConstants.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { defineScenarioSection } from "../../scenarioSection.js";
 import {
@@ -9,7 +9,7 @@ import {
   type DowntimeCostProfile,
   type DowntimeCostScenarioFields,
 } from "../../workload/downtimeCostProfile.js";
-import { type CrewRepairSpecFields, listCrewRepairs, warnIfNoCrewNeeded } from "../crewRepairs.js";
+import { type CrewRepairSpecFields, listRepairsNeedingCrew, warnIfNoCrewNeeded } from "../crewRepairs.js";
 
 /** When repair crews work. */
 export interface CrewCalendarSpec {
@@ -71,10 +71,10 @@ export const workingHoursSection = defineScenarioSection({
   /** In a Markov chain, nights and weekends end at random times. */
   warnings(spec: SpecFields & CrewRepairSpecFields, { isSolved }) {
     if (!spec.workingHours) return [];
-    if (!listCrewRepairs(spec).every(({ aroundTheClock }) => aroundTheClock))
+    if (!listRepairsNeedingCrew(spec).every(({ aroundTheClock }) => aroundTheClock))
       return isSolved ? [{ code: "nights-solved-as-random", text: NIGHTS_WARNING }] : [];
     const text = "whoever repairs here works around the clock (repairContract): working hours change nothing";
-    return listCrewRepairs(spec).length > 0
+    return listRepairsNeedingCrew(spec).length > 0
       ? [{ code: "hours-not-kept", text }]
       : warnIfNoCrewNeeded(spec, "working hours");
   },

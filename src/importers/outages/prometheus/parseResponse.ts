@@ -1,6 +1,6 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { quoteValue } from "../../../input/diagnostics/inputProblem.js";
+import { quoteValueForMessage } from "../../../input/diagnostics/inputProblem.js";
 import type { MetricSeries } from "../historyTypes.js";
 
 const RANGE_QUERY = "query /api/v1/query_range with start, end and step";
@@ -58,7 +58,7 @@ function parseSeries(series: YamlConfigNode): MetricSeries {
   if (OTHER_METRIC.test(name) || !series.get("values").exists)
     throw new UnparsableFileError(
       series.at,
-      `holds ${name ? quoteValue(name) : "a series"}, which is not an availability: query up, probe_success or a ratio from 0 to 1`,
+      `holds ${name ? quoteValueForMessage(name) : "a series"}, which is not an availability: query up, probe_success or a ratio from 0 to 1`,
     );
   const samples = new Map(series.get("values").items.map(parseSample));
   const times = [...samples.keys()].sort((a, b) => a - b);
@@ -80,7 +80,7 @@ function parseSample({ items, at }: YamlConfigNode): [time: number, value: numbe
   if (!(value >= 0 && value <= MAX_RATIO))
     throw new UnparsableFileError(
       at,
-      `has the value ${quoteValue(text)} at time ${time}, but an availability is from 0 (down) to 1 (up): ` +
+      `has the value ${quoteValueForMessage(text)} at time ${time}, but an availability is from 0 (down) to 1 (up): ` +
         "in the query, divide a percentage by 100, or turn a count into a state, as in sum(up) >= bool 2",
     );
   return [rounded, Math.min(1, value)];

@@ -1,4 +1,4 @@
-import { HOUR } from "../../../input/units/time.js";
+import { HOUR } from "../../../input/units/timeConstants.js";
 import type { MetricSeries, OutageIncident, TimeSpan } from "../historyTypes.js";
 import { appendOrExtendTimeSpan } from "../timeSpans.js";
 

@@ -2,8 +2,8 @@ import { type ImportedTextFile, UnparsableFileError } from "../../../input/confi
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { enclosingTimeSpan, type OutageHistory, sanitizeServiceName, type TimeSpan } from "../historyTypes.js";
-import { formatLabelList, normalizeLabel } from "../normalizeLabels.js";
+import { enclosingTimeSpan, type OutageHistory, stripSecretsFromServiceUrl, type TimeSpan } from "../historyTypes.js";
+import { formatTruncatedLabelList, toLabelComparisonKey } from "../normalizeLabels.js";
 import { appendOrExtendTimeSpan, subtractTimeSpans } from "../timeSpans.js";
 import { hasPrometheusWarnings, parsePrometheusSeries } from "./parseResponse.js";
 import { buildSeriesUpDownTimeline, findSampleInterval, type SeriesUpDownTimeline } from "./samplesToTimeline.js";
@@ -11,7 +11,8 @@ import { buildSeriesUpDownTimeline, findSampleInterval, type SeriesUpDownTimelin
 const isFraction = (value: number): boolean => value > 0 && value < 1;
 
 /**
- * Parses Prometheus responses into series. `mergePrometheusSeries` turns them into incidents once all files are read.
+ * Parses Prometheus responses into series. `mergeSeriesIntoIncidents` turns them into incidents once all files are
+ * read.
  * @throws UnreadableFileError
  */
 export function parsePrometheusHistory(source: ImportedTextFile, documents: readonly YamlConfigNode[]): OutageHistory {
@@ -26,8 +27,8 @@ export function parsePrometheusHistory(source: ImportedTextFile, documents: read
   // Two or three scattered samples say little about the step.
   const steps = series.map(({ times }, i) => (times.length > 3 ? ownSteps[i]! : shortest));
   const hasValue = (test: (value: number) => boolean): boolean => series.some(({ values }) => values.some(test));
-  const metrics = formatLabelList(series.flatMap(({ labels }) => labels.get("__name__") || []));
-  const interval = formatLabelList(steps.toSorted((a, b) => a - b).map(formatDuration));
+  const metrics = formatTruncatedLabelList(series.flatMap(({ labels }) => labels.get("__name__") || []));
+  const interval = formatTruncatedLabelList(steps.toSorted((a, b) => a - b).map(formatDuration));
   const details = flattenAndDropFalsy(metrics, `${series.length} series`, interval && `a sample every ${interval}`);
   return {
     file: source.file,
@@ -53,7 +54,7 @@ export function parsePrometheusHistory(source: ImportedTextFile, documents: read
  * the first wins. Histories without series are returned unchanged.
  * @throws UnreadableFileError if only some histories have series, or no series has a sample.
  */
-export function mergePrometheusSeries(histories: readonly OutageHistory[]): readonly OutageHistory[] {
+export function mergeSeriesIntoIncidents(histories: readonly OutageHistory[]): readonly OutageHistory[] {
   const [first, ...others] = histories;
   if (!first || !histories.some(({ series }) => series)) return histories;
   const list = histories.find(({ series }) => !series);
@@ -88,7 +89,7 @@ export function mergePrometheusSeries(histories: readonly OutageHistory[]): read
     sampled: new Map(sampled.map(({ name, known }) => [name, known])),
     notes: flattenAndDropFalsy(
       first.notes,
-      empty.length > 0 && `left out, as every sample is NaN: ${formatLabelList(empty)}`,
+      empty.length > 0 && `left out, as every sample is NaN: ${formatTruncatedLabelList(empty)}`,
     ),
   };
   return [
@@ -115,7 +116,7 @@ const PREFERRED_NAME_LABELS = ["instance", "service", "job", "__name__"];
 function nameSeriesByLabels(all: readonly Labels[]): string[] {
   const describe = (labels: Labels, keys: readonly string[]): string =>
     keys
-      .map((key) => sanitizeServiceName(labels.get(key) ?? ""))
+      .map((key) => stripSecretsFromServiceUrl(labels.get(key) ?? ""))
       .filter(Boolean)
       .join(" ");
   const countNames = (keys: readonly string[]): number => new Set(all.map((labels) => describe(labels, keys))).size;
@@ -126,8 +127,8 @@ function nameSeriesByLabels(all: readonly Labels[]): string[] {
   return all.map((labels) => {
     const name =
       describe(labels, keys) || PREFERRED_NAME_LABELS.map((key) => describe(labels, [key])).find(Boolean) || "series";
-    const use = (uses.get(normalizeLabel(name)) ?? 0) + 1;
-    uses.set(normalizeLabel(name), use);
+    const use = (uses.get(toLabelComparisonKey(name)) ?? 0) + 1;
+    uses.set(toLabelComparisonKey(name), use);
     return use === 1 ? name : `${name} (${use})`;
   });
 }

@@ -25,12 +25,12 @@ export interface MixtureDistribution extends Distribution {
 export const mixture = defineReplayableFactory(
   "mixture",
   ({ parts }: { readonly parts: readonly MixtureComponent[] }): MixtureDistribution => {
-    return { kind: "mixture", ...buildSharedMixtureFields("mixture", parts) };
+    return { kind: "mixture", ...buildBaseMixtureDistribution("mixture", parts) };
   },
 );
 
 /** Builds the fields common to `mixture` and `hyperexponential`. `name` is used in error messages. */
-export function buildSharedMixtureFields(
+export function buildBaseMixtureDistribution(
   name: string,
   weighted: readonly MixtureComponent[],
 ): Omit<MixtureDistribution, "kind"> {

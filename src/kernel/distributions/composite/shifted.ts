@@ -1,6 +1,6 @@
 import { defineReplayableFactory } from "../../tasks/replayableFactories.js";
 import type { Distribution } from "../distribution.js";
-import { requireDuration } from "../validateParameters.js";
+import { requireNonNegativeDuration } from "../validateParameters.js";
 
 export interface ShiftedDistribution extends Distribution {
   readonly kind: "shifted";
@@ -16,7 +16,7 @@ export interface ShiftedDistribution extends Distribution {
 export const shiftDistribution = defineReplayableFactory(
   "shifted",
   ({ by, distribution }: { readonly by: number; readonly distribution: Distribution }): ShiftedDistribution => {
-    requireDuration("shifted", "by", by);
+    requireNonNegativeDuration("shifted", "by", by);
     return {
       kind: "shifted",
       by,

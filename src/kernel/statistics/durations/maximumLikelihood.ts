@@ -1,6 +1,6 @@
 import { bisect } from "../../math/bisection.js";
 import { exp, expm1, log } from "../../math/deterministicMath.js";
-import { lnNormalSurvival } from "../../math/special/distributionFunctions.js";
+import { lnNormalSurvival } from "../../math/special/cdfsAndQuantiles.js";
 import { lnGamma } from "../../math/special/lnGamma.js";
 import { compensatedSum as sum } from "../compensatedSum.js";
 

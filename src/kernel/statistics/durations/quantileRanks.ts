@@ -1,5 +1,5 @@
-import { findFirstInteger } from "../../math/bisection.js";
-import { regularizedBeta } from "../../math/special/distributionFunctions.js";
+import { bisectFirstTrueInteger } from "../../math/bisection.js";
+import { regularizedBeta } from "../../math/special/cdfsAndQuantiles.js";
 import { requireConfidenceLevel } from "../confidenceInterval.js";
 
 /** Ranks among n sorted values, starting at 1. Ranks 0 and n + 1 mean that the sample has no such value. */
@@ -35,5 +35,5 @@ export function quantileRank(n: number, q: number): number {
 
 /** Returns the smallest k with P(Binomial(n, p) ≤ k) ≥ probability. */
 function binomialQuantile(probability: number, n: number, p: number): number {
-  return findFirstInteger(-1, n, (k) => regularizedBeta(1 - p, n - k, k + 1) >= probability);
+  return bisectFirstTrueInteger(-1, n, (k) => regularizedBeta(1 - p, n - k, k + 1) >= probability);
 }

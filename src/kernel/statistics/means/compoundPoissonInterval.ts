@@ -1,8 +1,8 @@
 import { exp, log } from "../../math/deterministicMath.js";
-import { studentTQuantile } from "../../math/special/distributionFunctions.js";
+import { studentTQuantile } from "../../math/special/cdfsAndQuantiles.js";
 import { compensatedSum } from "../compensatedSum.js";
 import type { ConfidenceInterval } from "../confidenceInterval.js";
-import { type EventSizeStats, effectiveEventCount } from "../effectiveSampleSize.js";
+import { type EventMagnitudeSums, effectiveEventCount } from "../effectiveSampleSize.js";
 import { meanConfidenceInterval } from "./meanInterval.js";
 import { poissonRateInterval, zeroEventRateBound } from "./poissonRate.js";
 
@@ -56,7 +56,7 @@ const MIN_EVENTS_PER_REPLICATION = 30;
 export function compoundPoissonInterval(
   totals: ArrayLike<number>,
   exposure: number,
-  events: EventSizeStats,
+  events: EventMagnitudeSums,
   level: number,
   unseenSize: number,
   max = Number.POSITIVE_INFINITY,
@@ -88,7 +88,7 @@ export function compoundPoissonInterval(
 export function downtimeConfidenceInterval(
   totals: ArrayLike<number>,
   exposure: number,
-  events: EventSizeStats,
+  events: EventMagnitudeSums,
   level: number,
   longest: number,
   max = Number.POSITIVE_INFINITY,
@@ -113,7 +113,7 @@ function perUnit({ mean, low, high, level }: ConfidenceInterval, exposure: numbe
 }
 
 /** Returns the interval's bounds as multiples of the mean. */
-function boundFactors(events: EventSizeStats, level: number): { below: number; above: number } {
+function boundFactors(events: EventMagnitudeSums, level: number): { below: number; above: number } {
   const n = events.count;
   const countInterval = poissonRateInterval(n, n, level);
   const effective = effectiveEventCount(events);

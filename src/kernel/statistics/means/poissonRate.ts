@@ -1,5 +1,5 @@
 import { log1p } from "../../math/deterministicMath.js";
-import { chiSquareQuantile } from "../../math/special/distributionFunctions.js";
+import { chiSquareQuantile } from "../../math/special/cdfsAndQuantiles.js";
 import { type ConfidenceInterval, requireConfidenceLevel } from "../confidenceInterval.js";
 
 /**

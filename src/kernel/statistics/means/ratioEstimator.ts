@@ -1,4 +1,4 @@
-import { studentTQuantile } from "../../math/special/distributionFunctions.js";
+import { studentTQuantile } from "../../math/special/cdfsAndQuantiles.js";
 import { compensatedSum } from "../compensatedSum.js";
 import { type ConfidenceInterval, requireConfidenceLevel } from "../confidenceInterval.js";
 

@@ -1,4 +1,4 @@
-import { betaQuantile } from "../../math/special/distributionFunctions.js";
+import { betaQuantile } from "../../math/special/cdfsAndQuantiles.js";
 import { type ConfidenceInterval, requireConfidenceLevel } from "../confidenceInterval.js";
 
 /**

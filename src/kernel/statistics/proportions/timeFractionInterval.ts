@@ -1,5 +1,5 @@
 import type { ConfidenceInterval } from "../confidenceInterval.js";
-import { inferEventStatsFromTotals } from "../eventStatsFromTotals.js";
+import { inferEventSumsFromTotals } from "../eventSumsFromTotals.js";
 import { compoundPoissonInterval } from "../means/compoundPoissonInterval.js";
 
 /**
@@ -14,5 +14,5 @@ export function timeFractionConfidenceInterval(
   level: number,
   unseen = horizon,
 ): ConfidenceInterval {
-  return compoundPoissonInterval(seconds, horizon, inferEventStatsFromTotals(seconds, horizon), level, unseen, 1);
+  return compoundPoissonInterval(seconds, horizon, inferEventSumsFromTotals(seconds, horizon), level, unseen, 1);
 }

@@ -1,15 +1,15 @@
 import { type ArchitectureTraits, servesFromAllSites } from "../../../cluster/architectureTraits.js";
+import type { FailureDomainKind } from "../../../cluster/failureDomains/failureDomainSpec.js";
 import {
   countNodesInDomain,
   listFailureDomainNames,
   type RawFailureDomain,
 } from "../../../cluster/failureDomains/sitesSection.js";
-import type { FailureDomainKind } from "../../../cluster/failureDomains/sitesSpec.js";
-import { listSubsets, splitEvenly } from "../../../kernel/collections.js";
+import { evenSplitPartSize, listSubsets } from "../../../kernel/collections.js";
 import type { Objectives } from "../../../objectives/objectivesSchema.js";
 import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { listSpreadDomainKinds } from "../../environment/assumeEnvironment.js";
+import { listSpreadDomainKinds } from "../../environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../planRequest.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import { findMaxAllowedSites } from "./siteLimit.js";
@@ -105,7 +105,7 @@ export function listZoneOrRackPlacements(
 ): NodePlacement[] {
   const defaultCount = Math.min(nodes, design.majorityDecides ? MAX_SPREAD_DOMAINS : 2);
   const count = enough.length === 0 ? defaultCount : (enough.find((size) => size.nodes <= nodes)?.domainCount ?? 0);
-  if (countAvailableFailureDomains(context) > 0) return [];
+  if (countPlacementFailureDomains(context) > 0) return [];
   return listSpreadDomainKinds(context, design)
     .filter(
       (kind) =>
@@ -122,13 +122,13 @@ export function listZoneOrRackPlacements(
  * environment.
  */
 export function countDomainsToSpreadOver(context: ParsedPlanRequest, design: ArchitectureTraits): number {
-  const kinds = countAvailableFailureDomains(context) === 0 ? listSpreadDomainKinds(context, design) : [];
-  const available = kinds.length > 0 ? MAX_SPREAD_DOMAINS : countAvailableFailureDomains(context);
+  const kinds = countPlacementFailureDomains(context) === 0 ? listSpreadDomainKinds(context, design) : [];
+  const available = kinds.length > 0 ? MAX_SPREAD_DOMAINS : countPlacementFailureDomains(context);
   return kinds.includes("rack") ? available : Math.min(available, findMaxAllowedSites(context, design).max);
 }
 
 /** Counts the failure domains to choose from. Nested domains stay as written and count as two. */
-export const countAvailableFailureDomains = (context: ParsedPlanRequest): number =>
+export const countPlacementFailureDomains = (context: ParsedPlanRequest): number =>
   listAvailableDomains(context)?.length ?? 2;
 
 /**
@@ -169,7 +169,11 @@ function adaptToObjectives(placement: NodePlacement, { objectives, state }: Scen
   const zoned = ({ nodes: count = 0, ...region }: RawFailureDomain): RawFailureDomain => ({
     ...region,
     inside: ORDINALS.slice(0, zones).map((ordinal, i) =>
-      markDestructive({ name: `${ordinal} zone of ${region.name}`, kind: "zone", nodes: splitEvenly(count, zones, i) }),
+      markDestructive({
+        name: `${ordinal} zone of ${region.name}`,
+        kind: "zone",
+        nodes: evenSplitPartSize(count, zones, i),
+      }),
     ),
   });
   return {
@@ -229,7 +233,7 @@ function buildPlacement(
 ): NodePlacement {
   const count = (domain: RawFailureDomain): number => {
     const at = chosen.indexOf(domain);
-    return at < 0 ? 0 : splitEvenly(nodes, chosen.length, at);
+    return at < 0 ? 0 : evenSplitPartSize(nodes, chosen.length, at);
   };
   const sites = domains.map((domain) => ({ ...domain, nodes: count(domain) }));
   const kinds = new Set(chosen.map(({ kind = "site" }) => kind));

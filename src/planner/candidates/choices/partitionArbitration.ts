@@ -1,9 +1,9 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
-import { splitEvenly } from "../../../kernel/collections.js";
+import { evenSplitPartSize } from "../../../kernel/collections.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
 import type { ParsedPlanRequest } from "../../planRequest.js";
 import type { RawScenarioFields } from "../../rawScenarioFields.js";
-import { findRequiredSafeguards } from "../../safeguards/requiredSafeguards.js";
+import { findRequiredDataSafeguards } from "../../safeguards/requiredSafeguards.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 
 export const ARBITRATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
@@ -41,7 +41,7 @@ export function listArbitrationChoices(
   const isUnspecified = document.quorum === undefined && document.fencing === undefined;
   if (!isUnspecified || nodes !== 2) return [{ label: null, changes: { network } }];
   const witness = { policy: "majority", witness: { kind: cloud === false ? "node" : "cloud" } };
-  const mustDecide = requiresDataSafeguard(findRequiredSafeguards(context), "fencing");
+  const mustDecide = requiresDataSafeguard(findRequiredDataSafeguards(context), "fencing");
   return [
     ...(mustDecide ? [] : [{ label: null, changes: { network } }]),
     ...(third === false ? [] : [{ label: "a witness", changes: { network, quorum: witness } }]),
@@ -52,6 +52,6 @@ export function listArbitrationChoices(
 /** Returns the network with the nodes spread as evenly as possible over its racks. */
 function spreadOverRacks(network: RawScenarioFields, nodes: number): RawScenarioFields {
   const racks = network.racks as readonly Rack[] | undefined;
-  const filled = racks?.map((rack, i) => ({ ...rack, nodes: splitEvenly(nodes, racks.length, i) }));
+  const filled = racks?.map((rack, i) => ({ ...rack, nodes: evenSplitPartSize(nodes, racks.length, i) }));
   return filled ? { ...network, racks: filled } : network;
 }

@@ -1,7 +1,7 @@
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
-import type { FailoverPhase } from "../incident/failoverStepsModel.js";
+import type { FailoverPhase } from "../incident/sequentialFailoverModel.js";
 import { createExponentialBackoff, type RetryBackoff } from "./backoff.js";
 import type { ClientSettings } from "./clientSettings.js";
 

@@ -8,13 +8,13 @@ import {
   type WorldStateLayout,
 } from "../../../kernel/worldStateLayout.js";
 import { type FaultKind, isUnresponsiveFault, type PlatformFailoverModel } from "../../platformFailoverModel.js";
+import type { OtherMemberOutage } from "../incident/otherMemberOutages.js";
 import {
   createSequentialFailoverModel,
   type FailoverPhase,
   getFailoverPhases,
   type SequentialFailoverModel,
-} from "../incident/failoverStepsModel.js";
-import type { OtherMemberOutage } from "../incident/otherMemberOutages.js";
+} from "../incident/sequentialFailoverModel.js";
 import { buildClientRecoverySpec, type ClientRecoverySpec } from "./clientRecovery.js";
 import type { WithClientSettings } from "./clientSettings.js";
 import {

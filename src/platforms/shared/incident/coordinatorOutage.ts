@@ -4,8 +4,8 @@ import type { Distribution } from "../../../kernel/distributions/distribution.js
 import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { ActivityScheduler, Model } from "../../../kernel/stochasticModel.js";
 import { appendGroupToStateLayout, getStateFieldView, type WorldState } from "../../../kernel/worldStateLayout.js";
-import type { SequentialFailoverModel } from "./failoverStepsModel.js";
 import type { OtherMemberOutage } from "./otherMemberOutages.js";
+import type { SequentialFailoverModel } from "./sequentialFailoverModel.js";
 
 /** The member that decides on a failover without serving clients itself: an operator, a monitor, a controller. */
 interface Coordinator {

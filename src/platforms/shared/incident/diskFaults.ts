@@ -1,5 +1,5 @@
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
-import type { FailoverPhase } from "./failoverStepsModel.js";
+import type { FailoverPhase } from "./sequentialFailoverModel.js";
 
 /** Faults of the data disk: it is full, it is so slow that no write returns, or every access fails. */
 export const DISK_FAULTS = ["diskFull", "diskSlow", "diskLoss"] as const;

@@ -1,7 +1,7 @@
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
-import { consulSessionInvalidationTime } from "../../consul.js";
+import { consulSessionInvalidationDelay } from "../../consul.js";
 import type { FaultKind } from "../../platformFailoverModel.js";
 
 /** A lock that its holder keeps by renewing it, with the parameters requested from the store. Times are in seconds. */
@@ -49,7 +49,7 @@ export function computeLeaseExpiry(lock: DistributedLockSpec, fault: FaultKind):
       return {
         lifetime: 2 * ttl,
         releaseDelay: deterministic({ value: lock.lockDelay }),
-        sessionEnds: lock.serfHealth ? consulSessionInvalidationTime(fault, lock.lockDelay) : undefined,
+        sessionEnds: lock.serfHealth ? consulSessionInvalidationDelay(fault, lock.lockDelay) : undefined,
       };
     case "kubernetes":
       return {

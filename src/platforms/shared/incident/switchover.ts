@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { FailoverPhase } from "./failoverStepsModel.js";
+import type { FailoverPhase } from "./sequentialFailoverModel.js";
 
 /**
  * Returns the schema of the `switchover` setting, for a platform whose primary can be told to hand over before it
@@ -11,7 +11,7 @@ export const createSwitchoverSettingSchema = (command: string): z.ZodOptional<z.
   z.boolean().describe(`A stop begins with ${command}. Default: for planned work, but not in a drill.`).optional();
 
 /** Returns the steps of a requested failover: there is nothing to detect, and the service is down for `duration`. */
-export const switchoverSteps = (duration: Distribution): FailoverPhase[] => [
+export const switchoverPhases = (duration: Distribution): FailoverPhase[] => [
   { name: "ordered", law: immediate(), ends: "detected" },
   { name: "switchover", law: duration, ends: "restored" },
 ];

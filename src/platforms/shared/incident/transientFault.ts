@@ -4,7 +4,7 @@ import type { Distribution } from "../../../kernel/distributions/distribution.js
 import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { ActivityScheduler, Model } from "../../../kernel/stochasticModel.js";
 import { appendGroupToStateLayout, getStateFieldView, type WorldState } from "../../../kernel/worldStateLayout.js";
-import { type FailoverPhase, getFailoverPhases } from "./failoverStepsModel.js";
+import { type FailoverPhase, getFailoverPhases } from "./sequentialFailoverModel.js";
 
 interface TransientFaultModelState extends WorldState {
   /** 1 once the fault is over. */
@@ -28,13 +28,14 @@ const ENDING = {
  * too late and the failover continues. `detected` is whether the cluster has declared it failed or an election has
  * started.
  */
-export type NodeReturnPolicy<World> = (detected: boolean, world: World) => Distribution | undefined;
+export type MidFailoverNodeReturnPolicy<World> = (detected: boolean, world: World) => Distribution | undefined;
 
 /**
  * The default return policy: a node that comes back before the cluster has decided resumes at once, and a later one is
  * replaced.
  */
-export const resumeIfUndetected: NodeReturnPolicy<WorldState> = (detected) => (detected ? undefined : immediate());
+export const resumeNodeIfFaultUndetected: MidFailoverNodeReturnPolicy<WorldState> = (detected) =>
+  detected ? undefined : immediate();
 
 /**
  * Returns the index of the step after which a returning node is too late: the one marked `decides`, else the one that
@@ -56,7 +57,7 @@ function findDecisiveStep(steps: readonly FailoverPhase[]): number | undefined {
 export function withTransientFault<Inner extends WorldState>(
   faultDuration: number,
   incident: Model<Inner>,
-  returns: NodeReturnPolicy<Inner>,
+  returns: MidFailoverNodeReturnPolicy<Inner>,
   decidedAt: readonly number[] = [ObserverEventKind.DETECTED, ObserverEventKind.CAMPAIGN],
 ): Model<Inner & TransientFaultModelState> {
   const steps = getFailoverPhases(incident);

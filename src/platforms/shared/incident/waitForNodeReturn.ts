@@ -7,7 +7,7 @@ import {
   createSequentialFailoverModel,
   type FailoverPhase,
   type SequentialFailoverModel,
-} from "./failoverStepsModel.js";
+} from "./sequentialFailoverModel.js";
 
 /** `met` counts how many of two conditions hold: the wait has begun, and the node is back. */
 type NodeReturnModelState = ReturnType<SequentialFailoverModel["newWorld"]> & { readonly met: Int32Array };

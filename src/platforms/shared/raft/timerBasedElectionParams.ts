@@ -1,8 +1,8 @@
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { exp } from "../../../kernel/math/deterministicMath.js";
-import { countRaftFollowersAndMajority, createFixedTimings } from "./leaderLoss.js";
+import { discretizeToTicks } from "./discretizeToTicks.js";
+import { countRaftFollowersAndMajority, createConstantRaftDelays } from "./leaderLossHelpers.js";
 import type { RaftElectionParams, TickCountDistribution } from "./raftElection.js";
-import { discretizeToTicks } from "./tickDistribution.js";
 
 interface RaftTimers {
   readonly members: number;
@@ -36,7 +36,7 @@ export function buildTimerBasedRaftParams({
     preVote,
     lease: "none",
     leaseTicks: 0,
-    ...createFixedTimings(tick, roundTrip),
+    ...createConstantRaftDelays(tick, roundTrip),
     firstTimeout: toTicks(first, tick),
     retryTimeout: campaigns,
     stepDownTimeout: campaigns,

@@ -64,11 +64,12 @@ export function nestSettingRules<Outer, Inner>(
   }));
 }
 
-export const clampToMin = (min: number) => (value: number) => Math.max(min, value);
-export const clampToMax = (max: number) => (value: number) => Math.min(max, value);
-export const clampToRange = (min: number, max: number) => (value: number) => Math.min(max, Math.max(min, value));
+export const createMinClampAdjustment = (min: number) => (value: number) => Math.max(min, value);
+export const createMaxClampAdjustment = (max: number) => (value: number) => Math.min(max, value);
+export const createRangeClampAdjustment = (min: number, max: number) => (value: number) =>
+  Math.min(max, Math.max(min, value));
 /** Returns an adjustment that replaces any value with a constant that is hard-coded in the platform. */
-export const replaceWithConstant = (constant: number) => () => constant;
+export const createFixedValueAdjustment = (constant: number) => () => constant;
 
 /**
  * Adjustments that round a duration down, to the nearest or up to a multiple of 1/`perSecond` seconds (1000 for

@@ -6,7 +6,7 @@ import { uniform } from "../../../kernel/distributions/uniform.js";
  * Returns a uniform distribution between two settings, such as `bootFrom` and `bootTo` for the name "boot".
  * @throws RangeError if the first exceeds the second.
  */
-export function uniformFromSettings<Name extends string>(
+export function uniformBetweenSettingBounds<Name extends string>(
   name: Name,
   settings: Record<`${NoInfer<Name>}${"From" | "To"}`, number>,
 ): Distribution {

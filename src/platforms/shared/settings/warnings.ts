@@ -17,7 +17,7 @@ interface ConfiguredPlatform {
 export const NO_EFFECT_WARNING_CODE = "setting-without-effect";
 
 /** Returns a warning for each client setting that the user specified and that has no effect on any of `faults`. */
-export function warnOfUnusedClientSettings(
+export function listUnusedClientSettingWarnings(
   { name, settings, given }: ConfiguredPlatform,
   faults: readonly FaultKind[],
 ): ScenarioWarning[] {
@@ -52,7 +52,8 @@ export function listOverriddenClientDefaults(
     .map((name) => ({ name, value: defaults.clients?.[name] }))
     .filter(({ name, value = 0 }) => value !== clients[name])
     .filter(
-      ({ name }) => warnOfUnusedClientSettings({ ...configured, given: [`clients.${name}`] }, [fault]).length === 0,
+      ({ name }) =>
+        listUnusedClientSettingWarnings({ ...configured, given: [`clients.${name}`] }, [fault]).length === 0,
     );
 }
 
@@ -66,11 +67,11 @@ export interface ClientSettingDefault {
  * Returns a warning for each specified client setting that cannot change a long-run result, in which both process kills
  * and host losses occur.
  */
-export function warnOfClientSettingsUnusedInRun(
+export function listLongRunClientSettingWarnings(
   configured: ConfiguredPlatform,
   rtoAt: string | undefined,
 ): ScenarioWarning[] {
-  if (rtoAt !== "server") return warnOfUnusedClientSettings(configured, ["kill", "hostLoss"]);
+  if (rtoAt !== "server") return listUnusedClientSettingWarnings(configured, ["kill", "hostLoss"]);
   return configured.given
     .filter((path) => path.startsWith("clients."))
     .map((path) => ({
@@ -168,7 +169,7 @@ const PREREQUISITES: Readonly<Partial<Record<PlatformName, readonly Prerequisite
 };
 
 /** Returns a warning for each piece of non-default configuration that the result of a fault assumes. */
-export function warnOfAssumedConfiguration(
+export function listAssumedConfigWarnings(
   { name, settings, given }: ConfiguredPlatform,
   fault: FaultKind,
 ): ScenarioWarning[] {

@@ -3,9 +3,9 @@ import type { PlatformDrillResult } from "../../../results/drillResult.js";
 import { PRIMARY_CHART_COLOR } from "../style/theme.js";
 import {
   type Chart,
+  createChartTextLayer,
   createChartTitle,
   createVegaLiteLayer,
-  drawLabels,
   MAX_CHART_WIDTH,
 } from "../vegaLitePrimitives.js";
 
@@ -57,7 +57,7 @@ function createMarker(mark: { readonly at: number; readonly text: string }, row:
   const side = isRight ? { align: "right", dx: -4 } : { align: "left", dx: 4 };
   return [
     createVegaLiteLayer([mark], { type: "rule", style: "ink", strokeDash: [4, 3], strokeWidth: 1.5 }, { x: position }),
-    drawLabels([mark], { baseline: "top", ...side }, position, { value: 2 + 16 * row }),
+    createChartTextLayer([mark], { baseline: "top", ...side }, position, { value: 2 + 16 * row }),
   ];
 }
 

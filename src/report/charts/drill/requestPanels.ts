@@ -1,6 +1,6 @@
-import type { ConstantRequestRateInterval } from "../../../results/drillResult.js";
+import type { RequestOutcomeRateInterval } from "../../../results/drillResult.js";
 import { CHART_COLORS } from "../style/theme.js";
-import { createVegaLiteLayer, encodeCategory } from "../vegaLitePrimitives.js";
+import { createCategoryStyleEncoding, createVegaLiteLayer } from "../vegaLitePrimitives.js";
 import {
   createSplitBrainMarkers,
   createTimelineAxis,
@@ -18,7 +18,7 @@ const FAILED = "failed";
  * during split brain are marked, because their writes cannot all be kept.
  */
 export function createRequestOutcomePanel(
-  requests: readonly ConstantRequestRateInterval[],
+  requests: readonly RequestOutcomeRateInterval[],
   window: TimelinePanelLayout,
   isLast: boolean,
 ) {
@@ -65,10 +65,7 @@ interface OutcomeBand {
   readonly fate: string;
 }
 
-function listOutcomeBands(
-  requests: readonly ConstantRequestRateInterval[],
-  window: TimelinePanelLayout,
-): OutcomeBand[] {
+function listOutcomeBands(requests: readonly RequestOutcomeRateInterval[], window: TimelinePanelLayout): OutcomeBand[] {
   const isSplitBrain = (at: number) => window.splitBrains.some(({ from, to }) => at >= from && at < to);
   const served = clipToWindow(requests, window).map(
     ({ from, to, offered, served }): OutcomeBand => ({
@@ -111,7 +108,7 @@ const DASHED = [4, 2];
 const PERCENT_AXIS = { format: "~%", values: [0, 0.5, 1] };
 
 /** Creates the drill chart's panel of mean and p99 request latency. */
-export function createLatencyPanel(requests: readonly ConstantRequestRateInterval[], window: TimelinePanelLayout) {
+export function createLatencyPanel(requests: readonly RequestOutcomeRateInterval[], window: TimelinePanelLayout) {
   const kinds = ["mean", "99 % within"];
   const spans = clipToWindow(requests, window).map((span) => toAxisUnit(span, window));
   const values = spans.flatMap(({ from, to, latency }) =>
@@ -135,8 +132,8 @@ export function createLatencyPanel(requests: readonly ConstantRequestRateInterva
           x: { ...x, field: "from" },
           x2: { field: "to" },
           y: { ...took, axis: { grid: true, format: "~g", tickCount: 3 } },
-          color: encodeCategory("what", kinds, CHART_COLORS.slice(0, 2)),
-          strokeDash: encodeCategory("what", kinds, [SOLID, DASHED]),
+          color: createCategoryStyleEncoding("what", kinds, CHART_COLORS.slice(0, 2)),
+          strokeDash: createCategoryStyleEncoding("what", kinds, [SOLID, DASHED]),
         },
       ),
       ...createSplitBrainMarkers(window, x),
@@ -145,7 +142,7 @@ export function createLatencyPanel(requests: readonly ConstantRequestRateInterva
 }
 
 /** Clips request spans to the time window that is drawn. */
-const clipToWindow = (requests: readonly ConstantRequestRateInterval[], { from, to }: TimelinePanelLayout) =>
+const clipToWindow = (requests: readonly RequestOutcomeRateInterval[], { from, to }: TimelinePanelLayout) =>
   requests
     .filter((span) => span.to > from && span.from < to)
     .map((span) => ({ ...span, from: Math.max(from, span.from), to: Math.min(to, span.to) }));

@@ -7,9 +7,9 @@ import { chooseAxisTimeUnit } from "../style/timeAxis.js";
 import {
   type Chart,
   createCategoryAxisEncoding,
+  createCategoryStyleEncoding,
   createChartTitle,
   createStackedBarLayers,
-  encodeCategory,
   MAX_CHART_WIDTH,
   measureWidestLabel,
   SMALL_FONT_SIZE,
@@ -161,7 +161,7 @@ function lanesPanel(lanes: readonly TimelineRow[], window: TimelinePanelLayout) 
   const colored = segments.filter(({ name }) => name in STATE_COLORS);
   const states = Object.keys(STATE_COLORS).filter((state) => colored.some(({ name }) => name === state));
   const range = states.map((state) => STATE_COLORS[state as keyof typeof STATE_COLORS]);
-  const color = encodeCategory("name", states, range);
+  const color = createCategoryStyleEncoding("name", states, range);
   return {
     width,
     height: { step: 24 },

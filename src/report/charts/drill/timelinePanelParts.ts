@@ -1,7 +1,7 @@
 import { formatDuration } from "../../../input/units/duration.js";
 import { estimateTextWidth } from "../style/textWidth.js";
 import { CHART_COLORS } from "../style/theme.js";
-import { createVegaLiteLayer, drawLabels, LARGE_FONT_SIZE } from "../vegaLitePrimitives.js";
+import { createChartTextLayer, createVegaLiteLayer, LARGE_FONT_SIZE } from "../vegaLitePrimitives.js";
 
 /** The time range, size and axis unit shared by all panels of a drill's timeline chart. */
 export interface TimelinePanelLayout {
@@ -55,7 +55,7 @@ export function createSplitBrainDurationLabel(window: TimelinePanelLayout, x: ob
   const half = (estimateTextWidth(text, LARGE_FONT_SIZE, true) / 2 / width) * ((to - from) / unit.seconds);
   const at = Math.min(to / unit.seconds - half, Math.max(from / unit.seconds + half, middle));
   return [
-    drawLabels(
+    createChartTextLayer(
       [{ at, text }],
       { style: "alarm", fontSize: LARGE_FONT_SIZE, fontWeight: "bold", baseline: "bottom", dy: -4 },
       { ...x, field: "at" },

@@ -1,5 +1,5 @@
 import { formatDuration, secondsPerTimeUnit } from "../../../input/units/duration.js";
-import { DAY, HOUR, MINUTE, YEAR } from "../../../input/units/time.js";
+import { DAY, HOUR, MINUTE, YEAR } from "../../../input/units/timeConstants.js";
 import type { Estimate } from "../../../results/runResult.js";
 
 /** Familiar durations for axis ticks, each several times the previous one. */

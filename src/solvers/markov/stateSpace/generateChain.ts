@@ -4,9 +4,9 @@ import { withRoom } from "../../../kernel/portable.js";
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
 import type { WorldState } from "../../../kernel/worldStateLayout.js";
 import { ACTIVITY_NOT_PENDING, ActivityPhaseInterner } from "./activityPhaseInterner.js";
-import { exceedsStateLimit, type StateSpaceOptions } from "./estimateStateCount.js";
 import { failedUnitsRewardName, type MarkovChain } from "./markovChain.js";
 import type { ErlangPhaseCountByActivity, PhaseTypeFitsByDistribution } from "./phaseTypeApproximation.js";
+import { probeExceedsStateLimit, type StateSpaceOptions } from "./stateLimitProbe.js";
 import {
   type ActivityIdTable,
   buildActivityIdTable,
@@ -203,7 +203,7 @@ class StateSpaceExplorer<W extends WorldState> {
   private checkEstimatedSize(): void {
     const { model, options, maxStates } = this;
     const capacity = Math.floor(MAX_STORED_CELLS / this.width);
-    if (options.oneFault || !exceedsStateLimit(model, options, Math.min(maxStates, capacity))) return;
+    if (options.oneFault || !probeExceedsStateLimit(model, options, Math.min(maxStates, capacity))) return;
     throw maxStates <= capacity ? new TooManyStatesError(maxStates, null) : new TooManyTransitionsError(maxStates);
   }
 
@@ -369,7 +369,7 @@ class StateSpaceExplorer<W extends WorldState> {
 }
 
 /** Returns the result of `solve`, or null if the Markov chain has too many states. */
-export function nullIfTooLarge<Result>(solve: () => Result): Result | null {
+export function nullIfTooManyStates<Result>(solve: () => Result): Result | null {
   try {
     return solve();
   } catch (error) {

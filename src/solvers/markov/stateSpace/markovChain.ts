@@ -88,7 +88,7 @@ export function mapRewardsToStateVector(
 }
 
 /** Returns for each state the rate at which a reward jumps upward on leaving it: Σ rate · max(0, after − before). */
-export function rewardIncreaseRates(chain: MarkovChain, reward: Float64Array): Float64Array {
+export function rewardUpwardJumpRates(chain: MarkovChain, reward: Float64Array): Float64Array {
   return mapStates(chain.states, (s) => {
     let sum = 0;
     for (let e = chain.firstEdge[s]!; e < chain.firstEdge[s + 1]!; e++) {

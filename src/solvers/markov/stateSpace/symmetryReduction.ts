@@ -2,7 +2,7 @@ import { IntSequenceInterner } from "../../../kernel/sequenceInterner.js";
 import type { Model } from "../../../kernel/stochasticModel.js";
 import type { WorldStateLayout } from "../../../kernel/worldStateLayout.js";
 import { ACTIVITY_NOT_PENDING } from "./activityPhaseInterner.js";
-import { StateChangeTracker } from "./stateChangeTracker.js";
+import { DirtyMemberTracker } from "./dirtyMemberTracker.js";
 
 /** A group as the canonicalizer sees it: the cells of its fields by role, its activities and its child groups. */
 interface GroupSchema {
@@ -32,7 +32,7 @@ export class StateCanonicalizer {
   /** The record id of each member in the most recently examined state, by group. */
   private readonly records: readonly Int32Array[];
   private readonly schemas: readonly GroupSchema[];
-  private readonly changes: StateChangeTracker;
+  private readonly changes: DirtyMemberTracker;
   /** 1 for members that a field links to. Their records belong to the linking record. */
   private readonly linked: readonly Uint8Array[];
   private readonly recordIds = new IntSequenceInterner();
@@ -44,7 +44,7 @@ export class StateCanonicalizer {
     const { groups } = model.layout;
     this.schemas = groups.map((_, g) => buildGroupSchema(model, firstId, g));
     this.records = groups.map(({ size }) => new Int32Array(size));
-    this.changes = new StateChangeTracker(model);
+    this.changes = new DirtyMemberTracker(model);
     this.linked = this.changes.linked;
     // Room for all records at once: each member's fields, its id in the enclosing record, and the list separators.
     const members = groups.reduce((sum, { size }) => sum + size, 0);

@@ -23,7 +23,7 @@ export function solveByGaussSeidel(chain: SparseRateMatrix): Float64Array | null
   // Each probability is divided by the sum of all, whose rounding errors accumulate.
   const convergence = new ConvergenceMonitor({ ...DEFAULT_CRITERIA, noise: ROUNDING * Math.sqrt(chain.states) });
   for (let sweeps = 0; sweeps < MAX_SWEEPS; sweeps++) {
-    const change = sweep(incoming, leaving, pi);
+    const change = runGaussSeidelSweep(incoming, leaving, pi);
     if (convergence.hasConverged(change)) return pi;
   }
   return null;
@@ -33,7 +33,7 @@ export function solveByGaussSeidel(chain: SparseRateMatrix): Float64Array | null
  * Makes one pass over all states and returns the largest relative change. State 0 comes last, since all flow starts
  * there.
  */
-export function sweep(
+export function runGaussSeidelSweep(
   { states, firstEdge, target: source, rate }: SparseRateMatrix,
   leaving: Float64Array,
   pi: Float64Array,

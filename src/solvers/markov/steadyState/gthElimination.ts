@@ -7,7 +7,7 @@ import type { SparseRateMatrix } from "../stateSpace/markovChain.js";
  */
 export function solveByGthElimination(chain: SparseRateMatrix): Float64Array {
   const n = chain.states;
-  const rates = denseRates(chain);
+  const rates = toDenseRateMatrix(chain);
   for (let k = n - 1; k > 0; k--) eliminate(rates, k);
   const pi = new Float64Array(n);
   pi[0] = 1;
@@ -40,7 +40,7 @@ function eliminate(rates: Float64Array[], k: number): void {
   }
 }
 
-export function denseRates({ states, firstEdge, target, rate }: SparseRateMatrix): Float64Array[] {
+export function toDenseRateMatrix({ states, firstEdge, target, rate }: SparseRateMatrix): Float64Array[] {
   return Array.from({ length: states }, (_, s) => {
     const row = new Float64Array(states);
     for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) row[target[e]!]! += rate[e]!;

@@ -7,7 +7,7 @@ import type { SparseRateMatrix } from "../stateSpace/markovChain.js";
  * @throws Error if there are several such classes, since the steady state then depends on chance.
  */
 export function findRecurrentStates(chain: SparseRateMatrix): number[] {
-  const component = findStrongComponents(chain);
+  const component = labelStronglyConnectedComponents(chain);
   const closed = new Map<number, number[]>();
   for (let s = 0; s < chain.states; s++) {
     if (component[s]! < 0) continue;
@@ -28,7 +28,7 @@ export function findRecurrentStates(chain: SparseRateMatrix): number[] {
  * Returns the strongly connected component of each state reachable from state 0, and −1 for the others, by an iterative
  * form of Tarjan's algorithm (SIAM J. Comput. 1(2), 1972). Edges between components lead to lower numbers.
  */
-export function findStrongComponents(chain: SparseRateMatrix): Int32Array {
+export function labelStronglyConnectedComponents(chain: SparseRateMatrix): Int32Array {
   const component = new Int32Array(chain.states).fill(-1);
   const index = new Int32Array(chain.states).fill(-1);
   const low = new Int32Array(chain.states);

@@ -1,6 +1,6 @@
 import { exitRates, filterTransitions, type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/markovChain.js";
 import { ConvergenceMonitor } from "../steadyState/gaussSeidel.js";
-import { findStrongComponents } from "../steadyState/recurrentStates.js";
+import { labelStronglyConnectedComponents } from "../steadyState/recurrentStates.js";
 
 const MAX_SWEEPS = 1_000;
 /** As accurate as rounding allows, because extrapolation takes differences of such steps. */
@@ -27,7 +27,7 @@ export class ImplicitEulerStepper {
   private readonly inverseDiagonal: Float64Array;
 
   constructor(chain: SparseRateMatrix) {
-    const set = findStrongComponents(chain);
+    const set = labelStronglyConnectedComponents(chain);
     const between = filterTransitions(chain, (from, to) => set[from] !== set[to]);
     this.sets = sortComponents(set);
     this.inside = transposeRateMatrix(filterTransitions(chain, (from, to) => set[from] === set[to]));

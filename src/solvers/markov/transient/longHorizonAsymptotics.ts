@@ -6,7 +6,7 @@ import {
   restrictChainToStates,
   type SparseRateMatrix,
 } from "../stateSpace/markovChain.js";
-import { findStrongComponents } from "../steadyState/recurrentStates.js";
+import { labelStronglyConnectedComponents } from "../steadyState/recurrentStates.js";
 import { expectedRewardUntilReturn } from "../steadyState/rewardUntilReturn.js";
 import { steadyStateMean } from "../steadyState/steadyState.js";
 import { ImplicitEulerStepper } from "./implicitEuler.js";
@@ -45,7 +45,7 @@ const CERTAIN_MULTIPLE = 60;
  */
 export function asymptoticHitProbability(chain: SparseRateMatrix, reward: Float64Array, time: number): number | null {
   const absorbing = filterTransitions(chain, (from) => reward[from] === 0);
-  const reached = findStrongComponents(absorbing);
+  const reached = labelStronglyConnectedComponents(absorbing);
   const kept = [...reward.keys()].filter((s) => reached[s]! >= 0 && reward[s] === 0);
   const subchain = restrictChainToStates(absorbing, kept);
   const exits = exitRates(chain);

@@ -1,5 +1,5 @@
 import { type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/markovChain.js";
-import { denseRates } from "../steadyState/gthElimination.js";
+import { toDenseRateMatrix } from "../steadyState/gthElimination.js";
 import { weightedStateSum } from "../steadyState/steadyState.js";
 import type { TransientSolution } from "./transientSolution.js";
 import {
@@ -67,7 +67,7 @@ function oneStep(chain: SparseRateMatrix, jumps: UniformizedChain, time: number,
 }
 
 function jumpMatrix(chain: SparseRateMatrix, { staying, taking }: UniformizedChain): Float64Array[] {
-  const rows = denseRates({ ...chain, rate: taking });
+  const rows = toDenseRateMatrix({ ...chain, rate: taking });
   for (const [s, row] of rows.entries()) row[s]! += staying[s]!;
   return rows;
 }

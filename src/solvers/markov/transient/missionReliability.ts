@@ -4,7 +4,7 @@ import {
   filterTransitions,
   getRewardVector,
   type MarkovChain,
-  rewardIncreaseRates,
+  rewardUpwardJumpRates,
   type SparseRateMatrix,
 } from "../stateSpace/markovChain.js";
 import { solveByEulerExtrapolation } from "./eulerExtrapolation.js";
@@ -48,7 +48,7 @@ export function solveMissionReliability(
   pi?: Float64Array,
 ): MissionReliabilityResult | null {
   const down = getRewardVector(chain, reward);
-  const outages = rewardIncreaseRates(chain, down);
+  const outages = rewardUpwardJumpRates(chain, down);
   const asymptotic = pi && isExpensive(chain, horizon) ? solveAsymptotically(chain, pi, horizon, down, outages) : null;
   if (asymptotic) return asymptotic;
   const first = outages.map((rate, s) => (down[s]! > 0 ? 0 : rate));

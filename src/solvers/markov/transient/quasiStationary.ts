@@ -1,5 +1,5 @@
 import { type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/markovChain.js";
-import { ConvergenceMonitor, sweep } from "../steadyState/gaussSeidel.js";
+import { ConvergenceMonitor, runGaussSeidelSweep } from "../steadyState/gaussSeidel.js";
 
 const MAX_SWEEPS = 2_000;
 /** If the decay rate is any closer to a state's exit rate, their difference loses too many digits. */
@@ -34,7 +34,7 @@ export function solveQuasiStationary(
   const max = MAX_RATE_RATIO * leaving.reduce((min, rate) => Math.min(min, rate), Number.POSITIVE_INFINITY);
   let decayRate = 0;
   for (let sweeps = 0; sweeps < MAX_SWEEPS; sweeps++) {
-    const change = sweep(incoming, leaving, shares, decayRate);
+    const change = runGaussSeidelSweep(incoming, leaving, shares, decayRate);
     const updated = shares.reduce((sum, share, s) => sum + share * out[s]!, 0);
     if (convergence.hasConverged(change) && updated < max) return { shares, decayRate: updated };
     decayRate = Math.min(updated, max);

@@ -6,8 +6,8 @@ import { empirical } from "../../../kernel/distributions/empirical.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
 import { deriveRngKeyFromSeed } from "../../../kernel/random/namedStreams.js";
 import type { Model } from "../../../kernel/stochasticModel.js";
-import { type FailoverPhase, getFailoverPhases } from "../../../platforms/shared/incident/failoverStepsModel.js";
-import { sumStepDurationDistributions } from "../../../platforms/shared/incident/totalStepDuration.js";
+import { type FailoverPhase, getFailoverPhases } from "../../../platforms/shared/incident/sequentialFailoverModel.js";
+import { sumFailoverPhaseDurations } from "../../../platforms/shared/incident/totalPhaseDuration.js";
 import { StepwiseSimulation } from "../stepwiseSimulation.js";
 import { type IncidentEndCriterion, simulateFailoverIncident } from "./simulateFailoverIncident.js";
 
@@ -16,7 +16,7 @@ import { type IncidentEndCriterion, simulateFailoverIncident } from "./simulateF
  * detected and until the incident ends. It ends when the service is restored or, in a model with clients, when they are
  * served again.
  */
-export interface FailoverTiming {
+export interface FailoverTimeDistributions {
   /** Time from the fault to its detection, regardless of what follows. */
   readonly detection: Distribution;
   /**
@@ -51,29 +51,32 @@ interface Times {
  * is the empirical distribution of a fixed-seed sample. If the two times are correlated, incidents are divided into
  * classes by detection time.
  */
-export function deriveFailoverTiming(
+export function deriveFailoverTimeDistributions(
   model: Model,
   end: IncidentEndCriterion = "restored",
-): FailoverTiming | FaultNeverDetected {
+): FailoverTimeDistributions | FaultNeverDetected {
   const steps = getFailoverPhases(model);
   return (steps && deriveExactly(steps, end)) ?? deriveBySampling(model, end);
 }
 
-function deriveExactly(steps: readonly FailoverPhase[], end: IncidentEndCriterion): FailoverTiming | undefined {
+function deriveExactly(
+  steps: readonly FailoverPhase[],
+  end: IncidentEndCriterion,
+): FailoverTimeDistributions | undefined {
   const declared = steps.findIndex(({ ends }) => ends === "detected" || ends === "both");
   const ended = steps.findIndex(({ ends }) => ends === end || (end === "restored" && ends === "both"));
   if (declared < 0 || (ended >= 0 && ended < declared)) return undefined;
   if (steps.some(({ ends, chance = 1 }) => ends !== undefined && chance < 1)) return undefined;
-  const detection = sumStepDurationDistributions(steps.slice(0, declared + 1));
+  const detection = sumFailoverPhaseDurations(steps.slice(0, declared + 1));
   if (detection && ended < 0) return { detection, classes: [], sampled: 0 };
   const released = steps.findIndex(({ ends }) => ends === "letGo");
-  const held = released < 0 ? undefined : sumStepDurationDistributions(steps.slice(declared + 1, released + 1));
-  const recovery = sumStepDurationDistributions(steps.slice(Math.max(declared, released) + 1, ended + 1));
+  const held = released < 0 ? undefined : sumFailoverPhaseDurations(steps.slice(declared + 1, released + 1));
+  const recovery = sumFailoverPhaseDurations(steps.slice(Math.max(declared, released) + 1, ended + 1));
   if (!detection || !recovery || (released >= 0 && !held)) return undefined;
   return { detection, classes: [{ share: 1, detection, held, recovery }], sampled: 0 };
 }
 
-function deriveBySampling(model: Model, end: IncidentEndCriterion): FailoverTiming | FaultNeverDetected {
+function deriveBySampling(model: Model, end: IncidentEndCriterion): FailoverTimeDistributions | FaultNeverDetected {
   const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed(SEED));
   const sample: Times[] = [];
   for (let replication = 0; replication < FAILOVER_TIMING_SAMPLE_SIZE; replication++) {
@@ -85,7 +88,7 @@ function deriveBySampling(model: Model, end: IncidentEndCriterion): FailoverTimi
     const from = Number.isNaN(released) ? detected : released;
     sample.push({ detection: detected, held: released - detected, recovery: Math.max(0, ended - from) });
   }
-  const detection = distributionFromSample(sample.map((times) => times.detection));
+  const detection = empiricalOrConstantFromSample(sample.map((times) => times.detection));
   if (sample.some(({ recovery }) => Number.isNaN(recovery)))
     return { detection, classes: [], sampled: FAILOVER_TIMING_SAMPLE_SIZE };
   sample.sort((a, b) => a.detection - b.detection);
@@ -103,14 +106,14 @@ function summarizeClass(sample: readonly Times[], share: number): FailoverTiming
   const isHeld = !sample.some(({ held }) => Number.isNaN(held));
   return {
     share,
-    detection: distributionFromSample(sample.map(({ detection }) => detection)),
-    held: isHeld ? distributionFromSample(sample.map(({ held }) => held)) : undefined,
-    recovery: distributionFromSample(sample.map(({ recovery }) => recovery)),
+    detection: empiricalOrConstantFromSample(sample.map(({ detection }) => detection)),
+    held: isHeld ? empiricalOrConstantFromSample(sample.map(({ held }) => held)) : undefined,
+    recovery: empiricalOrConstantFromSample(sample.map(({ recovery }) => recovery)),
   };
 }
 
 /** Returns the empirical distribution of a sample of times, or a constant if they hardly vary. */
-export function distributionFromSample(values: readonly number[]): Distribution {
+export function empiricalOrConstantFromSample(values: readonly number[]): Distribution {
   const distribution = empirical({ values });
   if (distribution.values[distribution.values.length - 1]! - distribution.values[0]! >= MIN_SPREAD) return distribution;
   return distribution.mean < MIN_SPREAD ? immediate() : deterministic({ value: distribution.mean });

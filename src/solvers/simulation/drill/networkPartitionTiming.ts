@@ -1,17 +1,17 @@
 import type {
   PartitionFailoverTiming,
   PlatformPartitionBehavior,
-} from "../../../cluster/membership/platformPartitions/partitionHandling.js";
+} from "../../../cluster/membership/platformPartitions/partitionBehavior.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import { findFirstInteger } from "../../../kernel/math/bisection.js";
+import { bisectFirstTrueInteger } from "../../../kernel/math/bisection.js";
 import { exp, expm1, log1p } from "../../../kernel/math/deterministicMath.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../../kernel/random/namedStreams.js";
 import type { Model } from "../../../kernel/stochasticModel.js";
 import { StepwiseSimulation } from "../stepwiseSimulation.js";
 import {
-  distributionFromSample,
+  empiricalOrConstantFromSample,
   FAILOVER_TIMING_SAMPLE_SIZE,
   recoveryCorrelatesWithDetection,
 } from "./failoverTiming.js";
@@ -94,7 +94,7 @@ export function derivePartitionResponseTiming({
   });
   return {
     failsOver: true,
-    recovery: distributionFromSample(trials.map(recoveryTime)),
+    recovery: empiricalOrConstantFromSample(trials.map(recoveryTime)),
     longestHarmless: Math.max(...trials.map(({ noReturn }) => noReturn)),
     trials,
     timelines: buildTimelines(trials),
@@ -110,7 +110,7 @@ function findFirst(holds: (steps: number) => boolean, guesses: readonly number[]
     else below = steps;
   };
   for (const guess of guesses) for (const near of [guess, guess - 1]) probe(near);
-  return findFirstInteger(below, first, holds);
+  return bisectFirstTrueInteger(below, first, holds);
 }
 
 const decisionTime = ({ detected, noReturn }: Trial): number => Math.max(detected, noReturn);
@@ -136,18 +136,18 @@ function splitIfCorrelated(trials: readonly Trial[]): Trial[][] {
 }
 
 function summarize(trials: readonly Trial[], share: number, commitsFirst: boolean): PartitionFailoverTiming {
-  const second = distributionFromSample(trials.map(({ detected, noReturn }) => Math.abs(detected - noReturn)));
+  const second = empiricalOrConstantFromSample(trials.map(({ detected, noReturn }) => Math.abs(detected - noReturn)));
   return {
     share,
-    first: distributionFromSample(trials.map(({ detected, noReturn }) => Math.min(detected, noReturn))),
+    first: empiricalOrConstantFromSample(trials.map(({ detected, noReturn }) => Math.min(detected, noReturn))),
     second: second.kind === "immediate" ? undefined : second,
     commitsFirst,
-    recovery: distributionFromSample(trials.map(recoveryTime)),
+    recovery: empiricalOrConstantFromSample(trials.map(recoveryTime)),
   };
 }
 
 /** Faults with one outcome: their share, their duration, and the timelines that they follow. */
-export interface PartitionOutcomeShare {
+export interface NetworkPartitionOutcomeGroup {
   readonly share: number;
   readonly repair: Distribution;
   readonly timelines: readonly PartitionFailoverTiming[];
@@ -167,8 +167,9 @@ const NEGLIGIBLE = 1e-9;
 export function splitPartitionsByFailover(
   { trials }: PartitionResponseTiming,
   duration: Distribution,
-): PartitionOutcomeShare[] | undefined {
-  const deadline = trials.length > 0 ? distributionFromSample(trials.map(({ noReturn }) => noReturn)) : undefined;
+): NetworkPartitionOutcomeGroup[] | undefined {
+  const deadline =
+    trials.length > 0 ? empiricalOrConstantFromSample(trials.map(({ noReturn }) => noReturn)) : undefined;
   if (!deadline || duration.mean > FAR_LONGER * deadline.mean) return undefined;
   const outlasts = (time: number) => exp(-duration.cumulativeHazard(time));
   const share = trials.reduce((sum, { noReturn }) => sum + outlasts(noReturn), 0) / trials.length;
@@ -176,18 +177,18 @@ export function splitPartitionsByFailover(
   const isBrief = (time: number) => exp(-deadline.cumulativeHazard(time));
   const conditional = (own: number, weight: (time: number) => number): Distribution => {
     const sample = own < 1 ? resample(durations, weight) : [];
-    return sample.length > 0 ? distributionFromSample(sample) : duration;
+    return sample.length > 0 ? empiricalOrConstantFromSample(sample) : duration;
   };
-  const brief = (): PartitionOutcomeShare => {
+  const brief = (): NetworkPartitionOutcomeGroup => {
     const isEverDetected = trials.some(({ detected, noReturn }) => detected < noReturn && outlasts(detected) > 0);
-    const first = isEverDetected ? distributionFromSample(trials.map(({ detected }) => detected)) : undefined;
+    const first = isEverDetected ? empiricalOrConstantFromSample(trials.map(({ detected }) => detected)) : undefined;
     return {
       share: 1 - share,
       repair: conditional(1 - share, isBrief),
       timelines: [{ ...UNDETECTED, first, outcome: "brief" }],
     };
   };
-  const lasting = (): PartitionOutcomeShare => ({
+  const lasting = (): NetworkPartitionOutcomeGroup => ({
     share,
     repair: conditional(share, (time) => 1 - isBrief(time)),
     timelines: buildTimelines(resample(trials, ({ noReturn }) => outlasts(noReturn))).map((timeline) => ({
@@ -244,7 +245,7 @@ export function derivePostPartitionResumeTime(
     }
   }
   const orElse = (own: number[], other: number[]): Distribution =>
-    distributionFromSample(own.length > 0 ? own : other.length > 0 ? other : [0]);
+    empiricalOrConstantFromSample(own.length > 0 ? own : other.length > 0 ? other : [0]);
   return { undetected: orElse(undetected, detected), detected: orElse(detected, undetected) };
 }
 

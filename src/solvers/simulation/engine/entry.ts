@@ -145,14 +145,14 @@ export function getRtoBuffer(integrator: RewardIntegrator): Float64Array {
   return integrator.tracker.rto;
 }
 
-export function getYearlyDowntime(integrator: RewardIntegrator): Float64Array {
+export function getDowntimePerYearBuffer(integrator: RewardIntegrator): Float64Array {
   return integrator.yearDown;
 }
 
-export function getYearlyWorstRecovery(integrator: RewardIntegrator): Float64Array {
+export function getWorstRecoveryPerYearBuffer(integrator: RewardIntegrator): Float64Array {
   return integrator.tracker.yearlyWorst;
 }
 
-export function getYearlyOutageSurcharges(integrator: RewardIntegrator): Float64Array {
+export function getSurchargesPerYearBuffer(integrator: RewardIntegrator): Float64Array {
   return integrator.tracker.yearlySurcharges;
 }

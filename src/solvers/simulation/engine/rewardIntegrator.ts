@@ -1,6 +1,6 @@
-import { YEAR } from "../../../input/units/time.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
 import type { int } from "../../../kernel/portable.js";
-import { DurationHistogramIndex, ReplicationResultColumn } from "../observers/measurementSpec.js";
+import { DurationHistogramKind, ReplicationResultColumn } from "../observers/measurementSpec.js";
 import type { OutageTracker } from "../observers/outageTracker.js";
 import type { SimulationEventLoop } from "./eventLoop.js";
 import { HistogramInsertBuffer } from "./histogramInsertBuffer.js";
@@ -20,7 +20,7 @@ const {
   OUTAGE_SECONDS,
   OUTAGE_SQUARES,
 } = ReplicationResultColumn;
-const { YEARLY } = DurationHistogramIndex;
+const { YEARLY } = DurationHistogramKind;
 
 /** Number of events beyond the horizon after which an unending outage is abandoned. */
 const MAX_OVERRUN_EVENTS = 1_000_000;

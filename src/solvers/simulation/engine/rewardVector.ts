@@ -1,5 +1,5 @@
 import type { int } from "../../../kernel/portable.js";
-import { SERVICE_DOWN_REWARD_INDEX, SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
+import { SERVICE_DOWN_SHARE_REWARD_INDEX, SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
 
 /** The rate at which a world adds to each reward and, while it is down, to each cause of downtime, stored sparsely. */
 export class SparseRewardVector {
@@ -20,7 +20,7 @@ export class SparseRewardVector {
   /** Fills this vector from a dense array of rewards followed by causes. */
   read(dense: Float64Array, firstCause: int): void {
     this.down = dense[SYSTEM_DOWN_REWARD_INDEX] > 0 ? 1 : 0;
-    this.share = dense[SERVICE_DOWN_REWARD_INDEX];
+    this.share = dense[SERVICE_DOWN_SHARE_REWARD_INDEX];
     const { indices, values } = this;
     const end = this.down === 1 ? dense.length : firstCause;
     let count = 0;

@@ -1,10 +1,10 @@
 import { DATA_LOSS_KIND_COUNT, listDataLossKindIndices } from "../../../cluster/disruption/dataLossCauses.js";
 import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../../cluster/disruption/disruptionClass.js";
-import { INCIDENT_IMPACT_BUCKET_COUNT } from "../../../cluster/disruption/incidentImpact.js";
+import { INCIDENT_EFFECT_BUCKET_COUNT } from "../../../cluster/disruption/incidentEffectKind.js";
 import type { WorkloadTracker } from "./workloadTracker.js";
 
 /** The duration in seconds assumed for an outage that was never observed, if nothing is known about repairs. */
-export const UNOBSERVED_OUTAGE_SECONDS = 3600;
+export const ASSUMED_UNSEEN_OUTAGE_SECONDS = 3600;
 
 /** What a replication should observe and measure. Times are in seconds. */
 export interface SimulationMeasurementSpec {
@@ -21,7 +21,7 @@ export interface SimulationMeasurementSpec {
   readonly horizon: number;
   /**
    * The duration to assume for an outage that has not been observed: the mean of the longest repair. Defaults to
-   * `UNOBSERVED_OUTAGE_SECONDS`.
+   * `ASSUMED_UNSEEN_OUTAGE_SECONDS`.
    */
   readonly unseenOutage?: number;
   /** True if such an outage affects one service, as a node failure does; otherwise it may affect all. */
@@ -64,7 +64,7 @@ export interface OutageCostModel {
 
 export const DISRUPTION_CLASS_COUNT = DISRUPTION_CLASSES.length;
 /** The number of incident kinds that are counted: each disruption class with each impact. */
-const INCIDENT_KINDS = INCIDENT_IMPACT_BUCKET_COUNT * DISRUPTION_CLASS_COUNT;
+const INCIDENT_KINDS = INCIDENT_EFFECT_BUCKET_COUNT * DISRUPTION_CLASS_COUNT;
 /** The disruption class assumed for a model that does not mark any. */
 export const NODE_DISRUPTION_CLASS = disruptionClassIndex("node");
 /** By kind of data loss: 1 if the data is lost together with its storage. */
@@ -73,7 +73,7 @@ for (const kind of [...listDataLossKindIndices("storage"), ...listDataLossKindIn
   STORAGE_LOSS_FLAG_BY_KIND[kind] = 1;
 
 /** The indices of the duration histograms that are collected over replications. */
-export const DurationHistogramIndex = {
+export const DurationHistogramKind = {
   DETECTION: 0,
   RECOVERY: 1,
   OUTAGE: 2,
@@ -137,7 +137,7 @@ export const ReplicationResultColumn = {
   VIOLATIONS_BY_CLASS: BY_CLASS + DISRUPTION_CLASS_COUNT,
   YEARS_VIOLATED_BY_CLASS: BY_CLASS + 2 * DISRUPTION_CLASS_COUNT,
   VIOLATION_AHEAD_BY_CLASS: BY_CLASS + 3 * DISRUPTION_CLASS_COUNT,
-  /** Incidents that hit a service, by incident kind (`impactAndDisruptionIndex`). */
+  /** Incidents that hit a service, by incident kind (`effectAndDisruptionClassIndex`). */
   INCIDENTS_BY_KIND: BY_KIND,
   /** The distinct moments at which incidents occurred, by kind. One fault may hit several services at once. */
   FAULTS_BY_KIND: BY_KIND + INCIDENT_KINDS,

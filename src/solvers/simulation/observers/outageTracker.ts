@@ -1,10 +1,10 @@
-import { IncidentImpact } from "../../../cluster/disruption/incidentImpact.js";
+import { IncidentEffectKind } from "../../../cluster/disruption/incidentEffectKind.js";
 import { ObserverEventKind } from "../../../cluster/nodeRolesAndEventKinds.js";
-import { YEAR } from "../../../input/units/time.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
 import { type int, truncated } from "../../../kernel/portable.js";
 import {
   DISRUPTION_CLASS_COUNT,
-  DurationHistogramIndex,
+  DurationHistogramKind,
   NODE_DISRUPTION_CLASS,
   ReplicationResultColumn,
   STORAGE_LOSS_FLAG_BY_KIND,
@@ -26,8 +26,8 @@ const {
   DATA_LOST,
 } = ObserverEventKind;
 const { WIDE_FAULT, WIDE_FAULT_DETECTED } = ObserverEventKind;
-const { MEMBER_LOST, STALL, DEPENDENCY_LOST } = IncidentImpact;
-const SERVICE_OUTAGE: int = IncidentImpact.OUTAGE;
+const { MEMBER_LOST, STALL, DEPENDENCY_LOST } = IncidentEffectKind;
+const SERVICE_OUTAGE: int = IncidentEffectKind.OUTAGE;
 const {
   DATA_LOSSES,
   SPLIT_BRAINS,
@@ -54,7 +54,7 @@ const {
   LATE_BY_KIND,
   SURCHARGES,
 } = ReplicationResultColumn;
-const { DETECTION, RECOVERY, OUTAGE, RECOVERY_BY_KIND } = DurationHistogramIndex;
+const { DETECTION, RECOVERY, OUTAGE, RECOVERY_BY_KIND } = DurationHistogramKind;
 const NEVER: number = -1;
 
 /** Returns the number of further years that a duration of more than a year reaches into. */
@@ -91,7 +91,7 @@ export class OutageTracker<D extends DurationCollector> {
   dirtyColumns: int[] | null = null;
   /** Null if costs are not needed. */
   billing: OutageBilling | null = null;
-  /** Collectors indexed by `DurationHistogramIndex`; only the first few, or none, may be present. */
+  /** Collectors indexed by `DurationHistogramKind`; only the first few, or none, may be present. */
   readonly durations: D[] = [];
   /** The RTO of each disruption class, set by the caller. */
   readonly rto: Float64Array = new Float64Array(DISRUPTION_CLASS_COUNT);

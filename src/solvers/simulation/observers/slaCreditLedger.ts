@@ -1,4 +1,4 @@
-import { YEAR } from "../../../input/units/time.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
 import type { OutageCostModel } from "./measurementSpec.js";
 
 /** Tracks each service's downtime in each whole billing period (a month or a year), to compute service credits. */

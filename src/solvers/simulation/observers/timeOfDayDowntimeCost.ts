@@ -1,12 +1,12 @@
 import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../../cluster/workload/downtimeCostProfile.js";
-import { YEAR } from "../../../input/units/time.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
 import { timeFractionConfidenceInterval } from "../../../kernel/statistics/proportions/timeFractionInterval.js";
-import { type Model, SERVICE_DOWN_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
+import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
 import type { OutageCostModel } from "./measurementSpec.js";
 import type { WorkloadTracker } from "./workloadTracker.js";
 
 /** How the price of downtime varies with the hour. */
-export interface TimeOfDayDowntimeCost {
+export interface PeakDowntimePricing {
   /** The peak price as a multiple of the average price. */
   readonly peakFactor: number;
   /** Seconds into an outage from which another price replaces the hourly one; infinite if none does. */
@@ -15,7 +15,7 @@ export interface TimeOfDayDowntimeCost {
 
 /** Outage costs that may depend on the time of day. `perSecond` is then the average price. */
 export interface TimeOfDayOutageCostModel extends OutageCostModel {
-  readonly hourly?: TimeOfDayDowntimeCost | undefined;
+  readonly hourly?: PeakDowntimePricing | undefined;
 }
 
 /**
@@ -40,7 +40,7 @@ export class CostWeightedDowntimeTracker implements WorkloadTracker {
 
   constructor(
     model: Model,
-    private readonly price: TimeOfDayDowntimeCost,
+    private readonly price: PeakDowntimePricing,
     years = 0,
   ) {
     this.rewardIndex = model.levels.indexOf(COST_WEIGHTED_DOWNTIME_REWARD);
@@ -53,7 +53,7 @@ export class CostWeightedDowntimeTracker implements WorkloadTracker {
   }
 
   advance(rewards: Float64Array, from: number, to: number): void {
-    const down = rewards[SERVICE_DOWN_REWARD_INDEX]!;
+    const down = rewards[SERVICE_DOWN_SHARE_REWARD_INDEX]!;
     if (down === 0) {
       this.downSince = to;
       return;

@@ -12,7 +12,7 @@ export interface JobCheckpointSchedule {
 }
 
 /** Returns the number of valid checkpoints in a run of this length. */
-export function countValidCheckpoints({ every, stall, lag }: JobCheckpointSchedule, seconds: number): number {
+export function countCompletedCheckpoints({ every, stall, lag }: JobCheckpointSchedule, seconds: number): number {
   return seconds > lag ? Math.floor((seconds - lag) / (every + stall)) : 0;
 }
 

@@ -1,5 +1,5 @@
 import type { JobCheckpointSpec } from "../../../cluster/training/checkpointsSection.js";
-import { DAY } from "../../../input/units/time.js";
+import { DAY } from "../../../input/units/timeConstants.js";
 import type { ConfidenceInterval } from "../../../kernel/statistics/confidenceInterval.js";
 import { complementEstimate, exactEstimate, scaleEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import { estimateEventRate } from "../../../kernel/statistics/means/compoundPoissonInterval.js";
@@ -10,7 +10,7 @@ import { singleFaultOutageRate } from "../../../solvers/markov/steadyState/singl
 import type { WorkloadTracker, WorkloadTrackerSums } from "../../../solvers/simulation/observers/workloadTracker.js";
 import {
   computeTimeExcludingCheckpoints,
-  countValidCheckpoints,
+  countCompletedCheckpoints,
   dalyCheckpointInterval,
   type JobCheckpointSchedule,
   meanWorkSavedPerInterruption,
@@ -57,7 +57,7 @@ export function createCheckpointedWorkTracker(spec: JobCheckpointSpec, model: Mo
   };
   const recordInterruption = (now: number) => {
     if (now < start || now >= end) return;
-    const saved = countValidCheckpoints({ ...schedule, lag: Math.max(0, schedule.lag - hung) }, now - since);
+    const saved = countCompletedCheckpoints({ ...schedule, lag: Math.max(0, schedule.lag - hung) }, now - since);
     add(LOST, now - since - (saved === 0 ? 0 : saved * (schedule.every + schedule.stall)));
     add(INTERRUPTIONS, 1);
     add(SLOW, -slowSince);
@@ -88,8 +88,8 @@ export function createCheckpointedWorkTracker(spec: JobCheckpointSpec, model: Mo
       if (b <= a) return;
       add(RUNNING, b - a);
       if (hangs) return add(SLOW, b - a);
-      const before = countValidCheckpoints(schedule, a - since);
-      const after = countValidCheckpoints(schedule, b - since);
+      const before = countCompletedCheckpoints(schedule, a - since);
+      const after = countCompletedCheckpoints(schedule, b - since);
       add(WRITING, schedule.stall * (after - before));
       const wasted = speed < 0 ? 0 : 1 - levels[speed]!;
       const slowFrom = (time: number) =>

@@ -9,8 +9,11 @@ import {
   createFailoverModelWithClients,
   withClientRecoveryPhase,
 } from "../../../../src/platforms/shared/clients/failoverWithClients.js";
-import { createSequentialFailoverModel } from "../../../../src/platforms/shared/incident/failoverStepsModel.js";
-import { deriveFailoverTiming, type FailoverTiming } from "../../../../src/solvers/simulation/drill/failoverTiming.js";
+import { createSequentialFailoverModel } from "../../../../src/platforms/shared/incident/sequentialFailoverModel.js";
+import {
+  deriveFailoverTimeDistributions,
+  type FailoverTimeDistributions,
+} from "../../../../src/solvers/simulation/drill/failoverTiming.js";
 import { simulateFailoverIncident } from "../../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../../src/solvers/simulation/stepwiseSimulation.js";
 import { getProtocol } from "../../getProtocol.js";
@@ -169,7 +172,7 @@ describe("servers and clients together", () => {
     const recovery = buildClientRecoverySpec({ checkEvery: 3, checksPassed: 2 });
     const sequential = withClientRecoveryPhase(createFixedRecovery(5), recovery);
     expect("steps" in sequential).toBe(true);
-    const { classes, sampled } = deriveFailoverTiming(sequential, "reached") as FailoverTiming;
+    const { classes, sampled } = deriveFailoverTimeDistributions(sequential, "reached") as FailoverTimeDistributions;
     expect(sampled).toBe(0);
     expect(classes[0]!.recovery.mean).toBeCloseTo(4.5, 12);
     const concurrent = simulateClientIncidents(

@@ -9,7 +9,7 @@ import {
   createFailoverModelWithClients,
   withClientRecoveryPhase,
 } from "../../../../src/platforms/shared/clients/failoverWithClients.js";
-import { createSequentialFailoverModel } from "../../../../src/platforms/shared/incident/failoverStepsModel.js";
+import { createSequentialFailoverModel } from "../../../../src/platforms/shared/incident/sequentialFailoverModel.js";
 import { mergeSettingDefaults } from "../../../../src/platforms/shared/settings/platformDefaults.js";
 import {
   type FailoverMilestoneTimes,

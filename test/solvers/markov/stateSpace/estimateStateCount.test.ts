@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { exceedsStateLimit } from "../../../../src/solvers/markov/stateSpace/estimateStateCount.js";
 import { generateMarkovChain, TooManyStatesError } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
+import { probeExceedsStateLimit } from "../../../../src/solvers/markov/stateSpace/stateLimitProbe.js";
 import { buildModel as modelIn } from "../../../cluster/membership/longRun.js";
 
 const buildModel = (architecture, nodes) => modelIn(`architecture: ${architecture}\nnodes: ${nodes}`);
@@ -15,15 +15,15 @@ describe("the early check for a chain that is too large", () => {
   ])("has no false positive, and detects a limit of a tenth of the size: %s of %d", (architecture, nodes) => {
     const model = buildModel(architecture, nodes);
     const { states } = generateMarkovChain(model);
-    expect(exceedsStateLimit(model, {}, states)).toBe(false);
-    expect(exceedsStateLimit(model, {}, Math.floor(states / 10))).toBe(true);
+    expect(probeExceedsStateLimit(model, {}, states)).toBe(false);
+    expect(probeExceedsStateLimit(model, {}, Math.floor(states / 10))).toBe(true);
   });
 
   it("succeeds long before visiting as many states as the limit", () => {
     const model = buildModel("active-active", 8);
     let polls = 0;
     const goOn = () => ++polls * 500 < 100_000;
-    expect(exceedsStateLimit(model, { goOn }, 300_000)).toBe(true);
+    expect(probeExceedsStateLimit(model, { goOn }, 300_000)).toBe(true);
   });
 
   it("stops generation long before the limit is reached", () => {

@@ -3,7 +3,7 @@ import { buildClusterModel } from "../../../../src/cluster/clusterModel.js";
 import { memoize } from "../../../../src/kernel/memoize.js";
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/stochasticModel.js";
 import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
-import { getRewardVector, rewardIncreaseRates } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
+import { getRewardVector, rewardUpwardJumpRates } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
 import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
 import { solveMissionReliability } from "../../../../src/solvers/markov/transient/missionReliability.js";
@@ -25,7 +25,7 @@ describe("the exact solver reproduces the reference models", () => {
         u: () => reward("down"),
         u_deg: () => (1 - reward("slotsServed") > 0 ? reward("down") + reward("degraded") : 0),
         freq: () =>
-          steadyStateMean(pi, rewardIncreaseRates(chain, getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX))) * HOUR,
+          steadyStateMean(pi, rewardUpwardJumpRates(chain, getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX))) * HOUR,
         nodes: () => reward("nodesUp"),
         served: () => reward("served"),
         cap: () => reward("slotsServed"),
@@ -36,7 +36,7 @@ describe("the exact solver reproduces the reference models", () => {
         u_planned: () => reward("phase:planned"),
         u_bothsites: () => reward("bothSitesDown"),
         on_dr: () => reward("onRecoverySite"),
-        fofreq: () => steadyStateMean(pi, rewardIncreaseRates(chain, getRewardVector(chain, atOther()))) * HOUR,
+        fofreq: () => steadyStateMean(pi, rewardUpwardJumpRates(chain, getRewardVector(chain, atOther()))) * HOUR,
         nfo: () => solveMission(atOther()).outages,
         mttdl: () => meanTimeToFirstOutage(chain, chain.levelNames.indexOf("dataLost")) / HOUR,
         ploss: () => solveMission(chain.levelNames.indexOf("dataLost")).unreliability,

@@ -19,7 +19,7 @@ import {
 import {
   getRewardVector,
   type MarkovChain,
-  rewardIncreaseRates,
+  rewardUpwardJumpRates,
 } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
 import type { ErlangPhaseCountByActivity } from "../../../../src/solvers/markov/stateSpace/phaseTypeApproximation.js";
 import { findRecurrentStates } from "../../../../src/solvers/markov/steadyState/recurrentStates.js";
@@ -329,7 +329,10 @@ describe("a chain with identical nodes lumped", () => {
     const metrics = (chain: MarkovChain) => {
       const pi = solveSteadyState(chain);
       const rewards = chain.levelNames.map((_, reward) => steadyStateMean(pi, getRewardVector(chain, reward)));
-      const outages = steadyStateMean(pi, rewardIncreaseRates(chain, getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX)));
+      const outages = steadyStateMean(
+        pi,
+        rewardUpwardJumpRates(chain, getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX)),
+      );
       return [...rewards, outages, meanTimeToFirstOutage(chain)];
     };
     const known = metrics(whole);
@@ -461,7 +464,7 @@ describe("a mission", () => {
     const chain = buildChain({ nodes: 2 });
     const rate = steadyStateMean(
       solveSteadyState(chain),
-      rewardIncreaseRates(chain, getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX)),
+      rewardUpwardJumpRates(chain, getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX)),
     );
     const t = 1e9 * HOUR;
     expect(relativeError((solveMissionReliability(chain, t)?.outages ?? 0) / t, rate)).toBeLessThan(1e-6);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { loadScenarioAndDesign } from "../../../../src/cli/scenarioLoading.js";
+import { loadScenarioAndClusterDesign } from "../../../../src/cli/scenarioLoading.js";
 import type { ClusterConfig } from "../../../../src/cluster/clusterConfig.js";
 import { buildClusterModel } from "../../../../src/cluster/clusterModel.js";
 import type { FailureModeSpec } from "../../../../src/cluster/clusterSpec.js";
 import { exponential } from "../../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../../src/kernel/distributions/immediate.js";
 import { lognormal } from "../../../../src/kernel/distributions/lognormal.js";
-import { SERVICE_DOWN_REWARD_INDEX } from "../../../../src/kernel/stochasticModel.js";
+import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../../../src/kernel/stochasticModel.js";
 import {
   analyzeDowntimeSensitivity,
   solveAndAnalyzeSensitivity,
@@ -73,7 +73,7 @@ function solved(
   const chain = generateMarkovChain(model, { phases });
   const pi = solveSteadyState(chain);
   return {
-    unavailability: steadyStateMean(pi, getRewardVector(chain, SERVICE_DOWN_REWARD_INDEX)),
+    unavailability: steadyStateMean(pi, getRewardVector(chain, SERVICE_DOWN_SHARE_REWARD_INDEX)),
     insight: analyzeDowntimeSensitivity(model, chain, pi),
   };
 }
@@ -274,7 +274,7 @@ describe("cut sets", () => {
 
 describe("a cluster with network partitions", () => {
   const insightFor = (file: string) => {
-    const { design } = loadScenarioAndDesign(`scenarios/reference/${file}`, {});
+    const { design } = loadScenarioAndClusterDesign(`scenarios/reference/${file}`, {});
     const chain = generateMarkovChain(design.model);
     return analyzeDowntimeSensitivity(design.model, chain, solveSteadyState(chain));
   };
@@ -308,7 +308,7 @@ describe("the labels of an analysis", () => {
     "shared-storage-single-point-of-failure",
     "the-way-back-is-a-second-outage",
   ])("are readable text rather than identifiers: %s", (name) => {
-    const { model } = loadScenarioAndDesign(`scenarios/essay/${name}.yaml`, {}).design;
+    const { model } = loadScenarioAndClusterDesign(`scenarios/essay/${name}.yaml`, {}).design;
     const { sensitivity, cutSets } = solveAndAnalyzeSensitivity(model, { maxStates: 20_000 });
     const overrides = [...sensitivity.map(({ parameter }) => parameter), ...cutSets.flatMap(({ faults }) => faults)];
     expect(overrides.length).toBeGreaterThan(0);

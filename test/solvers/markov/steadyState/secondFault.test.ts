@@ -5,7 +5,10 @@ import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel
 import type { ActivityScheduler, Model } from "../../../../src/kernel/stochasticModel.js";
 import { RaftEventKind } from "../../../../src/platforms/shared/raft/raftElection.js";
 import { type RaftModelState, RaftStateGroupIndex } from "../../../../src/platforms/shared/raft/raftModelState.js";
-import { deriveFailoverTiming, type FailoverTiming } from "../../../../src/solvers/simulation/drill/failoverTiming.js";
+import {
+  deriveFailoverTimeDistributions,
+  type FailoverTimeDistributions,
+} from "../../../../src/solvers/simulation/drill/failoverTiming.js";
 import { simulateFailoverIncident } from "../../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../../src/solvers/simulation/stepwiseSimulation.js";
 
@@ -50,7 +53,9 @@ function withSecondFault(after: number, victim: number): Model<RaftModelState> {
 it("bounds the long-term model's error when a second member is lost during an election", () => {
   const streams = new NamedRandomStreams(deriveRngKeyFromSeed("second fault"), ["moment", "victim", "again"]);
   const first = new StepwiseSimulation(PLATFORMS.etcd.incident(SETTINGS, "kill"), deriveRngKeyFromSeed("second fault"));
-  const { detection } = deriveFailoverTiming(PLATFORMS.etcd.incident(SETTINGS, "kill")) as FailoverTiming;
+  const { detection } = deriveFailoverTimeDistributions(
+    PLATFORMS.etcd.incident(SETTINGS, "kill"),
+  ) as FailoverTimeDistributions;
   const mean = { played: 0, goesOn: 0, restarts: 0, passed: 0 };
   for (let i = 0; i < INCIDENTS; i++) {
     streams.startReplication(i);

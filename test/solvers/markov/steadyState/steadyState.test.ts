@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseDesignScenario } from "../../../../src/api/argumentValidation.js";
-import { loadScenarioAndDesign } from "../../../../src/cli/scenarioLoading.js";
+import { parseScenarioWithDesign } from "../../../../src/api/argumentValidation.js";
+import { loadScenarioAndClusterDesign } from "../../../../src/cli/scenarioLoading.js";
 import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
 import type { SparseRateMatrix } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveByGaussSeidel } from "../../../../src/solvers/markov/steadyState/gaussSeidel.js";
@@ -131,7 +131,7 @@ describe("on cluster chains that both methods can solve", () => {
     ["active-active", "2"],
     ["active-passive", "2"],
   ])("%s with %s nodes: every probability agrees to 1e-9", (architecture, nodes) => {
-    const { design } = loadScenarioAndDesign(undefined, { architecture, nodes });
+    const { design } = loadScenarioAndClusterDesign(undefined, { architecture, nodes });
     const chain = generateMarkovChain(design.model);
     expect(chain.states).toBeLessThan(1500);
     expect(findRecurrentStates(chain)).toHaveLength(chain.states);
@@ -197,7 +197,7 @@ it("Gauss–Seidel stops when only the rounding noise of thousands of states is 
     checkpoints: { every: "optimal" },
     repairContract: "four-hour",
   };
-  const chain = generateMarkovChain(parseDesignScenario(job, {}).design.model);
+  const chain = generateMarkovChain(parseScenarioWithDesign(job, {}).design.model);
   expect(chain.states).toBeGreaterThan(MAX_GTH_STATES);
   expect(largestError(solveSteadyState(chain), solveByGthElimination(chain))).toBeLessThan(1e-9);
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildClusterModel } from "../../../../src/cluster/clusterModel.js";
-import { regularizedGammaP } from "../../../../src/kernel/math/special/distributionFunctions.js";
+import { regularizedGammaP } from "../../../../src/kernel/math/special/cdfsAndQuantiles.js";
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/stochasticModel.js";
 import { computeExactMetrics } from "../../../../src/metrics/fromMarkovChain.js";
 import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
@@ -9,7 +9,7 @@ import {
   filterTransitions,
   getRewardVector,
   type MarkovChain,
-  rewardIncreaseRates,
+  rewardUpwardJumpRates,
 } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
 import { solveByEulerExtrapolation } from "../../../../src/solvers/markov/transient/eulerExtrapolation.js";
@@ -36,7 +36,7 @@ const relativeError = (value: number, known: number): number => (value === known
 /** Returns, by one method, the downtime, the outages, and the outages of the chain with absorbing down states. */
 function missionBy(solver: TransientMarkovSolver, chain: MarkovChain, time: number): number[] {
   const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
-  const outages = rewardIncreaseRates(chain, down);
+  const outages = rewardUpwardJumpRates(chain, down);
   const first = outages.map((rate, s) => (down[s] > 0 ? 0 : rate));
   const whole = solver(chain, time, [down, outages]);
   const stopped = solver(
@@ -163,7 +163,7 @@ describe("Euler extrapolation", () => {
   }, () => {
     const chain = wear(30, 1);
     const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
-    expect(solveByEulerExtrapolation(chain, 1, [rewardIncreaseRates(chain, down)])).toBeNull();
+    expect(solveByEulerExtrapolation(chain, 1, [rewardUpwardJumpRates(chain, down)])).toBeNull();
     expect(relativeError(solveMissionReliability(chain, 1)!.unreliability, regularizedGammaP(30, 30))).toBeLessThan(
       1e-9,
     );
@@ -248,7 +248,7 @@ describe("n+m with eight nodes: 882 states, detection in seconds, repair in hour
     expect(relativeError((ten.downtime - edgeRate.downtime) / (999 * YEAR), steadyStateMean(pi, down))).toBeLessThan(
       1e-9,
     );
-    const rate = steadyStateMean(pi, rewardIncreaseRates(chain, down));
+    const rate = steadyStateMean(pi, rewardUpwardJumpRates(chain, down));
     expect(relativeError((ten.outages - edgeRate.outages) / (999 * YEAR), rate)).toBeLessThan(1e-9);
     // Starting all new delays the first downtime a little, which leaves a constant deficit against the steady state.
     const missing = edgeRate.downtime - steadyStateMean(pi, down) * YEAR;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { loadScenarioAndDesign } from "../../../../src/cli/scenarioLoading.js";
+import { loadScenarioAndClusterDesign } from "../../../../src/cli/scenarioLoading.js";
 import { buildClusterModel } from "../../../../src/cluster/clusterModel.js";
-import { YEAR } from "../../../../src/input/units/time.js";
+import { YEAR } from "../../../../src/input/units/timeConstants.js";
 import { exponential } from "../../../../src/kernel/distributions/exponential.js";
 import { immediate } from "../../../../src/kernel/distributions/immediate.js";
 import { invertLaplace } from "../../../../src/kernel/math/invertLaplace.js";
-import { regularizedGammaP } from "../../../../src/kernel/math/special/distributionFunctions.js";
+import { regularizedGammaP } from "../../../../src/kernel/math/special/cdfsAndQuantiles.js";
 import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
 import { getRewardVector } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
@@ -94,13 +94,13 @@ describe("the distribution of downtime in a year", () => {
   });
 
   it("is left to simulation if the chain is large", () => {
-    const { design } = loadScenarioAndDesign(undefined, { architecture: "n+1", nodes: "3" });
+    const { design } = loadScenarioAndClusterDesign(undefined, { architecture: "n+1", nodes: "3" });
     const chain = generateMarkovChain(design.model);
     expect(solveOccupationTime(chain, solveSteadyState(chain), getRewardVector(chain, 0), YEAR, [60])).toBeNull();
   });
 
   it("is the same solved and simulated, at every threshold, for a failover pair", () => {
-    const { scenario, design } = loadScenarioAndDesign("scenarios/reference/L1.yaml", {});
+    const { scenario, design } = loadScenarioAndClusterDesign("scenarios/reference/L1.yaml", {});
     const exact = evaluateDesign(scenario, design, { ...DEFAULT_RUN_OPTIONS, method: "exact" }).yearlyDowntime!;
     const options = { ...DEFAULT_RUN_OPTIONS, method: "crude" as const, replications: 300, level: 0.999 };
     const simulated = evaluateDesign({ ...scenario, horizon: 10 * YEAR }, design, options).yearlyDowntime!;

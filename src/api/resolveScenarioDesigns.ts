@@ -1,0 +1,54 @@
+import type { DesignValidationError } from "../architectures/architecture.js";
+import type { ScenarioParseResult } from "../scenario/parseScenario.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { STACK_NOT_SUPPORTED_ERROR } from "../scenario/stack/stackChecks.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../study/evaluateDesign.js";
+import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../study/stack/stackWithDesigns.js";
+import { InputError } from "./inputError.js";
+
+/** Hints for scenarios that have no design because they are meant for another command. */
+const OTHER_COMMAND_HINTS = {
+  drill: "this is a drill; play it with hasim drill",
+  plan: "this is a question for hasim plan; ask that",
+};
+
+/** A successfully parsed scenario. */
+export type ParsedValidScenario = Extract<ScenarioParseResult, { scenario: Scenario }>;
+
+/**
+ * Resolves the design of a parsed scenario.
+ * @throws InputError with every setting that does not fit the design.
+ */
+export function resolveDesignOrThrow({ scenario, toProblem, isForPlan }: ParsedValidScenario): ScenarioWithDesign {
+  if (scenario.stack) throw new InputError([toProblem(STACK_NOT_SUPPORTED_ERROR)]);
+  const hint = scenario.drill?.alone ? OTHER_COMMAND_HINTS.drill : isForPlan ? OTHER_COMMAND_HINTS.plan : undefined;
+  if (hint !== undefined) {
+    const message = `is missing: ${hint}, or name a design`;
+    throw new InputError([toProblem({ path: ["architecture"], message, example: "architecture: n+1" })]);
+  }
+  return requireValid(buildDesignFromScenario(scenario), toProblem);
+}
+
+/**
+ * Resolves the stack of a parsed scenario. Returns undefined if the scenario describes a single cluster.
+ * @throws InputError with every setting that does not fit a service's design.
+ */
+export function resolveStackDesignsOrThrow({
+  scenario,
+  toProblem,
+}: ParsedValidScenario): ServiceStackWithDesigns | undefined {
+  return scenario.stack && requireValid(buildStackClusterDesigns(scenario, scenario.stack), toProblem);
+}
+
+function requireValid<Q extends object>(
+  resolved: Q | { validationErrors: DesignValidationError[] },
+  problemAt: ParsedValidScenario["toProblem"],
+): Q {
+  if (!("validationErrors" in resolved)) return resolved;
+  throw new InputError(
+    resolved.validationErrors.map(({ path, service, message, suggestion }) => {
+      const prefix = service === undefined ? [] : ["stack", "services", service];
+      return problemAt({ path: [...prefix, ...path.split(".")], message, suggestion });
+    }),
+  );
+}

@@ -1,0 +1,65 @@
+import type { InvalidInputResult } from "../input/diagnostics/inputProblem.js";
+import { registerTaskFunction } from "../kernel/tasks/taskPool.js";
+import { createPlan } from "../planner/createPlan.js";
+import type { ExpectedMetricCheck } from "../results/verifyResult.js";
+import { parseScenario } from "../scenario/parseScenario.js";
+import type { SolverRunOptions } from "../study/method/runOptions.js";
+import { checkExpectedMetricValues } from "../study/verify/checkExpectations.js";
+import {
+  verifyDrillExpectations,
+  verifyExperimentExpectations,
+  verifyScenarioExpectations,
+  verifyStackExpectations,
+} from "../study/verify/verifyScenario.js";
+import { createInputError, extractInputProblems, unwrapOrThrowInputError } from "./inputError.js";
+import { loadPresetCatalog } from "./presetCatalog.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "./resolveScenarioDesigns.js";
+
+/** The text of a scenario, and the options for verifying it. */
+interface VerifyRequest {
+  readonly text: string;
+  readonly fileName: string;
+  /** Undefined means the scenario's own seed. */
+  readonly seeds: readonly string[] | undefined;
+  readonly options: SolverRunOptions;
+}
+
+/**
+ * The task that checks a scenario's expected values against its drill, plan, experiment or metrics. It returns the
+ * checks, or the scenario's problems.
+ */
+export const verifyScenarioTask = registerTaskFunction(
+  "verify",
+  (request: VerifyRequest): ExpectedMetricCheck[] | InvalidInputResult => {
+    try {
+      return runChecks(request);
+    } catch (error) {
+      return { problems: extractInputProblems(error) };
+    }
+  },
+);
+
+function runChecks({ text, fileName, seeds, options }: VerifyRequest): ExpectedMetricCheck[] {
+  const catalog = loadPresetCatalog();
+  const parsed = unwrapOrThrowInputError(parseScenario(text, fileName, catalog));
+  const input = parsed.scenario;
+  const { drill, needs, expect, seed } = input;
+  if (expect.length === 0 && !needs)
+    throw createInputError(fileName, "has nothing to verify", "add expect: with figures and their values");
+  if (drill) return verifyDrillExpectations(input, drill, seeds ?? [seed]);
+  if (needs) {
+    const plan = unwrapOrThrowInputError(createPlan({ text, fileName, catalog, overrides: {} }));
+    return checkExpectedMetricValues(expect, plan, null);
+  }
+  const stack = resolveStackDesignsOrThrow(parsed);
+  if (stack) return verifyStackExpectations(stack, seeds ?? [seed], options);
+  const { scenario, design } = resolveDesignOrThrow(parsed);
+  if (scenario.experiment)
+    return verifyExperimentExpectations(scenario, design, scenario.experiment, seeds ?? [scenario.seed]);
+  return verifyScenarioExpectations(scenario, design, seeds ?? [scenario.seed], options);
+}
+
+/** Returns the run options for verification: a relative precision of 2%, within `maxEvents` events. */
+export function createVerifyRunOptions(options: SolverRunOptions, maxEvents: number): SolverRunOptions {
+  return { ...options, precision: 0.02, maxEvents, mttfEvents: 3 * maxEvents };
+}

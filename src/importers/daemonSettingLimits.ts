@@ -1,0 +1,56 @@
+import type { PresetCatalog } from "../input/presets/catalog.js";
+import type { PlatformName } from "../platforms/registry.js";
+import { withSettingAt } from "../platforms/shared/settings/effectiveSettings.js";
+import { resolvePlatformSettings } from "../platforms/shared/settings/platformDefaults.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/schemasByPlatform.js";
+import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "./shared/importedService.js";
+import { importedValueToScenarioNotation, listImportedServiceFields } from "./toScenario.js";
+
+const SETTINGS_PREFIX = "platform.settings.";
+
+/** Returns a service's platform settings as a nested object, in scenario notation. */
+export const getImportedPlatformSettings = (service: ImportedService): object =>
+  listImportedServiceFields(service)
+    .filter(([path]) => path.startsWith(SETTINGS_PREFIX))
+    .reduce(
+      (result, [path, value]) =>
+        withSettingAt(result, path.slice(SETTINGS_PREFIX.length).split("."), importedValueToScenarioNotation(value)),
+      {},
+    );
+
+/**
+ * Returns the service with a finding for each setting that its daemon rewrites or rejects. A rejected setting is
+ * replaced by the nearest accepted value, so that the rest can still be analyzed.
+ */
+export function applyDaemonSettingLimits<S extends ImportedService>(service: S, catalog: PresetCatalog): S {
+  const platform = service.fields["platform.name"]?.value as PlatformName | undefined;
+  const settings = platform && PLATFORM_SETTING_SCHEMAS[platform].safeParse(getImportedPlatformSettings(service)).data;
+  if (!settings) return service;
+  const { changes, refusals } = resolvePlatformSettings(platform, settings, catalog);
+  const fields = { ...service.fields };
+  const findings = [...changes, ...refusals].map((setting): ConfigFinding => {
+    const inSeconds = setting.unit === "s" && { formatTime: (seconds: number) => `${seconds}s` };
+    const field: ImportedValueWithOrigin = fields[SETTINGS_PREFIX + setting.name] ?? {
+      value: setting.given,
+      origin: setting.name,
+      ...inSeconds,
+    };
+    const { origin: key, at = service.at, formatTime: format = String } = field;
+    const effective = "used" in setting ? setting.used : setting.accepted;
+    const fix = { at, change: `set ${key} to ${format(effective)}`, effect: { metric: "failover" } } as const;
+    const [stated, because] = [`${key} ${format(setting.given)}`, `${setting.why} (${setting.source})`];
+    if ("used" in setting) {
+      const text = `${stated} is used as ${format(effective)}: ${because}`;
+      return { code: "setting-rewritten", severity: "warning", text, ...fix };
+    }
+    fields[SETTINGS_PREFIX + setting.name] = {
+      ...inSeconds,
+      ...field,
+      value: effective,
+      origin: `${stated} is refused by the daemon`,
+      isAssumed: true,
+    };
+    return { code: "setting-refused", severity: "error", text: `${stated} is refused: ${because}`, ...fix };
+  });
+  return { ...service, fields, findings: [...(service.findings ?? []), ...findings] };
+}

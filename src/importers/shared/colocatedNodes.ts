@@ -1,0 +1,29 @@
+import {
+  isLoopbackOrWildcardHost,
+  isTemplatePlaceholder,
+  type SourceLocation,
+} from "../../input/configFiles/configFileText.js";
+import type { ConfigFinding, ImportedFailureDomain, ImportedService } from "./importedService.js";
+
+/** Detects nodes that share an address and so fail together. Returns their hosts as failure domains, and a finding. */
+export function detectNodesOnSameHost(
+  hosts: readonly string[],
+  at: SourceLocation,
+): Pick<ImportedService, "domains"> & { findings: ConfigFinding[] } {
+  const names = hosts.map((host) => (isLoopbackOrWildcardHost(host) ? "localhost" : host));
+  const domains = [...new Set(names)].map(
+    (name): ImportedFailureDomain => ({ name, kind: "host", nodes: names.filter((other) => other === name).length }),
+  );
+  const [fullest] = domains.toSorted((a, b) => b.nodes - a.nodes);
+  if (domains.length === hosts.length || hosts.some(isTemplatePlaceholder)) return { findings: [] };
+  const separate = hosts.map((_, i): ImportedFailureDomain => ({ name: `host ${i + 1}`, kind: "host", nodes: 1 }));
+  const finding: ConfigFinding = {
+    code: "one-host",
+    severity: "warning",
+    at,
+    text: `${fullest!.nodes} of ${hosts.length} nodes are on ${fullest!.name}, and are lost with it together`,
+    change: "give each a host of its own",
+    effect: { metric: "downtime", fixed: { domains: separate } },
+  };
+  return { domains, findings: [finding] };
+}

@@ -1,9 +1,0 @@
-/**
- * Folds a word for comparison: lowercases it, normalizes character width, and removes spaces, dashes, underscores,
- * slashes and trailing punctuation. Meaningful symbols, as in `n+1`, stay.
- */
-export const foldSpelling = (word: string): string =>
-  word
-    .normalize("NFKC")
-    .replace(/[\s_/\p{Pd}]+|[.,;]\s*$/gu, "")
-    .toLowerCase();

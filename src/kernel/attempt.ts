@@ -1,8 +1,0 @@
-/** Returns the result of `work`, or undefined if it throws. For failures whose cause does not matter. */
-export function attempt<Result>(work: () => Result): Result | undefined {
-  try {
-    return work();
-  } catch {
-    return undefined;
-  }
-}

@@ -1,0 +1,46 @@
+import { moneyRateSchema } from "../input/document/fieldSchemas.js";
+import { formatMoneyAmount } from "../input/format/estimates.js";
+import { YEAR } from "../input/units/timeConstants.js";
+import { type BillingPeriod, formatMoneyPerPeriod, YEARLY_BILLING_PERIOD } from "./billingPeriod.js";
+import { buildSingleMetricAssessment } from "./metricLimitObjective.js";
+import type { ObjectiveDefinition } from "./objectiveDefinition.js";
+
+/** The part of a scenario that may state a budget. */
+type BudgetSource = {
+  readonly needs: { readonly budget?: { readonly perSecond: number } | undefined };
+};
+
+/** Tolerance for rounding: a budget is parsed as money per second and converted back to a year. */
+const ROUNDING = 1e-6;
+
+/** The budget objective: the maximum annual infrastructure cost. */
+export const costBudgetObjective = {
+  label: "the budget",
+  field: moneyRateSchema.optional().describe("Most the infrastructure may cost: $50k/y."),
+  flag: "most the infrastructure may cost: $50k/y",
+  readTarget: ({ needs }: BudgetSource) => needs.budget && needs.budget.perSecond * YEAR,
+
+  basis: "purchase",
+  judge(max, { infrastructure, scenario: { prices }, inputPeriods: { budget: period = YEARLY_BILLING_PERIOD } }) {
+    return buildSingleMetricAssessment("budget", infrastructure <= max + ROUNDING ? "met" : "missed", () => {
+      const money = (amount: number) => formatMoneyAmount(perPeriod(period, amount), prices.currency);
+      return {
+        asked: `${money(max)} ${period.label}`,
+        got: money(infrastructure),
+        miss: `${money(infrastructure)} ${period.label} is ${money(infrastructure - max)} over the budget of ${money(max)}`,
+        reason: `it stays ${money(max - infrastructure)} ${period.label} below the budget`,
+      };
+    });
+  },
+  relaxation: {
+    to: "reach",
+    reach: ({ infrastructure }) => infrastructure,
+    text: (max, { scenario, inputPeriods: { budget: period = YEARLY_BILLING_PERIOD } }) =>
+      `a budget of ${formatMoneyPerPeriod(roundUpMoney(perPeriod(period, max)), scenario.prices.currency, period)}`,
+  },
+} satisfies ObjectiveDefinition<number>;
+
+const perPeriod = ({ seconds }: BillingPeriod, perYear: number): number => perYear / (YEAR / seconds);
+
+/** Rounds an amount up to the precision at which it is printed. */
+const roundUpMoney = (amount: number): number => (amount < 10 ? Math.ceil(100 * amount) / 100 : Math.ceil(amount));

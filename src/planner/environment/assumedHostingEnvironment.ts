@@ -1,0 +1,89 @@
+import { type ArchitectureTraits, isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
+import type { FailureDomainKind } from "../../cluster/failureDomains/failureDomainSpec.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import { getPriceListName } from "../../scenario/prices/priceLists.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
+import { asMappingOrEmpty, flattenToValuesByPath } from "../rawScenarioFields.js";
+
+/** Matches the path of a failure rate. Heartbeats and health checks have an `every` too, but under `detection`. */
+const FAILURE_RATE =
+  /^(node|nodeClasses|sites|network|storage|commonCause|disruptions|corruption)\b(?!.*\.(detection|heartbeat)\b).*\.(life|every)\b/;
+
+/** Whether a request specifies any failure rate instead of leaving all of them to the presets. */
+const hasOwnFailureData = ({ document }: ParsedPlanRequest): boolean =>
+  [...flattenToValuesByPath(document).keys()].some((path) => FAILURE_RATE.test(path));
+
+/**
+ * Decides which outages from outside the cluster a plan counts: those of the environment that the request names (or of
+ * a typical one, if all failure data come from presets), and always the bad releases of `changes:`. Candidates are then
+ * parsed without these outages.
+ */
+export function chooseExternalOutageSources(context: ParsedPlanRequest): ParsedPlanRequest {
+  const { document, base } = context;
+  const specified = document.environment as HostingEnvironmentName | undefined;
+  const assumed = hasOwnFailureData(context) ? undefined : "typical";
+  const name = specified === "none" ? undefined : (specified ?? assumed);
+  if (name === undefined && document.changes === undefined) return context;
+  // `environment: cloud` also selects cloud prices, which the cluster must keep when it is parsed alone.
+  const prices = name === "cloud" && document.prices === undefined && base.prices.name === name && { prices: name };
+  const separated: ParsedPlanRequest = {
+    ...context,
+    document: { ...document, ...prices },
+    environment: { name, outageProfiles: new Map(), disruptions: new Map() },
+  };
+  const cluster = deriveCandidateScenario(separated, {});
+  return "problems" in cluster
+    ? separated
+    : { ...separated, base: { ...base, spec: cluster.spec, assumptions: cluster.assumptions } };
+}
+
+/** Reports an RTO or RPO that is meant to cover the environment's outages too, which a plan cannot design for. */
+export function rejectRtoRpoOnExternalOutages({
+  environment,
+  base,
+  document,
+}: ParsedPlanRequest): ValidationFinding | undefined {
+  const { covers, rto, rpo } = base.objectives;
+  if (!environment || covers !== "all" || (rto ?? rpo) === undefined) return undefined;
+  const isNeed = asMappingOrEmpty(asMappingOrEmpty(document.needs).objectives).covers !== undefined;
+  return {
+    path: [...(isNeed ? ["needs"] : []), "objectives", "covers"],
+    message:
+      'a plan cannot meet "all": it designs for failures of the cluster, and for the classes that an RTO or RPO names',
+    suggestion: "cluster",
+  };
+}
+
+/** Returns the environment that is typical of a price list. */
+export const findEnvironmentForPriceList = (priceList: string | undefined): HostingEnvironmentName =>
+  priceList === "cloud" ? "cloud" : "datacenter";
+
+/** Returns the environment of candidates with a given price list; undefined if the plan assumes none. */
+export const resolveHostingEnvironment = (
+  { environment }: ParsedPlanRequest,
+  priceList: string | undefined,
+): HostingEnvironmentName | undefined =>
+  environment?.name === "typical" ? findEnvironmentForPriceList(priceList) : environment?.name;
+
+/** Returns the kind of failure domain that an environment offers for spreading nodes. */
+export const findSpreadDomainKind = (name: HostingEnvironmentName): FailureDomainKind =>
+  name === "cloud" ? "zone" : "rack";
+
+/**
+ * Lists the kinds of failure domain over which a plan may spread a design, one for each environment that its price
+ * lists imply.
+ */
+export function listSpreadDomainKinds(context: ParsedPlanRequest, design: ArchitectureTraits): FailureDomainKind[] {
+  // Racks under `network:` already say where the nodes are.
+  if (
+    isMultiSiteArchitecture(design) ||
+    runsSingleJob(design) ||
+    asMappingOrEmpty(context.document.network).racks !== undefined
+  )
+    return [];
+  const lists = context.needs.prices?.map(getPriceListName) ?? [context.base.prices.name];
+  return [
+    ...new Set(lists.flatMap((list) => resolveHostingEnvironment(context, list) ?? []).map(findSpreadDomainKind)),
+  ];
+}

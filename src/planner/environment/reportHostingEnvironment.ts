@@ -1,0 +1,97 @@
+import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { omitUndefined } from "../../kernel/collections.js";
+import type { HostingEnvironmentSummary } from "../../results/planEnvironmentSchemas.js";
+import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { createPlanPresetReader } from "../settings/planPresetReader.js";
+import { findEnvironmentForPriceList } from "./assumedHostingEnvironment.js";
+import { computeOutagesUnderPractices } from "./computeExternalOutages.js";
+import { listDowntimeCauses } from "./downtimeCauses.js";
+import { sumPracticeStaffHours } from "./externalOutageProfile.js";
+import { buildPracticeScenarioFields, getPracticeStaffHours } from "./operatingPractices.js";
+
+/** Returns a candidate's environment, or else the one that is typical of its prices. */
+export const getCandidateHostingEnvironment = ({ outageProfile, scenario }: PlanCandidate): HostingEnvironmentName =>
+  outageProfile?.name ?? findEnvironmentForPriceList(scenario.prices.name);
+
+/** Summarizes which environment a plan assumed and what it adds to a candidate, or what a typical one would add. */
+export function summarizeHostingEnvironment(
+  context: ParsedPlanRequest,
+  candidate: PlanCandidate,
+  isRecommended: boolean,
+): HostingEnvironmentSummary {
+  const { outageProfile, changes, practices = [] } = candidate;
+  const name = getCandidateHostingEnvironment(candidate);
+  const isIncluded = outageProfile?.name !== undefined;
+  const counted = outageProfile?.adopted.outages ?? [];
+  const outages = isIncluded
+    ? counted
+    : (computeOutagesUnderPractices(context, changes, name, practices)?.outages ?? []).filter(({ cause }) =>
+        counted.every((outage) => outage.cause !== cause),
+      );
+  const downtimePerYear = outages.reduce((sum, { unavailability }) => sum + unavailability * YEAR, 0);
+  const isSpecified = context.document.environment !== undefined;
+  const [added, label] = [
+    formatDuration(downtimePerYear),
+    `${isSpecified && isIncluded ? "" : "typical "}${name} environment`,
+  ];
+  const source = `${isSpecified ? "Includes the" : "Assumes a"} ${label}`;
+  const included = isRecommended ? `${source}, which causes ${added}/year of the downtime.` : `${source}.`;
+  return {
+    name,
+    isIncluded,
+    isSpecified,
+    downtimePerYear,
+    causes: listDowntimeCauses(outages),
+    text: isIncluded ? included : `Not included: a ${label} would add ${added} of downtime/year.`,
+  };
+}
+
+/** Returns notes on how to read a plan's metrics when an environment is included. */
+export function listExternalOutageNotes({ outageProfile, scenario }: PlanCandidate): string[] {
+  if (!outageProfile) return [];
+  const { rangeFactor } = scenario.environment;
+  return [
+    "the RTO, the RPO, what moves the downtime and what takes the service down are those of the cluster alone",
+    ...(outageProfile.name
+      ? [
+          `real services differ from a typical one by up to a factor of ${rangeFactor}; confidence intervals do not include that`,
+        ]
+      : []),
+  ];
+}
+
+/** Adds the environment and the practices to the scenario of a candidate's cluster, so that `run` counts what the plan counted. */
+export function addEnvironmentToScenario(
+  scenario: RawScenarioFields,
+  { outageProfile, copies }: PlanCandidate,
+): RawScenarioFields {
+  if (!outageProfile) return scenario;
+  const { adopted } = outageProfile;
+  const objectives = asMappingOrEmpty(scenario.objectives);
+  const hours = sumPracticeStaffHours(adopted) / copies;
+  return {
+    ...scenario,
+    ...omitUndefined(adopted.keys),
+    ...(hours > 0 && { staffHours: Number(scenario.staffHours ?? 0) + hours }),
+    ...((objectives.rto ?? objectives.rpo) !== undefined && { objectives: { ...objectives, covers: "cluster" } }),
+  };
+}
+
+/** Lists the presets behind a candidate's practices and its environment's outages. */
+export function listExternalOutageAssumptions(context: ParsedPlanRequest, candidate: PlanCandidate): AssumedDefault[] {
+  const { outageProfile, changes, scenario } = candidate;
+  if (!outageProfile) return [];
+  const { practices, keys } = outageProfile.adopted;
+  const presets = createPlanPresetReader(context);
+  buildPracticeScenarioFields(context.document, practices, presets);
+  for (const practice of practices) getPracticeStaffHours(practice, presets);
+  const modeled = deriveCandidateScenario(context, { ...changes, ...keys, state: scenario.state });
+  const isNew = ({ what }: AssumedDefault): boolean =>
+    scenario.assumptions.every((assumption) => assumption.what !== what);
+  return [...("problems" in modeled ? [] : modeled.assumptions.filter(isNew)), ...presets.assumptions];
+}

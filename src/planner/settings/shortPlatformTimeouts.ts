@@ -1,0 +1,27 @@
+import { listPresetNames } from "../../input/presets/catalog.js";
+import { asMappingOrEmpty } from "../rawScenarioFields.js";
+import type { TunableSetting } from "./tunableSetting.js";
+
+/** Shortens a platform's timeouts to the values that its vendor or its operators recommend. */
+export const shortTimeoutsSetting: TunableSetting = {
+  varies: "timeouts and tolerations of the cluster software, down to what its makers name (`settings.platforms`)",
+  costs: "nothing; a short silence is then taken for a loss sooner",
+  helps: "downtime",
+  apply({ context, candidate, document }) {
+    const { platform } = candidate.scenario;
+    if (!platform) return undefined;
+    const { catalog } = context.request;
+    const prefix = `settings.platforms.${platform.name}`;
+    const shorter = listPresetNames(catalog, prefix).map((name) => [
+      name,
+      catalog.presets.get(`${prefix}.${name}`)!.value,
+    ]);
+    const raw = asMappingOrEmpty(document.platform);
+    const given = asMappingOrEmpty(raw.settings);
+    if (shorter.length === 0 || shorter.every(([name]) => given[String(name)] !== undefined)) return undefined;
+    return {
+      label: `short timeouts of ${platform.name}`,
+      changes: { platform: { ...raw, settings: { ...Object.fromEntries(shorter), ...given } } },
+    };
+  },
+};

@@ -1,0 +1,60 @@
+import { majoritySize } from "../../../cluster/quorum/majority.js";
+import { deterministic } from "../../../kernel/distributions/deterministic.js";
+import type { WorldState } from "../../../kernel/worldStateLayout.js";
+import type { FaultableClusterMembers, FaultKind } from "../../platformFailoverModel.js";
+import type { FailoverPhase } from "../incident/sequentialFailoverModel.js";
+import { type MidFailoverNodeReturnPolicy, resumeNodeIfFaultUndetected } from "../incident/transientFault.js";
+import type { RaftElectionParams } from "./raftElection.js";
+import type { RaftModelState } from "./raftModelState.js";
+
+/** Returns the followers among `count` members, of which the first is the leader. */
+export function listRaftFollowers(prefix: string, count: number): FaultableClusterMembers {
+  return { names: Array.from({ length: count - 1 }, (_, i) => `${prefix}-${i + 2}`), faults: ["kill"] };
+}
+
+/** Returns whether the fault leaves the leader running but unreachable. */
+export const leavesLeaderAliveButUnreachable = (fault: FaultKind): boolean =>
+  fault === "partition" || fault === "linkDown";
+
+/**
+ * Return policy of a Raft leader. One that was cut off until it stepped down does not lead when it returns: an election
+ * follows, which counts as a failover.
+ */
+export const resumeLeaderUnlessSteppedDown =
+  (_settings: object, fault: FaultKind): MidFailoverNodeReturnPolicy<WorldState> =>
+  (detected, world) =>
+    resumeNodeIfFaultUndetected(
+      detected || (leavesLeaderAliveButUnreachable(fault) && (world as RaftModelState).oldLeads[0] === 0),
+      world,
+    );
+
+/**
+ * Returns the steps of a Raft leadership transfer on graceful shutdown. The target campaigns at once, regardless of
+ * leases, which takes a message, the votes and its first commit. Sources: etcd server (Stop transfers leadership), raft
+ * (MsgTimeoutNow).
+ */
+export function raftLeadershipTransferPhases(roundTrip: number): readonly FailoverPhase[] {
+  return [
+    { name: "transfer", law: deterministic({ value: 1.5 * roundTrip }), ends: "detected" },
+    { name: "commit", law: deterministic({ value: roundTrip }), ends: "restored" },
+  ];
+}
+
+/**
+ * Returns the number of followers left after the leader is lost, and the majority they need.
+ * @throws RangeError if there are fewer than three members.
+ */
+export function countRaftFollowersAndMajority(members: number): Pick<RaftElectionParams, "followers" | "majority"> {
+  if (!Number.isInteger(members) || members < 3) throw new RangeError(`a new leader needs 3 members, not ${members}`);
+  return { followers: members - 1, majority: majoritySize(members) };
+}
+
+/** Creates the constant delays of a Raft cluster from its tick interval and its network round trip. */
+export const createConstantRaftDelays = (
+  tick: number,
+  roundTrip: number,
+): Pick<RaftElectionParams, "tick" | "message" | "roundTrip"> => ({
+  tick: deterministic({ value: tick }),
+  message: deterministic({ value: roundTrip / 2 }),
+  roundTrip: deterministic({ value: roundTrip }),
+});

@@ -1,0 +1,150 @@
+import { createArchitectureTraitsLookup } from "../architectures/registry.js";
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { NO_QUORUM_SPEC } from "../cluster/membership/membershipConfig.js";
+import type { PlatformPartitionBehavior } from "../cluster/membership/platformPartitions/partitionBehavior.js";
+import type { PartitionKind } from "../cluster/network/partitions.js";
+import { majoritySize } from "../cluster/quorum/majority.js";
+import type { QuorumSpec } from "../cluster/quorum/quorumSpec.js";
+import type { ScenarioWarning } from "../cluster/scenarioSection.js";
+import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
+import { immediate } from "../kernel/distributions/immediate.js";
+import { getPartitionServingRules, type PartitionServingRules } from "../platforms/partitionServingRules.js";
+import type { ResolvedPlatform, Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { type NetworkFault, sampleNetworkFaultTiming } from "./networkFaultTiming.js";
+
+/**
+ * Derives how a platform handles these network faults: when it detects them, who may serve, and whether there can be
+ * two writers.
+ * @param faults must not be empty.
+ */
+export function derivePlatformPartitionBehavior(
+  scenario: Scenario,
+  platform: ResolvedPlatform,
+  faults: readonly NetworkFault[],
+): PlatformPartitionBehavior {
+  const { spec, architecture } = scenario;
+  const { design } = createArchitectureTraitsLookup(architecture);
+  const declared = getPartitionServingRules(platform.name, platform.settings, spec.nodes);
+  const rules: PartitionServingRules = design.majorityDecides
+    ? { decidedBy: "majority", oldPrimary: "stops" }
+    : declared;
+  const usesOwnQuorum = spec.quorum !== undefined && (design.majorityDecides || acceptsQuorum(rules, spec.quorum));
+  const arbiter =
+    typeof rules.decidedBy === "object" && !(usesOwnQuorum && rules.hasConfigurableQuorum)
+      ? rules.decidedBy.arbiter
+      : undefined;
+  // Where every node serves, a second instance is normal: only a platform that leaves it open can have two writers there.
+  const oldPrimary = design.sharesLoad && !rules.limitation ? "stops" : rules.oldPrimary;
+  const timing = sampleNetworkFaultTiming(scenario, platform, faults);
+  const resync = rules.needsReconciling ? spec.takeover.manual : immediate();
+  return {
+    platform: platform.name,
+    ...timing,
+    oldPrimary,
+    quorum: design.majorityDecides ? undefined : buildQuorum(rules, spec, usesOwnQuorum),
+    network: spec.network?.specified?.resync ? timing.network : { ...timing.network, resync },
+    hasArbiter: arbiter !== undefined,
+    note: describeAssumptions(rules, usesOwnQuorum, timing.failsOver),
+    warnings: flattenAndDropFalsy<ScenarioWarning>(
+      warnOfIgnoredKeys(platform, spec, usesOwnQuorum),
+      warnOfOpenQuestions(platform, rules, faults),
+      timing.failsOver && warnOfTwoWriters(platform, { ...rules, oldPrimary }, spec),
+    ),
+  };
+}
+
+/**
+ * Returns the quorum that a platform adds to a scenario with no quorum and no network faults (a majority of nodes must
+ * be up), with a note. Undefined if the platform's nodes do not vote. A pair is assumed to have a third vote elsewhere.
+ */
+export function findPlatformImpliedQuorum(
+  { spec, architecture }: Scenario,
+  { name, settings }: ResolvedPlatform,
+): { readonly quorum?: QuorumSpec; readonly note: string } | undefined {
+  const { design } = createArchitectureTraitsLookup(architecture);
+  const rules = getPartitionServingRules(name, settings, spec.nodes);
+  if (spec.quorum || spec.nodes < 3 || design.majorityDecides || rules.decidedBy !== "majority") return undefined;
+  const needs = `it needs ${majoritySize(spec.nodes)} of the ${spec.nodes} nodes for a quorum`;
+  if (!design.failsOver && !design.sharesLoad)
+    return { note: `${needs}, which the architecture ${architecture} does not model` };
+  return { quorum: buildQuorum(rules, spec, false), note: needs };
+}
+
+/** A scenario's `quorum:` can say where the votes are. It cannot add votes to a platform that counts none, or switch off those that it needs. */
+function acceptsQuorum(
+  { decidedBy, hasConfigurableQuorum }: PartitionServingRules,
+  { policy, whenLost }: QuorumSpec,
+): boolean {
+  return hasConfigurableQuorum === true || (decidedBy !== "nobody" && policy !== "none" && whenLost !== "ignore");
+}
+
+function buildQuorum(
+  rules: PartitionServingRules,
+  { quorum, takeover }: ClusterSpec,
+  usesOwnQuorum: boolean,
+): QuorumSpec {
+  if (usesOwnQuorum && rules.hasConfigurableQuorum) return quorum!;
+  const votes = usesOwnQuorum
+    ? quorum!
+    : { ...NO_QUORUM_SPEC, policy: rules.decidedBy === "majority" ? ("majority" as const) : ("none" as const) };
+  if (rules.oldPrimary === "keepsWriting") return { ...votes, whenLost: "freeze" };
+  // A platform that fences has stopped the node by the time it decides. Otherwise stopping is assumed to take as long
+  // as starting.
+  return { ...votes, whenLost: "stop", stop: rules.oldPrimary === "stops" ? immediate() : takeover.law };
+}
+
+function warnOfIgnoredKeys(
+  { name }: ResolvedPlatform,
+  { network, quorum }: ClusterSpec,
+  usesOwnQuorum: boolean,
+): ScenarioWarning[] {
+  const reason =
+    quorum?.policy === "none" || quorum?.whenLost === "ignore" ? "cannot run without its quorum" : "counts no votes";
+  const isQuorumIgnored = quorum !== undefined && !usesOwnQuorum;
+  return flattenAndDropFalsy(
+    network?.specified?.detection &&
+      `network.detection has no effect: ${name} detects network faults as its settings say (platform.settings)`,
+    isQuorumIgnored && `quorum: has no effect, because ${name} ${reason}`,
+  ).map((text) => ({ code: "overridden-by-platform", text }));
+}
+
+/** The code of a warning that part of a result is not the platform's own behavior. */
+export const PLATFORM_UNMODELED_WARNING_CODE = "not-modeled-for-platform";
+
+const PARTIAL_PARTITIONS: readonly (PartitionKind | undefined)[] = ["one-way", "bridge", "ring"];
+
+function warnOfOpenQuestions(
+  { name }: ResolvedPlatform,
+  { limitation }: PartitionServingRules,
+  faults: readonly NetworkFault[],
+): ScenarioWarning[] {
+  const partial = [...new Set(faults.map(({ shape }) => shape).filter((shape) => PARTIAL_PARTITIONS.includes(shape)))];
+  return flattenAndDropFalsy(
+    limitation &&
+      `${name} ${limitation}: the result on two writers follows the scenario's quorum: and fencing:, not ${name}`,
+    partial.length > 0 &&
+      `the model of ${name} covers complete partitions only: a ${partial.join(" or ")} partition is treated as complete, and ${name} may behave differently`,
+  ).map((text) => ({ code: PLATFORM_UNMODELED_WARNING_CODE, text }));
+}
+
+function warnOfTwoWriters(
+  { name }: ResolvedPlatform,
+  { oldPrimary, limitation }: PartitionServingRules,
+  { fencing }: ClusterSpec,
+): ScenarioWarning[] {
+  if (oldPrimary === "stops" || limitation || fencing) return [];
+  const text = `${name} does not fence a node that is cut off, so it can still write after another has taken over (add fencing:)`;
+  return [{ code: "platform-does-not-fence", text }];
+}
+
+function describeAssumptions({ decidedBy }: PartitionServingRules, usesOwnQuorum: boolean, failsOver: boolean): string {
+  const decider = usesOwnQuorum
+    ? "votes are counted as quorum: says"
+    : typeof decidedBy === "object"
+      ? `so is ${decidedBy.arbiter}, which is assumed never to fail`
+      : decidedBy === "majority"
+        ? "a majority of the nodes decides"
+        : "each side decides for itself";
+  const outcome = failsOver ? "" : "; it never fails over after one, so the outage lasts until the network is back";
+  return `network faults are timed as its partition and linkDown drills are${outcome}. Clients are on the larger side of a partition; ${decider}`;
+}

@@ -1,0 +1,37 @@
+import { unwrapOrThrowInputError } from "../../api/inputError.js";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
+import {
+  type ParsedValidScenario,
+  resolveDesignOrThrow,
+  resolveStackDesignsOrThrow,
+} from "../../api/resolveScenarioDesigns.js";
+import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
+
+/**
+ * A scenario, or one of its blocks, as editable plain data with normalized keys. An edited draft is parsed again before
+ * it is used.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: the scenario parser validates it.
+export type UnvalidatedScenarioObject = Record<string, any>;
+
+/** The style in which the command line prints to a pipe. */
+export const PLAIN_TEXT_STYLE = { color: false, width: 100 };
+
+export const parseScenarioUnvalidated = (text: string): UnvalidatedScenarioObject =>
+  JSON.parse(JSON.stringify(parseAndNormalizeScenario(text, "", loadPresetCatalog()).data));
+
+/**
+ * Parses a scenario's text.
+ * @throws InputError listing every problem.
+ */
+export const parseScenarioOrThrow = (text: string, file = "scenario.yaml"): ParsedValidScenario =>
+  unwrapOrThrowInputError(parseScenario(text, file, loadPresetCatalog()));
+
+/**
+ * Checks that `hasim run` can evaluate a parsed scenario.
+ * @throws InputError otherwise.
+ */
+export function requireRunnableScenario(parsed: ParsedValidScenario): void {
+  if (!resolveStackDesignsOrThrow(parsed)) resolveDesignOrThrow(parsed);
+}

@@ -1,0 +1,34 @@
+import type { TimelineState } from "../../cluster/trace/timelineStates.js";
+import type { RequestOutcomeRateInterval } from "../../results/drillResult.js";
+
+/** The CSS class that colors each state, and the symbol that identifies it without color. */
+export const TIMELINE_STATE_STYLES: Readonly<Record<TimelineState, readonly [tone: string, sign: string]>> = {
+  serves: ["good", "✓"],
+  "one of two writers": ["alarm", "!!"],
+  "stands by": ["idle", "○"],
+  "takes over": ["busy", "↑"],
+  "may not serve": ["doubt", "–"],
+  reconciles: ["busy", "⇄"],
+  suspected: ["doubt", "?"],
+  "to be fenced": ["doubt", "↯"],
+  "failed, unseen": ["doubt", "?"],
+  failed: ["bad", "✕"],
+  restarts: ["busy", "↻"],
+  whole: ["idle", "✓"],
+  divided: ["doubt", "✕"],
+  held: ["idle", "✓"],
+  lost: ["bad", "✕"],
+  "one at most": ["idle", "✓"],
+  "two at once": ["alarm", "!!"],
+};
+
+/** Describes what clients experience during an interval, as a CSS class and a label. */
+export function describeClientImpact({ offered, failed, queued }: RequestOutcomeRateInterval): {
+  tone: string;
+  text: string;
+} {
+  const lost = offered > 0 ? Math.round((100 * failed) / offered) : 0;
+  if (lost === 100) return { tone: "bad", text: "✕ failed" };
+  if (failed > 1e-9 * offered) return { tone: "doubt", text: `✕ ${lost || "under 1"} % failed` };
+  return queued > 0 ? { tone: "doubt", text: "… waiting" } : { tone: "good", text: "✓ served" };
+}
