@@ -1,3 +1,4 @@
+import "../input/disableZodJit.js";
 import yargs, { type Argv } from "yargs";
 import { createInputError, InputError } from "../api/inputError.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";

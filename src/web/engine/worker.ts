@@ -1,4 +1,4 @@
-import "./disableEval.js";
+import "../../input/disableZodJit.js";
 import { InputError } from "../../api/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import type { WallClockLimit } from "../../study/method/runOptions.js";
