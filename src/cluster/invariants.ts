@@ -24,12 +24,16 @@ const REBUILDING_ROLES: readonly number[] = [NodeRole.DECLARING, NodeRole.PROVIS
 const ROLES_WITH_SLOT: readonly number[] = [ACTIVE, TAKING_OVER, MANUAL, STOPPED, RECONCILING, ...REBUILDING_ROLES];
 const ROLES_WITHOUT_SLOT: readonly number[] = [IDLE, LATENT, CLAIMING, RIVAL_WRITER];
 
-/** Asserts one invariant. `index` is the number of the node, slot or other member that the name of the invariant begins with. */
+/**
+ * Asserts one invariant. `index` is the number of the node, slot or other member that the name of the invariant begins
+ * with.
+ */
 type Assert = (invariant: string, holds: boolean, index?: number) => void;
 
 /**
- * Wraps a cluster model so that its invariants are asserted at the start and after every handler; results do not change. This is for
- * tests: each check scans the whole state, and a model that is not wrapped pays nothing. To check a stack, wrap the models of its services.
+ * Wraps a cluster model so that its invariants are asserted at the start and after every handler; results do not
+ * change. This is for tests: each check scans the whole state, and a model that is not wrapped pays nothing. To check a
+ * stack, wrap the models of its services.
  * @throws Error from a handler. It names the activity, each violated invariant, and the node or slot that violates it.
  */
 export function withInvariantChecks<M extends ClusterModel>(model: M): M {

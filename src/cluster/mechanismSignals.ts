@@ -31,7 +31,7 @@ export interface ClusterMechanismSignals extends ModelLifecycleSignals {
    */
   detectNow(node: NodeId): void;
   detectAfter(node: NodeId, distribution: Distribution): void;
-  /** Restarting a node in place has not helped. Recovery proceeds as if no restart had been tried. */
+  /** Restarts in place of a node that was declared down have failed. Recovery proceeds as if none had been tried. */
   restartsFailed(node: NodeId): void;
   /** The cluster has declared a node down. Another node may take over its work, which takes the time `takeover`. */
   nodeDeclaredDown(node: NodeId, takeover: Distribution): void;
@@ -168,7 +168,8 @@ export interface ClusterMechanismQueries {
   /** Returns a working idle node among `candidates` for a slot that needs one, or −1 if there is none. */
   findSpare(slot: WorkSlotId, candidates: SpareCandidates): NodeId;
   /**
-   * Records in `poll` whether each node's group has quorum, if that depends on history. Returns false if it does not.
+   * Records in `poll` whether each node's group has quorum, if that depends on history. Returns false if quorum does
+   * not depend on history.
    */
   decideQuorum(poll: QuorumVoteCountInput): boolean;
   /** Returns whether a live node is suspected to be dead. */

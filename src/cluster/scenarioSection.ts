@@ -46,10 +46,10 @@ export interface ScenarioSectionDefaultsContext extends Pick<ArchitectureTraitsL
   readonly nodes: number;
   readonly defaults: PresetDefaultsTracker;
   /**
-   * Returns the time from a failure to its detection over the scenario's network: `own` if given, else the scenario's.
+   * Returns the time from a failure to its detection over the scenario's network: `self` if given, else the scenario's.
    */
   detection(self: DistributionNotation | undefined): Distribution;
-  /** Returns the repair by a crew: `own` if given, else the scenario's. */
+  /** Returns the repair by a crew: `self` if given, else the scenario's. */
   repair(self: DistributionNotation | undefined): RepairSpec;
   /** Returns the time an operator needs to finish what did not work automatically. */
   manualRecovery(): Distribution;

@@ -118,8 +118,8 @@ function validateService(service: ImportedService, catalog: PresetCatalog): Prob
 }
 
 /**
- * Signs that a system runs at a cloud provider. Image registries and object stores are not among them, because servers anywhere
- * use those.
+ * Signs that a system runs at a cloud provider. Image registries and object stores are not among them, because servers
+ * anywhere use those.
  */
 const CLOUD_HOSTING_PATTERNS: readonly (readonly [what: string, pattern: RegExp])[] = [
   [

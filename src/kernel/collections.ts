@@ -1,6 +1,9 @@
 // Helpers for lists and plain objects.
 
-/** Adds the values from left to right. For long samples use `compensatedSum`, whose error does not grow with their count. */
+/**
+ * Adds the values from left to right. For long samples use `compensatedSum`, whose error does not grow with their
+ * count.
+ */
 export const sum = (values: ArrayLike<number>): number => sumBy(values, (value) => value);
 
 /** Adds `term(item)` over the items, from left to right. */

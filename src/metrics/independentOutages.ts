@@ -19,8 +19,9 @@ export interface IndependentOutageCause {
 }
 
 /**
- * Puts independent outages in series with a solved model: the service is up when both are. A chain with all of them would have three times
- * the states for each cause. Their own start-up transient, a few hours of a mission, is neglected; the time to the first outage is not known.
+ * Puts independent outages in series with a solved model: the service is up when both are. A chain with all of them
+ * would have three times the states for each cause. Their own start-up transient, a few hours of a mission, is
+ * neglected; the time to the first outage is not known.
  */
 export function addOutagesInSeries(
   model: SolverResultReader,

@@ -27,8 +27,9 @@ export function estimateMissionEventCount(sample: MonteCarloSampleTable, column:
 }
 
 /**
- * The probability that an event happens in a mission, from the column that holds 1 where it did. If it happened in every replication the
- * estimate is 1, as the other methods give it, so that its type does not depend on the method chosen.
+ * The probability that an event happens in a mission, from the column that holds 1 where it did. If it happened in
+ * every replication the estimate is 1, as the other methods give it, so that its type does not depend on the method
+ * chosen.
  */
 export function estimateMissionEventProbability(
   sample: MonteCarloSampleTable,

@@ -179,7 +179,9 @@ export function estimateOnTimeRecoveryShare(
   return share && { share, observed: 1 - late / counts.incidents };
 }
 
-/** Estimates RTO compliance for the given disruption classes from unweighted runs; null if no incident tested the RTO. */
+/**
+ * Estimates RTO compliance for the given disruption classes from unweighted runs; null if no incident tested the RTO.
+ */
 export function estimateSampleRtoCompliance(
   sample: MonteCarloSampleRows,
   classes: readonly number[],

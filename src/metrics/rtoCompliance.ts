@@ -13,9 +13,9 @@ export interface OnTimeRecoveryShare {
 }
 
 /**
- * Estimates RTO compliance from the incidents that test the RTO: outages or, where there are none, lost members of a service
- * that goes on without them. Incidents of another impact never raise the result. They lower it when they exceed the RTO
- * significantly more often, as a write stall without a timeout does.
+ * Estimates RTO compliance from the incidents that test the RTO: outages or, where there are none, lost members of a
+ * service that goes on without them. Incidents of another impact never raise the result. They lower it when they exceed
+ * the RTO significantly more often, as a write stall without a timeout does.
  * @param classes numbers of the disruption classes to pool.
  * @param estimateShare returns the share for the given incident kinds, or null if there was no such incident.
  * @returns null if no incident tested the RTO.
@@ -35,8 +35,8 @@ export function estimateRtoCompliance(
 }
 
 /**
- * Returns the rate of the incidents that test an objective in one disruption class: that of outages or, where there are none,
- * that of lost members.
+ * Returns the rate of the incidents that test an objective in one disruption class: that of outages or, where there are
+ * none, that of lost members.
  */
 export function getRtoRelevantIncidentRate(
   disruptionClass: number,

@@ -16,8 +16,8 @@ import { listRtoRpoTargets, type RtoRpoObjective, type RtoRpoTarget } from "./rt
 import type { RtoRpoComplianceTarget } from "./verdict.js";
 
 /**
- * How quickly a service that rides through the loss of a member or a site stops sending clients to it. The service is up
- * meanwhile, but those clients are not served, so the loss meets the RTO only if they are rerouted in time.
+ * How quickly a service that rides through the loss of a member or a site stops sending clients to it. The service is
+ * up meanwhile, but those clients are not served, so the loss meets the RTO only if they are rerouted in time.
  */
 export interface ClientReroutingCompliance {
   readonly of: DisruptionClass;

@@ -74,7 +74,9 @@ function observeSiteRecovery(cluster: CompiledCluster, of: DisruptionClass): Mea
   ];
 }
 
-/** Covers what stops the whole service: disruptions, corruption, storage, and a failure domain that holds everything. */
+/**
+ * Covers what stops the whole service: disruptions, corruption, storage, and a failure domain that holds everything.
+ */
 function observeServiceRecovery({ config, nodes }: CompiledCluster, of: DisruptionClass): MeasuredDurationSample[] {
   const { disruptions = [], storage, sites = [] } = config;
   return observeAll([

@@ -35,7 +35,7 @@ import {
 
 /**
  * The recovery time objective: the longest acceptable time to recover. It is judged for each disruption class by the
- * fraction of relevant incidents in which it is met.
+ * fraction of the incidents that test it in which it is met (see `estimateRtoCompliance`).
  */
 export const rtoObjective = {
   label: "the RTO",
@@ -158,7 +158,10 @@ export function describeWhereRtoClockStops({ at }: RtoResult): string {
 
 const NO_REBUILD = "no procedure to rebuild a lost server";
 
-/** Whether this is a single server with safeguards: its storage and backup keep the data, but nothing replaces the server. */
+/**
+ * Whether this is a single server with safeguards: its storage and backup keep the data, but nothing replaces the
+ * server.
+ */
 function lacksRebuild({ scenario: { spec, needs }, design }: PricedDesign): boolean {
   return spec.nodes === 1 && design.recoveryPoint === "shared" && needs?.safeguards?.required === true;
 }

@@ -67,8 +67,8 @@ export function judgeShareWithSampleError(
 }
 
 /**
- * Judges an unavailability against the maximum allowed, allowing for the few measurements that it may rest on. Downtime is taken
- * to be proportional to the least certain mean.
+ * Judges an unavailability against the maximum allowed, allowing for the few measurements that it may rest on. Downtime
+ * is taken to be proportional to the least certain mean.
  * @param inputs any specification; every distribution in it is searched for measurements.
  */
 export function judgeDowntimeWithSampleError(
@@ -136,7 +136,9 @@ function searchForObservations(value: unknown, key: string): TaggedObservations[
   }));
 }
 
-/** Formats why a verdict is inconclusive, as a clause that follows the estimate: " from 3 drills; 29 would settle it". */
+/**
+ * Formats why a verdict is inconclusive, as a clause that follows the estimate: " from 3 drills; 29 would settle it".
+ */
 export function formatSmallSampleCaveat(few: SmallSampleCaveat | undefined, noun: string = "drill"): string {
   if (few === undefined) return "";
   const remedy = few.needed === null ? UNSETTLED : `${few.needed} ${SETTLED}`;

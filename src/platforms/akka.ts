@@ -35,9 +35,10 @@ const REAPER_INTERVAL = 1;
 
 /**
  * Failover model of an Akka cluster that loses the node running a singleton or shard region. The node becomes
- * unreachable when the phi accrual failure detector (normally distributed intervals) crosses its threshold, and is
- * downed once membership has been stable. Its actors start elsewhere after the down removal margin, during which the
- * other side of a partition downs itself. A node that shuts down gracefully leaves first.
+ * unreachable when the phi accrual failure detector (with a logistic approximation of normally distributed intervals)
+ * crosses its threshold, and is downed once membership has been stable. Its actors start elsewhere after the down
+ * removal margin, during which the other side of a partition downs itself. A node that shuts down gracefully leaves
+ * first.
  * Sources: akka cluster reference.conf (failure-detector, split-brain-resolver), SplitBrainResolverProvider.scala
  * (downRemovalMargin); Akka documentation, split brain resolver, expected failover time: about 45 s.
  */

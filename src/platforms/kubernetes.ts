@@ -185,7 +185,9 @@ function buildSteps(settings: Settings, fault: FaultKind): FailoverPhase[] {
   }
 }
 
-/** A Deployment starts the new pod at once. A StatefulSet or a ReadWriteOnce volume needs the old one to have exited. */
+/**
+ * A Deployment starts the new pod at once. A StatefulSet or a ReadWriteOnce volume needs the old one to have exited.
+ */
 const podExitSteps = ({ workload, shutdown = 0, termination }: Settings): FailoverPhase[] =>
   workload === "deployment"
     ? []

@@ -92,7 +92,9 @@ export function applyScenarioOverrides(
   return { data, problems };
 }
 
-/** Rewrites `slo: 99.9%` as `slo: {target: 99.9%}`, so that a flag for another of its keys leaves the target in place. */
+/**
+ * Rewrites `slo: 99.9%` as `slo: {target: 99.9%}`, so that a flag for another of its keys leaves the target in place.
+ */
 function expandSloShorthand(document: unknown): unknown {
   const slo = getField(document, "slo");
   return typeof slo === "string" || typeof slo === "number" ? withField(document, ["slo", "target"], slo) : document;

@@ -43,7 +43,10 @@ export const listFailureModesSpelledAlike = (data: unknown): string[] =>
     return Object.keys(modes).filter((name) => counts.get(foldCaseAndSeparators(name))! > 1);
   });
 
-/** Lists the failure modes whose name always means the preset. `gpu` is not one: with a life of its own it is a custom mode. */
+/**
+ * Lists the failure modes whose name always means the preset. `gpu` is not one: with a life of its own it is a custom
+ * mode.
+ */
 export const listReservedFailureModes = (catalog: PresetCatalog): string[] =>
   listPresetNames(catalog, "failures").filter((name) => !catalog.presets.has(`failures.${name}.customIfLifeGiven`));
 
@@ -52,8 +55,8 @@ export const findSimilarFailureMode = (name: string, presets: readonly string[])
   foldCaseAndSeparators(name) === "operatingsystem" ? "os" : findClosestMatch(name, presets);
 
 /**
- * Warns of custom failure modes that are named like a preset and have no repair time. A misspelled `aplication` waits for a technician
- * instead of restarting.
+ * Warns of custom failure modes that are named like a preset and have no repair time. A misspelled `aplication` waits
+ * for a technician instead of restarting.
  */
 export const warnOfMisspelledFailureModes = (data: unknown, presets: readonly string[]): ValidationFinding[] =>
   findModeBlocks(data).flatMap(({ path, modes }) =>

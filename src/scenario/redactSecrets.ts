@@ -10,9 +10,9 @@ const WITHHELD = "is not valid here; the value is not shown because it may conta
 const SECRET_KEY = /(password|passwd|passphrase|pwd|secret|api[-_]?key)$/i;
 
 /**
- * Makes the problems of a scenario text safe to show in a CI log. A text that does not resemble a scenario gets one problem that quotes
- * nothing of it. Otherwise a problem keeps its position and key, and quotes at most a single value that does not look like a credential.
- * Problems with flags are unchanged.
+ * Makes the problems of a scenario text safe to show in a CI log. A text that does not resemble a scenario gets one
+ * problem that quotes nothing of it. Otherwise a problem keeps its position and key, and quotes at most a single value
+ * that does not look like a credential. Problems with flags are unchanged.
  */
 export function redactSecretsInProblems(
   problems: readonly Problem[],

@@ -43,7 +43,9 @@ export const sloSchema = z
   ])
   .describe("An SLO to assess: 99.9%, or {target: 99.9%, window: 30d, longerThan: 15min}. It changes no verdict.");
 
-/** Fills in the defaults of `slo:`. Without a target of its own it takes the availability objective, if there is one. */
+/**
+ * Fills in the defaults of `slo:`. Without a target of its own it takes the availability objective, if there is one.
+ */
 export function resolveSlo(given: z.output<typeof sloSchema> | undefined, availability?: number): SloSpec | undefined {
   if (given === undefined) return undefined;
   if (typeof given === "number") return { target: given, window: DEFAULT_WINDOW, longerThan: undefined };

@@ -11,8 +11,8 @@ export const listAmbiguousInputWarnings = ({ inputWarnings = [] }: Scenario): Sc
   inputWarnings.map(({ path, message }) => ({ code: AMBIGUOUS_INPUT_WARNING_CODE, text: `${path}: ${message}` }));
 
 /**
- * Warns if an RTO or RPO is not met in the given share of incidents but is met in that share of years. Release 0.1.0 read
- * `compliance: 95%` as a share of years, so an older scenario may mean that.
+ * Warns if an RTO or RPO is not met in the given share of incidents but is met in that share of years. Release 0.1.0
+ * read `compliance: 95%` as a share of years, so an older scenario may mean that.
  */
 export function warnIfRtoRpoMetOnlyPerYear(
   { objectives: { compliance }, assumptions }: Scenario,

@@ -189,7 +189,10 @@ function simulateWorkAndCredits(
   };
 }
 
-/** Solves the Markov chain of a design. The outages of its environment are independent of it, and are added in closed form. */
+/**
+ * Solves the Markov chain of a design. The outages of its environment are independent of it, and are added in closed
+ * form.
+ */
 function solve(scenario: Scenario, { model }: ClusterDesign, options: ExactSolverOptions = {}): ModelMetrics {
   if (scenario.environment.modeledOutages.length === 0) return computeExactMetrics(model, scenario.horizon, options);
   const cluster = buildClusterDesign(scenario.architecture, removeEnvironmentOutages(scenario.spec));

@@ -33,7 +33,8 @@ export function derivePlatformPartitionBehavior(
     typeof rules.decidedBy === "object" && !(usesOwnQuorum && rules.hasConfigurableQuorum)
       ? rules.decidedBy.arbiter
       : undefined;
-  // Where every node serves, a second instance is normal: only a platform that leaves it open can have two writers there.
+  // Where every node serves, a second instance is normal: only a platform that leaves it open can have two writers
+  // there.
   const oldPrimary = design.sharesLoad && !rules.limitation ? "stops" : rules.oldPrimary;
   const timing = sampleNetworkFaultTiming(scenario, platform, faults);
   const resync = rules.needsReconciling ? spec.takeover.manual : immediate();
@@ -70,7 +71,10 @@ export function findPlatformImpliedQuorum(
   return { quorum: buildQuorum(rules, spec, false), note: needs };
 }
 
-/** A scenario's `quorum:` can say where the votes are. It cannot add votes to a platform that counts none, or switch off those that it needs. */
+/**
+ * A scenario's `quorum:` can say where the votes are. It cannot add votes to a platform that counts none, or switch off
+ * those that it needs.
+ */
 function acceptsQuorum(
   { decidedBy, hasConfigurableQuorum }: PartitionServingRules,
   { policy, whenLost }: QuorumSpec,

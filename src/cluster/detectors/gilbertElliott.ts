@@ -26,10 +26,10 @@ type Matrix = readonly [fromGood: GilbertElliottStateVector, fromBad: GilbertEll
 
 /**
  * Creates a link that loses a fraction `share` of its heartbeats in bursts of mean length `burst`: all of them in the
- * bad state and none in the good (Gilbert 1960). It leaves the bad state with probability 1/burst, and enters it at the
- * rate that gives `share`.
- * @throws RangeError unless 0 < share < 1, burst ≥ 1 and the good state lasts at least one heartbeat: share ≤
- * burst/(burst + 1).
+ * bad state and none in the good (a special case of Gilbert 1960). It leaves the bad state with probability 1/burst,
+ * and enters it at the rate that gives `share`.
+ * The caller must ensure that burst ≥ 1 and 0 < share ≤ burst/(burst + 1), so that each state lasts at least one
+ * heartbeat on average.
  */
 export function createBurstyLink(share: number, burst: number): GilbertElliottLink {
   const toGood = 1 / burst;
@@ -43,8 +43,9 @@ export function meanHeartbeatLossRate({ lossGood, lossBad, toBad, toGood }: Gilb
 
 /**
  * Returns the distribution of the time until a live node is falsely declared dead after `misses` consecutive losses on
- * a bursty link, by skipping ahead. The link starts in steady state. `every` is the heartbeat interval in seconds.
- * @throws RangeError unless losses are in [0, 1), transitions are in (0, 1], misses is an integer ≥ 1 and every > 0.
+ * a bursty link, without simulating each heartbeat. The link starts in steady state. `every` is the heartbeat interval
+ * in seconds.
+ * @throws RangeError unless the link's probabilities are in range, misses is an integer ≥ 1 and every > 0.
  */
 export function burstySuspicionDistribution(
   setting: GilbertElliottLink & { readonly misses: number; readonly every: number },

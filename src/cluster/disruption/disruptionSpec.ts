@@ -26,6 +26,9 @@ export interface DisruptionSpec {
   readonly mending: DowntimePhase;
   /** True if it corrupts every replica, so that all writes since the last clean copy are lost. */
   readonly losesData: boolean;
-  /** True if `environment:` or `changes:` added it. The solver keeps these out of the chain and adds them in closed form. */
+  /**
+   * True if `environment:` or `changes:` added it. The solver keeps these out of the chain and adds them in closed
+   * form.
+   */
   readonly isOfEnvironment?: boolean | undefined;
 }

@@ -1,17 +1,23 @@
 import { DISRUPTION_CLASSES } from "./disruptionClass.js";
 
 /**
- * What an incident demands of a service. An RTO is judged separately for each impact, so that frequent harmless incidents
- * cannot make up for recoveries that take too long.
+ * What an incident demands of a service. An RTO is judged separately for each impact, so that frequent harmless
+ * incidents cannot make up for recoveries that take too long.
  */
 export const IncidentEffectKind = {
   /** The service goes down and has to be recovered. */
   OUTAGE: 0,
   /** One of several members that serve together is lost. The service goes down only if its redundancy is used up. */
   MEMBER_LOST: 1,
-  /** The service pauses and goes on without a recovery: a node freezes briefly, or writes wait for a lost synchronous standby. */
+  /**
+   * The service pauses and goes on without a recovery: a node freezes briefly, or writes wait for a lost synchronous
+   * standby.
+   */
   STALL: 2,
-  /** A service within a stack goes down. This counts as an `OUTAGE` if the whole stack follows, and otherwise not at all. */
+  /**
+   * A service within a stack goes down. This counts as an `OUTAGE` if the whole stack follows, and otherwise not at
+   * all.
+   */
   DEPENDENCY_LOST: 3,
 } as const;
 

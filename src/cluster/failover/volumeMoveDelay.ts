@@ -14,7 +14,10 @@ interface TakeoverTimes {
   readonly byPlatform?: PlatformTimingByNodeLossKind | undefined;
 }
 
-/** Returns a function that extends a failover time by the time to move the volume and replay its log, if there is a volume. */
+/**
+ * Returns a function that extends a failover time by the time to move the volume and replay its log, if there is a
+ * volume.
+ */
 export const createVolumeMoveDelayAdder =
   (volume: VolumeFailoverSpec | undefined) =>
   (failover: Distribution): Distribution =>

@@ -91,7 +91,8 @@ export const serviceWideDisruptionMechanism: ClusterMechanism = {
 };
 
 /**
- * Returns the disruptions that stop the whole service. Those that hit individual nodes are shocks (`node/commonCauseShocks.ts`).
+ * Returns the disruptions that stop the whole service. Those that hit individual nodes are shocks
+ * (`node/commonCauseShocks.ts`).
  */
 export const listServiceWideDisruptions = ({ disruptions = [] }: ClusterConfig) =>
   disruptions.filter(({ perNode }) => perNode === undefined);

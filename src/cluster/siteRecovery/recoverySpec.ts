@@ -46,9 +46,15 @@ export interface SiteRecoverySpec {
   readonly manual: Distribution;
   /** If absent, the service stays at its site until that site is lost. */
   readonly failback?: FailbackSpec | undefined;
-  /** Time for a site to resume service without the steps: after a step failed, or, unless `isSymmetric`, after the second site is lost. */
+  /**
+   * Time for a site to resume service without the steps: after a step failed, or, unless `isSymmetric`, after the
+   * second site is lost.
+   */
   readonly comeBack: Distribution;
-  /** Whether the loss of the second site, while it serves, is detected, declared and recovered from like that of the first. */
+  /**
+   * Whether the loss of the second site, while it serves, is detected, declared and recovered from like that of the
+   * first.
+   */
   readonly isSymmetric?: boolean;
 }
 

@@ -23,7 +23,7 @@ export const isCorosyncConf = ({ text }: ImportedTextFile): boolean =>
 
 /**
  * Parses a corosync.conf.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseCorosyncConf(source: ImportedTextFile): CorosyncConf {
   const lines = splitConfigLines(source);

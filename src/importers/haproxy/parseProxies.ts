@@ -14,7 +14,7 @@ const SECTION =
 /**
  * Parses the frontend, backend and listen sections of files read in sequence, each with the lines of its defaults
  * before its own. `option x`, `no option x` and `timeout x` each count as one keyword.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseHaproxyProxies(
   sources: readonly ImportedTextFile[],

@@ -17,7 +17,7 @@ const TOKEN = /"[^"]*"|[#!].*|[{}]|(?:\$\{[^{}]*\}|[^\s{}"#!])+/g;
 
 /**
  * Parses the blocks of a keepalived.conf. A `{` may be on the line after its keyword, and an extra `}` is ignored.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseKeepalivedConf(source: ImportedTextFile, notes: ImportDiagnostics): ConfigFileDirective {
   const file = new ConfigFileDirective("", { file: source.file, line: 1 });

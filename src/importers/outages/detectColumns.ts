@@ -19,7 +19,7 @@ const MAX_COLUMNS = 200;
 
 /**
  * Assigns roles to a table's columns: by header name, by content if there is no header, and by the user's choices.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function detectColumnRoles(
   table: OutageTable,

@@ -1,6 +1,7 @@
 /**
- * Returns the key under which spellings of one label are equal: case, spacing and a final period are ignored, so `Web Shop`,
- * `web-shop` and `webshop` share a key. A separator between digits is kept, so that `rack 1-11` and `rack 11-1` differ.
+ * Returns the key under which spellings of one label are equal: case, spacing and a final period are ignored, so
+ * `Web Shop`, `web-shop` and `webshop` share a key. A separator between digits is kept, so that `rack 1-11` and
+ * `rack 11-1` differ.
  */
 export function toLabelComparisonKey(label: string): string {
   const key = label
@@ -17,7 +18,10 @@ const PASTE_ARTIFACTS = /\u001b\[[\d;]*m|\0|<\/?(?:a|b|i|u|p|em|strong|span|div|
 const EMPHASIS = /(?<![\w*])(\*\*|__|`)([^*`\n]{1,200}?)\1(?![\w*])/g;
 const FULL_WIDTH = /[\uff01-\uff5e]/g;
 
-/** Removes what copying leaves in a cell (color codes, HTML tags, Markdown emphasis) and folds full-width characters to ASCII. */
+/**
+ * Removes what copying leaves in a cell (color codes, HTML tags, Markdown emphasis) and folds full-width characters to
+ * ASCII.
+ */
 export function cleanPastedCell(cell: string): string {
   return cell
     .replace(PASTE_ARTIFACTS, "")

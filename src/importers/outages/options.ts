@@ -40,7 +40,10 @@ export interface OutageHistoryOptions {
   readonly hours?: string;
   /** Counts only these days of the week: "Mon-Fri", or a number of days from Monday. */
   readonly days?: string | number;
-  /** Time zone of service hours, months, `since`, `until` and times without a zone: "+01:00", or on the command line "Europe/Berlin". Default: UTC. */
+  /**
+   * Time zone of service hours, months, `since`, `until` and times without a zone: "+01:00", or on the command line
+   * "Europe/Berlin". Default: UTC.
+   */
   readonly timezone?: string;
   /** Forecasts the downtime of a period this long after the history, with a 95% prediction interval: "180d". */
   readonly forecast?: string;

@@ -21,7 +21,7 @@ const JOINED_RESPONSES = /(?<=\})(?=\{"status":)/g;
 
 /**
  * Parses the outage history in a file. Unreadable cells are added to `problems`.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseOutageHistory(
   source: ImportedTextFile,

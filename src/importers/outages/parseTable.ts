@@ -45,7 +45,7 @@ const SAMPLE_LINES = 50;
 
 /**
  * Parses the tables of a Markdown page, or any other text as a single table.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseOutageTables(source: ImportedTextFile): OutageTable[] {
   const { file, text } = source;

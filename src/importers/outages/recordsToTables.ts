@@ -41,7 +41,7 @@ function buildTable(
   records: readonly { item: YamlConfigNode; isPlanned: boolean }[],
   documents: readonly YamlConfigNode[],
 ): OutageTable {
-  // `ImportedService` in one record and `service` in the next are one column.
+  // `Service` in one record and `service` in the next are one column.
   const spellings = new Map<string, string>();
   const unify = (name: string): string => {
     const key = name.toLowerCase();
@@ -75,7 +75,10 @@ function buildTable(
   };
 }
 
-/** Detects that a list is one page of a longer one: by a total, by a pointer to the next page, or by Statuspage's page size. */
+/**
+ * Detects that a list is one page of a longer one: by a total, by a pointer to the next page, or by Statuspage's page
+ * size.
+ */
 function findPage(documents: readonly YamlConfigNode[], count: number, isStatuspage: boolean): OutageTable["page"] {
   // If a file holds several pages, the last says whether more follow.
   const root = documents.at(-1);

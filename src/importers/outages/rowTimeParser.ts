@@ -31,7 +31,7 @@ export class OutageRowTimeParser {
   private readonly zone: TimeZone;
   private readonly decimalMarks: ReadonlyMap<OutageTableColumn, "." | "," | undefined>;
 
-  /** @throws UnreadableFileError if the date order is ambiguous and none is given. */
+  /** @throws UnparsableFileError if the date order is ambiguous and none is given. */
   constructor(
     private readonly table: OutageTable,
     private readonly columns: OutageColumnsByRole,
@@ -57,7 +57,7 @@ export class OutageRowTimeParser {
 
   /**
    * Returns a row's start and end. The result is undefined without a start, and `to` is undefined without an end.
-   * @throws UnreadableFileError
+   * @throws UnparsableFileError
    */
   parseRow(
     row: OutageTableRow,

@@ -37,7 +37,7 @@ const anyCellMatches = (row: OutageTableRow, columns: readonly OutageTableColumn
 
 /**
  * Converts a table to an outage history. Its rows are either one outage each, or changes between up and down.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function tableToOutageHistory(
   table: OutageTable,
@@ -134,7 +134,7 @@ const TOTAL_ROW = /^((grand |sub)?totals?|summe?|gesamt)\b.{0,10}$/i;
 
 /**
  * Rejects a table in which more than half of the rows are unusable, because the rest would pass for the whole history.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 function assertMostRowsUsable(table: OutageTable, total: number, skipped: readonly Skipped[]): void {
   const groups = skipped.filter(({ rows }) => rows.length > 0);
@@ -158,7 +158,9 @@ function locateEdges(checks: readonly Entry[]): OutageHistoryTruncation[] {
   ];
 }
 
-/** Finds where one page of a longer list ends. The missing entries are earlier unless the page is sorted oldest first. */
+/**
+ * Finds where one page of a longer list ends. The missing entries are earlier unless the page is sorted oldest first.
+ */
 function locateTruncation(
   { page, rows }: OutageTable,
   parsed: readonly (Entry | undefined)[],

@@ -21,7 +21,7 @@ export const isUpptimeSummary = (sites: readonly YamlConfigNode[]): boolean =>
 
 /**
  * Parses Upptime's `history/summary.json`, which has the minutes that each site was down on each day.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseUpptimeSummary(file: string, sites: readonly YamlConfigNode[]): OutageHistory {
   const names = sites.map((site) => stripSecretsFromServiceUrl(site.get("name").text ?? "site"));

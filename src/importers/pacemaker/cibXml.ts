@@ -25,7 +25,7 @@ const parseNvPairs = ({ children }: ConfigFileDirective): ConfigFileDirective[] 
 
 /**
  * Parses the output of `cibadmin --query`, ignoring shell prompts around it.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseCibXml(source: ImportedTextFile): PacemakerCib {
   const text = source.text

@@ -13,7 +13,7 @@ export const isCrmConfig = ({ text }: ImportedTextFile): boolean =>
 
 /**
  * Parses the output of `crm configure show`, or the input of `crm configure load`.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseCrmConfig(source: ImportedTextFile): PacemakerCib {
   const cib = createEmptyCib(source);

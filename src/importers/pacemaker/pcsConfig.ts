@@ -16,7 +16,7 @@ const HEADING =
 /**
  * Parses the output of `pcs config`. Up to pcs 0.10, pairs are on the line of their heading; since then they are below
  * it.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parsePcsConfig(source: ImportedTextFile): PacemakerCib {
   const cib = createEmptyCib(source);

@@ -13,7 +13,7 @@ export interface ConfigFileImporter {
   recognizes(source: ImportedTextFile): boolean;
   /**
    * Returns the services that all the given files describe together, the main one first.
-   * @throws UnreadableFileError
+   * @throws UnparsableFileError
    */
   parse(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[];
 }

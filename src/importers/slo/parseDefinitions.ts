@@ -51,7 +51,7 @@ export interface SloFile {
 
 /**
  * Parses the SLOs in a file. Returns undefined if it has no Sloth, Pyrra or OpenSLO document.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseSloFile(source: ImportedTextFile): SloFile | undefined {
   if (!mentionsSloFormat(source.text)) return undefined;

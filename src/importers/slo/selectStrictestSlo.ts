@@ -38,7 +38,8 @@ const nameUniquely = (value: SloDefinition, all: readonly SloDefinition[]): stri
   all.some((other) => other !== value && other.name === value.name) ? qualify(value) : value.name;
 
 /**
- * Selects one availability SLO: the strictest of those that `name` matches (an SLO, a service, or `service/slo`), or of all of them.
+ * Selects one availability SLO: the strictest of those that `name` matches (an SLO, a service, or `service/slo`), or of
+ * all of them.
  * @param nameOption what the caller calls the name, for messages: "--slo-name".
  */
 export function selectStrictestSlo(

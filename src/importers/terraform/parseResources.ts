@@ -33,7 +33,7 @@ export const TERRAFORM_SHOW_COMMAND = "terraform plan -out tfplan && terraform s
 
 /**
  * Parses a Terraform plan or state in JSON.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseTerraformInventory(source: ImportedTextFile): TerraformInventory {
   // The wrapper of the setup-terraform GitHub action writes its own lines around the JSON.

@@ -73,7 +73,7 @@ export const isTemplatePlaceholder = (text: string): boolean =>
 
 /**
  * Rejects a template with control flow, because only rendering it shows which lines apply and how often.
- * @throws UnreadableFileError if it has a loop or a condition.
+ * @throws UnparsableFileError if it has a loop or a condition.
  */
 export function assertTemplateRendered({ file, text }: ImportedTextFile): void {
   const offset = text.search(TEMPLATE_STATEMENT);
@@ -97,11 +97,12 @@ export const lineAtOffset = (text: string, offset: number): number => createOffs
 
 /**
  * Returns the non-empty lines, trimmed and without comments. A line that ends in a backslash continues on the next.
- * @throws UnreadableFileError for an unrendered template.
+ * @throws UnparsableFileError for an unrendered template.
  */
 export function splitConfigLines(source: ImportedTextFile, comment: RegExp = /(^|\s)#.*/): SourceLine[] {
   assertTemplateRendered(source);
-  // The parts of a continued line are joined once, at the end: appending to a string each time would take quadratic time.
+  // The parts of a continued line are joined once, at the end: appending to a string each time would take quadratic
+  // time.
   const lines: { parts: string[]; at: SourceLocation }[] = [];
   for (const [i, raw] of source.text.split("\n").entries()) {
     const text = raw.trim().replace(comment, "").trim();

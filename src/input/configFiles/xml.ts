@@ -21,7 +21,7 @@ const OPTIONS = {
 /**
  * Parses an XML file into directives whose children are the attributes (`@id`) and nested elements. Entities are not
  * expanded.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseXmlElements(source: ImportedTextFile): ConfigFileDirective {
   assertTemplateRendered(source);

@@ -60,7 +60,7 @@ export const firstExistingConfigNode = (first: YamlConfigNode, ...others: readon
 /**
  * Parses the documents of a YAML, JSON or JSON Lines file. As in the programs that they configure, the last of
  * duplicate keys wins.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parseYamlConfigDocuments(source: ImportedTextFile): YamlConfigNode[] {
   const text = stripJsonComments(source.text);

@@ -53,7 +53,10 @@ export function coerceScalarToFieldType(
 const NODE_NOUN = /^(?:node|server|host|machine|instance|vm|member|replica)s?$/;
 const NODE_COUNT_KEY = /nodes$|^(?:need|spares|count|members)$/i;
 
-/** Removes the noun from a count, `nodes: 3 servers`, if it names what the field counts. Any other word stays and is refused. */
+/**
+ * Removes the noun from a count, `nodes: 3 servers`, if it names what the field counts. Any other word stays and is
+ * refused.
+ */
 export function stripNounFromCount(text: string, path: readonly FieldPathSegment[]): string {
   const [, count, word] = /^(\S+) +([a-z]{2,})$/i.exec(text) ?? [];
   if (count === undefined || word === undefined) return text;

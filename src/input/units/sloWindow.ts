@@ -16,7 +16,9 @@ const PERIODS: ReadonlyMap<string, number> = new Map([
 const MIN_WINDOW = 60;
 const MAX_WINDOW = 10 * YEAR;
 
-/** Parses the window of an SLO into seconds: a duration (`30d`, `4w`) or a calendar period (`month`, `quarterly`, `1Q`). */
+/**
+ * Parses the window of an SLO into seconds: a duration (`30d`, `4w`) or a calendar period (`month`, `quarterly`, `1Q`).
+ */
 export function parseSloWindow(text: string): QuantityParseResult<number> {
   const bare = text.trim().replace(/^(?:rolling|calendar)[ -]|[ -]rolling$/i, "");
   const quarters = /^(\d+) ?(?:q|quarters?)$/i.exec(bare)?.[1];

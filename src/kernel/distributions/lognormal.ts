@@ -61,8 +61,9 @@ export function lognormalFromMoments({
 }
 
 /**
- * The same distribution, marked so that rare-event sampling favors its tail if it is lognormal with a standard deviation of more than twice
- * its mean. That saves work with the preset repair times, but it can cost work in other models, so no other distribution is marked.
+ * The same distribution, marked so that rare-event sampling favors its tail if it is lognormal with a standard
+ * deviation of more than twice its mean. That saves work with the preset repair times, but it can cost work in other
+ * models, so no other distribution is marked.
  */
 export const markForTailOversampling = defineReplayableFactory(
   "favorTail",

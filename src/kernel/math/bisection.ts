@@ -37,7 +37,10 @@ const INTEGERS: BisectionOptions = {
 export const bisectFirstTrueInteger = (low: number, high: number, holds: (n: number) => boolean): number =>
   bisect([low, high], holds, INTEGERS).high;
 
-/** Counts the values ≤ `limit` in an ascending list, by binary search. Allocates nothing, so it is safe to call per event. */
+/**
+ * Counts the values ≤ `limit` in an ascending list, by binary search. Allocates nothing, so it is safe to call per
+ * event.
+ */
 export function countSortedValuesAtMost(sorted: ArrayLike<number>, limit: number): number {
   let low = 0;
   let high = sorted.length;

@@ -12,7 +12,9 @@ const TWO_54 = 18014398509481984;
 const TWO_1023 = 8.98846567431158e307;
 const TWO_1022 = TWO_1023 / 2;
 const TWO_M1022 = 2.2250738585072014e-308;
-/** High word of sqrt(1/2); adding ONE - SQRT_HALF to a high word makes its exponent that of the nearest power of two. */
+/**
+ * High word of sqrt(1/2); adding ONE - SQRT_HALF to a high word makes its exponent that of the nearest power of two.
+ */
 const SQRT_HALF = 0x3fe6a09e;
 const ONE = 0x3ff00000;
 

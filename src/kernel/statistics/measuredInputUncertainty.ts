@@ -40,8 +40,8 @@ export function findMeasuredDurationSamples(
 }
 
 /**
- * The lower one-sided Clopper-Pearson bound on a share that was observed in `count` trials, extended to a fractional number
- * of successes. Three successes in three trials give 0.05^(1/3) = 37%.
+ * The lower one-sided Clopper-Pearson bound on a share that was observed in `count` trials, extended to a fractional
+ * number of successes. Three successes in three trials give 0.05^(1/3) = 37%.
  */
 export function clopperPearsonLowerBound(share: number, count: number): number {
   const successes = share * count;
@@ -49,8 +49,9 @@ export function clopperPearsonLowerBound(share: number, count: number): number {
 }
 
 /**
- * The factor by which the true mean may differ from that of a sample, in either direction, if the sample had `count` values.
- * Uses Student's t, or the bound for an exponential distribution where the spread is unknown or the values are times to failure.
+ * The factor by which the true mean may differ from that of a sample, in either direction, if the sample had `count`
+ * values. Uses Student's t, or the bound for an exponential distribution where the spread is unknown or the values are
+ * times to failure.
  */
 export function sampleMeanUncertaintyFactor(
   sample: EmpiricalDistribution,

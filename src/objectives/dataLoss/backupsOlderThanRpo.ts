@@ -15,7 +15,10 @@ export interface BackupOlderThanRpo {
   readonly maxAge: number;
 }
 
-/** Whether data is recovered from a copy that is made on a schedule. For such a copy an RPO is a limit, not a share of incidents. */
+/**
+ * Whether data is recovered from a copy that is made on a schedule. For such a copy an RPO is a limit, not a share of
+ * incidents.
+ */
 export const isPeriodicRestoreSource = (from: DataLossByCause["from"]): boolean =>
   from in PERIODIC_RESTORE_SOURCE_LABELS;
 

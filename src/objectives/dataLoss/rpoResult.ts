@@ -174,7 +174,10 @@ function atLeastAsOften(disruptions: ConfidenceInterval, losses: readonly DataLo
   return losses.reduce((max, { perYear }) => (perYear.low > max.high && max.high > 0 ? perYear : max), disruptions);
 }
 
-/** A schedule bounds the age of a copy, so an RPO is a limit on it, however rarely it is needed. The same holds if no copy is left. */
+/**
+ * A schedule bounds the age of a copy, so an RPO is a limit on it, however rarely it is needed. The same holds if no
+ * copy is left.
+ */
 const isHardLimited = ({ from }: DataLossMode): boolean => isPeriodicRestoreSource(from) || from === "nothing";
 
 /** The loss that a design incurs whenever its active node fails, by recovery point. */

@@ -14,7 +14,7 @@ export const MAX_RELAY_MESSAGE_BYTES = 64 * 1024 * 1024;
 /** Modules loaded this way stay out of the bundle. */
 const load = createRequire(join(packageRootDir, "package.json"));
 
-/** @throws QueueError */
+/** @throws JobQueueError */
 function loadBullmq(driver: JobQueueServerAddress["driver"]): typeof BullMQ {
   try {
     load.resolve(driver);
@@ -31,7 +31,7 @@ function loadBullmq(driver: JobQueueServerAddress["driver"]): typeof BullMQ {
 
 /**
  * Creates a member of BullMQ's relay, which has an inbox on the server as long as it renews its lease.
- * @throws QueueError
+ * @throws JobQueueError
  */
 export function createBullmqRelay({ driver, url }: JobQueueServerAddress, name: string): BullMQ.Relay<object> {
   const { Relay, createPostgresRelayBackend } = loadBullmq(driver);

@@ -36,7 +36,7 @@ export class JobQueueConnection<Outgoing, Incoming> {
     private readonly connectionListener: ConnectionListener<Incoming>,
   ) {}
 
-  /** @throws QueueError */
+  /** @throws JobQueueError */
   async join(): Promise<void> {
     let joining: Relay<object> | undefined;
     try {

@@ -39,7 +39,7 @@ export class JobQueueExecutor implements ParallelTaskExecutor {
     this.ended = once(this.client.worker, "exit").catch(() => {});
   }
 
-  /** @throws QueueError */
+  /** @throws JobQueueError */
   static async connect(
     address: JobQueueServerAddress,
     onEvent: (event: JobQueueUserNotice) => void,

@@ -13,7 +13,7 @@ const SCHEME = /^(rediss?|valkeys?|postgres(ql)?):\/\//i;
 
 /**
  * Parses and validates a Redis, Valkey or PostgreSQL URL.
- * @throws QueueError, which never quotes the input: any part of a malformed URL may be the password.
+ * @throws JobQueueError, which never quotes the input: any part of a malformed URL may be the password.
  */
 export function parseJobQueueUrl(input: string): JobQueueServerAddress {
   const text = input.trim();

@@ -40,7 +40,7 @@ export class JobQueueWorker {
     });
   }
 
-  /** @throws QueueError */
+  /** @throws JobQueueError */
   async open(): Promise<void> {
     await this.connection.join();
     this.startThreads();

@@ -16,7 +16,9 @@ import { MAX_PLAN_NODES } from "../planRequest.js";
 export interface SpareSizingNodePool {
   /** The size of the pool without spares. */
   readonly minNodes: number;
-  /** Nodes that have to be up for full service; undefined if that is a majority. Fractional where hosts are not full. */
+  /**
+   * Nodes that have to be up for full service; undefined if that is a majority. Fractional where hosts are not full.
+   */
   readonly needed: number | undefined;
   /** Nodes that carry all of the demand, where the service is degraded but up with fewer. */
   readonly forFullLoad?: number | undefined;
@@ -90,8 +92,9 @@ const excess = (down: number, allowed: number): number => Math.max(0, down - all
 const IMPROVEMENT_FACTOR = 0.999;
 
 /**
- * Finds the number of spares with the least loss. While spares are fewer than the nodes in repair, one more hardly helps, so the search
- * goes on to six standard deviations above that number, and then for as long as the loss keeps falling.
+ * Finds the number of spares with the least loss. While spares are fewer than the nodes in repair, one more hardly
+ * helps, so the search goes on to six standard deviations above that number, and then for as long as the loss keeps
+ * falling.
  * @param fullSize the nodes that carry all of the demand; at least `minNodes`.
  */
 function minimizeOverSpares(

@@ -54,8 +54,9 @@ interface CoverageQuery {
 const AS_RECOMMENDED = "the recommendation as it is";
 
 /**
- * Lists the classes of disruption that an RTO or RPO without a class leaves out, and estimates what covering each would cost. It compares
- * list prices and the durations of recovery steps, and neither solves nor simulates a cluster, so that it adds little to a plan's time.
+ * Lists the classes of disruption that an RTO or RPO without a class leaves out, and estimates what covering each would
+ * cost. It compares list prices and the durations of recovery steps, and neither solves nor simulates a cluster, so
+ * that it adds little to a plan's time.
  */
 export function listUncoveredDisruptions(
   context: ParsedPlanRequest,

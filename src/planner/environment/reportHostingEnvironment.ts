@@ -65,7 +65,10 @@ export function listExternalOutageNotes({ outageProfile, scenario }: PlanCandida
   ];
 }
 
-/** Adds the environment and the practices to the scenario of a candidate's cluster, so that `run` counts what the plan counted. */
+/**
+ * Adds the environment and the practices to the scenario of a candidate's cluster, so that `run` counts what the plan
+ * counted.
+ */
 export function addEnvironmentToScenario(
   scenario: RawScenarioFields,
   { outageProfile, copies }: PlanCandidate,

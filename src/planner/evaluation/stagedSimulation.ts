@@ -26,8 +26,8 @@ export const MAX_SIMULATION_STAGES = DEFAULT_LIMITS.stages.length;
 /** The stage whose years estimate availability if the chain is too large. */
 export const AVAILABILITY_SIM_STAGE_INDEX = 1;
 /**
- * A simulated year counts as a year of at most this many services. Services share hosts and sites, so the years of a hundred of them
- * contain far fewer rare failures than as many years of one.
+ * A simulated year counts as a year of at most this many services. Services share hosts and sites, so the years of a
+ * hundred of them contain far fewer rare failures than as many years of one.
  */
 const INDEPENDENT_SERVICES = 6;
 /**

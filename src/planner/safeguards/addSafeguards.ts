@@ -103,8 +103,8 @@ function addPromotion({ context, architecture, document }: CandidateBeforeSafegu
 }
 
 /**
- * Where three or more nodes need a majority, writes wait for any one standby. Losing the last one is an outage for lack of quorum, and
- * must not count as a stall as well.
+ * Where three or more nodes need a majority, writes wait for any one standby. Losing the last one is an outage for lack
+ * of quorum, and must not count as a stall as well.
  */
 function removeStall({ context, architecture, nodes, document }: CandidateBeforeSafeguards): RawScenarioFields {
   const replication = asMappingOrEmpty(document.replication) as Partial<RawDataReplication>;
@@ -114,7 +114,9 @@ function removeStall({ context, architecture, nodes, document }: CandidateBefore
   return { replication: { ...replication, stall: replication.stall ?? "immediate" } };
 }
 
-/** Writes out the asynchronous replica that a design with two sites has by default, unless `recovery.lag` describes it. */
+/**
+ * Writes out the asynchronous replica that a design with two sites has by default, unless `recovery.lag` describes it.
+ */
 function addSiteReplica(
   context: ParsedPlanRequest,
   { secondSite }: Architecture,

@@ -2,8 +2,8 @@ import { DATA_SAFEGUARD_KINDS, type DataSafeguardRequirements } from "../../scen
 import type { ParsedPlanRequest } from "../planRequest.js";
 
 /**
- * Returns the safeguards that a plan requires, as its scenarios state them under `needs.safeguards`. Returns undefined if it requires
- * none: for a stateless service, if all are waived, or by default with an explicit `environment: none`.
+ * Returns the safeguards that a plan requires, as its scenarios state them under `needs.safeguards`. Returns undefined
+ * if it requires none: for a stateless service, if all are waived, or by default with an explicit `environment: none`.
  */
 export function findRequiredDataSafeguards(context: ParsedPlanRequest): DataSafeguardRequirements | undefined {
   const { required = context.document.environment !== "none", waive = [] } = context.needs.safeguards ?? {};

@@ -9,8 +9,9 @@ import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import type { CandidateBeforeSafeguards } from "./candidateBeforeSafeguards.js";
 
 /**
- * Returns the sections that keep a design to one writer in a network partition: a majority of votes, with a witness if their number is
- * even, and fencing unless a primary without quorum stops writing by itself. Sections that the user wrote are completed, never replaced.
+ * Returns the sections that keep a design to one writer in a network partition: a majority of votes, with a witness if
+ * their number is even, and fencing unless a primary without quorum stops writing by itself. Sections that the user
+ * wrote are completed, never replaced.
  */
 export function buildQuorumAndFencingFields(draft: CandidateBeforeSafeguards): RawScenarioFields {
   const { context, architecture, nodes, document } = draft;

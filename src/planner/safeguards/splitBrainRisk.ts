@@ -12,7 +12,10 @@ const WAIVER_HINT = " (--waive fencing accepts that risk)";
 /** Whether a rejection reason says that the design is unsafe in a partition. */
 export const isSplitBrainRejectionReason = (why: string): boolean => why.endsWith(WAIVER_HINT);
 
-/** Explains why a design that has all the safeguards it can have must still not be recommended. Returns undefined if it is safe. */
+/**
+ * Explains why a design that has all the safeguards it can have must still not be recommended. Returns undefined if it
+ * is safe.
+ */
 export function explainSplitBrainRejection(scenario: Scenario): string | undefined {
   if (!requiresDataSafeguard(scenario.needs?.safeguards, "fencing")) return undefined;
   const why = explainHowSplitBrainOccurs(scenario) ?? explainTiedVotes(scenario);
@@ -45,7 +48,10 @@ export function explainHowSplitBrainOccurs({ spec, state, platform, architecture
   return "a node that is cut off can still write after another has taken over";
 }
 
-/** Whether only one side of a partition can have quorum, and a primary on another side stops writing as soon as it notices. */
+/**
+ * Whether only one side of a partition can have quorum, and a primary on another side stops writing as soon as it
+ * notices.
+ */
 function stopsAtOnce({ policy, votequorum, whenLost, stop }: QuorumSpec): boolean {
   const needsMajority = policy !== "none" && !votequorum?.twoNode && !votequorum?.lastManStanding;
   return needsMajority && whenLost === "stop" && stop.mean === 0;

@@ -143,7 +143,7 @@ export const getObjectiveLabel = (objective: ObjectiveName): string => getObject
 
 /**
  * Counts the candidates that one objective excludes alone.
- * @param relaxations the candidates that these lead to were assessed thoroughly, and are counted by that assessment.
+ * @param options the relaxations. The candidates they lead to were assessed thoroughly, and that assessment counts.
  */
 function countExcluded(
   { candidates, evaluator }: CandidatesWithEvaluator,

@@ -28,8 +28,9 @@ const findLongestInterval = (allowed: number, takes: number): number | undefined
   COMMON_INTERVALS.find((every) => takes + every <= allowed);
 
 /**
- * Chooses a backup interval that keeps the newest backup within the allowed age and leaves as much time between backups as one
- * takes. Prefers an interval that divides a day, then whole hours, then whole minutes. Returns undefined if there is none.
+ * Chooses a backup interval that keeps the newest backup within the allowed age and leaves as much time between backups
+ * as one takes. Prefers an interval that divides a day, then whole hours, then whole minutes. Returns undefined if
+ * there is none.
  */
 function chooseBackupInterval(allowed: number, takes: number): number | undefined {
   const roundedDown = [HOUR, MINUTE].map((unit) => unit * Math.floor((allowed - takes) / unit));
@@ -40,7 +41,7 @@ function chooseBackupInterval(allowed: number, takes: number): number | undefine
 const areBackupsFresh = (candidate: PlanCandidate, allowed: number): boolean =>
   listRestoreSources(candidate).every((copy) => maxBackupAge(copy) <= allowed);
 
-/** Returns `backup:` with more fields. The needs override the file, and earlier tuning overrides the needs. */
+/** Returns `backup:` with more fields. `needs.backup` overrides `backup:`, and earlier tuning overrides both. */
 function withBackup({ context, document }: CandidateBeingTuned, fields: RawScenarioFields): RawScenarioFields {
   const stated =
     document.backup === context.document.backup

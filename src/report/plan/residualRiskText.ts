@@ -24,7 +24,10 @@ export function listImprovementCostBenefitRows({ rows }: DowntimeReductionTable,
 export const formatOperationalDowntimeCauses = ({ environment }: PlanResult): string[] =>
   (environment?.causes ?? []).map(({ cause, downtimePerYear }) => `${cause}: ${formatDuration(downtimePerYear)}/year`);
 
-/** Says in one sentence what the RTO and the RPO do not cover, and what covering it would cost; empty if they cover everything. */
+/**
+ * Says in one sentence what the RTO and the RPO do not cover, and what covering it would cost; empty if they cover
+ * everything.
+ */
 export function summarizeUncoveredDisruptions({ notCovered = [], currency }: PlanResult): string[] {
   if (notCovered.length === 0) return [];
   const possible = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear !== null);

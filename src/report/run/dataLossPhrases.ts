@@ -47,7 +47,10 @@ export function describeWorstDataLoss({ rpo }: RunResult): string | undefined {
   return `${formatDataLoss(longest)} at worst, ${DATA_LOSS_CAUSE_LABELS[cause]}: ${DATA_RECOVERY_SOURCE_LABELS[from]}`;
 }
 
-/** Describes the worst data loss of a design for a table cell, which needs a text even if the result lists no cause of loss. */
+/**
+ * Describes the worst data loss of a design for a table cell, which needs a text even if the result lists no cause of
+ * loss.
+ */
 export function formatWorstDataLossCell(result: RunResult): string {
   if (result.warnings.some(({ code }) => code === "no-copy")) return "all data, if a disk is lost: there is no copy";
   const mayDiverge = (result.splitBrain.incidentsPerYear.mean ?? 0) > 0;

@@ -33,7 +33,10 @@ interface ClusterFacts {
   readonly isRented: boolean;
 }
 
-/** Expands `environment:`, `changes:` and `practices:`. Whatever the scenario describes itself replaces the preset of the same kind. */
+/**
+ * Expands `environment:`, `changes:` and `practices:`. Whatever the scenario describes itself replaces the preset of
+ * the same kind.
+ */
 export function expandEnvironmentToSections(
   raw: RawScenario,
   facts: ClusterFacts,

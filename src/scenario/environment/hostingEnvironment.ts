@@ -8,15 +8,27 @@ import type { OutageCalibrationFactors } from "./outageCalibration.js";
 export interface HostingEnvironment {
   /** The environment's name. Default: cloud for rented machines, otherwise datacenter. */
   readonly name: HostingEnvironmentName;
-  /** True if the scenario names it, which makes it part of the model. Otherwise it counts only in the production forecast. */
+  /**
+   * True if the scenario names it, which makes it part of the model. Otherwise it counts only in the production
+   * forecast.
+   */
   readonly isModeled: boolean;
-  /** Outages of the whole service that are part of the model: all if `isModeled`, otherwise only the releases of `changes:`. */
+  /**
+   * Outages of the whole service that are part of the model: all if `isModeled`, otherwise only the releases of
+   * `changes:`.
+   */
   readonly modeledOutages: readonly DisruptionSpec[];
   /** Outages of the whole service that count only in the production forecast. */
   readonly otherOutages: readonly DisruptionSpec[];
-  /** Causes whose effect depends on the design, so that they have to be simulated: partitions, and the zone of each of several sites. */
+  /**
+   * Causes whose effect depends on the design, so that they have to be simulated: partitions, and the zone of each of
+   * several sites.
+   */
   readonly simulatedCauses: readonly string[];
-  /** The cluster with the environment's sites and partitions if they are not modeled, and without them if they are. No outages are added. */
+  /**
+   * The cluster with the environment's sites and partitions if they are not modeled, and without them if they are. No
+   * outages are added.
+   */
   readonly otherSpec?: ClusterSpec | undefined;
   /** The factors that adjust these outages to the service's own history. They are already applied. */
   readonly calibration?: OutageCalibrationFactors | undefined;

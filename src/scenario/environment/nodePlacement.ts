@@ -98,7 +98,10 @@ export function listClusterSites(
   return splitNodesAcrossTwoSites(nodes).map((site) => (environment === "cloud" ? { ...site, kind: "region" } : site));
 }
 
-/** Counts the separate domains of at least this width that hold nodes. The domains of a stack name no nodes, and all count. */
+/**
+ * Counts the separate domains of at least this width that hold nodes. The domains of a stack name no nodes, and all
+ * count.
+ */
 function countOccupied(sites: readonly RawFailureDomain[], width: number): number {
   return sites.reduce((count, { kind = "site", nodes, inside }) => {
     const inner = inside ? countOccupied(inside, width) : 0;

@@ -35,7 +35,10 @@ export function buildPresetEnvironmentOutage(
   return { ...resolveDisruptionSpec(raw, { defaults, detection: immediate }), isOfEnvironment: true };
 }
 
-/** Builds the loss of a failure domain that holds all nodes: the service is down until it is back, plus their mean restart time. */
+/**
+ * Builds the loss of a failure domain that holds all nodes: the service is down until it is back, plus their mean
+ * restart time.
+ */
 export function buildEnclosingDomainOutage(
   { cause, kind }: FailureDomainHoldingAllNodes,
   defaults: PresetDefaultsTracker,
@@ -77,7 +80,8 @@ function applyPractices(
 ): Partial<RawDisruption> {
   const preset = (practice: OutageMitigationPracticeName, field: string) =>
     [`practice.${practice}.${field}`, `practice.${practice}.${field}`] as const;
-  // Outages of a dependency, the network or the storage end when their operator has fixed them, whoever is on call here.
+  // Outages of a dependency, the network or the storage end when their operator has fixed them, whoever is on call
+  // here.
   const isOwn = kind === "release" || kind === "configuration" || kind === "overload";
   const effects: Partial<RawDisruption> = {};
   if (isOwn && practices.includes("on-call")) effects.found = defaults.law(...preset("on-call", "found"));

@@ -2,7 +2,9 @@ import { z } from "zod";
 import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 
-/** What a stateful design needs to be safe: one writer at a time, data that outlives a server, and a copy to restore. */
+/**
+ * What a stateful design needs to be safe: one writer at a time, data that outlives a server, and a copy to restore.
+ */
 export const DATA_SAFEGUARD_KINDS = ["fencing", "storage", "backup"] as const;
 export type DataSafeguardKind = (typeof DATA_SAFEGUARD_KINDS)[number];
 

@@ -24,8 +24,9 @@ const FREE: OutageCostModel = { perSecond: 0, surcharge: () => 0 };
 const ROUNDING = 64 * Number.EPSILON;
 
 /**
- * Cuts each replication into consecutive windows and records the downtime of every service in every window. An outage that crosses a
- * boundary is split between the windows. The horizon must be a whole number of windows. Windows without downtime cost no time or memory.
+ * Cuts each replication into consecutive windows and records the downtime of every service in every window. An outage
+ * that crosses a boundary is split between the windows. The horizon must be a whole number of windows. Windows without
+ * downtime cost no time or memory.
  */
 export class SloWindowSimulator extends MonteCarloRunner {
   /** Downtime per window and service, over all replications. */
@@ -34,7 +35,9 @@ export class SloWindowSimulator extends MonteCarloRunner {
   readonly outages = new WeightedHistogram();
   /** Windows in one replication. */
   readonly windows: number;
-  /** In the latest replication, summed over the services: windows over budget, and windows in which a long outage began. */
+  /**
+   * In the latest replication, summed over the services: windows over budget, and windows in which a long outage began.
+   */
   missed = 0;
   withLongOutage = 0;
 

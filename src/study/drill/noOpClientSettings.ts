@@ -11,8 +11,9 @@ import { StepwiseSimulation } from "../../solvers/simulation/stepwiseSimulation.
 const COMPARED_TRIALS = 200;
 
 /**
- * Warns of each client setting that applies to the fault and still changed nothing, for example a timeout that never expires because
- * a retransmission always gets through first. It replays the first trials with that setting at its default and compares them.
+ * Warns of each client setting that applies to the fault and still changed nothing, for example a timeout that never
+ * expires because a retransmission always gets through first. It replays the first trials with that setting at its
+ * default and compares them.
  */
 export function warnOfNoOpClientSettings(seed: string, drill: DrillSpec): ScenarioWarning[] {
   const { platform, fault, lasts, absences, settings, clientDefaults } = drill;

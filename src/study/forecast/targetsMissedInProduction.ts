@@ -42,7 +42,10 @@ export function listTargetsMissedInProduction(
   });
 }
 
-/** Judges an RTO as the model does: in each class of disruption separately, or by the share of years. Undefined if it is still met. */
+/**
+ * Judges an RTO as the model does: in each class of disruption separately, or by the share of years. Undefined if it is
+ * still met.
+ */
 function explainMissedRto(
   { compliance }: Scenario["objectives"],
   { rto, incidents }: ObjectiveVerdicts,

@@ -74,7 +74,10 @@ export function calibrateEnvironmentToHistory(
   };
 }
 
-/** Lists the environment's outages with these factors in place of an earlier calibration, so that no record counts twice. */
+/**
+ * Lists the environment's outages with these factors in place of an earlier calibration, so that no record counts
+ * twice.
+ */
 function recalibrate(
   { environment }: Pick<Scenario, "environment">,
   factors: { outageRate: number; outageDuration: number },

@@ -27,7 +27,10 @@ const FEW_OUTAGES = 5;
 
 /** The prior, before the record is seen. Weights are in outages. */
 const PRIOR = {
-  /** Half an outage, as in Jeffreys' prior. The time keeps a record of a few quiet hours from implying several outages a day. */
+  /**
+   * Half an outage, as in Jeffreys' prior. The time keeps a record of a few quiet hours from implying several outages a
+   * day.
+   */
   outages: 0.5,
   uptime: 30 * DAY,
   medianDuration: HOUR,
@@ -38,7 +41,10 @@ const PRIOR = {
    */
   maxMedianRatio: 10,
   sigmaWeight: 20,
-  /** The prior shortens the mean duration to no less than this share: one long outage among short ones is not explained away. */
+  /**
+   * The prior shortens the mean duration to no less than this share: one long outage among short ones is not explained
+   * away.
+   */
   minMeanShare: 0.7,
 };
 
@@ -81,7 +87,9 @@ export function forecastDowntimeFromHistory(
   };
 }
 
-/** The posterior of a lognormal distribution's parameters: normal for `mu`, scaled inverse chi-square for the variance. */
+/**
+ * The posterior of a lognormal distribution's parameters: normal for `mu`, scaled inverse chi-square for the variance.
+ */
 interface DurationPosterior {
   readonly mu: number;
   /** The number of outages that `mu` is based on, including the prior's. */
@@ -159,8 +167,9 @@ function drawPeriods(
 }
 
 /**
- * Draws the downtime of an alternating renewal process that starts up and runs for `exposure` seconds. No outage counts for more than
- * `longest`. A batch of outages is one lognormal with the mean and variance of their sum (Fenton-Wilkinson).
+ * Draws the downtime of an alternating renewal process that starts up and runs for `exposure` seconds. No outage counts
+ * for more than `longest`. A batch of outages is one lognormal with the mean and variance of their sum
+ * (Fenton-Wilkinson).
  */
 function drawDowntime(
   stream: RandomStream,

@@ -20,7 +20,7 @@ export interface IncidentsByService {
  * more group.
  * @param known services that exist even without an incident.
  * @param selected keeps only this service.
- * @throws Unreadable if the history does not have it.
+ * @throws UnparsableFileError if the history does not have it.
  */
 export function groupIncidentsByService(
   incidents: readonly OutageIncident[],

@@ -15,7 +15,7 @@ import { clipSpansToPeriod, timeSpanDuration } from "./outageTimelines.js";
 /**
  * Shortens a period to the time that truncated files cover: time before the oldest entry of such a file is unknown, not
  * free of outages.
- * @throws Unreadable if none of the period is covered.
+ * @throws UnparsableFileError if none of the period is covered.
  */
 export function clipPeriodToHistoryCoverage(
   requested: TimeSpan,

@@ -21,9 +21,9 @@ export interface OutageDriftMultipliers {
 }
 
 /**
- * Draws the factors by which a service's outage rate and outage durations differ from one period to the next. Both have median 1.
- * The rate's factor is gamma distributed, so a quiet period stays likely even after a busy one. The spreads were chosen on public
- * outage records: see docs/history.md.
+ * Draws the factors by which a service's outage rate and outage durations differ from one period to the next. Both have
+ * median 1. The rate's factor is gamma distributed, so a quiet period stays likely even after a busy one. The spreads
+ * were chosen on public outage records: see docs/history.md.
  */
 export const sampleOutageDriftMultipliers = (stream: RandomStream): OutageDriftMultipliers => ({
   rate: RATE_DRIFT.sample(stream),
@@ -36,7 +36,9 @@ export const sampleOutageDriftMultipliers = (stream: RandomStream): OutageDriftM
 const MODEL_EVIDENCE = 10;
 const RATE_ERROR = gamma({ mean: 1, shape: MODEL_EVIDENCE });
 
-/** Draws the factors by which a real period differs from a model: drift, and the error of the model's own parameters. */
+/**
+ * Draws the factors by which a real period differs from a model: drift, and the error of the model's own parameters.
+ */
 export function sampleModelErrorMultipliers(stream: RandomStream): OutageDriftMultipliers {
   const { rate, duration } = sampleOutageDriftMultipliers(stream);
   return {

@@ -237,7 +237,7 @@ function buildObservedHistory(
 /**
  * Builds the clock by which time is counted. Entries without a time of day cannot be placed in or out of service hours:
  * `--hours` is then rejected, and a scenario's hours are ignored with a note.
- * @throws Unreadable
+ * @throws UnparsableFileError
  */
 function applyServiceHours(
   wanted: ServiceHours | undefined,
@@ -300,7 +300,7 @@ function listMonths(
 
 /**
  * Returns the period as given, or else from the first entry to the last.
- * @throws Unreadable if the entries span no period.
+ * @throws UnparsableFileError if the entries span no period.
  */
 function resolvePeriod(histories: readonly OutageHistory[], { since, until }: ParsedOutageHistoryOptions): TimeSpan {
   const incidents = histories.flatMap((history) => history.incidents);

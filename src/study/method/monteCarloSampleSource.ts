@@ -38,7 +38,7 @@ const MAX_SERVICE_YEARS = 100_000_000;
 
 /**
  * Creates the observer of a model's replications.
- * @throws TooLargeError before allocating anything, if a replication would not fit into memory.
+ * @throws ComputationTooLargeError before allocating anything, if a replication would not fit into memory.
  */
 function createObserver(setup: MonteCarloRunSpec): MonteCarloRunner {
   const services = setup.model.services.count;

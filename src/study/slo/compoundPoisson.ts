@@ -83,9 +83,9 @@ function chooseGrid(outages: readonly OutageLengthFrequency[], budget: number): 
 }
 
 /**
- * Counts the outages expected to overlap a window, by the size of the overlap: on a grid up to the budget, and beyond it. An outage of
- * length d overlaps a window of length w by min(d, w) if it begins in a span of |w − d| seconds. At each of the two edges its overlap is
- * uniform between 0 and that. Rounding to the grid preserves the mean.
+ * Counts the outages expected to overlap a window, by the size of the overlap: on a grid up to the budget, and beyond
+ * it. An outage of length d overlaps a window of length w by min(d, w) if it begins in a span of |w − d| seconds. At
+ * each of the two edges its overlap is uniform between 0 and that. Rounding to the grid preserves the mean.
  */
 function countOverlaps(
   outages: readonly OutageLengthFrequency[],

@@ -20,7 +20,10 @@ import {
   simulateSloWindows,
 } from "./simulateWindows.js";
 
-/** What the main result already knows about the downtime of one service. It takes precedence over the windows' own estimate. */
+/**
+ * What the main result already knows about the downtime of one service. It takes precedence over the windows' own
+ * estimate.
+ */
 export interface PrecomputedServiceDowntime {
   readonly unavailability?: number | null | undefined;
   /** The relative downtime by cause. */
@@ -42,7 +45,10 @@ const SMALLEST_EXACT = 1e-4;
 export const computeErrorBudget = (target: number, window: number): number =>
   Number((Number((1 - target).toFixed(15)) * window).toPrecision(12));
 
-/** Estimates how one service of a model fares against an SLO, in a window that begins at a random moment of the steady state. */
+/**
+ * Estimates how one service of a model fares against an SLO, in a window that begins at a random moment of the steady
+ * state.
+ */
 export function estimateSloMetrics(
   subject: SloSimulationInput,
   slo: SloSpec,
@@ -127,7 +133,8 @@ function estimatePromisable(
 ): Estimate {
   const simulated = sample.downtimes.quantileInterval(1 - MAX_SHARE_OF_SLO_WINDOWS_MISSED, level);
   const exact = chain && solveDowntimeQuantile(chain, window, MAX_SHARE_OF_SLO_WINDOWS_MISSED, simulated.mean!);
-  // Outages of a fixed length give many windows the same downtime. A budget just below that would be missed in all of them.
+  // Outages of a fixed length give many windows the same downtime. A budget just below that would be missed in all of
+  // them.
   const [mean, high] = [simulated.mean!, simulated.high].map((seconds) => sample.downtimes.roundUp(seconds));
   const downtime = exact === null ? { ...simulated, mean: mean!, high: high! } : exactEstimate(exact);
   const toAvailability = (seconds: number) => Math.max(0, 1 - Number(seconds.toPrecision(exact ? 5 : 9)) / window);

@@ -22,8 +22,9 @@ const BATCH_COUNT = 8;
 /** An estimate that lies outside the direct count's interval at this level is discarded. */
 const CONSISTENCY_LEVEL = 0.999;
 /**
- * Importance sampling aims at the total downtime, and can miss a rare path to long outages without the batches showing it. Against long
- * simulations, estimates fell short by up to 26%. So the upper bound is at least this much above the estimate.
+ * Importance sampling aims at the total downtime, and can miss a rare path to long outages without the batches showing
+ * it. Against long simulations, estimates fell short by up to 26%. So the upper bound is at least this much above the
+ * estimate.
  */
 const MISSED_PATH_MARGIN = 0.4;
 const UNBOUNDED: readonly string[] = ["lognormal", "weibull", "gamma", "hyperexponential"];

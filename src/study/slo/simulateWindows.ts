@@ -174,8 +174,9 @@ function sumByOrigin({ levels, causes }: Model, sums: Float64Array): Map<string,
 }
 
 /**
- * Estimates a share of windows from its count in each replication. Windows of one replication are correlated, and so are its services, so
- * the Clopper-Pearson interval is taken at the effective sample size that the variance between replications implies.
+ * Estimates a share of windows from its count in each replication. Windows of one replication are correlated, and so
+ * are its services, so the Clopper-Pearson interval is taken at the effective sample size that the variance between
+ * replications implies.
  */
 function countWindows(counts: readonly number[], windows: number, services: number): SloWindowEventFrequency {
   const n = counts.length;

@@ -112,7 +112,10 @@ function withoutEnvironment({ scenario, clusters }: ServiceStackWithDesigns): Se
   };
 }
 
-/** Collects the measured durations that any service's recovery depends on. Outages of external services are of class `node`. */
+/**
+ * Collects the measured durations that any service's recovery depends on. Outages of external services are of class
+ * `node`.
+ */
 function collectStackEvidence(
   { stack, clusters }: ServiceStackWithDesigns,
   time: RtoRpoTarget,

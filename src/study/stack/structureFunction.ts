@@ -41,7 +41,7 @@ const QUICK_STEPS = 30_000;
  * Builds a stack's structure function, trying two variable orders, since a diagram's size depends on the order and none
  * suits every stack. In order of encounter, widely shared services come early. From the top down, layers stay together,
  * and a long list of dependencies costs only its length.
- * @throws DiagramTooLargeError if neither order works.
+ * @throws BddTooLargeError if neither order works.
  */
 export function buildStackStructureFunction(
   stack: ServiceDependencyGraph,

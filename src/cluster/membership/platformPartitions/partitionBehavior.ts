@@ -2,7 +2,10 @@ import type { Distribution } from "../../../kernel/distributions/distribution.js
 import type { NetworkSpec } from "../../network/networkSpec.js";
 import type { QuorumSpec } from "../../quorum/quorumSpec.js";
 
-/** A node is cut off either from its peers (`partition`) or from the whole network, as when its port or switch is down (`linkDown`). */
+/**
+ * A node is cut off either from its peers (`partition`) or from the whole network, as when its port or switch is down
+ * (`linkDown`).
+ */
 export const NODE_DISCONNECTION_KINDS = ["partition", "linkDown"] as const;
 export type NodeDisconnectionKind = (typeof NODE_DISCONNECTION_KINDS)[number];
 
@@ -24,7 +27,9 @@ export interface PartitionFailoverTiming {
   readonly first?: Distribution | undefined;
   /** Time from the earlier to the later moment; absent if they coincide. */
   readonly second?: Distribution | undefined;
-  /** True if the point of no return comes before detection, as when a Raft leader steps down before anyone campaigns. */
+  /**
+   * True if the point of no return comes before detection, as when a Raft leader steps down before anyone campaigns.
+   */
   readonly commitsFirst: boolean;
   /** Time from the later moment until another node serves. */
   readonly recovery: Distribution;
@@ -35,7 +40,10 @@ export interface PartitionFailoverTiming {
   readonly outcome?: "brief" | "lasting" | undefined;
 }
 
-/** How a platform handles network faults, in the terms of the cluster model. Derived from the platform's own incident model. */
+/**
+ * How a platform handles network faults, in the terms of the cluster model. Derived from the platform's own incident
+ * model.
+ */
 export interface PlatformPartitionBehavior {
   /** The platform's name, for the event log. */
   readonly platform: string;

@@ -41,8 +41,9 @@ export function updateStaleWriters(
 }
 
 /**
- * Counts stale nodes as second writers. One that nothing will stop counts from the moment another node is promoted, so that a short
- * overlap is not missed while clients reconnect. One that is stopping counts only if the other node serves first.
+ * Counts stale nodes as second writers. One that nothing will stop counts from the moment another node is promoted, so
+ * that a short overlap is not missed while clients reconnect. One that is stopping counts only if the other node serves
+ * first.
  */
 export function markSplitBrainWriters(
   context: PartitionAwareFailoverContext,

@@ -110,7 +110,10 @@ interface WeekPhase {
 /** Seconds within which a change of price is taken to coincide with the start or end of work. */
 const SAME_MOMENT = 1;
 
-/** Lists for each working day its working hours, the holiday that may replace them, and the time until the next working day. */
+/**
+ * Lists for each working day its working hours, the holiday that may replace them, and the time until the next working
+ * day.
+ */
 export function listCrewWorkweekPhases({ days, hours, holiday, prices }: CrewCalendarSpec): WeekPhase[] {
   const changes = [...new Set(prices?.windows.flatMap(listCostWindowWeeklySpans).flat())].sort((a, b) => a - b);
   const split = (from: number, length: number) => {

@@ -25,9 +25,9 @@ interface Times {
 }
 
 /**
- * Prices downtime at the time when it happens. Outages are correlated with the clock when repairs wait for working hours, when the nodes
- * needed vary with demand, and when maintenance waits for quiet hours. In any other state all hours are equally likely, and the average
- * price is exact.
+ * Prices downtime at the time when it happens. Outages are correlated with the clock when repairs wait for working
+ * hours, when the nodes needed vary with demand, and when maintenance waits for quiet hours. In any other state all
+ * hours are equally likely, and the average price is exact.
  */
 export const downtimeCostByTimeMechanism: ClusterMechanism = {
   name: "pricing",

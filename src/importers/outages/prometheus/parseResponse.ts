@@ -31,7 +31,7 @@ export const hasPrometheusWarnings = (document: YamlConfigNode): boolean => docu
 
 /**
  * Parses the series of a range query, or of an instant query for a range vector such as `up[1d]`.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parsePrometheusSeries(source: ImportedTextFile, document: YamlConfigNode): MetricSeries[] {
   if (document.get("status").text === "error") throw new UnparsableFileError(source, describeError(document));

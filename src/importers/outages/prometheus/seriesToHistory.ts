@@ -13,7 +13,7 @@ const isFraction = (value: number): boolean => value > 0 && value < 1;
 /**
  * Parses Prometheus responses into series. `mergeSeriesIntoIncidents` turns them into incidents once all files are
  * read.
- * @throws UnreadableFileError
+ * @throws UnparsableFileError
  */
 export function parsePrometheusHistory(source: ImportedTextFile, documents: readonly YamlConfigNode[]): OutageHistory {
   const series = documents.flatMap((document) => parsePrometheusSeries(source, document));
@@ -52,7 +52,7 @@ export function parsePrometheusHistory(source: ImportedTextFile, documents: read
 /**
  * Joins the series of all files by their labels, and puts their incidents in the first history. Where files overlap,
  * the first wins. Histories without series are returned unchanged.
- * @throws UnreadableFileError if only some histories have series, or no series has a sample.
+ * @throws UnparsableFileError if only some histories have series, or no series has a sample.
  */
 export function mergeSeriesIntoIncidents(histories: readonly OutageHistory[]): readonly OutageHistory[] {
   const [first, ...others] = histories;

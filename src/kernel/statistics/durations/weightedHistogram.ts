@@ -109,8 +109,8 @@ export class WeightedHistogram {
   }
 
   /**
-   * Lists the durations of the replications whose number leaves the remainder `batch` when divided by `batches`, a divisor of 32. Each
-   * bin is given at its middle.
+   * Lists the durations of the replications whose number leaves the remainder `batch` when divided by `batches`, a
+   * divisor of 32. Each bin is given at its middle.
    */
   listBatch(batch: number, batches: number): { seconds: number; weight: number }[] {
     this.sortedBins ??= this.bins();
@@ -121,7 +121,10 @@ export class WeightedHistogram {
     }));
   }
 
-  /** Rounds a duration up to one that was added: to itself if it is the shortest in its bin, otherwise to the longest there. */
+  /**
+   * Rounds a duration up to one that was added: to itself if it is the shortest in its bin, otherwise to the longest
+   * there.
+   */
   roundUp(seconds: number): number {
     this.sortedBins ??= this.bins();
     const bin = this.sortedBins.bins.find((candidate) => this.binMax[candidate]! >= seconds);

@@ -164,7 +164,7 @@ export function transposeRateMatrix({ states, firstEdge, target, rate }: SparseR
   return { states, firstEdge: first, target: source, rate: reverse };
 }
 
-/** For each state in `from`, the total rate of its transitions into states where `level` is positive. */
+/** For each state in `from`, the total rate of its transitions into states where `reward` is positive. */
 export function absorptionRates(
   { firstEdge, target, rate }: SparseRateMatrix,
   from: readonly number[],

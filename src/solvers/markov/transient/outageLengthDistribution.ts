@@ -22,8 +22,9 @@ const JUMPS = 16;
 const MAX_WORK = 2e8;
 
 /**
- * Computes the distribution of outage lengths of a Markov chain in its steady state `pi`: in bins up to `span` seconds, each at its mean
- * length, and one more entry for all longer outages. Returns null if the chain is too stiff to follow for that long.
+ * Computes the distribution of outage lengths of a Markov chain in its steady state `pi`: in bins up to `span` seconds,
+ * each at its mean length, and one more entry for all longer outages. Returns null if the chain is too stiff to follow
+ * for that long.
  */
 export function computeOutageRatesByLength(
   chain: MarkovChain,

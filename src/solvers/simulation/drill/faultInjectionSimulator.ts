@@ -143,7 +143,7 @@ export class FaultInjectionSimulator<W extends WorldState> {
    * At the event limit, the last state may stand for the rest of the experiment only if no fault is still to be
    * injected and nothing has changed for a long time, as when only heartbeats are left. Otherwise thresholds would be
    * judged on an incomplete run.
-   * @throws TooLargeError
+   * @throws ComputationTooLargeError
    */
   private requireSettled(): void {
     const { appointments, background, duration } = this.setup;

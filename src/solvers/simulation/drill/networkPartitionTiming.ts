@@ -161,8 +161,8 @@ const FAR_LONGER = 50;
 const NEGLIGIBLE = 1e-9;
 
 /**
- * Divides the faults of a given duration into those that end before the point of no return and those that do not, with the conditional
- * distributions of both. Returns undefined if the race is not close, or if the platform never acts.
+ * Divides the faults of a given duration into those that end before the point of no return and those that do not, with
+ * the conditional distributions of both. Returns undefined if the race is not close, or if the platform never acts.
  */
 export function splitPartitionsByFailover(
   { trials }: PartitionResponseTiming,
@@ -249,7 +249,9 @@ export function derivePostPartitionResumeTime(
   return { undetected: orElse(undetected, detected), detected: orElse(detected, undetected) };
 }
 
-/** Evenly spaced quantiles of the lower part of a distribution, which has the given probability; none if that is zero. */
+/**
+ * Evenly spaced quantiles of the lower part of a distribution, which has the given probability; none if that is zero.
+ */
 function listQuantiles(distribution: Distribution, part: number, count: number): number[] {
   if (part === 0) return [];
   return Array.from({ length: count }, (_, i) => distribution.inverseHazard(-log1p((-part * (i + 0.5)) / count)));

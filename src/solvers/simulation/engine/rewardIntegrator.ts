@@ -29,7 +29,7 @@ const MAX_OVERRUN_EVENTS = 1_000_000;
 export interface WorkloadTrackerHooks {
   /** Reports an interval during which the world had the rewards in the buffer of `RewardVectorCache`. */
   pass(from: number, to: number): void;
-  /** Returns whether something that counts is still in progress. */
+  /** Returns whether any tracker needs the replication to continue beyond its end (see `WorkloadTracker.isOpen`). */
   areOpen(): boolean;
 }
 

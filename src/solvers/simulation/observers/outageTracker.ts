@@ -260,7 +260,9 @@ export class OutageTracker<D extends DurationCollector> {
     if (!this.marked && this.lostAt[0] === NEVER && !this.isAlreadyCounted()) this.countIncident();
   }
 
-  /** Of several marks at one moment, the one with the most severe impact (the lowest number) classifies the incident. */
+  /**
+   * Of several marks at one moment, the one with the most severe impact (the lowest number) classifies the incident.
+   */
   private classify(impact: int, disruption: int): void {
     if (this.markedAt === this.now && impact > this.impact) return;
     this.markedAt = this.now;

@@ -32,14 +32,14 @@ export function meanWorkSavedPerInterruption({ every, stall, lag }: JobCheckpoin
 }
 
 /**
- * Young's first-order checkpoint interval √(2δM), for a pause δ and an MTBF M. J. W. Young, Communications of the ACM
- * 17, 1974.
+ * Young's first-order checkpoint interval √(2δM), for a pause δ and an MTBF M. Source: J. W. Young, Communications of
+ * the ACM 17, 1974.
  */
 export const youngCheckpointInterval = (stall: number, mtbf: number): number => Math.sqrt(2 * stall * mtbf);
 
 /**
- * Daly's higher-order checkpoint interval, which is M for δ ≥ 2M. J. T. Daly, Future Generation Computer Systems 22,
- * 2006, equation 37.
+ * Daly's higher-order checkpoint interval, which is M for δ ≥ 2M. Source: J. T. Daly, Future Generation Computer
+ * Systems 22, 2006, equation 37.
  */
 export function dalyCheckpointInterval(stall: number, mtbf: number): number {
   if (stall >= 2 * mtbf) return mtbf;
