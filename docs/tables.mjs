@@ -6,8 +6,8 @@ import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { IMPORTERS } from "../dist/importers/registry.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
 import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
+import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/designSpecificMetrics.js";
 import { METRIC_DEFINITIONS } from "../dist/metrics/metricRegistry.js";
-import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/optionalMetrics.js";
 import { DESIGN_VARIABLE_DOC_ROWS } from "../dist/planner/designVariableDocs.js";
 
 const here = new URL(".", import.meta.url);

@@ -72,14 +72,6 @@ export {
   /** @deprecated Use `crashDetectionUnderLoss`. */
   crashDetectionUnderLoss as crashDetection,
 } from "./cluster/detectors/crashDetectionUnderLoss.js";
-export {
-  falseSuspicionDistribution,
-  /** @deprecated Use `falseSuspicionDistribution`. */
-  falseSuspicionDistribution as falseSuspicionLaw,
-  type HeartbeatLossSetting,
-  /** @deprecated Use `HeartbeatLossSetting`. */
-  type HeartbeatLossSetting as LossSetting,
-} from "./cluster/detectors/falseSuspicion.js";
 /** Bursty heartbeat loss (the Gilbert-Elliott model): the time until a live node is falsely declared dead. */
 export {
   burstySuspicionDistribution,
@@ -114,6 +106,14 @@ export {
   /** @deprecated Use `swimWorstCaseDetectionPeriods`. */
   swimWorstCaseDetectionPeriods as swimRoundRobinBound,
 } from "./cluster/detectors/swim.js";
+export {
+  falseSuspicionDistribution,
+  /** @deprecated Use `falseSuspicionDistribution`. */
+  falseSuspicionDistribution as falseSuspicionLaw,
+  type HeartbeatLossSetting,
+  /** @deprecated Use `HeartbeatLossSetting`. */
+  type HeartbeatLossSetting as LossSetting,
+} from "./cluster/detectors/timeToFalseSuspicion.js";
 export {
   formCorosyncMemberships as regroupVotequorum,
   killCorosyncDaemon as killVotequorumNode,
@@ -204,7 +204,7 @@ export type {
   PairwiseDowntimeDifference,
   /** @deprecated Use `PairwiseDowntimeDifference`. */
   PairwiseDowntimeDifference as Difference,
-} from "./results/comparison.js";
+} from "./results/comparisonResultSchema.js";
 export type {
   ConfigReview,
   /** @deprecated Use `ConfigReview`. */
@@ -212,7 +212,7 @@ export type {
   ImportResult,
   /** @deprecated Use `ImportResult`. */
   ImportResult as Imported,
-} from "./results/configReview.js";
+} from "./results/configImportAndReviewSchemas.js";
 export type {
   PlatformDrillResult,
   /** @deprecated Use `PlatformDrillResult`. */
@@ -243,12 +243,12 @@ export type {
   RunResult as Result,
 } from "./results/runResult.js";
 export type { StackResult } from "./results/serviceStackResult.js";
-export type { SloMetrics, SloResult } from "./results/slo.js";
+export type { SloMetrics, SloResult } from "./results/sloResultSchema.js";
 export type {
   ExpectedMetricCheck,
   /** @deprecated Use `ExpectedMetricCheck`. */
   ExpectedMetricCheck as Check,
-} from "./results/verifyResult.js";
+} from "./results/verifyResultSchema.js";
 export type {
   ScenarioOverrides,
   /** @deprecated Use `ScenarioOverrides`. */
@@ -271,4 +271,4 @@ export {
   type SolverRunOptions,
   /** @deprecated Use `SolverRunOptions`. */
   type SolverRunOptions as Ask,
-} from "./study/method/runOptions.js";
+} from "./study/method/solverRunOptions.js";

@@ -13,8 +13,8 @@ import {
   DEFAULT_RUN_OPTIONS,
   MAX_MONTE_CARLO_REPLICATIONS,
   type SolverRunOptions,
-} from "../study/method/runOptions.js";
-import type { ServiceStackWithDesigns } from "../study/stack/stackWithDesigns.js";
+} from "../study/method/solverRunOptions.js";
+import type { ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
 import { InputError } from "./inputError.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "./resolveScenarioDesigns.js";

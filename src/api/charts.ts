@@ -11,7 +11,7 @@ import {
 import { renderChartSvg } from "../report/charts/style/svg.js";
 import { applyChartTheme, type ChartTheme } from "../report/charts/style/theme.js";
 import type { Chart } from "../report/charts/vegaLitePrimitives.js";
-import type { ComparisonResult } from "../results/comparison.js";
+import type { ComparisonResult } from "../results/comparisonResultSchema.js";
 import type { PlatformDrillResult } from "../results/drillResult.js";
 import type { OutageHistoryFitResult } from "../results/outageHistoryFitResult.js";
 import type { PlanResult } from "../results/planResultSchema.js";

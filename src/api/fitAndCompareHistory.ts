@@ -8,7 +8,7 @@ import type { StackResult } from "../results/serviceStackResult.js";
 import { addOutageHistoryComparison } from "../study/history/compareWithModel.js";
 import { fitOutageHistory } from "../study/history/fitHistory.js";
 import { type FilteredOutageHistory, parseOutageHistorySources } from "../study/history/parseOutageHistorySources.js";
-import type { SolverRunOptions } from "../study/method/runOptions.js";
+import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
 import {
   createArgumentError,
   parseScenarioInput,

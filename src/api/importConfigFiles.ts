@@ -2,7 +2,7 @@ import { type ImportedSystem, importSystemFromFiles } from "../importers/importS
 import { createImportedTextFile } from "../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../input/units/duration.js";
-import type { ConfigReview, ImportResult } from "../results/configReview.js";
+import type { ConfigReview, ImportResult } from "../results/configImportAndReviewSchemas.js";
 import { HOSTING_ENVIRONMENT_NAMES, type HostingEnvironmentName } from "../scenario/environment/environmentSchema.js";
 import { reviewImportedSystem } from "../study/configReview/reviewSystem.js";
 import { convertSystemToScenario } from "../study/configReview/systemToScenario.js";

@@ -1,17 +1,17 @@
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { createPlan } from "../planner/createPlan.js";
-import type { ComparisonResult } from "../results/comparison.js";
+import type { ComparisonResult } from "../results/comparisonResultSchema.js";
 import type { PlatformDrillResult } from "../results/drillResult.js";
 import type { PlanResult } from "../results/planResultSchema.js";
 import type { RunResult } from "../results/runResult.js";
 import type { StackResult } from "../results/serviceStackResult.js";
-import type { ExpectedMetricCheck } from "../results/verifyResult.js";
+import type { ExpectedMetricCheck } from "../results/verifyResultSchema.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { compareDesigns } from "../study/compare/compareDesigns.js";
 import { simulatePlatformDrill } from "../study/drill/simulatePlatformDrill.js";
 import { evaluateDesign } from "../study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../study/method/runOptions.js";
-import { addSloAssessment, addStackSloAssessment } from "../study/slo/assessSlo.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../study/method/solverRunOptions.js";
+import { addSloAssessment, addStackSloAssessment } from "../study/slo/addSloMetricsToResult.js";
 import { evaluateStack } from "../study/stack/evaluateStack.js";
 import {
   createArgumentError,

@@ -8,7 +8,7 @@ import {
 import { exactEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import { labelComparedDesigns } from "../report/charts/designComparisonCharts.js";
 import { escapeXml } from "../report/format/textLayout.js";
-import type { ComparisonResult } from "../results/comparison.js";
+import type { ComparisonResult } from "../results/comparisonResultSchema.js";
 import type { Estimate } from "../results/runResult.js";
 
 /**

@@ -1,7 +1,7 @@
 import { buildBestAndWorstCasePresets, formatWorstCasePresetValue } from "../input/presets/bestAndWorstCase.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { listDefaultsUsedByDesign, type ScenarioWithDesign } from "../study/evaluateDesign.js";
-import type { PresetRangeVariants } from "../study/inputUncertainty.js";
+import type { PresetRangeVariants } from "../study/presetUncertaintyAnalysis.js";
 import { unwrapOrThrowInputError } from "./inputError.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 import { type ParsedValidScenario, resolveDesignOrThrow } from "./resolveScenarioDesigns.js";

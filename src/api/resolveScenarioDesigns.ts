@@ -3,7 +3,7 @@ import type { ScenarioParseResult } from "../scenario/parseScenario.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { STACK_NOT_SUPPORTED_ERROR } from "../scenario/stack/stackChecks.js";
 import { buildDesignFromScenario, type ScenarioWithDesign } from "../study/evaluateDesign.js";
-import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../study/stack/stackWithDesigns.js";
+import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
 import { InputError } from "./inputError.js";
 
 /** Hints for scenarios that have no design because they are meant for another command. */

@@ -1,9 +1,9 @@
 import type { InvalidInputResult } from "../input/diagnostics/inputProblem.js";
 import { registerTaskFunction } from "../kernel/tasks/taskPool.js";
 import { createPlan } from "../planner/createPlan.js";
-import type { ExpectedMetricCheck } from "../results/verifyResult.js";
+import type { ExpectedMetricCheck } from "../results/verifyResultSchema.js";
 import { parseScenario } from "../scenario/parseScenario.js";
-import type { SolverRunOptions } from "../study/method/runOptions.js";
+import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
 import { checkExpectedMetricValues } from "../study/verify/checkExpectations.js";
 import {
   verifyDrillExpectations,

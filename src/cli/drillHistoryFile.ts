@@ -1,7 +1,11 @@
 import { createInputError } from "../api/inputError.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { sha256Hex } from "../parallel/serializedTask.js";
-import { type DrillHistoryEntry, type DrillProvenance, parseDrillHistory } from "../report/drill/auditRecords.js";
+import {
+  type DrillHistoryEntry,
+  type DrillProvenance,
+  parseDrillHistory,
+} from "../report/drill/auditHistoryAndJunitRecords.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { readInputText } from "./inputFiles.js";
 import { appendLineToFile } from "./outputs/atomicWrite.js";

@@ -6,7 +6,6 @@ import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { formatInputError, quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { ComputationTooLargeError } from "../kernel/computationTooLargeError.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
-import { findCompanionConfigFiles, importThirdPartyConfigs } from "./configFileDetection.js";
 import type { ImportedScenarioKind } from "./configImport.js";
 import { type Flags, listKnownFlags } from "./flags/flagHelpers.js";
 import { withWorkerPoolFlags } from "./flags/workerPoolFlags.js";
@@ -25,6 +24,7 @@ import {
 import { redactPasswordsInArgs } from "./terminal/passwordRedaction.js";
 import { clearProgressLine } from "./terminal/progressLine.js";
 import { createUsageError, rejectFileAfterJsonFlag } from "./terminal/usageErrors.js";
+import { findCompanionConfigFiles, importThirdPartyConfigs } from "./thirdPartyConfigDetection.js";
 import { readPackageVersion } from "./version.js";
 
 /** The commands, each loaded on demand. */

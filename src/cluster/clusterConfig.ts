@@ -1,6 +1,6 @@
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import type { ClusterSpec } from "./clusterSpec.js";
-import type { DisruptionSpec } from "./disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "./disruption/serviceWideDisruptionSpec.js";
 import type { FaultInjectionExperiment } from "./faultInjection/injectedFault.js";
 import type { NodeMaintenancePlan } from "./maintenance/maintenanceSpec.js";
 import type { MembershipConfig } from "./membership/membershipConfig.js";

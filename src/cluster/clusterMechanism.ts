@@ -3,7 +3,7 @@ import type { ClusterConfig } from "./clusterConfig.js";
 import type { CompiledCluster } from "./compiledCluster.js";
 import type { DisruptionClass } from "./disruption/disruptionClass.js";
 import type { ClusterMechanismQueries, ClusterMechanismSignals } from "./mechanismSignals.js";
-import type { NodeFaultDefinition } from "./node/fault.js";
+import type { NodeFaultDefinition } from "./node/faultDefinitions.js";
 import type { NodeStatesWithFailureClocks } from "./node/nodeStates.js";
 import type { WorkSlotStates } from "./service/workSlotStates.js";
 

@@ -6,13 +6,13 @@ import { disruptionClassIndex } from "./disruption/disruptionClass.js";
 import { type FailureDomainList, mapNodesToInnermostDomain } from "./failureDomains/failureDomainSpec.js";
 import type { DowntimeOriginId, NodeFaultId, NodeId } from "./ids.js";
 import { type CompiledMembership, compileMembership, listNodeSymmetryKeys } from "./membership/compiledMembership.js";
-import { listCommonCauseShocks } from "./node/commonCauseShocks.js";
+import { listCommonCauseShocks } from "./node/commonCauseShockDefinitions.js";
 import {
   applyPlatformFaultResponse,
   type CompiledNodeFault,
   compileFaults,
   defineFaultForFailureMode,
-} from "./node/fault.js";
+} from "./node/faultDefinitions.js";
 import { indexNodeComponents } from "./node/nodeComponents.js";
 import { NODE_ROLE_COUNT, NodeRole } from "./nodeRolesAndEventKinds.js";
 import { buildLoadPeriods, countWorkSlotsNeededAtPeak } from "./workload/loadPeriods.js";

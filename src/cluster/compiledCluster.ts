@@ -1,8 +1,8 @@
 import type { ClusterConfig } from "./clusterConfig.js";
 import type { DowntimeOriginId, NodeFaultId } from "./ids.js";
 import type { CompiledMembership } from "./membership/compiledMembership.js";
-import type { CommonCauseShock } from "./node/commonCauseShocks.js";
-import type { CompiledNodeFault, FaultVariantIndexRange } from "./node/fault.js";
+import type { CommonCauseShock } from "./node/commonCauseShockDefinitions.js";
+import type { CompiledNodeFault, FaultVariantIndexRange } from "./node/faultDefinitions.js";
 import type { NodeComponent } from "./node/nodeComponents.js";
 import type { LoadPeriods } from "./workload/loadPeriods.js";
 

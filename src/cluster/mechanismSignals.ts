@@ -2,7 +2,7 @@ import type { ModelLifecycleSignals } from "../kernel/assembly/assembleMechanism
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import type { DowntimeOriginId, NodeFaultId, NodeId, WorkSlotId } from "./ids.js";
 import type { QuorumVoteCountInput } from "./membership/quorumPolicies/voteCounting.js";
-import type { PartitionSideByNode } from "./network/partitions.js";
+import type { PartitionSideByNode } from "./network/partitionKindsAndSides.js";
 
 /**
  * The events that cluster mechanisms send to each other, in the order in which a failure passes through them.

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { corruptionSection } from "./disruption/corruptionSection.js";
 import { disruptionsSection } from "./disruption/disruptionsSection.js";
-import { standbySection } from "./failover/standbySection.js";
+import { standbySection } from "./failover/standbyFailuresSection.js";
 import { volumeSection } from "./failover/volumeSection.js";
 import { sitesSection } from "./failureDomains/sitesSection.js";
 import { fencingSection } from "./fencing/section/fencingSection.js";
@@ -11,9 +11,9 @@ import { commonCauseSection } from "./node/commonCauseSection.js";
 import { nodeStallsSection } from "./node/stallsSection.js";
 import { podsSection } from "./pods/podsSection.js";
 import { quorumSection } from "./quorum/section/quorumSection.js";
-import { autoscalingSection } from "./repair/autoscalingSection.js";
 import { backupSection } from "./repair/backupSection.js";
 import { workingHoursSection } from "./repair/calendar/workingHoursSection.js";
+import { autoscalingSection } from "./repair/nodeAutoReplacementSection.js";
 import { operatorErrorSection } from "./repair/operatorErrorSection.js";
 import { sparePartsSection } from "./repair/spareParts/sparePartsSection.js";
 import { dataReplicationSection } from "./replication/replicationSection.js";
@@ -22,9 +22,9 @@ import { siteRecoverySection } from "./siteRecovery/recoverySection.js";
 import { storageSection } from "./storage/storageSection.js";
 import { jobCheckpointsSection } from "./training/checkpointsSection.js";
 import { stragglersSection } from "./training/stragglersSection.js";
-import { batchJobSection } from "./workload/batchSection.js";
+import { batchJobSection } from "./workload/batchJobDeadlineSection.js";
 import { demandPatternSection } from "./workload/demandPatternSection.js";
-import { requestsSection } from "./workload/requestsSection.js";
+import { requestsSection } from "./workload/requestQueueingSection.js";
 import { streamBacklogSection } from "./workload/streamBacklogSection.js";
 
 /**

@@ -1,6 +1,6 @@
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import type { PlatformName } from "../platforms/registry.js";
-import { withSettingAt } from "../platforms/shared/settings/effectiveSettings.js";
+import { withSettingAt } from "../platforms/shared/settings/applySettingRules.js";
 import { resolvePlatformSettings } from "../platforms/shared/settings/platformDefaults.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/schemasByPlatform.js";
 import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "./shared/importedService.js";

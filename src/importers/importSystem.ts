@@ -12,10 +12,10 @@ import { parseScenario } from "../scenario/parseScenario.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { mergeImportedServices, type ServiceWithConfigFormat } from "./mergeServices.js";
 import { IMPORTERS } from "./registry.js";
-import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/diagnostics.js";
+import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
 import type { ImportedService } from "./shared/importedService.js";
 import type { ConfigFileImporter } from "./shared/importerInterface.js";
-import { extractSlosFromFiles } from "./slo/extract.js";
+import { extractSlosFromFiles } from "./slo/extractSlosFromFiles.js";
 import type { ImportedSlo } from "./slo/selectStrictestSlo.js";
 import { formatServicesAsScenario, listImportedServiceFields } from "./toScenario.js";
 

@@ -20,18 +20,18 @@ import {
   rewardUpwardJumpRates,
 } from "../solvers/markov/stateSpace/markovChain.js";
 import { steadyStateMean } from "../solvers/markov/steadyState/steadyState.js";
-import { meanTimeToFirstOutage } from "../solvers/markov/transient/firstPassage.js";
+import { meanTimeToFirstOutage } from "../solvers/markov/transient/meanTimeToFirstOutage.js";
 import { solveMissionReliability } from "../solvers/markov/transient/missionReliability.js";
+import { addOutagesInSeries, type IndependentOutageCause } from "./addOutagesInSeries.js";
+import { analyzeDowntimeSensitivity } from "./markovSensitivityAnalysis.js";
+import { measureNonDerivedMetrics } from "./metricRegistry.js";
 import {
   countApproximatedDistributions,
   formatApproximationErrorNote,
   formatApproximationNote,
-} from "./approximationNotes.js";
-import { addOutagesInSeries, type IndependentOutageCause } from "./independentOutages.js";
-import { analyzeDowntimeSensitivity } from "./markovSensitivityAnalysis.js";
-import { measureNonDerivedMetrics } from "./metricRegistry.js";
-import { type ModelMetrics, NULL_PER_OUTAGE_METRICS, parseDowntimeCause } from "./modelMetrics.js";
+} from "./phaseTypeApproximationNotes.js";
 import { getRtoRelevantIncidentRate } from "./rtoCompliance.js";
+import { type ModelMetrics, NULL_PER_OUTAGE_METRICS, parseDowntimeCause } from "./solverMetricsResult.js";
 import { getTotalAndRequiredServices, type SolverResultReader } from "./solverResultReader.js";
 import { type PhaseTypeFittedSteadyState, solveWithPhaseTypeFit } from "./solveWithPhaseTypeFit.js";
 import { solveYearlyDowntimeDistribution } from "./yearlyDowntimeDistribution.js";

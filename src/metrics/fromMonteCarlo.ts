@@ -39,7 +39,6 @@ import {
   extrapolateProbabilityToMission,
   extrapolateTotalToMission,
 } from "./missionTimeEstimates.js";
-import { type ModelMetrics, parseDowntimeCause } from "./modelMetrics.js";
 import {
   estimateSampleRtoCompliance,
   getDataLossCounts,
@@ -51,8 +50,9 @@ import {
   type MonteCarloSample,
   type MonteCarloSampleTable,
 } from "./monteCarloSample.js";
-import { estimateLongOutageSurcharge, estimateYearlySlaCredits } from "./outageCosts.js";
+import { estimateLongOutageSurcharge, estimateYearlySlaCredits } from "./outageSurchargesAndSlaCredits.js";
 import { getRtoRelevantIncidentRate } from "./rtoCompliance.js";
+import { type ModelMetrics, parseDowntimeCause } from "./solverMetricsResult.js";
 import {
   type CountedIncidentKind,
   getTotalAndRequiredServices,

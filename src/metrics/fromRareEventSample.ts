@@ -31,7 +31,6 @@ import {
   SUM_AND_COUNT_COLUMNS_BY_DURATION,
 } from "./fromMonteCarlo.js";
 import { measureNonDerivedMetrics } from "./metricRegistry.js";
-import { type ModelMetrics, NULL_PER_OUTAGE_METRICS } from "./modelMetrics.js";
 import {
   getDataLossCounts,
   getRewardSecondsPerReplication,
@@ -41,6 +40,7 @@ import {
   sumColumnsPerReplication,
 } from "./monteCarloSample.js";
 import { estimateRtoCompliance, getRtoRelevantIncidentRate, type OnTimeRecoveryShare } from "./rtoCompliance.js";
+import { type ModelMetrics, NULL_PER_OUTAGE_METRICS } from "./solverMetricsResult.js";
 import {
   type CountedIncidentKind,
   getTotalAndRequiredServices,

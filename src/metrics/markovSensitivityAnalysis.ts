@@ -13,7 +13,7 @@ import { computeBirnbaumImportance } from "../solvers/markov/steadyState/birnbau
 import { type CutSetBasicEvent, findMinimalCutSets } from "../solvers/markov/steadyState/cutSets.js";
 import { computeElasticities } from "../solvers/markov/steadyState/elasticity.js";
 import { solveSteadyState } from "../solvers/markov/steadyState/steadyState.js";
-import type { MarkovSensitivityAnalysis } from "./metricSchemas.js";
+import type { MarkovSensitivityAnalysis } from "./analysisAndProvenanceSchemas.js";
 
 /** Smaller elasticities are rounding error. */
 const MIN_ELASTICITY = 1e-9;

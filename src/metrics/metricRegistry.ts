@@ -6,6 +6,7 @@ import {
   unavailabilityToNines,
 } from "../kernel/statistics/estimateArithmetic.js";
 import { estimateMapSchema, estimateSchema, nullableQuantilesSchema } from "../kernel/statistics/estimateSchemas.js";
+import { measureOptionalMetrics } from "./designSpecificMetrics.js";
 import {
   type DerivedMetricInputs,
   defineDerivedMetric,
@@ -18,12 +19,11 @@ import {
   perServiceDowntimeMetric,
   splitBrainMetric,
 } from "./multiValueMetrics.js";
-import { measureOptionalMetrics } from "./optionalMetrics.js";
 import type { SolverResultReader } from "./solverResultReader.js";
 
 /**
  * Every metric of a result by its key in `--json`, in display order. The schema, the details view, CSV, reports and the
- * glossary are generated from this list. Metrics that only some designs have are in `optionalMetrics.ts`.
+ * glossary are generated from this list. Metrics that only some designs have are in `designSpecificMetrics.ts`.
  */
 export const METRIC_DEFINITIONS = {
   availability: defineDerivedMetric({

@@ -1,7 +1,7 @@
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { toExactPhaseType } from "../kernel/distributions/phaseType.js";
-import { fitPhaseTypeToLaplaceTransform } from "../kernel/distributions/phaseTypeFit.js";
+import { fitPhaseTypeToLaplaceTransform } from "../kernel/distributions/phaseTypeLaplaceFit.js";
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../kernel/stochasticModel.js";
 import {
   generateChainWithSizeForecast,

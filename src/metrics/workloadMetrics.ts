@@ -1,8 +1,8 @@
 import { type Estimate, UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
 import { ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
-import type { WorkloadTracker } from "../solvers/simulation/observers/workloadTracker.js";
-import type { ModelMetrics } from "./modelMetrics.js";
+import type { WorkloadTracker } from "../solvers/simulation/observers/workProgressTracker.js";
 import type { MonteCarloSampleTable } from "./monteCarloSample.js";
+import type { ModelMetrics } from "./solverMetricsResult.js";
 
 /** Computes the metrics of the workload trackers from plain Monte Carlo replications. */
 export function estimateWorkloadMetrics(

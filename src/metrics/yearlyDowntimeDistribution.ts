@@ -5,7 +5,7 @@ import { clopperPearsonInterval } from "../kernel/statistics/proportions/clopper
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../kernel/stochasticModel.js";
 import { getRewardVector, type MarkovChain } from "../solvers/markov/stateSpace/markovChain.js";
 import { solveOccupationTime } from "../solvers/markov/transient/occupationTime.js";
-import type { YearlyDowntimeDistribution } from "./metricSchemas.js";
+import type { YearlyDowntimeDistribution } from "./analysisAndProvenanceSchemas.js";
 
 /** The availability targets against which a single year is compared. */
 const AVAILABILITIES = [0.99, 0.999, 0.9995, 0.9999, 0.99999];

@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { availabilitySchema, dailyTimeRangeSchema } from "../input/document/fieldSchemas.js";
+import { availabilitySchema, dailyTimeRangeSchema } from "../input/document/quantityFieldSchemas.js";
 import { formatPercentEstimate } from "../input/format/estimates.js";
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { type DailyTimeRange, formatDailyTimeRange } from "../input/units/dailyTimeRange.js";
 import { formatPercent } from "../input/units/fraction.js";
 import { DAY } from "../input/units/timeConstants.js";
 import { complementEstimate, exactEstimate } from "../kernel/statistics/estimateArithmetic.js";
-import { formatProportionInterval, NEEDS_SIMULATION_TEXT } from "./formatObjectives.js";
+import { formatProportionInterval, NEEDS_SIMULATION_TEXT } from "./formatRtoRpoCompliance.js";
 import { defineMetricLimitObjective } from "./metricLimitObjective.js";
 import {
   type CandidateWithMetrics,

@@ -1,8 +1,8 @@
-import { moneyRateSchema } from "../input/document/fieldSchemas.js";
+import { moneyRateSchema } from "../input/document/quantityFieldSchemas.js";
 import { formatMoneyAmount } from "../input/format/estimates.js";
 import { YEAR } from "../input/units/timeConstants.js";
-import { type BillingPeriod, formatMoneyPerPeriod, YEARLY_BILLING_PERIOD } from "./billingPeriod.js";
 import { buildSingleMetricAssessment } from "./metricLimitObjective.js";
+import { type BillingPeriod, formatMoneyPerPeriod, YEARLY_BILLING_PERIOD } from "./moneyRatePeriod.js";
 import type { ObjectiveDefinition } from "./objectiveDefinition.js";
 
 /** The part of a scenario that may state a budget. */

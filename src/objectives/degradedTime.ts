@@ -1,4 +1,4 @@
-import { timeFractionSchema } from "../input/document/fieldSchemas.js";
+import { timeFractionSchema } from "../input/document/quantityFieldSchemas.js";
 import { formatDurationEstimate } from "../input/format/estimates.js";
 import { formatDuration } from "../input/units/duration.js";
 import { YEAR } from "../input/units/timeConstants.js";

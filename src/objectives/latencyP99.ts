@@ -1,4 +1,4 @@
-import { durationSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema } from "../input/document/quantityFieldSchemas.js";
 import { formatDuration } from "../input/units/duration.js";
 import { roundDurationUp } from "../input/units/roundDuration.js";
 import { buildSingleMetricAssessment } from "./metricLimitObjective.js";

@@ -6,7 +6,7 @@ import type {
   ObjectiveMetrics,
   ObjectiveShortfall,
 } from "./objectiveDefinition.js";
-import type { ObjectiveRow, ObjectiveVerdict } from "./resultTypes.js";
+import type { ObjectiveRow, ObjectiveVerdict } from "./objectiveResultSchemas.js";
 import { judgeAgainstUpperLimit } from "./verdict.js";
 
 /** The texts for an objective's outcome: the cells of its row, and sentences for missing and for meeting it. */

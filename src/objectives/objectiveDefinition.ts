@@ -5,9 +5,15 @@ import type { DataLossCounterCause } from "../cluster/disruption/dataLossCauses.
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import type { DurationQuantiles } from "../kernel/statistics/estimateArithmetic.js";
-import type { BillingPeriod } from "./billingPeriod.js";
 import type { RecoveryPointAge } from "./dataLoss/recoveryPointAge.js";
-import type { ObjectiveRow, ObjectiveVerdict, RpoResult, RtoResult, SmallSampleCaveat } from "./resultTypes.js";
+import type { BillingPeriod } from "./moneyRatePeriod.js";
+import type {
+  ObjectiveRow,
+  ObjectiveVerdict,
+  RpoResult,
+  RtoResult,
+  SmallSampleCaveat,
+} from "./objectiveResultSchemas.js";
 import type { RtoRpoTarget } from "./rtoRpoTargets.js";
 import type { RtoRpoComplianceTarget } from "./verdict.js";
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { fractionSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { fractionSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { OBJECTIVE_REGISTRY, type ObjectiveName } from "./registry.js";
 
 type FieldsOfObjective<N extends ObjectiveName> = (typeof OBJECTIVE_REGISTRY)[N] extends {

@@ -1,5 +1,6 @@
 import { omitUndefined } from "../kernel/collections.js";
 import { availabilityObjective } from "./availability.js";
+import { workloadDeadlineObjective } from "./batchAndStreamDeadline.js";
 import { costBudgetObjective } from "./costBudget.js";
 import { degradedTimeObjective } from "./degradedTime.js";
 import { p99LatencyObjective } from "./latencyP99.js";
@@ -9,10 +10,9 @@ import type {
   ObjectiveDefinition,
   ObjectiveTargetSources,
 } from "./objectiveDefinition.js";
-import type { ObjectiveRow } from "./resultTypes.js";
+import type { ObjectiveRow } from "./objectiveResultSchemas.js";
 import { rpoObjective } from "./rpo.js";
 import { rtoObjective } from "./rto.js";
-import { workloadDeadlineObjective } from "./workloadDeadline.js";
 import { writeLatencyObjective } from "./writeLatency.js";
 
 /** All objectives, in the order in which they are reported, keyed by their names in scenarios and results. */

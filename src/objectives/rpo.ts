@@ -16,10 +16,10 @@ import {
   formatAchievedCompliance,
   formatRtoRpoObjective,
   formatRtoRpoTarget,
-} from "./formatObjectives.js";
+} from "./formatRtoRpoCompliance.js";
 import { createObjectiveShortfall } from "./metricLimitObjective.js";
 import type { CandidateWithMetrics, ObjectiveDefinition, ObjectiveShortfall } from "./objectiveDefinition.js";
-import type { RpoResult } from "./resultTypes.js";
+import type { RpoResult } from "./objectiveResultSchemas.js";
 import { buildRtoRpoTableRows } from "./rtoRpoTableRows.js";
 import { listRtoRpoTargets, type RtoRpoObjective, type RtoRpoTarget, rtoRpoObjectiveSchema } from "./rtoRpoTargets.js";
 import { formatSmallSampleCaveat } from "./smallSampleVerdicts.js";

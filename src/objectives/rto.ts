@@ -2,7 +2,6 @@ import { z } from "zod";
 import { formatPercentEstimate } from "../input/format/estimates.js";
 import { formatDuration } from "../input/units/duration.js";
 import { exactEstimate } from "../kernel/statistics/estimateArithmetic.js";
-import { explainSlowRerouting } from "./clientRerouting.js";
 import { explainNoStandbyReplica } from "./dataLoss/lossModes.js";
 import {
   explainUnmodeledDisruption,
@@ -11,7 +10,7 @@ import {
   formatRtoRpoObjective,
   formatRtoRpoTarget,
   NEEDS_SIMULATION_TEXT,
-} from "./formatObjectives.js";
+} from "./formatRtoRpoCompliance.js";
 import { createObjectiveShortfall } from "./metricLimitObjective.js";
 import {
   type CandidateWithMetrics,
@@ -22,7 +21,8 @@ import {
   type PricedDesign,
   type RtoCompliance,
 } from "./objectiveDefinition.js";
-import type { RtoResult } from "./resultTypes.js";
+import type { RtoResult } from "./objectiveResultSchemas.js";
+import { explainSlowRerouting } from "./reroutingRtoCompliance.js";
 import { buildRtoRpoTableRows } from "./rtoRpoTableRows.js";
 import { listRtoRpoTargets, type RtoRpoObjective, rtoRpoObjectiveSchema } from "./rtoRpoTargets.js";
 import { formatSmallSampleCaveat } from "./smallSampleVerdicts.js";

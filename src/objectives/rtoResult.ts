@@ -7,9 +7,9 @@ import { YEAR } from "../input/units/timeConstants.js";
 import { minBy } from "../kernel/collections.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import { UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
-import { type ClientReroutingCompliance, capRtoComplianceByRerouting } from "./clientRerouting.js";
 import type { MetricsWithRtoRpoResults, ObjectiveComplianceOptions } from "./objectiveDefinition.js";
-import type { RtoResult, RtoResultPerDisruption, RtoRpoDisruptionResult } from "./resultTypes.js";
+import type { RtoResult, RtoResultPerDisruption, RtoRpoDisruptionResult } from "./objectiveResultSchemas.js";
+import { type ClientReroutingCompliance, capRtoComplianceByRerouting } from "./reroutingRtoCompliance.js";
 import {
   listTargetedDisruptionClasses,
   type RtoRpoByDisruptionClass,

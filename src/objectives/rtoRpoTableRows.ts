@@ -1,8 +1,12 @@
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { formatDuration } from "../input/units/duration.js";
 import { findBackupOlderThanRpo, formatBackupOlderThanRpo } from "./dataLoss/backupsOlderThanRpo.js";
-import { explainUnmodeledDisruption, formatComplianceTarget, formatProportionInterval } from "./formatObjectives.js";
-import type { ObjectiveRow, RpoResult, RtoResult, RtoRpoDisruptionResult } from "./resultTypes.js";
+import {
+  explainUnmodeledDisruption,
+  formatComplianceTarget,
+  formatProportionInterval,
+} from "./formatRtoRpoCompliance.js";
+import type { ObjectiveRow, RpoResult, RtoResult, RtoRpoDisruptionResult } from "./objectiveResultSchemas.js";
 import { formatSmallSampleCaveat } from "./smallSampleVerdicts.js";
 import type { RtoRpoComplianceTarget } from "./verdict.js";
 

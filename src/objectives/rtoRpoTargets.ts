@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import type { ValidationFinding } from "../input/diagnostics/inputProblem.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 
 /**
  * An RTO or RPO in seconds: one for all disruptions, or one per class. Classes that are not listed are out of scope.

@@ -10,8 +10,8 @@ import {
   findMeasuredDurationSamples,
   type MeasuredDurationSample,
   sampleMeanUncertaintyFactor,
-} from "../kernel/statistics/measuredInputUncertainty.js";
-import type { ObjectiveVerdict, RpoResult, RtoResult, SmallSampleCaveat } from "./resultTypes.js";
+} from "../kernel/statistics/empiricalSampleUncertainty.js";
+import type { ObjectiveVerdict, RpoResult, RtoResult, SmallSampleCaveat } from "./objectiveResultSchemas.js";
 import { judgeAgainstLowerLimit, judgeAgainstUpperLimit } from "./verdict.js";
 
 /** The measured durations (`empirical:`) that a share of incidents was computed from. */

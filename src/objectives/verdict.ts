@@ -3,7 +3,7 @@ import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/
 import { exp } from "../kernel/math/deterministicMath.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import type { Model } from "../kernel/stochasticModel.js";
-import type { ObjectiveVerdict } from "./resultTypes.js";
+import type { ObjectiveVerdict } from "./objectiveResultSchemas.js";
 import type { RtoRpoTarget } from "./rtoRpoTargets.js";
 
 /**

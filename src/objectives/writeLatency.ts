@@ -1,5 +1,5 @@
 import { maxDistanceForRoundTrip } from "../cluster/replication/replicationSection.js";
-import { durationSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema } from "../input/document/quantityFieldSchemas.js";
 import { formatDuration } from "../input/units/duration.js";
 import { buildSingleMetricAssessment } from "./metricLimitObjective.js";
 import type { ObjectiveDefinition } from "./objectiveDefinition.js";

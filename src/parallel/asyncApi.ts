@@ -10,7 +10,7 @@ import type * as answers from "../api/libraryCommands.js";
 import { type Problem, quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { ComputationTooLargeError } from "../kernel/computationTooLargeError.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
-import type { InterimUnavailabilityOrText, SolverRunOptions } from "../study/method/runOptions.js";
+import type { InterimUnavailabilityOrText, SolverRunOptions } from "../study/method/solverRunOptions.js";
 import { createSharedAtomicInt32 } from "./taskExecutor.js";
 import { MAX_WORKER_THREADS, startWorkerThread } from "./threadExecutor.js";
 

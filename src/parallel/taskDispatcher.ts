@@ -1,5 +1,4 @@
 import type { PureFunctionTask, SubmittedTaskHandle, TaskPool } from "../kernel/tasks/taskPool.js";
-import { TasksAwaitingExecutor } from "./deferredTasks.js";
 import { serializeTask } from "./serializedTask.js";
 import {
   type ClaimableWorkerJob,
@@ -9,6 +8,7 @@ import {
   tryClaimJob,
   type WorkerJobReply,
 } from "./taskExecutor.js";
+import { TasksAwaitingExecutor } from "./tasksAwaitingExecutor.js";
 
 /** A cache of task results by key. */
 export interface TaskResultCache {

@@ -7,8 +7,8 @@ import type { PlanResult, ShortlistingStatistics } from "../results/planResultSc
 import { findFirstNonzeroCostRate } from "../scenario/prices/escalatingDowntimeCost.js";
 import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/ambiguousInputWarnings.js";
 import { listDefaultsUsedByDesign } from "../study/evaluateDesign.js";
-import type { ProgressCallback } from "../study/method/runOptions.js";
-import { explainDowntimePricing } from "../study/resultNotes.js";
+import type { ProgressCallback } from "../study/method/solverRunOptions.js";
+import { explainDowntimePricing } from "../study/modelingAssumptionNotes.js";
 import { formatBestCandidateProgress } from "./candidates/candidateNames.js";
 import {
   addCurrentDeploymentCandidates,
@@ -16,20 +16,20 @@ import {
   resolveCurrentDeployment,
 } from "./candidates/currentDeployment.js";
 import {
-  type CandidatesWithEvaluator,
-  estimateCandidateCost,
-  estimateTotalAnnualCost,
-  findCheapestFeasible,
-  listCandidatesWithBestPractices,
-  rankByTotalCost,
-} from "./candidates/findCheapestFeasible.js";
-import {
   type ExcludedDesign,
   findClosestExcludedDesign,
   generateCandidates,
   type PlanCandidate,
 } from "./candidates/generateCandidates.js";
 import { pruneExpensiveCandidates } from "./candidates/pruneExpensive.js";
+import {
+  type CandidatesWithEvaluator,
+  estimateCandidateCost,
+  estimateTotalAnnualCost,
+  findCheapestFeasible,
+  listCandidatesWithBestPractices,
+  rankByTotalCost,
+} from "./candidates/recommendationSearch.js";
 import { findNextNodeCountsToEvaluate } from "./candidates/refineNodeCounts.js";
 import { listUncoveredDisruptions } from "./coverageGaps/uncoveredDisruptions.js";
 import { chooseExternalOutageSources, rejectRtoRpoOnExternalOutages } from "./environment/assumedHostingEnvironment.js";
@@ -65,7 +65,6 @@ import {
   listShortlistNotes,
   SENSITIVITY_SKIPPED_NOTE,
 } from "./explanation/planCaveats.js";
-import { defaultDowntimeCostToNodePrice } from "./idleNodeDowntimeCost.js";
 import {
   buildOfferedOptionDetails,
   selectOfferedOptions,
@@ -84,9 +83,10 @@ import { explainDataSafeguardAssumptions } from "./safeguards/explainSafeguards.
 import { findUnfencedAlternative } from "./safeguards/unfencedAlternative.js";
 import { shortlistCandidates } from "./selection/shortlist.js";
 import { findBreakEvenPoints } from "./sensitivity/breakEvenPoints.js";
+import { explainInfeasibility } from "./sensitivity/explainInfeasibility.js";
 import { findConstraintRelaxations } from "./sensitivity/relaxConstraints.js";
-import { explainInfeasibility } from "./sensitivity/relaxObjectives.js";
 import { findBestTunedCandidate, planRequestIfTuningAllowed } from "./settings/tuneSettings.js";
+import { defaultDowntimeCostToNodePrice } from "./trainingJobDowntimeCost.js";
 
 /**
  * Recommends what to buy for a scenario's `needs:`: the candidate with the lowest total cost (infrastructure, plus

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { phiAccrualTimeout } from "../cluster/detectors/phiAccrual.js";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { durationSchema, positiveNumberSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveNumberSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";

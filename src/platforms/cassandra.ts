@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { phiAccrualTimeout } from "../cluster/detectors/phiAccrual.js";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { positiveNumberSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { positiveNumberSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { definePlatform } from "./platform.js";
 import { NODE_FAULTS } from "./platformFailoverModel.js";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { mixture } from "../kernel/distributions/composite/mixture.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
@@ -13,7 +13,7 @@ import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { nthShortestWaitDistribution, shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
 import { resumeNodeIfFaultUndetected } from "./shared/incident/transientFault.js";
-import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMinClampAdjustment,
   createRangeClampAdjustment,

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
@@ -20,7 +20,7 @@ import {
 import { createSwitchoverSettingSchema } from "./shared/incident/switchover.js";
 import { resumeNodeIfFaultUndetected, withTransientFault } from "./shared/incident/transientFault.js";
 import { createWaitForNodeReturnModel } from "./shared/incident/waitForNodeReturn.js";
-import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMinClampAdjustment,
   createRoundNearestAdjustment,

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { convolve } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
@@ -12,10 +12,10 @@ import { withDelayedFailoverStart } from "./shared/incident/delayedFailoverStart
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { longestWaitDistribution, shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
-import { countRaftFollowersAndMajority, raftLeadershipTransferPhases } from "./shared/raft/leaderLossHelpers.js";
+import { countRaftFollowersAndMajority, raftLeadershipTransferPhases } from "./shared/raft/leaderLossAndTransfer.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 
 const settings = strictObjectSchema({
   replicas: voterCountSchema.describe("Voting replicas of a range, the leaseholder included."),

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
@@ -15,10 +15,10 @@ import {
   listRaftFollowers,
   raftLeadershipTransferPhases,
   resumeLeaderUnlessSteppedDown,
-} from "./shared/raft/leaderLossHelpers.js";
+} from "./shared/raft/leaderLossAndTransfer.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createRangeClampAdjustment,
   createSettingRuleBuilders,

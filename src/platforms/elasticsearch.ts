@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { timeToFailHealthChecks } from "../cluster/detectors/healthCheckTiming.js";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";

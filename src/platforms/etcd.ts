@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { definePlatform } from "./platform.js";
 import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
@@ -12,10 +12,10 @@ import {
   listRaftFollowers,
   raftLeadershipTransferPhases,
   resumeLeaderUnlessSteppedDown,
-} from "./shared/raft/leaderLossHelpers.js";
+} from "./shared/raft/leaderLossAndTransfer.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMaxClampAdjustment,
   createMinClampAdjustment,

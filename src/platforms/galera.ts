@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
@@ -8,7 +8,7 @@ import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
 import { INNODB_DISK_FAULT_REACTIONS } from "./shared/disks/innodbFaultReactions.js";
 import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
-import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createFixedValueAdjustment,
   createMaxClampAdjustment,

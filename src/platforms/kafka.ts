@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
@@ -15,10 +15,10 @@ import {
   leavesLeaderAliveButUnreachable,
   listRaftFollowers,
   raftLeadershipTransferPhases,
-} from "./shared/raft/leaderLossHelpers.js";
+} from "./shared/raft/leaderLossAndTransfer.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createRoundNearestAdjustment,
   createSettingRuleBuilders,

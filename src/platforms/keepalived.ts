@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { timeToFailHealthChecks } from "../cluster/detectors/healthCheckTiming.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
 import { resumeNodeIfFaultUndetected } from "./shared/incident/transientFault.js";
-import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createRoundDownAdjustment,
   createRoundNearestAdjustment,

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { timeToFailHealthChecks } from "../cluster/detectors/healthCheckTiming.js";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
@@ -9,7 +9,7 @@ import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
-import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createFixedValueAdjustment,
   createMinClampAdjustment,

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { durationSchema, fractionSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, fractionSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
@@ -13,7 +13,7 @@ import {
   listRaftFollowers,
   raftLeadershipTransferPhases,
   resumeLeaderUnlessSteppedDown,
-} from "./shared/raft/leaderLossHelpers.js";
+} from "./shared/raft/leaderLossAndTransfer.js";
 import {
   type LostMemberRequestTimeout,
   type RaftElectionParams,
@@ -24,7 +24,7 @@ import {
   millisecondSettingSchemas,
   secondsSettingSchemas,
   voterCountSchema,
-} from "./shared/settings/commonFieldSchemas.js";
+} from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMaxClampAdjustment,
   createMinClampAdjustment,

@@ -1,15 +1,15 @@
 import type { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
-import { listRaftFollowers, raftLeadershipTransferPhases } from "./shared/raft/leaderLossHelpers.js";
+import { listRaftFollowers, raftLeadershipTransferPhases } from "./shared/raft/leaderLossAndTransfer.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
 import { buildTimerBasedRaftParams } from "./shared/raft/timerBasedElectionParams.js";
-import { voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import { createMaxClampAdjustment, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({

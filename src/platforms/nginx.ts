@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { strictObjectSchema, throughputSchema } from "../input/document/fieldSchemas.js";
+import { strictObjectSchema, throughputSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { erlang } from "../kernel/distributions/gamma.js";
 import { definePlatform } from "./platform.js";
 import type { FaultKind } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
-import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createRoundNearestAdjustment,
   createSettingRuleBuilders,

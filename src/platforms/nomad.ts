@@ -5,7 +5,7 @@ import {
   positiveIntegerSchema,
   positiveNumberSchema,
   strictObjectSchema,
-} from "../input/document/fieldSchemas.js";
+} from "../input/document/quantityFieldSchemas.js";
 import { mixture } from "../kernel/distributions/composite/mixture.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";

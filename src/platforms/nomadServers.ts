@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { buildHashicorpRaftParams } from "./consul.js";
 import { definePlatform } from "./platform.js";
@@ -9,9 +9,9 @@ import {
   leavesLeaderAliveButUnreachable,
   listRaftFollowers,
   resumeLeaderUnlessSteppedDown,
-} from "./shared/raft/leaderLossHelpers.js";
+} from "./shared/raft/leaderLossAndTransfer.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import { createRangeClampAdjustment, createSettingRuleBuilders } from "./shared/settings/settingConstraintRules.js";
 
 const settings = strictObjectSchema({

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
@@ -12,7 +12,7 @@ import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
 import { longestWaitDistribution } from "./shared/incident/orderStatistics.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
 import { createSwitchoverSettingSchema, switchoverPhases } from "./shared/incident/switchover.js";
-import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMinClampAdjustment,
   createRoundNearestAdjustment,

@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { majoritySize } from "../cluster/quorum/majority.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { corosyncNewMembershipPhases, corosyncPlatform } from "./corosync.js";
 import { definePlatform } from "./platform.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
-import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createRoundDownAdjustment,
   createSettingRuleBuilders,

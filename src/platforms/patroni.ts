@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
@@ -12,7 +12,7 @@ import { NODE_FAULTS } from "./platformFailoverModel.js";
 import { withCoordinatorOutages } from "./shared/incident/coordinatorOutage.js";
 import type { DistributedLockSpec } from "./shared/incident/leaseExpiry.js";
 import { computeLeaseExpiry, type LeaseExpiry } from "./shared/incident/leaseExpiry.js";
-import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMinClampAdjustment,
   createRoundDownAdjustment,

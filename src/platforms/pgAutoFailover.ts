@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
@@ -11,7 +11,7 @@ import { longestWaitDistribution } from "./shared/incident/orderStatistics.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
 import { createSwitchoverSettingSchema, switchoverPhases } from "./shared/incident/switchover.js";
 import { createWaitForNodeReturnModel } from "./shared/incident/waitForNodeReturn.js";
-import { millisecondSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { millisecondSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMaxClampAdjustment,
   createMinClampAdjustment,

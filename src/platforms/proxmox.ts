@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
@@ -8,10 +8,10 @@ import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
-import { listRaftFollowers } from "./shared/raft/leaderLossHelpers.js";
+import { listRaftFollowers } from "./shared/raft/leaderLossAndTransfer.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
 import { buildTimerBasedRaftParams } from "./shared/raft/timerBasedElectionParams.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMinClampAdjustment,
   createRoundNearestAdjustment,

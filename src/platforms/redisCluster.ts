@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { ObserverEventKind } from "../cluster/nodeRolesAndEventKinds.js";
 import { majoritySize } from "../cluster/quorum/majority.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
@@ -10,9 +10,9 @@ import { createWorldStateLayout, type WorldState } from "../kernel/worldStateLay
 import { definePlatform } from "./platform.js";
 import { REDIS_SLOW_DISK_REACTION } from "./shared/disks/redisSlowDiskReaction.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createIncidentModel } from "./shared/incident/incidentModel.js";
+import { createIncidentModel } from "./shared/incident/incidentModelFactory.js";
 import { resumeNodeIfFaultUndetected } from "./shared/incident/transientFault.js";
-import { millisecondSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { millisecondSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createRoundNearestAdjustment,
   createSettingRuleBuilders,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
@@ -7,7 +7,7 @@ import { isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
 import { createSwitchoverSettingSchema, switchoverPhases } from "./shared/incident/switchover.js";
-import { secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMinClampAdjustment,
   createRoundNearestAdjustment,

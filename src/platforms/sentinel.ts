@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { ObserverEventKind } from "../cluster/nodeRolesAndEventKinds.js";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { isUnresponsiveFault } from "./platformFailoverModel.js";
@@ -10,7 +10,7 @@ import { REDIS_SLOW_DISK_REACTION } from "./shared/disks/redisSlowDiskReaction.j
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
 import { createSwitchoverSettingSchema, switchoverPhases } from "./shared/incident/switchover.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMinClampAdjustment,
   createRoundDownAdjustment,

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { ObserverEventKind } from "../cluster/nodeRolesAndEventKinds.js";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { log } from "../kernel/math/deterministicMath.js";
@@ -10,7 +10,7 @@ import { createWorldStateLayout, type WorldState } from "../kernel/worldStateLay
 import { definePlatform } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createIncidentModel } from "./shared/incident/incidentModel.js";
+import { createIncidentModel } from "./shared/incident/incidentModelFactory.js";
 import { createSequentialFailoverModel } from "./shared/incident/sequentialFailoverModel.js";
 import type { PlatformSettingConstraint } from "./shared/settings/settingConstraintRules.js";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
@@ -13,7 +13,7 @@ import {
   getFailoverPhases,
 } from "./shared/incident/sequentialFailoverModel.js";
 import { createNoFailoverModel, createWaitForNodeReturnModel } from "./shared/incident/waitForNodeReturn.js";
-import { millisecondSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { millisecondSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMaxClampAdjustment,
   createMinClampAdjustment,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
@@ -17,10 +17,10 @@ import {
   leavesLeaderAliveButUnreachable,
   listRaftFollowers,
   resumeLeaderUnlessSteppedDown,
-} from "./shared/raft/leaderLossHelpers.js";
+} from "./shared/raft/leaderLossAndTransfer.js";
 import type { LostMemberRequestTimeout } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
-import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { secondsSettingSchemas, voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMaxClampAdjustment,
   createSettingRuleBuilders,

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { positiveDurationSchema } from "../input/distributions/notationSchema.js";
-import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import { definePlatform } from "./platform.js";
 import { type FaultKind, NODE_FAULTS } from "./platformFailoverModel.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
-import { millisecondSettingSchemas, secondsSettingSchemas } from "./shared/settings/commonFieldSchemas.js";
+import { millisecondSettingSchemas, secondsSettingSchemas } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMinClampAdjustment,
   createRangeClampAdjustment,

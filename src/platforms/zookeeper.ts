@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { majoritySize } from "../cluster/quorum/majority.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { uniform } from "../kernel/distributions/uniform.js";
 import type { ActivityScheduler, Model } from "../kernel/stochasticModel.js";
@@ -8,8 +8,8 @@ import { definePlatform } from "./platform.js";
 import { type FaultKind, isUnresponsiveFault, NODE_FAULTS } from "./platformFailoverModel.js";
 import { buildClientRecoverySpec } from "./shared/clients/clientRecovery.js";
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
-import { createIncidentModel } from "./shared/incident/incidentModel.js";
-import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/commonFieldSchemas.js";
+import { createIncidentModel } from "./shared/incident/incidentModelFactory.js";
+import { millisecondSettingSchemas, voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
 import {
   createMinClampAdjustment,
   createRoundNearestAdjustment,

@@ -1,9 +1,9 @@
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { parseEventRate } from "../input/units/eventRate.js";
 import { groupBy } from "../kernel/collections.js";
-import { formatSweepPoint } from "../results/resultRows.js";
-import type { SloResult } from "../results/slo.js";
-import type { SweepCoordinates } from "../results/sweep.js";
+import { formatSweepPoint } from "../results/namedRunResults.js";
+import type { SloResult } from "../results/sloResultSchema.js";
+import type { SweepCoordinates } from "../results/sweepResultSchema.js";
 import { MAX_SHARE_OF_SLO_WINDOWS_MISSED } from "../study/slo/estimateSlo.js";
 import { formatSloProbability, formatSloTarget, selectProductionSloMetrics } from "./sloNumberFormat.js";
 

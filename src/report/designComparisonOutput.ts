@@ -7,7 +7,11 @@ import {
 } from "../input/format/estimates.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { describeUnsourcedDefaultCount } from "../input/presets/assumedDefault.js";
-import type { ComparisonResult, DesignWithClusterCount, PairwiseDowntimeDifference } from "../results/comparison.js";
+import type {
+  ComparisonResult,
+  DesignWithClusterCount,
+  PairwiseDowntimeDifference,
+} from "../results/comparisonResultSchema.js";
 import {
   collectDistinctTexts,
   findLowestDowntimeResult,
@@ -17,7 +21,7 @@ import {
   listObjectivesByVerdict,
   type NamedRunResult,
   toNamedRunResults,
-} from "../results/resultRows.js";
+} from "../results/namedRunResults.js";
 import type { RunResult } from "../results/runResult.js";
 import {
   DOWNTIME_FORECAST_COLUMNS,

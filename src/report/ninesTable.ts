@@ -3,7 +3,7 @@ import { formatDuration } from "../input/units/duration.js";
 import type { MoneyRate } from "../input/units/money.js";
 import { DAY, MONTH, YEAR } from "../input/units/timeConstants.js";
 import { log } from "../kernel/math/deterministicMath.js";
-import type { NinesRow, NinesTable } from "../results/nines.js";
+import type { NinesRow, NinesTable } from "../results/ninesResultSchema.js";
 import { alignColumns, createTerminalColors, type TerminalStyle } from "./format/textLayout.js";
 
 const COMMON_AVAILABILITIES = [0.99, 0.999, 0.9999, 0.99999, 0.999999];

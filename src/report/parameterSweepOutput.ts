@@ -11,9 +11,9 @@ import {
   groupRunResultsByWarning,
   type NamedRunResult,
   toNamedRunResults,
-} from "../results/resultRows.js";
+} from "../results/namedRunResults.js";
 import type { Estimate, RunResult } from "../results/runResult.js";
-import type { SweepResult } from "../results/sweep.js";
+import type { SweepResult } from "../results/sweepResultSchema.js";
 import { type CsvCell, formatCsv } from "./csv.js";
 import {
   describeForecastEnvironments,

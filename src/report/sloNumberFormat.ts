@@ -1,5 +1,5 @@
 import type { Estimate } from "../results/runResult.js";
-import type { SloMetrics, SloResult } from "../results/slo.js";
+import type { SloMetrics, SloResult } from "../results/sloResultSchema.js";
 
 /**
  * Returns the SLO metrics that a promise should be based on: those of the production forecast, unless the model

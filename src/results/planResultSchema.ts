@@ -7,8 +7,8 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { objectiveRowSchema, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
-import { objectiveRowSchema, verdictSchema } from "../objectives/resultTypes.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
 import {
   downtimeReductionTableSchema,

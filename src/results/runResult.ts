@@ -7,20 +7,20 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
-import { METRIC_SCHEMAS } from "../metrics/metricRegistry.js";
 import {
   markovSensitivitySchema,
   solverProvenanceSchema,
   yearlyDowntimeDistributionSchema,
-} from "../metrics/metricSchemas.js";
-import { objectiveRowSchema, rpoResultSchema, rtoResultSchema } from "../objectives/resultTypes.js";
+} from "../metrics/analysisAndProvenanceSchemas.js";
+import { METRIC_SCHEMAS } from "../metrics/metricRegistry.js";
+import { objectiveRowSchema, rpoResultSchema, rtoResultSchema } from "../objectives/objectiveResultSchemas.js";
 import { modelVsHistorySchema } from "./outageHistoryFitResult.js";
-import { productionDowntimeForecastSchema } from "./productionForecast.js";
-import { sloResultSchema } from "./slo.js";
+import { productionDowntimeForecastSchema } from "./productionForecastSchema.js";
+import { sloResultSchema } from "./sloResultSchema.js";
 
 export type { DurationQuantiles, Estimate } from "../kernel/statistics/estimateArithmetic.js";
-export type { MarkovSensitivityAnalysis, YearlyDowntimeDistribution } from "../metrics/metricSchemas.js";
-export type { SolverMethod } from "../metrics/modelMetrics.js";
+export type { MarkovSensitivityAnalysis, YearlyDowntimeDistribution } from "../metrics/analysisAndProvenanceSchemas.js";
+export type { SolverMethod } from "../metrics/solverMetricsResult.js";
 
 /** Settings that a platform adjusts instead of using them as given. */
 const settingChanges = z

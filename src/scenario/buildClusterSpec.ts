@@ -7,7 +7,10 @@ import type {
   NodeClassSpec,
 } from "../cluster/clusterSpec.js";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import { buildDetectionDistribution, getHeartbeatConfig } from "../cluster/network/section/heartbeatLoss.js";
+import {
+  buildDetectionDistribution,
+  getHeartbeatConfig,
+} from "../cluster/network/section/buildDetectionAndSuspicion.js";
 import { resolveDefaultBetaFactor } from "../cluster/node/commonCauseSection.js";
 import type { RepairSpec } from "../cluster/node/repairSpec.js";
 import { resolveRestartAttempts } from "../cluster/repair/restartSchema.js";

@@ -9,6 +9,7 @@ import {
   positiveDurationSchema,
   timeToFailureSchema,
 } from "../input/distributions/notationSchema.js";
+import { nameSchema } from "../input/document/nameSchema.js";
 import {
   durationSchema,
   fractionSchema,
@@ -16,8 +17,7 @@ import {
   repairCrewCountSchema,
   strictObjectSchema,
   throughputSchema,
-} from "../input/document/fieldSchemas.js";
-import { nameSchema } from "../input/document/nameSchema.js";
+} from "../input/document/quantityFieldSchemas.js";
 import { customRepairContractsSchema } from "./prices/customRepairContracts.js";
 
 const healthCheckSchema = strictObjectSchema({

@@ -24,7 +24,7 @@ import {
   listFailureModesSpelledAlike,
   listReservedFailureModes,
   warnOfMisspelledFailureModes,
-} from "./customFailureModes.js";
+} from "./failureModeNameChecks.js";
 import { parseScenarioYaml } from "./parseYamlWithinLimits.js";
 import { withCustomRepairContracts } from "./prices/customRepairContracts.js";
 import { BASE_PRICE_LIST_KEY, PRICES_EXCHANGE_RATE_KEY } from "./prices/priceLists.js";

@@ -27,7 +27,7 @@ import {
   resolvePriceList,
   resolveRepairContract,
 } from "./prices/priceLists.js";
-import { redactSecretsInProblems } from "./redactSecrets.js";
+import { redactSecretsInProblems } from "./redactSecretsInErrors.js";
 import type { Scenario } from "./resolvedScenarioTypes.js";
 import { type RawScenario, scenarioSchema } from "./schema.js";
 import { findSchemaPathsForKey } from "./schemaKeyPaths.js";

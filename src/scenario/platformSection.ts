@@ -1,13 +1,14 @@
 import { z } from "zod";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage, type ValidationFinding } from "../input/diagnostics/inputProblem.js";
-import { createKnownKeysErrorMap, lazySchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { createKnownKeysErrorMap, lazySchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { attachEnumValueSynonyms } from "../input/document/synonyms.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { memoize } from "../kernel/memoize.js";
 import { MAX_COROSYNC_RING_NODES } from "../platforms/corosync.js";
 import type { FaultKind } from "../platforms/platformFailoverModel.js";
 import { getPlatform, PLATFORM_ALIASES, PLATFORM_REGISTRY, type PlatformName } from "../platforms/registry.js";
+import { listLongRunClientSettingWarnings } from "../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
 import {
   listDefaultedPlatformSettings,
   listSettingPaths,
@@ -15,7 +16,6 @@ import {
 } from "../platforms/shared/settings/platformDefaults.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/schemasByPlatform.js";
 import { validatePlatformSettings } from "../platforms/shared/settings/validation.js";
-import { listLongRunClientSettingWarnings } from "../platforms/shared/settings/warnings.js";
 import type { ResolvedPlatform } from "./resolvedScenarioTypes.js";
 
 /** The fault that the platform sees for each failure mode that has a preset. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { durationSchema, strictObjectSchema } from "../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { objectivesSchema } from "../objectives/objectivesSchema.js";
 import { clusterSchemaFields } from "./clusterSchema.js";
 import { drillSectionSchema } from "./drill/drillSection.js";

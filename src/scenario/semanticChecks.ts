@@ -20,10 +20,10 @@ import { createPresetDefaultsTracker } from "../input/presets/defaultsTracker.js
 import { YEAR } from "../input/units/timeConstants.js";
 import { sum } from "../kernel/collections.js";
 import type { RawFailureMode } from "./clusterSchema.js";
-import { findSimilarFailureMode } from "./customFailureModes.js";
 import { validateDrillSection } from "./drill/drillSection.js";
 import { validateChaosExperiment } from "./drill/experimentChecks.js";
 import { checkBadReleasesDefinedTwice } from "./environment/environmentSchema.js";
+import { findSimilarFailureMode } from "./failureModeNameChecks.js";
 import { checkPlatformSection, listFailureModeNames } from "./platformSection.js";
 import { checkCustomRepairContracts } from "./prices/customRepairContracts.js";
 import { findImpossibleRequirements } from "./prices/impossibleRequirements.js";

@@ -4,7 +4,7 @@ import {
   createQuantitySchema,
   durationSchema,
   strictObjectSchema,
-} from "../input/document/fieldSchemas.js";
+} from "../input/document/quantityFieldSchemas.js";
 import { parseSloWindow } from "../input/units/sloWindow.js";
 
 /** The default SLO window, in seconds. Sloth has the same default. */

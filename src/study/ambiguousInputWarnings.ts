@@ -1,6 +1,6 @@
 import type { ScenarioWarning } from "../cluster/scenarioSection.js";
 import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
-import type { RpoResult, RtoResult } from "../objectives/resultTypes.js";
+import type { RpoResult, RtoResult } from "../objectives/objectiveResultSchemas.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 
 /** The warning code for values and names that have two meanings. */

@@ -8,7 +8,7 @@ import {
 import { YEAR } from "../input/units/timeConstants.js";
 import { sumBy } from "../kernel/collections.js";
 import { shiftEstimate } from "../kernel/statistics/estimateArithmetic.js";
-import type { ModelMetrics } from "../metrics/modelMetrics.js";
+import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
 import type { CostResult } from "../results/runResult.js";
 import type { PriceListItem, Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { countDataSafeguardPurchases } from "./dataSafeguardCosts.js";

@@ -21,9 +21,9 @@ import {
   deriveFailoverTimeDistributions,
   type FailoverTimeDistributions,
   type FaultNeverDetected,
-} from "../solvers/simulation/drill/failoverTiming.js";
-import { buildIncidentModels, listNetworkFaults } from "./networkFaultTiming.js";
+} from "../solvers/simulation/drill/failoverTimeDistributions.js";
 import { derivePlatformPartitionBehavior, findPlatformImpliedQuorum } from "./platformPartitionBehavior.js";
+import { buildIncidentModels, listNetworkFaults } from "./sampleNetworkFaultHandling.js";
 import { addStallFailureModes } from "./stallFailureModes.js";
 
 /** A failure mode as the platform changes it, with a note that explains the change. */

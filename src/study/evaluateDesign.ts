@@ -3,20 +3,20 @@ import { buildClusterDesign, findArchitecture } from "../architectures/registry.
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
 import { autoFailoverSuccessProbability } from "../cluster/replication/replicationSection.js";
 import { UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
-import { countApproximatedDistributions } from "../metrics/approximationNotes.js";
 import { computeExactMetrics, type ExactSolverOptions } from "../metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../metrics/fromMonteCarlo.js";
 import { computeRareEventMetrics } from "../metrics/fromRareEventSample.js";
 import { withDerivedMetrics } from "../metrics/metricRegistry.js";
-import { type ModelMetrics, mergeExactAndSimulated } from "../metrics/modelMetrics.js";
 import type { MonteCarloSample } from "../metrics/monteCarloSample.js";
-import { estimateYearlySlaCredits } from "../metrics/outageCosts.js";
+import { estimateYearlySlaCredits } from "../metrics/outageSurchargesAndSlaCredits.js";
+import { countApproximatedDistributions } from "../metrics/phaseTypeApproximationNotes.js";
+import { type ModelMetrics, mergeExactAndSimulated } from "../metrics/solverMetricsResult.js";
 import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../metrics/workloadMetrics.js";
 import { estimateYearlyDowntimeDistribution } from "../metrics/yearlyDowntimeDistribution.js";
 import { resolveServiceHours } from "../objectives/availability.js";
-import { computeClientReroutingCompliance, explainSlowRerouting } from "../objectives/clientRerouting.js";
-import { collectMeasuredRecoveryTimes } from "../objectives/recoveryMeasurements.js";
+import { collectMeasuredRecoveryTimes } from "../objectives/empiricalRecoveryTimes.js";
 import { listObjectiveRows } from "../objectives/registry.js";
+import { computeClientReroutingCompliance, explainSlowRerouting } from "../objectives/reroutingRtoCompliance.js";
 import { computeRtoResult } from "../objectives/rtoResult.js";
 import { getRtoRpoForDisruption } from "../objectives/rtoRpoTargets.js";
 import { warnOfSmallSample } from "../objectives/smallSampleVerdicts.js";
@@ -39,7 +39,7 @@ import { chooseSolverMethod, type SolverMethodChoice } from "./method/chooseSolv
 import { ImportanceSamplingRun } from "./method/rareEventRun.js";
 import { explainShortenedRun, getShortenedObservationLength } from "./method/replicationLengthLimits.js";
 import { runMonteCarloReplications, type SequentialMonteCarloRun } from "./method/runMonteCarlo.js";
-import { type SolverRunOptions, withShareOfRemainingTime } from "./method/runOptions.js";
+import { type SolverRunOptions, withShareOfRemainingTime } from "./method/solverRunOptions.js";
 import { measureModelForSolverChoice } from "./method/solverSelectionMetrics.js";
 import { estimateMttfFromSample, simulateMttf } from "./method/timeToFirstOutage.js";
 import {
@@ -49,10 +49,10 @@ import {
   hasOnlyNodeFailures,
   hasSynchronizedAging,
 } from "./method/warmup.js";
+import { listModelingAssumptionNotes } from "./modelingAssumptionNotes.js";
 import { buildOutagePricingSpec } from "./outageCost.js";
-import { listModelingAssumptionNotes } from "./resultNotes.js";
 import { listResultWarnings, listUnmodeledEffects } from "./resultWarnings.js";
-import { buildSiteLayout, simulateSiteFailover } from "./siteLayoutAndFailover.js";
+import { buildSiteLayout, simulateSiteFailover } from "./siteLayoutAndFailoverTimes.js";
 import { buildCheckpointEfficiencyCurve } from "./workload/checkpoints/lostWork.js";
 import { repairsOnlyInWorkingHours, scaleDowntimeToServiceHours } from "./workload/serviceHoursDowntime.js";
 import { buildWorkloadTrackers } from "./workload/workloadTrackers.js";

@@ -1,8 +1,8 @@
 import type { ClusterDesign } from "../architectures/architecture.js";
-import type { ModelMetrics } from "../metrics/modelMetrics.js";
+import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
 import { computeRpoResult } from "../objectives/dataLoss/rpoResult.js";
 import type { DataLossRates } from "../objectives/objectiveDefinition.js";
-import type { RpoResult } from "../objectives/resultTypes.js";
+import type { RpoResult } from "../objectives/objectiveResultSchemas.js";
 import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { computeLostWorkDistribution } from "./workload/checkpoints/lostWork.js";

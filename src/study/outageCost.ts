@@ -10,7 +10,7 @@ import {
   UNKNOWN_ESTIMATE,
 } from "../kernel/statistics/estimateArithmetic.js";
 import { defineReplayableFactory } from "../kernel/tasks/replayableFactories.js";
-import type { ModelMetrics } from "../metrics/modelMetrics.js";
+import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
 import type { Estimate } from "../results/runResult.js";
 import { computeOutageEscalationCost } from "../scenario/prices/escalatingDowntimeCost.js";
 import { computeSlaCredit } from "../scenario/prices/slaCredit.js";

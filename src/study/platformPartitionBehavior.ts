@@ -2,7 +2,7 @@ import { createArchitectureTraitsLookup } from "../architectures/registry.js";
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import { NO_QUORUM_SPEC } from "../cluster/membership/membershipConfig.js";
 import type { PlatformPartitionBehavior } from "../cluster/membership/platformPartitions/partitionBehavior.js";
-import type { PartitionKind } from "../cluster/network/partitions.js";
+import type { PartitionKind } from "../cluster/network/partitionKindsAndSides.js";
 import { majoritySize } from "../cluster/quorum/majority.js";
 import type { QuorumSpec } from "../cluster/quorum/quorumSpec.js";
 import type { ScenarioWarning } from "../cluster/scenarioSection.js";
@@ -10,7 +10,7 @@ import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { getPartitionServingRules, type PartitionServingRules } from "../platforms/partitionServingRules.js";
 import type { ResolvedPlatform, Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { type NetworkFault, sampleNetworkFaultTiming } from "./networkFaultTiming.js";
+import { type NetworkFault, sampleNetworkFaultTiming } from "./sampleNetworkFaultHandling.js";
 
 /**
  * Derives how a platform handles these network faults: when it detects them, who may serve, and whether there can be

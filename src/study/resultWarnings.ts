@@ -5,9 +5,9 @@ import type { ScenarioWarning, ScenarioWarningContext } from "../cluster/scenari
 import { SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
 import { formatDuration, serializeDuration } from "../input/units/duration.js";
 import { roundDurationDown } from "../input/units/roundDuration.js";
-import type { ModelMetrics } from "../metrics/modelMetrics.js";
+import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
 import { findBackupOlderThanRpo } from "../objectives/dataLoss/backupsOlderThanRpo.js";
-import { explainUnmodeledDisruption } from "../objectives/formatObjectives.js";
+import { explainUnmodeledDisruption } from "../objectives/formatRtoRpoCompliance.js";
 import { getRtoRpoForDisruption, listRtoRpoTargets } from "../objectives/rtoRpoTargets.js";
 import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import { formatAdjustedSetting } from "../platforms/shared/settings/validation.js";

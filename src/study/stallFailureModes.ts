@@ -12,7 +12,7 @@ import {
   simulateTransientFaultOutcomes,
   type TransientFaultOutcomes,
 } from "../solvers/simulation/drill/transientFaultOutcomes.js";
-import { buildIncidentModels } from "./networkFaultTiming.js";
+import { buildIncidentModels } from "./sampleNetworkFaultHandling.js";
 
 /**
  * Adds a scenario's stalls to every node as two failure modes: stalls that end before the cluster reacts, and stalls

@@ -3,7 +3,7 @@ import { deriveRngKeyFromSeed } from "../kernel/random/namedStreams.js";
 import type { FaultKind } from "../platforms/platformFailoverModel.js";
 import { getPlatform } from "../platforms/registry.js";
 import { createFailoverModelWithClients } from "../platforms/shared/clients/failoverWithClients.js";
-import { applySettingRules, getSettingAt, withSettingAt } from "../platforms/shared/settings/effectiveSettings.js";
+import { applySettingRules, getSettingAt, withSettingAt } from "../platforms/shared/settings/applySettingRules.js";
 import { listSettingPaths } from "../platforms/shared/settings/platformDefaults.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/schemasByPlatform.js";
 import type { ResolvedPlatform, RtoMeasurementPoint } from "../scenario/resolvedScenarioTypes.js";

@@ -1,9 +1,9 @@
 import { effect } from "@preact/signals";
 import { render } from "preact";
 import { decodeShareLink, type ShareLinkState } from "./shareLink.js";
-import { DEFAULT_PLAYBACK_SCENARIO, restorePageState } from "./state/actions.js";
-import { currentPlayback } from "./state/player.js";
-import { FailoverExplorerPage } from "./view/page.js";
+import { currentPlayback } from "./state/playbackState.js";
+import { DEFAULT_PLAYBACK_SCENARIO, restorePageState } from "./state/scenarioAndFaultActions.js";
+import { FailoverExplorerPage } from "./view/failoverExplorerPage.js";
 
 const initialState: ShareLinkState = JSON.parse(document.getElementById("given")!.textContent) ?? {
   setting: DEFAULT_PLAYBACK_SCENARIO,

@@ -15,7 +15,7 @@ import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/stea
 import type { SimulationMeasurementSpec } from "../../src/solvers/simulation/observers/measurementSpec.js";
 import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { runMonteCarloReplications } from "../../src/study/method/runMonteCarlo.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import { buildSpec } from "./specArbitraries.js";
 

@@ -7,7 +7,7 @@ import {
   createBridgePartitionSides,
   createSplitPartitionSides,
   partitionHasRandomSides,
-} from "../../src/cluster/network/partitions.js";
+} from "../../src/cluster/network/partitionKindsAndSides.js";
 import { deterministic } from "../../src/kernel/distributions/deterministic.js";
 import type { Distribution } from "../../src/kernel/distributions/distribution.js";
 import { exponential } from "../../src/kernel/distributions/exponential.js";

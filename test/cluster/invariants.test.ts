@@ -12,7 +12,7 @@ import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
 import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
 import { prepareChaosExperiment } from "../../src/study/drill/prepareExperiment.js";
 import { buildDesignFromScenario, type ScenarioWithDesign } from "../../src/study/evaluateDesign.js";
-import { buildWholeStackModel as buildStackModel } from "../../src/study/stack/stackWithDesigns.js";
+import { buildWholeStackModel as buildStackModel } from "../../src/study/stack/clusterDesignsAndDomains.js";
 import {
   anyDraft,
   buildDraftModel,

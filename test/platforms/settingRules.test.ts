@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { PlatformName } from "../../src/platforms/registry.js";
 import { getPlatform } from "../../src/platforms/registry.js";
-import { applySettingRules } from "../../src/platforms/shared/settings/effectiveSettings.js";
+import { applySettingRules } from "../../src/platforms/shared/settings/applySettingRules.js";
 import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { listSettingPaths, mergeSettingDefaults } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/schemasByPlatform.js";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { ActivityScheduler } from "../../src/kernel/stochasticModel.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
-import { createIncidentModelState } from "../../src/platforms/shared/incident/incidentModel.js";
+import { createIncidentModelState } from "../../src/platforms/shared/incident/incidentModelFactory.js";
 import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { onZooKeeperVoteReceived, ZooKeeperEventKind } from "../../src/platforms/zookeeper/fastLeaderElection.js";
 import {

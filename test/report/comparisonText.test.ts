@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { formatComparisonDetails, formatComparisonSummary } from "../../src/report/designComparisonOutput.js";
-import type { ComparisonResult } from "../../src/results/comparison.js";
+import type { ComparisonResult } from "../../src/results/comparisonResultSchema.js";
 import { evaluateIdenticalClusters } from "../../src/study/compare/clusterCountForWorkload.js";
 import { estimateAround, missedObjectivesResult, noOutageResult, simulatedResult } from "./sampleResults.js";
 

@@ -4,7 +4,7 @@ import { createCostComparisonChart } from "../../src/report/charts/designCompari
 import { buildComparisonReport } from "../../src/report/designComparisonOutput.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
-import { describeMetricsChange } from "../../src/web/formatting.js";
+import { describeMetricsChange } from "../../src/web/formatTimeAndMetricChanges.js";
 
 const QUICK = { method: "crude", replications: 10, mttfEvents: 1_000 } as const;
 const run = (yaml: string): RunResult => simulate(yaml, {}, QUICK);

@@ -6,7 +6,7 @@ import {
   createDrillAuditRecord,
   createDrillHistoryEntry,
   parseDrillHistory,
-} from "../../src/report/drill/auditRecords.js";
+} from "../../src/report/drill/auditHistoryAndJunitRecords.js";
 import { formatExperimentDetails } from "../../src/report/drill/chaosExperimentText.js";
 import { formatDrillTrend } from "../../src/report/drill/trendText.js";
 import type { ChaosExperimentResult } from "../../src/results/drillResult.js";

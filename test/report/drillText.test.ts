@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { formatJunitXml } from "../../src/report/drill/auditRecords.js";
+import { formatJunitXml } from "../../src/report/drill/auditHistoryAndJunitRecords.js";
 import { formatPlatformDrillDetails } from "../../src/report/drill/platformDrillText.js";
 import type { PlatformDrillResult } from "../../src/results/drillResult.js";
 

@@ -20,8 +20,8 @@ import {
   formatServiceStackDetails,
   formatServiceStackSummary,
 } from "../../src/report/serviceStackOutput.js";
-import type { ProductionDowntimeForecast } from "../../src/results/productionForecast.js";
-import { toNamedRunResults } from "../../src/results/resultRows.js";
+import { toNamedRunResults } from "../../src/results/namedRunResults.js";
+import type { ProductionDowntimeForecast } from "../../src/results/productionForecastSchema.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
 import { applyDesignControlToScenario } from "../../src/web/engine/designControls.js";

@@ -10,7 +10,7 @@ import { createSummaryFormatter, MAX_SUMMARY_LINES } from "../../src/report/form
 import { buildSweepReport, formatSweepCsv, formatSweepText } from "../../src/report/parameterSweepOutput.js";
 import { buildServiceStackReport, formatServiceStackSummary } from "../../src/report/serviceStackOutput.js";
 import type { StackResult } from "../../src/results/serviceStackResult.js";
-import type { SweepResult } from "../../src/results/sweep.js";
+import type { SweepResult } from "../../src/results/sweepResultSchema.js";
 import { listSweepPoints } from "../../src/study/compare/parameterSweep.js";
 import { estimateAround, missedObjectivesResult, simulatedResult } from "./sampleResults.js";
 

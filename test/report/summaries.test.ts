@@ -13,7 +13,7 @@ import type { RunResult } from "../../src/results/runResult.js";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
 import { evaluateDesign } from "../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { evaluateScenarioText } from "../scenario/evaluateScenario.js";
 import {
   estimateAround,

@@ -1,6 +1,6 @@
 import type { RunResult } from "../../src/results/runResult.js";
 import { buildDesignFromScenario, evaluateDesign, type ScenarioWithDesign } from "../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../src/study/method/solverRunOptions.js";
 import { parseValidScenario } from "./fixtures.js";
 
 /** Evaluates a scenario that must be valid. */

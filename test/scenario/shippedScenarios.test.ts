@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { ARCHITECTURES, findArchitecture } from "../../src/architectures/registry.js";
 import { TIMED_ACTIVITY_NAMES } from "../../src/cluster/trace/parameterLabels.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
-import { filterRewardsShownAsMetrics, OPTIONAL_METRIC_DEFINITIONS } from "../../src/metrics/optionalMetrics.js";
+import { filterRewardsShownAsMetrics, OPTIONAL_METRIC_DEFINITIONS } from "../../src/metrics/designSpecificMetrics.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
 import { buildWorkloadTrackers } from "../../src/study/workload/workloadTrackers.js";
@@ -55,7 +55,7 @@ describe("every shipped scenario", () => {
       ];
     });
     const unnamed = [...new Set(figures)].filter((name) => !(name in OPTIONAL_METRIC_DEFINITIONS));
-    expect(unnamed, "say in src/metrics/optionalMetrics.ts what each of these is").toEqual([]);
+    expect(unnamed, "say in src/metrics/designSpecificMetrics.ts what each of these is").toEqual([]);
   });
 
   it.each(files)("%s starts with a comment on what it teaches, and has a title", (file) => {

@@ -6,7 +6,7 @@ import type { RunResult } from "../../src/results/runResult.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { simulatePlatformClients } from "../platforms/shared/clients/clientIncidents.js";
 import { listScenarioProblems } from "../scenario/fixtures.js";
 

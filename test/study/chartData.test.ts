@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from "vitest";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 
 const OPTIONS = { ...DEFAULT_RUN_OPTIONS, method: "crude", replications: 5, mttfEvents: 1000 } as const;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../src/results/runResult.js";
 import { buildDesignFromScenario, listDefaultsUsedByDesign } from "../../src/study/evaluateDesign.js";
-import { analyzeInputUncertainty } from "../../src/study/inputUncertainty.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
+import { analyzeInputUncertainty } from "../../src/study/presetUncertaintyAnalysis.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 
 function toQuery(text: string) {

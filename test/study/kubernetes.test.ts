@@ -5,7 +5,7 @@ import { generateMarkovChain } from "../../src/solvers/markov/stateSpace/generat
 import { getRewardVector } from "../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
 import { evaluateDesign } from "../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 

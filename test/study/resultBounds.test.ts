@@ -3,7 +3,7 @@ import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import { evaluateDesign } from "../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../src/study/method/solverRunOptions.js";
 import { runHasim } from "../cli/runCli.js";
 import { seededStream } from "../kernel/statistics/coverageHelpers.js";
 import { findImpossibleValues } from "./resultBounds.js";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import type { RpoResult } from "../../src/objectives/resultTypes.js";
+import type { RpoResult } from "../../src/objectives/objectiveResultSchemas.js";
 import { formatRunResultSummary } from "../../src/report/run/summaryText.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";

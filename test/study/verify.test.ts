@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { ExpectedMetricCheck } from "../../src/results/verifyResult.js";
+import type { ExpectedMetricCheck } from "../../src/results/verifyResultSchema.js";
 import type { MetricExpectation } from "../../src/scenario/prices/expectedMetricSchema.js";
 import { checkExpectedMetricValues } from "../../src/study/verify/checkExpectations.js";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { exactEstimate } from "../../src/kernel/statistics/estimateArithmetic.js";
 import { computeExactMetrics } from "../../src/metrics/fromMarkovChain.js";
-import type { ModelMetrics } from "../../src/metrics/modelMetrics.js";
+import type { ModelMetrics } from "../../src/metrics/solverMetricsResult.js";
 import type { Estimate } from "../../src/results/runResult.js";
 import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
 import { listPreEvaluationWarnings, listResultWarnings } from "../../src/study/resultWarnings.js";

@@ -8,7 +8,7 @@ import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/w
 import { applyDesignControlToScenario } from "../../src/web/engine/designControls.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { parseScenarioUnvalidated } from "../../src/web/engine/parseScenarioText.js";
-import { describeMetricsChange } from "../../src/web/formatting.js";
+import { describeMetricsChange } from "../../src/web/formatTimeAndMetricChanges.js";
 import { PlaybackTimeScale } from "../../src/web/playbackTimeScale.js";
 import { runHasim } from "../cli/runCli.js";
 

@@ -11,14 +11,17 @@ import { sha256Hex } from "../../parallel/serializedTask.js";
 import { diffConfigReviews, formatConfigReviewDiff } from "../../report/configReview/baselineDiff.js";
 import { formatConfigReview } from "../../report/configReview/reviewText.js";
 import { formatSarif } from "../../report/configReview/sarif.js";
-import { formatProblemsJson } from "../../results/checkResult.js";
-import { type ConfigReview, configReviewSchema, FINDING_SEVERITIES } from "../../results/configReview.js";
+import { formatProblemsJson } from "../../results/checkResultSchema.js";
+import {
+  type ConfigReview,
+  configReviewSchema,
+  FINDING_SEVERITIES,
+} from "../../results/configImportAndReviewSchemas.js";
 import { formatJson } from "../../results/json.js";
 import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import { reviewImportedSystem } from "../../study/configReview/reviewSystem.js";
 import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";
 import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
-import { isThirdPartyConfigFile } from "../configFileDetection.js";
 import { readSystemFromConfigFiles } from "../configImport.js";
 import { booleanFlag, choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { withServiceFilterFlag } from "../flags/scenarioFlags.js";
@@ -31,6 +34,7 @@ import { formatCheckOutputForSloFile } from "../sloDefinitionFiles.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { printInputWarnings } from "../terminal/inputWarnings.js";
 import { clearProgressLine, createProgressLine } from "../terminal/progressLine.js";
+import { isThirdPartyConfigFile } from "../thirdPartyConfigDetection.js";
 import { readPackageVersion } from "../version.js";
 
 export const command = "check <scenarios..>";

@@ -3,9 +3,9 @@ import { createInputError, InputError, runStepsCollectingProblemsAsync } from ".
 import { formatResultsCsv } from "../../report/csv.js";
 import { formatComparisonDetails, formatComparisonSummary } from "../../report/designComparisonOutput.js";
 import { withSloTextSection } from "../../report/sloSections.js";
-import { comparisonResultSchema } from "../../results/comparison.js";
+import { comparisonResultSchema } from "../../results/comparisonResultSchema.js";
 import { createJsonFormatter } from "../../results/json.js";
-import { meetsAllObjectives } from "../../results/resultRows.js";
+import { meetsAllObjectives } from "../../results/namedRunResults.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import type { EqualWorkloadSizing } from "../../study/compare/clusterCountForWorkload.js";
 import { compareDesigns } from "../../study/compare/compareDesigns.js";

@@ -3,7 +3,11 @@ import { createInputError, InputError } from "../../api/inputError.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
-import { createDrillAuditRecord, createDrillHistoryEntry, formatJunitXml } from "../../report/drill/auditRecords.js";
+import {
+  createDrillAuditRecord,
+  createDrillHistoryEntry,
+  formatJunitXml,
+} from "../../report/drill/auditHistoryAndJunitRecords.js";
 import { formatExperimentDetails, formatExperimentSummary } from "../../report/drill/chaosExperimentText.js";
 import { formatPlatformDrillDetails, formatPlatformDrillSummary } from "../../report/drill/platformDrillText.js";
 import { formatDrillTrend } from "../../report/drill/trendText.js";

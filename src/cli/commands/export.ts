@@ -4,7 +4,7 @@ import { isClusterModel } from "../../cluster/clusterModel.js";
 import { exportPrismExplicit } from "../../exporters/prism/prismExplicit.js";
 import { exportPrismModel, formatPrismProperties } from "../../exporters/prism/prismModel.js";
 import { escapeControlChars, escapeJsonControlChars } from "../../input/diagnostics/escapeControlChars.js";
-import { formatScenarioJson } from "../../report/scenarioJson.js";
+import { formatScenarioJson } from "../../report/resolvedScenarioJson.js";
 import { generateMarkovChain } from "../../solvers/markov/stateSpace/generateChain.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import { parseEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";

@@ -3,14 +3,13 @@ import { createInputError } from "../../api/inputError.js";
 import { formatConfigImportHeader } from "../../report/configReview/reviewText.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import { wrapText } from "../../report/format/textLayout.js";
-import { importResultSchema } from "../../results/configReview.js";
+import { importResultSchema } from "../../results/configImportAndReviewSchemas.js";
 import { createJsonFormatter } from "../../results/json.js";
 import {
   HOSTING_ENVIRONMENT_NAMES,
   type HostingEnvironmentName,
 } from "../../scenario/environment/environmentSchema.js";
 import { convertSystemToScenario, inferHostingEnvironment } from "../../study/configReview/systemToScenario.js";
-import { isThirdPartyConfigFile } from "../configFileDetection.js";
 import { listImportedConfigFindings, readSystemFromConfigFiles } from "../configImport.js";
 import { booleanFlag, choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { withServiceFilterFlag } from "../flags/scenarioFlags.js";
@@ -18,6 +17,7 @@ import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { ExitCode } from "../terminal/exitCodes.js";
+import { isThirdPartyConfigFile } from "../thirdPartyConfigDetection.js";
 
 export const command = "import <files..>";
 export const describe = "write the scenario that settings, manifests or plans describe, each value with its line";

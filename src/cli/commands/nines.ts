@@ -4,7 +4,7 @@ import { parseMoneyRate } from "../../input/units/money.js";
 import { parseAvailability } from "../../input/units/timeFraction.js";
 import { buildNinesTable, formatNinesTable } from "../../report/ninesTable.js";
 import { createJsonFormatter } from "../../results/json.js";
-import { ninesResultSchema } from "../../results/nines.js";
+import { ninesResultSchema } from "../../results/ninesResultSchema.js";
 import { type Flags, parseQuantityFlag } from "../flags/flagHelpers.js";
 import { detectTerminalStyle } from "../flags/outputFlags.js";
 import { ExitCode } from "../terminal/exitCodes.js";

@@ -8,7 +8,7 @@ import {
   type SimulationEventTrace,
   traceExperimentTrial,
   traceOutage,
-} from "../../study/drill/eventTrace.js";
+} from "../../study/drill/traceTrialOrOutage.js";
 import { booleanFlag, type Flags, parseIntegerFlag, stringFlag } from "../flags/flagHelpers.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { formatCommandOutput } from "../outputs/writeFilesAndPrint.js";

@@ -4,14 +4,14 @@ import { createVerifyRunOptions, verifyScenarioTask } from "../../api/verifyExpe
 import { escapeControlChars, escapeJsonControlChars } from "../../input/diagnostics/escapeControlChars.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { yieldTaskResultsInOrder } from "../../kernel/tasks/taskPool.js";
-import type { ExpectedMetricCheck } from "../../results/verifyResult.js";
-import { DEFAULT_RUN_OPTIONS } from "../../study/method/runOptions.js";
-import { isThirdPartyConfigFile } from "../configFileDetection.js";
+import type { ExpectedMetricCheck } from "../../results/verifyResultSchema.js";
+import { DEFAULT_RUN_OPTIONS } from "../../study/method/solverRunOptions.js";
 import { type Flags, parseIntegerFlag } from "../flags/flagHelpers.js";
 import { readInputText } from "../inputFiles.js";
 import { printScenarioInputWarnings } from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine, createProgressLine } from "../terminal/progressLine.js";
+import { isThirdPartyConfigFile } from "../thirdPartyConfigDetection.js";
 
 export const command = "verify <scenarios..>";
 export const isLong = true;

@@ -9,7 +9,7 @@ import {
   MAX_MONTE_CARLO_REPLICATIONS,
   type SolverRunOptions,
   type WallClockLimit,
-} from "../../study/method/runOptions.js";
+} from "../../study/method/solverRunOptions.js";
 import { createProgressLine } from "../terminal/progressLine.js";
 import { choiceFlag, type Flags, parseIntegerFlag, parseQuantityFlag, stringFlag } from "./flagHelpers.js";
 

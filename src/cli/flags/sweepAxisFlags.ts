@@ -4,7 +4,7 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { type AcceptedInputShapes, getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { formatAmbiguousValueWarning } from "../../input/units/quantityParser.js";
-import type { SweepAxis } from "../../results/sweep.js";
+import type { SweepAxis } from "../../results/sweepResultSchema.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { printInputWarnings } from "../terminal/inputWarnings.js";
 import { listRepeatedFlagValues } from "./flagHelpers.js";

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { estimateSchema } from "../../kernel/statistics/estimateSchemas.js";
-import { checkCommandResultSchema } from "../../results/checkResult.js";
-import { comparisonResultSchema } from "../../results/comparison.js";
-import { importResultSchema } from "../../results/configReview.js";
+import { checkCommandResultSchema } from "../../results/checkResultSchema.js";
+import { comparisonResultSchema } from "../../results/comparisonResultSchema.js";
+import { importResultSchema } from "../../results/configImportAndReviewSchemas.js";
 import { planResultSchema } from "../../results/planResultSchema.js";
-import { productionDowntimeForecastSchema } from "../../results/productionForecast.js";
+import { productionDowntimeForecastSchema } from "../../results/productionForecastSchema.js";
 import { runResultSchema } from "../../results/runResult.js";
 import { getScenarioFlagHelp } from "../flags/scenarioFlags.js";
 import { SLO_FLAG_HELP } from "../flags/sloFlags.js";

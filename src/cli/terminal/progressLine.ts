@@ -2,7 +2,7 @@ import { writeSync } from "node:fs";
 import { formatDurationEstimate } from "../../input/format/estimates.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { InterimUnavailabilityOrText, ProgressCallback } from "../../study/method/runOptions.js";
+import type { InterimUnavailabilityOrText, ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { ExitCode } from "./exitCodes.js";
 
 /** No progress is shown before this delay. After it, the line is refreshed at most every `REFRESH_MS`. */

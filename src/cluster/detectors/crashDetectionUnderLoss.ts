@@ -1,7 +1,7 @@
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
-import { type HeartbeatLossSetting, missedBeatStreakProbabilities } from "./falseSuspicion.js";
+import { type HeartbeatLossSetting, missedBeatStreakProbabilities } from "./timeToFalseSuspicion.js";
 
 /**
  * Returns the distribution of the time from a node's crash to its detection when heartbeats can be lost: (k − J −

@@ -1,5 +1,5 @@
 import { log, log1p } from "../../kernel/math/deterministicMath.js";
-import type { HeartbeatCountDistribution } from "./heartbeatCountDistribution.js";
+import type { HeartbeatCountDistribution } from "./timeToNthHeartbeat.js";
 
 /** A small absorbing Markov chain that takes one step per heartbeat. */
 export interface AbsorbingChain {

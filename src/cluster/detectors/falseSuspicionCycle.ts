@@ -2,7 +2,6 @@ import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
 import { detectionTimeGivenMissedBeats } from "./crashDetectionUnderLoss.js";
 import { discretePhaseType, quasiStationaryProbabilities } from "./discretePhaseType.js";
-import { beatsUntilSuspicion, missedBeatStreakProbabilities } from "./falseSuspicion.js";
 import {
   buildMissedBeatMarkovChain,
   burstyBeatsUntilSuspicion,
@@ -13,11 +12,12 @@ import {
   heartbeatTransitionMatrices,
   multiplyMatrix2x2ByVector,
 } from "./gilbertElliott.js";
+import { beatsUntilSuspicion, missedBeatStreakProbabilities } from "./timeToFalseSuspicion.js";
 import {
   type HeartbeatCountDistribution,
   type TimeToNthHeartbeatDistribution,
   timeToNthHeartbeatDistribution,
-} from "./heartbeatCountDistribution.js";
+} from "./timeToNthHeartbeat.js";
 
 /**
  * The timing of a live node whose heartbeats get lost: it is monitored, suspected, heard again, and so on. Also gives

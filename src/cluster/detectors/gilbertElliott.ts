@@ -1,12 +1,12 @@
 import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
 import { type AbsorbingChain, discretePhaseType } from "./discretePhaseType.js";
-import { assertValidLossProbability } from "./falseSuspicion.js";
+import { assertValidLossProbability } from "./timeToFalseSuspicion.js";
 import {
   type HeartbeatCountDistribution,
   INFINITE_HEARTBEAT_COUNT,
   type TimeToNthHeartbeatDistribution,
   timeToNthHeartbeatDistribution,
-} from "./heartbeatCountDistribution.js";
+} from "./timeToNthHeartbeat.js";
 
 /**
  * A link that is either good or bad, with a separate heartbeat loss rate in each state (Gilbert 1960, Elliott 1963).

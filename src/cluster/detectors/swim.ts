@@ -1,4 +1,4 @@
-import { integerPower } from "./falseSuspicion.js";
+import { integerPower } from "./timeToFalseSuspicion.js";
 
 /**
  * SWIM (Das, Gupta, Motivala, DSN 2002): in every period each member pings a random other member. If there is no

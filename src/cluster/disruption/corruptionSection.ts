@@ -1,9 +1,9 @@
 import type { z } from "zod";
 import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema, timeToFailureSchema } from "../../input/distributions/notationSchema.js";
-import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { defineScenarioSection } from "../scenarioSection.js";
-import type { DisruptionSpec } from "./disruptionSpec.js";
+import type { DisruptionSpec } from "./serviceWideDisruptionSpec.js";
 
 const schema = strictObjectSchema({
   every: timeToFailureSchema

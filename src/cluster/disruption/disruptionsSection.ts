@@ -2,11 +2,11 @@ import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema, timeToFailureSchema } from "../../input/distributions/notationSchema.js";
-import { fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import type { DowntimePhase } from "../nodeRolesAndEventKinds.js";
 import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
 import type { DisruptionClass } from "./disruptionClass.js";
-import type { DisruptionSpec } from "./disruptionSpec.js";
+import type { DisruptionSpec } from "./serviceWideDisruptionSpec.js";
 
 /** The failures that a cluster of about 2,000 machines sees in its first year, as listed by Jeff Dean. */
 const FIRST_YEAR_KINDS = [

@@ -5,7 +5,7 @@ import type { ClusterConfig } from "../clusterConfig.js";
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import { mapNodesToZones } from "../failureDomains/failureDomainSpec.js";
 import type { NodeId } from "../ids.js";
-import type { CompiledNodeFault } from "../node/fault.js";
+import type { CompiledNodeFault } from "../node/faultDefinitions.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { isZoneMostlyDown, type MassEvictionGuardSpec, mayEvictFromZone } from "./massEvictionGuard.js";
 

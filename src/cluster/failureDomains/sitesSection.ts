@@ -11,10 +11,10 @@ import {
   distributionSchema,
   timeToFailureSchema,
 } from "../../input/distributions/notationSchema.js";
-import { repairCrewCountSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
 import { nameSchema } from "../../input/document/nameSchema.js";
+import { repairCrewCountSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { type ArchitectureTraitsLookup, isMultiSiteArchitecture, servesFromAllSites } from "../architectureTraits.js";
-import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "../disruption/serviceWideDisruptionSpec.js";
 import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
 import {
   type DomainFailureTimingSpec,

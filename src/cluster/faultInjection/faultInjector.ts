@@ -1,7 +1,7 @@
 import type { ClusterMechanism } from "../clusterMechanism.js";
 import type { NodeId } from "../ids.js";
-import { sampleWithoutReplacement } from "../network/partitions.js";
-import { defineFaultForFailureMode } from "../node/fault.js";
+import { sampleWithoutReplacement } from "../network/partitionKindsAndSides.js";
+import { defineFaultForFailureMode } from "../node/faultDefinitions.js";
 import { NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
 import { FALSE_SUSPICION_FAULT, type FaultTargetSelector } from "./injectedFault.js";
 import {

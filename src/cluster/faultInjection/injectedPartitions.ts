@@ -7,7 +7,7 @@ import {
   createSplitPartitionSides,
   type PartitionKind,
   type PartitionSideByNode,
-} from "../network/partitions.js";
+} from "../network/partitionKindsAndSides.js";
 import type { FaultInjectionExperiment, InjectedFault } from "./injectedFault.js";
 
 /** Returns the partitions that an experiment's injected faults create, in order. */

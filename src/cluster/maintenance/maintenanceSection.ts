@@ -4,9 +4,9 @@ import type { FieldPathSegment, ValidationFinding } from "../../input/diagnostic
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema, positiveDistributionSchema } from "../../input/distributions/notationSchema.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
-import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "../disruption/serviceWideDisruptionSpec.js";
 import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../scenarioSection.js";
 import { hasRollingMaintenance, type MaintenanceRelevantSpecFields } from "./componentReplacements.js";
 import type { MaintenanceSpec } from "./maintenanceSpec.js";

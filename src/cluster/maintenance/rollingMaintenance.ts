@@ -11,7 +11,7 @@ import {
   isWorkSlotLostToMaintenance,
   type MaintenanceMechanismContext,
   MaintenanceTaskState,
-} from "./plannedDowntime.js";
+} from "./plannedDowntimeAttribution.js";
 
 const { ACTIVE, IDLE, LATENT, RESTARTING } = NodeRole;
 const { NOT_DUE, DUE, UNDER_WAY, OVERRUN, DRAINING } = MaintenanceTaskState;

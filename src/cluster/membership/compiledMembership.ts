@@ -1,7 +1,7 @@
 import type { DowntimeOriginId, NodeFaultId } from "../ids.js";
-import { type PartitionKind, partitionHasRandomSides } from "../network/partitions.js";
+import { type PartitionKind, partitionHasRandomSides } from "../network/partitionKindsAndSides.js";
 import { buildNetworkTopology, type NetworkTopology } from "../network/topology.js";
-import type { CompiledNodeFault } from "../node/fault.js";
+import type { CompiledNodeFault } from "../node/faultDefinitions.js";
 import { type EffectiveVotequorumSettings, resolveVotequorumSettings } from "../quorum/corosync/votequorumSettings.js";
 import { votequorumDependsOnNodeIds } from "../quorum/corosync/votequorumWorld.js";
 import { majoritySize } from "../quorum/majority.js";

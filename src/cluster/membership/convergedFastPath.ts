@@ -3,7 +3,7 @@ import type { NodeId } from "../ids.js";
 import { labelSwitchComponents } from "../network/switchConnectivity.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { isHistoryDependentQuorum } from "../quorum/quorumSpec.js";
-import { roleAppearsAliveToPeers } from "./connectivity.js";
+import { roleAppearsAliveToPeers } from "./actualAndPerceivedGroups.js";
 import {
   isQuorumEnforced,
   type MembershipMechanismContext,

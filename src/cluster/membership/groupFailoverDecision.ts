@@ -2,7 +2,11 @@ import type { DowntimeOriginId, NodeId } from "../ids.js";
 import { drainNodeRoleChanges } from "../node/roleChangeList.js";
 import { NodeRole, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
 import { startServingWorkSlot } from "../service/workSlotStates.js";
-import { hasUnreachablePairWithRole, updateActualNodeGroups, updatePerceivedNodeGroups } from "./connectivity.js";
+import {
+  hasUnreachablePairWithRole,
+  updateActualNodeGroups,
+  updatePerceivedNodeGroups,
+} from "./actualAndPerceivedGroups.js";
 import { excludeCutOffNodes, isMembershipConverged, regroupOnNodeJoinOrLeave } from "./convergedFastPath.js";
 import { failOverUnservedWorkSlots } from "./failover/unservedWorkSlotFailover.js";
 import { resolveRivalWorkSlotClaims, stopServingOnQuorumLoss } from "./failover/workSlotClaims.js";

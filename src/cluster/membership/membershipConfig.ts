@@ -2,7 +2,7 @@ import { immediate } from "../../kernel/distributions/immediate.js";
 import type { ClusterSpec } from "../clusterSpec.js";
 import type { FencingSpec } from "../fencing/fencingSpec.js";
 import type { NetworkSpec } from "../network/networkSpec.js";
-import type { PartitionKind } from "../network/partitions.js";
+import type { PartitionKind } from "../network/partitionKindsAndSides.js";
 import type { QuorumSpec } from "../quorum/quorumSpec.js";
 import type { PlatformPartitionBehavior } from "./platformPartitions/partitionBehavior.js";
 

@@ -4,7 +4,7 @@ import type { NodeId } from "../ids.js";
 import type { CompiledMembership } from "./compiledMembership.js";
 import type { FailoverScanCache } from "./failoverScanCache.js";
 import { MembershipWorld } from "./membershipWorld.js";
-import type { PlatformPartitionContext } from "./platformPartitions/partitionState.js";
+import type { PlatformPartitionContext } from "./platformPartitions/partitionHandlingState.js";
 
 /** Binding context for the mechanisms of a partitionable cluster. It adds the actual and the perceived connectivity. */
 export interface MembershipMechanismContext extends ClusterMechanismContext {

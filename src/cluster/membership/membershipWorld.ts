@@ -2,7 +2,10 @@ import { getStateFieldView, type WorldStateLayout } from "../../kernel/worldStat
 import { VotequorumWorld } from "../quorum/corosync/votequorumWorld.js";
 import { createDynamicQuorumState, type DynamicQuorumState } from "../quorum/dynamic/dynamicQuorumState.js";
 import type { CompiledMembership } from "./compiledMembership.js";
-import { createPlatformPartitionState, type PlatformPartitionState } from "./platformPartitions/partitionState.js";
+import {
+  createPlatformPartitionState,
+  type PlatformPartitionState,
+} from "./platformPartitions/partitionHandlingState.js";
 
 /** The connectivity and quorum state of a cluster, as views into the world's cells. */
 export class MembershipWorld {

@@ -8,7 +8,7 @@ import {
   isFullyConnected,
   revealNetworkStateToNodes,
   syncPerceivedGroupsToActual,
-} from "./connectivity.js";
+} from "./actualAndPerceivedGroups.js";
 import { attributePartitionAwareDowntime } from "./failover/downtimeAttribution.js";
 import {
   completeWorkSlotFailover,
@@ -20,12 +20,12 @@ import { FailoverScanCache } from "./failoverScanCache.js";
 import { decideFailoverPerPartition } from "./groupFailoverDecision.js";
 import { createMembershipContext, type PartitionAwareFailoverContext } from "./membershipContext.js";
 import { resumeNodeWithoutFailover } from "./platformPartitions/isolatedNodePause.js";
+import { PARTITION_STATE_DECLARATIONS } from "./platformPartitions/partitionHandlingState.js";
 import {
   advancePartitionHandlingStage,
   bindPlatformPartitionHandling,
   updatePartitionOnNetworkChange,
 } from "./platformPartitions/partitionStages.js";
-import { PARTITION_STATE_DECLARATIONS } from "./platformPartitions/partitionState.js";
 import { stopStaleWriter } from "./platformPartitions/staleWriters.js";
 
 /**

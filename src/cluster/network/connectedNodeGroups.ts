@@ -1,4 +1,4 @@
-import { type PartitionKind, partitionBlocksMessage } from "./partitions.js";
+import { type PartitionKind, partitionBlocksMessage } from "./partitionKindsAndSides.js";
 import type { NetworkTopology } from "./topology.js";
 
 /** A snapshot of the connectivity that determines the groups of nodes. */

@@ -1,6 +1,6 @@
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { GilbertElliottLink } from "../detectors/gilbertElliott.js";
-import type { PartitionKind, PartitionSideByNode } from "./partitions.js";
+import type { PartitionKind, PartitionSideByNode } from "./partitionKindsAndSides.js";
 
 /**
  * Racks (or rooms, or sites) of nodes, each with a switch on each ring, connected by links. Switches relay traffic and

@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema, timeToFailureSchema } from "../../input/distributions/notationSchema.js";
-import { fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { defineScenarioSection } from "../scenarioSection.js";

@@ -1,6 +1,6 @@
 import type { FailureModeSpec, NodeClassSpec } from "../clusterSpec.js";
 import type { NodeFaultId, NodeId } from "../ids.js";
-import { withoutCommonCauseShare } from "./commonCauseShocks.js";
+import { withoutCommonCauseShare } from "./commonCauseShockDefinitions.js";
 
 /** A component of a node, the smallest unit that can fail. */
 export interface NodeComponent {

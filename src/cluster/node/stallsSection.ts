@@ -6,7 +6,7 @@ import {
   positiveDistributionSchema,
   timeToFailureSchema,
 } from "../../input/distributions/notationSchema.js";
-import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { defineScenarioSection } from "../scenarioSection.js";
 

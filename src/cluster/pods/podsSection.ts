@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { countZones, type RawFailureDomain } from "../failureDomains/sitesSection.js";
 import { hasRollingMaintenance, type MaintenanceRelevantSpecFields } from "../maintenance/componentReplacements.js";
 import { defineScenarioSection } from "../scenarioSection.js";

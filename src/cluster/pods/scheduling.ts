@@ -2,7 +2,7 @@ import { chooseUniformly } from "../../kernel/assembly/modelMechanism.js";
 import type { NodeId, WorkSlotId } from "../ids.js";
 import { scoreNodeByFailedComponents } from "../node/nodeStates.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
-import type { PodsMechanismContext } from "./podPlacement.js";
+import type { PodsMechanismContext } from "./podPositions.js";
 
 const { ACTIVE, IDLE } = NodeRole;
 

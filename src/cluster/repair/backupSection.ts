@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
-import { durationSchema, fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { durationSchema, fractionSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { minBy } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import {

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
-import { fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { defineScenarioSection } from "../scenarioSection.js";
 

@@ -2,7 +2,7 @@ import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import type { CompiledCluster } from "../compiledCluster.js";
 import type { NodeId } from "../ids.js";
-import { repairWaitsForWorkingHours } from "../node/fault.js";
+import { repairWaitsForWorkingHours } from "../node/faultDefinitions.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { takeFifoSequenceNumber } from "../service/workSlotStates.js";
 

@@ -1,7 +1,11 @@
 import { z } from "zod";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
-import { fractionSchema, positiveIntegerSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import {
+  fractionSchema,
+  positiveIntegerSchema,
+  strictObjectSchema,
+} from "../../input/document/quantityFieldSchemas.js";
 import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import type { RestartAttemptSpec } from "../node/repairSpec.js";
 

@@ -7,7 +7,7 @@ import {
   durationSchema,
   fractionSchema,
   strictObjectSchema,
-} from "../../input/document/fieldSchemas.js";
+} from "../../input/document/quantityFieldSchemas.js";
 import { replicationLinkSchema } from "./replicationLink.js";
 
 const MODES = ["sync", "semi-sync", "async", "drbd-a", "drbd-b", "drbd-c"] as const;

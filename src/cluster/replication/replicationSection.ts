@@ -6,7 +6,7 @@ import { exponential } from "../../kernel/distributions/exponential.js";
 import { exp } from "../../kernel/math/deterministicMath.js";
 import { isMultiSiteArchitecture, servesFromAllSites } from "../architectureTraits.js";
 import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
-import { replicaLagWithLinkOutages } from "./replicaLag.js";
+import { replicaLagWithLinkOutages } from "./replicaLagAfterOutages.js";
 import { type DataReplicationValidationInput, validateDataReplicationSection } from "./replicationChecks.js";
 import {
   FIBER_SECONDS_PER_METER,

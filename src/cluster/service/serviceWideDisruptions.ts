@@ -92,7 +92,7 @@ export const serviceWideDisruptionMechanism: ClusterMechanism = {
 
 /**
  * Returns the disruptions that stop the whole service. Those that hit individual nodes are shocks
- * (`node/commonCauseShocks.ts`).
+ * (`node/commonCauseShockDefinitions.ts`).
  */
 export const listServiceWideDisruptions = ({ disruptions = [] }: ClusterConfig) =>
   disruptions.filter(({ perNode }) => perNode === undefined);

@@ -8,7 +8,7 @@ import {
   durationSchema,
   fractionSchema,
   strictObjectSchema,
-} from "../../input/document/fieldSchemas.js";
+} from "../../input/document/quantityFieldSchemas.js";
 import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import { deterministic } from "../../kernel/distributions/deterministic.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";

@@ -9,8 +9,8 @@ import {
   CrossServiceFailureDomains,
   type ServiceFailureDomainRef,
 } from "./crossServiceFailureDomains.js";
+import { IncrementalServiceHealthEvaluator, ServiceHealthState } from "./incrementalHealthPropagation.js";
 import type { ServiceDependencyGraph } from "./serviceDependencies.js";
-import { IncrementalServiceHealthEvaluator, ServiceHealthState } from "./serviceHealthEvaluator.js";
 import { SoftDependencyCascades } from "./softDependencyCascades.js";
 
 interface StackWorld extends WorldState {

@@ -3,8 +3,8 @@ import {
   getStateFieldView,
   type WorldStateLayout,
 } from "../../kernel/worldStateLayout.js";
+import type { IncrementalServiceHealthEvaluator } from "./incrementalHealthPropagation.js";
 import type { ServiceDependency, ServiceDependencyGraph } from "./serviceDependencies.js";
-import type { IncrementalServiceHealthEvaluator } from "./serviceHealthEvaluator.js";
 
 interface CascadeState {
   readonly gone: Int32Array;

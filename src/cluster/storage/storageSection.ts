@@ -7,7 +7,7 @@ import {
   positiveIntegerSchema,
   repairCrewCountSchema,
   strictObjectSchema,
-} from "../../input/document/fieldSchemas.js";
+} from "../../input/document/quantityFieldSchemas.js";
 import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { checkFailureDomainExists, listFailureDomainNames } from "../failureDomains/sitesSection.js";

@@ -2,7 +2,7 @@ import type { ClusterModel } from "../clusterModel.js";
 import type { ClusterWorld } from "../clusterWorld.js";
 import type { CompiledCluster } from "../compiledCluster.js";
 import { EvictionHoldState } from "../failover/evictionDelay.js";
-import { NodeReachabilityFromClients } from "../membership/platformPartitions/partitionState.js";
+import { NodeReachabilityFromClients } from "../membership/platformPartitions/partitionHandlingState.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import type { WorkSlotStates } from "../service/workSlotStates.js";
 import { formatPodName, PodTracer, traceServiceWideDisruption } from "./podTracer.js";

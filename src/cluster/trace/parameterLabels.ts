@@ -1,6 +1,6 @@
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { CompiledCluster } from "../compiledCluster.js";
-import type { DisruptionSpec } from "../disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "../disruption/serviceWideDisruptionSpec.js";
 import type { DomainFailureTimingSpec } from "../failureDomains/failureDomainSpec.js";
 import type { NodeMaintenancePlan } from "../maintenance/maintenanceSpec.js";
 import type { NetworkElementFailureSpec } from "../network/networkSpec.js";

@@ -1,9 +1,12 @@
 import { haveEqualElements, sum, sumBy, unique } from "../../kernel/collections.js";
 import type { ClusterWorld } from "../clusterWorld.js";
 import type { CompiledCluster } from "../compiledCluster.js";
-import { isPartitionDetected, NodeReachabilityFromClients } from "../membership/platformPartitions/partitionState.js";
+import {
+  isPartitionDetected,
+  NodeReachabilityFromClients,
+} from "../membership/platformPartitions/partitionHandlingState.js";
 import { NODE_SUSPECTED } from "../network/connectedNodeGroups.js";
-import type { PartitionKind } from "../network/partitions.js";
+import type { PartitionKind } from "../network/partitionKindsAndSides.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { explainCorosyncQuorum, explainLastManStanding } from "../quorum/corosync/explainQuorum.js";
 import type { DynamicQuorumState } from "../quorum/dynamic/dynamicQuorumState.js";

@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema, timeToFailureSchema } from "../../input/distributions/notationSchema.js";
-import { ratioSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { ratioSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { runsSingleJob } from "../architectureTraits.js";
 import { defineScenarioSection } from "../scenarioSection.js";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
-import { fractionSchema, ratioSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { fractionSchema, ratioSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { defineScenarioSection } from "../scenarioSection.js";
 import type { DowntimeCostProfile, DowntimeCostScenarioFields } from "./downtimeCostProfile.js";
 import { checkDemandIsSet } from "./streamBacklogSection.js";

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
-import { durationSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { defineScenarioSection } from "../scenarioSection.js";
 
 /** Work that accumulates as a backlog during an outage and must be caught up on. */

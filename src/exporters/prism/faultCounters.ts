@@ -1,5 +1,5 @@
 import type { ClusterConfig } from "../../cluster/clusterConfig.js";
-import type { CompiledNodeFault } from "../../cluster/node/fault.js";
+import type { CompiledNodeFault } from "../../cluster/node/faultDefinitions.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 
 /** The properties of a fault that the counter model uses. The failover time is the cluster's. */

@@ -10,9 +10,9 @@ import {
   type YamlConfigNode,
 } from "../../input/configFiles/yamlConfigTree.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
-import { extractLeadingIdentifier, formatDistinctNames, groupByKey } from "../shared/replicaPlacement.js";
+import { extractLeadingIdentifier, formatDistinctNames, groupByKey } from "../shared/replicaZonesAndFindings.js";
 
 /** An entry under `services:` in a Compose file. */
 export interface ComposeContainer {

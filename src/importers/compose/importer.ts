@@ -1,6 +1,6 @@
 import type { ImportedTextFile, SourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,
@@ -14,7 +14,7 @@ import {
   dedupeFindingsAcrossServices,
   SHARED_NODES_UNMODELED_NOTE,
   singleReplicaFinding,
-} from "../shared/replicaPlacement.js";
+} from "../shared/replicaZonesAndFindings.js";
 import {
   ASSUMED_SWARM_NODE_COUNT,
   type ComposeContainer,

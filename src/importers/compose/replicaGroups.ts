@@ -1,5 +1,5 @@
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
-import { groupByKey } from "../shared/replicaPlacement.js";
+import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeContainer } from "./containers.js";
 
 /** Compose entries that form one service: web1 and web2, or a database and its replicas. */

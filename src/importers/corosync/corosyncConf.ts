@@ -6,7 +6,7 @@ import {
 import { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedScenarioFields, ImportedValueWithOrigin } from "../shared/importedService.js";
 import { findDuplicate } from "../shared/listHelpers.js";
 

@@ -8,7 +8,7 @@ import {
 import { parseYamlConfigDocuments } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,

@@ -8,7 +8,7 @@ import {
 } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, parseDuration } from "../../input/units/duration.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,

@@ -1,5 +1,5 @@
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedScenarioFields, ImportedValueWithOrigin } from "../shared/importedService.js";
 import { createHaproxyDuration, findHaproxyOption, type HaproxyServer, parseHaproxyDuration } from "./parseProxies.js";
 

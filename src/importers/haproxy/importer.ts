@@ -5,7 +5,7 @@ import {
 } from "../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,
@@ -14,7 +14,7 @@ import {
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { formatFirstFewNames, groupByMatch } from "../shared/listHelpers.js";
-import { haproxyBackendsToService } from "./backendService.js";
+import { haproxyBackendsToService } from "./backendsToService.js";
 import { parseHaproxyProxies } from "./parseProxies.js";
 import { type HaproxyServerPool, isSameServerPool, parseHaproxyServerPool } from "./serverPool.js";
 

@@ -5,7 +5,7 @@ import {
   tokenizeLine,
 } from "../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../input/configFiles/directive.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedValueWithOrigin } from "../shared/importedService.js";
 
 const SECTION =

@@ -1,5 +1,5 @@
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type HaproxyHealthCheck, parseHaproxyHealthCheck } from "./healthCheck.js";
 import { findHaproxyOption, type HaproxyServer, parseHaproxyServers } from "./parseProxies.js";
 

@@ -1,7 +1,7 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,
@@ -11,8 +11,8 @@ import {
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { formatFirstFewNames, groupByMatch, withoutBeforeAfterSpec } from "../shared/listHelpers.js";
+import { parseLvsServerPools } from "./lvsServerPools.js";
 import { parseKeepalivedConf } from "./parseBlocks.js";
-import { parseLvsServerPools } from "./virtualServer.js";
 import {
   checkVrrpPeersAgree,
   listKeepalivedBlockEntries,

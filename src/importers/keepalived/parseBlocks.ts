@@ -5,7 +5,7 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../input/configFiles/directive.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 
 /**
  * The key of a marker placed before a block whose keyword touches its `{`. keepalived splits tokens only at whitespace,

@@ -12,7 +12,7 @@ import {
   checkAllNodesInOneZone,
   extractLeadingIdentifier,
   singleReplicaFinding,
-} from "../shared/replicaPlacement.js";
+} from "../shared/replicaZonesAndFindings.js";
 import { HOSTNAME_LABEL_KEY, ZONE_LABEL_KEYS } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
 import { findSelectorNotMatchingOwnPods } from "./schedulingRules.js";

@@ -4,14 +4,14 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import {
   dedupeFindingsAcrossServices,
   formatDistinctNames,
   SHARED_NODES_UNMODELED_NOTE,
-} from "../shared/replicaPlacement.js";
+} from "../shared/replicaZonesAndFindings.js";
 import { listKubernetesWorkloadFindings } from "./findings.js";
 import { type KubernetesManifest, parseKubernetesManifests } from "./manifests.js";
 import {
@@ -21,8 +21,8 @@ import {
   parseKubernetesNode,
 } from "./nodes.js";
 import { createPodPlacer } from "./placement.js";
-import { kubernetesWorkloadToService } from "./workloadService.js";
 import { isOwnedByController, isWorkloadKind, type KubernetesWorkload, parseKubernetesWorkloads } from "./workloads.js";
+import { kubernetesWorkloadToService } from "./workloadToService.js";
 
 const KUBECTL_GET = "kubectl get nodes,deploy,sts,ds,pdb,pvc,hpa -A -o json";
 

@@ -4,8 +4,8 @@ import {
   parseYamlConfigDocuments,
   type YamlConfigNode,
 } from "../../input/configFiles/yamlConfigTree.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
-import { extractLeadingIdentifier } from "../shared/replicaPlacement.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 
 /** A Kubernetes API object. */
 export interface KubernetesManifest {

@@ -1,7 +1,7 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,
@@ -19,7 +19,7 @@ import {
   formatDistinctNames,
   groupByKey,
   singleReplicaFinding,
-} from "../shared/replicaPlacement.js";
+} from "../shared/replicaZonesAndFindings.js";
 import {
   type CpuMemoryAmounts,
   createCpuMemoryAmounts,

@@ -1,7 +1,7 @@
 import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { sumBy } from "../../kernel/collections.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
-import { assignZonesRoundRobin, groupByKey, PLACEHOLDER_ZONES } from "../shared/replicaPlacement.js";
+import { assignZonesRoundRobin, groupByKey, PLACEHOLDER_ZONES } from "../shared/replicaZonesAndFindings.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts, POD_RESOURCE_NAMES } from "./manifests.js";
 import { HOSTNAME_LABEL_KEY, type KubernetesNode, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";
 import {

@@ -1,6 +1,6 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { extractLeadingIdentifier } from "../shared/replicaPlacement.js";
+import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import {
   type CpuMemoryAmounts,
   getManifestField,

@@ -2,7 +2,7 @@ import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { sumBy } from "../../kernel/collections.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedValueWithOrigin } from "../shared/importedService.js";
 import {
   type CpuMemoryAmounts,

@@ -14,7 +14,7 @@ import {
 } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, daemonRejectsConfigFinding, type ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { findDuplicate } from "../shared/listHelpers.js";

@@ -1,7 +1,7 @@
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   buildTwoRackPartitionPatch,
   type ConfigFinding,

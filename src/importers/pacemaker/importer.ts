@@ -15,7 +15,7 @@ import {
   parseCorosyncConf,
   readTotemTimeouts,
 } from "../corosync/corosyncConf.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,

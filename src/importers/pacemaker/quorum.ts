@@ -8,7 +8,7 @@ import {
   summarizeVotequorum,
   type VotequorumOptions,
 } from "../corosync/votequorum.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   buildTwoRackPartitionPatch,
   type ConfigFinding,

@@ -1,6 +1,6 @@
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedValueWithOrigin } from "../shared/importedService.js";
 import { formatFirstFewNames } from "../shared/listHelpers.js";
 import { isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";

@@ -1,6 +1,6 @@
 import { extractHost, isLoopbackOrWildcardHost, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { createAssumedValue, type ImportedService, type ImportedValueWithOrigin } from "../shared/importedService.js";
 import { checkVoterCount } from "../shared/quorumService.js";
 

@@ -8,7 +8,7 @@ import {
   splitConfigLines,
 } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,

@@ -9,7 +9,7 @@ import {
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
-import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,

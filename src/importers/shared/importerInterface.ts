@@ -1,5 +1,5 @@
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
-import type { ImportDiagnostics } from "./diagnostics.js";
+import type { ImportDiagnostics } from "./configValueReader.js";
 import type { ImportedService } from "./importedService.js";
 
 /** An importer for all the config file formats of one program. */

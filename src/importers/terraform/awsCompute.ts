@@ -1,5 +1,5 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { createImportedDuration, type ImportDiagnostics } from "../shared/diagnostics.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,

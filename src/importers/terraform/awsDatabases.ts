@@ -1,5 +1,5 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { buildPlatformScenarioFields, type ConfigFinding, noFailoverFinding } from "../shared/importedService.js";
 import { getAwsAvailabilityZones } from "./awsCompute.js";
 import {

@@ -1,9 +1,9 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { dedupeFindingsAcrossServices, formatDistinctNames, groupByKey } from "../shared/replicaPlacement.js";
+import { dedupeFindingsAcrossServices, formatDistinctNames, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { AWS_COMPUTE_TERRAFORM_READERS, checkSingleNatGateway } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
 import { AZURE_TERRAFORM_READERS } from "./azure.js";

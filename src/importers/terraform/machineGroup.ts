@@ -1,7 +1,7 @@
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { buildDefaultZoneSpreadFields, buildOnePodPerNodeFields } from "../kubernetes/nodes.js";
-import type { ImportDiagnostics } from "../shared/diagnostics.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,
@@ -16,7 +16,7 @@ import {
   checkAllNodesInOneZone,
   PLACEHOLDER_ZONES,
   singleReplicaFinding,
-} from "../shared/replicaPlacement.js";
+} from "../shared/replicaZonesAndFindings.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 
 /** The machines that a resource stands for, in provider-neutral terms. */

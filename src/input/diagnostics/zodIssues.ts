@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { AMBIGUOUS_THOUSANDS_PATTERN } from "../document/coerceScalar.js";
-import { isShorthandKey } from "../document/fieldSchemas.js";
 import { foldCaseAndSeparators } from "../document/foldCaseAndSeparators.js";
+import { isShorthandKey } from "../document/quantityFieldSchemas.js";
 import { findClosestMatch } from "./didYouMean.js";
 import {
   type FieldPathSegment,

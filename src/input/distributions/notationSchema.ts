@@ -8,7 +8,7 @@ import {
   positiveIntegerSchema,
   positiveNumberSchema,
   strictObjectSchema,
-} from "../document/fieldSchemas.js";
+} from "../document/quantityFieldSchemas.js";
 import { parseDuration } from "../units/duration.js";
 import { parseEventRate } from "../units/eventRate.js";
 import { type QuantityParseResult, stripLeadingComparator } from "../units/quantityParser.js";

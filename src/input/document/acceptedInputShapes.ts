@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { findQuantityParser, type QuantityParser } from "./fieldSchemas.js";
+import { findQuantityParser, type QuantityParser } from "./quantityFieldSchemas.js";
 import {
   findEnumValueSynonyms,
   mapSpellingsToCanonicalKeys,

@@ -1,6 +1,6 @@
 import type { FieldPathSegment } from "../diagnostics/inputProblem.js";
+import { parseDaysPerWeek } from "../units/daysPerWeek.js";
 import { parseLeadingNumber } from "../units/parseNumber.js";
-import { parseDaysPerWeek } from "../units/weekdays.js";
 import type { AcceptedInputShapes } from "./acceptedInputShapes.js";
 import { foldCaseAndSeparators } from "./foldCaseAndSeparators.js";
 import { mapSpellingsToEnumValues } from "./synonyms.js";

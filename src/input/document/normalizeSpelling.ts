@@ -1,12 +1,12 @@
 import type { z } from "zod";
+import { findAmbiguousValueWarning, findValueUnsuitedToKey } from "../diagnostics/ambiguousValueChecks.js";
 import { type FieldPathSegment, quoteValueForMessage, type ValidationFinding } from "../diagnostics/inputProblem.js";
-import { findAmbiguousValueWarning, findValueUnsuitedToKey } from "../diagnostics/suspiciousValues.js";
 import { AROUND_THE_CLOCK_PATTERN } from "../units/dailyTimeRange.js";
-import { parseDaysPerWeek } from "../units/weekdays.js";
+import { parseDaysPerWeek } from "../units/daysPerWeek.js";
 import { type AcceptedObjectShape, getAcceptedInputShapes } from "./acceptedInputShapes.js";
 import { type AcceptedScalarTypes, coerceScalarToFieldType } from "./coerceScalar.js";
-import { isShorthandKey } from "./fieldSchemas.js";
 import { foldCaseAndSeparators } from "./foldCaseAndSeparators.js";
+import { isShorthandKey } from "./quantityFieldSchemas.js";
 
 /**
  * Known names for fields that accept any text, as maps from folded spelling to canonical name. Indexed by the key of

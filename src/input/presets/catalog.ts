@@ -2,9 +2,9 @@ import { z } from "zod";
 import { memoize } from "../../kernel/memoize.js";
 import { formatInputError, type ValidationFinding } from "../diagnostics/inputProblem.js";
 import { zodIssuesToFindings } from "../diagnostics/zodIssues.js";
-import { strictObjectSchema } from "../document/fieldSchemas.js";
+import { strictObjectSchema } from "../document/quantityFieldSchemas.js";
 import { parseYaml } from "../yaml/parseYaml.js";
-import { checkPresetRange } from "./checkRange.js";
+import { checkPresetRange } from "./presetBoundsCheck.js";
 
 export type PresetEvidenceGrade = "measured" | "vendor" | "assumed";
 

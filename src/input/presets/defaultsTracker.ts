@@ -9,7 +9,7 @@ import {
   eventRateSchema,
   fractionSchema,
   repairCrewCountSchema,
-} from "../document/fieldSchemas.js";
+} from "../document/quantityFieldSchemas.js";
 import { formatDuration } from "../units/duration.js";
 import { YEAR } from "../units/timeConstants.js";
 import type { AssumedDefault } from "./assumedDefault.js";

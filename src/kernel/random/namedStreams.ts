@@ -1,5 +1,5 @@
 import seedrandom from "seedrandom";
-import { KeyedRandomStreams, murmurMix32 } from "./keyedStreams.js";
+import { KeyedRandomStreams, murmurMix32 } from "./indexedStreams.js";
 
 /** Writes a 64-bit hash of a string as two integers, over its UTF-16 code units. */
 function writeHash(text: string, into: Int32Array, at: number): void {

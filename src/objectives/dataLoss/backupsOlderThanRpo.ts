@@ -1,5 +1,5 @@
 import { formatDuration } from "../../input/units/duration.js";
-import type { DataLossByCause, RpoResult } from "../resultTypes.js";
+import type { DataLossByCause, RpoResult } from "../objectiveResultSchemas.js";
 
 export const PERIODIC_RESTORE_SOURCE_LABELS: Readonly<Partial<Record<DataLossByCause["from"], string>>> = {
   backup: "backup",

@@ -2,7 +2,7 @@ import type { DataLossCause } from "../../cluster/disruption/dataLossCauses.js";
 import { bisect } from "../../kernel/math/bisection.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
 import { addDependentEstimates, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { DataLossByCause, DataLossQuantiles, RpoResult } from "../resultTypes.js";
+import type { DataLossByCause, DataLossQuantiles, RpoResult } from "../objectiveResultSchemas.js";
 import { type DataLossMode, scaleIncidentRate } from "./lossModes.js";
 import type { RecoveryPointAge } from "./recoveryPointAge.js";
 

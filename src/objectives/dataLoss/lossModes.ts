@@ -13,7 +13,7 @@ import {
   maxBackupAge,
   type RestoreSource,
 } from "../../cluster/repair/backupSection.js";
-import { replicaLagAfterStandbyOutage } from "../../cluster/replication/replicaLag.js";
+import { replicaLagAfterStandbyOutage } from "../../cluster/replication/replicaLagAfterOutages.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
@@ -21,7 +21,7 @@ import { memoize } from "../../kernel/memoize.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
 import { addDependentEstimates, exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { CandidateWithMetrics, PricedDesign } from "../objectiveDefinition.js";
-import type { DataLossByCause } from "../resultTypes.js";
+import type { DataLossByCause } from "../objectiveResultSchemas.js";
 import { formatBackupOlderThanRpo, PERIODIC_RESTORE_SOURCE_LABELS } from "./backupsOlderThanRpo.js";
 import {
   backupRecoveryPointAge,

@@ -1,7 +1,7 @@
 import { maxBackupAge, type RestoreSource } from "../../cluster/repair/backupSection.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { exp, expm1, log1p } from "../../kernel/math/deterministicMath.js";
-import { partialExpectation } from "../../kernel/math/distributionExpectations.js";
+import { partialExpectation } from "../../kernel/math/partialMeanAndLaplaceRemainder.js";
 import { memoize } from "../../kernel/memoize.js";
 
 /** The distribution of the data lost in one incident, as the age in seconds of the newest surviving copy. */

@@ -5,7 +5,7 @@ import { ScenarioError } from "../../api/argumentValidation.js";
 import * as answers from "../../api/libraryCommands.js";
 import { ComputationTooLargeError } from "../../kernel/computationTooLargeError.js";
 import { withTaskPool } from "../../kernel/tasks/taskPool.js";
-import type { ProgressCallback, WallClockLimit } from "../../study/method/runOptions.js";
+import type { ProgressCallback, WallClockLimit } from "../../study/method/solverRunOptions.js";
 import type { WorkerApiCallRequest, WorkerApiCallResponse } from "../asyncApi.js";
 import { DiskResultCache } from "../diskResultCache.js";
 import { TaskDispatcher } from "../taskDispatcher.js";

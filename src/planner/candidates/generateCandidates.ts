@@ -4,7 +4,7 @@ import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectu
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { countWorkSlotsNeededAtPeak } from "../../cluster/workload/loadPeriods.js";
-import { parseBillingPeriod } from "../../objectives/billingPeriod.js";
+import { parseBillingPeriod } from "../../objectives/moneyRatePeriod.js";
 import type { PricedDesign } from "../../objectives/objectiveDefinition.js";
 import type { CandidateIdentity, PeakLoadMetrics } from "../../results/planResultSchema.js";
 import type { DataSafeguardSummary } from "../../results/planSafeguardsSchema.js";
@@ -20,8 +20,8 @@ import { buildDesignFromScenario } from "../../study/evaluateDesign.js";
 import { findSpreadDomainKind } from "../environment/assumedHostingEnvironment.js";
 import { computeExternalOutageProfile } from "../environment/computeExternalOutages.js";
 import type { ExternalOutageProfile } from "../environment/externalOutageProfile.js";
+import { addMultiZoneStaffHours, expandSiteZones } from "../environment/multiZoneScenarioChanges.js";
 import type { OperatingPracticeName } from "../environment/operatingPractices.js";
-import { addMultiZoneStaffHours, expandSiteZones } from "../environment/siteZones.js";
 import { computePeakLoadMetrics } from "../evaluation/peakLoadLatency.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
@@ -52,7 +52,7 @@ import {
   explainMultiWriterExclusion,
   isArchitectureAllowed,
   listExcludedDesignChoices,
-} from "./exclusions.js";
+} from "./designExclusionRules.js";
 import { countJobWorkers, listInitialNodeCounts, listNodeCountsSurvivingDomainLoss } from "./initialNodeCounts.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
 

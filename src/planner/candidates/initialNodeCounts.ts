@@ -5,8 +5,8 @@ import { minNodesToSurviveZoneLoss } from "../capacity/kOutOfN.js";
 import { countNodesForLatency } from "../evaluation/peakLoadLatency.js";
 import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../planRequest.js";
 import { countDomainsToSpreadOver, MAX_SPREAD_DOMAINS } from "./choices/nodePlacement.js";
+import { isTwoSitePair } from "./designExclusionRules.js";
 import { estimateSpareNodeCount, type SpareNodeCountRange, type SpareSizingNodePool } from "./estimateSpareNodes.js";
-import { isTwoSitePair } from "./exclusions.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
 
 /** A node count, and optionally the number of failure domains that the nodes must be spread over. */

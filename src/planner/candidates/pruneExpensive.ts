@@ -1,10 +1,10 @@
 import { memoize } from "../../kernel/memoize.js";
-import type { ProgressCallback } from "../../study/method/runOptions.js";
+import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { sumPracticeAndExternalOutageCost, totalCostLowerBound } from "../environment/practiceVariants.js";
 import { assessCandidate, type PlanRequirements } from "../evaluation/assessCandidate.js";
 import { formatBestCandidateProgress } from "./candidateNames.js";
-import { type CandidatesWithEvaluator, estimateCandidateCost, rankByTotalCost } from "./findCheapestFeasible.js";
 import type { PlanCandidate } from "./generateCandidates.js";
+import { type CandidatesWithEvaluator, estimateCandidateCost, rankByTotalCost } from "./recommendationSearch.js";
 
 /**
  * This many candidates can be simulated in a few seconds. A large one counts once per `NODES_PER_BUDGET_UNIT` nodes, up

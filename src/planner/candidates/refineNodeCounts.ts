@@ -12,7 +12,7 @@ import {
 } from "../evaluation/assessCandidate.js";
 import { annualDowntime, meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
 import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../planRequest.js";
-import { isTwoSitePair } from "./exclusions.js";
+import { isTwoSitePair } from "./designExclusionRules.js";
 import { buildCandidatesWithNodeCount, listRepairContractChoices, type PlanCandidate } from "./generateCandidates.js";
 import { createNodeCountFilter, listNodeCountsSurvivingDomainLoss } from "./initialNodeCounts.js";
 

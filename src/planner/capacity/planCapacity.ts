@@ -3,7 +3,7 @@ import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js
 import { formatDuration } from "../../input/units/duration.js";
 import { judgeAgainstUpperLimit } from "../../objectives/verdict.js";
 import type { CapacityPlanResult, NodeCountMilestone } from "../../results/capacityResultSchema.js";
-import type { ProgressCallback } from "../../study/method/runOptions.js";
+import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { estimateSpareNodeCount } from "../candidates/estimateSpareNodes.js";
 import { extractPlanRequirements } from "../createPlan.js";
 import { listStatedObjectives } from "../evaluation/assessCandidate.js";
@@ -13,16 +13,16 @@ import {
   type PlanRequest,
   parsePlanRequest,
 } from "../planRequest.js";
-import { getObjectiveLabel } from "../sensitivity/relaxObjectives.js";
+import { getObjectiveLabel } from "../sensitivity/explainInfeasibility.js";
 import { listDemandGrowthSteps, MAX_DEMAND_GROWTH_STEPS } from "./demandGrowthSteps.js";
+import { minNodesToSurviveZoneLoss } from "./kOutOfN.js";
+import { findMinSpares } from "./minSpares.js";
 import {
   createDesignSizingModel,
   type DesignSizingModel,
   getCapacityPlanArchitectureName,
   solveNodeUnavailability,
-} from "./designSizingModel.js";
-import { minNodesToSurviveZoneLoss } from "./kOutOfN.js";
-import { findMinSpares } from "./minSpares.js";
+} from "./unavailabilityByNodeCount.js";
 import { analyzeZoneLossHeadroom } from "./zoneLossHeadroom.js";
 
 /** At least this many spares are tried before an availability target is declared unreachable. */

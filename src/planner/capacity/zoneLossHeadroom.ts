@@ -6,8 +6,8 @@ import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { ValueWithPresetBounds, ZoneLossHeadroomAnalysis } from "../../results/capacityResultSchema.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
-import type { DesignSizingModel } from "./designSizingModel.js";
 import { minNodesToSurviveZoneLoss } from "./kOutOfN.js";
+import type { DesignSizingModel } from "./unavailabilityByNodeCount.js";
 
 /** The analysis, and the defaults behind it. */
 interface ZoneLossResult {

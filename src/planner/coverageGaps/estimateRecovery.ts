@@ -1,5 +1,5 @@
 import { isClusterModel } from "../../cluster/clusterModel.js";
-import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import {
   domainHoldsAllData,
   type FailureDomainSpec,

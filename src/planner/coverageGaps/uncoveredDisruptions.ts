@@ -6,7 +6,7 @@ import { formatMoneyAmount } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
 import { formatCandidateWithoutPractices } from "../candidates/candidateNames.js";
-import { explainArchitectureExclusion, explainMultiWriterExclusion } from "../candidates/exclusions.js";
+import { explainArchitectureExclusion, explainMultiWriterExclusion } from "../candidates/designExclusionRules.js";
 import {
   applyTuningToCandidate,
   buildCandidatesWithNodeCount,

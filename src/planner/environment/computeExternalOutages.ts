@@ -1,4 +1,4 @@
-import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { listSubsets } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
@@ -16,6 +16,7 @@ import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.
 import type { RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { resolveHostingEnvironment } from "./assumedHostingEnvironment.js";
+import { computeLongOutageSurcharge, type ExternalOutageProcess } from "./externalOutageCosts.js";
 import {
   type ExternalOutageProfile,
   type ExternalOutagesUnderPractices,
@@ -27,7 +28,6 @@ import {
   OPERATING_PRACTICE_NAMES,
   type OperatingPracticeName,
 } from "./operatingPractices.js";
-import { computeLongOutageSurcharge, type ExternalOutageProcess } from "./outageCosts.js";
 
 /**
  * Computes the outages from outside a candidate's cluster, under every combination of practices. Returns undefined if

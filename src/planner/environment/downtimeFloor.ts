@@ -1,9 +1,9 @@
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import type { CandidatesWithEvaluator } from "../candidates/findCheapestFeasible.js";
+import type { CandidatesWithEvaluator } from "../candidates/recommendationSearch.js";
 import type { PlanRequirements } from "../evaluation/assessCandidate.js";
-import { listDowntimeCauses } from "./downtimeCauses.js";
 import { listPracticeVariants } from "./practiceVariants.js";
+import { listDowntimeCauses } from "./rankDowntimeCauses.js";
 
 /**
  * Returns a clause that explains that the environment alone causes more downtime than the availability target allows,

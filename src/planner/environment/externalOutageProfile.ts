@@ -1,8 +1,8 @@
-import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
+import type { ExternalOutageProcess } from "./externalOutageCosts.js";
 import type { OperatingPracticeName } from "./operatingPractices.js";
-import type { ExternalOutageProcess } from "./outageCosts.js";
 
 /** A combination of operating practices, and the outages that the environment causes under it. */
 export interface ExternalOutagesUnderPractices {

@@ -4,12 +4,12 @@ import { formatMoneyAmount } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { DowntimeReductionOption, DowntimeReductionTable } from "../../results/planEnvironmentSchemas.js";
-import type { CandidatesWithEvaluator } from "../candidates/findCheapestFeasible.js";
 import {
   buildCandidatesWithNodeCount,
   listRepairContractChoices,
   type PlanCandidate,
 } from "../candidates/generateCandidates.js";
+import type { CandidatesWithEvaluator } from "../candidates/recommendationSearch.js";
 import { annualDowntime } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 import { getCandidateBeforePractices } from "./candidateBeforePractices.js";

@@ -10,9 +10,9 @@ import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.j
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { findEnvironmentForPriceList } from "./assumedHostingEnvironment.js";
 import { computeOutagesUnderPractices } from "./computeExternalOutages.js";
-import { listDowntimeCauses } from "./downtimeCauses.js";
 import { sumPracticeStaffHours } from "./externalOutageProfile.js";
 import { buildPracticeScenarioFields, getPracticeStaffHours } from "./operatingPractices.js";
+import { listDowntimeCauses } from "./rankDowntimeCauses.js";
 
 /** Returns a candidate's environment, or else the one that is typical of its prices. */
 export const getCandidateHostingEnvironment = ({ outageProfile, scenario }: PlanCandidate): HostingEnvironmentName =>

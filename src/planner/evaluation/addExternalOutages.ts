@@ -6,13 +6,13 @@ import { exactEstimate, shiftEstimate, sumDependentEstimates } from "../../kerne
 import type { Estimate } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import type { ExternalOutagesUnderPractices } from "../environment/externalOutageProfile.js";
 import {
   combineUnavailability,
   computeAddedSlaCredits,
   type ExternalOutageProcess,
   sampleYearOfExternalOutages,
-} from "../environment/outageCosts.js";
+} from "../environment/externalOutageCosts.js";
+import type { ExternalOutagesUnderPractices } from "../environment/externalOutageProfile.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
 import type { AnnualExternalDowntimeAndCost } from "./stagedSimulation.js";
 

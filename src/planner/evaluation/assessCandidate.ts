@@ -23,7 +23,7 @@ import {
 } from "../../objectives/registry.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { type CandidateEvaluator, type CandidateMetrics, meanOrUpperBound } from "./candidateEvaluator.js";
-import { createCandidateWithMetrics, type VerdictSimulationEffort } from "./candidateWithMetrics.js";
+import { createCandidateWithMetrics, type VerdictSimulationEffort } from "./metricsForObjectiveChecks.js";
 
 /** The objectives that a candidate must meet, and the prices of its outages. */
 export interface PlanRequirements {

@@ -1,4 +1,4 @@
-import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import type { Estimate, RunResult, SolverMethod } from "../../results/runResult.js";
 
 /** The solved or simulated metrics of a candidate, independent of the requirements. */

@@ -9,7 +9,7 @@ import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import { computeRareEventMetrics } from "../../metrics/fromRareEventSample.js";
 import { solveAndAnalyzeSensitivity } from "../../metrics/markovSensitivityAnalysis.js";
-import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { MarkovSensitivityAnalysis } from "../../results/runResult.js";
 import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";

@@ -2,12 +2,12 @@ import { formatDurationEstimate, formatMoneyAmount } from "../../input/format/es
 import { YEAR } from "../../input/units/timeConstants.js";
 import { scaleEstimate, shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { CandidateIdentity, CandidateResult } from "../../results/planResultSchema.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
   estimateCandidateCost,
   estimateTotalAnnualCost,
-} from "../candidates/findCheapestFeasible.js";
-import type { PlanCandidate } from "../candidates/generateCandidates.js";
+} from "../candidates/recommendationSearch.js";
 import { sumPracticeAndExternalOutageCost } from "../environment/practiceVariants.js";
 import {
   type CandidateAssessment,

@@ -6,13 +6,13 @@ import { maxBy } from "../../kernel/collections.js";
 import { exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { RecommendationDecidingFactor } from "../../results/planResultSchema.js";
 import { formatAlternativeCandidate, formatCandidate } from "../candidates/candidateNames.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
   estimateTotalAnnualCost,
   findCheapestFeasible,
   listCandidatesWithBestPractices,
-} from "../candidates/findCheapestFeasible.js";
-import type { PlanCandidate } from "../candidates/generateCandidates.js";
+} from "../candidates/recommendationSearch.js";
 import { withOperatingPractices } from "../environment/practiceVariants.js";
 import {
   assessCandidate,
@@ -22,7 +22,7 @@ import {
   withoutObjective,
 } from "../evaluation/assessCandidate.js";
 import { annualDowntime } from "../evaluation/candidateEvaluator.js";
-import { getObjectiveLabel } from "../sensitivity/relaxObjectives.js";
+import { getObjectiveLabel } from "../sensitivity/explainInfeasibility.js";
 import { isTiedWithRecommendation } from "./candidateResult.js";
 
 /**

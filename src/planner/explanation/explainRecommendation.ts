@@ -6,7 +6,7 @@ import type { RecommendationDecidingFactor } from "../../results/planResultSchem
 import type { Estimate } from "../../results/runResult.js";
 import { estimateTrainingTimeLostShare } from "../../study/outageCost.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
-import { type CandidatesWithEvaluator, estimateTotalAnnualCost } from "../candidates/findCheapestFeasible.js";
+import { type CandidatesWithEvaluator, estimateTotalAnnualCost } from "../candidates/recommendationSearch.js";
 import {
   assessEachObjective,
   type CandidateAssessment,

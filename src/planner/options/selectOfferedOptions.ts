@@ -8,14 +8,14 @@ import type {
   OfferedPlanOption,
 } from "../../results/planResultSchema.js";
 import type { CurrentDeployment } from "../candidates/currentDeployment.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
   expandPracticeVariants,
   MAX_SEARCHED_RTO,
   rankByTotalCost,
   requirementsWithRto,
-} from "../candidates/findCheapestFeasible.js";
-import type { PlanCandidate } from "../candidates/generateCandidates.js";
+} from "../candidates/recommendationSearch.js";
 import { formatOperatingPractices } from "../environment/operatingPractices.js";
 import { withOperatingPractices } from "../environment/practiceVariants.js";
 import {

@@ -9,8 +9,8 @@ import type { ParsedPlanRequest } from "../planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import type { CandidateBeforeSafeguards } from "./candidateBeforeSafeguards.js";
+import { buildQuorumAndFencingFields } from "./quorumAndFencingFields.js";
 import { findRequiredDataSafeguards } from "./requiredSafeguards.js";
-import { buildQuorumAndFencingFields } from "./singleWriter.js";
 
 /** The sections of a scenario that hold each safeguard. */
 const SECTIONS: Readonly<Record<DataSafeguardKind, readonly string[]>> = {

@@ -1,8 +1,8 @@
 import type { InfeasibilityReport } from "../../results/planResultSchema.js";
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
-import { findCheapestFeasible } from "../candidates/findCheapestFeasible.js";
 import { type ExcludedDesign, generateCandidates } from "../candidates/generateCandidates.js";
+import { findCheapestFeasible } from "../candidates/recommendationSearch.js";
 import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";

@@ -1,7 +1,7 @@
 import { groupBy, minBy } from "../../kernel/collections.js";
 import { getObjectiveDefinition } from "../../objectives/registry.js";
 import type { ShortlistingStatistics } from "../../results/planResultSchema.js";
-import type { ProgressCallback } from "../../study/method/runOptions.js";
+import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { formatBestCandidateProgress } from "../candidates/candidateNames.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";

@@ -4,7 +4,7 @@ import { FIVE_NINES_UNAVAILABILITY } from "../../cluster/node/commonCauseSection
 import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
-import { maxSlaCreditsForOutage } from "../../metrics/outageCosts.js";
+import { maxSlaCreditsForOutage } from "../../metrics/outageSurchargesAndSlaCredits.js";
 import { estimateWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { StochasticConstraint, TenYearSimulationSample } from "../../objectives/objectiveDefinition.js";
 import { getObjectiveDefinition } from "../../objectives/registry.js";
@@ -18,7 +18,7 @@ import { buildMeasurementSpec, buildMeasurementSpecWithWorkload } from "../../st
 import { findLongestMeanRepair } from "../../study/method/warmup.js";
 import { getHourlyDowntimeCostProfile } from "../../study/outageCost.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import { combineUnavailability, computeAddedSlaCredits } from "../environment/outageCosts.js";
+import { combineUnavailability, computeAddedSlaCredits } from "../environment/externalOutageCosts.js";
 import { computeFailureFreeCost } from "../environment/practiceVariants.js";
 import { listStatedObjectives, type PlanRequirements } from "../evaluation/assessCandidate.js";
 import { assumeUnobservedOutageDuration } from "../evaluation/stagedSimulation.js";

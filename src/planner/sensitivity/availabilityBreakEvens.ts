@@ -7,7 +7,7 @@ import {
   expandPracticeVariants,
   findCheapestFeasible,
   formatNewRecommendation,
-} from "../candidates/findCheapestFeasible.js";
+} from "../candidates/recommendationSearch.js";
 import {
   assessCandidate,
   type CandidateAssessment,

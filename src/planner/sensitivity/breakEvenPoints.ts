@@ -1,5 +1,5 @@
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
-import type { CandidatesWithEvaluator } from "../candidates/findCheapestFeasible.js";
+import type { CandidatesWithEvaluator } from "../candidates/recommendationSearch.js";
 import type { CandidateAssessment, PlanRequirements } from "../evaluation/assessCandidate.js";
 import { findAvailabilityBreakEvens } from "./availabilityBreakEvens.js";
 import { findDowntimeCostBreakEvens } from "./downtimeCostBreakEvens.js";

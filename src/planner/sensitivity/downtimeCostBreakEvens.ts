@@ -5,16 +5,16 @@ import {
   formatMoneyPerPeriod,
   HOURLY_BILLING_PERIOD,
   YEARLY_BILLING_PERIOD,
-} from "../../objectives/billingPeriod.js";
+} from "../../objectives/moneyRatePeriod.js";
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { formatAlternativeCandidate } from "../candidates/candidateNames.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
   estimateCandidateCost,
   expandPracticeVariants,
   findCheapestFeasible,
-} from "../candidates/findCheapestFeasible.js";
-import type { PlanCandidate } from "../candidates/generateCandidates.js";
+} from "../candidates/recommendationSearch.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { assessCandidate, type PlanRequirements } from "../evaluation/assessCandidate.js";
 import { costWeightedDowntime } from "../evaluation/candidateEvaluator.js";

@@ -1,13 +1,13 @@
 import { formatMoneyAmount } from "../../input/format/estimates.js";
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { getMachinePriceListKey, sumCostTiedToMachinePrice } from "../../study/annualCost.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
   findCheapestFeasible,
   findThresholdByBisection,
   formatNewRecommendation,
-} from "../candidates/findCheapestFeasible.js";
-import type { PlanCandidate } from "../candidates/generateCandidates.js";
+} from "../candidates/recommendationSearch.js";
 import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 
 /** Prices are assumed to be wrong by no more than this factor. */

@@ -7,14 +7,14 @@ import { bisect, geometricMean } from "../../kernel/math/bisection.js";
 import { registerTaskFunction, yieldTaskResultsInOrder } from "../../kernel/tasks/taskPool.js";
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { listFailuresFasterToRestart } from "../candidates/choices/restartInPlace.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
   estimateCandidateCost,
   findCheapestFeasible,
   findIdIfRecommendationChanges,
   formatNewRecommendation,
-} from "../candidates/findCheapestFeasible.js";
-import type { PlanCandidate } from "../candidates/generateCandidates.js";
+} from "../candidates/recommendationSearch.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { totalCostLowerBound } from "../environment/practiceVariants.js";
 import type { CandidateAssessment, PlanRequirements } from "../evaluation/assessCandidate.js";

@@ -1,8 +1,8 @@
 import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import type { PlanConstraintPath, RequirementRelaxation } from "../../results/planResultSchema.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
-import { type CandidatesWithEvaluator, findCheapestFeasible } from "../candidates/findCheapestFeasible.js";
 import { generateCandidates, type PlanCandidate } from "../candidates/generateCandidates.js";
+import { type CandidatesWithEvaluator, findCheapestFeasible } from "../candidates/recommendationSearch.js";
 import { type PlanRequirements, withObjective, withOnlyObjective } from "../evaluation/assessCandidate.js";
 import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";

@@ -2,6 +2,7 @@ import { formatDuration } from "../../input/units/duration.js";
 import { roundDurationDown, roundDurationUp } from "../../input/units/roundDuration.js";
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
   estimateCandidateCost,
@@ -12,10 +13,9 @@ import {
   MIN_SEARCHED_RTO,
   recommendForRto,
   requirementsWithRto,
-} from "../candidates/findCheapestFeasible.js";
-import type { PlanCandidate } from "../candidates/generateCandidates.js";
+} from "../candidates/recommendationSearch.js";
 import { assessCandidate, type PlanRequirements } from "../evaluation/assessCandidate.js";
-import type { VerdictSimulationEffort } from "../evaluation/candidateWithMetrics.js";
+import type { VerdictSimulationEffort } from "../evaluation/metricsForObjectiveChecks.js";
 
 /** A change of recommendation must hold 1% beyond the break-even RTO. */
 const CONFIRMATION_FACTOR = 1.01;

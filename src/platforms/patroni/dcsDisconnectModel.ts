@@ -5,7 +5,7 @@ import { immediate } from "../../kernel/distributions/immediate.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
 import type { ActivityScheduler, Model } from "../../kernel/stochasticModel.js";
 import { createWorldStateLayout, type WorldState } from "../../kernel/worldStateLayout.js";
-import { createIncidentModel } from "../shared/incident/incidentModel.js";
+import { createIncidentModel } from "../shared/incident/incidentModelFactory.js";
 import { ETCD_LEASE_SCAN_DELAY, type LeaseExpiry } from "../shared/incident/leaseExpiry.js";
 import { PATRONI_PROMOTION_TIME, type PatroniAgentTiming, POSTGRES_RESTART_TIME } from "./agentTiming.js";
 import {

@@ -4,7 +4,7 @@ import { empirical } from "../../kernel/distributions/empirical.js";
 import type { ActivityScheduler, Model } from "../../kernel/stochasticModel.js";
 import { createWorldStateLayout, type WorldState } from "../../kernel/worldStateLayout.js";
 import type { FaultKind } from "../platformFailoverModel.js";
-import { createIncidentModel } from "../shared/incident/incidentModel.js";
+import { createIncidentModel } from "../shared/incident/incidentModelFactory.js";
 import type { LeaseExpiry } from "../shared/incident/leaseExpiry.js";
 import { PATRONI_PROMOTION_TIME, type PatroniAgentTiming, POSTGRES_RESTART_TIME } from "./agentTiming.js";
 

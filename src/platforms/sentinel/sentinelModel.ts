@@ -2,7 +2,7 @@ import { ObserverEventKind } from "../../cluster/nodeRolesAndEventKinds.js";
 import { deterministic } from "../../kernel/distributions/deterministic.js";
 import { uniform } from "../../kernel/distributions/uniform.js";
 import type { ActivityScheduler, Model } from "../../kernel/stochasticModel.js";
-import { createIncidentModel } from "../shared/incident/incidentModel.js";
+import { createIncidentModel } from "../shared/incident/incidentModelFactory.js";
 import { MemberOutageScheduler, type OtherMemberOutage } from "../shared/incident/otherMemberOutages.js";
 import { ReplicaInfoPolling } from "./replicaInfoPolling.js";
 import { SENTINEL_PROMOTE_ACTIVITY_ID, SentinelElection, type SentinelSettings } from "./sentinelElection.js";

@@ -1,5 +1,5 @@
 import { createWorldStateLayout, type WorldState, type WorldStateLayout } from "../../kernel/worldStateLayout.js";
-import { createIncidentModelState } from "../shared/incident/incidentModel.js";
+import { createIncidentModelState } from "../shared/incident/incidentModelFactory.js";
 
 /** A sentinel's view of the master's state. */
 export const SentinelMasterView = { UP: 0, PING_DUE: 1, UNANSWERED: 2, OVERDUE: 3, SDOWN: 4 } as const;

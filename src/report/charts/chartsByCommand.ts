@@ -1,9 +1,9 @@
 import type { ChaosExperimentResult, PlatformDrillResult } from "../../results/drillResult.js";
+import { toNamedRunResults } from "../../results/namedRunResults.js";
 import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
-import { toNamedRunResults } from "../../results/resultRows.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
-import type { SweepResult } from "../../results/sweep.js";
+import type { SweepResult } from "../../results/sweepResultSchema.js";
 import { rankDesignsByForecast } from "../forecast/designComparison.js";
 import { createDependencyChart } from "./dependencyChart.js";
 import {
@@ -19,7 +19,7 @@ import {
   createNodeCountGrowthChart,
   createParetoChart,
   type PlanChartData,
-} from "./planCharts.js";
+} from "./paretoAndCapacityCharts.js";
 import {
   createCheckpointIntervalChart,
   createDowntimeCausesChart,

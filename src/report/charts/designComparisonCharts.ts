@@ -1,6 +1,6 @@
 import { formatMoneyAmount } from "../../input/format/estimates.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import type { ComparisonResult, DesignWithClusterCount } from "../../results/comparison.js";
+import type { ComparisonResult, DesignWithClusterCount } from "../../results/comparisonResultSchema.js";
 import type { RunResult } from "../../results/runResult.js";
 import { getMeanTotalCost } from "../run/costText.js";
 import { listDowntimeCauseShares } from "../run/downtimeCauses.js";

@@ -5,7 +5,7 @@ import {
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { complementEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type {
   DurationQuantiles,
   Estimate,

@@ -1,7 +1,7 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { getServiceDowntime, type NamedRunResult, toNamedRunResults } from "../../results/resultRows.js";
+import { getServiceDowntime, type NamedRunResult, toNamedRunResults } from "../../results/namedRunResults.js";
 import type { Estimate } from "../../results/runResult.js";
-import type { SweepResult } from "../../results/sweep.js";
+import type { SweepResult } from "../../results/sweepResultSchema.js";
 import { CHART_COLORS } from "./style/theme.js";
 import { clampErrorBarsToLogAxis, createLogTimeAxis } from "./style/timeAxis.js";
 import {

@@ -1,7 +1,7 @@
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatDurationEstimate } from "../../input/format/estimates.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ConfigReview, ConfigReviewFinding } from "../../results/configReview.js";
+import type { ConfigReview, ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
 import { formatBullets, prependHeading, type TerminalStyle } from "../format/textLayout.js";
 import { formatFailoverTime } from "./reviewText.js";

@@ -7,7 +7,7 @@ import {
   type ConfigReview,
   type ConfigReviewFinding,
   FINDING_SEVERITIES,
-} from "../../results/configReview.js";
+} from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
 import {
   alignColumns,

@@ -1,6 +1,6 @@
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ConfigReviewFinding } from "../../results/configReview.js";
+import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import { formatJson } from "../../results/json.js";
 import { describeConfigFindingImpact } from "./reviewText.js";
 import { describeConfigReviewRule } from "./ruleDescriptions.js";

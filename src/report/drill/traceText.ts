@@ -2,7 +2,7 @@ import { groupThousands } from "../../input/format/significantDigits.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { HOUR } from "../../input/units/timeConstants.js";
 import type { DrillTimelineEvent, NodeStatusEntry } from "../../results/drillResult.js";
-import type { SimulationEventTrace } from "../../study/drill/eventTrace.js";
+import type { SimulationEventTrace } from "../../study/drill/traceTrialOrOutage.js";
 import { quoteShellWord } from "../format/assumptionsAndProvenance.js";
 import { alignColumns, createSectionedFormatter, wrapText } from "../format/textLayout.js";
 

@@ -2,7 +2,7 @@ import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { alignColumns, createTerminalColors, type TerminalStyle } from "../format/textLayout.js";
-import type { DrillHistoryEntry } from "./auditRecords.js";
+import type { DrillHistoryEntry } from "./auditHistoryAndJunitRecords.js";
 
 const MAX_ENTRIES = 12;
 

@@ -1,6 +1,7 @@
 // Compares the production forecasts of several designs.
-import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
-import { collectDistinctTexts, getServiceDowntime, type NamedRunResult } from "../../results/resultRows.js";
+
+import { collectDistinctTexts, getServiceDowntime, type NamedRunResult } from "../../results/namedRunResults.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { TableColumn } from "../format/tableColumns.js";
 import {

@@ -4,7 +4,7 @@ import { decimalExponent } from "../../input/format/significantDigits.js";
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 

@@ -1,5 +1,5 @@
 // Builds the production forecast's parts of a report document.
-import type { NamedRunResult } from "../../results/resultRows.js";
+import type { NamedRunResult } from "../../results/namedRunResults.js";
 import { createNameColumn, tabulate } from "../format/tableColumns.js";
 import { createReportTableBlock, type ReportBlock } from "../html/reportDocument.js";
 import { DOWNTIME_FORECAST_COLUMNS, describeForecastEnvironments } from "./designComparison.js";

@@ -1,7 +1,7 @@
 // Formats the production forecast of a cluster or a stack for the terminal.
 
 import { formatRoughDuration } from "../../input/units/duration.js";
-import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import { formatAssumption } from "../format/assumptionsAndProvenance.js";
 import type { TerminalSummaryParts } from "../format/summaryLayout.js";
 import { alignColumns, prependHeading, type TerminalColors, wrapText } from "../format/textLayout.js";

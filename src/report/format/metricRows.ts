@@ -10,9 +10,9 @@ import {
   formatYearlyRateEstimate,
 } from "../../input/format/estimates.js";
 import { scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { OPTIONAL_METRIC_DEFINITIONS } from "../../metrics/designSpecificMetrics.js";
 import type { MetricDisplayFormat, MetricDisplaySpec, MetricTableRow } from "../../metrics/metricDefinition.js";
 import { type AllMetricValues, derivePerServiceMetrics, METRIC_DEFINITIONS } from "../../metrics/metricRegistry.js";
-import { OPTIONAL_METRIC_DEFINITIONS } from "../../metrics/optionalMetrics.js";
 import type { Estimate } from "../../results/runResult.js";
 
 const DAYS_PER_YEAR = 365.25;

@@ -5,7 +5,7 @@ import type {
   PlatformDrillResult,
 } from "../../results/drillResult.js";
 import { formatThresholdValue } from "../../scenario/drill/passThresholds.js";
-import { listDrillThresholds } from "../drill/auditRecords.js";
+import { listDrillThresholds } from "../drill/auditHistoryAndJunitRecords.js";
 import {
   buildExperimentImpactRows,
   buildInjectedFaultRows,

@@ -1,4 +1,4 @@
-import { collectDistinctTexts } from "../../results/resultRows.js";
+import { collectDistinctTexts } from "../../results/namedRunResults.js";
 import type { ReportedAssumption, RunResult } from "../../results/runResult.js";
 import type { ResultCaveats } from "../format/assumptionsAndProvenance.js";
 

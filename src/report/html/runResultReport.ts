@@ -1,7 +1,7 @@
 import { formatMoneyEstimate } from "../../input/format/estimates.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { summarizeApproximations } from "../../metrics/approximationNotes.js";
-import { getOverallVerdict, listObjectivesByVerdict } from "../../results/resultRows.js";
+import { summarizeApproximations } from "../../metrics/phaseTypeApproximationNotes.js";
+import { getOverallVerdict, listObjectivesByVerdict } from "../../results/namedRunResults.js";
 import type { Estimate, MarkovSensitivityAnalysis, RunResult } from "../../results/runResult.js";
 import { dropWarningsCoveredByForecast, formatClusterOnlyRtoHint, listAtRiskTargets } from "../forecast/phrases.js";
 import { buildForecastSection, listForecastKeyFactRows } from "../forecast/reportSections.js";

@@ -15,6 +15,7 @@ import {
 import { buildObjectivesTable, buildSpofReportList } from "../html/runResultReport.js";
 import { describePlanAlternatives, listPlanAlternativeRows } from "./alternativesText.js";
 import { listPurchaseScheduleRows } from "./billOfMaterialsText.js";
+import { formatOperationalDowntimeCauses, listImprovementCostBenefitRows } from "./environmentAndCoverageGapText.js";
 import {
   formatExcludedArchitectures,
   formatPlanHeadline,
@@ -23,7 +24,6 @@ import {
   listPlanInfeasibilityReasons,
   P95_BAD_YEAR_FOOTNOTE,
 } from "./planText.js";
-import { formatOperationalDowntimeCauses, listImprovementCostBenefitRows } from "./residualRiskText.js";
 import { describeConstraintRelaxations, formatKeptAndWaivedSafeguards } from "./safeguardsText.js";
 
 /** Builds the report document for `hasim plan`. */

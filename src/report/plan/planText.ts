@@ -4,7 +4,7 @@ import { hasSmallSampleCaveat } from "../../objectives/smallSampleVerdicts.js";
 import { formatCandidate } from "../../planner/candidates/candidateNames.js";
 import { formatPracticeIdSuffix } from "../../planner/environment/operatingPractices.js";
 import { parseIgnoredFieldsFromNotes } from "../../planner/explanation/ignoredFields.js";
-import { formatExcludedCandidateCount, getObjectiveLabel } from "../../planner/sensitivity/relaxObjectives.js";
+import { formatExcludedCandidateCount, getObjectiveLabel } from "../../planner/sensitivity/explainInfeasibility.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import type { Estimate } from "../../results/runResult.js";
 import {
@@ -36,7 +36,7 @@ import {
   formatOperationalDowntimeCauses,
   listImprovementCostBenefitRows,
   summarizeUncoveredDisruptions,
-} from "./residualRiskText.js";
+} from "./environmentAndCoverageGapText.js";
 import { describeConstraintRelaxations, formatKeptAndWaivedSafeguards } from "./safeguardsText.js";
 
 const STRATEGY_LABELS = {

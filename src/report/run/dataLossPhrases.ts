@@ -1,6 +1,6 @@
 import type { DataLossCause } from "../../cluster/disruption/dataLossCauses.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { DataLossByCause } from "../../objectives/resultTypes.js";
+import type { DataLossByCause } from "../../objectives/objectiveResultSchemas.js";
 import type { RunResult } from "../../results/runResult.js";
 
 export const DATA_LOSS_CAUSE_LABELS: Readonly<Record<DataLossCause, string>> = {

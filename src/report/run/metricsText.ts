@@ -1,8 +1,8 @@
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { summarizeApproximations } from "../../metrics/approximationNotes.js";
+import { OPTIONAL_METRIC_DEFINITIONS } from "../../metrics/designSpecificMetrics.js";
 import type { AllMetricValues } from "../../metrics/metricRegistry.js";
-import { OPTIONAL_METRIC_DEFINITIONS } from "../../metrics/optionalMetrics.js";
+import { summarizeApproximations } from "../../metrics/phaseTypeApproximationNotes.js";
 import type { RunResult } from "../../results/runResult.js";
 import {
   ALL_METRIC_KEYS,

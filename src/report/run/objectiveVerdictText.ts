@@ -1,7 +1,7 @@
 import { formatProbabilityEstimate, formatYearlyRateEstimate } from "../../input/format/estimates.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import type { ObjectiveVerdict, RtoResult, RtoResultPerDisruption } from "../../objectives/resultTypes.js";
+import type { ObjectiveVerdict, RtoResult, RtoResultPerDisruption } from "../../objectives/objectiveResultSchemas.js";
 import { describeWhereRtoClockStops } from "../../objectives/rto.js";
 import type { RunResult, SolverMethod } from "../../results/runResult.js";
 import { formatAtRiskTargets } from "../forecast/terminalText.js";

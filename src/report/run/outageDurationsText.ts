@@ -10,7 +10,7 @@ import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { nullableQuantilesSchema } from "../../kernel/statistics/estimateSchemas.js";
 import type { MetricDisplaySpec } from "../../metrics/metricDefinition.js";
 import { METRIC_DEFINITIONS } from "../../metrics/metricRegistry.js";
-import type { DataLossQuantiles, RpoResult } from "../../objectives/resultTypes.js";
+import type { DataLossQuantiles, RpoResult } from "../../objectives/objectiveResultSchemas.js";
 import type { DurationQuantiles, Estimate, RunResult } from "../../results/runResult.js";
 import { ALL_METRIC_KEYS } from "../format/metricRows.js";
 import { alignColumns, type TerminalColors } from "../format/textLayout.js";

@@ -3,7 +3,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { describeUnsourcedDefaultCount } from "../../input/presets/assumedDefault.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { complementEstimate, scaleEstimate, shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import { summarizeApproximations } from "../../metrics/approximationNotes.js";
+import { summarizeApproximations } from "../../metrics/phaseTypeApproximationNotes.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
 import {
   formatAtRiskTargets,

@@ -5,7 +5,7 @@ import {
   lazySchema,
   positiveIntegerSchema,
   strictObjectSchema,
-} from "../../input/document/fieldSchemas.js";
+} from "../../input/document/quantityFieldSchemas.js";
 import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { type RtoRpoObjective, rejectPerDisruptionRto } from "../../objectives/rtoRpoTargets.js";
@@ -13,21 +13,21 @@ import type { FaultableClusterMembers, FaultKind } from "../../platforms/platfor
 import { getPlatform, PLATFORM_ALIASES, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
 import { isDiskFault } from "../../platforms/shared/incident/diskFaults.js";
 import {
+  listAssumedConfigWarnings,
+  listOverriddenClientDefaults,
+  listUnusedClientSettingWarnings,
+} from "../../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
+import {
   getPlatformDefaults,
   listDefaultedPlatformSettings,
   listSettingPaths,
   resolvePlatformSettings,
 } from "../../platforms/shared/settings/platformDefaults.js";
 import { validatePlatformSettings } from "../../platforms/shared/settings/validation.js";
-import {
-  listAssumedConfigWarnings,
-  listOverriddenClientDefaults,
-  listUnusedClientSettingWarnings,
-} from "../../platforms/shared/settings/warnings.js";
 import { getPlatformSettingsSchema } from "../platformSection.js";
 import type { DrillSpec } from "../resolvedScenarioTypes.js";
-import { checkDrillFaults, type RawDrillFault, splitLeaderAndMemberFaults } from "./drillFaultList.js";
 import { drillThresholdSchema, MAX_TRIALS } from "./experimentSchema.js";
+import { checkDrillFaults, type RawDrillFault, splitLeaderAndMemberFaults } from "./platformDrillFaultChecks.js";
 
 const DEFAULT_TRIALS = 1000;
 

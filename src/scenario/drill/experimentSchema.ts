@@ -7,6 +7,8 @@ import {
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { distributionSchema, positiveDurationSchema } from "../../input/distributions/notationSchema.js";
+import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
+import { nameSchema } from "../../input/document/nameSchema.js";
 import {
   createQuantitySchema,
   durationSchema,
@@ -14,9 +16,7 @@ import {
   positiveIntegerSchema,
   ratioSchema,
   strictObjectSchema,
-} from "../../input/document/fieldSchemas.js";
-import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
-import { nameSchema } from "../../input/document/nameSchema.js";
+} from "../../input/document/quantityFieldSchemas.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseDrillThreshold } from "./passThresholds.js";
 

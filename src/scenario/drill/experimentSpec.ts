@@ -6,7 +6,7 @@ import type {
   InjectedFaultKind,
   InjectionHeartbeatConfig,
 } from "../../cluster/faultInjection/injectedFault.js";
-import { buildDetectionDistribution } from "../../cluster/network/section/heartbeatLoss.js";
+import { buildDetectionDistribution } from "../../cluster/network/section/buildDetectionAndSuspicion.js";
 import type { RawNetwork } from "../../cluster/network/section/networkSchema.js";
 import { buildDistribution, describeDistribution } from "../../input/distributions/buildFromNotation.js";
 import type { DistributionNotation } from "../../input/distributions/notationSchema.js";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { quoteValueForMessage, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
-import { createQuantitySchema, fractionSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { createQuantitySchema, fractionSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 import { parseEventRate } from "../../input/units/eventRate.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";

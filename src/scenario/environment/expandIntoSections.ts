@@ -1,14 +1,14 @@
 import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
-import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import type { RawScenario } from "../schema.js";
 import { serviceDefinesCluster } from "../stack/stackSpec.js";
+import { type EnvironmentNameExceptNone, listClusterSites, placeNodesInEnvironment } from "./failureDomainPlacement.js";
 import { type HostingEnvironment, NO_HOSTING_ENVIRONMENT } from "./hostingEnvironment.js";
-import { type EnvironmentNameExceptNone, listClusterSites, placeNodesInEnvironment } from "./nodePlacement.js";
 import { scaleOutageRateAndDuration } from "./outageCalibration.js";
 import {
   buildEnclosingDomainOutage,

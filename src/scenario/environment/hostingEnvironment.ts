@@ -1,5 +1,5 @@
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
-import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { HostingEnvironmentName } from "./environmentSchema.js";
 import type { OutageCalibrationFactors } from "./outageCalibration.js";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
-import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
+import { strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { scaleDistribution } from "../../kernel/distributions/composite/scaled.js";
 
 /** The largest calibration factor. Its inverse is the smallest. */

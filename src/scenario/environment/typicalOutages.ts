@@ -1,12 +1,12 @@
-import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
 import { type RawDisruption, resolveDisruptionSpec } from "../../cluster/disruption/disruptionsSection.js";
+import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import { DISRUPTION_CLASS_BY_DOMAIN_KIND } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
 import type { OutageMitigationPracticeName, SoftwareReleaseProcess } from "./environmentSchema.js";
-import type { FailureDomainHoldingAllNodes } from "./nodePlacement.js";
+import type { FailureDomainHoldingAllNodes } from "./failureDomainPlacement.js";
 
 /** The kinds of disruption that an environment has. */
 export const TYPICAL_OUTAGE_KINDS = [

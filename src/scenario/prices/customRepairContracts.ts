@@ -2,7 +2,11 @@ import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { createUnknownNameFinding } from "../../input/diagnostics/undefinedNameCheck.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
-import { moneyRateSchema, repairCrewCountSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import {
+  moneyRateSchema,
+  repairCrewCountSchema,
+  strictObjectSchema,
+} from "../../input/document/quantityFieldSchemas.js";
 import { listPresetNames, type Preset, type PresetCatalog } from "../../input/presets/catalog.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 

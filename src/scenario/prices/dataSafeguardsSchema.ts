@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 
 /**

@@ -7,7 +7,7 @@ import {
   strictObjectSchema,
   throughputSchema,
   wageSchema,
-} from "../../input/document/fieldSchemas.js";
+} from "../../input/document/quantityFieldSchemas.js";
 import type { MoneyRate } from "../../input/units/money.js";
 import { buildEscalatingDowntimeCost, type EscalatingDowntimeCost } from "./escalatingDowntimeCost.js";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { createQuantitySchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { createQuantitySchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { parseEventRate } from "../../input/units/eventRate.js";
 import { parseFraction } from "../../input/units/fraction.js";

@@ -9,7 +9,7 @@ import {
   strictObjectSchema,
   throughputSchema,
   yearlyGrowthSchema,
-} from "../../input/document/fieldSchemas.js";
+} from "../../input/document/quantityFieldSchemas.js";
 import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 import { costBudgetObjective } from "../../objectives/costBudget.js";
 import { p99LatencyObjective } from "../../objectives/latencyP99.js";

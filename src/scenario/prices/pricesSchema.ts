@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { createQuantitySchema } from "../../input/document/fieldSchemas.js";
+import { createQuantitySchema } from "../../input/document/quantityFieldSchemas.js";
 import { parseDuration } from "../../input/units/duration.js";
 import {
   type Money,

@@ -5,7 +5,11 @@ import {
   type RawFailureDomain,
 } from "../../cluster/failureDomains/sitesSection.js";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
-import { distanceSchema, positiveIntegerSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import {
+  distanceSchema,
+  positiveIntegerSchema,
+  strictObjectSchema,
+} from "../../input/document/quantityFieldSchemas.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { writeLatencyObjective } from "../../objectives/writeLatency.js";
 

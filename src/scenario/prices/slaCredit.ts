@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { fractionSchema, moneyRateSchema, strictObjectSchema } from "../../input/document/fieldSchemas.js";
+import { fractionSchema, moneyRateSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { parseRatio } from "../../input/units/fraction.js";
 import type { MoneyRate } from "../../input/units/money.js";
 import { YEAR } from "../../input/units/timeConstants.js";

@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { sitesSection } from "../../cluster/failureDomains/sitesSection.js";
 import { timeToFailureSchema } from "../../input/distributions/notationSchema.js";
+import { nameSchema } from "../../input/document/nameSchema.js";
 import {
   availabilitySchema,
   fractionSchema,
   positiveIntegerSchema,
   strictObjectSchema,
-} from "../../input/document/fieldSchemas.js";
-import { nameSchema } from "../../input/document/nameSchema.js";
+} from "../../input/document/quantityFieldSchemas.js";
 import { clusterSchemaFields } from "../clusterSchema.js";
 import { platformSectionSchema } from "../platformSection.js";
 

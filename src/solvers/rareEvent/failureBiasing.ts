@@ -7,7 +7,7 @@ import { memoize } from "../../kernel/memoize.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
 import { pickWeightedBranch } from "../simulation/pickWeightedBranch.js";
 import { createLengthBiasedSampler, type DurationSampler } from "./lengthBiasedSampler.js";
-import { isRareOutcome, type PathSamplingStrategy } from "./samplingStrategy.js";
+import { isRareOutcome, type PathSamplingStrategy } from "./pathSamplingInterface.js";
 import type { SplittableSamplePath } from "./splittableSamplePath.js";
 
 /**

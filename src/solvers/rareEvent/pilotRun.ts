@@ -1,6 +1,6 @@
 import { NamedRandomStreams } from "../../kernel/random/namedStreams.js";
 import type { Model } from "../../kernel/stochasticModel.js";
-import { createUnbiasedSampling } from "./samplingStrategy.js";
+import { createUnbiasedSampling } from "./pathSamplingInterface.js";
 import { runUntilHealthy } from "./simulateFaultExcursion.js";
 import { SplittableSamplePath } from "./splittableSamplePath.js";
 

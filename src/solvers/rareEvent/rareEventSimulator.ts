@@ -16,7 +16,7 @@ import {
 } from "./failureBiasing.js";
 import { createLengthBiasedSampler } from "./lengthBiasedSampler.js";
 import { LikelihoodWeightedTally } from "./likelihoodWeightedTally.js";
-import { createUnbiasedSampling } from "./samplingStrategy.js";
+import { createUnbiasedSampling } from "./pathSamplingInterface.js";
 import {
   type ExcursionFaultCountWindow,
   runUntilHealthy,

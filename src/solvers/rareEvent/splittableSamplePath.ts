@@ -10,7 +10,7 @@ import { getActivityNumbering } from "../simulation/activityNumbering.js";
 import { pickWeightedBranch } from "../simulation/pickWeightedBranch.js";
 import type { SimulationEventListener } from "../simulation/stepwiseSimulation.js";
 import { MergedExponentialClocks } from "./mergedExponentialClocks.js";
-import { isRareOutcome, type PathSamplingStrategy, rareOutcomeProbability } from "./samplingStrategy.js";
+import { isRareOutcome, type PathSamplingStrategy, rareOutcomeProbability } from "./pathSamplingInterface.js";
 
 const IMMEDIATE_LIMIT = 100_000;
 

@@ -17,7 +17,7 @@ import type { OutageBilling } from "./observers/outageTracker.js";
 import { getOutageTrackerArgs, getRtoByDisruptionClass } from "./observers/outageTrackerArgs.js";
 import { SlaCreditLedger } from "./observers/slaCreditLedger.js";
 import { CostWeightedDowntimeTracker, type TimeOfDayOutageCostModel } from "./observers/timeOfDayDowntimeCost.js";
-import type { WorkloadTracker } from "./observers/workloadTracker.js";
+import type { WorkloadTracker } from "./observers/workProgressTracker.js";
 
 const { REWARDS, EVENTS, CREDITS } = ReplicationResultColumn;
 const { YEARLY, YEARLY_COST } = DurationHistogramKind;

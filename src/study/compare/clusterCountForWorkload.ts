@@ -3,7 +3,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { exp, expm1, log1p } from "../../kernel/math/deterministicMath.js";
 import { scaleEstimate, shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { Model } from "../../kernel/stochasticModel.js";
-import type { DesignWithClusterCount } from "../../results/comparison.js";
+import type { DesignWithClusterCount } from "../../results/comparisonResultSchema.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import type { HostingEnvironmentOutage } from "../forecast/environmentOutages.js";

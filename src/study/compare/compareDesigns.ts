@@ -4,7 +4,7 @@ import { pairedDifferenceInterval } from "../../kernel/statistics/means/meanInte
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import type { MonteCarloSample } from "../../metrics/monteCarloSample.js";
-import type { ComparisonResult, PairwiseDowntimeDifference } from "../../results/comparison.js";
+import type { ComparisonResult, PairwiseDowntimeDifference } from "../../results/comparisonResultSchema.js";
 import type { RunResult } from "../../results/runResult.js";
 import { ReplicationResultColumn } from "../../solvers/simulation/observers/measurementSpec.js";
 import {
@@ -23,8 +23,8 @@ import {
   type ProgressCallback,
   type SolverRunOptions,
   withShareOfRemainingTime,
-} from "../method/runOptions.js";
-import { addSloAssessment } from "../slo/assessSlo.js";
+} from "../method/solverRunOptions.js";
+import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
 import {
   countCopiesForEqualWorkload,
   type EqualWorkloadSizing,

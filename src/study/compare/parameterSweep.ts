@@ -1,11 +1,11 @@
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import type { RunResult } from "../../results/runResult.js";
-import type { SweepAxis, SweepCoordinates, SweepPoint, SweepResult } from "../../results/sweep.js";
+import type { SweepAxis, SweepCoordinates, SweepPoint, SweepResult } from "../../results/sweepResultSchema.js";
 import { evaluateDesignWithSolver, type ScenarioWithDesign } from "../evaluateDesign.js";
 import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
-import type { SolverRunOptions } from "../method/runOptions.js";
-import { addSloAssessment } from "../slo/assessSlo.js";
+import type { SolverRunOptions } from "../method/solverRunOptions.js";
+import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
 import { chooseSolverUnlessTimedOut, warnOfUnmodeledSiteLoss } from "./compareDesigns.js";
 
 /** Lists every combination of the varied values, with the last name changing fastest. */

@@ -9,9 +9,13 @@ import {
 } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { type ConfigReview, type ConfigReviewFinding, FINDING_SEVERITIES } from "../../results/configReview.js";
+import {
+  type ConfigReview,
+  type ConfigReviewFinding,
+  FINDING_SEVERITIES,
+} from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
-import type { ProgressCallback } from "../method/runOptions.js";
+import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { ROUND_NUMBER_TIMEOUTS } from "../suggestShorterTimeout.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
 import { summarizeImportedSystem } from "./systemToScenario.js";

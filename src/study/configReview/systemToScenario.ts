@@ -9,7 +9,7 @@ import {
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
-import type { ConfigImportSummary, ImportResult } from "../../results/configReview.js";
+import type { ConfigImportSummary, ImportResult } from "../../results/configImportAndReviewSchemas.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
 
 /** Summarizes what was understood of an imported system, as plain data. */

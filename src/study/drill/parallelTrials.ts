@@ -1,5 +1,5 @@
 import { currentTaskPool, type PureFunctionTask, yieldTaskResultsInOrder } from "../../kernel/tasks/taskPool.js";
-import type { ProgressCallback } from "../method/runOptions.js";
+import type { ProgressCallback } from "../method/solverRunOptions.js";
 
 /** The number of blocks that trials are split into, unless they would be too small to be worth dispatching. */
 const TARGET_BLOCK_COUNT = 500;

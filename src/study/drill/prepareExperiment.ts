@@ -30,8 +30,8 @@ import {
   type EventLogEntry,
   HeartbeatThinningEventLog,
 } from "../../solvers/simulation/drill/heartbeatThinningEventLog.js";
-import { listNetworkFaults, type NetworkFault } from "../networkFaultTiming.js";
 import { derivePlatformPartitionBehavior } from "../platformPartitionBehavior.js";
+import { listNetworkFaults, type NetworkFault } from "../sampleNetworkFaultHandling.js";
 import { buildInjectedFaults, treatsPartitionAsNodeLoss } from "./injectedFaults.js";
 import { ClusterStateTimelineRecorder } from "./timelineRecorder.js";
 

@@ -18,8 +18,8 @@ import type {
   InjectedFaultResult,
 } from "../../solvers/simulation/drill/faultInjectionSimulator.js";
 import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
-import type { ProgressCallback } from "../method/runOptions.js";
-import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
+import type { ProgressCallback } from "../method/solverRunOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
 import type { LatencyStats } from "../requests/latency.js";
 import { buildRequestTimeline } from "../requests/requestTimeline.js";
 import { warnOfUnmodeledFaults } from "./injectedFaults.js";

@@ -23,8 +23,8 @@ import { createRtoThreshold, type DrillThreshold, meetsThreshold } from "../../s
 import type { DrillSpec, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { simulateFailoverIncident } from "../../solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../solvers/simulation/stepwiseSimulation.js";
-import type { ProgressCallback } from "../method/runOptions.js";
-import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
+import type { ProgressCallback } from "../method/solverRunOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
 import { warnOfNoOpClientSettings } from "./noOpClientSettings.js";
 import { runTrialsInParallelBatches } from "./parallelTrials.js";
 

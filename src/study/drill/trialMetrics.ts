@@ -14,7 +14,7 @@ import {
 } from "../../scenario/drill/passThresholds.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { FaultInjectionTrialResult } from "../../solvers/simulation/drill/faultInjectionSimulator.js";
-import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
 import {
   computeTrialRequestOutcomes,
   type FluidQueueSegment,

@@ -1,7 +1,7 @@
-import type { DisruptionSpec } from "../../cluster/disruption/disruptionSpec.js";
+import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
-import type { IndependentOutageCause } from "../../metrics/independentOutages.js";
+import type { IndependentOutageCause } from "../../metrics/addOutagesInSeries.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /** One cause of outages in an environment. Each outage takes down every service of the cluster. */

@@ -1,6 +1,6 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import {
   combineOutageUnavailability,

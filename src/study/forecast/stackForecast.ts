@@ -1,6 +1,6 @@
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
-import type { ModelMetrics } from "../../metrics/modelMetrics.js";
-import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { combineOutageUnavailability, listModeledEnvironmentOutages } from "./environmentOutages.js";
 import { forecastProductionDowntime } from "./productionForecast.js";

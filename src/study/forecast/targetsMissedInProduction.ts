@@ -3,8 +3,8 @@ import { formatPercentEstimate } from "../../input/format/estimates.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { exp } from "../../kernel/math/deterministicMath.js";
 import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { ObjectiveRow, RtoResult } from "../../objectives/resultTypes.js";
-import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
+import type { ObjectiveRow, RtoResult } from "../../objectives/objectiveResultSchemas.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { HostingEnvironmentOutage } from "./environmentOutages.js";
 

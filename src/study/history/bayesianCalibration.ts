@@ -1,6 +1,6 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { ModelVsHistoryComparison } from "../../results/outageHistoryFitResult.js";
-import type { ProductionDowntimeForecast } from "../../results/productionForecast.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import { MAX_CALIBRATION_FACTOR, scaleOutageRateAndDuration } from "../../scenario/environment/outageCalibration.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import {

@@ -10,8 +10,8 @@ import type { StackResult } from "../../results/serviceStackResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { calibrateEnvironmentToHistory } from "./bayesianCalibration.js";
 import { forecastDowntimeFromHistory } from "./downtimeForecast.js";
-import type { IncidentCausePattern } from "./incidentCauses.js";
-import { sampleModelErrorMultipliers } from "./outageRateDrift.js";
+import { sampleModelErrorMultipliers } from "./forecastDriftSampling.js";
+import type { IncidentCausePattern } from "./incidentCausePatterns.js";
 import {
   sumTimeSpanDurations,
   tallyOutageCountAndDowntime,

@@ -12,7 +12,7 @@ import {
   OUTAGE_DURATION_LOG_SIGMA,
   PREDICTION_INTERVAL_LEVEL,
   sampleOutageDriftMultipliers,
-} from "./outageRateDrift.js";
+} from "./forecastDriftSampling.js";
 import { type ObservedOutage, type OutageTimeline, sumTimeSpanDurations, timeSpanDuration } from "./outageTimelines.js";
 import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
 import { serviceHoursShare } from "./serviceHoursClock.js";

@@ -11,7 +11,7 @@ import { complementEstimate, type Estimate, scaleEstimate } from "../../kernel/s
 import { compoundPoissonInterval } from "../../kernel/statistics/means/compoundPoissonInterval.js";
 import { poissonRateInterval } from "../../kernel/statistics/means/poissonRate.js";
 import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
-import { DEFAULT_RUN_OPTIONS } from "../method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
 import { forecastDowntimeFromHistory } from "./downtimeForecast.js";
 import {
   type OutageTimeline,

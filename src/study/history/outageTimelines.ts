@@ -1,5 +1,9 @@
 import type { OutageIncident, TimeSpan } from "../../importers/outages/historyTypes.js";
-import { INCIDENT_CAUSE_PATTERNS, type IncidentCausePattern, MAINTENANCE_CAUSE_PATTERN } from "./incidentCauses.js";
+import {
+  INCIDENT_CAUSE_PATTERNS,
+  type IncidentCausePattern,
+  MAINTENANCE_CAUSE_PATTERN,
+} from "./incidentCausePatterns.js";
 
 export interface ObservedOutage extends TimeSpan {
   /** True if the period cuts the outage off at either end. */

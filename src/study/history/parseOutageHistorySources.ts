@@ -30,7 +30,11 @@ import type { ServiceHours } from "../../objectives/availability.js";
 import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
 import { groupIncidentsByService } from "./groupByService.js";
 import { clipPeriodToHistoryCoverage, warnOfHistoryGaps } from "./historyCoverage.js";
-import { describeCountedIncidents, describeSeverityMapping, isIncidentBelowMinSeverity } from "./incidentFilters.js";
+import {
+  describeCountedIncidents,
+  describeSeverityMapping,
+  isIncidentBelowMinSeverity,
+} from "./incidentFilterNotes.js";
 import { buildOutageTimelineWithGaps, removeUnobservedGaps, sumObservedServiceTime } from "./monitoringGaps.js";
 import {
   clipSpansToPeriod,

@@ -8,7 +8,7 @@ import type { DurationQuantiles } from "../../kernel/statistics/estimateArithmet
 import type { ServiceHours } from "../../objectives/availability.js";
 import type { DurationSampler } from "../../solvers/rareEvent/lengthBiasedSampler.js";
 import { cumulativeServiceHourSeconds } from "../workload/serviceHoursDowntime.js";
-import { createFixedSeedRandomStream, type OutageDriftMultipliers } from "./outageRateDrift.js";
+import { createFixedSeedRandomStream, type OutageDriftMultipliers } from "./forecastDriftSampling.js";
 import { serviceHoursShare } from "./serviceHoursClock.js";
 
 const PERIOD_COUNT = 4000;

@@ -1,5 +1,5 @@
 import { currentTaskPool, type PureFunctionTask, yieldTaskResultsInOrder } from "../../kernel/tasks/taskPool.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions, withShareOfRemainingTime } from "./runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions, withShareOfRemainingTime } from "./solverRunOptions.js";
 
 /** Creates a query's task from its run options. */
 type TaskFactory<Result> = (options: SolverRunOptions) => PureFunctionTask<Result>;

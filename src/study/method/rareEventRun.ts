@@ -26,7 +26,7 @@ import {
 import type { MonteCarloRunSpec } from "./monteCarloSampleSource.js";
 import { MonteCarloBatchScheduler } from "./replicationBatchScheduler.js";
 import type { MonteCarloStoppingRule } from "./runMonteCarlo.js";
-import { isOutOfTime, type ProgressCallback } from "./runOptions.js";
+import { isOutOfTime, type ProgressCallback } from "./solverRunOptions.js";
 
 /** The fields of a sample that determine its precision. */
 type SampleTotals = Pick<MonteCarloSampleTable, "replications" | "observation" | "events" | "column">;

@@ -3,7 +3,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import type { MonteCarloSampleTable } from "../../metrics/monteCarloSample.js";
 import { enforceEventLimit, type SimulationProgressCallback } from "../../solvers/simulation/eventLimit.js";
 import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
-import type { SolverRunOptions, WallClockLimit } from "./runOptions.js";
+import type { SolverRunOptions, WallClockLimit } from "./solverRunOptions.js";
 
 /** Fewer replications say little about their variance. If the budget would end before this many, they are shortened. */
 const MIN_REPLICATIONS = 20;

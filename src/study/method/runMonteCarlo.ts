@@ -22,7 +22,7 @@ import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
 } from "../../solvers/simulation/observers/measurementSpec.js";
-import { ColumnStore } from "./columnStore.js";
+import { ColumnStore } from "./columnarNumberTable.js";
 import {
   assertSimulationNotTooLong,
   type MonteCarloRunSpec,
@@ -36,7 +36,7 @@ import {
   shortenObservedTimeToBudget,
   WallClockLimitReachedError,
 } from "./replicationLengthLimits.js";
-import { isOutOfTime, type ProgressCallback, type SolverRunOptions, type WallClockLimit } from "./runOptions.js";
+import { isOutOfTime, type ProgressCallback, type SolverRunOptions, type WallClockLimit } from "./solverRunOptions.js";
 
 /** How many replications to run, and when to stop. */
 export interface MonteCarloStoppingRule

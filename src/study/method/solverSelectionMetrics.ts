@@ -16,7 +16,7 @@ import {
   RARE_EVENT_TIMEOUT_REASON,
 } from "./rareEventRun.js";
 import { SequentialMonteCarloRun } from "./runMonteCarlo.js";
-import { isOutOfTime, type SolverRunOptions } from "./runOptions.js";
+import { isOutOfTime, type SolverRunOptions } from "./solverRunOptions.js";
 import { chooseMarkovStateLimit, hasLargeStateVector } from "./stateSpaceSize.js";
 
 /** Chains with up to this many states solve in about a second, including the mission. */

@@ -8,7 +8,7 @@ import type { Estimate } from "../../results/runResult.js";
 import { ReplicationResultColumn } from "../../solvers/simulation/observers/measurementSpec.js";
 import { StepwiseSimulation } from "../../solvers/simulation/stepwiseSimulation.js";
 import { MonteCarloBatchScheduler } from "./replicationBatchScheduler.js";
-import { isOutOfTime, type SolverRunOptions, type WallClockLimit } from "./runOptions.js";
+import { isOutOfTime, type SolverRunOptions, type WallClockLimit } from "./solverRunOptions.js";
 import { hasLargeStateVector } from "./stateSpaceSize.js";
 
 const MIN_SAMPLES = 30;

@@ -1,8 +1,8 @@
 import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import type { SloMetrics } from "../../results/slo.js";
+import type { SloMetrics } from "../../results/sloResultSchema.js";
 import type { SloSpec } from "../../scenario/sloSection.js";
 import type { SloWindowThresholds } from "../../solvers/simulation/sloWindowSimulator.js";
-import type { SolverRunOptions } from "../method/runOptions.js";
+import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import { computeLongOutageProbability, computeSloMissProbability } from "./compoundPoisson.js";
 import {
   MAX_EXACT_SLO_OUTAGES,
@@ -12,7 +12,7 @@ import {
   solveDowntimeQuantile,
   solveModelIfChainFits,
 } from "./exactWindowDowntime.js";
-import { RareOutageProbabilityEstimator } from "./rareOutages.js";
+import { RareOutageProbabilityEstimator } from "./rareSloMissEstimator.js";
 import {
   type SimulatedSloWindowStats,
   type SloSimulationInput,

@@ -5,7 +5,7 @@ import { compensatedSum, sumSquaredDeviations } from "../../kernel/statistics/co
 import type { WeightedHistogram } from "../../kernel/statistics/durations/weightedHistogram.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
-import { parseDowntimeCause } from "../../metrics/modelMetrics.js";
+import { parseDowntimeCause } from "../../metrics/solverMetricsResult.js";
 import { createEngineToModelBridge } from "../../solvers/simulation/monteCarloRunner.js";
 import {
   ReplicationResultColumn,
@@ -18,7 +18,7 @@ import {
   ReplicationOverBudgetError,
   shortenObservedTimeToBudget,
 } from "../method/replicationLengthLimits.js";
-import { isOutOfTime, type SolverRunOptions } from "../method/runOptions.js";
+import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
 
 /** A model with what is needed to simulate its steady state. */
 export type SloSimulationInput = Pick<MonteCarloRunSpec, "model" | "observation" | "seed">;

@@ -3,8 +3,12 @@ import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import { computeRareEventMetrics } from "../../metrics/fromRareEventSample.js";
 import { measureNonDerivedMetrics } from "../../metrics/metricRegistry.js";
-import { type ModelMetrics, mergeExactAndSimulated, NULL_PER_OUTAGE_METRICS } from "../../metrics/modelMetrics.js";
-import { estimateYearlySlaCredits } from "../../metrics/outageCosts.js";
+import { estimateYearlySlaCredits } from "../../metrics/outageSurchargesAndSlaCredits.js";
+import {
+  type ModelMetrics,
+  mergeExactAndSimulated,
+  NULL_PER_OUTAGE_METRICS,
+} from "../../metrics/solverMetricsResult.js";
 import { getRtoRpoForDisruption } from "../../objectives/rtoRpoTargets.js";
 import type { Estimate } from "../../results/runResult.js";
 import { TooManyEventsError } from "../../solvers/simulation/eventLimit.js";
@@ -13,17 +17,17 @@ import { chooseSolverMethod } from "../method/chooseSolverMethod.js";
 import { ImportanceSamplingRun } from "../method/rareEventRun.js";
 import { explainShortenedRun } from "../method/replicationLengthLimits.js";
 import { runMonteCarloReplications, type SequentialMonteCarloRun } from "../method/runMonteCarlo.js";
-import type { SolverRunOptions } from "../method/runOptions.js";
+import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import { isExactlySolvable, measureModelForSolverChoice } from "../method/solverSelectionMetrics.js";
 import { estimateMttfFromSample, simulateMttf } from "../method/timeToFirstOutage.js";
 import { buildOutagePricingSpec } from "../outageCost.js";
-import { evaluateServicesInIsolation, type IsolatedAndCombinedResults } from "./evaluateServicesInIsolation.js";
-import { evaluateStackWithSharedSites } from "./sharedSiteFailures.js";
 import {
   buildWholeStackModel,
   listCrossServiceFailureDomains,
   type ServiceStackWithDesigns,
-} from "./stackWithDesigns.js";
+} from "./clusterDesignsAndDomains.js";
+import { evaluateServicesInIsolation, type IsolatedAndCombinedResults } from "./evaluateServicesInIsolation.js";
+import { evaluateStackWithSharedSites } from "./sharedSiteFailures.js";
 import {
   computeStackSteadyState,
   computeStackWarmup,

@@ -14,10 +14,10 @@ import {
 import { FALLBACK_SOLVER_ON_TIMEOUT, type SolverMethodChoice } from "../method/chooseSolverMethod.js";
 import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
 import { ImportanceSamplingRun } from "../method/rareEventRun.js";
-import { isOutOfTime, type SolverRunOptions, withShareOfRemainingTime } from "../method/runOptions.js";
+import { isOutOfTime, type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
 import { isExactlySolvable } from "../method/solverSelectionMetrics.js";
-import { type ServiceMetricsInIsolation, StackReliabilityDiagram } from "./reliabilityDiagram.js";
-import type { ServiceStackWithDesigns } from "./stackWithDesigns.js";
+import { type ServiceMetricsInIsolation, StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
+import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 
 /** A service of a stack in isolation, as if its dependencies never failed. */
 export interface IsolatedServiceResult {

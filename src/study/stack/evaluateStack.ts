@@ -1,10 +1,10 @@
 import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
+import { findMeasuredDurationSamples } from "../../kernel/statistics/empiricalSampleUncertainty.js";
 import { square } from "../../kernel/statistics/estimateArithmetic.js";
-import { findMeasuredDurationSamples } from "../../kernel/statistics/measuredInputUncertainty.js";
-import { countApproximatedDistributions } from "../../metrics/approximationNotes.js";
 import { omitClusterOnlyMetrics, withDerivedMetrics } from "../../metrics/metricRegistry.js";
+import { countApproximatedDistributions } from "../../metrics/phaseTypeApproximationNotes.js";
 import { estimateYearlyDowntimeDistribution } from "../../metrics/yearlyDowntimeDistribution.js";
-import { collectMeasuredRecoveryTimes } from "../../objectives/recoveryMeasurements.js";
+import { collectMeasuredRecoveryTimes } from "../../objectives/empiricalRecoveryTimes.js";
 import { listObjectiveRows } from "../../objectives/registry.js";
 import { computeRtoResult } from "../../objectives/rtoResult.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
@@ -15,8 +15,9 @@ import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnviro
 import { warnIfRtoRpoMetOnlyPerYear } from "../ambiguousInputWarnings.js";
 import { rtoAndRpoExcludeEnvironment } from "../forecast/removeEnvironmentOutages.js";
 import { forecastStackDowntime } from "../forecast/stackForecast.js";
-import type { SolverRunOptions } from "../method/runOptions.js";
+import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import { computeOutageCosts } from "../outageCost.js";
+import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import { analyzeStackByDecomposition, computeEndToEndMetrics } from "./endToEndMetrics.js";
 import {
   countStackNodes,
@@ -29,7 +30,6 @@ import {
 } from "./notesAndWarnings.js";
 import { buildStackServiceResult } from "./serviceResult.js";
 import { findSinglePointsOfFailure } from "./singlePointsOfFailure.js";
-import type { ServiceStackWithDesigns } from "./stackWithDesigns.js";
 import { buildStackStructureFunction } from "./structureFunction.js";
 
 /**

@@ -1,18 +1,21 @@
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
-import { APPROXIMATION_NOTE_PREFIX, countApproximatedDistributions } from "../../metrics/approximationNotes.js";
-import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import {
+  APPROXIMATION_NOTE_PREFIX,
+  countApproximatedDistributions,
+} from "../../metrics/phaseTypeApproximationNotes.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import type { Estimate, ReportedAssumption, RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { listAmbiguousInputWarnings } from "../ambiguousInputWarnings.js";
 import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
 import { OVERRIDDEN_SETTING_WARNING_CODE } from "../resultWarnings.js";
+import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
+import { listCrossServiceFailureDomains, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import type { StackDecompositionResult } from "./endToEndMetrics.js";
 import type { IsolatedServiceResult } from "./evaluateServicesInIsolation.js";
-import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
-import { listCrossServiceFailureDomains, type ServiceStackWithDesigns } from "./stackWithDesigns.js";
 
 export const countStackNodes = ({ clusters }: ServiceStackWithDesigns): number =>
   clusters.reduce((sum, cluster) => sum + (cluster?.scenario.spec.nodes ?? 0), 0);

@@ -5,13 +5,13 @@ import {
 } from "../../cluster/stack/multiServiceModel.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { complementEstimate, scaleEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimateArithmetic.js";
-import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { ServiceOutageMetrics, StackServiceResult } from "../../results/serviceStackResult.js";
+import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
+import { listCrossServiceFailureDomains, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import type { IsolatedServiceResult } from "./evaluateServicesInIsolation.js";
 import { describeStackService } from "./notesAndWarnings.js";
-import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
-import { listCrossServiceFailureDomains, type ServiceStackWithDesigns } from "./stackWithDesigns.js";
 
 /** The results for all services: combined as if independent, and measured on the whole stack. */
 interface StackMetrics {

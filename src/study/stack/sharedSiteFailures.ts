@@ -29,24 +29,24 @@ import {
   type RareFaultTimeScales,
   totalRareFaultRate,
 } from "../../solvers/rareEvent/rareFaultAftermathSampler.js";
-import { ColumnStore } from "../method/columnStore.js";
+import { ColumnStore } from "../method/columnarNumberTable.js";
 import { MonteCarloBatchScheduler } from "../method/replicationBatchScheduler.js";
-import { isOutOfTime, type SolverRunOptions, withShareOfRemainingTime } from "../method/runOptions.js";
+import { isOutOfTime, type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
 import { listScenarioSectionWarnings } from "../resultWarnings.js";
-import {
-  combineIndependentServices,
-  evaluateServicesInIsolation,
-  type IsolatedAndCombinedResults,
-  type IsolatedServiceResult,
-} from "./evaluateServicesInIsolation.js";
-import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
+import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import {
   buildWholeStackModel,
   getServiceFailureDomainSpec,
   listCrossServiceFailureDomains,
   type ServiceStackWithDesigns,
   withoutCrossServiceDomainFailures,
-} from "./stackWithDesigns.js";
+} from "./clusterDesignsAndDomains.js";
+import {
+  combineIndependentServices,
+  evaluateServicesInIsolation,
+  type IsolatedAndCombinedResults,
+  type IsolatedServiceResult,
+} from "./evaluateServicesInIsolation.js";
 import {
   computeStackWarmup,
   createStackSteadyStateMetrics,

@@ -5,8 +5,12 @@ import type { SinglePointOfFailure } from "../../results/serviceStackResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { generateMarkovChain, nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
-import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
-import { getStackFailureDomains, type ServiceStackWithDesigns, withoutDomainFailures } from "./stackWithDesigns.js";
+import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
+import {
+  getStackFailureDomains,
+  type ServiceStackWithDesigns,
+  withoutDomainFailures,
+} from "./clusterDesignsAndDomains.js";
 
 /**
  * The node faults and the stack's sites that each take a service down alone; null if the service is too large to

@@ -7,7 +7,7 @@ import {
   scaleEstimate,
   UNKNOWN_ESTIMATE,
 } from "../../kernel/statistics/estimateArithmetic.js";
-import type { ModelMetrics } from "../../metrics/modelMetrics.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { EMPTY_SOLVER_RESULT_READER, type SolverResultReader } from "../../metrics/solverResultReader.js";
 import {
   computeDefaultWarmup,
@@ -16,8 +16,8 @@ import {
   hasSynchronizedAging,
   MAX_WARMUP_SECONDS,
 } from "../method/warmup.js";
-import type { StackReliabilityDiagram } from "./reliabilityDiagram.js";
-import type { ServiceStackWithDesigns } from "./stackWithDesigns.js";
+import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
+import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 
 /**
  * The steady-state metrics of a whole stack. `figures` holds those of each dependent service, if only the whole model

@@ -1,4 +1,4 @@
-import type { ExpectedMetricCheck } from "../../results/verifyResult.js";
+import type { ExpectedMetricCheck } from "../../results/verifyResultSchema.js";
 import type { MetricExpectation } from "../../scenario/prices/expectedMetricSchema.js";
 import { createMetricLookup, type MetricLookupResult } from "./metricLookup.js";
 

@@ -2,17 +2,17 @@ import type { ClusterDesign } from "../../architectures/architecture.js";
 import { hasApproximatedDistributions } from "../../metrics/fromMarkovChain.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
-import type { ExpectedMetricCheck } from "../../results/verifyResult.js";
+import type { ExpectedMetricCheck } from "../../results/verifyResultSchema.js";
 import type { ChaosExperimentSpec } from "../../scenario/drill/experimentSpec.js";
 import type { DrillSpec, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import { simulateChaosExperiment } from "../drill/simulateExperiment.js";
 import { simulatePlatformDrill } from "../drill/simulatePlatformDrill.js";
 import { evaluateDesign } from "../evaluateDesign.js";
-import type { SolverRunOptions } from "../method/runOptions.js";
+import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import { chooseMarkovStateLimit } from "../method/stateSpaceSize.js";
+import type { ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { evaluateStack } from "../stack/evaluateStack.js";
-import type { ServiceStackWithDesigns } from "../stack/stackWithDesigns.js";
 import { checkExpectedMetricValues } from "./checkExpectations.js";
 
 /** The confidence level at which a simulated interval must contain the expected value. */

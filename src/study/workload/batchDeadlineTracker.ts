@@ -1,7 +1,7 @@
-import type { BatchJobSpec } from "../../cluster/workload/batchSection.js";
+import type { BatchJobSpec } from "../../cluster/workload/batchJobDeadlineSection.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
-import type { WorkloadTracker } from "../../solvers/simulation/observers/workloadTracker.js";
+import type { WorkloadTracker } from "../../solvers/simulation/observers/workProgressTracker.js";
 import {
   estimateViolationFreeYearChance,
   estimateViolationsPerYear,

@@ -1,5 +1,5 @@
 import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
-import { concurrentRequestsPerNode, type RequestQueueingSpec } from "../../cluster/workload/requestsSection.js";
+import { concurrentRequestsPerNode, type RequestQueueingSpec } from "../../cluster/workload/requestQueueingSection.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { bisect } from "../../kernel/math/bisection.js";
 import { log, log1p } from "../../kernel/math/deterministicMath.js";
@@ -7,7 +7,7 @@ import { mmcSojournTime } from "../../kernel/math/mmcQueue.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { timeFractionConfidenceInterval } from "../../kernel/statistics/proportions/timeFractionInterval.js";
 import type { Model } from "../../kernel/stochasticModel.js";
-import type { WorkloadTracker } from "../../solvers/simulation/observers/workloadTracker.js";
+import type { WorkloadTracker } from "../../solvers/simulation/observers/workProgressTracker.js";
 import { computeRequestLatency } from "../requests/latency.js";
 import type { DemandProfile } from "./demandProfile.js";
 

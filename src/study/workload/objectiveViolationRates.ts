@@ -5,7 +5,7 @@ import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInter
 import { scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { estimateEventRate } from "../../kernel/statistics/means/compoundPoissonInterval.js";
 import { clopperPearsonInterval } from "../../kernel/statistics/proportions/clopperPearson.js";
-import type { WorkloadTrackerSums } from "../../solvers/simulation/observers/workloadTracker.js";
+import type { WorkloadTrackerSums } from "../../solvers/simulation/observers/workProgressTracker.js";
 
 /** Counts the violations in a replication, and the whole steady-state years that have any. */
 export class WorkloadViolationCounter {

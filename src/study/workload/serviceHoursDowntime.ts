@@ -8,7 +8,7 @@ import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js
 import type { ServiceHours } from "../../objectives/availability.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import type { WorkloadTracker, WorkloadTrackerSums } from "../../solvers/simulation/observers/workloadTracker.js";
+import type { WorkloadTracker, WorkloadTrackerSums } from "../../solvers/simulation/observers/workProgressTracker.js";
 import { serviceHoursShare } from "../history/serviceHoursClock.js";
 
 /** The offset at which a simulation's week starts: Monday, when the repair crews start work. */

@@ -5,7 +5,7 @@ import { DurationHistogram } from "../../kernel/statistics/durations/durationHis
 import { ratioEstimatorInterval } from "../../kernel/statistics/means/ratioEstimator.js";
 import { timeFractionConfidenceInterval } from "../../kernel/statistics/proportions/timeFractionInterval.js";
 import type { Model } from "../../kernel/stochasticModel.js";
-import type { WorkloadTracker } from "../../solvers/simulation/observers/workloadTracker.js";
+import type { WorkloadTracker } from "../../solvers/simulation/observers/workProgressTracker.js";
 import type { DemandProfile } from "./demandProfile.js";
 import {
   estimateViolationFreeYearChance,

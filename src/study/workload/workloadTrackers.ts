@@ -7,7 +7,7 @@ import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.
 import { resolveServiceHours } from "../../objectives/availability.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { CostWeightedDowntimeTracker } from "../../solvers/simulation/observers/timeOfDayDowntimeCost.js";
-import type { WorkloadTracker } from "../../solvers/simulation/observers/workloadTracker.js";
+import type { WorkloadTracker } from "../../solvers/simulation/observers/workProgressTracker.js";
 import { getHourlyDowntimeCostProfile } from "../outageCost.js";
 import { createBatchDeadlineTracker } from "./batchDeadlineTracker.js";
 import { createCheckpointedWorkTracker } from "./checkpoints/savedWorkTracker.js";

@@ -21,8 +21,8 @@ import { type RunResult, runResultSchema } from "../../results/runResult.js";
 import { type StackResult, stackResultSchema } from "../../results/serviceStackResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { evaluateDesign } from "../../study/evaluateDesign.js";
-import { analyzeInputUncertainty } from "../../study/inputUncertainty.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/solverRunOptions.js";
+import { analyzeInputUncertainty } from "../../study/presetUncertaintyAnalysis.js";
 import { evaluateStack } from "../../study/stack/evaluateStack.js";
 import {
   PLAIN_TEXT_STYLE,

@@ -1,11 +1,11 @@
 import "../../input/disableZodJit.js";
 import { InputError } from "../../api/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
-import type { WallClockLimit } from "../../study/method/runOptions.js";
+import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
 import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
-import { buildPlannerQuestionnaire, computePlannerRecommendation } from "./plannerRecommendation.js";
+import { buildPlannerQuestionnaire, computePlannerRecommendation } from "./plannerFormAndRecommendation.js";
 
 function timeLimit(milliseconds: number): WallClockLimit {
   const end = performance.now() + milliseconds;

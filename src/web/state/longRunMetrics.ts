@@ -1,7 +1,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import type { DisplayedAvailabilityMetrics } from "../engine/availabilityMetrics.js";
 import { EngineWorker } from "../engineWorker.js";
-import { currentPlayback, previousPlayback } from "./player.js";
+import { currentPlayback, previousPlayback } from "./playbackState.js";
 
 export const MAX_COMPARED_SCENARIOS = 6;
 

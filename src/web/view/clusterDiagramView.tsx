@@ -5,8 +5,8 @@ import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { DiagramNode } from "../engine/diagramModel.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { findTimelineSpanAt } from "../playbackTimeScale.js";
-import { userNoticeMessage } from "../state/actions.js";
-import { playbackTime, playbackTimeScale } from "../state/player.js";
+import { playbackTime, playbackTimeScale } from "../state/playbackState.js";
+import { userNoticeMessage } from "../state/scenarioAndFaultActions.js";
 import { layOutClusterDiagram, NODE_TO_NETWORK_PX } from "./diagramLayout.js";
 import {
   injectSelectedFault,

@@ -1,13 +1,13 @@
 import { formatDurationEstimate, formatMoneyAmount } from "../../input/format/estimates.js";
 import type { DisplayedAvailabilityMetrics } from "../engine/availabilityMetrics.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
-import { playScenarioFromStart } from "../state/actions.js";
 import {
   errorsByScenario,
   MAX_COMPARED_SCENARIOS,
   metricsByScenario,
   scenariosKeptForComparison,
 } from "../state/longRunMetrics.js";
+import { playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
 
 /** Returns the annual cost per service, so that five services on six nodes can be compared with five pairs. */
 const costPerService = ({ cost, services }: DisplayedAvailabilityMetrics): number =>

@@ -2,8 +2,8 @@ import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { DesignSettingControl } from "../engine/designControls.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
-import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/actions.js";
-import { currentPlayback } from "../state/player.js";
+import { currentPlayback } from "../state/playbackState.js";
+import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/scenarioAndFaultActions.js";
 
 const VISIBLE_CONTROLS = 6;
 

@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { DrillTimelineEvent } from "../../results/drillResult.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
-import { formatPlaybackTime } from "../formatting.js";
-import { isPlaying, playbackTime, seekPlayback } from "../state/player.js";
+import { formatPlaybackTime } from "../formatTimeAndMetricChanges.js";
+import { isPlaying, playbackTime, seekPlayback } from "../state/playbackState.js";
 
 const EventText = ({ what, subject, detail }: DrillTimelineEvent) => (
   <span>

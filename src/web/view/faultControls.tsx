@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import type { ScheduledFault } from "../shareLink.js";
-import { injectFaultNow, playScenarioFromStart, userNoticeMessage } from "../state/actions.js";
-import { currentPlayback } from "../state/player.js";
+import { currentPlayback } from "../state/playbackState.js";
+import { injectFaultNow, playScenarioFromStart, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
 
 const KILL_ACTION = { verb: "kill", kind: "shutdown", lasts: "4h" };
 const FREEZE_ACTION = { verb: "freeze", kind: "freeze", lasts: "5s" };

@@ -1,13 +1,13 @@
 import { useSignal } from "@preact/signals";
-import type { PlannerFormQuestion, PlannerRecommendation } from "../engine/plannerRecommendation.js";
-import { playScenarioFromStart, quickCallEngineWorker } from "../state/actions.js";
+import type { PlannerFormQuestion, PlannerRecommendation } from "../engine/plannerFormAndRecommendation.js";
 import {
   clearPlannerRecommendation,
   plannerFormAnswers,
   plannerRecommendation,
   requestPlannerRecommendation,
 } from "../state/plannerState.js";
-import { EquivalentCliCommand } from "./exportPanel.js";
+import { playScenarioFromStart, quickCallEngineWorker } from "../state/scenarioAndFaultActions.js";
+import { EquivalentCliCommand } from "./scenarioEditAndExportPanel.js";
 
 export function PlannerFormPanel() {
   const fields = useSignal<readonly PlannerFormQuestion[]>([]);

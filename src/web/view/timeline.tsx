@@ -1,8 +1,7 @@
 import { formatRoughDuration } from "../../input/units/duration.js";
 import type { ChaosExperimentResult } from "../../results/drillResult.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
-import { formatPlaybackTime } from "../formatting.js";
-import { changeDesignControlAndReplay, swapWithPreviousPlayback } from "../state/actions.js";
+import { formatPlaybackTime } from "../formatTimeAndMetricChanges.js";
 import {
   isPlaying,
   playbackSpeed,
@@ -13,7 +12,8 @@ import {
   stepToNextEvent,
   stepToPreviousEvent,
   togglePlayback,
-} from "../state/player.js";
+} from "../state/playbackState.js";
+import { changeDesignControlAndReplay, swapWithPreviousPlayback } from "../state/scenarioAndFaultActions.js";
 import { describeClientImpact, TIMELINE_STATE_STYLES } from "./timelineStateStyles.js";
 
 interface Segment {

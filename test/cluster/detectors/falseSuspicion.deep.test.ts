@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { falseSuspicionDistribution } from "../../../src/cluster/detectors/falseSuspicion.js";
 import { burstySuspicionDistribution } from "../../../src/cluster/detectors/gilbertElliott.js";
+import { falseSuspicionDistribution } from "../../../src/cluster/detectors/timeToFalseSuspicion.js";
 import { simulateBurstyHeartbeats, simulateEachHeartbeat, simulateEachLoss } from "./beatByBeat.js";
 import { BURSTY, INDEPENDENT } from "./lossSettings.js";
 import { expectMatchesReference } from "./referenceSampling.js";

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { crashDetectionUnderLoss } from "../../../src/cluster/detectors/crashDetectionUnderLoss.js";
-import { beatsUntilSuspicion, falseSuspicionDistribution } from "../../../src/cluster/detectors/falseSuspicion.js";
 import {
   burstyBeatsUntilSuspicion,
   burstySuspicionDistribution,
@@ -12,6 +11,10 @@ import {
   swimFalseSuspicionProbability,
   swimWorstCaseDetectionPeriods,
 } from "../../../src/cluster/detectors/swim.js";
+import {
+  beatsUntilSuspicion,
+  falseSuspicionDistribution,
+} from "../../../src/cluster/detectors/timeToFalseSuspicion.js";
 import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
 import { simulateBurstyHeartbeats, simulateCrashDetection, simulateEachHeartbeat } from "./beatByBeat.js";
 import { BURSTY, INDEPENDENT } from "./lossSettings.js";

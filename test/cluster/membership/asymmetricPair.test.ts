@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/runResult.js";
-import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 function evaluate(text: string, options: Partial<SolverRunOptions>) {

@@ -6,7 +6,7 @@ import type {
   NetworkPartitionSpec,
   NetworkSpec,
 } from "../../../src/cluster/network/networkSpec.js";
-import { PARTITION_KINDS, type PartitionKind } from "../../../src/cluster/network/partitions.js";
+import { PARTITION_KINDS, type PartitionKind } from "../../../src/cluster/network/partitionKindsAndSides.js";
 import { resolvePartitionSides } from "../../../src/cluster/network/section/partitionValidation.js";
 import type { QuorumSpec, VotequorumSpec } from "../../../src/cluster/quorum/quorumSpec.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";

@@ -4,7 +4,7 @@ import {
   PARTITION_KINDS,
   type PartitionKind,
   partitionBlocksMessage,
-} from "../../../src/cluster/network/partitions.js";
+} from "../../../src/cluster/network/partitionKindsAndSides.js";
 import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
 import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";

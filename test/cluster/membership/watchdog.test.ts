@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { traceExperimentTrial } from "../../../src/study/drill/eventTrace.js";
+import { traceExperimentTrial } from "../../../src/study/drill/traceTrialOrOutage.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 import { buildQuorumScenario, expectSameSteadyState, solveScenario } from "./quorumScenarios.js";

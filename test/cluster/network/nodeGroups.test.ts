@@ -5,7 +5,7 @@ import {
   type NetworkConnectivitySnapshot,
 } from "../../../src/cluster/network/connectedNodeGroups.js";
 import type { NetworkSpec } from "../../../src/cluster/network/networkSpec.js";
-import { createBridgePartitionSides, getMiddleNodeIndex } from "../../../src/cluster/network/partitions.js";
+import { createBridgePartitionSides, getMiddleNodeIndex } from "../../../src/cluster/network/partitionKindsAndSides.js";
 import { labelSwitchComponents } from "../../../src/cluster/network/switchConnectivity.js";
 import { buildNetworkTopology, type NetworkTopology } from "../../../src/cluster/network/topology.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";

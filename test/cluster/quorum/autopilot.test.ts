@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { findArchitecture } from "../../../src/architectures/registry.js";
 import { selectAutopilotVoters } from "../../../src/cluster/quorum/autopilot/voters.js";
 import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
-import { meanTimeToFirstOutage } from "../../../src/solvers/markov/transient/firstPassage.js";
+import { meanTimeToFirstOutage } from "../../../src/solvers/markov/transient/meanTimeToFirstOutage.js";
 import { evaluateScenarioText } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 import { expectCovered } from "../repair/helpers.js";

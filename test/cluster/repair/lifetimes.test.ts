@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 const servers = (life: string, nodes: number) => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { replicaLagWithLinkOutages } from "../../../src/cluster/replication/replicaLag.js";
+import { replicaLagWithLinkOutages } from "../../../src/cluster/replication/replicaLagAfterOutages.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import type { RunResult } from "../../../src/results/runResult.js";
-import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
-import type { ModelMetrics } from "../../../src/metrics/modelMetrics.js";
+import type { ModelMetrics } from "../../../src/metrics/solverMetricsResult.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 
 const HOUR = 3600;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../../src/results/runResult.js";
-import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateScenarioText } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 

@@ -4,7 +4,7 @@ import { generateCandidates } from "../../../src/planner/candidates/generateCand
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
 import { parsePlanRequest } from "../../../src/planner/planRequest.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 function findCandidate(text: string, id: string) {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { formatRoundedPercentRange } from "../../../src/objectives/formatObjectives.js";
+import { formatRoundedPercentRange } from "../../../src/objectives/formatRtoRpoCompliance.js";
 import { formatPlanDetails } from "../../../src/report/plan/planText.js";
 import { cachedPlan } from "../planHelpers.js";
 

@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { expect } from "vitest";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
 import { listRtoRpoTargets, withRtoRpoTarget } from "../../../src/objectives/rtoRpoTargets.js";
+import { generateCandidates, type PlanCandidate } from "../../../src/planner/candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
   estimateCandidateCost,
   findCheapestFeasible,
-} from "../../../src/planner/candidates/findCheapestFeasible.js";
-import { generateCandidates, type PlanCandidate } from "../../../src/planner/candidates/generateCandidates.js";
+} from "../../../src/planner/candidates/recommendationSearch.js";
 import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
 import {
   assessCandidate,

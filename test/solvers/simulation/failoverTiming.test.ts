@@ -5,7 +5,7 @@ import type { PlatformName } from "../../../src/platforms/registry.js";
 import {
   deriveFailoverTimeDistributions,
   type FailoverTimeDistributions,
-} from "../../../src/solvers/simulation/drill/failoverTiming.js";
+} from "../../../src/solvers/simulation/drill/failoverTimeDistributions.js";
 import { simulateFailoverIncident } from "../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { getProtocol } from "../../platforms/getProtocol.js";

@@ -10,7 +10,7 @@ import type { Estimate } from "../../../src/results/runResult.js";
 import { computeOutageEscalationCost } from "../../../src/scenario/prices/escalatingDowntimeCost.js";
 import { listInfrastructureCosts } from "../../../src/study/annualCost.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
 
 const YEAR = 8766 * 3600;

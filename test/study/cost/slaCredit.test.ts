@@ -6,7 +6,7 @@ import { createCandidateEvaluator } from "../../../src/planner/evaluation/candid
 import { parsePlanRequest } from "../../../src/planner/planRequest.js";
 import type { Estimate } from "../../../src/results/runResult.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
 import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
 import { parseStackQuery } from "../stack/parseStack.js";

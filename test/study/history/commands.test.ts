@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { fit as fitted } from "../../../src/index.js";
-import { INCIDENT_CAUSE_PATTERNS } from "../../../src/study/history/incidentCauses.js";
+import { INCIDENT_CAUSE_PATTERNS } from "../../../src/study/history/incidentCausePatterns.js";
 import { runHasim } from "../../cli/runCli.js";
 import { readExampleFile } from "../../importers/importHelpers.js";
 

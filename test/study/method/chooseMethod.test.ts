@@ -5,7 +5,7 @@ import { compareDesigns } from "../../../src/study/compare/compareDesigns.js";
 import { buildDesignFromScenario, buildMeasurementSpec, evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { chooseSolverMethod, type SolverSelectionMetrics } from "../../../src/study/method/chooseSolverMethod.js";
 import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "../../../src/study/method/rareEventRun.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { measureModelForSolverChoice } from "../../../src/study/method/solverSelectionMetrics.js";
 
 const LARGE: SolverSelectionMetrics["chain"] = null;

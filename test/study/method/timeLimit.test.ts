@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { parseScenarioWithDesign, parseStackScenario } from "../../../src/api/argumentValidation.js";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
 
 loadPresetCatalog();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 test("if neither outage nor degradation was observed, the bound on time below full service is at most the sum of their bounds", () => {

@@ -5,7 +5,7 @@ import { computeMonteCarloMetrics } from "../../../src/metrics/fromMonteCarlo.js
 import { onTimeRecoveryInterval } from "../../../src/metrics/monteCarloSample.js";
 import { buildDesignFromScenario, buildMeasurementSpec, evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 function runScenario(text: string, options = {}) {

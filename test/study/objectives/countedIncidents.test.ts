@@ -3,7 +3,7 @@ import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../../src/a
 import { chooseRecommendation } from "../../../src/planner/createPlan.js";
 import type { Estimate, RunResult } from "../../../src/results/runResult.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
 import { parseScenarioOrThrow } from "../../../src/web/engine/parseScenarioText.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";

@@ -4,7 +4,7 @@ import { plan } from "../../../src/index.js";
 import { formatPlanSummary } from "../../../src/report/plan/planText.js";
 import type { RunResult } from "../../../src/results/runResult.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { PLAIN_TEXT_STYLE, parseScenarioOrThrow } from "../../../src/web/engine/parseScenarioText.js";
 
 function run(yaml: string): RunResult {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionClass.js";
 import type { RunResult } from "../../../src/results/runResult.js";
-import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 

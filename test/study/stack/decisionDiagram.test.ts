@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
+  IncrementalServiceHealthEvaluator,
+  ServiceHealthState,
+} from "../../../src/cluster/stack/incrementalHealthPropagation.js";
+import {
   evaluateUserFacingHealth,
   propagateServiceHealth,
   type ServiceDependency,
   type ServiceDependencyGraph,
 } from "../../../src/cluster/stack/serviceDependencies.js";
-import {
-  IncrementalServiceHealthEvaluator,
-  ServiceHealthState,
-} from "../../../src/cluster/stack/serviceHealthEvaluator.js";
 import { BinaryDecisionDiagram } from "../../../src/kernel/decisionDiagram/binaryDecisionDiagram.js";
 import { atLeastKOfN, type BooleanAlgebra } from "../../../src/kernel/decisionDiagram/booleanAlgebra.js";
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { DEPENDENCY_SHAPES, EXPONENTIAL_SERVERS, generateList, stackScenario } from "../../../bench/sizes.js";
 import { exactEstimate } from "../../../src/kernel/statistics/estimateArithmetic.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
+import { StackReliabilityDiagram } from "../../../src/study/stack/bddAvailabilityEvaluator.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
-import { StackReliabilityDiagram } from "../../../src/study/stack/reliabilityDiagram.js";
 import { buildStackStructureFunction } from "../../../src/study/stack/structureFunction.js";
 import { parseStackQuery } from "./parseStack.js";
 

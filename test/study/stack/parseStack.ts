@@ -1,4 +1,7 @@
-import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../../src/study/stack/stackWithDesigns.js";
+import {
+  buildStackClusterDesigns,
+  type ServiceStackWithDesigns,
+} from "../../../src/study/stack/clusterDesignsAndDomains.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Parses the text of a valid stack scenario into its query. */

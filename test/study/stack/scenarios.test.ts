@@ -5,7 +5,7 @@ import { formatResultsCsv } from "../../../src/report/csv.js";
 import { formatServiceStackSummary } from "../../../src/report/serviceStackOutput.js";
 import { buildResultJsonSchema } from "../../../src/results/json.js";
 import { stackResultSchema } from "../../../src/results/serviceStackResult.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
 import { runHasim } from "../../cli/runCli.js";
 import { parseStackQuery } from "./parseStack.js";

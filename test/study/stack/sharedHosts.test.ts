@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { solve } from "../../../src/index.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
 import { parseStackQuery } from "./parseStack.js";
 

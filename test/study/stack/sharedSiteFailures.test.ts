@@ -6,9 +6,9 @@ import {
   RareFaultAftermathSampler,
   totalRareFaultRate,
 } from "../../../src/solvers/rareEvent/rareFaultAftermathSampler.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
+import { buildWholeStackModel } from "../../../src/study/stack/clusterDesignsAndDomains.js";
 import { evaluateStackWithSharedSites } from "../../../src/study/stack/sharedSiteFailures.js";
-import { buildWholeStackModel } from "../../../src/study/stack/stackWithDesigns.js";
 import { computeStackWarmup } from "../../../src/study/stack/steadyState.js";
 import { parseStackQuery } from "./parseStack.js";
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
+import { buildWholeStackModel } from "../../../src/study/stack/clusterDesignsAndDomains.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
-import { buildWholeStackModel } from "../../../src/study/stack/stackWithDesigns.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { parseStackQuery } from "./parseStack.js";
 

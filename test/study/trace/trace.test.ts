@@ -5,7 +5,7 @@ import {
   type SimulationEventTrace,
   traceExperimentTrial,
   traceOutage,
-} from "../../../src/study/drill/eventTrace.js";
+} from "../../../src/study/drill/traceTrialOrOutage.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { SolverRunOptions } from "../../../src/study/method/runOptions.js";
+import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { cumulativeServiceHourSeconds } from "../../../src/study/workload/serviceHoursDowntime.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";

@@ -3,8 +3,8 @@ import { InputError, runStepsCollectingProblemsAsync } from "../../../api/inputE
 import { formatSweepCsv, formatSweepText } from "../../../report/parameterSweepOutput.js";
 import { withSloTextSection } from "../../../report/sloSections.js";
 import { createJsonFormatter } from "../../../results/json.js";
-import { meetsAllObjectives, toNamedRunResults } from "../../../results/resultRows.js";
-import { type SweepCoordinates, sweepResultSchema } from "../../../results/sweep.js";
+import { meetsAllObjectives, toNamedRunResults } from "../../../results/namedRunResults.js";
+import { type SweepCoordinates, sweepResultSchema } from "../../../results/sweepResultSchema.js";
 import {
   listSweepPoints,
   runParameterSweep,

@@ -1,6 +1,10 @@
 import { z } from "zod";
 import { distributionSchema } from "../../../input/distributions/notationSchema.js";
-import { fractionSchema, positiveIntegerSchema, strictObjectSchema } from "../../../input/document/fieldSchemas.js";
+import {
+  fractionSchema,
+  positiveIntegerSchema,
+  strictObjectSchema,
+} from "../../../input/document/quantityFieldSchemas.js";
 
 /** Schema of the `fencing:` section, which says how the cluster makes sure that a lost node is off. */
 export const fencingSchema = strictObjectSchema({

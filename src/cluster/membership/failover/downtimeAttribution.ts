@@ -8,7 +8,7 @@ import {
   isPartitionDetected,
   PartitionHandlingStage,
   type PlatformPartitionContext,
-} from "../platformPartitions/partitionState.js";
+} from "../platformPartitions/partitionHandlingState.js";
 
 const { ACTIVE, LOST, BROKEN, STOPPED, RECONCILING } = NodeRole;
 

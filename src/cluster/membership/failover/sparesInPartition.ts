@@ -3,7 +3,7 @@ import type { SpareCandidates } from "../../mechanismSignals.js";
 import { scoreNodeByFailedComponents } from "../../node/nodeStates.js";
 import { NodeRole } from "../../nodeRolesAndEventKinds.js";
 import type { PartitionAwareFailoverContext } from "../membershipContext.js";
-import { NodeReachabilityFromClients } from "../platformPartitions/partitionState.js";
+import { NodeReachabilityFromClients } from "../platformPartitions/partitionHandlingState.js";
 
 const { IDLE } = NodeRole;
 

@@ -4,8 +4,11 @@ import { NodeRole } from "../../nodeRolesAndEventKinds.js";
 import { findMainNodeGroupId } from "../convergedFastPath.js";
 import type { PartitionAwareFailoverContext } from "../membershipContext.js";
 import { findOngoingDowntimeCause } from "../ongoingDowntimeCause.js";
+import {
+  NodeReachabilityFromClients,
+  type PlatformPartitionContext,
+} from "../platformPartitions/partitionHandlingState.js";
 import { getPartitionFailoverTime } from "../platformPartitions/partitionStages.js";
-import { NodeReachabilityFromClients, type PlatformPartitionContext } from "../platformPartitions/partitionState.js";
 import { getSparesInPartition } from "./sparesInPartition.js";
 import {
   findNodeHoldingWorkSlot,

@@ -9,7 +9,7 @@ import {
   startServingWorkSlot,
 } from "../../service/workSlotStates.js";
 import type { PartitionAwareFailoverContext } from "../membershipContext.js";
-import { IsolatedNodePauseState } from "../platformPartitions/partitionState.js";
+import { IsolatedNodePauseState } from "../platformPartitions/partitionHandlingState.js";
 
 const { ACTIVE, TAKING_OVER, CLAIMING, RIVAL_WRITER, IDLE, STOPPED, RECONCILING } = NodeRole;
 

@@ -1,6 +1,10 @@
 import type { WeightedBranchChooser } from "../../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanism } from "../../clusterMechanism.js";
-import { type PartitionSideByNode, partitionHasRandomSides, samplePartitionSides } from "../../network/partitions.js";
+import {
+  type PartitionSideByNode,
+  partitionHasRandomSides,
+  samplePartitionSides,
+} from "../../network/partitionKindsAndSides.js";
 import { createMembershipContext, type MembershipMechanismContext } from "../membershipContext.js";
 import { startNetworkRepair } from "./networkRepair.js";
 

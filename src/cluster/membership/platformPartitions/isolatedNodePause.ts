@@ -4,14 +4,14 @@ import { startServingWorkSlot } from "../../service/workSlotStates.js";
 import { getSparesInPartition } from "../failover/sparesInPartition.js";
 import { startWorkSlotFailover, stopServingOnQuorumLoss } from "../failover/workSlotClaims.js";
 import type { PartitionAwareFailoverContext } from "../membershipContext.js";
-import { getPartitionFailoverTime, isFailoverCommitted } from "./partitionStages.js";
 import {
   IsolatedNodePauseState,
   isPartitionDetected,
   NodeReachabilityFromClients,
   PartitionHandlingStage,
   type PlatformPartitionContext,
-} from "./partitionState.js";
+} from "./partitionHandlingState.js";
+import { getPartitionFailoverTime, isFailoverCommitted } from "./partitionStages.js";
 
 const { ACTIVE, STOPPED, RIVAL_WRITER } = NodeRole;
 const { NONE, UNDETECTED, DETECTED, RESUMING, DEMOTED, REPLACED } = IsolatedNodePauseState;

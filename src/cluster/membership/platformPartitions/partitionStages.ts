@@ -4,7 +4,7 @@ import {
   groupNodesAssumingAllAlive,
   hasUnnoticedConnectivityChange,
   syncPerceivedGroupsToActual,
-} from "../connectivity.js";
+} from "../actualAndPerceivedGroups.js";
 import type { MembershipMechanismContext, PartitionAwareFailoverContext } from "../membershipContext.js";
 import type { MembershipWorld } from "../membershipWorld.js";
 import { NODE_DISCONNECTION_KINDS, type PartitionFailoverTiming } from "./partitionBehavior.js";
@@ -14,7 +14,7 @@ import {
   NodeReachabilityFromClients,
   PartitionHandlingStage,
   type PlatformPartitionContext,
-} from "./partitionState.js";
+} from "./partitionHandlingState.js";
 
 /*
  * A network partition on a platform, from the fault to the platform's decision. Until the decision the nodes keep their

@@ -2,13 +2,13 @@ import type { DowntimeOriginId, NodeId } from "../../ids.js";
 import { setNodeRole } from "../../node/nodeStates.js";
 import { NodeRole } from "../../nodeRolesAndEventKinds.js";
 import type { PartitionAwareFailoverContext } from "../membershipContext.js";
-import { isPartitionFailoverJustDecided } from "./partitionStages.js";
 import {
   IsolatedNodePauseState,
   NodeReachabilityFromClients,
   PartitionHandlingStage,
   type PlatformPartitionContext,
-} from "./partitionState.js";
+} from "./partitionHandlingState.js";
+import { isPartitionFailoverJustDecided } from "./partitionStages.js";
 
 /*
  * Split-brain on a platform that does not fence. A node that is cut off and still considers itself primary is "stale".

@@ -8,7 +8,7 @@ import type {
   NetworkPartitionSpec,
   NetworkSpec,
 } from "../networkSpec.js";
-import { buildFalseSuspicionSpec, buildHeartbeatLatency } from "./heartbeatLoss.js";
+import { buildFalseSuspicionSpec, buildHeartbeatLatency } from "./buildDetectionAndSuspicion.js";
 import type { RawNetwork } from "./networkSchema.js";
 import { resolvePartitionSides } from "./partitionValidation.js";
 

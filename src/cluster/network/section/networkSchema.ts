@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { distributionSchema, timeToFailureSchema } from "../../../input/distributions/notationSchema.js";
+import { nameSchema } from "../../../input/document/nameSchema.js";
 import {
   durationSchema,
   fractionSchema,
   positiveIntegerSchema,
   strictObjectSchema,
-} from "../../../input/document/fieldSchemas.js";
-import { nameSchema } from "../../../input/document/nameSchema.js";
-import { PARTITION_KINDS } from "../partitions.js";
+} from "../../../input/document/quantityFieldSchemas.js";
+import { PARTITION_KINDS } from "../partitionKindsAndSides.js";
 
 /** Schema fields for the failure and repair times of a network element or a witness. */
 export const networkFailureSchemaFields = {

@@ -11,7 +11,7 @@ import {
   getMiddleNodeIndex,
   type PartitionSideByNode,
   partitionHasRandomSides,
-} from "../partitions.js";
+} from "../partitionKindsAndSides.js";
 import type { NetworkValidationInput, RawNetwork } from "./networkSchema.js";
 
 type RawPartition = NonNullable<RawNetwork["partitions"]>[number];

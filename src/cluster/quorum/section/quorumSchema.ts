@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { distributionSchema } from "../../../input/distributions/notationSchema.js";
-import { positiveIntegerSchema, strictObjectSchema } from "../../../input/document/fieldSchemas.js";
 import { nameSchema } from "../../../input/document/nameSchema.js";
+import { positiveIntegerSchema, strictObjectSchema } from "../../../input/document/quantityFieldSchemas.js";
 import { networkFailureSchemaFields } from "../../network/section/networkSchema.js";
 
 const node = z.string().regex(/^node-[1-9]\d{0,5}$/, "a node is called node-1, node-2…");

@@ -5,7 +5,7 @@ import { immediate } from "../../../kernel/distributions/immediate.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
 import type { ClusterMechanism } from "../../clusterMechanism.js";
 import type { CompiledCluster } from "../../compiledCluster.js";
-import { repairWaitsForWorkingHours } from "../../node/fault.js";
+import { repairWaitsForWorkingHours } from "../../node/faultDefinitions.js";
 import { NodeRole } from "../../nodeRolesAndEventKinds.js";
 import { listCostWindowWeeklySpans } from "../../workload/downtimeCostProfile.js";
 import type { CrewCalendarSpec } from "./workingHoursSection.js";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
-import { durationSchema, strictObjectSchema } from "../../../input/document/fieldSchemas.js";
+import { durationSchema, strictObjectSchema } from "../../../input/document/quantityFieldSchemas.js";
 import { DAY } from "../../../input/units/timeConstants.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { defineScenarioSection } from "../../scenarioSection.js";
@@ -9,7 +9,7 @@ import {
   type DowntimeCostProfile,
   type DowntimeCostScenarioFields,
 } from "../../workload/downtimeCostProfile.js";
-import { type CrewRepairSpecFields, listRepairsNeedingCrew, warnIfNoCrewNeeded } from "../crewRepairs.js";
+import { type CrewRepairSpecFields, listRepairsNeedingCrew, warnIfNoCrewNeeded } from "../repairsNeedingCrew.js";
 
 /** When repair crews work. */
 export interface CrewCalendarSpec {

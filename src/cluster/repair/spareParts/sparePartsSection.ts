@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { buildDistribution } from "../../../input/distributions/buildFromNotation.js";
 import { positiveDistributionSchema } from "../../../input/distributions/notationSchema.js";
-import { strictObjectSchema } from "../../../input/document/fieldSchemas.js";
+import { strictObjectSchema } from "../../../input/document/quantityFieldSchemas.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { defineScenarioSection } from "../../scenarioSection.js";
-import { type CrewRepairSpecFields, warnIfNoCrewNeeded } from "../crewRepairs.js";
+import { type CrewRepairSpecFields, warnIfNoCrewNeeded } from "../repairsNeedingCrew.js";
 
 /** A stock of spare parts. */
 export interface SparePartsSpec {

@@ -4,7 +4,7 @@ import { deterministic } from "../deterministic.js";
 import type { Distribution } from "../distribution.js";
 import { immediate } from "../immediate.js";
 import { invertMonotoneBetween } from "./invertMonotone.js";
-import { createResidualLifeSampler } from "./residualLife.js";
+import { createResidualLifeSampler } from "./residualLifeSampler.js";
 import { shiftDistribution } from "./shifted.js";
 
 export interface SumDistribution extends Distribution {

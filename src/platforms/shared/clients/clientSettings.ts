@@ -4,7 +4,7 @@ import {
   fractionSchema,
   positiveIntegerSchema,
   strictObjectSchema,
-} from "../../../input/document/fieldSchemas.js";
+} from "../../../input/document/quantityFieldSchemas.js";
 
 /**
  * Schema of the `clients:` block in a platform's settings. All platforms have the same fields, and their presets fill

@@ -3,7 +3,7 @@ import type { Distribution } from "../../../kernel/distributions/distribution.js
 import { uniform } from "../../../kernel/distributions/uniform.js";
 import type { ActivityScheduler, Model } from "../../../kernel/stochasticModel.js";
 import { createWorldStateLayout, type WorldState } from "../../../kernel/worldStateLayout.js";
-import { createIncidentModel } from "./incidentModel.js";
+import { createIncidentModel } from "./incidentModelFactory.js";
 
 /** One phase of an incident, which starts when the previous one ends. */
 export interface FailoverPhase {

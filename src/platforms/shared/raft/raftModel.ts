@@ -1,7 +1,7 @@
 import { ObserverEventKind } from "../../../cluster/nodeRolesAndEventKinds.js";
 import { uniform } from "../../../kernel/distributions/uniform.js";
 import type { ActivityScheduler, Model } from "../../../kernel/stochasticModel.js";
-import { createIncidentModel } from "../incident/incidentModel.js";
+import { createIncidentModel } from "../incident/incidentModelFactory.js";
 import { MemberOutageScheduler, type OtherMemberOutage } from "../incident/otherMemberOutages.js";
 import {
   drawElectionTimeout,

@@ -1,7 +1,7 @@
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { exp } from "../../../kernel/math/deterministicMath.js";
 import { discretizeToTicks } from "./discretizeToTicks.js";
-import { countRaftFollowersAndMajority, createConstantRaftDelays } from "./leaderLossHelpers.js";
+import { countRaftFollowersAndMajority, createConstantRaftDelays } from "./leaderLossAndTransfer.js";
 import type { RaftElectionParams, TickCountDistribution } from "./raftElection.js";
 
 interface RaftTimers {

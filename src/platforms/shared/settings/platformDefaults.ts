@@ -6,7 +6,7 @@ import { isObject } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { getPlatform, type PLATFORM_REGISTRY, type PlatformName } from "../../registry.js";
 import { clientSettingsSchema, type WithClientSettings } from "../clients/clientSettings.js";
-import { applySettingRules, type EffectivePlatformSettings, getSettingAt, withSettingAt } from "./effectiveSettings.js";
+import { applySettingRules, type EffectivePlatformSettings, getSettingAt, withSettingAt } from "./applySettingRules.js";
 
 type Tree = Readonly<Record<string, unknown>>;
 

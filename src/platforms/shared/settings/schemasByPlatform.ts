@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { strictObjectSchema } from "../../../input/document/fieldSchemas.js";
+import { strictObjectSchema } from "../../../input/document/quantityFieldSchemas.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { PLATFORM_REGISTRY, type PlatformName } from "../../registry.js";
 import { clientSettingsSchema } from "../clients/clientSettings.js";

@@ -4,7 +4,7 @@ import { serializeDuration } from "../../../input/units/duration.js";
 import type { FaultKind } from "../../platformFailoverModel.js";
 import { getPlatform, type PlatformName } from "../../registry.js";
 import { createFailoverModelWithClients } from "../clients/failoverWithClients.js";
-import type { PlatformAdjustedSetting, PlatformRejectedSetting } from "./effectiveSettings.js";
+import type { PlatformAdjustedSetting, PlatformRejectedSetting } from "./applySettingRules.js";
 import { listSettingPaths, resolvePlatformSettings } from "./platformDefaults.js";
 import type { SettingUnit } from "./settingConstraintRules.js";
 

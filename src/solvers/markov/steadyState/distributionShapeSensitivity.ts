@@ -1,6 +1,6 @@
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { exp, log } from "../../../kernel/math/deterministicMath.js";
-import { laplaceSecondOrderRemainder } from "../../../kernel/math/distributionExpectations.js";
+import { laplaceSecondOrderRemainder } from "../../../kernel/math/partialMeanAndLaplaceRemainder.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { exitRates, type MarkovChain } from "../stateSpace/markovChain.js";
 import { computeMarkovBiasVector } from "./elasticity.js";

@@ -2,7 +2,7 @@ import { pow } from "../../../kernel/math/deterministicMath.js";
 import { exitRates, type SparseRateMatrix } from "../stateSpace/markovChain.js";
 import { weightedStateSum } from "../steadyState/steadyState.js";
 import { ImplicitEulerStepper } from "./implicitEuler.js";
-import type { TransientSolution } from "./transientSolution.js";
+import type { TransientSolution } from "./transientSolverInterface.js";
 import { solveByUniformization } from "./uniformization.js";
 import { uniformizationRate } from "./uniformizedChain.js";
 

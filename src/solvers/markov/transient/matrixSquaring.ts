@@ -1,7 +1,7 @@
 import { type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/markovChain.js";
 import { toDenseRateMatrix } from "../steadyState/gthElimination.js";
 import { weightedStateSum } from "../steadyState/steadyState.js";
-import type { TransientSolution } from "./transientSolution.js";
+import type { TransientSolution } from "./transientSolverInterface.js";
 import {
   applyUniformizedJump,
   normalizeProbabilities,

@@ -10,7 +10,7 @@ import {
 import { solveByEulerExtrapolation } from "./eulerExtrapolation.js";
 import { asymptoticAccumulatedReward, asymptoticHitProbability } from "./longHorizonAsymptotics.js";
 import { ceilLog2, solveByMatrixSquaring } from "./matrixSquaring.js";
-import type { TransientMarkovSolver, TransientSolution } from "./transientSolution.js";
+import type { TransientMarkovSolver, TransientSolution } from "./transientSolverInterface.js";
 import { solveByUniformization } from "./uniformization.js";
 import { uniformizationRate } from "./uniformizedChain.js";
 

@@ -1,6 +1,6 @@
 import { type SparseRateMatrix, transposeRateMatrix } from "../stateSpace/markovChain.js";
 import { weightedStateSum } from "../steadyState/steadyState.js";
-import type { TransientSolution } from "./transientSolution.js";
+import type { TransientSolution } from "./transientSolverInterface.js";
 import { applyUniformizedJump, normalizeProbabilities, poissonWeights, uniformize } from "./uniformizedChain.js";
 
 /** Expected jumps per step. Longer steps waste fewer Poisson terms, and e⁻⁵¹² does not yet underflow. */

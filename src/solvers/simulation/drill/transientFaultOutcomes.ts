@@ -3,7 +3,7 @@ import { exp } from "../../../kernel/math/deterministicMath.js";
 import { deriveRngKeyFromSeed } from "../../../kernel/random/namedStreams.js";
 import type { Model } from "../../../kernel/stochasticModel.js";
 import { StepwiseSimulation } from "../stepwiseSimulation.js";
-import { empiricalOrConstantFromSample, FAILOVER_TIMING_SAMPLE_SIZE } from "./failoverTiming.js";
+import { empiricalOrConstantFromSample, FAILOVER_TIMING_SAMPLE_SIZE } from "./failoverTimeDistributions.js";
 import { type IncidentEndCriterion, simulateFailoverIncident } from "./simulateFailoverIncident.js";
 
 /** The two ways in which a transient fault can end, each with its probability; absent if it never occurred. */

@@ -1,6 +1,6 @@
 import { exp } from "../../../kernel/math/deterministicMath.js";
 import { type int, truncated } from "../../../kernel/portable.js";
-import { KeyedRandomStreams } from "../../../kernel/random/keyedStreams.js";
+import { KeyedRandomStreams } from "../../../kernel/random/indexedStreams.js";
 import { ActivityTimer, ActivityTimerSet } from "../activityTimers.js";
 import type { OutageTracker } from "../observers/outageTracker.js";
 import { pickWeightedBranch } from "../pickWeightedBranch.js";

@@ -1,7 +1,7 @@
 import { DATA_LOSS_KIND_COUNT, listDataLossKindIndices } from "../../../cluster/disruption/dataLossCauses.js";
 import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../../cluster/disruption/disruptionClass.js";
 import { INCIDENT_EFFECT_BUCKET_COUNT } from "../../../cluster/disruption/incidentEffectKind.js";
-import type { WorkloadTracker } from "./workloadTracker.js";
+import type { WorkloadTracker } from "./workProgressTracker.js";
 
 /** The duration in seconds assumed for an outage that was never observed, if nothing is known about repairs. */
 export const ASSUMED_UNSEEN_OUTAGE_SECONDS = 3600;

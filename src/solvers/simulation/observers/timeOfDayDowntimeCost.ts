@@ -3,7 +3,7 @@ import { YEAR } from "../../../input/units/timeConstants.js";
 import { timeFractionConfidenceInterval } from "../../../kernel/statistics/proportions/timeFractionInterval.js";
 import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
 import type { OutageCostModel } from "./measurementSpec.js";
-import type { WorkloadTracker } from "./workloadTracker.js";
+import type { WorkloadTracker } from "./workProgressTracker.js";
 
 /** How the price of downtime varies with the hour. */
 export interface PeakDowntimePricing {

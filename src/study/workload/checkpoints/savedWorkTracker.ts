@@ -7,7 +7,10 @@ import { ratioEstimatorInterval } from "../../../kernel/statistics/means/ratioEs
 import { timeFractionConfidenceInterval } from "../../../kernel/statistics/proportions/timeFractionInterval.js";
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
 import { singleFaultOutageRate } from "../../../solvers/markov/steadyState/singleFaultOutageRate.js";
-import type { WorkloadTracker, WorkloadTrackerSums } from "../../../solvers/simulation/observers/workloadTracker.js";
+import type {
+  WorkloadTracker,
+  WorkloadTrackerSums,
+} from "../../../solvers/simulation/observers/workProgressTracker.js";
 import {
   computeTimeExcludingCheckpoints,
   countCompletedCheckpoints,

@@ -13,7 +13,7 @@ import { createSequentialFailoverModel } from "../../../../src/platforms/shared/
 import {
   deriveFailoverTimeDistributions,
   type FailoverTimeDistributions,
-} from "../../../../src/solvers/simulation/drill/failoverTiming.js";
+} from "../../../../src/solvers/simulation/drill/failoverTimeDistributions.js";
 import { simulateFailoverIncident } from "../../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../../src/solvers/simulation/stepwiseSimulation.js";
 import { getProtocol } from "../../getProtocol.js";

@@ -6,7 +6,7 @@ import { deterministic } from "../../../../src/kernel/distributions/deterministi
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/namedStreams.js";
 import { clopperPearsonInterval } from "../../../../src/kernel/statistics/proportions/clopperPearson.js";
 import type { ActivityScheduler } from "../../../../src/kernel/stochasticModel.js";
-import { createIncidentModelState } from "../../../../src/platforms/shared/incident/incidentModel.js";
+import { createIncidentModelState } from "../../../../src/platforms/shared/incident/incidentModelFactory.js";
 import {
   onRaftTick,
   onVoteGranted,

@@ -5,7 +5,7 @@ import { SYSTEM_DOWN_REWARD_INDEX } from "../../../../src/kernel/stochasticModel
 import { generateMarkovChain } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
 import { getRewardVector, rewardUpwardJumpRates } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
-import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
+import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/meanTimeToFirstOutage.js";
 import { solveMissionReliability } from "../../../../src/solvers/markov/transient/missionReliability.js";
 import fixture from "../../../fixtures/exactCases.json" with { type: "json" };
 import { buildReferenceConfig } from "../../referenceConfigs.js";

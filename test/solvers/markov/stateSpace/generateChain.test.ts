@@ -24,7 +24,7 @@ import {
 import type { ErlangPhaseCountByActivity } from "../../../../src/solvers/markov/stateSpace/phaseTypeApproximation.js";
 import { findRecurrentStates } from "../../../../src/solvers/markov/steadyState/recurrentStates.js";
 import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
-import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
+import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/meanTimeToFirstOutage.js";
 import { solveMissionReliability } from "../../../../src/solvers/markov/transient/missionReliability.js";
 import { runMonteCarloReplications } from "../../../../src/study/method/runMonteCarlo.js";
 

@@ -8,7 +8,7 @@ import { type RaftModelState, RaftStateGroupIndex } from "../../../../src/platfo
 import {
   deriveFailoverTimeDistributions,
   type FailoverTimeDistributions,
-} from "../../../../src/solvers/simulation/drill/failoverTiming.js";
+} from "../../../../src/solvers/simulation/drill/failoverTimeDistributions.js";
 import { simulateFailoverIncident } from "../../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../../src/solvers/simulation/stepwiseSimulation.js";
 

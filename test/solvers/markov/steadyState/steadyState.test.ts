@@ -12,7 +12,7 @@ import {
   solveSteadyState,
   steadyStateMean,
 } from "../../../../src/solvers/markov/steadyState/steadyState.js";
-import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
+import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/meanTimeToFirstOutage.js";
 import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../buildChain.js";
 import { type ReferenceChain as PlainChain, referenceSteadyStateMean as plainMean } from "./referenceSolver.js";
 

@@ -13,10 +13,10 @@ import {
 } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
 import { solveByEulerExtrapolation } from "../../../../src/solvers/markov/transient/eulerExtrapolation.js";
-import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/firstPassage.js";
 import { solveByMatrixSquaring } from "../../../../src/solvers/markov/transient/matrixSquaring.js";
+import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/meanTimeToFirstOutage.js";
 import { solveMissionReliability } from "../../../../src/solvers/markov/transient/missionReliability.js";
-import type { TransientMarkovSolver } from "../../../../src/solvers/markov/transient/transientSolution.js";
+import type { TransientMarkovSolver } from "../../../../src/solvers/markov/transient/transientSolverInterface.js";
 import { solveByUniformization } from "../../../../src/solvers/markov/transient/uniformization.js";
 import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../buildChain.js";
 import { buildReferenceConfig } from "../../referenceConfigs.js";

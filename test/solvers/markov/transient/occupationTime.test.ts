@@ -11,7 +11,7 @@ import { getRewardVector } from "../../../../src/solvers/markov/stateSpace/marko
 import { solveSteadyState } from "../../../../src/solvers/markov/steadyState/steadyState.js";
 import { solveOccupationTime } from "../../../../src/solvers/markov/transient/occupationTime.js";
 import { evaluateDesign } from "../../../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../../src/study/method/runOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../../src/study/method/solverRunOptions.js";
 
 const HOUR = 3600;
 

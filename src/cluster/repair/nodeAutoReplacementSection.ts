@@ -1,0 +1,65 @@
+import type { z } from "zod";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { fractionSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { FailureDomainList } from "../failureDomains/failureDomainSpec.js";
+import { flattenFailureDomains, type RawFailureDomain } from "../failureDomains/sitesSection.js";
+import { defineScenarioSection, type ScenarioWarning } from "../scenarioSection.js";
+
+/** Failed nodes are replaced by launching new ones instead of being repaired. */
+export interface NodeAutoReplacementSpec {
+  /**
+   * The time from declaring the loss until the new node is in service. On a platform that delays eviction, it counts
+   * from when the work may leave the failed node.
+   */
+  readonly launch: Distribution;
+  /** The probability that a launch succeeds, in (0, 1]. */
+  readonly works: number;
+  /** The time from a failed launch to the end of the next attempt. */
+  readonly retry: Distribution;
+}
+
+const schema = strictObjectSchema({
+  launch: distributionSchema.optional().describe("From the loss declared to a new node in service: 3min."),
+  capacityError: fractionSchema.optional().describe("Share of launches refused for want of capacity."),
+  retry: distributionSchema.optional().describe("From a refused launch to the end of the next one."),
+}).describe("An Auto Scaling group or cluster autoscaler: failures that need a crew are met by a new node.");
+
+type Document = {
+  readonly autoscaling?: z.output<typeof schema> | undefined;
+  readonly sites?: readonly RawFailureDomain[] | undefined;
+};
+
+type SpecFields = {
+  readonly autoscaling?: NodeAutoReplacementSpec | undefined;
+  readonly sites?: FailureDomainList | undefined;
+};
+
+/** The `autoscaling:` section of a scenario. */
+export const autoscalingSection = defineScenarioSection({
+  schema,
+  spec({ autoscaling: raw, sites = [] }: Document, { defaults }): NodeAutoReplacementSpec | undefined {
+    if (raw === undefined) return undefined;
+    const resolve = (field: "launch" | "retry") =>
+      buildDistribution(raw[field] ?? defaults.law(`autoscaling.${field}`, `operations.autoscaling.${field}`));
+    const refused =
+      raw.capacityError ?? defaults.fraction("autoscaling.capacityError", "operations.autoscaling.capacityError");
+    if (flattenFailureDomains(sites).some(({ domain }) => domain.fails !== false))
+      defaults.word("autoscaling.whileDomainLost", "operations.autoscaling.whileDomainLost");
+    return { launch: resolve("launch"), works: 1 - refused, retry: resolve("retry") };
+  },
+  findings({ autoscaling: raw }: Document): ValidationFinding[] {
+    if (raw?.capacityError !== 1) return [];
+    const message = "no launch would ever work";
+    return [{ path: ["autoscaling", "capacityError"], message, example: "5%" }];
+  },
+  warnings({ autoscaling: spec, sites = [] }: SpecFields): ScenarioWarning[] {
+    const kinds = [...new Set(sites.filter(({ fails }) => fails).map(({ kind }) => kind))].join(" or ");
+    if (!spec || kinds === "") return [];
+    const text = `autoscaling does not replace the nodes of a lost ${kinds} until it is back, whatever capacityError says`;
+    return [{ code: "no-launch-while-domain-lost", text }];
+  },
+  delays: ({ autoscaling: spec }: SpecFields) => (spec ? [spec.launch, spec.retry] : []),
+});

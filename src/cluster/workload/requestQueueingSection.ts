@@ -1,0 +1,58 @@
+import type { z } from "zod";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { durationSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { log } from "../../kernel/math/deterministicMath.js";
+import { defineScenarioSection } from "../scenarioSection.js";
+import { checkDemandIsSet } from "./streamBacklogSection.js";
+
+/** Requests that queue for the serving nodes. Times are in seconds. */
+export type RequestQueueingSpec = Readonly<z.output<typeof schema>>;
+
+const schema = strictObjectSchema({
+  takes: durationSchema.describe("Mean time a node works on one request: 50ms."),
+  p99: durationSchema.optional().describe("99 of 100 requests are to be answered within: 200ms."),
+}).describe("Requests that queue when nodes are busy: what losing one does to the latency.");
+
+type Document = {
+  readonly requests?: z.output<typeof schema> | undefined;
+  readonly service?:
+    | { readonly demand?: number | undefined; readonly capacityPerNode?: number | undefined }
+    | undefined;
+};
+
+type SpecFields = { readonly requests?: RequestQueueingSpec | undefined };
+
+/** Returns how many requests a node handles concurrently, by Little's law: its throughput times the service time. */
+export const concurrentRequestsPerNode = (capacityPerNode: number, takes: number): number =>
+  Math.round(capacityPerNode * takes);
+
+/** The 99th percentile of an exponential distribution, as a multiple of its mean. */
+const P99_TO_MEAN_RATIO = log(100);
+
+/** The highest total concurrency for which the queue can be solved quickly. */
+const MAX_CONCURRENCY = 1_000_000;
+
+/** The `requests:` section of a scenario. */
+export const requestsSection = defineScenarioSection({
+  schema,
+  reads: ["service"],
+  spec: ({ requests: raw }: Document): RequestQueueingSpec | undefined => raw,
+  findings({ requests: raw, service }: Document, { nodes = 1 }): ValidationFinding[] {
+    const capacity = service?.capacityPerNode;
+    if (raw === undefined || capacity === undefined) return checkDemandIsSet("requests", raw, service);
+    const concurrency = concurrentRequestsPerNode(capacity, raw.takes);
+    if (concurrency >= 1 && concurrency * nodes <= MAX_CONCURRENCY) return [];
+    const message =
+      concurrency < 1
+        ? `a node that answers ${capacity}/s would idle between requests of so short a time`
+        : `a node that answers ${capacity}/s would work on ${concurrency} at a time, which no queue is reckoned for`;
+    return [{ path: ["requests", "takes"], message, suggestion: formatDuration(1 / capacity) }];
+  },
+  warnings({ requests: spec }: SpecFields) {
+    if (spec?.p99 === undefined || spec.p99 > P99_TO_MEAN_RATIO * spec.takes) return [];
+    const unqueued = formatDuration(P99_TO_MEAN_RATIO * spec.takes);
+    const text = `1 of 100 requests takes more than ${unqueued} though it never waits: no number of nodes gets it below ${formatDuration(spec.p99)}`;
+    return [{ code: "latency-out-of-reach", text }];
+  },
+});

@@ -1,0 +1,174 @@
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
+import {
+  buildPlatformScenarioFields,
+  createAssumedValue,
+  type ImportedScenarioFields,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+} from "../shared/importedService.js";
+import {
+  assignZonesRoundRobin,
+  assumeMinHealthyReplicas,
+  buildZoneFailureDomains,
+  CLOUD_VM_SCENARIO_FIELDS,
+} from "../shared/replicaZonesAndFindings.js";
+import { areCloudNodes, buildDefaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
+import type { PodPlacement } from "./placement.js";
+import { findNodeUnreachableToleration, type KubernetesWorkload } from "./workloads.js";
+
+/** Builds the service for a workload on its nodes, without findings. */
+export function kubernetesWorkloadToService(
+  workload: KubernetesWorkload,
+  placement: PodPlacement,
+  notes: ImportDiagnostics,
+): ImportedService {
+  const { name, at, manifest, replicas, maxReplicas, software, volume } = workload;
+  const { nodes, zones, eligible } = placement;
+  const hasState = software.hasData || volume !== undefined || manifest.kind === "StatefulSet";
+  const fields = {
+    nodes,
+    state: { value: hasState ? "stateful" : "stateless", origin: "" },
+    ...(areCloudNodes(eligible) && CLOUD_VM_SCENARIO_FIELDS),
+  };
+  const summary = flattenAndDropFalsy(
+    manifest.kind === "Pod"
+      ? "Kubernetes Pod"
+      : `Kubernetes ${manifest.kind} of ${formatCountWithNoun(replicas.value, "pod")}`,
+    maxReplicas !== undefined && `autoscaled up to ${maxReplicas}`,
+  ).join(", ");
+  const onOneNode: ImportedService = {
+    name,
+    at,
+    summary,
+    design: "sharesLoad",
+    fields,
+    domains: buildZoneFailureDomains(zones),
+  };
+  if (nodes.value === 1) return onOneNode;
+  if (software.isPatroni && replicas.value > 1) return withPatroni(onOneNode, replicas, zones);
+  const pods = buildPodFields(workload, placement);
+  const othersServe = Number(pods["pods.count"]?.value) > Number(pods["pods.need"]?.value);
+  return {
+    ...onOneNode,
+    design: "placesPods",
+    fields: {
+      ...fields,
+      ...pods,
+      ...buildPlatformScenarioFields("kubernetes", buildSettings(workload, placement, notes)),
+    },
+    othersServe,
+    timeoutPath: `platform.settings.${othersServe ? "gracePeriod" : "toleration"}`,
+  };
+}
+
+/** Models the workload as Patroni, which promotes a standby long before Kubernetes reschedules a pod. */
+function withPatroni(
+  service: ImportedService,
+  replicas: ImportedValueWithOrigin<number>,
+  zones: readonly string[],
+): ImportedService {
+  const origin = "Patroni's defaults: asynchronous, ttl 30 s (those in force: patronictl show-config)";
+  return {
+    ...service,
+    summary: `Patroni in a ${service.summary}`,
+    design: "standbysFollow",
+    fields: {
+      ...service.fields,
+      nodes: replicas,
+      "replication.mode": createAssumedValue("async", origin),
+      ...buildPlatformScenarioFields("patroni", {
+        store: createAssumedValue("kubernetes", "Kubernetes as Patroni's store"),
+        ttl: createImportedDuration("ttl", 30, "s"),
+      }),
+    },
+    domains: buildZoneFailureDomains(assignZonesRoundRobin(replicas.value, zones)),
+    timeoutPath: "platform.settings.ttl",
+  };
+}
+
+function buildPodFields(workload: KubernetesWorkload, placement: PodPlacement): ImportedScenarioFields {
+  const count = countRunningPods(workload, placement);
+  const [budget] = workload.budgets;
+  const { needsQuorum } = workload.software;
+  const isNeed = !needsQuorum && budget?.origin === "minAvailable" && budget.value > 1 && budget.value < count.value;
+  const rule = placement.rules.find(({ isZonal, strength }) => isZonal && strength !== "preferred");
+  const defaultSpread = buildDefaultZoneSpreadFields(placement.zones)["pods.spread"];
+  return {
+    "pods.count": count,
+    "pods.perNode": placement.perNode,
+    "pods.need": isNeed
+      ? createAssumedValue(budget.value, "as many pods must serve as minAvailable keeps")
+      : assumeMinHealthyReplicas(count.value, needsQuorum),
+    "pods.minAvailable": budget?.value ? budget : undefined,
+    "pods.spread":
+      defaultSpread && rule ? { value: "required", origin: "spread over zones", at: rule.at } : defaultSpread,
+  };
+}
+
+function countRunningPods(
+  { replicas, volume }: KubernetesWorkload,
+  { podCapacity }: PodPlacement,
+): ImportedValueWithOrigin<number> {
+  if (volume?.isShared && replicas.value > 1)
+    return { value: 1, origin: "all are on the node of their volume", at: volume.at };
+  return podCapacity > 0 && podCapacity < replicas.value
+    ? { ...replicas, value: podCapacity, origin: "those that have a place" }
+    : replicas;
+}
+
+const DEFAULT_TOLERATION = createImportedDuration("tolerationSeconds of node.kubernetes.io/unreachable", 300, "s");
+
+function buildSettings(
+  workload: KubernetesWorkload,
+  { eligible }: PodPlacement,
+  notes: ImportDiagnostics,
+): ImportedScenarioFields {
+  const { pod, container } = workload;
+  const bound = findRescheduleBlocker(workload);
+  // The API treats 0 as unset.
+  const unlessZero = (value: ImportedValueWithOrigin<number> | undefined) => (value?.value ? value : undefined);
+  return {
+    workload: bound,
+    freedBy:
+      bound && areCloudNodes(eligible)
+        ? createAssumedValue("nodeDeleted", "the cloud deletes the node of a lost machine")
+        : undefined,
+    gracePeriod: getNodeMonitorGracePeriod(eligible),
+    toleration:
+      notes.parseTime(findNodeUnreachableToleration(workload)?.get("tolerationSeconds"), "s") ?? DEFAULT_TOLERATION,
+    probePeriod: unlessZero(notes.parseTime(container.get("livenessProbe", "periodSeconds"), "s")),
+    probeFailures: unlessZero(notes.parseCount(container.get("livenessProbe", "failureThreshold"))),
+    termination: notes.parseTime(pod.get("terminationGracePeriodSeconds"), "s"),
+    ...buildStartupFields(pod, notes),
+  };
+}
+
+/** Finds what prevents a pod on a lost node from restarting elsewhere automatically. */
+function findRescheduleBlocker(workload: KubernetesWorkload): ImportedValueWithOrigin<string> | undefined {
+  const { manifest, volume, at } = workload;
+  if (manifest.kind === "StatefulSet") return { value: "statefulset", origin: "a StatefulSet", at };
+  if (volume) return { value: "volume", origin: "a volume for one node", at: volume.at };
+  const toleration = findNodeUnreachableToleration(workload);
+  if (!toleration || toleration.get("tolerationSeconds").exists) return undefined;
+  return { value: "statefulset", origin: "a toleration without tolerationSeconds", at: toleration.at };
+}
+
+/** The platform's preset range for pod startup, in seconds. */
+const DEFAULT_START = { from: 5, to: 30 };
+
+/** Builds the startup time from the probes' initial delays, because no pod is ready before its first probe. */
+function buildStartupFields(pod: YamlConfigNode, notes: ImportDiagnostics): ImportedScenarioFields {
+  const [delay] = pod
+    .get("containers")
+    .items.flatMap((tree) => [tree.get("readinessProbe"), tree.get("startupProbe")])
+    .flatMap((probe) => notes.parseTime(probe.get("initialDelaySeconds"), "s") ?? [])
+    .sort((a, b) => b.value - a.value);
+  if (!delay || delay.value <= DEFAULT_START.from) return {};
+  const range = DEFAULT_START.to - DEFAULT_START.from;
+  return {
+    startFrom: delay,
+    startTo: { ...delay, value: delay.value + range, origin: `${delay.origin}, and up to ${range} s` },
+  };
+}

@@ -1,0 +1,77 @@
+import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { formatDuration } from "../input/units/duration.js";
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
+import { formatComplianceTarget, formatProportionInterval } from "./formatRtoRpoCompliance.js";
+import { createObjectiveShortfall } from "./metricLimitObjective.js";
+import { CONSTRAINT_INDIFFERENCE_ZONES, type ObjectiveDefinition } from "./objectiveDefinition.js";
+import type { ObjectiveRow } from "./objectiveResultSchemas.js";
+import { combineVerdicts, getRequiredComplianceShare, judgeAgainstLowerLimit } from "./verdict.js";
+
+/**
+ * The deadline objective: `batch:` work must finish, and `stream:` work must catch up, on time in the required fraction
+ * of years.
+ */
+export const workloadDeadlineObjective = {
+  label: "the deadline",
+  readTarget: ({ spec: { batch, stream } }) => (batch || stream?.caughtUp !== undefined ? true : undefined),
+  rows: (_, { figures }, { compliance }, spec) => judgeDeadlines(spec, figures, getRequiredComplianceShare(compliance)),
+
+  basis: "years",
+  judge(_, { scenario: { spec }, workloadMetrics, stages }, { compliance }) {
+    let rows: ObjectiveRow[] = [];
+    for (let stage = 0; stage < stages; stage++) {
+      rows = judgeDeadlines(spec, workloadMetrics(stage), getRequiredComplianceShare(compliance));
+      if (rows.every(({ verdict }) => verdict !== "undecided")) break;
+    }
+    const describe = ({ asked, got }: ObjectiveRow) => `work is in time in ${got}; ${asked} is asked`;
+    const late = rows
+      .filter(({ verdict }) => verdict !== "met")
+      .map((rows) => createObjectiveShortfall(describe(rows), rows.verdict));
+    const untracked = createObjectiveShortfall("nobody keeps account of work where several share spares", "undecided");
+    return {
+      verdict: rows.length === 0 ? "undecided" : combineVerdicts(rows.map(({ verdict }) => verdict)),
+      misses: rows.length === 0 ? [untracked] : late,
+      rows: () => rows,
+      reasons: () => rows.map(describe),
+      isSimulated: true,
+    };
+  },
+  relaxation: { to: "drop", text: "more time for the work" },
+  raceConstraints: (_, { compliance }) => [
+    {
+      indifference: CONSTRAINT_INDIFFERENCE_ZONES.years,
+      unseen: ({ year }) => year,
+      needsWorkload: true,
+      excess: ({ onTimeShare }) => getRequiredComplianceShare(compliance) - onTimeShare(),
+    },
+  ],
+} satisfies ObjectiveDefinition<true>;
+
+/** Returns a row for each deadline of the workload; none if work is not tracked. */
+function judgeDeadlines(
+  { stream, batch }: Pick<ClusterSpec, "stream" | "batch">,
+  { caughtUpYears, deadlineYears }: Readonly<Record<string, ConfidenceInterval>>,
+  years: number,
+): ObjectiveRow[] {
+  const toRows = (name: string, target: string, inTime: ConfidenceInterval | undefined): ObjectiveRow[] => {
+    if (inTime === undefined) return [];
+    const got = formatProportionInterval(inTime);
+    return [
+      {
+        name,
+        asked: formatComplianceTarget(target, { years }),
+        got: got === undefined ? "not known: simulate (hasim run)" : `${got} of years`,
+        verdict: judgeAgainstLowerLimit(
+          inTime.mean === null && inTime.high > 1 ? { ...inTime, high: 1 } : inTime,
+          years,
+        ),
+      },
+    ];
+  };
+  return [
+    ...(stream?.caughtUp === undefined
+      ? []
+      : toRows("caught up", `within ${formatDuration(stream.caughtUp)}`, caughtUpYears)),
+    ...(batch ? toRows("deadline", `done ${formatDuration(batch.deadline)} after it begins`, deadlineYears) : []),
+  ];
+}

@@ -1,0 +1,105 @@
+import { isClusterModel } from "../cluster/clusterModel.js";
+import type { CompiledCluster } from "../cluster/compiledCluster.js";
+import { type DisruptionClass, disruptionClassIndex } from "../cluster/disruption/disruptionClass.js";
+import {
+  DISRUPTION_CLASS_BY_DOMAIN_KIND,
+  domainHoldsAllData,
+  listSitesWithNodes,
+} from "../cluster/failureDomains/failureDomainSpec.js";
+import { serviceToleratesWorkSlotLoss } from "../cluster/service/workSlotStates.js";
+import type { Distribution } from "../kernel/distributions/distribution.js";
+import { exp } from "../kernel/math/deterministicMath.js";
+import {
+  findMeasuredDurationSamples,
+  type MeasuredDurationSample,
+} from "../kernel/statistics/empiricalSampleUncertainty.js";
+import type { Model } from "../kernel/stochasticModel.js";
+import type { RtoRpoTarget } from "./rtoRpoTargets.js";
+import type { MeasuredDurationSamples } from "./smallSampleVerdicts.js";
+import { listModeledDisruptionClasses } from "./verdict.js";
+
+/** Collects the measured durations that recoveries in a model depend on, for one disruption class or for all. */
+export function collectMeasuredRecoveryTimes(model: Model, { of, seconds }: RtoRpoTarget): MeasuredDurationSamples {
+  if (!isClusterModel(model)) return { observations: [] };
+  const { cluster } = model;
+  const observations = (of === undefined ? listModeledDisruptionClasses(model) : [of]).flatMap((kind) => [
+    ...observeNodeRecovery(cluster, kind),
+    ...observeSiteRecovery(cluster, kind),
+    ...observeServiceRecovery(cluster, kind),
+  ]);
+  return { observations, ceiling: of === undefined ? 1 : computeCeiling(cluster, of, seconds) };
+}
+
+const observeAll = (distributions: readonly (Distribution | undefined)[]): MeasuredDurationSample[] =>
+  distributions.flatMap((distribution) => findMeasuredDurationSamples(distribution));
+
+const listFaults = (
+  { faults, originClass, faultOrigin }: CompiledCluster,
+  of: DisruptionClass,
+): CompiledCluster["faults"] =>
+  faults.filter((_, fault) => originClass[faultOrigin[fault]!] === disruptionClassIndex(of));
+
+/** Repair time counts only if the service has to wait for the repair. */
+function observeNodeRecovery(cluster: CompiledCluster, of: DisruptionClass): MeasuredDurationSample[] {
+  const { config, hasSpares } = cluster;
+  if (serviceToleratesWorkSlotLoss(cluster)) return [];
+  return listFaults(cluster, of).flatMap(({ detection, held, takeover, repair, inPlace }) => {
+    if (inPlace) return observeAll([detection, repair]);
+    if (config.rebuild) return observeAll([detection, ...Object.values(config.rebuild)]);
+    if (!hasSpares) return observeAll([detection, repair, takeover]);
+    if (config.recovery) return [];
+    return [
+      ...observeAll([detection, held, takeover]),
+      ...findMeasuredDurationSamples(config.takeover.manual, 1 - config.takeover.coverage),
+    ];
+  });
+}
+
+/** Whether disruptions of a class take a whole site out of service, so that the other site has to take over. */
+function losesSite(cluster: CompiledCluster, of: DisruptionClass): boolean {
+  const { recovery, sites = [] } = cluster.config;
+  if (!recovery) return false;
+  if (listSitesWithNodes(sites).some(({ kind, fails }) => fails && DISRUPTION_CLASS_BY_DOMAIN_KIND[kind] === of))
+    return true;
+  return !serviceToleratesWorkSlotLoss(cluster) && listFaults(cluster, of).length > 0;
+}
+
+function observeSiteRecovery(cluster: CompiledCluster, of: DisruptionClass): MeasuredDurationSample[] {
+  if (!losesSite(cluster, of)) return [];
+  const { detect, declare, steps, manual } = cluster.config.recovery!;
+  const allWork = steps.reduce((product, { success, rush = success }) => product * rush, 1);
+  return [
+    ...observeAll([detect, declare, ...steps.map(({ takes }) => takes)]),
+    ...findMeasuredDurationSamples(manual, 1 - allWork),
+  ];
+}
+
+/**
+ * Covers what stops the whole service: disruptions, corruption, storage, and a failure domain that holds everything.
+ */
+function observeServiceRecovery({ config, nodes }: CompiledCluster, of: DisruptionClass): MeasuredDurationSample[] {
+  const { disruptions = [], storage, sites = [] } = config;
+  return observeAll([
+    ...disruptions.flatMap(({ disruption, found, mended }) => (disruption === of ? [found, mended] : [])),
+    ...(of === "node" ? [storage?.restore, storage?.head?.repair] : []),
+    ...sites.flatMap(({ kind, fails }, domain) =>
+      DISRUPTION_CLASS_BY_DOMAIN_KIND[kind] === of && domainHoldsAllData(config, nodes, domain)
+        ? [fails?.repair, fails?.restart]
+        : [],
+    ),
+  ]);
+}
+
+/**
+ * Returns the largest share of recoveries that could be on time whatever the measured durations are, since some fail
+ * and wait too long for an operator.
+ */
+function computeCeiling(cluster: CompiledCluster, of: DisruptionClass, seconds: number): number {
+  const { recovery, takeover } = cluster.config;
+  const [success, manual] = losesSite(cluster, of)
+    ? [recovery!.steps.reduce((product, step) => product * Math.max(step.success, step.rush ?? 0), 1), recovery!.manual]
+    : [takeover.coverage, takeover.manual];
+  const failsOver = cluster.hasSpares && listFaults(cluster, of).every(({ inPlace }) => !inPlace);
+  if (!failsOver || findMeasuredDurationSamples(manual).length > 0) return 1;
+  return 1 - (1 - success) * exp(-manual.cumulativeHazard(seconds));
+}

@@ -1,0 +1,377 @@
+import { roundDurationUp } from "../../input/units/roundDuration.js";
+import { minBy } from "../../kernel/collections.js";
+import { explainUnmodeledDisruption, formatRtoRpoTarget } from "../../objectives/formatRtoRpoCompliance.js";
+import type { BestAttainableRelaxationRule } from "../../objectives/objectiveDefinition.js";
+import { getObjectiveDefinition, type ObjectiveName } from "../../objectives/registry.js";
+import {
+  getRtoRpoForDisruption,
+  listRtoRpoTargets,
+  type RtoRpoObjective,
+  type RtoRpoTarget,
+  withRtoRpoTarget,
+} from "../../objectives/rtoRpoTargets.js";
+import { isDisruptionClassUnmodeled } from "../../objectives/verdict.js";
+import type { InfeasibilityReport, RequirementRelaxation } from "../../results/planResultSchema.js";
+import { formatCandidate } from "../candidates/candidateNames.js";
+import type { ExcludedDesign, PlanCandidate } from "../candidates/generateCandidates.js";
+import {
+  type CandidatesWithEvaluator,
+  expandPracticeVariants,
+  findCheapestFeasible,
+  findThresholdByBisection,
+  MAX_SEARCHED_RTO,
+  rankByTotalCost,
+} from "../candidates/recommendationSearch.js";
+import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
+import { explainExternalDowntimeFloor } from "../environment/downtimeFloor.js";
+import {
+  chooseCheapestPractices,
+  listPracticeVariants,
+  withOperatingPractices,
+} from "../environment/practiceVariants.js";
+import {
+  assessCandidate,
+  listStatedObjectives,
+  type PlanRequirements,
+  withObjective,
+  withOnlyObjective,
+  withoutObjective,
+} from "../evaluation/assessCandidate.js";
+import { annualDowntime } from "../evaluation/candidateEvaluator.js";
+import { createCandidateWithMetrics, type VerdictSimulationEffort } from "../evaluation/metricsForObjectiveChecks.js";
+import { applyAllTunableSettings } from "../settings/tuneSettings.js";
+
+/** A relaxation of an objective, as opposed to a constraint. */
+interface ObjectiveRelaxation extends RequirementRelaxation {
+  readonly objective: ObjectiveName;
+  readonly after?: ObjectiveRelaxation;
+}
+
+/**
+ * Explains why nothing is feasible: how many candidates each objective excludes alone, and the smallest relaxations
+ * that help.
+ * @param constraintRelaxations constraints whose removal makes a candidate feasible.
+ * @param nearest the rejected design that came closest.
+ */
+export function explainInfeasibility(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  constraintRelaxations: readonly RequirementRelaxation[],
+  nearest: ExcludedDesign | undefined,
+): Omit<InfeasibilityReport, "searchEnd"> {
+  if (candidateSet.candidates.length === 0) {
+    const [first] = constraintRelaxations;
+    const parts = [
+      "no design fits",
+      ...(nearest ? [`${nearest.architecture} comes nearest, but ${nearest.why}`] : []),
+      ...(first ? [`the nearest way out: ${first.text}`] : []),
+    ];
+    return { excludes: [], relaxations: constraintRelaxations, text: parts.join("; ") };
+  }
+  const [absent] = listUnmodeledTargets(candidateSet, requirements);
+  if (absent !== undefined) return { excludes: [], relaxations: [], text: absent };
+  const alone = listStatedObjectives(requirements).flatMap(
+    (objective) => relaxObjective(candidateSet, requirements, objective) ?? [],
+  );
+  const relaxed = alone.length + constraintRelaxations.length > 0 ? alone : relaxSeveral(candidateSet, requirements);
+  relaxed.sort((a, b) => totalRelaxationFactor(a, requirements) - totalRelaxationFactor(b, requirements));
+  const relaxations = [...relaxed, ...constraintRelaxations];
+  const excludes = listStatedObjectives(requirements).map((objective) =>
+    countExcluded(candidateSet, requirements, objective, relaxations),
+  );
+  return { excludes, relaxations, text: formatObstacle(candidateSet, requirements, excludes, relaxations) };
+}
+
+/** Lists the targets for disruption classes that no candidate models. With one of these, no relaxation can help. */
+const listUnmodeledTargets = ({ candidates }: CandidatesWithEvaluator, requirements: PlanRequirements): string[] =>
+  listStatedObjectives(requirements).flatMap((objective) =>
+    listTargetsToRelax(requirements, objective)
+      .filter((time) => candidates.every(({ design }) => isDisruptionClassUnmodeled(design.model, time)))
+      .map(({ of }) => `${getObjectiveLabel(objective)} of ${of} cannot be judged: ${explainUnmodeledDisruption(of!)}`),
+  );
+
+/** Lists the time targets of an objective; none if it is not a time. */
+const listTargetsToRelax = ({ objectives }: PlanRequirements, objective: ObjectiveName): RtoRpoTarget[] =>
+  getObjectiveDefinition(objective).relaxation.to === "search"
+    ? listRtoRpoTargets(objectives[objective] as RtoRpoObjective)
+    : [];
+
+function formatObstacle(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  excludes: InfeasibilityReport["excludes"],
+  relaxations: InfeasibilityReport["relaxations"],
+): string {
+  const total = candidateSet.candidates.length;
+  const worst = [...excludes].sort((a, b) => b.candidates - a.candidates)[0];
+  const floor =
+    worst?.objective === "availability" && worst.candidates === total
+      ? (explainExternalDowntimeFloor(candidateSet, requirements) ??
+        explainDowntimeFloor(expandPracticeVariants(candidateSet)))
+      : "";
+  const headline = worst
+    ? `${getObjectiveLabel(worst.objective)} alone ${formatExcludedCandidateCount(worst, total)}${floor}`
+    : "";
+  const [nearest] = relaxations;
+  return nearest ? `${headline}; the nearest way out: ${nearest.text}` : `${headline}; no way out was found`;
+}
+
+/** Names the cause of most of the downtime of the most available candidate, unless that is a node failure mode. */
+function explainDowntimeFloor({ candidates, evaluator }: CandidatesWithEvaluator): string {
+  const down = (candidate: PlanCandidate) => annualDowntime(evaluator.measure(candidate));
+  const mostAvailable = minBy(candidates, down);
+  const modes = mostAvailable.scenario.spec.classes.flatMap((kind) => kind.modes.map(({ name }) => name));
+  const entries = Object.entries(evaluator.measure(mostAvailable).origins);
+  const origins = entries.map(([name, { mean }]) => ({ name, down: mean ?? 0 }));
+  const max = origins.reduce((worst, next) => (next.down > worst.down ? next : worst), { name: "", down: 0 });
+  const share = max.down / origins.reduce((sum, { down }) => sum + down, Number.MIN_VALUE);
+  if (share < 0.5 || modes.includes(max.name)) return "";
+  return `, as even of the least downtime ${Math.floor(100 * share)} % begins with ${max.name}, which more nodes do not help`;
+}
+
+/** Formats an exclusion count, as in "excludes 7 of 9 candidates". */
+export function formatExcludedCandidateCount(
+  { candidates, unclear }: InfeasibilityReport["excludes"][number],
+  total: number,
+): string {
+  const text = `excludes ${candidates === total ? "all" : candidates} of ${total} candidates`;
+  return unclear > 0 ? `${text} (${unclear} more: too close to tell)` : text;
+}
+
+/** Returns the name of an objective for use in a sentence, such as "the RTO". */
+export const getObjectiveLabel = (objective: ObjectiveName): string => getObjectiveDefinition(objective).label;
+
+/**
+ * Counts the candidates that one objective excludes alone.
+ * @param options the relaxations. The candidates they lead to were assessed thoroughly, and that assessment counts.
+ */
+function countExcluded(
+  { candidates, evaluator }: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  objective: ObjectiveName,
+  options: readonly RequirementRelaxation[],
+): InfeasibilityReport["excludes"][number] {
+  const alone = withOnlyObjective(requirements, objective);
+  const isRelaxationTarget = (candidate: PlanCandidate) =>
+    options.some(({ to }) => listPracticeVariants(getCandidateBeforePractices(candidate)).some(({ id }) => id === to));
+  const excluded = candidates
+    .map((candidate) => chooseCheapestPractices(evaluator, candidate, alone))
+    .map((candidate) =>
+      assessCandidate(evaluator, candidate, alone, isRelaxationTarget(candidate) ? "thorough" : "short"),
+    )
+    .filter(({ feasible }) => !feasible);
+  const unclear = excluded.filter((assessment) => assessment.unclear).length;
+  return { objective, candidates: excluded.length - unclear, unclear };
+}
+
+/** Finds the smallest relaxation of one objective that makes a candidate feasible; null if none does. */
+function relaxObjective(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  objective: ObjectiveName,
+  times = listTargetsToRelax(requirements, objective),
+): ObjectiveRelaxation | null {
+  const { relaxation } = getObjectiveDefinition(objective);
+  switch (relaxation.to) {
+    case "reach":
+      return relaxToAttainable(candidateSet, requirements, objective, relaxation);
+    case "search": {
+      const options = times.flatMap(
+        (time) => relaxTime(candidateSet, requirements, objective, relaxation.text, time) ?? [],
+      );
+      return options.sort((a, b) => relaxationFactor(a, requirements) - relaxationFactor(b, requirements))[0] ?? null;
+    }
+    case "drop": {
+      const found = findCheapestFeasible(
+        candidateSet,
+        withoutObjective(requirements, objective),
+        "thorough",
+      )?.candidate;
+      return found
+        ? { objective, value: 1, to: found.id, text: `${relaxation.text}, with ${formatCandidate(found)}` }
+        : null;
+    }
+  }
+}
+
+/** A gain of less than 1% does not justify a more expensive candidate. */
+const TIE_FACTOR = 1.01;
+
+/**
+ * Relaxes an objective to the best value that a candidate meeting all others is known to attain. Ties go to the
+ * cheapest.
+ */
+function relaxToAttainable(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  objective: ObjectiveName,
+  gives: BestAttainableRelaxationRule<unknown>,
+): ObjectiveRelaxation | null {
+  const others = withoutObjective(requirements, objective);
+  const target = requirements.objectives[objective];
+  const options = expandPracticeVariants(candidateSet).candidates.map((candidate) => {
+    const evidence = createCandidateWithMetrics(candidateSet.evaluator, candidate, "short");
+    return { candidate, known: evidence, reach: gives.reach(evidence) };
+  });
+  options.sort((a, b) => a.reach - b.reach || a.candidate.infrastructure - b.candidate.infrastructure);
+  const isFeasible = ({ candidate, reach }: (typeof options)[number]) =>
+    reach < Number.POSITIVE_INFINITY && assessCandidate(candidateSet.evaluator, candidate, others, "thorough").feasible;
+  const best = options.find(isFeasible);
+  if (!best) return null;
+  const tied = options.filter(({ reach }) => reach <= TIE_FACTOR * best.reach);
+  tied.sort((a, b) => a.candidate.infrastructure - b.candidate.infrastructure);
+  const { candidate, known: evidence, reach } = tied.find(isFeasible) ?? best;
+  const value = toMinimized(gives, reach);
+  const text = `${gives.text(value, evidence, target)}, with ${formatCandidate(candidate)}`;
+  return { objective, value, ...gives.extraFields?.(target), to: candidate.id, text };
+}
+
+const toMinimized = (gives: BestAttainableRelaxationRule<unknown>, value: number): number =>
+  gives.toMinimized?.(value) ?? value;
+
+/**
+ * Finds the shortest time at which a candidate is feasible. Quick assessments find the candidate (the cheapest within
+ * 3%), and a thorough one finds the time that it is known to meet.
+ */
+function relaxTime(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  objective: ObjectiveName,
+  noun: string,
+  { of, seconds }: RtoRpoTarget,
+): ObjectiveRelaxation | null {
+  const target = Math.max(1, seconds);
+  const scope = of && { of };
+  const at = (requirements: PlanRequirements, seconds: number) =>
+    applyRelaxation(requirements, { objective, value: seconds, ...scope });
+  const from = (candidate: PlanCandidate, effort: VerdictSimulationEffort, max: number) =>
+    findThresholdByBisection(
+      (seconds) => assessCandidate(candidateSet.evaluator, candidate, at(requirements, seconds), effort).feasible,
+      target,
+      max,
+    );
+  let best: { value: number; candidate: PlanCandidate } | null = null;
+  for (const candidate of rankByTotalCost(candidateSet, requirements)) {
+    const max: number = best ? best.value / MIN_SPEEDUP : MAX_SEARCHED_RTO;
+    const found: ReturnType<typeof from> = max >= target ? from(candidate, "short", max) : null;
+    if (found) best = { value: found.at, candidate };
+  }
+  const found = best && from(best.candidate, "thorough", best.value);
+  if (!best || !found) return null;
+  // Tuning may achieve a shorter time. If that requires simulated years, it is tried on this candidate only.
+  const isMet = (seconds: number) => findCheapestFeasible(candidateSet, at(requirements, seconds), "short") !== null;
+  const cluster =
+    candidateSet.tuningContext &&
+    applyAllTunableSettings(
+      candidateSet.tuningContext,
+      getCandidateBeforePractices(best.candidate),
+      at(requirements, found.at),
+    );
+  const tuned = cluster && withOperatingPractices(cluster, best.candidate.practices);
+  const shorter =
+    getObjectiveDefinition(objective).basis === "figures"
+      ? findThresholdByBisection(isMet, target, found.at)
+      : tuned && from(tuned, "short", Math.max(target, found.at / MIN_SPEEDUP));
+  const value = roundDurationUp(shorter && isMet(roundDurationUp(shorter.at)) ? shorter.at : found.at);
+  const to = findCheapestFeasible(candidateSet, at(requirements, value), "thorough")?.candidate ?? best.candidate;
+  const text = `${noun} of ${formatRtoRpoTarget({ ...scope, seconds: value })}, with ${formatCandidate(to)}`;
+  return { objective, ...scope, value, to: to.id, text };
+}
+
+/** The factor by which a more expensive candidate must be faster to be the better relaxation. */
+const MIN_SPEEDUP = 1.03;
+
+/** If relaxing one objective is not enough, relaxes two, or else as many as needed. */
+function relaxSeveral(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
+  const pairs = relaxPairs(candidateSet, requirements);
+  return pairs.length > 0 ? pairs : relaxSequentially(candidateSet, requirements);
+}
+
+/**
+ * Adds the objectives one by one, and time targets class by class. Each that cannot be met along with the earlier ones
+ * is relaxed as far as needed.
+ */
+function relaxSequentially(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+): ObjectiveRelaxation[] {
+  const parts = listStatedObjectives(requirements).flatMap((objective) => {
+    const times = listTargetsToRelax(requirements, objective).filter(({ of }) => of !== undefined);
+    return (times.length > 0 ? times : [undefined]).map((time) => ({ objective, time }));
+  });
+  let applied = listStatedObjectives(requirements).reduce(withoutObjective, requirements);
+  let last: ObjectiveRelaxation | undefined;
+  for (const { objective, time } of parts) {
+    const before = (applied.objectives[objective] ?? {}) as RtoRpoObjective;
+    applied = withObjective(
+      applied,
+      objective,
+      time ? withRtoRpoTarget(before, time) : requirements.objectives[objective],
+    );
+    if (findCheapestFeasible(candidateSet, applied, "thorough")) continue;
+    const found = relaxObjective(candidateSet, applied, objective, time && [time]);
+    if (!found) return [];
+    applied = applyRelaxation(applied, found);
+    last = last ? chainRelaxations(last, found) : found;
+  }
+  return last ? [last] : [];
+}
+
+/** Combines two relaxations that are applied one after the other. */
+const chainRelaxations = (after: ObjectiveRelaxation, found: ObjectiveRelaxation): ObjectiveRelaxation => ({
+  ...found,
+  after,
+  text: `${after.text.replace(/, with .*/, "")} and ${found.text}`,
+});
+
+/** For each pair of objectives, relaxes the first as far as needed while ignoring the second, and then the second. */
+function relaxPairs(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
+  return listStatedObjectives(requirements).flatMap((first) =>
+    listStatedObjectives(requirements).flatMap((second): ObjectiveRelaxation[] => {
+      const after =
+        first === second ? null : relaxObjective(candidateSet, withoutObjective(requirements, second), first);
+      const found = after && relaxObjective(candidateSet, applyRelaxation(requirements, after), second);
+      return after && found ? [chainRelaxations(after, found)] : [];
+    }),
+  );
+}
+
+/** Returns the requirements with a relaxation applied. */
+function applyRelaxation(
+  requirements: PlanRequirements,
+  { objective, of, value }: Pick<ObjectiveRelaxation, "objective" | "of" | "value">,
+): PlanRequirements {
+  switch (getObjectiveDefinition(objective).relaxation.to) {
+    case "reach":
+      return withObjective(requirements, objective, value);
+    case "search": {
+      const target = requirements.objectives[objective] as RtoRpoObjective;
+      return withObjective(requirements, objective, withRtoRpoTarget(target, { ...(of && { of }), seconds: value }));
+    }
+    case "drop":
+      return withoutObjective(requirements, objective);
+  }
+}
+
+/** Returns the combined factor by which a chain of relaxations loosens the objectives. */
+function totalRelaxationFactor(change: ObjectiveRelaxation, requirements: PlanRequirements): number {
+  return (
+    relaxationFactor(change, requirements) * (change.after ? totalRelaxationFactor(change.after, requirements) : 1)
+  );
+}
+
+function relaxationFactor({ objective, of, value }: ObjectiveRelaxation, { objectives }: PlanRequirements): number {
+  const target = objectives[objective];
+  const { relaxation } = getObjectiveDefinition(objective);
+  switch (relaxation.to) {
+    case "reach":
+      return toMinimized(relaxation, value) / Math.max(toMinimized(relaxation, target as number), Number.MIN_VALUE);
+    case "search":
+      return (
+        value / Math.max((of ? getRtoRpoForDisruption(target as RtoRpoObjective, of) : (target as number)) ?? 0, 1e-9)
+      );
+    case "drop":
+      // The size of this relaxation is unknown, so it sorts last.
+      return Number.MAX_VALUE;
+  }
+}

@@ -1,0 +1,90 @@
+// Results as one table of designs × sweep points × metrics. A run is one row, a comparison has a row per design, and a
+// sweep a row per point. A stack has the metrics and objectives of a row, plus its services. Texts, tables, charts and
+// exit codes all use these rows.
+
+import { minBy, unique } from "../kernel/collections.js";
+import type { ObjectiveVerdict } from "../objectives/objectiveResultSchemas.js";
+import type { ComparisonResult } from "./comparisonResultSchema.js";
+import type { Estimate, RunResult } from "./runResult.js";
+import type { SweepCoordinates, SweepResult } from "./sweepResultSchema.js";
+
+/** The result of one design at one sweep point. `at` is empty if nothing is varied. */
+export type NamedRunResult = RunResult & { readonly name: string; readonly at: SweepCoordinates };
+
+/** Converts a run, comparison or sweep to named rows. Sweep points with an invalid cluster are skipped. */
+export function toNamedRunResults(
+  output: RunResult | Pick<ComparisonResult, "results"> | SweepResult,
+): NamedRunResult[] {
+  if ("points" in output)
+    return output.points.flatMap(({ at, result }) => (result ? [{ ...result, at, name: formatSweepPoint(at) }] : []));
+  const results = "results" in output ? output.results : [output];
+  const name =
+    NAMING_SCHEMES.find((scheme) => collectDistinctTexts(results, scheme).length === results.length) ??
+    NAMING_SCHEMES.at(-1)!;
+  return results.map((result) => ({ ...result, at: {}, name: name(result) }));
+}
+
+/** Designs are named by the first of these schemes that distinguishes them. */
+const NAMING_SCHEMES: readonly ((result: RunResult) => string)[] = [
+  ({ architecture }) => architecture,
+  ({ scenario }) => scenario,
+  ({ architecture, nodes }) => `${architecture} of ${nodes}`,
+  ({ architecture, scenario, nodes }) => `${scenario} (${architecture}, ${nodes})`,
+];
+
+/** Formats the values at a sweep point: "nodes 4, repair 8h". */
+export const formatSweepPoint = (at: SweepCoordinates): string =>
+  Object.entries(at)
+    .map(([name, value]) => `${name} ${value}`)
+    .join(", ");
+
+/** Collects the distinct texts that `select` returns for the rows. */
+export const collectDistinctTexts = <Of>(
+  rows: readonly Of[],
+  select: (row: Of) => string | readonly string[],
+): string[] => unique(rows.flatMap(select));
+
+/**
+ * Finds the row with the least downtime (by its upper bound if no outage was observed), and the rows whose confidence
+ * intervals overlap with it.
+ */
+export function findLowestDowntimeResult<One extends RunResult>(rows: readonly One[]): { best: One; tied: One[] } {
+  const downtime = (row: One) => getServiceDowntime(row).mean ?? getServiceDowntime(row).high;
+  const best = minBy(rows, downtime);
+  return {
+    best,
+    tied: rows.filter((row) => row !== best && getServiceDowntime(row).low <= getServiceDowntime(best).high),
+  };
+}
+
+export const getServiceDowntime = ({ perService }: RunResult): Estimate => perService.downtimePerYear;
+
+/** Lists the names of the objectives that have the given verdict. */
+export const listObjectivesByVerdict = (
+  { objectives }: Pick<RunResult, "objectives">,
+  verdict: ObjectiveVerdict,
+): string[] => objectives.filter((objective) => objective.verdict === verdict).map(({ name }) => name);
+
+/** Returns the combined verdict of all objectives; "none" if there are none. */
+export const getOverallVerdict = (output: Pick<RunResult, "objectives">): ObjectiveVerdict | "none" =>
+  (["missed", "undecided", "met"] as const).find((verdict) => listObjectivesByVerdict(output, verdict).length > 0) ??
+  "none";
+
+/** Whether every stated objective is met. */
+export const meetsAllObjectives = (row: Pick<RunResult, "objectives">): boolean =>
+  row.objectives.every(({ verdict }) => verdict === "met");
+
+/** Lists each distinct warning with the rows that it applies to. */
+export function groupRunResultsByWarning(
+  rows: readonly NamedRunResult[],
+): (NamedRunResult["warnings"][number] & { readonly of: readonly NamedRunResult[] })[] {
+  const concerned = new Map<string, { code: string; text: string; of: NamedRunResult[] }>();
+  for (const row of rows) {
+    for (const { code, text } of row.warnings) {
+      const warning = concerned.get(`${code} ${text}`) ?? { code, text, of: [] };
+      if (warning.of.at(-1) !== row) warning.of.push(row);
+      concerned.set(`${code} ${text}`, warning);
+    }
+  }
+  return [...concerned.values()];
+}

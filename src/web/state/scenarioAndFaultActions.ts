@@ -1,0 +1,182 @@
+import { batch, signal } from "@preact/signals";
+import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import { EngineWorker } from "../engineWorker.js";
+import type { PlaybackScenarioAndFaults, ScheduledFault, ShareLinkState } from "../shareLink.js";
+import {
+  ignoreQuickEstimateFailure,
+  MAX_COMPARED_SCENARIOS,
+  metricsByScenario,
+  scenariosKeptForComparison,
+  storeScenarioMetrics,
+} from "./longRunMetrics.js";
+import { plannerFormAnswers, requestPlannerRecommendation } from "./plannerState.js";
+import {
+  currentPlayback,
+  playbackTime,
+  playbackTimeScale,
+  previousPlayback,
+  seekPlayback,
+  startPlaybackAt,
+} from "./playbackState.js";
+
+export const DEFAULT_PLAYBACK_SCENARIO: PlaybackScenarioAndFaults = {
+  scenario: `title: What happens when a server dies?
+architecture: active-passive
+nodes: 2
+detection: {heartbeat: {every: 1s, misses: 3}}
+takeover: 5s
+downtimeCost: $500/min
+`,
+};
+
+/** The worker for calls that return at once. Long computations have their own workers. */
+export const quickCallEngineWorker = new EngineWorker();
+
+/** The message shown to the user: why something was not done, or what else was done. */
+export const userNoticeMessage = signal("");
+/** Control values that the playback does not reflect yet. */
+export const pendingDesignControlValues = signal<Readonly<Record<string, string | undefined>>>({});
+export const pendingScenarioEditCount = signal(0);
+
+let queue = Promise.resolve();
+
+/**
+ * Queues a change, so that each starts from the state the previous one left. A change that fails leaves the state
+ * untouched.
+ */
+function enqueue(change: () => Promise<void>): Promise<void> {
+  pendingScenarioEditCount.value++;
+  userNoticeMessage.value = "";
+  queue = queue
+    .then(change)
+    .catch(({ message }: Error) => {
+      userNoticeMessage.value = message;
+    })
+    .finally(() => pendingScenarioEditCount.value--);
+  return queue;
+}
+
+/** Displays a setup next to another playback, and plays it from `from` or else from shortly before its last fault. */
+async function loadSetup(
+  setting: PlaybackScenarioAndFaults,
+  other: ExperimentPlayback | undefined,
+  from?: number,
+): Promise<void> {
+  const play = await quickCallEngineWorker.call("simulateExperimentPlayback", setting);
+  if (!play) return loadRecommendation(setting.scenario);
+  batch(() => {
+    currentPlayback.value = play;
+    previousPlayback.value = other;
+    startPlaybackAt(
+      from ?? playbackTimeScale.value.toMoment(playbackTimeScale.value.toPosition(play.faults.at(-1)!.at) - 0.5),
+    );
+  });
+  const { scenario } = play.setting;
+  if (metricsByScenario.value.has(scenario)) return;
+  quickCallEngineWorker
+    .call("computeQuickMetrics", scenario)
+    .then((metrics) => storeScenarioMetrics(scenario, metrics), ignoreQuickEstimateFailure);
+}
+
+/** Handles a scenario that has needs but no design, by playing the recommended design once the planner has found it. */
+async function loadRecommendation(needs: string): Promise<void> {
+  if (!currentPlayback.value) await loadSetup(DEFAULT_PLAYBACK_SCENARIO, undefined, 0);
+  userNoticeMessage.value = "This scenario asks what to build. Another design plays until the advice is found.";
+  requestPlannerRecommendation(needs).then(async (scenario) => {
+    if (scenario !== null) await playScenarioFromStart({ scenario });
+    userNoticeMessage.value = `${scenario === null ? "No design is advised, and another one plays" : "This is the design that is advised"}. Decide, below, says why.`;
+  });
+}
+
+/** Plays a setup from the start, with nothing to compare it to. */
+export const playScenarioFromStart = (setting: PlaybackScenarioAndFaults): Promise<void> =>
+  enqueue(() => loadSetup(setting, undefined, 0));
+
+/** Applies a hand-edited scenario. Faults in the text take precedence over those injected on the page. */
+export const applyScenarioText = (scenario: string): Promise<void> =>
+  enqueue(() => {
+    const { service, faults } = currentPlayback.value!.setting;
+    return loadSetup(
+      { scenario, service, faults: /\bexperiment"?:/i.test(scenario) ? undefined : faults },
+      currentPlayback.value,
+      0,
+    );
+  });
+
+/** Injects a fault at the current playback time, replacing all later faults. */
+export function injectFaultNow(fault: Omit<ScheduledFault, "at">): Promise<void> {
+  // Use the next millisecond, so that what has just happened stays in the past.
+  const at = Math.floor(playbackTime.value * 1000 + 1.5) / 1000;
+  return enqueue(() => {
+    const { setting, faults } = currentPlayback.value!;
+    const past = faults.filter((entry) => entry.at <= at).map((entry) => entry.fault);
+    return loadSetup({ ...setting, faults: [...past, { at: `${at}s`, ...fault }] }, currentPlayback.value, at);
+  });
+}
+
+/**
+ * Sets a control and plays the changed design. While a slider moves, only its latest value is played, and compared with
+ * the `baseline` it started from.
+ */
+export function changeDesignControlAndReplay(
+  name: string,
+  value: string,
+  baseline?: ExperimentPlayback,
+): Promise<void> {
+  pendingDesignControlValues.value = { ...pendingDesignControlValues.value, [name]: value };
+  const isLatest = () => pendingDesignControlValues.value[name] === value;
+  return enqueue(async () => {
+    if (!isLatest()) return;
+    try {
+      const { setting, drill } = currentPlayback.value!;
+      const { scenario, dropped } = await quickCallEngineWorker.call(
+        "applyControlToScenarioText",
+        setting.scenario,
+        setting.service,
+        drill,
+        name,
+        value,
+      );
+      await loadSetup({ ...setting, scenario }, baseline ?? currentPlayback.value);
+      userNoticeMessage.value =
+        dropped.length > 0 ? `Left out, as it does not fit this design: ${dropped.join(", ")}.` : "";
+    } finally {
+      if (isLatest()) pendingDesignControlValues.value = { ...pendingDesignControlValues.value, [name]: undefined };
+    }
+  });
+}
+
+export function swapWithPreviousPlayback(): void {
+  batch(() => {
+    [currentPlayback.value, previousPlayback.value] = [previousPlayback.value, currentPlayback.value];
+  });
+}
+
+export const capturePageState = (): ShareLinkState => ({
+  setting: currentPlayback.value!.setting,
+  before: previousPlayback.value?.setting,
+  moment: playbackTime.value,
+  kept: scenariosKeptForComparison.value,
+  answers: plannerFormAnswers.value,
+});
+
+/** Restores shared page state. If that fails and nothing is displayed yet, it plays `fallback`. */
+export const restorePageState = (
+  load: () => Promise<ShareLinkState>,
+  fallback: PlaybackScenarioAndFaults,
+): Promise<void> =>
+  enqueue(async () => {
+    try {
+      const state = await load();
+      await loadSetup(
+        state.setting,
+        (state.before && (await quickCallEngineWorker.call("simulateExperimentPlayback", state.before))) ?? undefined,
+        0,
+      );
+      if (state.moment !== undefined) seekPlayback(state.moment);
+      scenariosKeptForComparison.value = state.kept?.slice(0, MAX_COMPARED_SCENARIOS) ?? [];
+      plannerFormAnswers.value = state.answers ?? {};
+    } finally {
+      if (!currentPlayback.value) await loadSetup(fallback, undefined, 0);
+    }
+  });

@@ -1,0 +1,70 @@
+import { computed } from "@preact/signals";
+import { currentPlayback } from "../state/playbackState.js";
+import { pendingScenarioEditCount, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
+import { AnimatedClusterDiagram } from "./clusterDiagramView.js";
+import { ScenarioComparisonPanel } from "./comparePanel.js";
+import { DesignControls } from "./designControls.js";
+import { LatestPlaybackEvents, PlaybackEventLogPanel } from "./eventLog.js";
+import { ExampleFaultButtons, FaultPicker } from "./faultControls.js";
+import { LongRunMetricsPanel } from "./longRunMetricsPanel.js";
+import { PlannerFormPanel } from "./plannerPanel.js";
+import { ScenarioEditAndExportPanel, ShareButtons } from "./scenarioEditAndExportPanel.js";
+import { PlaybackTimeline } from "./timeline.js";
+
+const isBusy = computed(() => pendingScenarioEditCount.value > 0);
+
+export function FailoverExplorerPage() {
+  const play = currentPlayback.value;
+  return (
+    <>
+      <header>
+        <span class="brand">hasim</span>
+        <h1>{play ? (play.title ?? play.result.experiment.architecture) : "Starting the cluster…"}</h1>
+        {play && <ShareButtons />}
+      </header>
+      <main aria-busy={isBusy}>
+        {play && (
+          <>
+            <div class="column">
+              <section class="card theatre" aria-label="A failure, played">
+                <ExampleFaultButtons play={play} />
+                <AnimatedClusterDiagram play={play} />
+                <FaultPicker />
+                <LatestPlaybackEvents play={play} />
+                <PlaybackTimeline play={play} />
+                <PlaybackEventLogPanel play={play} />
+              </section>
+            </div>
+            <div class="column">
+              <section class="card" aria-label="The design over the years">
+                <DesignControls play={play} />
+                <LongRunMetricsPanel play={play} />
+              </section>
+              <ScenarioEditAndExportPanel play={play} />
+            </div>
+            <div class="column">
+              <ScenarioComparisonPanel play={play} />
+              <PlannerFormPanel />
+            </div>
+          </>
+        )}
+        <Notice />
+      </main>
+    </>
+  );
+}
+
+function Notice() {
+  return (
+    <div role="alert" class="notice">
+      {userNoticeMessage.value !== "" && (
+        <>
+          <p>{userNoticeMessage.value}</p>
+          <button type="button" onClick={() => (userNoticeMessage.value = "")}>
+            Close
+          </button>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+import { useSignal } from "@preact/signals";
+import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import { encodeShareLink } from "../shareLink.js";
+import { metricsByScenario } from "../state/longRunMetrics.js";
+import { applyScenarioText, capturePageState, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
+
+function download(file: string, text: string): void {
+  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  Object.assign(document.createElement("a"), { href, download: file }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+async function copyLink(): Promise<void> {
+  history.replaceState(null, "", await encodeShareLink(capturePageState()));
+  const local =
+    location.protocol === "file:"
+      ? " It names a file on this computer: for somebody elsewhere, use Save page and send that."
+      : "";
+  try {
+    await navigator.clipboard.writeText(location.href);
+    userNoticeMessage.value = `Link copied: scenario, seed and this moment.${local}`;
+  } catch {
+    userNoticeMessage.value = `The link is in the address bar; copy it from there.${local}`;
+  }
+}
+
+/** Downloads the page as a file that opens in its current state. */
+function savePage(): void {
+  const copy = document.documentElement.cloneNode(true) as HTMLElement;
+  copy.querySelector("#page")!.replaceChildren();
+  copy.querySelector("#given")!.textContent = JSON.stringify(capturePageState()).replaceAll("<", "\\u003c");
+  download("failover.html", `<!doctype html>\n${copy.outerHTML}`);
+}
+
+export const ShareButtons = () => (
+  <div class="row last">
+    <button type="button" onClick={savePage}>
+      Save page
+    </button>
+    <button type="button" class="main" onClick={copyLink}>
+      Copy link
+    </button>
+  </div>
+);
+
+export function ScenarioEditAndExportPanel({ play: { setting, drill, json } }: { play: ExperimentPlayback }) {
+  const { scenario } = setting;
+  const typed = useSignal({ base: scenario, text: scenario });
+  const text = typed.value.base === scenario ? typed.value.text : scenario;
+  const apply = async () => {
+    await applyScenarioText(text);
+    if (userNoticeMessage.value === "") typed.value = { base: text, text };
+  };
+  return (
+    <section class="card" aria-label="Take it with you">
+      <EquivalentCliCommand
+        name="run"
+        file="scenario.yaml"
+        text={scenario}
+        json={metricsByScenario.value.get(scenario)?.printed?.json}
+      />
+      <textarea
+        aria-label="The scenario"
+        spellcheck={false}
+        rows={Math.min(16, text.split("\n").length)}
+        value={text}
+        onInput={(event) => (typed.value = { base: scenario, text: event.currentTarget.value })}
+      />
+      {text !== scenario && (
+        <button type="button" class="main" onClick={apply}>
+          Play this text
+        </button>
+      )}
+      <EquivalentCliCommand name="drill" file="drill.yaml" text={drill} json={json} />
+      <details>
+        <summary>The same with its faults</summary>
+        <pre>{drill}</pre>
+      </details>
+    </section>
+  );
+}
+
+/**
+ * Shows the command that gives the same result as the page, with buttons to save its input file and its JSON output.
+ */
+export const EquivalentCliCommand = ({
+  name,
+  file,
+  text,
+  json,
+}: {
+  name: string;
+  file: string;
+  text: string;
+  json?: string | undefined;
+}) => (
+  <p class="row command">
+    <code>
+      hasim {name} {file}
+    </code>
+    {json && (
+      <button type="button" class="small" aria-label={`JSON of ${name}`} onClick={() => download(`${name}.json`, json)}>
+        JSON
+      </button>
+    )}
+    <button type="button" class="small" aria-label={`Save ${file}`} onClick={() => download(file, text)}>
+      Save
+    </button>
+  </p>
+);
