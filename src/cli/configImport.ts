@@ -19,7 +19,7 @@ import { buildImportSummaryAndScenario } from "../study/configReview/systemToSce
 import type { Flags } from "./flags/flagHelpers.js";
 import { detectTerminalStyle } from "./flags/outputFlags.js";
 import { readScenarioOverrides } from "./flags/scenarioFlags.js";
-import { overlayFileWithScenario, readThirdPartyFile } from "./inputFiles.js";
+import { readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
 
 /**
  * What a command makes of imported files: a stack of dependent services, one cluster, one cluster on a platform, or the
@@ -75,7 +75,7 @@ export function importAsScenario(files: readonly string[], flags: Flags, scope: 
     ...system,
     services: adapted.map((service) => withNodes(withPlatform(service, flags.platform), flags.nodes)),
   });
-  overlayFileWithScenario(files[0]!, imported.scenario);
+  substituteScenarioForFile(files[0]!, imported.scenario);
   return escapeControlChars(
     formatConfigImportHeader(imported, listImportedConfigFindings(system), others, detectTerminalStyle().width),
   );

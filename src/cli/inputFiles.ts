@@ -35,7 +35,7 @@ const pipeContents = new Map<string, Uint8Array>();
 const importedScenarios = new Map<string, string>();
 
 /** Makes `file` read as `scenario` for the rest of this invocation. */
-export const overlayFileWithScenario = (file: string, scenario: string): void =>
+export const substituteScenarioForFile = (file: string, scenario: string): void =>
   void importedScenarios.set(file, scenario);
 
 /** Removes the line number from a problem in an imported scenario, whose lines are not those of the original file. */

@@ -99,7 +99,7 @@ export const CLUSTER_MECHANISMS: readonly ClusterMechanism[] = [
 
 /**
  * Lists which mechanisms receive each signal and answer each gate, and in which order. Read from top to bottom, the
- * signals follow the course of one failure. A cluster has exactly one of "oneMind" (centralized failover), "pods"
+ * signals follow the course of one failure. A cluster has exactly one of "centralizedFailover", "pods"
  * (several slots per node), "groups" (partitionable membership) and "siteRecovery" (failover between sites). These four
  * differ only in these lines.
  */
@@ -125,7 +125,7 @@ export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSig
     componentsFailed: ["failures"],
     replacementReady: ["maintenance"],
     nodeFailed: ["failures"],
-    nodeStopped: ["oneMind", "pods", "siteRecovery", "groups", "takeover", "stragglers"],
+    nodeStopped: ["centralizedFailover", "pods", "siteRecovery", "groups", "takeover", "stragglers"],
     workAbandoned: ["groups"],
     nodeDownUndetected: ["detection", "replication"],
 
@@ -140,13 +140,21 @@ export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSig
     restartsFailed: ["replication", "detection"],
 
     // Another node takes over.
-    nodeDeclaredDown: ["replication", "oneMind", "pods", "evictions", "siteRecovery", "groups", "redirection"],
+    nodeDeclaredDown: [
+      "replication",
+      "centralizedFailover",
+      "pods",
+      "evictions",
+      "siteRecovery",
+      "groups",
+      "redirection",
+    ],
     drainRequested: ["pods"],
     takeoverStarted: ["takeover"],
     claimStarted: ["takeover"],
     resumeStarted: ["takeover"],
     spareReturned: ["takeover"],
-    takeoverSucceeded: ["replication", "oneMind", "siteRecovery", "groups"],
+    takeoverSucceeded: ["replication", "centralizedFailover", "siteRecovery", "groups"],
     takeoverCanceled: ["takeover"],
 
     // The node is repaired and returns.
@@ -157,7 +165,7 @@ export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSig
     crewSpeedChanged: ["repair"],
     crewRepairStarted: ["stock", "operator"],
     sparePartsArrived: ["repair"],
-    nodeRecovered: ["evictions", "oneMind", "pods", "siteRecovery", "groups", "replication"],
+    nodeRecovered: ["evictions", "centralizedFailover", "pods", "siteRecovery", "groups", "replication"],
     componentsRenewed: ["failures", "flapping", "maintenance"],
     modeRenewed: ["failures"],
     nodeRenewed: ["failures", "maintenance"],
@@ -165,8 +173,8 @@ export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSig
     // Signals for clusters that can be partitioned.
     connectivityChanged: ["groups"],
     nodeStateChanged: ["suspicion"],
-    nodeSuspected: ["suspicion", "strikes"],
-    suspicionCleared: ["suspicion", "strikes"],
+    nodeSuspected: ["suspicion", "faultInjector"],
+    suspicionCleared: ["suspicion", "faultInjector"],
     partitionChanged: ["partitions"],
     heartbeatsDelayed: ["heartbeats"],
     nodeEvaluated: ["watchdog"],
@@ -181,7 +189,7 @@ export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSig
       "siteRecovery",
       "groups",
       "autopilot",
-      "newestWrites",
+      "unreplicatedWrites",
       "demand",
       "job",
       "suspension",
@@ -210,12 +218,12 @@ export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSig
     hostedLoad: { responders: ["pods"], fallback: () => 0 },
     mayEvict: { responders: ["evictions"], fallback: () => true },
     countHeldSlots: { responders: ["evictions"], fallback: () => 0 },
-    lacksLatestWrites: { responders: ["newestWrites"], fallback: () => false },
+    lacksLatestWrites: { responders: ["unreplicatedWrites"], fallback: () => false },
     findSpare: { responders: ["spares"], fallback: () => -1 },
     decideQuorum: { responders: ["corosync", "dynamicVotes", "autopilot"], fallback: () => false },
-    isSuspected: { responders: ["suspicion", "strikes"], fallback: () => false },
-    isSilent: { responders: ["strikes"], fallback: () => false },
-    heartbeatPassRate: { responders: ["strikes"], fallback: () => 1 },
+    isSuspected: { responders: ["suspicion", "faultInjector"], fallback: () => false },
+    isSilent: { responders: ["faultInjector"], fallback: () => false },
+    heartbeatPassRate: { responders: ["faultInjector"], fallback: () => 1 },
     canFence: { responders: ["fencing"], fallback: () => false },
     countBeingFenced: { responders: ["fencing"], fallback: () => 0 },
     fencingStage: { responders: ["fencing"], fallback: () => 0 },

@@ -31,7 +31,7 @@ import { streamBacklogSection } from "./workload/streamBacklogSection.js";
  * The scenario sections that cluster mechanisms or work accounts read, by name, in the order in which they are parsed
  * and reported.
  */
-export const SCENARIO_SECTIONS = {
+export const MECHANISM_SCENARIO_SECTIONS = {
   standby: standbySection,
   pods: podsSection,
   commonCause: commonCauseSection,
@@ -61,7 +61,7 @@ export const SCENARIO_SECTIONS = {
   pattern: demandPatternSection,
 } as const;
 
-type Sections = typeof SCENARIO_SECTIONS;
+type Sections = typeof MECHANISM_SCENARIO_SECTIONS;
 type Name = keyof Sections;
 type Resolved<N extends Name> = ReturnType<Sections[N]["spec"]>;
 /** The names of the sections that may resolve to undefined. */

@@ -2,7 +2,7 @@ import { moneyRateSchema } from "../input/document/quantityFieldSchemas.js";
 import { formatMoneyAmount } from "../input/format/estimates.js";
 import { YEAR } from "../input/units/timeConstants.js";
 import { buildSingleMetricAssessment } from "./metricLimitObjective.js";
-import { type BillingPeriod, formatMoneyPerPeriod, YEARLY_BILLING_PERIOD } from "./moneyRatePeriod.js";
+import { formatMoneyPerPeriod, MONEY_PERIOD_YEAR, type MoneyPeriod } from "./moneyRatePeriod.js";
 import type { ObjectiveDefinition } from "./objectiveDefinition.js";
 
 /** The part of a scenario that may state a budget. */
@@ -21,7 +21,7 @@ export const costBudgetObjective = {
   readTarget: ({ needs }: BudgetSource) => needs.budget && needs.budget.perSecond * YEAR,
 
   basis: "purchase",
-  judge(max, { infrastructure, scenario: { prices }, inputPeriods: { budget: period = YEARLY_BILLING_PERIOD } }) {
+  judge(max, { infrastructure, scenario: { prices }, inputPeriods: { budget: period = MONEY_PERIOD_YEAR } }) {
     return buildSingleMetricAssessment("budget", infrastructure <= max + ROUNDING ? "met" : "missed", () => {
       const money = (amount: number) => formatMoneyAmount(perPeriod(period, amount), prices.currency);
       return {
@@ -35,12 +35,12 @@ export const costBudgetObjective = {
   relaxation: {
     to: "reach",
     reach: ({ infrastructure }) => infrastructure,
-    text: (max, { scenario, inputPeriods: { budget: period = YEARLY_BILLING_PERIOD } }) =>
+    text: (max, { scenario, inputPeriods: { budget: period = MONEY_PERIOD_YEAR } }) =>
       `a budget of ${formatMoneyPerPeriod(roundUpMoney(perPeriod(period, max)), scenario.prices.currency, period)}`,
   },
 } satisfies ObjectiveDefinition<number>;
 
-const perPeriod = ({ seconds }: BillingPeriod, perYear: number): number => perYear / (YEAR / seconds);
+const perPeriod = ({ seconds }: MoneyPeriod, perYear: number): number => perYear / (YEAR / seconds);
 
 /** Rounds an amount up to the precision at which it is printed. */
 const roundUpMoney = (amount: number): number => (amount < 10 ? Math.ceil(100 * amount) / 100 : Math.ceil(amount));

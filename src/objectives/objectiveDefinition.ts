@@ -6,7 +6,7 @@ import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import type { DurationQuantiles } from "../kernel/statistics/estimateArithmetic.js";
 import type { RecoveryPointAge } from "./dataLoss/recoveryPointAge.js";
-import type { BillingPeriod } from "./moneyRatePeriod.js";
+import type { MoneyPeriod } from "./moneyRatePeriod.js";
 import type {
   ObjectiveRow,
   ObjectiveVerdict,
@@ -162,7 +162,7 @@ export interface PricedDesign {
   /** Annual infrastructure cost. */
   readonly infrastructure: number;
   /** The periods in which the request quotes money, which the result uses too; undefined if it names none. */
-  readonly inputPeriods: Readonly<Record<"budget" | "downtimeCost", BillingPeriod | undefined>>;
+  readonly inputPeriods: Readonly<Record<"budget" | "downtimeCost", MoneyPeriod | undefined>>;
   /** Seconds that a write waits for its replica. */
   readonly roundTrip: number;
   /** Null if no demand is specified. */

@@ -32,7 +32,7 @@ export const rtoRpoObjectiveSchema = z.union([
 ]);
 
 /** Returns the RTO or RPO for a disruption class, in seconds; undefined if the class is out of scope. */
-export const getRtoRpoForDisruption = (
+export const getRecoveryTargetForDisruption = (
   objective: RtoRpoObjective | undefined,
   of: DisruptionClass,
 ): number | undefined => (typeof objective === "object" ? objective[of] : objective);

@@ -23,11 +23,11 @@ import {
 } from "./candidates/generateCandidates.js";
 import { pruneExpensiveCandidates } from "./candidates/pruneExpensive.js";
 import {
+  applyCheapestPracticesToEach,
   type CandidatesWithEvaluator,
   estimateCandidateCost,
   estimateTotalAnnualCost,
   findCheapestFeasible,
-  listCandidatesWithBestPractices,
   rankByTotalCost,
 } from "./candidates/recommendationSearch.js";
 import { findNextNodeCountsToEvaluate } from "./candidates/refineNodeCounts.js";
@@ -175,7 +175,7 @@ export function createPlan(
     search: search && { ...search, excluded: search.excluded + prunedCount },
     pareto: findParetoFront({
       ...candidateSet,
-      candidates: listCandidatesWithBestPractices(candidateSet, requirements),
+      candidates: applyCheapestPracticesToEach(candidateSet, requirements),
     }),
     unfit: rejected,
     notes: [

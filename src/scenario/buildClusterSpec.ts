@@ -15,7 +15,7 @@ import { resolveDefaultBetaFactor } from "../cluster/node/commonCauseSection.js"
 import type { RepairSpec } from "../cluster/node/repairSpec.js";
 import { resolveRestartAttempts } from "../cluster/repair/restartSchema.js";
 import type { ScenarioSectionDefaultsContext } from "../cluster/scenarioSection.js";
-import { type ResolvedScenarioSections, SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
+import { MECHANISM_SCENARIO_SECTIONS, type ResolvedScenarioSections } from "../cluster/scenarioSectionRegistry.js";
 import { buildDistribution, buildLifetimeDistribution } from "../input/distributions/buildFromNotation.js";
 import type { DistributionNotation } from "../input/distributions/notationSchema.js";
 import type { PresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
@@ -76,7 +76,7 @@ function buildSectionContext(
 }
 
 function buildSectionSpecs(raw: RawScenario, context: ScenarioSectionDefaultsContext): ResolvedScenarioSections {
-  const entries = Object.entries(SCENARIO_SECTIONS).map(([name, { spec }]) => [name, spec(raw, context)]);
+  const entries = Object.entries(MECHANISM_SCENARIO_SECTIONS).map(([name, { spec }]) => [name, spec(raw, context)]);
   return Object.fromEntries(entries) as ResolvedScenarioSections;
 }
 

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { timeToFailHealthChecks } from "../cluster/detectors/healthCheckTiming.js";
 import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
 import { restartAttemptSchemas } from "../cluster/repair/restartSchema.js";
-import { SCENARIO_SECTIONS, type ScenarioSectionSchemas } from "../cluster/scenarioSectionRegistry.js";
+import { MECHANISM_SCENARIO_SECTIONS, type ScenarioSectionSchemas } from "../cluster/scenarioSectionRegistry.js";
 import {
   type DistributionNotation,
   distributionSchema,
@@ -107,7 +107,7 @@ const failures = z
 const FAILED_TAKEOVER_POLICIES = ["goes back", "waits for a person"] as const;
 
 const sections = Object.fromEntries(
-  Object.entries(SCENARIO_SECTIONS).map(([name, { schema }]) => [name, schema.meta({ id: name }).optional()]),
+  Object.entries(MECHANISM_SCENARIO_SECTIONS).map(([name, { schema }]) => [name, schema.meta({ id: name }).optional()]),
 ) as unknown as ScenarioSectionSchemas;
 
 /** The schema fields that describe one cluster, shared by a scenario and by each cluster of a stack. */

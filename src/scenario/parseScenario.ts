@@ -1,5 +1,5 @@
 import { findArchitecture } from "../architectures/registry.js";
-import { SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
+import { MECHANISM_SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
 import {
   compareBySourcePosition,
   type FieldPathSegment,
@@ -157,7 +157,9 @@ const CHECK_DEPENDENCIES: Readonly<Record<string, readonly string[]>> = {
   nodes: ["nodes", "nodeClasses", "architecture", "needs", "drill", "stack"],
   architecture: ["architecture", "needs", "drill", "stack"],
   experiment: ["experiment", "nodes", "nodeClasses", "architecture", "service", "drill"],
-  ...Object.fromEntries(Object.entries(SCENARIO_SECTIONS).map(([name, { reads = [] }]) => [name, [name, ...reads]])),
+  ...Object.fromEntries(
+    Object.entries(MECHANISM_SCENARIO_SECTIONS).map(([name, { reads = [] }]) => [name, [name, ...reads]]),
+  ),
   service: ["service", "nodes", "nodeClasses", "architecture"],
 };
 

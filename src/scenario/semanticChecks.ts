@@ -6,7 +6,7 @@ import {
 } from "../architectures/registry.js";
 import { countNodesInDomain } from "../cluster/failureDomains/sitesSection.js";
 import type { SectionValidationContext } from "../cluster/scenarioSection.js";
-import { SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
+import { MECHANISM_SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
 import {
   type FieldPathSegment,
   MAX_REPORTED_INPUT_ERRORS,
@@ -116,7 +116,7 @@ function checkSections(raw: RawScenario, nodes: number | undefined, catalog: Pre
   // A plan request gives the load under `needs`.
   const isPlanRequest = raw.architecture === undefined && raw.service?.demand === undefined;
   const withLoad = isPlanRequest ? { ...raw, service: { ...raw.service, demand, capacityPerNode } } : raw;
-  return Object.values(SCENARIO_SECTIONS).flatMap((section) => section.findings?.(withLoad, context) ?? []);
+  return Object.values(MECHANISM_SCENARIO_SECTIONS).flatMap((section) => section.findings?.(withLoad, context) ?? []);
 }
 
 function checkNames(raw: RawScenario, catalog: PresetCatalog): ValidationFinding[] {

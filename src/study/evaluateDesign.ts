@@ -18,7 +18,7 @@ import { collectMeasuredRecoveryTimes } from "../objectives/empiricalRecoveryTim
 import { listObjectiveRows } from "../objectives/registry.js";
 import { computeClientReroutingCompliance, explainSlowRerouting } from "../objectives/reroutingRtoCompliance.js";
 import { computeRtoResult } from "../objectives/rtoResult.js";
-import { getRtoRpoForDisruption } from "../objectives/rtoRpoTargets.js";
+import { getRecoveryTargetForDisruption } from "../objectives/rtoRpoTargets.js";
 import { warnOfSmallSample } from "../objectives/smallSampleVerdicts.js";
 import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import type { RunResult } from "../results/runResult.js";
@@ -321,7 +321,7 @@ export function buildMeasurementSpec(scenario: Scenario): SimulationMeasurementS
     unseenOutage: findLongestMeanRepair(spec),
     unseenHitsOneService: hasOnlyNodeFailures(spec),
     rto: DISRUPTION_CLASSES.map(
-      (disruption) => getRtoRpoForDisruption(objectives.rto, disruption) ?? Number.POSITIVE_INFINITY,
+      (disruption) => getRecoveryTargetForDisruption(objectives.rto, disruption) ?? Number.POSITIVE_INFINITY,
     ),
     rtoFrom: objectives.rtoFrom,
     rtoTargetShare:

@@ -2,13 +2,13 @@ import type { ClusterDesign } from "../architectures/architecture.js";
 import { createArchitectureTraitsLookup } from "../architectures/registry.js";
 import { meanConcurrentRepairs } from "../cluster/repair/crewLoad.js";
 import type { ScenarioWarning, ScenarioWarningContext } from "../cluster/scenarioSection.js";
-import { SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
+import { MECHANISM_SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
 import { formatDuration, serializeDuration } from "../input/units/duration.js";
 import { roundDurationDown } from "../input/units/roundDuration.js";
 import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
 import { findBackupOlderThanRpo } from "../objectives/dataLoss/backupsOlderThanRpo.js";
 import { explainUnmodeledDisruption } from "../objectives/formatRtoRpoCompliance.js";
-import { getRtoRpoForDisruption, listRtoRpoTargets } from "../objectives/rtoRpoTargets.js";
+import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../objectives/rtoRpoTargets.js";
 import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import { formatAdjustedSetting } from "../platforms/shared/settings/validation.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
@@ -17,7 +17,7 @@ import { evaluateRpo } from "./evaluateRpo.js";
 import { suggestShorterTimeout } from "./suggestShorterTimeout.js";
 import { listWorkloadWarnings } from "./workload/workloadTrackers.js";
 
-const sections = Object.values(SCENARIO_SECTIONS);
+const sections = Object.values(MECHANISM_SCENARIO_SECTIONS);
 
 /** Lists the warnings about common mistakes that the scenario shows without any evaluation. */
 export const listPreEvaluationWarnings = (scenario: Scenario, design: ClusterDesign): ScenarioWarning[] => [
@@ -90,7 +90,7 @@ function warnOfSlowDetection(scenario: Scenario): ScenarioWarning[] {
   if (objectives.rtoFrom === "declaration") return [];
   const modesByText = new Map<string, string[]>();
   for (const { name, detection, disruption = "node" } of spec.classes.flatMap((kind) => kind.modes)) {
-    const rto = getRtoRpoForDisruption(objectives.rto, disruption);
+    const rto = getRecoveryTargetForDisruption(objectives.rto, disruption);
     if (rto === undefined || detection.mean <= rto) continue;
     const times = `takes ${formatDuration(detection.mean)}, longer than the whole RTO of ${formatDuration(rto)}; ${suggestFix(scenario, name, rto)}`;
     modesByText.set(times, [...new Set([...(modesByText.get(times) ?? []), name])]);

@@ -8,7 +8,7 @@ import { type Flags, listKnownFlags, listRepeatedFlagValues, stringFlag } from "
 import { MODEL_VS_HISTORY_FLAGS } from "../flags/outageHistoryFlags.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
 import { WORKER_POOL_FLAGS } from "../flags/workerPoolFlags.js";
-import { overlayFileWithScenario, STDIN_PATH } from "../inputFiles.js";
+import { STDIN_PATH, substituteScenarioForFile } from "../inputFiles.js";
 import { readAllShardFiles } from "../parallel/readAllShardFiles.js";
 import { getReproductionArgs, setReproductionArgs } from "../parallel/reproductionArgs.js";
 import { MERGE_COMMAND_ONLY_FLAG_NAMES, pickResultDefiningFlags } from "../parallel/runShard.js";
@@ -46,7 +46,7 @@ export async function handler(flags: Flags): Promise<number> {
   );
   const message = `is no flag of ${question.command}, which these are parts of; leave it out`;
   if (unknown.length > 0) throw new InputError(unknown.map((flag) => ({ file: `--${flag}`, path: "", message })));
-  if (scenario) overlayFileWithScenario(scenario.name, scenario.text);
+  if (scenario) substituteScenarioForFile(scenario.name, scenario.text);
   // A report names the single command that gives the same result.
   const mergeArgs = ["merge", ...named, ...words.filter((word) => word === "--json" || word === "--details")];
   setReproductionArgs([

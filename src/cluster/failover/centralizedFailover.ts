@@ -17,7 +17,7 @@ const { ACTIVE, IDLE, BROKEN } = NodeRole;
 
 /** Failover decided in one place, as if the cluster could never be partitioned. */
 export const centralizedFailoverMechanism: ClusterMechanism = {
-  name: "oneMind",
+  name: "centralizedFailover",
   build: ({ membership, config }) =>
     membership || config.recovery || config.room
       ? undefined

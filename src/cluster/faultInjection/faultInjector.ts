@@ -15,14 +15,14 @@ const { LOST, LATENT, BROKEN, RESTARTING } = NodeRole;
 
 /** Injects the faults of an experiment and clears them. Only a schedule starts these activities. */
 export const faultInjectionMechanism: ClusterMechanism = {
-  name: "strikes",
+  name: "faultInjector",
   faults: (config) =>
     (config.experiment?.strikes ?? []).map(({ mode }) => ({ ...defineFaultForFailureMode(mode, config), lifts: true })),
   build({ config, nodes, findFirstFault, faultOrigin, membership }) {
     const { experiment } = config;
     if (!experiment) return undefined;
     const { length } = experiment.strikes;
-    const firstFault = findFirstFault("strikes");
+    const firstFault = findFirstFault("faultInjector");
     const suspicion = experiment.strikes.indexOf(FALSE_SUSPICION_FAULT);
     return {
       groups: [

@@ -2,7 +2,7 @@ import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
 import type { CompiledCluster } from "../compiledCluster.js";
 import type { NodeId, WorkSlotId } from "../ids.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
-import { type NodeRoleChangeList, recordNodeRoleChange } from "./roleChangeList.js";
+import { markNodeRoleChanged, type NodeRoleChangeList } from "./roleChangeList.js";
 
 /** The role and slot of every node: the state that all cluster mechanisms share. */
 export interface NodeStates {
@@ -57,7 +57,7 @@ export function initializeNodes({
     const serves = node < config.slots;
     role[node] = serves ? NodeRole.ACTIVE : NodeRole.IDLE;
     slotOf[node] = serves ? node : -1;
-    if (changed.length > 0) recordNodeRoleChange(changed, node);
+    if (changed.length > 0) markNodeRoleChanged(changed, node);
   }
   count[NodeRole.ACTIVE] = Math.min(nodes, config.slots);
   slotsByRole[NodeRole.ACTIVE] = count[NodeRole.ACTIVE]!;
@@ -76,7 +76,7 @@ export function setNodeRole(nodes: NodeStatesWithFailureClocks, node: NodeId, ro
     slotsByRole[role]!++;
   }
   const speed = cluster.agingRateByRole[role]!;
-  if (nodes.turned.length > 0) recordNodeRoleChange(nodes.turned, node);
+  if (nodes.turned.length > 0) markNodeRoleChanged(nodes.turned, node);
   if (speed !== cluster.agingRateByRole[old]! && !areClocksPaused(nodes)) setNodeAgingRate(nodes, node, speed);
 }
 

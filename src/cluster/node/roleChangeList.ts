@@ -9,7 +9,7 @@ export type NodeRoleChangeList = Int32Array;
 
 const LAST = -1;
 
-export function recordNodeRoleChange(changed: NodeRoleChangeList, node: NodeId): void {
+export function markNodeRoleChanged(changed: NodeRoleChangeList, node: NodeId): void {
   const head = changed.length - 1;
   if (changed[node] !== 0) return;
   changed[node] = changed[head] === 0 ? LAST : changed[head]!;

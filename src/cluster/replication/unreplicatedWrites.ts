@@ -17,7 +17,7 @@ interface Writes extends ClusterMechanismContext {
  * writes, while others wait for the server. Once both work, both have everything; catch-up time is not modeled.
  */
 export const unreplicatedWritesMechanism: ClusterMechanism = {
-  name: "newestWrites",
+  name: "unreplicatedWrites",
   build({ config: { replication } }) {
     if (!replication?.stale) return undefined;
     return {

@@ -84,7 +84,7 @@ export class FaultInjectionTracer {
   private reason(world: ClusterWorld, node: number): string {
     const { experiment, cluster } = this.model;
     const mode = cluster.faults[world.nodes.fault[node]!]?.mode ?? -1;
-    const fault = experiment.strikes[mode - cluster.findFirstFault("strikes")];
+    const fault = experiment.strikes[mode - cluster.findFirstFault("faultInjector")];
     if (fault === undefined) return "its detection time is over";
     const { kind, mode: failureMode } = fault;
     if (failureMode.incidents) return "the platform declares it";

@@ -43,7 +43,7 @@ export function parseSeverityThreshold(text: string): string {
 }
 
 /** A cell of a severity, impact or priority column, with the column's name in lowercase words. */
-export interface SeverityCell {
+export interface OutageSeverityValue {
   readonly text: string;
   readonly column: string;
 }
@@ -54,7 +54,7 @@ export interface SeverityCell {
  * @param overrides the user's own mapping (`--severities`), by normalized label.
  */
 export function classifyIncidentSeverity(
-  cells: readonly SeverityCell[],
+  cells: readonly OutageSeverityValue[],
   overrides: ReadonlyMap<string, IncidentSeverityLevel>,
 ): { impact: IncidentSeverityLevel | undefined; severity: string | undefined } {
   const rated = cells

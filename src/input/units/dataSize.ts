@@ -1,4 +1,4 @@
-import { formatUnambiguousNumber, parseLeadingNumber } from "./parseNumber.js";
+import { disambiguateDecimalPoint, parseLeadingNumber } from "./parseNumber.js";
 import { createQuantityParser, type QuantityInterpretation } from "./quantityParser.js";
 import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
 
@@ -67,7 +67,7 @@ export const parseDataSize = createQuantityParser<number>({
     return amount.variants
       .map(({ number, digits }) => ({
         value: number * unit,
-        canonical: `${formatUnambiguousNumber(digits)}${amount.rest}`,
+        canonical: `${disambiguateDecimalPoint(digits)}${amount.rest}`,
       }))
       .filter(({ value }) => value <= MAX_BYTES);
   },
@@ -101,7 +101,7 @@ export const parseDataRate = createQuantityParser<number>({
           listRateUnits(resolved, isLinkSpeed).map(
             ({ value, canonical }): QuantityInterpretation<number> => ({
               value: (number * value) / period.value,
-              canonical: `${formatUnambiguousNumber(digits)}${canonical}/${period.canonical}`,
+              canonical: `${disambiguateDecimalPoint(digits)}${canonical}/${period.canonical}`,
             }),
           ),
         )

@@ -1,6 +1,6 @@
 import { bytesPerStorageUnit } from "./dataSize.js";
 import { magnitudeWordToFactor } from "./magnitudeWords.js";
-import { formatUnambiguousNumber, parseLeadingNumber } from "./parseNumber.js";
+import { disambiguateDecimalPoint, parseLeadingNumber } from "./parseNumber.js";
 import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantityParser.js";
 import { DAY } from "./timeConstants.js";
 import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
@@ -68,7 +68,7 @@ function interpretAmount(text: string): readonly QuantityInterpretation<Money>[]
   if (!amount || amount.rest.replace(/[\s.]/g, "") !== scale + after || factor === undefined || !currency) return [];
   return amount.variants.map(({ number, digits }) => ({
     value: { amount: number * factor, currency },
-    canonical: `${before}${formatUnambiguousNumber(digits)}${scale}${after && " "}${after}`,
+    canonical: `${before}${disambiguateDecimalPoint(digits)}${scale}${after && " "}${after}`,
   }));
 }
 

@@ -88,7 +88,7 @@ function readAsDecimal(run: string): string | undefined {
 /**
  * Rewrites a decimal so that its point cannot be taken for a thousands separator: "5.000" → "5", "1.536" → "1.5360".
  */
-export function formatUnambiguousNumber(digits: string): string {
+export function disambiguateDecimalPoint(digits: string): string {
   const [, whole, after = ""] = /^(\d+)\.(\d*?)0*$/.exec(digits) ?? [];
   if (whole === undefined) return digits;
   return after === "" ? whole : `${whole}.${after}${after.length === 3 && whole !== "0" ? "0" : ""}`;

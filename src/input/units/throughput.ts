@@ -1,7 +1,7 @@
 import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { bytesPerStorageUnit } from "./dataSize.js";
 import { magnitudeWordToFactor, resemblesMagnitudeWord } from "./magnitudeWords.js";
-import { formatUnambiguousNumber, parseLeadingNumber } from "./parseNumber.js";
+import { disambiguateDecimalPoint, parseLeadingNumber } from "./parseNumber.js";
 import { createQuantityParser, type QuantityInterpretation } from "./quantityParser.js";
 import { listTimeUnitInterpretations, splitRateText, TIME_UNITS } from "./timeUnits.js";
 
@@ -35,7 +35,7 @@ export const parseThroughput = createQuantityParser<number>({
         }).map(({ value, canonical, warning }) => ({
           warning,
           value: (number * value) / period.value,
-          canonical: `${formatUnambiguousNumber(digits)}${canonical}/${period.canonical}`,
+          canonical: `${disambiguateDecimalPoint(digits)}${canonical}/${period.canonical}`,
         })),
       ),
     );

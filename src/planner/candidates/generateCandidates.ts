@@ -4,7 +4,7 @@ import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectu
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { countWorkSlotsNeededAtPeak } from "../../cluster/workload/loadPeriods.js";
-import { parseBillingPeriod } from "../../objectives/moneyRatePeriod.js";
+import { parseMoneyPeriod } from "../../objectives/moneyRatePeriod.js";
 import type { PricedDesign } from "../../objectives/objectiveDefinition.js";
 import type { CandidateIdentity, PeakLoadMetrics } from "../../results/planResultSchema.js";
 import type { DataSafeguardSummary } from "../../results/planSafeguardsSchema.js";
@@ -409,8 +409,8 @@ function buildCandidate(
 function findInputPeriods(document: RawScenarioFields): PlanCandidate["inputPeriods"] {
   const { budget, downtimeCost = document.downtimeCost } = asMappingOrEmpty(document.needs);
   return {
-    budget: parseBillingPeriod(budget),
-    downtimeCost: parseBillingPeriod(asMappingOrEmpty(downtimeCost).flat ?? downtimeCost),
+    budget: parseMoneyPeriod(budget),
+    downtimeCost: parseMoneyPeriod(asMappingOrEmpty(downtimeCost).flat ?? downtimeCost),
   };
 }
 

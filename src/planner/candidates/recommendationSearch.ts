@@ -28,7 +28,7 @@ export interface CandidatesWithEvaluator {
 }
 
 /** Returns each cluster of a set with the practices that are best for it under the requirements. */
-export const listCandidatesWithBestPractices = (
+export const applyCheapestPracticesToEach = (
   { candidates, evaluator }: CandidatesWithEvaluator,
   requirements: PlanRequirements,
 ): PlanCandidate[] => candidates.map((candidate) => chooseCheapestPractices(evaluator, candidate, requirements));

@@ -15,7 +15,7 @@ import { listResultWarnings } from "../../study/resultWarnings.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import type { ExternalOutagesUnderPractices } from "../environment/externalOutageProfile.js";
-import { estimateSplitBrainRate } from "../safeguards/splitBrainRisk.js";
+import { zeroUnseenSplitBrainIfFenced } from "../safeguards/splitBrainRisk.js";
 import {
   addExternalOutagesToMetrics,
   buildModelWithExternalOutages,
@@ -123,7 +123,7 @@ export function createCandidateEvaluator(level = DEFAULT_CONFIDENCE): CandidateE
       ...deriveDowntimeMetrics(candidate, modelMetrics, modelMetrics),
       incidents: modelMetrics.incidents,
       dataLosses: modelMetrics.dataLosses,
-      splitBrains: estimateSplitBrainRate(candidate.scenario, modelMetrics.splitBrain.incidentsPerYear),
+      splitBrains: zeroUnseenSplitBrainIfFenced(candidate.scenario, modelMetrics.splitBrain.incidentsPerYear),
       approximated: isExact && hasApproximatedDistributions(modelMetrics.notes),
       warnings: listResultWarnings(candidate.scenario, candidate.design, modelMetrics),
     };

@@ -8,10 +8,10 @@ import type { RecommendationDecidingFactor } from "../../results/planResultSchem
 import { formatAlternativeCandidate, formatCandidate } from "../candidates/candidateNames.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
+  applyCheapestPracticesToEach,
   type CandidatesWithEvaluator,
   estimateTotalAnnualCost,
   findCheapestFeasible,
-  listCandidatesWithBestPractices,
 } from "../candidates/recommendationSearch.js";
 import { withOperatingPractices } from "../environment/practiceVariants.js";
 import {
@@ -159,7 +159,7 @@ function explainJointExclusion(
 ): RecommendationDecidingFactor[] {
   const total = (subject: PlanCandidate) => estimateTotalAnnualCost(candidateSet, subject, requirements);
   const own = total(chosen.candidate);
-  const cheaper = listCandidatesWithBestPractices(candidateSet, requirements).filter(
+  const cheaper = applyCheapestPracticesToEach(candidateSet, requirements).filter(
     (subject) => subject.infrastructure < own && total(subject) < own,
   );
   cheaper.sort((a, b) => total(a) - total(b));

@@ -74,7 +74,7 @@ function explainTiedVotes({ spec: { nodes, quorum }, platform, architecture }: S
  * Returns a design's rate of split-brain incidents. If fencing is required and a simulation observed none, the rate is
  * 0 rather than a confidence bound that would leave an RPO inconclusive.
  */
-export function estimateSplitBrainRate(scenario: Scenario, observed: Estimate): Estimate {
+export function zeroUnseenSplitBrainIfFenced(scenario: Scenario, observed: Estimate): Estimate {
   const isPrevented = requiresDataSafeguard(scenario.needs?.safeguards, "fencing");
   return isPrevented && !observed.mean ? exactEstimate(0) : observed;
 }

@@ -8,7 +8,7 @@ import { maxSlaCreditsForOutage } from "../../metrics/outageSurchargesAndSlaCred
 import { estimateWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { StochasticConstraint, TenYearSimulationSample } from "../../objectives/objectiveDefinition.js";
 import { getObjectiveDefinition } from "../../objectives/registry.js";
-import { getRtoRpoForDisruption, type RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
+import { getRecoveryTargetForDisruption, type RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import type { Estimate } from "../../results/runResult.js";
 import {
   ReplicationResultColumn,
@@ -56,7 +56,7 @@ export function createSelectionContender(
   const observation = {
     ...(needsTrackers ? buildMeasurementSpecWithWorkload : buildMeasurementSpec)(scenario, design),
     horizon,
-    rto: DISRUPTION_CLASSES.map((of) => getRtoRpoForDisruption(rto, of) ?? Number.POSITIVE_INFINITY),
+    rto: DISRUPTION_CLASSES.map((of) => getRecoveryTargetForDisruption(rto, of) ?? Number.POSITIVE_INFINITY),
   };
   const charges = goal === "cost" ? observation.charges : undefined;
   const costPerSecond = goal === "cost" ? (charges?.perSecond ?? 0) : 1;

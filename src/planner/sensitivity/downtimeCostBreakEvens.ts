@@ -1,10 +1,10 @@
 import { HOUR } from "../../input/units/timeConstants.js";
 import {
-  type BillingPeriod,
-  DAILY_BILLING_PERIOD,
   formatMoneyPerPeriod,
-  HOURLY_BILLING_PERIOD,
-  YEARLY_BILLING_PERIOD,
+  MONEY_PERIOD_DAY,
+  MONEY_PERIOD_HOUR,
+  MONEY_PERIOD_YEAR,
+  type MoneyPeriod,
 } from "../../objectives/moneyRatePeriod.js";
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { formatAlternativeCandidate } from "../candidates/candidateNames.js";
@@ -126,10 +126,9 @@ function confirmBreakEven(
  * Formats a cost per second in the period that the request used. If there is none, or the amount would be below 1, it
  * uses the shortest period in which the amount is at least 100.
  */
-function formatCostRate(perSecond: number, currency: string, inputPeriod: BillingPeriod | undefined): string {
+function formatCostRate(perSecond: number, currency: string, inputPeriod: MoneyPeriod | undefined): string {
   const fallback =
-    [HOURLY_BILLING_PERIOD, DAILY_BILLING_PERIOD].find(({ seconds }) => perSecond * seconds >= 100) ??
-    YEARLY_BILLING_PERIOD;
+    [MONEY_PERIOD_HOUR, MONEY_PERIOD_DAY].find(({ seconds }) => perSecond * seconds >= 100) ?? MONEY_PERIOD_YEAR;
   const period = inputPeriod && perSecond * inputPeriod.seconds >= 1 ? inputPeriod : fallback;
   return formatMoneyPerPeriod(perSecond * period.seconds, currency, period);
 }

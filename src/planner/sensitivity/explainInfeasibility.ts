@@ -4,7 +4,7 @@ import { explainUnmodeledDisruption, formatRtoRpoTarget } from "../../objectives
 import type { BestAttainableRelaxationRule } from "../../objectives/objectiveDefinition.js";
 import { getObjectiveDefinition, type ObjectiveName } from "../../objectives/registry.js";
 import {
-  getRtoRpoForDisruption,
+  getRecoveryTargetForDisruption,
   listRtoRpoTargets,
   type RtoRpoObjective,
   type RtoRpoTarget,
@@ -368,7 +368,8 @@ function relaxationFactor({ objective, of, value }: ObjectiveRelaxation, { objec
       return toMinimized(relaxation, value) / Math.max(toMinimized(relaxation, target as number), Number.MIN_VALUE);
     case "search":
       return (
-        value / Math.max((of ? getRtoRpoForDisruption(target as RtoRpoObjective, of) : (target as number)) ?? 0, 1e-9)
+        value /
+        Math.max((of ? getRecoveryTargetForDisruption(target as RtoRpoObjective, of) : (target as number)) ?? 0, 1e-9)
       );
     case "drop":
       // The size of this relaxation is unknown, so it sorts last.

@@ -4,11 +4,11 @@ import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { formatCandidate } from "../candidates/candidateNames.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
+  applyCheapestPracticesToEach,
   type CandidatesWithEvaluator,
   estimateCandidateCost,
   findThresholdByBisection,
   formatNewRecommendation,
-  listCandidatesWithBestPractices,
   MAX_SEARCHED_RTO,
   MIN_SEARCHED_RTO,
   recommendForRto,
@@ -96,7 +96,7 @@ function findUpperBreakEven(
   if (rto === undefined) return null;
   const own = estimateCandidateCost(candidateSet, chosen, requirements).total;
   let enough: number | null = null;
-  for (const candidate of listCandidatesWithBestPractices(candidateSet, requirements)) {
+  for (const candidate of applyCheapestPracticesToEach(candidateSet, requirements)) {
     if (estimateCandidateCost(candidateSet, candidate, requirements).total.low >= own.low || candidate.id === chosen.id)
       continue;
     const meets = (seconds: number) =>

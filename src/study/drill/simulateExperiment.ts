@@ -6,7 +6,7 @@ import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { meanConfidenceInterval } from "../../kernel/statistics/means/meanInterval.js";
 import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import { countInfiniteDurations, summarizeDurations } from "../../metrics/durationStatistics.js";
-import { getRtoRpoForDisruption } from "../../objectives/rtoRpoTargets.js";
+import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
 import { formatAdjustedSetting } from "../../platforms/shared/settings/validation.js";
 import type { ChaosExperimentResult, InjectedFaultOutcome, NodeStatusEntry } from "../../results/drillResult.js";
 import type { DurationQuantiles, Estimate } from "../../results/runResult.js";
@@ -131,7 +131,7 @@ function describeExperiment({ architecture, spec }: Scenario, design: ClusterDes
 }
 
 function listThresholds({ objectives }: Scenario, { thresholds }: ChaosExperimentSpec): DrillThreshold[] {
-  const rto = getRtoRpoForDisruption(objectives.rto, "node");
+  const rto = getRecoveryTargetForDisruption(objectives.rto, "node");
   return [...(rto === undefined ? [] : [createRtoThreshold(rto)]), ...thresholds];
 }
 

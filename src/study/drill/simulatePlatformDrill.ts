@@ -4,7 +4,7 @@ import { memoize } from "../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
 import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import { buildLinearHistogram, countInfiniteDurations, summarizeDurations } from "../../metrics/durationStatistics.js";
-import { getRtoRpoForDisruption } from "../../objectives/rtoRpoTargets.js";
+import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
 import {
   failoverLeavesTwoWriters,
   getPartitionServingRules,
@@ -61,7 +61,7 @@ export function simulatePlatformDrill(
   const times = { ttd: timeToDetect, ttr: timeToRecover, ttrClients: timeToClients };
   const thresholds = listThresholds(scenario, drill).map((absence) => judgeThreshold(absence, times));
   const { rtoAt } = scenario.objectives;
-  const rto = getRtoRpoForDisruption(scenario.objectives.rto, "node");
+  const rto = getRecoveryTargetForDisruption(scenario.objectives.rto, "node");
   return {
     formatVersion: "1.0",
     scenario: scenario.title,
@@ -191,7 +191,7 @@ const nanToInfinity = (seconds: number): number => (Number.isNaN(seconds) ? Numb
 
 function listThresholds({ objectives }: Scenario, { thresholds }: DrillSpec): DrillThreshold[] {
   const { rtoAt } = objectives;
-  const rto = getRtoRpoForDisruption(objectives.rto, "node");
+  const rto = getRecoveryTargetForDisruption(objectives.rto, "node");
   const own = rto === undefined ? [] : [createRtoThreshold(rto, rtoAt === "server" ? "ttr" : "ttrClients")];
   return [...own, ...thresholds];
 }

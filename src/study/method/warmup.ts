@@ -2,12 +2,12 @@ import type { ClusterSpec, FailureModeSpec } from "../../cluster/clusterSpec.js"
 import { listEnclosingDomains, mapNodesToInnermostDomain } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { isHistoryDependentQuorum } from "../../cluster/quorum/quorumSpec.js";
 import { autoFailoverSuccessProbability } from "../../cluster/replication/replicationSection.js";
-import { SCENARIO_SECTIONS } from "../../cluster/scenarioSectionRegistry.js";
+import { MECHANISM_SCENARIO_SECTIONS } from "../../cluster/scenarioSectionRegistry.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy, unique } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 
-const sections = Object.values(SCENARIO_SECTIONS);
+const sections = Object.values(MECHANISM_SCENARIO_SECTIONS);
 
 /** The number of mean repair times (or other delays) after which the all-new initial state no longer matters. */
 const WARMUP_DELAYS = 20;

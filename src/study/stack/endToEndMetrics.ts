@@ -9,7 +9,7 @@ import {
   mergeExactAndSimulated,
   NULL_PER_OUTAGE_METRICS,
 } from "../../metrics/solverMetricsResult.js";
-import { getRtoRpoForDisruption } from "../../objectives/rtoRpoTargets.js";
+import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
 import type { Estimate } from "../../results/runResult.js";
 import { TooManyEventsError } from "../../solvers/simulation/eventLimit.js";
 import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
@@ -196,7 +196,7 @@ function estimateCredits(query: ServiceStackWithDesigns, options: SolverRunOptio
 /** Builds the specification of what each replication of the whole stack records. */
 export function buildStackMeasurementSpec(query: ServiceStackWithDesigns): SimulationMeasurementSpec {
   const { horizon, warmup, objectives } = query.scenario;
-  const rto = getRtoRpoForDisruption(objectives.rto, "node") ?? Number.POSITIVE_INFINITY;
+  const rto = getRecoveryTargetForDisruption(objectives.rto, "node") ?? Number.POSITIVE_INFINITY;
   return {
     warmup: warmup ?? computeStackWarmup(query),
     cycle: findLongestStackPeriodicInterval(query),

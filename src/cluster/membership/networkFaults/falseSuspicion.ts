@@ -3,7 +3,7 @@ import type { ClusterMechanism } from "../../clusterMechanism.js";
 import type { NodeId } from "../../ids.js";
 import { NODE_SUSPECTED } from "../../network/connectedNodeGroups.js";
 import type { FalseSuspicionSpec } from "../../network/networkSpec.js";
-import { recordNodeRoleChange } from "../../node/roleChangeList.js";
+import { markNodeRoleChanged } from "../../node/roleChangeList.js";
 import { NodeRole, ObserverEventKind } from "../../nodeRolesAndEventKinds.js";
 import { createMembershipContext, type MembershipMechanismContext } from "../membershipContext.js";
 
@@ -91,7 +91,7 @@ function setStatus({ state, nodes }: SuspicionContext, node: NodeId, to: number)
   const { watch, suspects } = state;
   suspects[0]! += +(to === NODE_SUSPECTED) - +(watch[node] === NODE_SUSPECTED);
   watch[node] = to;
-  recordNodeRoleChange(nodes.turned, node);
+  markNodeRoleChanged(nodes.turned, node);
 }
 
 /** Returns whether a node failed while suspected. It stays suspected until the others have handled its failure. */
