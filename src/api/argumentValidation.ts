@@ -65,7 +65,7 @@ export function toScenarioText(input: ScenarioInput): string {
  * Returns `overrides` after checking that every value is a string.
  * @throws ScenarioError listing each that is not.
  */
-export function validateOverrides(overrides: ScenarioOverrides): ScenarioOverrides {
+export function requireStringOverrides(overrides: ScenarioOverrides): ScenarioOverrides {
   if (typeof overrides !== "object" || overrides === null)
     throw createArgumentError("overrides", `${quoteValueForMessage(overrides ?? null)} is no object`, '{ nodes: "6" }');
   const invalid = Object.entries(overrides).filter(([, text]) => typeof text !== "string");
@@ -83,7 +83,7 @@ export function validateOverrides(overrides: ScenarioOverrides): ScenarioOverrid
  */
 export function parseScenarioInput(input: ScenarioInput, overrides: ScenarioOverrides) {
   return unwrapOrThrowScenarioError(
-    parseScenario(toScenarioText(input), "scenario", loadPresetCatalog(), validateOverrides(overrides)),
+    parseScenario(toScenarioText(input), "scenario", loadPresetCatalog(), requireStringOverrides(overrides)),
   );
 }
 

@@ -18,12 +18,12 @@ import {
   parseScenarioInput,
   parseScenarioWithDesign,
   parseStackScenario,
+  requireStringOverrides,
   resolveRunOptions,
   ScenarioError,
   type ScenarioInput,
   toScenarioText,
   unwrapOrThrowScenarioError,
-  validateOverrides,
 } from "./argumentValidation.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 import { createVerifyRunOptions, verifyScenarioTask } from "./verifyExpectationsTask.js";
@@ -119,7 +119,12 @@ export function compare(
 export function plan(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): PlanResult {
   const text = toScenarioText(scenario);
   return unwrapOrThrowScenarioError(
-    createPlan({ text, fileName: "scenario", catalog: loadPresetCatalog(), overrides: validateOverrides(overrides) }),
+    createPlan({
+      text,
+      fileName: "scenario",
+      catalog: loadPresetCatalog(),
+      overrides: requireStringOverrides(overrides),
+    }),
   );
 }
 

@@ -1,4 +1,4 @@
-import { restoreTimeWithRetry } from "../cluster/repair/restoreRetry.js";
+import { restoreDistributionWithRetry } from "../cluster/repair/restoreRetry.js";
 import type { Architecture } from "./architecture.js";
 import {
   checkOneNodeCarriesLoad,
@@ -26,7 +26,7 @@ export const backupRestoreArchitecture: Architecture = {
   design: (spec) => ({
     model: buildServicePerNodeModel(spec, 1, {
       ...spec.backup,
-      restore: restoreTimeWithRetry(spec.backup.restore, spec.backup),
+      restore: restoreDistributionWithRetry(spec.backup.restore, spec.backup),
     }),
     understood: "1 server and a script that rebuilds it from its last backup",
     recoveryPoint: "backup",

@@ -5,7 +5,7 @@ import { addVolumeMoveToFailoverTimes } from "../cluster/failover/volumeMoveDela
 import { planComponentReplacements } from "../cluster/maintenance/componentReplacements.js";
 import { toMaintenanceDisruptions } from "../cluster/maintenance/maintenanceSection.js";
 import { buildMembershipConfig } from "../cluster/membership/membershipConfig.js";
-import { restoreTimeWithRetry } from "../cluster/repair/restoreRetry.js";
+import { restoreDistributionWithRetry } from "../cluster/repair/restoreRetry.js";
 import { countNodesForLoad } from "../cluster/workload/loadPeriods.js";
 import type { Model } from "../kernel/stochasticModel.js";
 
@@ -39,14 +39,14 @@ export function buildBaseClusterConfig(spec: ClusterSpec): Omit<ClusterConfig, "
   const { storage, corruption, backup } = spec;
   return {
     ...pickPassThroughClusterFields(spec),
-    storage: storage && { ...storage, restore: restoreTimeWithRetry(storage.restore, backup) },
+    storage: storage && { ...storage, restore: restoreDistributionWithRetry(storage.restore, backup) },
     ...addVolumeMoveToFailoverTimes(spec),
     replay: spec.volume?.replay,
     membership: buildMembershipConfig(spec),
     backupDomain: spec.backup.domain,
     minNeed: spec.need,
     disruptions: [
-      ...(corruption ? [{ ...corruption, mended: restoreTimeWithRetry(corruption.mended, backup) }] : []),
+      ...(corruption ? [{ ...corruption, mended: restoreDistributionWithRetry(corruption.mended, backup) }] : []),
       ...(spec.disruptions ?? []),
       ...toMaintenanceDisruptions(spec.maintenance),
     ],

@@ -45,7 +45,7 @@ export const stripLineNumberIfImported = (problem: Problem): Problem =>
     : problem;
 
 /** Forgets the imported scenarios, so that the next invocation reads its files again. */
-export const clearScenarioOverlays = (): void => importedScenarios.clear();
+export const forgetImportedScenarios = (): void => importedScenarios.clear();
 
 /**
  * The path that stands for standard input, even on systems without that device. `hasim mcp` sets it to the name of the

@@ -9,7 +9,7 @@ import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
 import type { ImportedScenarioKind } from "./configImport.js";
 import { type Flags, listKnownFlags } from "./flags/flagHelpers.js";
 import { withWorkerPoolFlags } from "./flags/workerPoolFlags.js";
-import { clearScenarioOverlays, STDIN_PATH, stripLineNumberIfImported } from "./inputFiles.js";
+import { forgetImportedScenarios, STDIN_PATH, stripLineNumberIfImported } from "./inputFiles.js";
 import { getReproductionArgs, setReproductionArgs } from "./parallel/reproductionArgs.js";
 import { runWithWorkerPool } from "./parallel/runWithWorkerPool.js";
 import { convertSloFilesToFlags } from "./sloDefinitionFiles.js";
@@ -74,7 +74,7 @@ interface Command {
 /** Runs the command line and sets the exit code. Never throws. */
 export async function main(rawArgv: readonly string[]): Promise<void> {
   const { redacted: argv, queue } = redactPasswordsInArgs(normalizeFlagDashes(rawArgv));
-  clearScenarioOverlays();
+  forgetImportedScenarios();
   setReproductionArgs(argv);
   try {
     process.exitCode = await runWithNormalizedFlags(argv, queue);

@@ -24,7 +24,7 @@ import { meanTimeToFirstOutage } from "../solvers/markov/transient/meanTimeToFir
 import { solveMissionReliability } from "../solvers/markov/transient/missionReliability.js";
 import { addOutagesInSeries, type IndependentOutageCause } from "./addOutagesInSeries.js";
 import { analyzeDowntimeSensitivity } from "./markovSensitivityAnalysis.js";
-import { measureNonDerivedMetrics } from "./metricRegistry.js";
+import { readMetricsFromSolver } from "./metricRegistry.js";
 import {
   countApproximatedDistributions,
   formatApproximationErrorNote,
@@ -69,7 +69,7 @@ export function computeExactMetrics(model: Model, horizon: number, options: Exac
   const isLate = options.goOn?.() === false;
   const validFrom = isLate ? Number.POSITIVE_INFINITY : timeToForgetAges(chain);
   const { inSeries = [] } = options;
-  const metrics = measureNonDerivedMetrics(
+  const metrics = readMetricsFromSolver(
     addOutagesInSeries(createChainSource(model, solution, horizon, validFrom), inSeries),
   );
   const isComplete = inSeries.length === 0;

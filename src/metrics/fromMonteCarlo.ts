@@ -31,7 +31,7 @@ import {
   ReplicationResultColumn,
 } from "../solvers/simulation/observers/measurementSpec.js";
 import { buildDurationQuantiles } from "./durationStatistics.js";
-import { measureNonDerivedMetrics } from "./metricRegistry.js";
+import { readMetricsFromSolver } from "./metricRegistry.js";
 import {
   estimateMissionDowntime,
   estimateMissionEventCount,
@@ -74,7 +74,7 @@ export function computeMonteCarloMetrics(
 ): ModelMetrics {
   const { horizon, charges, unseenOutage = ASSUMED_UNSEEN_OUTAGE_SECONDS } = sample.observation;
   const services = model.services.count;
-  const metrics = measureNonDerivedMetrics(createMonteCarloSource(model, sample, mttf, level, mission));
+  const metrics = readMetricsFromSolver(createMonteCarloSource(model, sample, mttf, level, mission));
   return {
     ...metrics,
     method: "crude",

@@ -30,7 +30,7 @@ import {
   STORAGE_DATA_LOSS_KINDS,
   SUM_AND_COUNT_COLUMNS_BY_DURATION,
 } from "./fromMonteCarlo.js";
-import { measureNonDerivedMetrics } from "./metricRegistry.js";
+import { readMetricsFromSolver } from "./metricRegistry.js";
 import {
   getDataLossCounts,
   getRewardSecondsPerReplication,
@@ -85,7 +85,7 @@ export function computeRareEventMetrics(
     withinShare: estimateWithinShare(column(count), column(outages), level),
     kept: estimateRtoCompliance(classes, onTime),
   });
-  const metrics = measureNonDerivedMetrics(createRareEventSource(model, sample, mission, level));
+  const metrics = readMetricsFromSolver(createRareEventSource(model, sample, mission, level));
   return {
     ...metrics,
     ...NULL_PER_OUTAGE_METRICS,

@@ -173,7 +173,7 @@ export type AllMetricValues = { readonly [K in Key]: Value<K> };
 const entries = Object.entries(METRIC_DEFINITIONS);
 
 /** Measures every non-derived metric from a solver's results. */
-export const measureNonDerivedMetrics = (source: SolverResultReader): MeasuredMetricValues =>
+export const readMetricsFromSolver = (source: SolverResultReader): MeasuredMetricValues =>
   Object.fromEntries(
     entries.flatMap(([key, metric]) => ("measure" in metric ? [[key, metric.measure(source)]] : [])),
   ) as unknown as MeasuredMetricValues;

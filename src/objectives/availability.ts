@@ -16,7 +16,7 @@ import {
   type ObjectiveComplianceOptions,
   type ObjectiveDefinition,
 } from "./objectiveDefinition.js";
-import { formatSmallSampleCaveat, judgeDowntimeWithSampleError } from "./smallSampleVerdicts.js";
+import { formatSmallSampleCaveat, judgeDowntimeWithFewMeasurements } from "./smallSampleVerdicts.js";
 
 const UNAVAILABILITY_LIMIT = defineMetricLimitObjective({
   name: "availability",
@@ -60,7 +60,7 @@ export const availabilityObjective = {
   ...UNAVAILABILITY_LIMIT,
   judge(min: number, evidence: CandidateWithMetrics): ObjectiveAssessment {
     const { figures: metrics, scenario } = evidence;
-    const { estimate, fewObservations } = judgeDowntimeWithSampleError(
+    const { estimate, fewObservations } = judgeDowntimeWithFewMeasurements(
       metrics.perService.unavailability,
       1 - min,
       scenario.spec,
@@ -79,7 +79,7 @@ export const availabilityObjective = {
   ) {
     const hours = resolveServiceHours(objectives);
     const computed = (hours && figures.availabilityInHours) ?? complementEstimate(perService.unavailability);
-    const { estimate, verdict, fewObservations } = judgeDowntimeWithSampleError(
+    const { estimate, verdict, fewObservations } = judgeDowntimeWithFewMeasurements(
       complementEstimate(computed),
       1 - min,
       inputs ?? spec,

@@ -71,7 +71,7 @@ export function judgeShareWithSampleError(
  * is taken to be proportional to the least certain mean.
  * @param inputs any specification; every distribution in it is searched for measurements.
  */
-export function judgeDowntimeWithSampleError(
+export function judgeDowntimeWithFewMeasurements(
   unavailability: ConfidenceInterval,
   allowed: number,
   inputs: object,

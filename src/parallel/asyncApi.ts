@@ -1,10 +1,10 @@
 import {
   createArgumentError,
+  requireStringOverrides,
   resolveRunOptions,
   ScenarioError,
   type ScenarioInput,
   toScenarioText,
-  validateOverrides,
 } from "../api/argumentValidation.js";
 import type * as answers from "../api/libraryCommands.js";
 import { type Problem, quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
@@ -120,7 +120,7 @@ const defineAsync =
     ask: Partial<SolverRunOptions> = {},
     compute: ParallelExecutionOptions = {},
   ): AsyncResult<N> =>
-    callInWorker(name, [toScenarioText(scenario), validateOverrides(overrides)], ask, compute);
+    callInWorker(name, [toScenarioText(scenario), requireStringOverrides(overrides)], ask, compute);
 
 /** Runs `simulate` on worker threads without blocking the event loop. The other async functions work the same way. */
 export const simulateAsync = defineAsync("simulate");
@@ -135,7 +135,7 @@ export const compareAsync = async (
 ): AsyncResult<"compare"> =>
   callInWorker(
     "compare",
-    [Array.isArray(scenarios) ? scenarios.map(toScenarioText) : [], validateOverrides(overrides)],
+    [Array.isArray(scenarios) ? scenarios.map(toScenarioText) : [], requireStringOverrides(overrides)],
     ask,
     compute,
   );

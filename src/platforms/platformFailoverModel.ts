@@ -2,7 +2,7 @@ import type { MassEvictionGuardSpec } from "../cluster/failover/massEvictionGuar
 import type { Model } from "../kernel/stochasticModel.js";
 import type { ClientRecoverySpec } from "./shared/clients/clientRecovery.js";
 import type { WithClientSettings } from "./shared/clients/clientSettings.js";
-import type { DiskFault } from "./shared/incident/diskFaults.js";
+import type { DiskFaultKind } from "./shared/incident/diskFaults.js";
 import type { OtherMemberOutage } from "./shared/incident/otherMemberOutages.js";
 
 /**
@@ -24,7 +24,7 @@ export type FaultKind =
   | "agentKill"
   | "parentKill"
   | "dcsCut"
-  | DiskFault;
+  | DiskFaultKind;
 
 /** The faults of a whole node, which most platforms support, in the order in which messages list them. */
 export const NODE_FAULTS: readonly FaultKind[] = ["kill", "stop", "hostLoss", "freeze", "partition", "linkDown"];

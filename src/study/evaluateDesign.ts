@@ -52,7 +52,7 @@ import {
 import { listModelingAssumptionNotes } from "./modelingAssumptionNotes.js";
 import { buildOutagePricingSpec } from "./outageCost.js";
 import { listResultWarnings, listUnmodeledEffects } from "./resultWarnings.js";
-import { buildSiteLayout, simulateSiteFailover } from "./siteLayoutAndFailoverTimes.js";
+import { simulateSiteFailover, summarizeClusterLayout } from "./siteLayoutAndFailoverTimes.js";
 import { buildCheckpointEfficiencyCurve } from "./workload/checkpoints/lostWork.js";
 import { repairsOnlyInWorkingHours, scaleDowntimeToServiceHours } from "./workload/serviceHoursDowntime.js";
 import { buildWorkloadTrackers } from "./workload/workloadTrackers.js";
@@ -382,7 +382,7 @@ function buildResult(
     yearlyDowntime:
       metrics.yearlyDowntime ?? (metrics.yearly ? estimateYearlyDowntimeDistribution(metrics.yearly, level) : null),
     insight: metrics.insight ?? null,
-    layout: buildSiteLayout(scenario.spec),
+    layout: summarizeClusterLayout(scenario.spec),
     siteFailover: simulateSiteFailover(scenario, level),
     checkpoints: buildCheckpointEfficiencyCurve(scenario.spec.checkpoints, design.model),
     inputUncertainty: null,

@@ -9,7 +9,7 @@ import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
  * Describes the failure domains that a cluster's nodes are in and the links between racks; null if the scenario
  * specifies none.
  */
-export function buildSiteLayout({ sites = [], network, nodes }: ClusterSpec): ClusterLayout | null {
+export function summarizeClusterLayout({ sites = [], network, nodes }: ClusterSpec): ClusterLayout | null {
   if (sites.length === 0 && (network?.racks.length ?? 1) === 1) return null;
   const places: LayoutFailureDomain[] = sites.map(({ name, kind, first, end, within }) => ({
     name,

@@ -103,7 +103,7 @@ it("worker threads know every task and recipe, because the registering module lo
     import { registerTaskFunction } from "./dist/kernel/tasks/taskPool.js";
     import { defineReplayableFactory } from "./dist/kernel/tasks/replayableFactories.js";
     for (const [kind, name] of ${JSON.stringify(made)}) try { ({ registerTaskFunction, defineReplayableFactory })[kind](name); console.log(name); } catch (error) {
-      if (!error.message.includes(" are called ")) throw error;
+      if (!error.message.startsWith("duplicate ")) throw error;
     }`;
   expect(made.length).toBeGreaterThan(25);
   expect(execFileSync(process.execPath, ["--input-type=module", "-e", program], { encoding: "utf8" })).toBe("");

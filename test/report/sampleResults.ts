@@ -5,7 +5,7 @@ import {
   UNKNOWN_ESTIMATE,
   unavailabilityToNines,
 } from "../../src/kernel/statistics/estimateArithmetic.js";
-import { measureNonDerivedMetrics, withDerivedMetrics } from "../../src/metrics/metricRegistry.js";
+import { readMetricsFromSolver, withDerivedMetrics } from "../../src/metrics/metricRegistry.js";
 import { EMPTY_SOLVER_RESULT_READER } from "../../src/metrics/solverResultReader.js";
 import type { DurationQuantiles, Estimate, RunResult } from "../../src/results/runResult.js";
 
@@ -73,7 +73,7 @@ export const simulatedResult: RunResult = {
   effectiveSampleSize: 1612.4,
   // Placeholder values for all other metrics.
   ...withDerivedMetrics(
-    measureNonDerivedMetrics({
+    readMetricsFromSolver({
       ...EMPTY_SOLVER_RESULT_READER,
       share: () => estimateAround(0.5),
       secondsPerYear: () => estimateAround(1),

@@ -4,7 +4,7 @@ import { IncidentEffectKind } from "../disruption/incidentEffectKind.js";
 import { type FailureDomainSpec, isNodeInDomain, listTopLevelDomains } from "../failureDomains/failureDomainSpec.js";
 import type { DowntimeOriginId, NodeId } from "../ids.js";
 import { DOWNTIME_PHASES, NodeRole } from "../nodeRolesAndEventKinds.js";
-import { addServiceHaltCondition, recordDataLoss, removeServiceHaltCondition } from "../service/workSlotStates.js";
+import { addServiceHaltCondition, recordDataLoss, releaseServiceHalt } from "../service/workSlotStates.js";
 import type { DataReplicationSpec } from "./replicationSection.js";
 
 const STORAGE = DOWNTIME_PHASES.indexOf("storage");
@@ -160,7 +160,7 @@ function endStall(self: ReplicationContext): void {
 
 function resumeWrites(self: ReplicationContext): void {
   self.stalled[0] = 0;
-  removeServiceHaltCondition(self);
+  releaseServiceHalt(self);
 }
 
 /** Handles the loss of a site's last node, alone or with the site. The site no longer replicates the others' writes. */

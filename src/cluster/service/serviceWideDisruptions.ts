@@ -1,7 +1,7 @@
 import type { ClusterConfig } from "../clusterConfig.js";
 import type { ClusterMechanism } from "../clusterMechanism.js";
 import { DOWNTIME_PHASES, ObserverEventKind } from "../nodeRolesAndEventKinds.js";
-import { addServiceHaltCondition, recordDataLoss, removeServiceHaltCondition } from "./workSlotStates.js";
+import { addServiceHaltCondition, recordDataLoss, releaseServiceHalt } from "./workSlotStates.js";
 
 const PLANNED = DOWNTIME_PHASES.indexOf("planned");
 const DETECTION = DOWNTIME_PHASES.indexOf("detection");
@@ -66,7 +66,7 @@ export const serviceWideDisruptionMechanism: ClusterMechanism = {
             },
             disruptionMended(i) {
               state[i] = ABSENT;
-              removeServiceHaltCondition(context);
+              releaseServiceHalt(context);
               arm(i);
             },
           },

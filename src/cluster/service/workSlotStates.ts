@@ -120,7 +120,7 @@ export function addServiceHaltCondition(
 }
 
 /** Removes a halting condition. If it was the last one, the slots that nodes hold are served again. */
-export function removeServiceHaltCondition({ work, mark }: Pick<SlotContext, "work" | "mark">): void {
+export function releaseServiceHalt({ work, mark }: Pick<SlotContext, "work" | "mark">): void {
   work.halted[0]!--;
   if (work.halted[0] === 0) for (const slot of listServedSlots(work)) mark(ObserverEventKind.RESTORED, slot);
 }

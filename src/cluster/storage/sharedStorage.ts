@@ -2,7 +2,7 @@ import type { ActivityHandle } from "../../kernel/assembly/modelMechanism.js";
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import type { DowntimeOriginId } from "../ids.js";
 import { DOWNTIME_PHASES, NodeRole } from "../nodeRolesAndEventKinds.js";
-import { addServiceHaltCondition, recordDataLoss, removeServiceHaltCondition } from "../service/workSlotStates.js";
+import { addServiceHaltCondition, recordDataLoss, releaseServiceHalt } from "../service/workSlotStates.js";
 import {
   bringStorageDeviceBackOnline,
   discardAllStorageDevices,
@@ -184,7 +184,7 @@ function applyChange(self: Storage, change: () => void, cause = self.origin): vo
   if (now === before) return;
   self.why[0] = now ? cause : 0;
   if (now) addServiceHaltCondition(self, cause);
-  else removeServiceHaltCondition(self);
+  else releaseServiceHalt(self);
 }
 
 /** Returns whether the server and its data are permanently lost, pending a restore of the backup on another server. */

@@ -62,7 +62,7 @@ export const windowDowntimeCostFactor = (window: DowntimeCostWindow): number =>
   window.share / (fractionOfWeekInCostWindow(window) * (window.months / 12));
 
 /** Returns the share of the average cost that does not depend on the time. */
-export const constantDowntimeCostShare = ({ windows, byDemand }: DowntimeCostProfile): number =>
+export const timeIndependentDowntimeCostShare = ({ windows, byDemand }: DowntimeCostProfile): number =>
   windows.reduce((rest, { share }) => rest - share, 1 - byDemand);
 
 /** Returns the arithmetic mean of a non-empty list. */
@@ -77,6 +77,6 @@ export function peakDowntimeCostFactor(
   const demand = pattern ? peakOverMean(pattern.hours) * peakOverMean(pattern.months) : 1;
   return profile.windows.reduce(
     (sum, window) => sum + windowDowntimeCostFactor(window),
-    constantDowntimeCostShare(profile) + profile.byDemand * demand,
+    timeIndependentDowntimeCostShare(profile) + profile.byDemand * demand,
   );
 }

@@ -3,7 +3,7 @@ import { bisect } from "../../kernel/math/bisection.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
 import { addDependentEstimates, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { DataLossByCause, DataLossQuantiles, RpoResult } from "../objectiveResultSchemas.js";
-import { type DataLossMode, scaleIncidentRate } from "./lossModes.js";
+import { type DataLossRateAndAge, scaleIncidentRate } from "./lossModes.js";
 import type { RecoveryPointAge } from "./recoveryPointAge.js";
 
 type AgeSummary = Omit<RecoveryPointAge, "survival">;
@@ -12,7 +12,7 @@ type AgeSummary = Omit<RecoveryPointAge, "survival">;
  * Estimates the distribution of data lost per incident: the mixture of all loss modes, weighted by their rates and
  * allowing for the uncertainty of those.
  */
-export function estimateDataLossPerIncident(losses: readonly DataLossMode[]): DataLossQuantiles {
+export function estimateDataLossPerIncident(losses: readonly DataLossRateAndAge[]): DataLossQuantiles {
   const typical = losses.length === 1 ? losses[0]!.age : mixAges(losses, ({ perYear }) => perYear.mean ?? 0);
   const level = Math.min(...losses.map(({ perYear }) => perYear.level));
   const isExact = losses.length === 1 || level === 1 || losses.some(({ perYear }) => !Number.isFinite(perYear.high));
@@ -35,12 +35,12 @@ export function estimateDataLossPerIncident(losses: readonly DataLossMode[]): Da
 }
 
 /** The best and worst mixtures: small losses at their highest rates and large ones at their lowest, and vice versa. */
-const extremeMixtures = (losses: readonly DataLossMode[], mean: number): [AgeSummary, AgeSummary] => [
+const extremeMixtures = (losses: readonly DataLossRateAndAge[], mean: number): [AgeSummary, AgeSummary] => [
   mixAges(losses, ({ age, perYear }) => (age.mean <= mean ? perYear.high : perYear.low)),
   mixAges(losses, ({ age, perYear }) => (age.mean <= mean ? perYear.low : perYear.high)),
 ];
 
-function mixAges(losses: readonly DataLossMode[], rate: (loss: DataLossMode) => number): AgeSummary {
+function mixAges(losses: readonly DataLossRateAndAge[], rate: (loss: DataLossRateAndAge) => number): AgeSummary {
   const rates = losses.map(rate);
   const total = rates.reduce((sum, value) => sum + value, 0);
   const shares = rates.map((value) => (total > 0 ? value / total : 1 / losses.length));
@@ -62,7 +62,7 @@ function mixAges(losses: readonly DataLossMode[], rate: (loss: DataLossMode) => 
 const HALVINGS = 60;
 
 /** Estimates the incidents per year, over all loss modes, that lose more than the RPO allows. */
-export function estimateRpoViolationRate(losses: readonly DataLossMode[], objective: number): ConfidenceInterval {
+export function estimateRpoViolationRate(losses: readonly DataLossRateAndAge[], objective: number): ConfidenceInterval {
   const rates = losses.map(({ perYear, age }) => scaleIncidentRate(perYear, age.survival(objective)));
   const observed = rates.filter(({ mean }) => mean !== null);
   return {
@@ -79,7 +79,7 @@ const finiteOrNull = (seconds: number): number | null => (seconds < Number.POSIT
  * Summarizes the loss modes by cause. A manually promoted replica is staler than an automatically promoted one, so both
  * worst cases are reported.
  */
-export function groupDataLossByCause(losses: readonly DataLossMode[]): RpoResult["causes"] {
+export function groupDataLossByCause(losses: readonly DataLossRateAndAge[]): RpoResult["causes"] {
   const causes: Partial<Record<DataLossCause, DataLossByCause>> = {};
   for (const { cause, from, perYear, age, isManual } of losses) {
     const longest = finiteOrNull(age.longest);

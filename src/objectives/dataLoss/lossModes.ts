@@ -32,7 +32,7 @@ import {
 } from "./recoveryPointAge.js";
 
 /** One way in which incidents lose data, with its rate and the age of the surviving copy. */
-export interface DataLossMode {
+export interface DataLossRateAndAge {
   readonly cause: DataLossCause;
   readonly from: DataLossByCause["from"];
   readonly perYear: ConfidenceInterval;
@@ -142,13 +142,13 @@ export function listDataLossModes(
   perYear: (cause: DataLossCounterCause) => ConfidenceInterval,
   of?: DisruptionClass,
   lostWork?: RecoveryPointAge,
-): DataLossMode[] {
+): DataLossRateAndAge[] {
   const isIncluded = (disruption: DisruptionClass) => of === undefined || of === disruption;
   const destroyed = listDestructiveDomains(spec, isIncluded);
   const hasSingleCopy =
     (recoveryPoint === "backup" && of !== "corruption") || (spec.storage !== undefined && isIncluded("node"));
-  const modes: DataLossMode[] = [];
-  const add = (cause: DataLossCause, from: DataLossMode["from"], age: RecoveryPointAge) =>
+  const modes: DataLossRateAndAge[] = [];
+  const add = (cause: DataLossCause, from: DataLossRateAndAge["from"], age: RecoveryPointAge) =>
     modes.push({ cause, from, perYear: perYear(cause), age });
   const addScheduled = (cause: DataLossCause, copy: RestoreSource) =>
     add(cause, copy.from, backupRecoveryPointAge(copy));
@@ -170,10 +170,10 @@ export function listDataLossModes(
 export function listReplicaPromotionLosses(
   { replication, takeover: { coverage } }: Pick<ClusterSpec, "replication" | "takeover">,
   perYear: (cause: DataLossCounterCause) => ConfidenceInterval,
-): DataLossMode[] {
+): DataLossRateAndAge[] {
   if (!replication?.lag) return [];
   const { lag, maxLag, promotable } = replication;
-  const loss = (perYear: ConfidenceInterval, age: RecoveryPointAge): DataLossMode => ({
+  const loss = (perYear: ConfidenceInterval, age: RecoveryPointAge): DataLossRateAndAge => ({
     cause: "takeover",
     from: "copy",
     perYear,

@@ -13,7 +13,12 @@ import { judgeShareWithSampleError } from "../smallSampleVerdicts.js";
 import { incidentFreeYearProbability, UNKNOWN_FRACTION_INTERVAL } from "../verdict.js";
 import { isPeriodicRestoreSource } from "./backupsOlderThanRpo.js";
 import { estimateDataLossPerIncident, estimateRpoViolationRate, groupDataLossByCause } from "./lossMetrics.js";
-import { boundDiskLossRate, type DataLossMode, findSurvivingDataCopyKind, listDataLossModes } from "./lossModes.js";
+import {
+  boundDiskLossRate,
+  type DataLossRateAndAge,
+  findSurvivingDataCopyKind,
+  listDataLossModes,
+} from "./lossModes.js";
 
 type RecoveryPoint = ClusterDesign["recoveryPoint"];
 
@@ -122,7 +127,7 @@ function judgeLosses(
   { objectives: { compliance }, onlyVerdict, spec }: RpoQuery,
   objective: number | null,
   recoveryPoint: RecoveryPoint,
-  losses: readonly DataLossMode[],
+  losses: readonly DataLossRateAndAge[],
   splitBrains: ConfidenceInterval,
   disruptions: ConfidenceInterval = UNKNOWN_ESTIMATE,
 ): RpoResult {
@@ -170,7 +175,7 @@ function judgeLosses(
 }
 
 /** An incident that loses data tests the RPO even if the service rides through it. */
-function atLeastAsOften(disruptions: ConfidenceInterval, losses: readonly DataLossMode[]): ConfidenceInterval {
+function atLeastAsOften(disruptions: ConfidenceInterval, losses: readonly DataLossRateAndAge[]): ConfidenceInterval {
   return losses.reduce((max, { perYear }) => (perYear.low > max.high && max.high > 0 ? perYear : max), disruptions);
 }
 
@@ -178,7 +183,7 @@ function atLeastAsOften(disruptions: ConfidenceInterval, losses: readonly DataLo
  * A schedule bounds the age of a copy, so an RPO is a limit on it, however rarely it is needed. The same holds if no
  * copy is left.
  */
-const isHardLimited = ({ from }: DataLossMode): boolean => isPeriodicRestoreSource(from) || from === "nothing";
+const isHardLimited = ({ from }: DataLossRateAndAge): boolean => isPeriodicRestoreSource(from) || from === "nothing";
 
 /** The loss that a design incurs whenever its active node fails, by recovery point. */
 const INHERENT_CAUSES: Readonly<Partial<Record<RecoveryPoint, DataLossCause>>> = {
@@ -190,7 +195,11 @@ const INHERENT_CAUSES: Readonly<Partial<Record<RecoveryPoint, DataLossCause>>> =
  * Returns the fraction of inherent and scheduled-copy losses that stay within the RPO. A nightly backup does not meet
  * an RPO of one hour, however rarely it is needed.
  */
-function inherentCompliance(recoveryPoint: RecoveryPoint, losses: readonly DataLossMode[], objective: number): number {
+function inherentCompliance(
+  recoveryPoint: RecoveryPoint,
+  losses: readonly DataLossRateAndAge[],
+  objective: number,
+): number {
   const own = losses.filter(
     (loss) => isHardLimited(loss) || (loss.cause === INHERENT_CAUSES[recoveryPoint] && !loss.isManual),
   );

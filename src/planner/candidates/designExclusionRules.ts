@@ -8,7 +8,7 @@ import {
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
-import { countPlacementFailureDomains, MAX_SPREAD_DOMAINS } from "./choices/nodePlacement.js";
+import { countPlacementFailureDomains, USUAL_SPREAD_DOMAIN_COUNT } from "./choices/nodePlacement.js";
 import { allowsMultipleWriters, listAllowedPlatforms } from "./choices/platforms.js";
 import { findMaxAllowedSites } from "./choices/siteLimit.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
@@ -103,7 +103,7 @@ export const isTwoSitePair = (context: ParsedPlanRequest, design: ArchitectureTr
 export function listExcludedDesignChoices(context: ParsedPlanRequest, architecture: Architecture): string[] {
   if (architecture.defaultNodes === 1) return [];
   const { max, why } = findMaxAllowedSites(context, architecture);
-  const isLimited = max < Math.min(countPlacementFailureDomains(context), MAX_SPREAD_DOMAINS);
+  const isLimited = max < Math.min(countPlacementFailureDomains(context), USUAL_SPREAD_DOMAIN_COUNT);
   const noWitness = context.needs.sites?.third === false && context.document.network !== undefined;
   return [
     ...(isLimited ? [`in more than ${max === 1 ? "one site" : `${max} sites`}: ${why}`] : []),

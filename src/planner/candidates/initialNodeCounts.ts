@@ -4,7 +4,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { minNodesToSurviveZoneLoss } from "../capacity/kOutOfN.js";
 import { countNodesForLatency } from "../evaluation/peakLoadLatency.js";
 import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../planRequest.js";
-import { countDomainsToSpreadOver, MAX_SPREAD_DOMAINS } from "./choices/nodePlacement.js";
+import { countDomainsToSpreadOver, USUAL_SPREAD_DOMAIN_COUNT } from "./choices/nodePlacement.js";
 import { isTwoSitePair } from "./designExclusionRules.js";
 import { estimateSpareNodeCount, type SpareNodeCountRange, type SpareSizingNodePool } from "./estimateSpareNodes.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
@@ -130,7 +130,7 @@ export function listNodeCountsSurvivingDomainLoss(
     .map((domainCount) => ({ nodes: minNodesToSurviveZoneLoss(need, domainCount), domainCount }))
     .filter(
       ({ nodes, domainCount }) =>
-        domainCount <= MAX_SPREAD_DOMAINS || nodes < minNodesToSurviveZoneLoss(need, domainCount - 1),
+        domainCount <= USUAL_SPREAD_DOMAIN_COUNT || nodes < minNodesToSurviveZoneLoss(need, domainCount - 1),
     );
 }
 

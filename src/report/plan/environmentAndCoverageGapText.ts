@@ -21,7 +21,7 @@ export function listImprovementCostBenefitRows({ rows }: DowntimeReductionTable,
 }
 
 /** Formats the causes of the environment's downtime, largest first, each with its downtime per year. */
-export const formatOperationalDowntimeCauses = ({ environment }: PlanResult): string[] =>
+export const formatEnvironmentDowntimeCauses = ({ environment }: PlanResult): string[] =>
   (environment?.causes ?? []).map(({ cause, downtimePerYear }) => `${cause}: ${formatDuration(downtimePerYear)}/year`);
 
 /**

@@ -15,7 +15,7 @@ import {
 import { buildObjectivesTable, buildSpofReportList } from "../html/runResultReport.js";
 import { describePlanAlternatives, listPlanAlternativeRows } from "./alternativesText.js";
 import { listPurchaseScheduleRows } from "./billOfMaterialsText.js";
-import { formatOperationalDowntimeCauses, listImprovementCostBenefitRows } from "./environmentAndCoverageGapText.js";
+import { formatEnvironmentDowntimeCauses, listImprovementCostBenefitRows } from "./environmentAndCoverageGapText.js";
 import {
   formatExcludedArchitectures,
   formatPlanHeadline,
@@ -53,7 +53,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
       objectives: [
         ...buildObjectivesTable(chosen ? plan.options[0]!.objectives : []),
         ...(environment
-          ? [environment.text, ...createReportListBlocks("By cause:", formatOperationalDowntimeCauses(plan))]
+          ? [environment.text, ...createReportListBlocks("By cause:", formatEnvironmentDowntimeCauses(plan))]
           : []),
         ...createReportListBlocks(
           "Not covered by the RTO/RPO, with an estimate of what covering it would cost:",

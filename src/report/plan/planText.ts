@@ -24,7 +24,7 @@ import {
   type TerminalStyle,
   wrapText,
 } from "../format/textLayout.js";
-import { formatMarkovAnalysis } from "../run/markovAnalysisText.js";
+import { formatSensitivityAndCutSets } from "../run/markovAnalysisText.js";
 import { formatWarningLines } from "../run/objectiveVerdictText.js";
 import {
   describePlanAlternatives,
@@ -33,7 +33,7 @@ import {
   PEAK_LOAD_COLUMN_HEADERS,
 } from "./alternativesText.js";
 import {
-  formatOperationalDowntimeCauses,
+  formatEnvironmentDowntimeCauses,
   listImprovementCostBenefitRows,
   summarizeUncoveredDisruptions,
 } from "./environmentAndCoverageGapText.js";
@@ -177,7 +177,7 @@ export function formatPlanDetails(plan: PlanResult, style: TerminalStyle): strin
     ),
     ...section(
       plan.environment?.isIncluded ? "Downtime from the environment" : "A typical environment would add",
-      formatBullets(formatOperationalDowntimeCauses(plan), width),
+      formatBullets(formatEnvironmentDowntimeCauses(plan), width),
     ),
     ...section("It takes for granted", formatBullets(plan.recommendation?.takesForGranted ?? [], width)),
     ...section("Equally good", formatBullets(plan.recommendation?.ties ?? [], width)),
@@ -204,7 +204,7 @@ function formatOptions(plan: PlanResult, width: number): string[] {
 
 /** Formats what to improve first in the recommendation. */
 function formatSensitivity({ recommendation, services }: PlanResult, paint: TerminalColors, width: number): string[] {
-  const lines = formatMarkovAnalysis(
+  const lines = formatSensitivityAndCutSets(
     { insight: recommendation?.insight ?? null, perService: { services } },
     paint,
     width,

@@ -6,7 +6,7 @@ import { formatCaveats, formatRunProvenance } from "../format/assumptionsAndProv
 import { alignColumns, createSectionedFormatter, type TerminalColors } from "../format/textLayout.js";
 import { formatCostSection } from "./costText.js";
 import { formatDowntimeCauses } from "./downtimeCauses.js";
-import { formatMarkovAnalysis } from "./markovAnalysisText.js";
+import { formatSensitivityAndCutSets } from "./markovAnalysisText.js";
 import { formatMetricsSection } from "./metricsText.js";
 import { formatObjectivesSection, formatTitleAndDesignHeader, formatWarningLines } from "./objectiveVerdictText.js";
 import { formatOutageDurationsSection } from "./outageDurationsText.js";
@@ -25,7 +25,7 @@ export const formatRunResultDetails = createSectionedFormatter<RunResult>(
   formatOutageDurationsSection,
   formatSingleYears,
   formatDowntimeCauses,
-  formatMarkovAnalysis,
+  formatSensitivityAndCutSets,
   formatCostSection,
   formatCaveats,
   formatForecastAssumptions,

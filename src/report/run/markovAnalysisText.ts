@@ -11,7 +11,7 @@ const BAR_WIDTH = 20;
  * Formats the analysis of a solved Markov chain: the sensitivity of the downtime, the Birnbaum importance of
  * components, and the minimal cut sets.
  */
-export function formatMarkovAnalysis(
+export function formatSensitivityAndCutSets(
   {
     insight,
     perService: { services },

@@ -92,13 +92,13 @@ export function withoutCrossServiceDomainFailures(query: ServiceStackWithDesigns
   const shared = listCrossServiceFailureDomains(query).flat();
   const clusters = query.clusters.map((cluster, service) => {
     const disabled = shared.filter((entry) => entry.service === service).map(({ domain }) => domain);
-    return cluster && disabled.length > 0 ? withoutDomainFailures(cluster, disabled) : cluster;
+    return cluster && disabled.length > 0 ? withFailuresDisabledInDomains(cluster, disabled) : cluster;
   });
   return { ...query, clusters };
 }
 
 /** Returns the cluster with failures disabled in the given domains. */
-export function withoutDomainFailures(
+export function withFailuresDisabledInDomains(
   { scenario }: ScenarioWithDesign,
   disabled: readonly number[],
 ): ScenarioWithDesign {

@@ -2,7 +2,7 @@ import { exactEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimat
 import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import { computeRareEventMetrics } from "../../metrics/fromRareEventSample.js";
-import { measureNonDerivedMetrics } from "../../metrics/metricRegistry.js";
+import { readMetricsFromSolver } from "../../metrics/metricRegistry.js";
 import { estimateYearlySlaCredits } from "../../metrics/outageSurchargesAndSlaCredits.js";
 import {
   type ModelMetrics,
@@ -132,7 +132,7 @@ function evaluateJointModel(query: ServiceStackWithDesigns, options: SolverRunOp
 
 /** Returns the steady-state metrics alone, without those that need a simulation. */
 const steadyStateOnly = (steady: StackSteadyStateMetrics): ModelMetrics => ({
-  ...measureNonDerivedMetrics(createSteadyStateMetricSource(steady)),
+  ...readMetricsFromSolver(createSteadyStateMetricSource(steady)),
   ...steady,
   ...NULL_PER_OUTAGE_METRICS,
   method: "exact",

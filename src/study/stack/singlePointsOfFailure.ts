@@ -9,7 +9,7 @@ import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import {
   getStackFailureDomains,
   type ServiceStackWithDesigns,
-  withoutDomainFailures,
+  withFailuresDisabledInDomains,
 } from "./clusterDesignsAndDomains.js";
 
 /**
@@ -57,7 +57,7 @@ function findSingleFaults(query: ServiceStackWithDesigns, service: number): Sing
   /** Lists the faults that take the cluster down if only the `failing` site can fail, or none. */
   const faultsWith = (failing?: number) => {
     const others = sites.map(({ domain }) => domain).filter((domain) => domain !== failing);
-    return findLastingFaults(others.length > 0 ? withoutDomainFailures(cluster, others) : cluster);
+    return findLastingFaults(others.length > 0 ? withFailuresDisabledInDomains(cluster, others) : cluster);
   };
   const faults = faultsWith();
   if (!faults) return null;

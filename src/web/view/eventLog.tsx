@@ -11,7 +11,7 @@ const EventText = ({ what, subject, detail }: DrillTimelineEvent) => (
 );
 
 /** Shows the most recent events. Screen readers announce them when stepping, but not during playback. */
-export function LatestPlaybackEvents({ play: { result } }: { play: ExperimentPlayback }) {
+export function LatestEventsCaption({ play: { result } }: { play: ExperimentPlayback }) {
   const past = result.timeline.filter(({ at, what }) => at <= playbackTime.value && what !== "heartbeat");
   const latest = past.filter(({ at }) => at === past.at(-1)!.at).slice(-3);
   return (

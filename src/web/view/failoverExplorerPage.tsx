@@ -4,7 +4,7 @@ import { pendingScenarioEditCount, userNoticeMessage } from "../state/scenarioAn
 import { AnimatedClusterDiagram } from "./clusterDiagramView.js";
 import { ScenarioComparisonPanel } from "./comparePanel.js";
 import { DesignControls } from "./designControls.js";
-import { LatestPlaybackEvents, PlaybackEventLogPanel } from "./eventLog.js";
+import { LatestEventsCaption, PlaybackEventLogPanel } from "./eventLog.js";
 import { ExampleFaultButtons, FaultPicker } from "./faultControls.js";
 import { LongRunMetricsPanel } from "./longRunMetricsPanel.js";
 import { PlannerFormPanel } from "./plannerPanel.js";
@@ -30,7 +30,7 @@ export function FailoverExplorerPage() {
                 <ExampleFaultButtons play={play} />
                 <AnimatedClusterDiagram play={play} />
                 <FaultPicker />
-                <LatestPlaybackEvents play={play} />
+                <LatestEventsCaption play={play} />
                 <PlaybackTimeline play={play} />
                 <PlaybackEventLogPanel play={play} />
               </section>

@@ -126,7 +126,10 @@ describe("a file in which most rows fail", () => {
     ["without an end", file("start,end", good, (day) => `${at(day)},`)],
     ["with the end before the beginning", file("start,end", good, (day) => `${at(day, 1)},${at(day)}`)],
     ["without a date", file("start,end,note", `${good},a`, (day) => `,${at(day)},a`)],
-    ["with an unknown state", file("time,status", `${at(40)},down\n${at(40, 1)},up`, (day) => `${at(day)},503`)],
+    [
+      "with a state that is neither up nor down",
+      file("time,status", `${at(40)},down\n${at(40, 1)},up`, (day) => `${at(day)},503`),
+    ],
   ])("is rejected for rows %s, unless they are to be skipped", (why, text) => {
     expect(() => fitHistory(text, YEAR)).toThrow(new RegExp(`30 of its 3\\d rows .* 30 ${why}.*--skip-incomplete`));
     expect(fitHistory(text, { ...YEAR, skipIncomplete: true }).downtime).toBe(3600);

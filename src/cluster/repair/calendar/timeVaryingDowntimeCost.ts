@@ -7,12 +7,12 @@ import type { DemandPatternSpec } from "../../workload/demandPatternSection.js";
 import {
   arithmeticMean,
   COST_WEIGHTED_DOWNTIME_REWARD,
-  constantDowntimeCostShare,
   type DowntimeCostProfile,
   type DowntimeCostWindow,
   fractionOfSpanInCostWindow,
   fractionOfWeekInCostWindow,
   peakDowntimeCostFactor,
+  timeIndependentDowntimeCostShare,
   WORKDAY_START_HOUR,
   windowDowntimeCostFactor,
 } from "../../workload/downtimeCostProfile.js";
@@ -94,7 +94,7 @@ function priceAt(
   };
   return profile.windows.reduce(
     (sum, window) => sum + windowDowntimeCostFactor(window) * covered(window),
-    constantDowntimeCostShare(profile) + profile.byDemand * demand,
+    timeIndependentDowntimeCostShare(profile) + profile.byDemand * demand,
   );
 }
 

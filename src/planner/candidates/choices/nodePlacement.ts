@@ -21,7 +21,7 @@ export const PLACEMENT_CHOICE_DOC_ROW: DesignVariableDocRow = {
 };
 
 /** Spreading over this many failure domains tolerates the loss of one. More are considered only if they save nodes. */
-export const MAX_SPREAD_DOMAINS = 3;
+export const USUAL_SPREAD_DOMAIN_COUNT = 3;
 
 /** The maximum number of failure domains whose combinations are tried. */
 const MAX_DISTINCT_DOMAINS = 8;
@@ -58,7 +58,7 @@ export function listNodePlacements(
   const domains = listAvailableDomains(context);
   if (domains === null) return [{ ...UNPLACED, domainCount: nodes > 1 ? 2 : 1 }];
   if (domains.length === 0) return [UNPLACED];
-  const max = design.secondSite ? 2 : MAX_SPREAD_DOMAINS;
+  const max = design.secondSite ? 2 : USUAL_SPREAD_DOMAIN_COUNT;
   const min = max === 2 || servesFromAllSites(design) ? 2 : 1;
   const allowed = findMaxAllowedSites(context, design).max;
   const distances = assignFailureDomainDistances(context, domains);
@@ -70,7 +70,7 @@ export function listNodePlacements(
   const byKey = new Map<string, NodePlacement>();
   const nearest = sortDomainsByDistance(domains, distances);
   const wide =
-    spread > MAX_SPREAD_DOMAINS && !design.secondSite
+    spread > USUAL_SPREAD_DOMAIN_COUNT && !design.secondSite
       ? [sortByReliability(nearest, context.base).slice(0, spread)]
       : [];
   for (const chosen of [...subsets(selectUsefulDomains(nearest, context.base), Math.min(max, nodes)), ...wide]) {
@@ -103,7 +103,7 @@ export function listZoneOrRackPlacements(
   nodes: number,
   enough: readonly { readonly nodes: number; readonly domainCount?: number }[],
 ): NodePlacement[] {
-  const defaultCount = Math.min(nodes, design.majorityDecides ? MAX_SPREAD_DOMAINS : 2);
+  const defaultCount = Math.min(nodes, design.majorityDecides ? USUAL_SPREAD_DOMAIN_COUNT : 2);
   const count = enough.length === 0 ? defaultCount : (enough.find((size) => size.nodes <= nodes)?.domainCount ?? 0);
   if (countPlacementFailureDomains(context) > 0) return [];
   return listSpreadDomainKinds(context, design)
@@ -123,7 +123,7 @@ export function listZoneOrRackPlacements(
  */
 export function countDomainsToSpreadOver(context: ParsedPlanRequest, design: ArchitectureTraits): number {
   const kinds = countPlacementFailureDomains(context) === 0 ? listSpreadDomainKinds(context, design) : [];
-  const available = kinds.length > 0 ? MAX_SPREAD_DOMAINS : countPlacementFailureDomains(context);
+  const available = kinds.length > 0 ? USUAL_SPREAD_DOMAIN_COUNT : countPlacementFailureDomains(context);
   return kinds.includes("rack") ? available : Math.min(available, findMaxAllowedSites(context, design).max);
 }
 
@@ -140,7 +140,7 @@ function listAvailableDomains({ document, base, needs }: ParsedPlanRequest): Raw
   if (raw) return raw.some(({ inside }) => inside) ? null : [...raw];
   const { max = 1, distances } = needs.sites ?? {};
   const kind = listDomainKindsWithRtoRpo(base.objectives)[0] ?? (max > 1 || distances ? "site" : undefined);
-  const others = distances?.length ?? MAX_SPREAD_DOMAINS;
+  const others = distances?.length ?? USUAL_SPREAD_DOMAIN_COUNT;
   return kind ? ORDINALS.slice(0, 1 + others).map((ordinal) => ({ name: `${ordinal} ${kind}`, kind })) : [];
 }
 
@@ -162,7 +162,7 @@ function adaptToObjectives(placement: NodePlacement, { objectives, state }: Scen
   const sites = placement.changes.sites as readonly RawFailureDomain[];
   const nodes = sites.reduce((sum, site) => sum + countNodesInDomain(site), 0);
   const hasZones = listDomainKindsWithRtoRpo(objectives).length > 1;
-  const zones = hasZones && sites.length === 1 ? Math.min(nodes, MAX_SPREAD_DOMAINS, maxZones) : 1;
+  const zones = hasZones && sites.length === 1 ? Math.min(nodes, USUAL_SPREAD_DOMAIN_COUNT, maxZones) : 1;
   const lost = nodes > 1 && state === "stateful" ? listDomainKindsWithRtoRpo({ rpo: objectives.rpo }) : [];
   const markDestructive = (site: RawFailureDomain): RawFailureDomain =>
     countNodesInDomain(site) === nodes && lost.includes(site.kind!) ? { ...site, destroys: true } : site;
@@ -196,7 +196,7 @@ function selectUsefulDomains(domains: readonly RawFailureDomain[], scenario: Sce
   const some = domains.filter((domain) => {
     const count = (seen.get(equivalenceKey(domain)) ?? 0) + 1;
     seen.set(equivalenceKey(domain), count);
-    return count <= MAX_SPREAD_DOMAINS;
+    return count <= USUAL_SPREAD_DOMAIN_COUNT;
   });
   return sortByReliability(some, scenario).slice(0, MAX_DISTINCT_DOMAINS);
 }

@@ -3,9 +3,9 @@ import type { FailoverPhase } from "./sequentialFailoverModel.js";
 
 /** Faults of the data disk: it is full, it is so slow that no write returns, or every access fails. */
 export const DISK_FAULTS = ["diskFull", "diskSlow", "diskLoss"] as const;
-export type DiskFault = (typeof DISK_FAULTS)[number];
+export type DiskFaultKind = (typeof DISK_FAULTS)[number];
 
-export const isDiskFault = (fault: string): fault is DiskFault => DISK_FAULTS.some((kind) => kind === fault);
+export const isDiskFault = (fault: string): fault is DiskFaultKind => DISK_FAULTS.some((kind) => kind === fault);
 
 /**
  * How a platform reacts to a disk fault. With neither `as` nor `steps`, the fault goes undetected and writes fail for
@@ -24,7 +24,7 @@ export interface DiskFaultReaction<Fault> {
   readonly steps?: readonly FailoverPhase[];
 }
 
-export type ReactionsByDiskFault<Fault> = Readonly<Record<DiskFault, DiskFaultReaction<Fault>>>;
+export type ReactionsByDiskFault<Fault> = Readonly<Record<DiskFaultKind, DiskFaultReaction<Fault>>>;
 
 /** Returns the same reaction for every kind of disk fault. */
 export const sameReactionToAllDiskFaults = <const Fault = never>(
