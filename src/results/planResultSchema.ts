@@ -83,16 +83,21 @@ const constraint = z.enum([
   "constraints.automaticSiteFailover",
 ]);
 
-const relaxation = z
+const relaxationStep = z.object({
+  objective: z.enum([...objective.options, ...constraint.options]),
+  of: z.enum(DISRUPTION_CLASSES).exactOptional().describe("Of an objective by class: whose time has to give."),
+  value: numberSchema.describe(
+    "A share, seconds, or money a year; of a constraint the sites or nodes that it takes, 1 where it has no number.",
+  ),
+  distance: numberSchema.exactOptional().describe("Of latency: metres within which a copy would be near enough."),
+  to: stringSchema.describe("Without a constraint none of the candidates listed, which keep them all."),
+  text: stringSchema,
+});
+
+// The annotation is needed because declaration files cannot express an inferred recursive type.
+const relaxation: z.ZodType<RequirementRelaxation> = z
   .object({
-    objective: z.enum([...objective.options, ...constraint.options]),
-    of: z.enum(DISRUPTION_CLASSES).exactOptional().describe("Of an objective by class: whose time has to give."),
-    value: numberSchema.describe(
-      "A share, seconds, or money a year; of a constraint the sites or nodes that it takes, 1 where it has no number.",
-    ),
-    distance: numberSchema.exactOptional().describe("Of latency: metres within which a copy would be near enough."),
-    to: stringSchema.describe("Without a constraint none of the candidates listed, which keep them all."),
-    text: stringSchema,
+    ...relaxationStep.shape,
     get after() {
       return relaxation.exactOptional();
     },
@@ -307,7 +312,9 @@ export interface RecommendationDecidingFactor extends InferReadonlySchemaType<ty
 /** The value of one input at which the recommendation changes, all other inputs held constant. */
 export interface BreakEvenPoint extends InferReadonlySchemaType<typeof breakEvenPoint> {}
 /** The smallest change to one objective, or the removal of one constraint, that makes a candidate feasible. */
-export interface RequirementRelaxation extends InferReadonlySchemaType<typeof relaxation> {}
+export interface RequirementRelaxation extends InferReadonlySchemaType<typeof relaxationStep> {
+  readonly after?: RequirementRelaxation;
+}
 /** Explains why no candidate is feasible. */
 export type InfeasibilityReport = NonNullable<PlanResult["obstacle"]>;
 /** One line of the bill of materials, for all copies. */
