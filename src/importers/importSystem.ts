@@ -8,8 +8,10 @@ import {
 } from "../input/configFiles/configFileText.js";
 import { MAX_REPORTED_INPUT_ERRORS, type Problem } from "../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
+import type { CommentedYamlField } from "../input/yaml/commentedYaml.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
+import { findEntryPoints, type ImportedEntryPoint } from "./graph/entryPoints.js";
 import { mergeImportedServices, type ServiceWithConfigFormat } from "./mergeServices.js";
 import { IMPORTERS } from "./registry.js";
 import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
@@ -31,10 +33,14 @@ export interface ImportedSystem {
   readonly slo?: ImportedSlo | undefined;
   /** Where and how the files show that the system runs in a cloud, if they do. */
   readonly cloudEvidence: string | undefined;
+  /** The services that users reach. The end-to-end figures cover these and what they need. */
+  readonly entryPoints: readonly ImportedEntryPoint[];
+  /** The top-level scenario keys that the repository's hasim.yaml sets, such as `objectives` and `downtimeCost`. */
+  readonly scenarioFields: readonly CommentedYamlField[];
 }
 
 export const detectImporter = (source: ImportedTextFile): ConfigFileImporter | undefined =>
-  IMPORTERS.find((item) => item.recognizes(source));
+  IMPORTERS.find((item) => (source.importer ? item.name === source.importer : item.recognizes(source)));
 
 /**
  * Imports other programs' config files as one system, or returns all their problems. Never throws because of their
@@ -74,6 +80,8 @@ export function importSystemFromFiles(
     unmodeled,
     omissions: dedupe(notes.omissions),
     cloudEvidence: detectCloudHosting(sources, merged),
+    entryPoints: findEntryPoints(merged),
+    scenarioFields: [],
   };
 }
 

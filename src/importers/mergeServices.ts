@@ -115,7 +115,9 @@ const renameDependencies = (
   rename: (name: string) => string,
 ): ServiceWithConfigFormat => ({
   ...service,
-  dependsOn: [...new Set(service.dependsOn?.map(rename))].filter((name) => name !== service.name),
+  dependsOn: service.dependsOn
+    ?.map((edge) => ({ ...edge, name: rename(edge.name), fallbacks: edge.fallbacks?.map(rename) }))
+    .filter(({ name }, i, edges) => name !== service.name && edges.findIndex((edge) => edge.name === name) === i),
 });
 
 /** Finds the service that a stub refers to: by shared hosts, or as the only one of a format that the stub names. */
@@ -138,9 +140,9 @@ function dependsTransitively(
   other: ImportedService,
   services: readonly ImportedService[],
 ): boolean {
-  const needed = new Set(one.dependsOn);
+  const needed = new Set(one.dependsOn?.map(({ name }) => name));
   for (const name of needed)
-    for (const next of services.find((s) => s.name === name)?.dependsOn ?? []) needed.add(next);
+    for (const next of services.find((s) => s.name === name)?.dependsOn ?? []) needed.add(next.name);
   return needed.has(other.name);
 }
 

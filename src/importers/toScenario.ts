@@ -3,7 +3,12 @@ import { formatSourceLocation } from "../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { serializeDuration } from "../input/units/duration.js";
 import { type CommentedYamlField, formatCommentedYaml } from "../input/yaml/commentedYaml.js";
-import type { ImportedService, ImportedServicePatch, ImportedValueWithOrigin } from "./shared/importedService.js";
+import type {
+  ImportedDependency,
+  ImportedService,
+  ImportedServicePatch,
+  ImportedValueWithOrigin,
+} from "./shared/importedService.js";
 
 /** Lists the fields of a service that have a value, with their paths. */
 export const listImportedServiceFields = ({
@@ -82,7 +87,7 @@ function buildStackFields(services: readonly ImportedService[]): CommentedYamlFi
   const sites = new Map(shared.flatMap(usedDomains).map(({ name, kind }) => [name, { name, kind }]));
   const names = new Set(services.map(({ name }) => name));
   const perService = services.flatMap((service) => {
-    const needed = (service.dependsOn ?? []).filter((name) => names.has(name));
+    const needed = (service.dependsOn ?? []).flatMap((edge) => toScenarioDependency(edge, names));
     const placement = Object.fromEntries(usedDomains(service).map(({ name, nodes }) => [name, nodes]));
     // Every site of a stack must hold nodes, so a service with a witness-only site keeps its own sites.
     const isShared = shared.includes(service) && usedDomains(service).length > 0;
@@ -101,6 +106,14 @@ function buildStackFields(services: readonly ImportedService[]): CommentedYamlFi
     sites.size > 0 && { path: ["stack", "sites"], value: [...sites.values()] },
     perService,
   );
+}
+
+/** Writes a dependency in scenario notation, without the services that are not in the scenario. */
+function toScenarioDependency({ name, fallbacks = [], isSoft }: ImportedDependency, known: ReadonlySet<string>) {
+  const names = [name, ...fallbacks].filter((other) => known.has(other));
+  if (names.length === 0) return [];
+  const target = names.length > 1 ? { anyOf: names } : { name: names[0] };
+  return [names.length === 1 && !isSoft ? names[0] : { ...target, ...(isSoft && { hard: false }) }];
 }
 
 function buildServiceFields(service: ImportedService): CommentedYamlField[] {

@@ -54,7 +54,11 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
         isSwarm,
         groups.some(({ role }) => role !== "sentinels"),
       ),
-      dependsOn: flattenAndDropFalsy(dependencies.get(group), !isSwarm && HOST),
+      dependsOn: flattenAndDropFalsy(dependencies.get(group), !isSwarm && HOST).map((name) => ({
+        name,
+        at: group.members[0]!.at,
+        origin: name === HOST ? "runs on the Docker host" : "depends_on",
+      })),
     };
     return isSwarm ? adaptToSwarm(service, group) : { ...service, isGuest: true };
   });

@@ -113,7 +113,7 @@ const buildBalancerService = (
   summary: "HAProxy",
   design: "standbysFollow",
   fields: { nodes: createAssumedValue(1, "a single load balancer, because no keepalived.conf was passed") },
-  dependsOn: backends.map(({ name }) => name),
+  dependsOn: backends.map(({ name, at }) => ({ name, at, origin: "backend" })),
   stub: { formats: ["keepalived"] },
   findings: [
     ...findings,

@@ -93,7 +93,7 @@ function buildServices(
       }),
     },
     hosts: hosts.map(({ value }) => value),
-    dependsOn: flattenAndDropFalsy(store?.name),
+    dependsOn: store ? [{ name: store.name, at: store.at, origin: "Patroni's DCS" }] : [],
     timeoutPath: "platform.settings.ttl",
     findings: flattenAndDropFalsy<ConfigFinding>(
       pause?.value &&

@@ -28,7 +28,34 @@ export interface ImportedFailureDomain {
   readonly nodes: number;
 }
 
-/** A cluster described by config files. */
+/** Why hasim infers something: a line, and what it is, such as "DB_HOST" or "Ingress shop". Never a secret value. */
+export interface ImportEvidence {
+  readonly at: SourceLocation;
+  readonly origin: string;
+}
+
+/** An edge of the dependency graph. */
+export interface ImportedDependency extends ImportEvidence {
+  /** The name of the service that is needed. */
+  readonly name: string;
+  /** Set if the caller keeps serving without it, as without a trace collector. It then adds no downtime. */
+  readonly isSoft?: boolean | undefined;
+  /** Services that take over while `name` is down. One of them all is enough. */
+  readonly fallbacks?: readonly string[] | undefined;
+}
+
+/** Hosts that several services share, such as the nodes of a Kubernetes cluster. */
+export interface ImportedPool {
+  readonly name: string;
+  readonly at: SourceLocation;
+  /** A short description: "3 Kubernetes nodes in 3 zones". */
+  readonly summary: string;
+  /** The keys of its entry in `stack.pools`, other than `in`. */
+  readonly fields: ImportedScenarioFields;
+  readonly domains?: readonly ImportedFailureDomain[] | undefined;
+}
+
+/** A cluster, a workload on a pool or a managed service, as config files describe it. */
 export interface ImportedService {
   readonly name: string;
   /** Where its definition starts. */
@@ -42,8 +69,14 @@ export interface ImportedService {
   readonly design?: keyof ArchitectureTraits | undefined;
   readonly fields: ImportedScenarioFields;
   readonly domains?: readonly ImportedFailureDomain[] | undefined;
-  /** The names of the services, of the same format, that it depends on. */
-  readonly dependsOn?: readonly string[] | undefined;
+  /** The pool that it runs on. Services on the same pool share this object. */
+  readonly pool?: ImportedPool | undefined;
+  /** The services that it depends on. An importer names only services of its own format. */
+  readonly dependsOn?: readonly ImportedDependency[] | undefined;
+  /** Set if the files show that users reach it directly, as through an Ingress or a public load balancer. */
+  readonly exposedBy?: ImportEvidence | undefined;
+  /** What it is, if it does not serve the application's users: "monitoring", "a load generator", "a bastion host". */
+  readonly auxiliaryRole?: string | undefined;
   /** The names and addresses of its machines, by which other files refer to it. */
   readonly hosts?: readonly string[] | undefined;
   /**
@@ -117,6 +150,15 @@ export const createAssumedValue = <T>(value: T, origin: string): ImportedValueWi
   value,
   origin,
   isAssumed: true,
+});
+
+/** Creates a service that the files name but that cannot be modeled. Results name it if an entry point needs it. */
+export const createUnmodeledService = (name: string, at: SourceLocation, summary: string): ImportedService => ({
+  name,
+  at,
+  summary,
+  fields: {},
+  stub: { formats: [], isUnmodeled: true },
 });
 
 /** Creates an assumed node count, with the reason for it and the way to override it. */

@@ -19,6 +19,17 @@ export interface TerraformResource {
   readonly values: YamlConfigNode;
   /** Whether it is a data source, which is only looked up and is managed elsewhere. */
   readonly isData: boolean;
+  /** What had to be assumed to evaluate it, such as a `count` that is unknown. */
+  readonly assumptions?: readonly string[];
+  /**
+   * For a resource that stands for a CloudFormation resource or a registry module: its service's name, and the user's
+   * words for its attributes, which fixes must use (`multi_az` is `MultiAZ`).
+   */
+  readonly translatedFrom?: {
+    readonly name: string;
+    readonly syntax: "hcl" | "yaml";
+    readonly attributeNames: Readonly<Record<string, string>>;
+  };
 }
 
 /** The resources of a Terraform plan or state. */
@@ -29,6 +40,14 @@ export interface TerraformInventory {
   readonly changes: readonly YamlConfigNode[];
 }
 
+/**
+ * Resources that were evaluated from source code or translated from another format. They have the shape of a plan's,
+ * without provider defaults. Their strings may contain the markers of `valueMarkers.ts`.
+ */
+export interface EvaluatedTerraformFile extends ImportedTextFile {
+  readonly inventory: TerraformInventory;
+}
+
 export const TERRAFORM_SHOW_COMMAND = "terraform plan -out tfplan && terraform show -json tfplan > tfplan.json";
 
 /**
@@ -36,6 +55,7 @@ export const TERRAFORM_SHOW_COMMAND = "terraform plan -out tfplan && terraform s
  * @throws UnparsableFileError
  */
 export function parseTerraformInventory(source: ImportedTextFile): TerraformInventory {
+  if ("inventory" in source) return (source as EvaluatedTerraformFile).inventory;
   // The wrapper of the setup-terraform GitHub action writes its own lines around the JSON.
   const trees = parseYamlConfigDocuments({ ...source, text: source.text.replace(/^(\[command\]|::).*/gm, "") });
   const [root] = trees;

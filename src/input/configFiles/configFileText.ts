@@ -13,6 +13,8 @@ export interface ImportedTextFile {
    * word, `$‹name›`.
    */
   readonly text: string;
+  /** The name of the importer that reads it, if it was rendered from other files and so needs no recognizing. */
+  readonly importer?: string;
 }
 
 /** A file and a line number, counted from 1. */

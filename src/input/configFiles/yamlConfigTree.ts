@@ -53,6 +53,11 @@ export class YamlConfigNode implements LocatedConfigEntry {
   }
 }
 
+/** The output of a tool such as Kustomize. Its nodes keep the locations in the files that they came from. */
+export interface RenderedYamlFile extends ImportedTextFile {
+  readonly documents: readonly YamlConfigNode[];
+}
+
 /** Returns the first node that exists, for a setting that has had several spellings. */
 export const firstExistingConfigNode = (first: YamlConfigNode, ...others: readonly YamlConfigNode[]): YamlConfigNode =>
   [first, ...others].find(({ exists }) => exists) ?? first;
@@ -63,6 +68,7 @@ export const firstExistingConfigNode = (first: YamlConfigNode, ...others: readon
  * @throws UnparsableFileError
  */
 export function parseYamlConfigDocuments(source: ImportedTextFile): YamlConfigNode[] {
+  if ("documents" in source) return [...(source as RenderedYamlFile).documents];
   const text = stripJsonComments(source.text);
   const isJson = isValidJson(text) || text.split("\n").every((line) => line.trim() === "" || isValidJson(line));
   return isJson ? parseJsonTrees({ ...source, text }) : parseYamlTrees({ ...source, text });
