@@ -4,6 +4,7 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { connectKubernetesServices } from "../graph/kubernetes/connectServices.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
@@ -57,11 +58,12 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
   const [first = buildWorkerNodesService(nodes), ...others] = dedupeFindingsAcrossServices(services, GROUPED_CODES);
   if (others.length > 0) notes.omit(first.at, SHARED_NODES_UNMODELED_NOTE);
-  return flattenAndDropFalsy<ImportedService>(
+  const all = flattenAndDropFalsy<ImportedService>(
     { ...first, findings: flattenAndDropFalsy<ConfigFinding>(checkKubernetesNodesReady(nodes), first.findings) },
     others,
     buildControlPlaneService(nodes),
   );
+  return connectKubernetesServices(all, workloads, manifests);
 }
 
 function assertApiObjects(source: ImportedTextFile): void {

@@ -44,6 +44,18 @@ export interface ImportedDependency extends ImportEvidence {
   readonly fallbacks?: readonly string[] | undefined;
 }
 
+/** An address in a service's configuration. `graph/addresses.ts` finds them. */
+export interface CalledAddress extends ImportEvidence {
+  /** The host name in lower case. Absent if the files do not hold the value, as for a Secret that is created elsewhere. */
+  readonly host?: string | undefined;
+  readonly port?: number | undefined;
+  /** What answers there, if the scheme, port or variable shows it: "PostgreSQL", "Redis", "database". */
+  readonly store?: string | undefined;
+  readonly isSoft?: boolean | undefined;
+  /** Set if the value may not be an address at all. It then counts only if it names a service in the files. */
+  readonly isUncertain?: boolean | undefined;
+}
+
 /** Hosts that several services share, such as the nodes of a Kubernetes cluster. */
 export interface ImportedPool {
   readonly name: string;
@@ -73,6 +85,12 @@ export interface ImportedService {
   readonly pool?: ImportedPool | undefined;
   /** The services that it depends on. An importer names only services of its own format. */
   readonly dependsOn?: readonly ImportedDependency[] | undefined;
+  /** The addresses that it calls, beyond `dependsOn`. Each becomes an edge to a service of any format, or to an unknown one. */
+  readonly calls?: readonly CalledAddress[] | undefined;
+  /** The host names, besides its own name, under which others call it: a container name, an RDS identifier. */
+  readonly aliases?: readonly string[] | undefined;
+  /** The product, if it stores data and is not a `managed` service that shows this: an image name or an engine. */
+  readonly engine?: string | undefined;
   /** Set if the files show that users reach it directly, as through an Ingress or a public load balancer. */
   readonly exposedBy?: ImportEvidence | undefined;
   /** What it is, if it does not serve the application's users: "monitoring", "a load generator", "a bastion host". */
