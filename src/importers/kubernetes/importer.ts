@@ -22,6 +22,9 @@ import {
   parseKubernetesNode,
 } from "./nodes.js";
 import { createPodPlacer } from "./placement.js";
+import { addDataStoreFindings, applyDataStore } from "./stateful/applyDataStore.js";
+import type { ResolvedWorkload } from "./stateful/dataStore.js";
+import { resolveDataStores } from "./stateful/resolveDataStores.js";
 import { isOwnedByController, isWorkloadKind, type KubernetesWorkload, parseKubernetesWorkloads } from "./workloads.js";
 import { kubernetesWorkloadToService } from "./workloadToService.js";
 
@@ -48,12 +51,17 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   for (const source of sources) assertApiObjects(source);
   const manifests = parseKubernetesManifests(sources);
   const nodes = manifests.filter(({ kind }) => kind === "Node").map((manifest) => parseKubernetesNode(manifest, notes));
-  const workloads = parseKubernetesWorkloads(manifests, notes);
+  const { workloads, unmodeled, unread } = resolveDataStores(
+    parseKubernetesWorkloads(manifests, notes),
+    manifests,
+    notes,
+  );
   const place = createPodPlacer(workloads, nodes);
-  const services = filterServingWorkloads(workloads, manifests, notes).map((workload) => {
+  const services = filterServingWorkloads(workloads, unread, notes).map((workload) => {
     const placement = place(workload);
-    const service = kubernetesWorkloadToService(workload, placement, notes);
-    return { ...service, findings: listKubernetesWorkloadFindings({ ...workload, ...placement, service }) };
+    const service = applyDataStore(kubernetesWorkloadToService(workload, placement, notes), workload, placement.zones);
+    const findings = listKubernetesWorkloadFindings({ ...workload, ...placement, service });
+    return { ...service, findings: addDataStoreFindings(findings, workload) };
   });
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
   const [first = buildWorkerNodesService(nodes), ...others] = dedupeFindingsAcrossServices(services, GROUPED_CODES);
@@ -62,6 +70,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
     { ...first, findings: flattenAndDropFalsy<ConfigFinding>(checkKubernetesNodesReady(nodes), first.findings) },
     others,
     buildControlPlaneService(nodes),
+    unmodeled,
   );
   return connectKubernetesServices(all, workloads, manifests);
 }
@@ -100,10 +109,10 @@ function createNoWorkloadsError(
 
 /** Returns the workloads that serve users. The others still consume node resources. */
 function filterServingWorkloads(
-  workloads: readonly KubernetesWorkload[],
-  manifests: readonly KubernetesManifest[],
+  workloads: readonly ResolvedWorkload[],
+  others: readonly KubernetesManifest[],
   notes: ImportDiagnostics,
-): KubernetesWorkload[] {
+): ResolvedWorkload[] {
   const omitted = new Set<KubernetesManifest>();
   const omit = (items: readonly KubernetesManifest[], reason: string) => {
     const added = items.filter((manifest) => !omitted.has(manifest));
@@ -114,9 +123,7 @@ function filterServingWorkloads(
   const where = (matches: (workload: KubernetesWorkload) => unknown) =>
     workloads.filter(matches).map(({ manifest }) => manifest);
   const system = where(({ manifest }) => manifest.namespace === "kube-system");
-  const unread = manifests.filter(
-    (one) => !isOwnedByController(one) && !workloads.some(({ manifest }) => manifest === one),
-  );
+  const unread = others.filter((one) => !isOwnedByController(one));
   if (system.length < workloads.length) omit(system, "in kube-system, so only the resource requests are counted");
   omit(
     where(({ manifest }) => manifest.kind === "DaemonSet"),
@@ -132,7 +139,7 @@ function filterServingWorkloads(
   omit(unread.filter(isOperatorResource), "custom resource, whose pods an operator creates");
   const kept = workloads.filter(({ manifest }) => !omitted.has(manifest));
   const replicating = kept.filter(
-    ({ software, replicas }) => software.hasData && !software.isPatroni && replicas.value > 1,
+    ({ software, store, replicas }) => software.hasData && !store && !software.isPatroni && replicas.value > 1,
   );
   if (replicating[0]) {
     const names = formatDistinctNames(replicating.map(({ manifest }) => manifest.name));
