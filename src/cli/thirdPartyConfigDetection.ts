@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { createInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
+import { holdsOnlyComments, recognizeUnsupportedFile } from "../importers/recognized/unsupportedFiles.js";
 import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
@@ -16,6 +17,7 @@ import { readSloFile } from "./sloDefinitionFiles.js";
  */
 export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
   const source = readThirdPartyFile(file);
+  if (recognizeUnsupportedFile(source)) return true;
   if (textHasScenarioMarkerKey(source.text)) return false;
   if (mentionsSloFormat(source.text)) return true;
   const { detectImporter } = await import("../importers/importSystem.js");
@@ -49,7 +51,8 @@ export async function importThirdPartyConfigs(flags: Flags, scope: ImportedScena
   const descriptions: string[] = [];
   const scenarios = [...listRepeatedFlagValues(flags.scenario), ...listRepeatedFlagValues(flags.others)];
   for (const file of scenarios) {
-    if (!(await isThirdPartyConfigFile(file))) {
+    // A file of only comments is an empty scenario, which flags may fill.
+    if (!(await isThirdPartyConfigFile(file)) || holdsOnlyComments(readThirdPartyFile(file).text)) {
       if (flags.service !== undefined) descriptions.push(...(await useStackService(file, String(flags.service))));
       continue;
     }

@@ -13,6 +13,7 @@ import { parseScenario } from "../scenario/parseScenario.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./graph/entryPoints.js";
 import { mergeImportedServices, type ServiceWithConfigFormat } from "./mergeServices.js";
+import { recognizeUnsupportedFile } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
 import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
 import type { ImportedService } from "./shared/importedService.js";
@@ -40,7 +41,9 @@ export interface ImportedSystem {
 }
 
 export const detectImporter = (source: ImportedTextFile): ConfigFileImporter | undefined =>
-  IMPORTERS.find((item) => (source.importer ? item.name === source.importer : item.recognizes(source)));
+  recognizeUnsupportedFile(source)
+    ? undefined
+    : IMPORTERS.find((item) => (source.importer ? item.name === source.importer : item.recognizes(source)));
 
 /**
  * Imports other programs' config files as one system, or returns all their problems. Never throws because of their
@@ -89,7 +92,11 @@ const dedupe = <T>(items: readonly T[]): T[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ];
 
-function reportUnknownFile({ file }: ImportedTextFile): Problem {
+function reportUnknownFile(source: ImportedTextFile): Problem {
+  const { file } = source;
+  const unsupported = recognizeUnsupportedFile(source);
+  if (unsupported)
+    return { file, path: "", message: `is ${unsupported.kind}, which hasim does not read. ${unsupported.advice}` };
   const known = IMPORTERS.map(({ name }) => name).join(", ");
   return { file, path: "", message: `is neither a scenario nor a supported config file (${known})` };
 }

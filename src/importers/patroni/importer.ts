@@ -23,16 +23,30 @@ import {
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { buildPatroniDcsService, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";
 
-const hasKey = (text: string, key: string): boolean =>
-  new RegExp(`(^[ \\t]*|["{] ?)(${key})"?[ \\t]*:`, "m").test(text);
+const OWN_SETTING = /(^[ \t]*|["{,] ?)(loop_wait|maximum_lag_on_failover|use_pg_rewind)"?[ \t]*:/m;
+
+/** Recognizes Patroni by its outermost keys. Helm values and Ansible variables have the same words further down. */
+function isPatroniConfig({ text }: ImportedTextFile): boolean {
+  if (!/postgresql|bootstrap|loop_wait|maximum_lag_on_failover/.test(text)) return false;
+  if (/^\s*\{/.test(text))
+    return (
+      OWN_SETTING.test(text) ||
+      (/"(postgresql|bootstrap)" *: *\{/.test(text) && /"restapi" *:|"scope" *: *"/.test(text))
+    );
+  const keys = [...text.matchAll(/^([ \t]*)"?(\w+)"?[ \t]*:/gm)];
+  const outermost = keys.reduce((min, [, indent]) => Math.min(min, indent!.length), Number.POSITIVE_INFINITY);
+  const has = (pattern: RegExp) => keys.some(([, indent, key]) => indent!.length === outermost && pattern.test(key!));
+  return (
+    has(/^(loop_wait|maximum_lag_on_failover)$/) ||
+    (has(/^(postgresql|bootstrap|dcs)$/) && (has(/^(scope|restapi|retry_timeout|ttl)$/) || OWN_SETTING.test(text)))
+  );
+}
 
 export const patroniImporter: ConfigFileImporter = {
   name: "Patroni",
   files: "`patroni.yml`, `patronictl show-config`, `patroni.dynamic.json`",
   extracts: "ttl, loop_wait, retry_timeout, the DCS, synchronous mode, pause, watchdog",
-  recognizes: ({ text }) =>
-    hasKey(text, "loop_wait|maximum_lag_on_failover|use_pg_rewind") ||
-    (hasKey(text, "postgresql|bootstrap") && hasKey(text, "scope|restapi|retry_timeout")),
+  recognizes: isPatroniConfig,
   parse: parseServices,
 };
 
