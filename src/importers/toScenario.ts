@@ -9,6 +9,7 @@ import type {
   ImportedServicePatch,
   ImportedValueWithOrigin,
 } from "./shared/importedService.js";
+import { buildStackSites, formatPlacement } from "./stackSites.js";
 
 /** Lists the fields of a service that have a value, with their paths. */
 export const listImportedServiceFields = ({
@@ -78,17 +79,19 @@ export function formatServicesAsScenario(
 const buildClusterFields = (service: ImportedService): CommentedYamlField[] =>
   flattenAndDropFalsy<CommentedYamlField>(
     buildServiceFields(service),
-    service.domains?.length ? { path: ["sites"], value: service.domains } : undefined,
+    service.domains?.length
+      ? { path: ["sites"], value: service.domains.map(({ name, kind, nodes }) => ({ name, kind, nodes })) }
+      : undefined,
   );
 
 function buildStackFields(services: readonly ImportedService[]): CommentedYamlField[] {
   const usedDomains = ({ domains = [] }: ImportedService) => domains.filter(({ nodes }) => nodes > 0);
   const shared = services.filter((service) => usedDomains(service).length === service.domains?.length);
-  const sites = new Map(shared.flatMap(usedDomains).map(({ name, kind }) => [name, { name, kind }]));
+  const sites = buildStackSites(shared);
   const names = new Set(services.map(({ name }) => name));
   const perService = services.flatMap((service) => {
     const needed = (service.dependsOn ?? []).flatMap((edge) => toScenarioDependency(edge, names));
-    const placement = Object.fromEntries(usedDomains(service).map(({ name, nodes }) => [name, nodes]));
+    const placement = formatPlacement(service);
     // Every site of a stack must hold nodes, so a service with a witness-only site keeps its own sites.
     const isShared = shared.includes(service) && usedDomains(service).length > 0;
     const own = flattenAndDropFalsy<CommentedYamlField>(
@@ -103,7 +106,7 @@ function buildStackFields(services: readonly ImportedService[]): CommentedYamlFi
   const prices = services.flatMap(buildServiceFields).find(({ path }) => path[0] === "prices");
   return flattenAndDropFalsy<CommentedYamlField>(
     prices,
-    sites.size > 0 && { path: ["stack", "sites"], value: [...sites.values()] },
+    sites.length > 0 && { path: ["stack", "sites"], value: sites },
     perService,
   );
 }

@@ -26,6 +26,8 @@ export interface ImportedFailureDomain {
   readonly kind: "region" | "zone" | "site" | "host";
   /** The number of this service's nodes in the domain; 0 if only its witness is there. */
   readonly nodes: number;
+  /** The region of a zone, if the files name it. */
+  readonly region?: string | undefined;
 }
 
 /** Why hasim infers something: a line, and what it is, such as "DB_HOST" or "Ingress shop". Never a secret value. */

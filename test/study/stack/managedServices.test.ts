@@ -195,7 +195,7 @@ describe("errors", () => {
     ["db: {managed: google-cloudsql}", "", /try "gcp-cloud-sql" or "gcp-cloud-sql-ha"$/],
     ["db: {managed: aws-redis}", "", /try "aws-elasticache" or "aws-elasticache-multi-az"$/],
     ["db: {managed: aws-rds-single-az}", "", /try "aws-rds" or/],
-    ["db: {managed: aws-sns}", "", /describe any other by its availability/],
+    ["db: {managed: aws-ses}", "", /describe any other by its availability/],
     ["db: {managed: aws-rds, architecture: single}", "", /db\.architecture: describes a cluster that you run yourself/],
     ["db: {managed: aws-rds, nodes: 2}", "", /db\.nodes: adds no redundancy.*aws-rds-multi-az or aws-aurora/],
     ["db: {managed: aws-s3, size: m5.large}", "", /db\.size: does not apply to aws-s3/],
