@@ -16,6 +16,8 @@ export interface KubernetesManifest {
   readonly metadata: YamlConfigNode;
   readonly spec: YamlConfigNode;
   readonly status: YamlConfigNode;
+  /** The whole object, for its other keys: `apiVersion`, a ConfigMap's `data`. */
+  readonly tree: YamlConfigNode;
 }
 
 /**
@@ -41,7 +43,7 @@ function flattenList(tree: YamlConfigNode, itemKind: string): KubernetesManifest
     return items.flatMap((item) => flattenList(item, kind.replace(/List$/, "")));
   const metadata = firstExistingConfigNode(tree.get("metadata"), tree);
   const [name = kind, namespace] = ["name", "namespace"].map((key) => extractLeadingIdentifier(metadata.get(key).text));
-  return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: getManifestField(tree, "spec"), status }];
+  return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: getManifestField(tree, "spec"), status, tree }];
 }
 
 /** Lists the objects of a kind that are in the same namespace as a given object. */
