@@ -1,3 +1,5 @@
+import { anyWord, toWords } from "./words.js";
+
 /** What is known about a workload or container when its role is decided. */
 interface RoleClues {
   readonly name: string;
@@ -5,9 +7,6 @@ interface RoleClues {
   readonly image?: string | undefined;
   readonly namespace?: string | undefined;
 }
-
-/** Matches any of these words, or runs of words, in a name whose words are joined by hyphens. */
-const anyWord = (words: string): RegExp => new RegExp(`(?:^|-)(?:${words.trim().split(/\s+/).join("|")})(?:-|$)`);
 
 /** Products, recognized in the name of a workload or its image. The first match wins. */
 const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
@@ -58,17 +57,9 @@ const ROLE_BY_NAMESPACE: readonly (readonly [role: string, pattern: RegExp])[] =
   ],
 ];
 
-const MAX_NAME_LENGTH = 300;
-
-const toWords = (text: string): string =>
-  text
-    .slice(0, MAX_NAME_LENGTH)
-    .toLowerCase()
-    .replace(/[^a-z\d]+/g, "-");
-
 /** Returns the owner and name of an image as words, without registry and tag. */
 function imageToWords(image: string): string {
-  const parts = image.slice(0, MAX_NAME_LENGTH).split("@")[0]!.split("/");
+  const parts = image.split("@")[0]!.split("/");
   const name = parts.pop()!.split(":")[0]!;
   const owner = parts.at(-1) ?? "";
   return toWords(VENDORS.test(owner) ? `${owner}-${name}` : name);
@@ -100,6 +91,6 @@ const INGRESS_CONTROLLERS: readonly (readonly [kind: string, pattern: RegExp])[]
 
 /** Returns the product if a workload or container is an ingress controller: "nginx", "traefik". */
 export function findIngressControllerKind({ name, image = "" }: RoleClues): string | undefined {
-  const clues = [toWords(image.slice(0, MAX_NAME_LENGTH).replace(/(?::[\w.-]+)?(?:@.*)?$/, "")), toWords(name)];
+  const clues = [toWords(image.split("@")[0]!.replace(/:[\w.-]{1,128}$/, "")), toWords(name)];
   return INGRESS_CONTROLLERS.find(([, pattern]) => clues.some((words) => pattern.test(words)))?.[0];
 }

@@ -44,16 +44,17 @@ export interface ImportedDependency extends ImportEvidence {
   readonly isSoft?: boolean | undefined;
   /** Services that take over while `name` is down. One of them all is enough. */
   readonly fallbacks?: readonly string[] | undefined;
+  /** Identifies the ConfigMap, Secret or env file, if the caller imports all of it and so may not use this address. */
+  readonly importedFrom?: string | undefined;
 }
 
 /** An address in a service's configuration. `graph/addresses.ts` finds them. */
-export interface CalledAddress extends ImportEvidence {
+export interface CalledAddress extends Omit<ImportedDependency, "name" | "fallbacks"> {
   /** The host name in lower case. Absent if the files do not hold the value, as for a Secret that is created elsewhere. */
   readonly host?: string | undefined;
   readonly port?: number | undefined;
   /** What answers there, if the scheme, port or variable shows it: "PostgreSQL", "Redis", "database". */
   readonly store?: string | undefined;
-  readonly isSoft?: boolean | undefined;
   /** Set if the value may not be an address at all. It then counts only if it names a service in the files. */
   readonly isUncertain?: boolean | undefined;
 }
@@ -93,6 +94,8 @@ export interface ImportedService {
   readonly aliases?: readonly string[] | undefined;
   /** The product, if it stores data and is not a `managed` service that shows this: an image name or an engine. */
   readonly engine?: string | undefined;
+  /** Set if nothing can send it requests, as for a Kubernetes workload without a Service. */
+  readonly isBackground?: boolean | undefined;
   /** Set if the files show that users reach it directly, as through an Ingress or a public load balancer. */
   readonly exposedBy?: ImportEvidence | undefined;
   /** What it is, if it does not serve the application's users: "monitoring", "a load generator", "a bastion host". */
