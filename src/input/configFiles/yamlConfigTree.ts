@@ -35,6 +35,14 @@ export class YamlConfigNode implements LocatedConfigEntry {
     return typeof this.content === "string" ? this.content : undefined;
   }
 
+  get isMapping(): boolean {
+    return this.content instanceof Map;
+  }
+
+  get isList(): boolean {
+    return Array.isArray(this.content);
+  }
+
   /** The items of a list. */
   get items(): readonly YamlConfigNode[] {
     return Array.isArray(this.content) ? this.content : [];
@@ -50,6 +58,11 @@ export class YamlConfigNode implements LocatedConfigEntry {
       ({ content, at }, key) => (content instanceof Map && content.get(key)) || new YamlConfigNode(key, at, undefined),
       this,
     );
+  }
+
+  /** Returns the same content under another key. */
+  withKey(key: string): YamlConfigNode {
+    return key === this.key ? this : new YamlConfigNode(key, this.at, this.content);
   }
 }
 
