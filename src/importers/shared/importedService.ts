@@ -70,6 +70,18 @@ export interface ImportedPool {
   readonly domains?: readonly ImportedFailureDomain[] | undefined;
 }
 
+/** The nodes of a Kubernetes cluster, as infrastructure code describes them. */
+export interface ImportedKubernetesNodes {
+  /** The zone of each node. */
+  readonly zones: readonly string[];
+  /** The instance type of the largest node group, with its cores and memory, if they are known. */
+  readonly size?: string | undefined;
+  readonly cores?: number | undefined;
+  readonly gigabytes?: number | undefined;
+  /** The number of nodes to which the cluster can scale. */
+  readonly maxNodes?: number | undefined;
+}
+
 /** A cluster, a workload on a pool or a managed service, as config files describe it. */
 export interface ImportedService {
   readonly name: string;
@@ -86,6 +98,14 @@ export interface ImportedService {
   readonly domains?: readonly ImportedFailureDomain[] | undefined;
   /** The pool that it runs on. Services on the same pool share this object. */
   readonly pool?: ImportedPool | undefined;
+  /** For a managed service or a workload on a pool, the cluster that commands for a single cluster use in its place. */
+  readonly standalone?:
+    | Pick<ImportedService, "design" | "fields" | "domains" | "timeoutPath" | "othersServe">
+    | undefined;
+  /** Set if it stands for the nodes of a Kubernetes cluster, which become the pool of the system's manifests. */
+  readonly kubernetesNodes?: ImportedKubernetesNodes | undefined;
+  /** What had to be assumed about it, beyond the values of `fields`. Each is a sentence without a final period. */
+  readonly assumptions?: readonly string[] | undefined;
   /** The services that it depends on. An importer names only services of its own format. */
   readonly dependsOn?: readonly ImportedDependency[] | undefined;
   /** The addresses that it calls, beyond `dependsOn`. Each becomes an edge to a service of any format, or to an unknown one. */
