@@ -20,8 +20,9 @@ import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "../scenario/stack/stackChecks.js"
 import { MAX_STACK_SERVICES } from "../scenario/stack/stackSchema.js";
 import { buildImportSummaryAndScenario } from "../study/configReview/systemToScenario.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
-import { readScenarioOverrides } from "./flags/scenarioFlags.js";
+import { readScenarioOverrides, rejectFolderFlags } from "./flags/scenarioFlags.js";
 import { readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
+import { createEmptyRepositoryError, listFolders, readRepository } from "./repository/readRepository.js";
 import { detectTerminalStyle } from "./terminal/terminalStyle.js";
 
 /**
@@ -31,21 +32,32 @@ import { detectTerminalStyle } from "./terminal/terminalStyle.js";
 export type ImportedScenarioKind = "stack" | "cluster" | "platform" | "needs";
 
 /**
- * Reads the system that `files` describe together, restricted to one service if `service` is given.
+ * Reads the system that files and folders describe together, restricted to one service if `--service` is given.
  * @throws InputError
  */
-export function readSystemFromConfigFiles(files: readonly string[], service?: unknown): ImportedSystem {
-  const system = unwrapOrThrowInputError(importSystemFromFiles(files.map(readThirdPartyFile), loadPresetCatalog()));
-  return service === undefined
-    ? system
-    : { ...system, services: [selectService(system, String(service))], unmodeled: [] };
+export async function readSystemFromConfigFiles(paths: readonly string[], flags: Flags): Promise<ImportedSystem> {
+  if (listFolders(paths).length === 0) {
+    rejectFolderFlags(flags);
+    const system = importSystemFromFiles(paths.map(readThirdPartyFile), loadPresetCatalog());
+    return restrictToService(unwrapOrThrowInputError(system), flags.service);
+  }
+  const system = await readRepository(paths, flags);
+  if (system.services.length === 0) throw createEmptyRepositoryError(system);
+  return restrictToService(system, flags.service);
+}
+
+function restrictToService(system: ImportedSystem, name: unknown): ImportedSystem {
+  if (name === undefined) return system;
+  const service = selectService(system, String(name));
+  const entryPoints = [{ name: service.name, at: service.at, origin: "--service" }];
+  return { ...system, services: [{ ...service, dependsOn: [] }], unmodeled: [], entryPoints };
 }
 
 /**
  * Reads a system like `readSystemFromConfigFiles`, for a scenario that holds all its services.
  * @throws InputError, also if there are more services than a stack may have.
  */
-export function readSystemForStack(files: readonly string[], service?: unknown): ImportedSystem {
+export async function readSystemForStack(files: readonly string[], flags: Flags): Promise<ImportedSystem> {
   const checkCount = (count: number): void => {
     if (count > MAX_STACK_SERVICES)
       throw createInputError(
@@ -53,9 +65,9 @@ export function readSystemForStack(files: readonly string[], service?: unknown):
         `describes ${count} services, but the limit is ${MAX_STACK_SERVICES}; pass one application or namespace at a time, or choose one service with --service`,
       );
   };
-  if (service === undefined)
+  if (flags.service === undefined && listFolders(files).length === 0)
     checkCount(sumBy(files, (file) => countWorkloadsInYamlText(readThirdPartyFile(file).text)));
-  const system = readSystemFromConfigFiles(files, service);
+  const system = await readSystemFromConfigFiles(files, flags);
   checkCount(system.services.length);
   return system;
 }
@@ -79,12 +91,16 @@ function selectService({ services }: ImportedSystem, name: string): ImportedServ
  * @returns a description of the import.
  * @throws InputError
  */
-export function importAsScenario(files: readonly string[], flags: Flags, scope: ImportedScenarioKind): string {
+export async function importAsScenario(
+  files: readonly string[],
+  flags: Flags,
+  scope: ImportedScenarioKind,
+): Promise<string> {
   const appliesToStack = Object.keys(readScenarioOverrides(flags)).every((path) =>
     STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!),
   );
   const isStack = scope === "stack" && appliesToStack;
-  const system = (isStack ? readSystemForStack : readSystemFromConfigFiles)(files, flags.service);
+  const system = await (isStack ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
   const services = isStack ? system.services : [pickCluster(system, scope)];
   const [first] = services as [ImportedService];
   if (scope === "platform" && !first.fields["platform.name"] && flags.platform === undefined)

@@ -68,7 +68,8 @@ export const readInputText = (file: string): string =>
 export const readThirdPartyFile = (file: string): ImportedTextFile =>
   createImportedTextFile(file, decodeLeniently(readInputBytes(file)));
 
-const decodeLeniently = (bytes: Uint8Array): string => new TextDecoder(detectEncoding(bytes)).decode(bytes);
+/** Decodes as UTF-8, or as UTF-16 after a byte order mark, replacing invalid characters. */
+export const decodeLeniently = (bytes: Uint8Array): string => new TextDecoder(detectEncoding(bytes)).decode(bytes);
 
 /** Reads the lines of a file as an editor shows them. Returns none if it cannot be read. */
 export function readFileLines(file: string): string[] {
@@ -164,6 +165,8 @@ export function decodeTextFile(bytes: Uint8Array, file: string): string {
     throw new InputError([{ file, line: before.length, column, path: "", message }]);
   }
 }
+
+export const isFolder = (path: string): boolean => undefinedIfThrows(() => statSync(path).isDirectory()) === true;
 
 /** Returns the sorted names in a folder, or undefined if it is not a folder or cannot be read. */
 export const listFolder = (folder: string): string[] | undefined => undefinedIfThrows(() => readdirSync(folder).sort());

@@ -3,12 +3,14 @@ import {
   formatSourceLocation,
   type ImportedTextFile,
   lineAtOffset,
+  NoServicesError,
   type SourceLocation,
   UnparsableFileError,
 } from "../input/configFiles/configFileText.js";
 import { MAX_REPORTED_INPUT_ERRORS, type Problem } from "../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import type { CommentedYamlField } from "../input/yaml/commentedYaml.js";
+import { groupBy } from "../kernel/collections.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./graph/entryPoints.js";
@@ -16,7 +18,7 @@ import { mergeImportedServices, type ServiceWithConfigFormat } from "./mergeServ
 import { recognizeUnsupportedFile } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
 import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
-import type { ImportedService } from "./shared/importedService.js";
+import { createUnmodeledService, type ImportedService } from "./shared/importedService.js";
 import type { ConfigFileImporter } from "./shared/importerInterface.js";
 import { extractSlosFromFiles } from "./slo/extractSlosFromFiles.js";
 import type { ImportedSlo } from "./slo/selectStrictestSlo.js";
@@ -25,7 +27,7 @@ import { formatServicesAsScenario, listImportedServiceFields, serviceToScenarioV
 /** The system that a set of config files describes. */
 export interface ImportedSystem {
   readonly files: readonly { readonly file: string; readonly format: string }[];
-  /** The modeled services; at least one. */
+  /** The modeled services. Only a repository can have none. */
   readonly services: readonly ImportedService[];
   /** Services that the files only refer to, and that appear in no scenario. */
   readonly unmodeled: readonly ImportedService[];
@@ -52,40 +54,62 @@ export const detectImporter = (source: ImportedTextFile): ConfigFileImporter | u
 export function importSystemFromFiles(
   files: readonly ImportedTextFile[],
   catalog: PresetCatalog,
+  notes = new ImportDiagnostics(),
 ): ImportedSystem | { readonly problems: readonly Problem[] } {
+  const { system, problems } = importFiles(files, catalog, notes, runImporter);
+  return problems.length > 0 ? { problems: problems.slice(0, MAX_REPORTED_INPUT_ERRORS) } : system;
+}
+
+/** A system, and the problems of the files and services that are left out of it. */
+export interface PartialImport {
+  readonly system: ImportedSystem;
+  readonly problems: readonly Problem[];
+}
+
+/** Imports as much of a system as can be read, which may be nothing. */
+export const importReadableFiles = (
+  files: readonly ImportedTextFile[],
+  catalog: PresetCatalog,
+  notes: ImportDiagnostics,
+): PartialImport => importFiles(files, catalog, notes, runImporterOnReadableFiles);
+
+function importFiles(
+  files: readonly ImportedTextFile[],
+  catalog: PresetCatalog,
+  notes: ImportDiagnostics,
+  run: typeof runImporter,
+): PartialImport {
   const slos = extractSlosFromFiles(files);
-  if (slos.problems.length > 0) return { problems: slos.problems };
-  const sources = files.filter((source) => !slos.dedicated.has(source));
-  const notes = new ImportDiagnostics();
-  const formats = sources.map(detectImporter);
-  const imported = [...new Set(formats)].flatMap((format) => {
-    const matching = sources.filter((_, i) => formats[i] === format);
-    if (format) return runImporter(format, matching, notes);
-    notes.problems.push(...matching.map(reportUnknownFile));
-    return [];
-  });
-  if (notes.problems.length > 0) return { problems: dedupe(notes.problems).slice(0, MAX_REPORTED_INPUT_ERRORS) };
-  const merged = mergeImportedServices(imported).map((service) => applyDaemonSettingLimits(service, catalog));
-  const problems = validateServices(merged, catalog);
-  if (problems.length > 0) return { problems: dedupe(problems).slice(0, MAX_REPORTED_INPUT_ERRORS) };
+  notes.problems.push(...slos.problems);
+  const broken = new Set(slos.problems.map(({ file }) => file));
+  const sources = files.filter((source) => !slos.dedicated.has(source) && !broken.has(source.file));
+  const byFormat = groupBy(sources, detectImporter);
+  notes.problems.push(...(byFormat.get(undefined) ?? []).map(reportUnknownFile));
+  const imported = [...byFormat].flatMap(([format, matching]) => (format ? run(format, matching, notes) : []));
+  const isComplete = notes.problems.length === 0;
+  const checked = mergeImportedServices(imported).map((service) => applyDaemonSettingLimits(service, catalog));
+  // A service of a named file with errors is incomplete, so more errors about it would only mislead.
+  const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];
   const unmodeled = merged.filter(({ stub }) => stub?.isUnmodeled);
   for (const { at, summary } of unmodeled)
     notes.omit(at, `Outages of ${summary}, because the files do not describe it in enough detail.`);
   for (const { at, stub, format } of imported)
     if (stub?.omission && !unmodeled.some((item) => item.format === format)) notes.omit(at, stub.omission);
-  return {
+  const formatNames = new Map([...byFormat].flatMap(([format, all]) => all.map((source) => [source, format?.name])));
+  const system: ImportedSystem = {
     files: [
-      ...sources.map(({ file }, i) => ({ file, format: formats[i]!.name })),
+      ...sources.map((source) => ({ file: source.file, format: formatNames.get(source) ?? "" })),
       ...[...slos.dedicated].map(([{ file }, format]) => ({ file, format })),
     ],
     slo: slos.slo,
-    services: merged.filter((service) => !unmodeled.includes(service)),
+    services: merged.filter(({ stub }) => !stub?.isUnmodeled),
     unmodeled,
     omissions: dedupe(notes.omissions),
     cloudEvidence: detectCloudHosting(sources, merged),
     entryPoints: findEntryPoints(merged),
     scenarioFields: [],
   };
+  return { system, problems: dedupe(notes.problems) };
 }
 
 const dedupe = <T>(items: readonly T[]): T[] => [
@@ -118,14 +142,52 @@ function runImporter(
   }
 }
 
-/** Validates the services. Of those with the same values, only the first is checked if it is valid. */
-function validateServices(services: readonly ImportedService[], catalog: PresetCatalog): Problem[] {
+/** Runs an importer, and again without each file that it cannot parse. Files without any service are no problem. */
+function runImporterOnReadableFiles(
+  format: ConfigFileImporter,
+  sources: readonly ImportedTextFile[],
+  notes: ImportDiagnostics,
+): ServiceWithConfigFormat[] {
+  for (let left = sources; left.length > 0; ) {
+    const attempt = new ImportDiagnostics();
+    try {
+      const services = format.parse(left, attempt);
+      notes.addAll(attempt);
+      return services.map((service) => ({ ...service, format: format.name }));
+    } catch (error) {
+      if (!(error instanceof UnparsableFileError)) throw error;
+      if (error instanceof NoServicesError) {
+        notes.addAll(attempt);
+        break;
+      }
+      notes.problems.push(error.problem);
+      const others = left.filter(({ file }) => file !== error.problem.file);
+      left = others.length < left.length ? others : [];
+    }
+  }
+  return [];
+}
+
+/**
+ * Validates the services, and marks those with problems as unmodeled. Of those with the same values, only the first is
+ * checked if it is valid.
+ */
+function replaceInvalidServices(
+  services: readonly ServiceWithConfigFormat[],
+  catalog: PresetCatalog,
+  notes: ImportDiagnostics,
+): ServiceWithConfigFormat[] {
   const valid = new Set<string>();
-  return services.flatMap((service) => {
+  return services.map((service) => {
+    if (service.stub?.isUnmodeled && !service.design) return service;
     const values = JSON.stringify(serviceToScenarioValues(service));
     const problems = valid.has(values) ? [] : validateService(service, catalog);
+    notes.problems.push(...problems);
     if (problems.length === 0) valid.add(values);
-    return problems;
+    const { name, at, summary } = service;
+    return problems.length === 0
+      ? service
+      : { ...service, ...createUnmodeledService(name, at, summary), design: undefined, pool: undefined, findings: [] };
   });
 }
 

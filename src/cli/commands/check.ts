@@ -31,7 +31,7 @@ import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
 import { readSystemFromConfigFiles } from "../configImport.js";
 import { choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
-import { withServiceFilterFlag } from "../flags/scenarioFlags.js";
+import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
 import { readFileLines, readInputText } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
@@ -47,7 +47,7 @@ import { readPackageVersion } from "../version.js";
 export const command = "check <scenarios..>";
 
 export const builder = (yargs: Argv): Argv =>
-  withServiceFilterFlag(yargs)
+  withInputSelectionFlags(yargs)
     .positional("scenarios", {
       type: "string",
       array: true,
@@ -129,7 +129,7 @@ async function checkFiles(flags: Flags): Promise<{ valid: ValidFile[]; problems:
   if (configs.length === 0) return { valid, problems: problems.length > 0 ? problems : findUnusedFlags(flags) };
   try {
     const review = reviewImportedSystem(
-      readSystemFromConfigFiles(configs, flags.service),
+      await readSystemFromConfigFiles(configs, flags),
       loadPresetCatalog(),
       parseRtoFlag(flags),
       createProgressLine("services"),

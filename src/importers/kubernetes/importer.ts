@@ -1,6 +1,7 @@
 import {
   assertTemplateRendered,
   type ImportedTextFile,
+  NoServicesError,
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
@@ -100,7 +101,7 @@ function createNoWorkloadsError(
   const contents =
     omitted.length > 0 ? `skipped: ${omitted.join(" ")}` : `it contains ${formatDistinctNames(kinds) || "no objects"}`;
   const instead = kinds.includes("Kustomization") ? "kubectl kustomize" : KUBECTL_GET;
-  return new UnparsableFileError(
+  return new NoServicesError(
     sources[0]!,
     `has no nodes and no Deployment or StatefulSet that runs pods (${contents})`,
     `${instead} | hasim check -`,

@@ -11,6 +11,8 @@ export interface RepositoryFiles {
    * @throws UnparsableFileError if it cannot be read or is too large.
    */
   read(path: string): string | undefined;
+  /** Like `read`, for a file that is not text. */
+  readBytes(path: string): Uint8Array | undefined;
 }
 
 /**

@@ -48,6 +48,9 @@ export class UnparsableFileError extends Error {
   }
 }
 
+/** Thrown if the files are valid, but none of them describes a service. */
+export class NoServicesError extends UnparsableFileError {}
+
 /** Matches a Jinja, Go or ERB template expression. */
 const TEMPLATE_EXPRESSION = /\{\{([^{}\n]{0,200})\}\}|<%=([^%\n]{0,200})%>/g;
 const TEMPLATE_STATEMENT = /^[ \t]*(?:\{%|<%|%\{[~ ]*(?:if|for)\b|\$‹(?:if|range|with|include|template|end)[_›])/m;

@@ -1,4 +1,5 @@
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type YAMLError } from "yaml";
+import { getOrCompute } from "../../kernel/memoize.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { stripJsonComments } from "../yaml/cleanPastedText.js";
 import { repairYamlWhitespace } from "../yaml/invalidWhitespace.js";
@@ -82,6 +83,13 @@ export const firstExistingConfigNode = (first: YamlConfigNode, ...others: readon
  */
 export function parseYamlConfigDocuments(source: ImportedTextFile): YamlConfigNode[] {
   if ("documents" in source) return [...(source as RenderedYamlFile).documents];
+  return [...getOrCompute(parsedFiles, source, parseDocuments)];
+}
+
+/** A repository's importer runs again after each file that it cannot parse, and must not parse the others again. */
+const parsedFiles = new WeakMap<ImportedTextFile, YamlConfigNode[]>();
+
+function parseDocuments(source: ImportedTextFile): YamlConfigNode[] {
   const text = stripJsonComments(source.text);
   const isJson = isValidJson(text) || text.split("\n").every((line) => line.trim() === "" || isValidJson(line));
   return isJson ? parseJsonTrees({ ...source, text }) : parseYamlTrees({ ...source, text });
