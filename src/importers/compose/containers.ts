@@ -30,7 +30,7 @@ export interface ComposeContainer {
 /** The assumed size of a swarm, which no stack file states. */
 export const ASSUMED_SWARM_NODE_COUNT = createAssumedValue(
   3,
-  "a 3-node swarm, because the file has swarm settings (override with --nodes in run or drill)",
+  "a 3-node swarm, because the file has swarm settings (override with --nodes)",
 );
 
 /** Replaces each `${VAR:-default}` in an entry with its default. */

@@ -84,6 +84,7 @@ function buildServices(
   const mode = dynamic.get("synchronous_mode");
   const isSync = mode.text?.toLowerCase() === "quorum" || notes.parseFlag(mode)?.value === true;
   const pause = notes.parseFlag(dynamic.get("pause"));
+  const isFailsafe = notes.parseFlag(dynamic.get("failsafe_mode"))?.value;
   noteUnmodeledItems(file, dynamic, isSync, notes);
   const service: ImportedService = {
     name: file.get("scope").text ?? "patroni",
@@ -107,7 +108,10 @@ function buildServices(
       }),
     },
     hosts: hosts.map(({ value }) => value),
-    dependsOn: store ? [{ name: store.name, at: store.at, origin: "Patroni's DCS" }] : [],
+    engine: "postgres",
+    dependsOn: store
+      ? [{ name: store.name, at: store.at, origin: "Patroni's DCS", isSoft: isFailsafe || undefined }]
+      : [],
     timeoutPath: "platform.settings.ttl",
     findings: flattenAndDropFalsy<ConfigFinding>(
       pause?.value &&
@@ -194,7 +198,7 @@ function noteUnmodeledItems(
     ],
     [
       isOn(file.get("tags", "nofailover")),
-      "This node is never promoted. Pass the number of promotable nodes to run or drill with --nodes.",
+      "This node is never promoted. Pass the number of promotable nodes with --nodes.",
     ],
     [dynamic.get("standby_cluster"), "This cluster replicates from another one, which the file does not describe."],
   ] as const;

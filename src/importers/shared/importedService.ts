@@ -206,7 +206,7 @@ export const createUnmodeledService = (name: string, at: SourceLocation, summary
 
 /** Creates an assumed node count, with the reason for it and the way to override it. */
 export const assumeNodeCount = (count: number, reason: string): ImportedValueWithOrigin<number> =>
-  createAssumedValue(count, `${formatCountWithNoun(count, "node")}, ${reason} (override with --nodes in run or drill)`);
+  createAssumedValue(count, `${formatCountWithNoun(count, "node")}, ${reason} (override with --nodes)`);
 
 /** Builds the fields for a platform with these settings. Undefined settings keep their presets. */
 export const buildPlatformScenarioFields = (
