@@ -1,5 +1,6 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { createYamlMapping } from "../../input/configFiles/yamlTreeEdits.js";
 import type { TerraformResource } from "./parseResources.js";
 
 /** A value to give to a translated resource. Nodes keep their source location; anything else gets the resource's. */
@@ -16,15 +17,6 @@ export interface TranslatedAttributes {
   readonly [attribute: string]: TranslatedValue;
 }
 
-/** Returns a node with the same content under another key. */
-export function renameConfigNode(node: YamlConfigNode, key: string, at = node.at): YamlConfigNode {
-  if (!node.exists || node.text !== undefined) return new YamlConfigNode(key, at, node.text);
-  return node.items.length > 0 ? new YamlConfigNode(key, at, [...node.items]) : createMappingNode(key, at, node.entries);
-}
-
-export const createMappingNode = (key: string, at: SourceLocation, entries: readonly YamlConfigNode[]) =>
-  new YamlConfigNode(key, at, new Map(entries.map((entry) => [entry.key, entry])));
-
 /**
  * Converts a value to a node.
  * @param originalKeys receives the key that each node in it had before, by its new key.
@@ -37,7 +29,7 @@ export function buildConfigNode(
 ): YamlConfigNode {
   if (value instanceof YamlConfigNode) {
     if (key !== "" && value.key !== "") originalKeys?.set(key, value.key);
-    return renameConfigNode(value, key);
+    return value.withKey(key);
   }
   if (typeof value !== "object") return new YamlConfigNode(key, at, value === undefined ? undefined : String(value));
   if (Array.isArray(value)) {
@@ -45,7 +37,7 @@ export function buildConfigNode(
     return new YamlConfigNode(key, at, items.filter(isPresent));
   }
   const entries = Object.entries(value).map(([name, item]) => buildConfigNode(name, at, item, originalKeys));
-  return createMappingNode(key, at, entries.filter(isPresent));
+  return createYamlMapping({ key, at }, entries.filter(isPresent));
 }
 
 const isPresent = ({ exists }: YamlConfigNode): boolean => exists;

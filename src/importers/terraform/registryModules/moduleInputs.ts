@@ -1,5 +1,5 @@
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { buildConfigNode, renameConfigNode, type TranslatedValue } from "../translatedResource.js";
+import { buildConfigNode, type TranslatedValue } from "../translatedResource.js";
 import { explainUnknownValue, formatResourceReference } from "../valueMarkers.js";
 import type { RegistryModuleCall } from "./moduleCall.js";
 
@@ -16,7 +16,7 @@ export class ModuleInputs {
     const spellings = [names].flat();
     for (const name of spellings) {
       const node = this.call.readInput(name);
-      if (node.exists) return renameConfigNode(node, name);
+      if (node.exists) return node.withKey(name);
     }
     return buildConfigNode(spellings[0]!, this.call.at, moduleDefault);
   }
@@ -49,7 +49,7 @@ export class ModuleInputs {
   each(name: string, defaults?: string): [key: string, inputs: ModuleInputs][] {
     const node = this.get(name);
     const isUnknown = this.assumeIfUnknown(node.text, `\`${name}\` of ${this.call.address} has one entry`);
-    const entries = isUnknown ? [renameConfigNode(node, "default")] : [...node.entries, ...node.items];
+    const entries = isUnknown ? [node.withKey("default")] : [...node.entries, ...node.items];
     const fallback = entries.length > 0 && defaults ? this.get(defaults) : undefined;
     return entries.map((entry, i) => [node.items.length > 0 ? String(i) : entry.key, this.enter(entry, fallback)]);
   }
