@@ -1,3 +1,4 @@
+import { cloudFormationImporter } from "./cloudformation/importer.js";
 import { composeImporter } from "./compose/importer.js";
 import { elasticsearchImporter } from "./elasticsearch/importer.js";
 import { etcdImporter } from "./etcd/importer.js";
@@ -22,6 +23,7 @@ import { zookeeperImporter } from "./zookeeper/importer.js";
  * can embed other programs' settings come first.
  */
 export const IMPORTERS: readonly ConfigFileImporter[] = [
+  cloudFormationImporter,
   terraformImporter,
   composeImporter,
   kubernetesImporter,

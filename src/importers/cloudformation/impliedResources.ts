@@ -41,13 +41,16 @@ function listEventResources(functionId: string, event: YamlConfigNode, refer: Re
     const { type, api, uri } = route.integration;
     const named = properties.get(route.property);
     // SAM also accepts a bare logical ID.
-    const target = named.text === undefined ? refer(route.api.id) : /^\w+$/.test(named.text) ? refer(named.text) : named;
+    const target =
+      named.text === undefined ? refer(route.api.id) : /^\w+$/.test(named.text) ? refer(named.text) : named;
     const integration = { id, type, at, attributes: { [api]: target, [uri]: function_name } };
     return named.exists ? [integration] : [{ ...route.api, at, attributes: {} }, integration];
   }
   const polled = [properties.get("Queue"), properties.get("Stream")].find(({ exists }) => exists);
   if (polled)
-    return [{ id, type: "aws_lambda_event_source_mapping", at, attributes: { function_name, event_source_arn: polled } }];
+    return [
+      { id, type: "aws_lambda_event_source_mapping", at, attributes: { function_name, event_source_arn: polled } },
+    ];
   const source_arn = [properties.get("Topic"), properties.get("Bucket")].find(({ exists }) => exists);
   return source_arn ? [{ id, type: "aws_lambda_permission", at, attributes: { function_name, source_arn } }] : [];
 }

@@ -55,7 +55,11 @@ function indexTemplates(templates: readonly Template[]): TemplateFinder {
   const byPath = new Map(templates.map((template) => [joinPath(".", template.file), template]));
   const byName = groupBy(templates, ({ file }) => getFileName(file));
   return (parent, resource) => {
-    const location = [["Metadata", "aws:asset:path"], ["Properties", "TemplateURL"], ["Properties", "Location"]]
+    const location = [
+      ["Metadata", "aws:asset:path"],
+      ["Properties", "TemplateURL"],
+      ["Properties", "Location"],
+    ]
       .map((path) => resource.get(...path))
       .find(({ exists }) => exists);
     const url = location ? toText(parent.evaluate(location).node) : "";

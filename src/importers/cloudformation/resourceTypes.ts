@@ -10,8 +10,10 @@ export type PropertyReader = (path: string, defaultValue?: TranslatedValue) => Y
 /** A resource in the terms of Terraform's AWS provider. Properties that it does not mention are kept in snake case. */
 export type ResourceTranslation = { readonly type?: string } & TranslatedAttributes;
 
-const prefixed = (get: PropertyReader, block: string): PropertyReader => (path, defaultValue) =>
-  get(`${block}.${path}`, defaultValue);
+const prefixed =
+  (get: PropertyReader, block: string): PropertyReader =>
+  (path, defaultValue) =>
+    get(`${block}.${path}`, defaultValue);
 
 const isInternal = (get: PropertyReader): boolean => get("Scheme").text === "internal";
 
@@ -155,9 +157,7 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
     "EKS::Nodegroup": (get) => ({
       type: "aws_eks_node_group",
       subnet_ids: get("Subnets"),
-      scaling_config: [
-        { desired_size: get("ScalingConfig.DesiredSize", 2), min_size: get("ScalingConfig.MinSize") },
-      ],
+      scaling_config: [{ desired_size: get("ScalingConfig.DesiredSize", 2), min_size: get("ScalingConfig.MinSize") }],
     }),
     "RDS::DBInstance": describeDbInstance,
     "RDS::DBCluster": (get) => ({ type: "aws_rds_cluster", backup_retention_period: get("BackupRetentionPeriod", 1) }),

@@ -101,7 +101,8 @@ export class Stack {
 
   private evaluateParameter(declaration: YamlConfigNode): EvaluatedValue {
     const { key: name } = declaration;
-    if (/^true$/i.test(declaration.get("NoEcho").text ?? "")) return unknown(declaration, `parameter ${name} is secret`);
+    if (/^true$/i.test(declaration.get("NoEcho").text ?? ""))
+      return unknown(declaration, `parameter ${name} is secret`);
     if (declaration.get("Type").text?.startsWith("AWS::SSM::Parameter::Value"))
       return unknown(declaration, `parameter ${name} comes from the Parameter Store`);
     const passed = this.parent?.resource.get("Properties", "Parameters", name) ?? this.template.parameters?.get(name);
@@ -160,7 +161,9 @@ export class Stack {
       resolve: (node, name, attribute) => use(this.resolve(node, name, attribute, scope)),
       isConditionTrue: (name) => use(this.evaluateCondition(name)).text === "true",
       importValue: (name) =>
-        use(this.links.findExport(toText(name)) ?? unknown(name, "it is imported from a stack that is not in the files")),
+        use(
+          this.links.findExport(toText(name)) ?? unknown(name, "it is imported from a stack that is not in the files"),
+        ),
       noteUnknownComparison: (cause) => unknownComparisons.push(cause),
       charge: ({ at }, values, characters = 0) => {
         this.budget.values -= values + characters / CHARACTERS_PER_VALUE;
@@ -195,6 +198,7 @@ function evaluateNode(node: YamlConfigNode, scope: EvaluationScope): YamlConfigN
   // An IAM statement has a `Condition` too, but that is a mapping.
   const isCall = call && (/^(Ref$|Fn::)/.test(call.key) || (call.key === "Condition" && call.text !== undefined));
   if (!isCall) return createYamlMapping(node, evaluateAll(entries));
-  const result = INTRINSIC_FUNCTIONS.get(call.key)?.(call, scope) ?? createUnknownNode(node, `hasim does not evaluate ${call.key}`);
+  const result =
+    INTRINSIC_FUNCTIONS.get(call.key)?.(call, scope) ?? createUnknownNode(node, `hasim does not evaluate ${call.key}`);
   return typeof result === "boolean" ? createYamlScalar(node, String(result)) : result;
 }

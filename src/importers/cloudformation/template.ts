@@ -1,5 +1,5 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
-import { parseYamlConfigDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { parseTaggedYamlDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 
 /** A parsed CloudFormation template. Its short tags are written out: `!Ref Vpc` is `{ Ref: Vpc }`. */
 export interface Template {
@@ -26,7 +26,7 @@ const expandShortTag = (name: string): string => (name === "Ref" || name === "Co
 
 /** @throws UnparsableFileError */
 export function parseTemplate(source: ImportedTextFile): Template {
-  const root = parseYamlConfigDocuments(source, expandShortTag).find((tree) => tree.get("Resources").isMapping);
+  const root = parseTaggedYamlDocuments(source, expandShortTag).find((tree) => tree.get("Resources").isMapping);
   if (!root)
     throw new UnparsableFileError(
       source,

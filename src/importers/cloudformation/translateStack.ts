@@ -43,7 +43,8 @@ export function translateStack(stack: Stack, notes: ImportDiagnostics): Terrafor
 }
 
 /** Matches the types that are worth a note if an assumption leaves them out. */
-const MAIN_TYPE = /(Instance|Cluster|Service|LoadBalancer|ScalingGroup|ReplicationGroup|Distribution|NatGateway|Stack)$/;
+const MAIN_TYPE =
+  /(Instance|Cluster|Service|LoadBalancer|ScalingGroup|ReplicationGroup|Distribution|NatGateway|Stack)$/;
 
 function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: readonly string[]): TerraformResource[] {
   const { key: id, at } = declaration;
@@ -52,7 +53,10 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
   const common = { address: stack.getAddress(id), at, name, syntax: "yaml", otherNames: TYPE_NAMES } as const;
   const evaluated = listProperties(stack, declaration, type).map((property) => stack.evaluate(property));
   const byKey = new Map(evaluated.map((value) => [value.node.key, value]));
-  const properties = createYamlMapping(declaration, evaluated.map(({ node }) => node));
+  const properties = createYamlMapping(
+    declaration,
+    evaluated.map(({ node }) => node),
+  );
   const assumptions = [...assumed];
   const get: PropertyReader = (path, defaultValue) => {
     const keys = path.split(".");
@@ -104,7 +108,9 @@ const toSnakeCase = (name: string): string =>
 
 function toTerraformType(type: string): string {
   const [service = "", kind = ""] = type.split("::");
-  return service === "Custom" ? "aws_cloudformation_custom_resource" : `aws_${service.toLowerCase()}_${toSnakeCase(kind)}`;
+  return service === "Custom"
+    ? "aws_cloudformation_custom_resource"
+    : `aws_${service.toLowerCase()}_${toSnakeCase(kind)}`;
 }
 
 /** Gives nested blocks Terraform's spelling. The names of environment variables and tags are the user's, and stay. */

@@ -89,10 +89,22 @@ export function parseYamlConfigDocuments(source: ImportedTextFile): YamlConfigNo
 /** A repository's importer runs again after each file that it cannot parse, and must not parse the others again. */
 const parsedFiles = new WeakMap<ImportedTextFile, YamlConfigNode[]>();
 
-function parseDocuments(source: ImportedTextFile): YamlConfigNode[] {
+/** Returns the key for a YAML tag, given without its `!`. */
+type TagExpander = (tag: string) => string;
+
+/**
+ * Parses a file whose tags abbreviate mappings of one key, as in CloudFormation: `!Ref Vpc` is `{ Ref: Vpc }`.
+ * @throws UnparsableFileError
+ */
+export const parseTaggedYamlDocuments = (source: ImportedTextFile, expandTag: TagExpander): YamlConfigNode[] =>
+  getOrCompute(parsedTaggedFiles, source, () => parseDocuments(source, expandTag));
+
+const parsedTaggedFiles = new WeakMap<ImportedTextFile, YamlConfigNode[]>();
+
+function parseDocuments(source: ImportedTextFile, expandTag?: TagExpander): YamlConfigNode[] {
   const text = stripJsonComments(source.text);
   const isJson = isValidJson(text) || text.split("\n").every((line) => line.trim() === "" || isValidJson(line));
-  return isJson ? parseJsonTrees({ ...source, text }) : parseYamlTrees({ ...source, text });
+  return isJson ? parseJsonTrees({ ...source, text }) : parseYamlTrees({ ...source, text }, expandTag);
 }
 
 const isValidJson = (json: string): boolean => typeof undefinedIfThrows(() => JSON.parse(json)) === "object";
@@ -133,7 +145,7 @@ function tokenToContent(token: string): Content {
 
 const UNLIMITED = Number.POSITIVE_INFINITY;
 
-function parseYamlTrees(source: ImportedTextFile): YamlConfigNode[] {
+function parseYamlTrees(source: ImportedTextFile, expandTag?: TagExpander): YamlConfigNode[] {
   const { file, text } = source;
   const limitViolation = checkYamlSizeLimits(text, { length: UNLIMITED, aliases: UNLIMITED, tokens: UNLIMITED });
   if (limitViolation)
@@ -144,10 +156,10 @@ function parseYamlTrees(source: ImportedTextFile): YamlConfigNode[] {
   const locate = (offset: number): SourceLocation => ({ file, line: lines.linePos(offset).line });
   const [error] = documents.flatMap(({ errors }) => errors);
   if (error === undefined)
-    return documents.map(({ contents }) => buildTree(contents, locate)).filter((tree) => tree.exists);
+    return documents.map(({ contents }) => buildTree(contents, locate, expandTag)).filter((tree) => tree.exists);
   assertTemplateRendered(source);
   const repaired = repairYamlWhitespace(text) ?? indentFlowCollections(text);
-  if (repaired !== text) return parseYamlTrees({ file, text: repaired });
+  if (repaired !== text) return parseYamlTrees({ file, text: repaired }, expandTag);
   throw new UnparsableFileError(
     locate(error.pos[0]),
     `cannot be read as YAML or JSON: ${describeYamlError(error, text)}`,
@@ -184,7 +196,7 @@ function describeYamlError({ code, pos: [offset] }: YAMLError, text: string): st
 }
 
 /** Converts a YAML node to a tree. An alias shares its anchor's content, so nested aliases use no extra memory. */
-function buildTree(root: unknown, locate: (offset: number) => SourceLocation): YamlConfigNode {
+function buildTree(root: unknown, locate: (offset: number) => SourceLocation, expandTag?: TagExpander): YamlConfigNode {
   const anchors = new Map<string, Content>();
   const at = (node: unknown): SourceLocation => locate((node as { range?: number[] } | null)?.range?.[0] ?? 0);
   const toContent = (node: unknown): Content => {
@@ -200,6 +212,10 @@ function buildTree(root: unknown, locate: (offset: number) => SourceLocation): Y
       const all = [...merged.flatMap(({ entries }) => entries), ...own.filter(({ key }) => key !== "<<")];
       content = new Map(all.map((tree) => [tree.key, tree]));
     } else return undefined;
+    if (expandTag && node.tag?.startsWith("!")) {
+      const call = new YamlConfigNode(expandTag(node.tag.slice(1)), at(node), content);
+      content = new Map([[call.key, call]]);
+    }
     if (node.anchor) anchors.set(node.anchor, content);
     return content;
   };

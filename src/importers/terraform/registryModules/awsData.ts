@@ -40,7 +40,11 @@ const createDbCluster = (inputs: ModuleInputs, attributes: TranslatedAttributes)
   },
 });
 
-const createClusterInstance = (inputs: ModuleInputs, key: string, attributes: TranslatedAttributes): ModuleResource => ({
+const createClusterInstance = (
+  inputs: ModuleInputs,
+  key: string,
+  attributes: TranslatedAttributes,
+): ModuleResource => ({
   address: `aws_rds_cluster_instance.this["${key}"]`,
   attributes: { cluster_identifier: inputs.refer(DB_CLUSTER), engine: inputs.get("engine"), ...attributes },
 });

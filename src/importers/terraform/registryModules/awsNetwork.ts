@@ -139,7 +139,9 @@ function listListeners(inputs: ModuleInputs): ModuleResource[] {
       const nodes = [entries[i] ?? items[i] ?? [], i === 0 ? rules : []].flat();
       const find = (attribute: string) => nodes.flatMap((node) => findNestedValues(node, attribute));
       const forwardsByIndex =
-        rulesName && !listener.get("target_group_index").exists && listener.get("action_type", "forward").text === "forward";
+        rulesName &&
+        !listener.get("target_group_index").exists &&
+        listener.get("action_type", "forward").text === "forward";
       const keys = [...find("target_group_key"), ...find("target_group_index")].map((node) => node.text ?? "");
       const targets = [
         ...(text === undefined ? [...keys, ...(forwardsByIndex ? [key] : [])] : [...groups])

@@ -62,5 +62,8 @@ export function createSecurityGroup(inputs: ModuleInputs): ModuleResource {
       security_groups: [rule.get(["referenced_security_group_id", "source_security_group_id"])],
     }));
   const allowed = inputs.get(["allowed_security_group_ids", "allowed_security_groups"]);
-  return { address: SECURITY_GROUP, attributes: { ingress: [...rules, allowed.exists ? { security_groups: allowed } : undefined] } };
+  return {
+    address: SECURITY_GROUP,
+    attributes: { ingress: [...rules, allowed.exists ? { security_groups: allowed } : undefined] },
+  };
 }
