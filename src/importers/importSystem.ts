@@ -14,7 +14,9 @@ import { groupBy } from "../kernel/collections.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./graph/entryPoints.js";
-import { mergeImportedServices, type ServiceWithConfigFormat } from "./mergeServices.js";
+import { linkServices } from "./graph/linkServices.js";
+import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
+import { mergeImportedServices } from "./mergeServices.js";
 import { recognizeUnsupportedFile } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
 import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
@@ -87,7 +89,8 @@ function importFiles(
   notes.problems.push(...(byFormat.get(undefined) ?? []).map(reportUnknownFile));
   const imported = [...byFormat].flatMap(([format, matching]) => (format ? run(format, matching, notes) : []));
   const isComplete = notes.problems.length === 0;
-  const checked = mergeImportedServices(imported).map((service) => applyDaemonSettingLimits(service, catalog));
+  const linked = linkServices(mergeImportedServices(imported), notes);
+  const checked = linked.map((service) => applyDaemonSettingLimits(service, catalog));
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.
   const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];
   const unmodeled = merged.filter(({ stub }) => stub?.isUnmodeled);

@@ -56,7 +56,7 @@ function classifyEndpoint(
 ): CalledAddress[] {
   if (host !== undefined && (isLoopbackOrWildcardHost(host) || PLATFORM_HOST.test(host))) return [];
   const [byScheme, byKey] = [findStoreKind(scheme), findStoreKind(key)];
-  if (OTHER_VALUE_KEY.test(key) && !byScheme) return [];
+  if (OTHER_VALUE_KEY.test(key) && scheme === undefined) return [];
   const isAddressKey = ADDRESS_KEY.test(key);
   const isClusterHost = /\.svc(?:\.|$)/.test(host ?? "");
   const isBareWord = scheme === undefined && port === undefined && !isClusterHost;

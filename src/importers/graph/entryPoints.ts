@@ -1,20 +1,59 @@
+import { groupBy } from "../../kernel/collections.js";
 import type { ImportEvidence, ImportedService } from "../shared/importedService.js";
+import {
+  compareNames,
+  describesDeployment,
+  getStoreKind,
+  isApplication,
+  isIngressController,
+  isWorker,
+  type ServiceWithConfigFormat,
+} from "./serviceTraits.js";
 
 /** A service that users reach, and how the files show it. */
 export interface ImportedEntryPoint extends ImportEvidence {
   readonly name: string;
 }
 
-/** Finds the services that users reach: those that are exposed or, if none is, those that no other service calls. */
-export function findEntryPoints(services: readonly ImportedService[]): ImportedEntryPoint[] {
+/**
+ * Finds the services that users reach: those that are exposed, and of each format that these do not lead to, those that
+ * no other service calls. Beside an application, a store or a worker is none.
+ */
+export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): ImportedEntryPoint[] {
   const serving = services.filter(({ auxiliaryRole }) => !auxiliaryRole);
-  const exposed = serving.flatMap(({ name, exposedBy }) => (exposedBy ? [{ name, ...exposedBy }] : []));
-  if (exposed.length > 0) return exposed;
-  const called = new Set(serving.flatMap(({ dependsOn = [] }) => dependsOn.map(({ name }) => name)));
-  return serving
-    .filter(({ name }) => !called.has(name))
-    .map(({ name, at }) => ({ name, at, origin: "no other service calls it" }));
+  const applications = new Set(serving.filter(isApplication).map(({ name }) => name));
+  const leadsToApplication = ({ dependsOn = [] }: ImportedService): boolean =>
+    dependsOn.some(({ name }) => applications.has(name));
+  const exposed = serving
+    .filter(({ exposedBy }) => exposedBy)
+    .filter((service) => applications.size === 0 || !isBackingStore(service))
+    .filter((service) => applications.size === 0 || !isIngressController(service) || leadsToApplication(service));
+  const reached = listNeededServices(
+    services,
+    exposed.map(({ name }) => name),
+  );
+  const answersRequests = serving.some((service) => applications.has(service.name) && !isWorker(service));
+  const mayFaceUsers = (service: ServiceWithConfigFormat): boolean => {
+    if (applications.size === 0) return true;
+    if (applications.has(service.name)) return !answersRequests || !isWorker(service);
+    return describesDeployment(service.format) ? leadsToApplication(service) : !getStoreKind(service);
+  };
+  const candidates = serving.filter((service) => !service.stub?.isUnmodeled && mayFaceUsers(service));
+  const called = new Set(
+    candidates.flatMap(({ dependsOn = [] }) => dependsOn.flatMap(({ name, fallbacks = [] }) => [name, ...fallbacks])),
+  );
+  const uncalled = [...groupBy(candidates, ({ format }) => format).values()]
+    .filter((group) => !group.some(({ name }) => reached.has(name)))
+    .flatMap((group) => group.filter(({ name }) => !called.has(name)));
+  return [
+    ...exposed.map(({ name, exposedBy }) => ({ name, ...exposedBy! })),
+    ...uncalled.map(({ name, at }) => ({ name, at, origin: "no other service calls it" })),
+  ].sort(compareNames);
 }
+
+/** A store with a published port is open to its administrators. A bucket may serve a website. */
+const isBackingStore = (service: ServiceWithConfigFormat): boolean =>
+  (getStoreKind(service)?.family ?? "cloud API") !== "cloud API" || service.engine === "minio";
 
 /** Returns the names of these services and of all that they cannot work without, nearest first. */
 export function listNeededServices(services: readonly ImportedService[], roots: readonly string[]): Set<string> {
