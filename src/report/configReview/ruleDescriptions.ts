@@ -370,6 +370,11 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "A partition with one replica is unavailable while its broker is down.",
     "Use a replication factor of 3.",
   ],
+  "two-copies": [
+    "Data has only two copies",
+    "While one copy is down, writes go to a single disk.",
+    "Keep three copies.",
+  ],
   "volume-stays-behind": [
     "A local volume does not follow its service",
     "A local volume does not follow its service to another node.",
