@@ -1,0 +1,54 @@
+import { catchUnparsable } from "../../input/configFiles/configFileText.js";
+import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
+import { type Chart, findCharts, getPathInChart } from "./charts.js";
+import { type ChartRelease, renderChart } from "./renderChart.js";
+import type { HelmRenderer } from "./renderer.js";
+import { findValuesFiles, isOwnValuesFile } from "./valuesFiles.js";
+
+/** The files that belong to a chart. A chart may be at the top of a repository, so its folder can hold anything else. */
+const CHART_FILE =
+  /^((Chart|requirements)\.(yaml|lock)$|values\.(ya?ml|schema\.json)$|(templates|charts|crds|ci|files|conf|configs?)\/)/;
+
+/** Helm charts. Without a renderer they are only recognized, because rendering one runs its templates. */
+export const createHelmFormat = (renderer?: HelmRenderer): ProjectFormat => ({
+  name: "Helm",
+  find: (files) => findHelmProjects(files, renderer),
+});
+
+function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undefined): FoundProjects {
+  const all = findCharts(files);
+  if (all.length === 0) return { projects: [], claimed: [] };
+  const subcharts = new Set(all.flatMap((chart) => chart.subcharts));
+  // Charts that depend on each other stay, so that the cycle is reported.
+  const isTop = (chart: Chart): boolean => !subcharts.has(chart) || chart.subcharts.some((one) => one.subcharts.includes(chart));
+  const charts = all.filter((chart) => isTop(chart) && !chart.isLibrary);
+  const own = all.flatMap((chart) =>
+    chart.paths.filter((path) => CHART_FILE.test(getPathInChart(chart, path)) || isOwnValuesFile(chart, path)),
+  );
+  const valuesFiles = findValuesFiles(charts, files, new Set(own));
+  const claimed = [...own, ...valuesFiles.map(({ file }) => file)];
+  if (!renderer) {
+    const reason = "a Helm chart: add --render to render it with your own helm";
+    const skipped = charts.map((chart) => ({ file: chart.file, reason, isApplication: hasOwnWorkloads(chart, files) }));
+    return { projects: [], claimed, skipped };
+  }
+  const toProject = (release: ChartRelease, variant?: string): Project => ({
+    path: release.chart.folder,
+    variant,
+    render: (tracked, notes) => renderChart(release, renderer, tracked, notes),
+  });
+  const projects = [
+    ...charts.map((chart) => toProject({ chart })),
+    ...valuesFiles.map(({ chart, file, variant, releaseName }) => toProject({ chart, valuesFile: file, releaseName }, variant)),
+  ];
+  return { projects, claimed };
+}
+
+/** Whether a chart's templates run pods, as opposed to wrapping another's chart or holding only policies. */
+const hasOwnWorkloads = (chart: Chart, files: RepositoryFiles): boolean =>
+  [chart, ...chart.subcharts].some((one) =>
+    one.paths.some((path) => {
+      const text = getPathInChart(one, path).startsWith("templates/") && catchUnparsable(() => files.read(path));
+      return typeof text === "string" && /^kind: *(Deployment|StatefulSet|Rollout|\{\{)/m.test(text);
+    }),
+  );
