@@ -1,4 +1,4 @@
-import type { ConfigFinding, ImportedService } from "../../shared/importedService.js";
+import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../../shared/importedService.js";
 import type { KubernetesWorkload } from "../workloads.js";
 
 /** Pods that replicate data and fail over by themselves, long before Kubernetes replaces one. Each pod is a node. */
@@ -8,11 +8,16 @@ export type DataStoreCluster = Pick<ImportedService, "design" | "fields" | "time
 export interface DataStore {
   /** The software and how it is set up: "Redis with 3 sentinels, quorum 2". */
   readonly summary: string;
-  /** Absent if one pod holds the data. It is then modeled like any other pod with a volume. */
+  readonly engine: string | undefined;
+  /** Absent if no pod takes over from another. The pods are then modeled like any others with volumes. */
   readonly cluster?: DataStoreCluster | undefined;
+  /** Without a cluster, the number of pods that must be up. */
+  readonly need?: ImportedValueWithOrigin<number> | undefined;
   readonly findings: readonly ConfigFinding[];
   /** The codes of the findings about workloads that do not apply, as when an operator creates the probes. */
   readonly waivedCodes?: readonly string[] | undefined;
+  /** The fixes for findings about workloads, by code, where an operator's object has other keys than a pod. */
+  readonly fixes?: Readonly<Record<string, string>> | undefined;
   /** The workloads that it consists of, such as a primary, its replicas and sentinels. Empty for an operator's object. */
   readonly members: readonly KubernetesWorkload[];
   /** The Services that an operator creates for it, without the namespace. */
@@ -22,8 +27,8 @@ export interface DataStore {
 }
 
 /**
- * A workload with what is known about the data that it holds. An operator's object is one too: its `manifest` is the
- * custom resource, and its `pod` is what the operator would create.
+ * A workload with what is known about the data that it holds. An operator's object is one too: a StatefulSet with
+ * its metadata, and with the pods that the operator would create.
  */
 export interface ResolvedWorkload extends KubernetesWorkload {
   readonly store?: DataStore | undefined;
