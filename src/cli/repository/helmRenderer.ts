@@ -25,7 +25,14 @@ export function renderWithHelm({ files, values, releaseName }: HelmRenderRequest
     folder = mkdtempSync(join(tmpdir(), "hasim-helm-"));
     writeChart(join(folder, "chart"), files);
     writeFileSync(join(folder, "values.yaml"), values ?? "");
-    const args = ["template", releaseName, "./chart", "--values=values.yaml", "--skip-tests", "--skip-schema-validation"];
+    const args = [
+      "template",
+      releaseName,
+      "./chart",
+      "--values=values.yaml",
+      "--skip-tests",
+      "--skip-schema-validation",
+    ];
     const { error, status, stdout, stderr } = spawnSync("helm", args, {
       cwd: folder,
       env: createIsolatedEnvironment(join(folder, "empty")),
@@ -60,6 +67,9 @@ function writeChart(folder: string, files: HelmRenderRequest["files"]): void {
 const createIsolatedEnvironment = (nowhere: string): NodeJS.ProcessEnv => ({
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(HELM_|KUBE)/i.test(name))),
   ...Object.fromEntries(
-    ["KUBECONFIG", "HELM_PLUGINS", "HELM_CONFIG_HOME", "HELM_CACHE_HOME", "HELM_DATA_HOME"].map((name) => [name, nowhere]),
+    ["KUBECONFIG", "HELM_PLUGINS", "HELM_CONFIG_HOME", "HELM_CACHE_HOME", "HELM_DATA_HOME"].map((name) => [
+      name,
+      nowhere,
+    ]),
   ),
 });

@@ -15,7 +15,9 @@ const NEVER_NEEDED = /^(values\.schema\.json$|(Chart|requirements)\.lock$|charts
 
 /** Lists the dependencies that are neither a folder nor an archive of the repository. */
 export function listMissingDependencies(chart: Chart): YamlConfigNode[] {
-  const archived = chart.paths.flatMap((path) => /^charts\/([^/]+?)-v?\d+\.\d[^/]*\.tgz$/.exec(getPathInChart(chart, path))?.[1] ?? []);
+  const archived = chart.paths.flatMap(
+    (path) => /^charts\/([^/]+?)-v?\d+\.\d[^/]*\.tgz$/.exec(getPathInChart(chart, path))?.[1] ?? [],
+  );
   const present = new Set([...archived, ...chart.subcharts.map(({ name }) => name)]);
   return chart.dependencies.filter((dependency) => !present.has(dependency.get("name").text ?? ""));
 }
@@ -32,10 +34,13 @@ export function copyChart(root: Chart, files: RepositoryFiles): Map<string, Uint
     throw new UnparsableFileError(root, `is a chart with ${excess}`, "helm template RELEASE CHART | hasim check -");
   };
   const add = (chart: Chart, prefix: string, depth: number): void => {
-    if (depth > MAX_SUBCHART_DEPTH) reject(`more than ${MAX_SUBCHART_DEPTH} levels of subcharts, or that depends on itself`);
+    if (depth > MAX_SUBCHART_DEPTH)
+      reject(`more than ${MAX_SUBCHART_DEPTH} levels of subcharts, or that depends on itself`);
     const missing = new Set(listMissingDependencies(chart).map((dependency) => dependency.get("name").text));
     const paths = chart.paths.map((path) => ({ path, name: getPathInChart(chart, path) }));
-    const readsFiles = paths.some(({ path, name }) => name.startsWith("templates/") && files.read(path)?.includes(".Files"));
+    const readsFiles = paths.some(
+      ({ path, name }) => name.startsWith("templates/") && files.read(path)?.includes(".Files"),
+    );
     for (const { path, name } of paths) {
       if (!ALWAYS_NEEDED.test(name) && (!readsFiles || NEVER_NEEDED.test(name))) continue;
       const content = /^(Chart|requirements)\.yaml$/.test(name)

@@ -30,7 +30,9 @@ export const getPathInChart = ({ folder }: Chart, path: string): string =>
 /** Finds all charts of a repository, subcharts included. */
 export function findCharts(files: RepositoryFiles): Chart[] {
   const charts = new Map(
-    files.paths.filter((path) => getFileName(path) === "Chart.yaml").map((file) => [getFolder(file), readChart(files, file)]),
+    files.paths
+      .filter((path) => getFileName(path) === "Chart.yaml")
+      .map((file) => [getFolder(file), readChart(files, file)]),
   );
   if (charts.size === 0) return [];
   for (const path of files.paths) {

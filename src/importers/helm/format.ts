@@ -1,4 +1,3 @@
-import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
 import { type ChartRelease, renderChart } from "./renderChart.js";
@@ -20,7 +19,8 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   if (all.length === 0) return { projects: [], claimed: [] };
   const subcharts = new Set(all.flatMap((chart) => chart.subcharts));
   // Charts that depend on each other stay, so that the cycle is reported.
-  const isTop = (chart: Chart): boolean => !subcharts.has(chart) || chart.subcharts.some((one) => one.subcharts.includes(chart));
+  const isTop = (chart: Chart): boolean =>
+    !subcharts.has(chart) || chart.subcharts.some((one) => one.subcharts.includes(chart));
   const charts = all.filter((chart) => isTop(chart) && !chart.isLibrary);
   const own = all.flatMap((chart) =>
     chart.paths.filter((path) => CHART_FILE.test(getPathInChart(chart, path)) || isOwnValuesFile(chart, path)),
@@ -28,8 +28,8 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   const valuesFiles = findValuesFiles(charts, files, new Set(own));
   const claimed = [...own, ...valuesFiles.map(({ file }) => file)];
   if (!renderer) {
-    const reason = "a Helm chart: add --render to render it with your own helm";
-    const skipped = charts.map((chart) => ({ file: chart.file, reason, isApplication: hasOwnWorkloads(chart, files) }));
+    const reason = "It is a Helm chart. Add --render to read it through your own `helm template`.";
+    const skipped = charts.map((chart) => ({ file: chart.file, reason }));
     return { projects: [], claimed, skipped };
   }
   const toProject = (release: ChartRelease, variant?: string): Project => ({
@@ -39,16 +39,9 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   });
   const projects = [
     ...charts.map((chart) => toProject({ chart })),
-    ...valuesFiles.map(({ chart, file, variant, releaseName }) => toProject({ chart, valuesFile: file, releaseName }, variant)),
+    ...valuesFiles.map(({ chart, file, variant, releaseName }) =>
+      toProject({ chart, valuesFile: file, releaseName }, variant),
+    ),
   ];
   return { projects, claimed };
 }
-
-/** Whether a chart's templates run pods, as opposed to wrapping another's chart or holding only policies. */
-const hasOwnWorkloads = (chart: Chart, files: RepositoryFiles): boolean =>
-  [chart, ...chart.subcharts].some((one) =>
-    one.paths.some((path) => {
-      const text = getPathInChart(one, path).startsWith("templates/") && catchUnparsable(() => files.read(path));
-      return typeof text === "string" && /^kind: *(Deployment|StatefulSet|Rollout|\{\{)/m.test(text);
-    }),
-  );

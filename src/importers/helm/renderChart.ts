@@ -53,7 +53,10 @@ export function renderChart(
   files: RepositoryFiles,
   notes: ImportDiagnostics,
 ): RenderedYamlFile[] {
-  const words = releaseName.slice(0, MAX_RELEASE_NAME_LENGTH).toLowerCase().match(/[a-z\d]+/g);
+  const words = releaseName
+    .slice(0, MAX_RELEASE_NAME_LENGTH)
+    .toLowerCase()
+    .match(/[a-z\d]+/g);
   const release = words?.join("-") ?? "release";
   const result = renderer({
     files: copyChart(chart, files),
@@ -69,7 +72,11 @@ export function renderChart(
     const { file } = locator.findTemplate(source ?? "");
     const at = file ? { file, line } : chart;
     if (absent.length === 0 || !cause.includes("dependency"))
-      throw new UnparsableFileError(at, `cannot be rendered: ${cause}. Helm's own message may quote secrets; to see it, run`, command);
+      throw new UnparsableFileError(
+        at,
+        `cannot be rendered: ${cause}. Helm's own message may quote secrets; to see it, run`,
+        command,
+      );
     throw new UnparsableFileError(
       at,
       `cannot be rendered without its dependencies (${joinWithAnd(absent.map(getDependencyName))}), which hasim does not fetch. Commit them in charts/, or render the chart yourself`,
@@ -83,7 +90,8 @@ export function renderChart(
     const locate = locator.createLineMapper(source, lines);
     const trees = catchUnparsable(() => parseYamlConfigDocuments(createImportedTextFile(chart.file, text)));
     const isSmall = (tree: YamlConfigNode): boolean => measureYamlTree(tree, text.length) <= text.length;
-    if (!(trees instanceof UnparsableFileError) && trees.every(isSmall)) return trees.map((tree) => relocateYamlTree(tree, locate));
+    if (!(trees instanceof UnparsableFileError) && trees.every(isSmall))
+      return trees.map((tree) => relocateYamlTree(tree, locate));
     notes.omit(locate({ file: chart.file, line: 1 }), "The output of this template, which cannot be read as YAML.");
     return [];
   });
@@ -113,7 +121,9 @@ class SourceLocator {
     valuesFile: string | undefined,
     private readonly files: RepositoryFiles,
   ) {
-    const values = [valuesFile ?? [], joinPath(chart.folder, "values.yaml")].flat().map((file) => this.readValues(file));
+    const values = [valuesFile ?? [], joinPath(chart.folder, "values.yaml")]
+      .flat()
+      .map((file) => this.readValues(file));
     this.root = { chart, values, at: { file: chart.file, line: 1 } };
   }
 
@@ -129,7 +139,9 @@ class SourceLocator {
     const disabled = new Set(chart.dependencies.filter((one) => !isEnabled(one)).map(getDependencyName));
     return [
       ...listMissingDependencies(chart).filter(isEnabled),
-      ...chart.subcharts.flatMap(({ name }) => (disabled.has(name) ? [] : this.listAbsentDependencies(this.enter(scope, name)))),
+      ...chart.subcharts.flatMap(({ name }) =>
+        disabled.has(name) ? [] : this.listAbsentDependencies(this.enter(scope, name)),
+      ),
     ];
   }
 
@@ -149,7 +161,10 @@ class SourceLocator {
     const aligned = template?.align(rendered) ?? [];
     return ({ line }) => {
       const text = rendered[line - 1] ?? "";
-      const value = text.slice(text.indexOf(":") + 1).trim().replace(/^["']|["']$/g, "");
+      const value = text
+        .slice(text.indexOf(":") + 1)
+        .trim()
+        .replace(/^["']|["']$/g, "");
       const templateLine = aligned[line - 1] ?? 1;
       const path = /\.Values\.([\w.]+)/.exec(template?.lines[templateLine - 1] ?? "")?.[1];
       const paths = path ? [path] : text.startsWith("  replicas:") ? USUAL_REPLICA_KEYS : [];

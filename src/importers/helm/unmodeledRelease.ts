@@ -12,7 +12,10 @@ interface AbsentChart {
 }
 
 /** Describes such a chart as a Flux HelmRelease, which the Kubernetes importer turns into an unmodeled service. */
-export function createHelmRelease(at: SourceLocation, { chart, release, namespace, installer }: AbsentChart): YamlConfigNode {
+export function createHelmRelease(
+  at: SourceLocation,
+  { chart, release, namespace, installer }: AbsentChart,
+): YamlConfigNode {
   const fields = {
     apiVersion: "helm.toolkit.fluxcd.io/v2",
     kind: "HelmRelease",

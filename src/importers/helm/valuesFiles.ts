@@ -25,11 +25,17 @@ const OTHER_VALUES = /(^|[-_.])(secrets?|enc|sops|example|sample|template|schema
 export const isOwnValuesFile = (chart: Chart, path: string): boolean => OWN_VALUES.test(getPathInChart(chart, path));
 
 /** Finds the values files of charts: inside them, and elsewhere if their path and their keys point to one. */
-export function findValuesFiles(charts: readonly Chart[], files: RepositoryFiles, claimed: ReadonlySet<string>): ValuesFile[] {
+export function findValuesFiles(
+  charts: readonly Chart[],
+  files: RepositoryFiles,
+  claimed: ReadonlySet<string>,
+): ValuesFile[] {
   const own = charts.flatMap((chart) =>
     chart.paths.filter((path) => isOwnValuesFile(chart, path)).map((file) => ({ chart, file, variant: file })),
   );
-  return [...own, ...findOutsideValuesFiles(charts, files, claimed)].filter(({ file }) => !OTHER_VALUES.test(getFileName(file)));
+  return [...own, ...findOutsideValuesFiles(charts, files, claimed)].filter(
+    ({ file }) => !OTHER_VALUES.test(getFileName(file)),
+  );
 }
 
 /** Removes from the name of a file or folder the words that say what it is for: `web-values-prod.yaml` is `web`. */
@@ -39,8 +45,14 @@ const toStem = (name: string): string =>
     .filter((word) => !/^(values|ya?ml)$/.test(word) && !inferEnvironment([word]))
     .join("-");
 
-function findOutsideValuesFiles(charts: readonly Chart[], files: RepositoryFiles, claimed: ReadonlySet<string>): ValuesFile[] {
-  const byName = new Map(charts.flatMap((chart) => [chart.name, getFileName(chart.folder)].map((name) => [name, chart])));
+function findOutsideValuesFiles(
+  charts: readonly Chart[],
+  files: RepositoryFiles,
+  claimed: ReadonlySet<string>,
+): ValuesFile[] {
+  const byName = new Map(
+    charts.flatMap((chart) => [chart.name, getFileName(chart.folder)].map((name) => [name, chart])),
+  );
   const listKeys = memoize((path: string) => {
     const text = catchUnparsable(() => files.read(path));
     return new Set(typeof text === "string" ? text.match(/^[\w-]+(?=:)/gm) : []);

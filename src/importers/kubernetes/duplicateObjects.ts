@@ -39,7 +39,10 @@ export function resolveDuplicateObjects<Item extends Definition>(
   );
   const leftOut: { readonly other: Item; readonly kept: Item }[] = [];
   let remaining = MAX_COMPARED_VALUES;
-  const isAffordable = ({ tree }: Item): boolean => (remaining -= measureYamlTree(tree, remaining)) >= 0;
+  const isAffordable = ({ tree }: Item): boolean => {
+    remaining -= measureYamlTree(tree, remaining);
+    return remaining >= 0;
+  };
   const resolved = groups.map((group) => {
     if (group.length === 1) return { definition: group[0]!, tree: group[0]!.tree };
     // The preferred one comes first. Within one file, that is the last, as for `kubectl apply`.
@@ -59,11 +62,16 @@ export function resolveDuplicateObjects<Item extends Definition>(
         !renderedFiles.has(getFile(base)) &&
         measureCompleteness(other) < measureCompleteness(base) &&
         patches.length < MAX_PATCHES_PER_OBJECT;
-      const rival = isPatch && patches.find((patch) => rankFile(getFile(patch)) === rank && areAlternatives(patch, other));
+      const rival =
+        isPatch && patches.find((patch) => rankFile(getFile(patch)) === rank && areAlternatives(patch, other));
       if (isPatch && !rival) patches.push(other);
-      else if (!isComparable || !haveSameSettings(base.tree, other.tree)) leftOut.push({ other, kept: rival || patches[0] || base });
+      else if (!isComparable || !haveSameSettings(base.tree, other.tree))
+        leftOut.push({ other, kept: rival || patches[0] || base });
     }
-    const tree = patches.reduceRight((merged, patch) => applyStrategicMergePatch(merged, patch.tree) ?? merged, base.tree);
+    const tree = patches.reduceRight(
+      (merged, patch) => applyStrategicMergePatch(merged, patch.tree) ?? merged,
+      base.tree,
+    );
     return { definition: base, tree };
   });
   noteAlternatives(leftOut, notes);
@@ -89,24 +97,27 @@ function splitByNamespace<Item extends Definition>(group: readonly Item[]): Item
 }
 
 /** The fields that a complete workload, Service, budget or autoscaler has, and that a patch usually lacks. */
-const REQUIRED_FIELDS = ["selector", "template.metadata.labels", "ports", "scaleTargetRef", "maxReplicas"].map((path) => [
-  "spec",
-  ...path.split("."),
-]);
+const REQUIRED_FIELDS = ["selector", "template.metadata.labels", "ports", "scaleTargetRef", "maxReplicas"].map(
+  (path) => ["spec", ...path.split(".")],
+);
 
 /** Returns a number that is lower for a patch than for the object that it changes. */
 function measureCompleteness({ tree }: Definition): number {
   const containers = tree.get("spec", "template", "spec", "containers").items;
   const hasImages = containers.length > 0 && containers.every((container) => container.get("image").exists);
   const isNamedPatch = /(^|[^a-z])patch/i.test(tree.at.file.split("/").slice(-2).join("/"));
-  return (hasImages ? 10 : 0) + REQUIRED_FIELDS.filter((path) => tree.get(...path).exists).length - (isNamedPatch ? 0.5 : 0);
+  return (
+    (hasImages ? 10 : 0) + REQUIRED_FIELDS.filter((path) => tree.get(...path).exists).length - (isNamedPatch ? 0.5 : 0)
+  );
 }
 
 /** Ranks files: the chosen environment's above those of none, and those of other environments below zero. */
 function createFileRanking(files: readonly string[], renderedFiles: ReadonlySet<string>): (file: string) => number {
   const sorted = files.toSorted();
   const shared = sorted[0] ? countSharedParts(getFolder(sorted[0]), getFolder(sorted.at(-1)!)) : 0;
-  const getEnvironment = memoize((file: string) => inferEnvironment(file.split("/").slice(shared, -1), getFileName(file)));
+  const getEnvironment = memoize((file: string) =>
+    inferEnvironment(file.split("/").slice(shared, -1), getFileName(file)),
+  );
   const environments = sorted.flatMap((file) => (renderedFiles.has(file) ? [] : (getEnvironment(file) ?? []))).sort();
   const chosen = environments.find((name) => name.split("-").includes("prod")) ?? environments.at(-1);
   return (file) => {
@@ -137,7 +148,10 @@ function haveSameSettings(a: YamlConfigNode, b: YamlConfigNode): boolean {
 
 function noteAlternatives(leftOut: readonly { other: Definition; kept: Definition }[], notes: ImportDiagnostics): void {
   const sorted = leftOut.toSorted((a, b) => compareTexts(getFile(a.other), getFile(b.other)));
-  for (const group of groupBy(sorted, ({ other, kept }) => `${getFolder(getFile(other))} ${getFolder(getFile(kept))}`).values()) {
+  for (const group of groupBy(
+    sorted,
+    ({ other, kept }) => `${getFolder(getFile(other))} ${getFolder(getFile(kept))}`,
+  ).values()) {
     const { other, kept } = group[0];
     const isOneFile = group.every((pair) => getFile(pair.kept) === getFile(kept));
     const source = isOneFile ? getFile(kept) : `${getFolder(getFile(kept))}/`;

@@ -2,9 +2,9 @@ import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { createHelmRelease } from "../helm/unmodeledRelease.js";
 import { inferEnvironment } from "../repository/environments.js";
-import { getFolder, joinPath } from "../repository/paths.js";
+import { countSharedParts, getFolder, joinPath } from "../repository/paths.js";
 import type { BuildContext } from "./buildContext.js";
-import { countSharedParts, type FolderIndex, looksLikeManifest } from "./folderIndex.js";
+import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";
 import { runGenerators } from "./generators.js";
 import { type GitOpsSource, isFluxKustomization, listGitOpsSources, substituteFluxVariables } from "./gitOpsSources.js";
 import { getKind, getName, ObjectSet } from "./objectSet.js";
@@ -67,7 +67,8 @@ class Builder {
 
   addFile(objects: ObjectSet, path: string): void {
     const add = (tree: YamlConfigNode): void => {
-      if (tree.isList || getKind(tree).endsWith("List")) for (const item of [...tree.items, ...tree.get("items").items]) add(item);
+      if (tree.isList || getKind(tree).endsWith("List"))
+        for (const item of [...tree.items, ...tree.get("items").items]) add(item);
       else if (getKind(tree)) objects.add(tree);
     };
     this.context.spend(1, { file: path, line: 1 });
@@ -93,17 +94,27 @@ class Builder {
         const { tree } = object;
         const sources = listGitOpsSources(tree, this.index);
         if (sources.length === 0 && isFluxKustomization(tree))
-          this.context.notes.omit(tree.at, "What this Flux Kustomization deploys, because its path is not among the files.");
+          this.context.notes.omit(
+            tree.at,
+            "What this Flux Kustomization deploys, because its path is not among the files.",
+          );
         if (sources.length === 0) continue;
         // An Application may install a chart as well.
-        if (!tree.get("spec", "sources").items.some((source) => source.get("chart").exists)) all.update(object, undefined);
+        if (!tree.get("spec", "sources").items.some((source) => source.get("chart").exists))
+          all.update(object, undefined);
         for (const source of sources) {
           // A controller usually manages the folder that holds its own object.
           const id = `${tree.at.file}:${tree.at.line} ${getName(tree)} ${source.folder}`;
-          if (followed.has(id) || source.folder === way.folders[0] && this.index.kustomizations.has(source.folder)) continue;
+          if (followed.has(id) || (source.folder === way.folders[0] && this.index.kustomizations.has(source.folder)))
+            continue;
           followed.add(id);
           const next = this.enter(parent.way, source.folder, tree.at, getName(tree));
-          if (next) deployments.push({ objects: this.buildSource(source, next), way: next, postBuild: tree.get("spec", "postBuild") });
+          if (next)
+            deployments.push({
+              objects: this.buildSource(source, next),
+              way: next,
+              postBuild: tree.get("spec", "postBuild"),
+            });
         }
       }
     }
@@ -154,7 +165,8 @@ class Builder {
         for (const entry of config.get("nameReference").items) objects.nameReferences.push(entry);
     runGenerators(objects, kustomization, folder);
     for (const chart of list("helmCharts", "helmChartInflationGenerator")) objects.add(describeChart(chart));
-    for (const { at } of list("generators")) this.context.notes.omit(at, "This generator, because hasim runs no plugins.");
+    for (const { at } of list("generators"))
+      this.context.notes.omit(at, "This generator, because hasim runs no plugins.");
     for (const reference of list("components")) this.include(objects, reference, way, true);
     runTransformers(objects, kustomization, folder);
     for (const reference of list("transformers")) this.runTransformerConfigs(objects, reference, folder);
@@ -172,7 +184,10 @@ class Builder {
       const file = this.index.has(target) ? undefined : this.context.findFile(reference, folder);
       if (file) this.addFile(objects, file);
     } else if (way.folders.includes(target)) {
-      this.context.notes.omit(reference.at, `${target} for a second time: it includes itself, which Kustomize rejects.`);
+      this.context.notes.omit(
+        reference.at,
+        `${target} for a second time: it includes itself, which Kustomize rejects.`,
+      );
     } else {
       const next = this.enter(way, target, reference.at);
       if (next && isComponent) this.addFolder(objects, next);

@@ -1,4 +1,5 @@
 import {
+  catchUnparsable,
   createImportedTextFile,
   type ImportedTextFile,
   type SourceLocation,
@@ -101,17 +102,9 @@ export class BuildContext {
       return [];
     }
     const isBlock = text.includes("\n");
-    return documents.map((tree) => relocateYamlTree(tree, ({ line }) => (isBlock ? { ...at, line: at.line + line } : at)));
-  }
-}
-
-/** Returns the result of `read`, or the error that it throws because of a file's content. */
-export function catchUnparsable<Result>(read: () => Result): Result | UnparsableFileError {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof UnparsableFileError) return error;
-    throw error;
+    return documents.map((tree) =>
+      relocateYamlTree(tree, ({ line }) => (isBlock ? { ...at, line: at.line + line } : at)),
+    );
   }
 }
 
@@ -142,5 +135,5 @@ function describeMissingReference(reference: string): string {
   const name = (isRemote ? address : word).slice(0, MAX_QUOTED_PATH_LENGTH);
   return isRemote
     ? `The remote resource ${name}, because hasim fetches nothing.`
-    : `${name}, which is missing, ignored by git or outside the folder that was read.`;
+    : `${name}, which is missing, ignored by git or outside this folder (check a folder that holds it, with --env).`;
 }

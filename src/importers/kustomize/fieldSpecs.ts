@@ -37,7 +37,11 @@ export const listMetadataFields = (key: string, includeTemplates: boolean): Fiel
   ...(includeTemplates
     ? [
         ...define([...CONTROLLERS, "ReplicationController", "Job"], [`spec/template/metadata/${key}`], true),
-        ...define(["CronJob"], [`spec/jobTemplate/metadata/${key}`, `spec/jobTemplate/spec/template/metadata/${key}`], true),
+        ...define(
+          ["CronJob"],
+          [`spec/jobTemplate/metadata/${key}`, `spec/jobTemplate/spec/template/metadata/${key}`],
+          true,
+        ),
       ]
     : []),
 ];
@@ -53,7 +57,9 @@ export const SELECTOR_FIELDS: readonly FieldSpec[] = [
   ...define(["Job", "PodDisruptionBudget"], ["spec/selector/matchLabels"]),
   ...define(
     ["Deployment", "StatefulSet"],
-    [...AFFINITY_TERMS, "topologySpreadConstraints"].map((term) => `spec/template/spec/${term}/labelSelector/matchLabels`),
+    [...AFFINITY_TERMS, "topologySpreadConstraints"].map(
+      (term) => `spec/template/spec/${term}/labelSelector/matchLabels`,
+    ),
   ),
   ...define(
     ["NetworkPolicy"],
@@ -89,7 +95,9 @@ export const VARIABLE_FIELDS: readonly FieldSpec[] = defineInPods(inContainers("
 
 /** The fields that name another object, by its kind. Those of access control and webhooks do not affect availability. */
 export const NAME_REFERENCE_FIELDS: readonly (readonly [kind: string, fields: readonly FieldSpec[]])[] = [
-  ...[...REPLICA_KINDS].map((kind) => [kind, define(["HorizontalPodAutoscaler"], ["spec/scaleTargetRef/name"])] as const),
+  ...[...REPLICA_KINDS].map(
+    (kind) => [kind, define(["HorizontalPodAutoscaler"], ["spec/scaleTargetRef/name"])] as const,
+  ),
   [
     "ConfigMap",
     defineInPods([

@@ -1,12 +1,13 @@
+import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
-import { getFileName, getFolder, joinPath } from "../repository/paths.js";
+import { countSharedParts, getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { SkippedFile } from "../repository/walkTree.js";
 import { buildKustomization, type EnvironmentBranch } from "./build.js";
-import { type BuildContext, catchUnparsable } from "./buildContext.js";
-import { countSharedParts, type FolderIndex, looksLikeManifest } from "./folderIndex.js";
+import type { BuildContext } from "./buildContext.js";
+import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";
 import { splitAssignment } from "./generators.js";
 import { listGitOpsSources, mayHaveGitOpsSources } from "./gitOpsSources.js";
 
@@ -168,7 +169,9 @@ function listUnlistedManifests(
     kustomizations.flatMap(({ file, references }) => [file, ...references.filter((path) => /\.ya?ml$/.test(path))]),
     getFolder,
   );
-  const others = [...folders.keys()].flatMap((folder) => index.listYamlFiles(folder)).filter((path) => !claimed.has(path));
+  const others = [...folders.keys()]
+    .flatMap((folder) => index.listYamlFiles(folder))
+    .filter((path) => !claimed.has(path));
   return new Set(
     others.filter((path) => {
       const text = context.readText(path) ?? "";

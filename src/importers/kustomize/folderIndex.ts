@@ -17,7 +17,8 @@ export class FolderIndex {
       let folder = getFolder(path);
       if (isKustomization && !this.kustomizations.has(folder)) this.kustomizations.set(folder, path);
       this.open(folder).files.push(path);
-      for (; getFolder(folder) !== folder; folder = getFolder(folder)) this.open(getFolder(folder)).subfolders.add(folder);
+      for (; getFolder(folder) !== folder; folder = getFolder(folder))
+        this.open(getFolder(folder)).subfolders.add(folder);
     }
   }
 
@@ -40,13 +41,6 @@ export class FolderIndex {
   private open(folder: string) {
     return getOrCompute(this.folders, folder, () => ({ files: [], subfolders: new Set<string>() }));
   }
-}
-
-/** Counts the leading parts that two paths share. */
-export function countSharedParts(a: string, b: string): number {
-  const [parts, others] = [a.split("/"), b.split("/")];
-  const different = parts.findIndex((part, i) => part !== others[i]);
-  return different < 0 ? parts.length : different;
 }
 
 /** Whether a text has Kubernetes objects, judging without parsing it. */

@@ -24,7 +24,7 @@ export const kustomizeFormat: ProjectFormat = {
         render: (tracked, notes) => renderVariant(variant, new BuildContext(tracked, notes, shared), index),
       })),
       claimed,
-      unused: skipped,
+      skipped,
     };
   },
 };

@@ -26,7 +26,9 @@ export function runTransformers(objects: ObjectSet, kustomization: YamlConfigNod
   setNamespace(objects, kustomization.get("namespace"));
   addAffixes(objects, kustomization.get("namePrefix").text, kustomization.get("nameSuffix").text);
   for (const entry of list("labels")) {
-    const [selectors, templates] = ["includeSelectors", "includeTemplates"].map((key) => entry.get(key).text === "true");
+    const [selectors, templates] = ["includeSelectors", "includeTemplates"].map(
+      (key) => entry.get(key).text === "true",
+    );
     const fields = [...listMetadataFields("labels", selectors || templates), ...(selectors ? SELECTOR_FIELDS : [])];
     addPairs(objects, entry.get("pairs"), [...fields, ...parseFieldSpecs(entry.get("fields"))]);
   }

@@ -1,12 +1,12 @@
 import { groupBy, maxBy } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
-import { getFileName, getFolder } from "../repository/paths.js";
+import { countSharedParts, getFileName, getFolder } from "../repository/paths.js";
 import type { Project } from "../repository/project.js";
 import type { EnvironmentBranch } from "./build.js";
 import type { BuildContext } from "./buildContext.js";
 import type { BuildRoot } from "./findRoots.js";
-import { countSharedParts, type FolderIndex } from "./folderIndex.js";
+import type { FolderIndex } from "./folderIndex.js";
 
 /** A root, built for one environment. */
 export interface RootVariant extends Pick<Project, "path" | "variant"> {
@@ -18,14 +18,19 @@ export interface RootVariant extends Pick<Project, "path" | "variant"> {
 const WORKLOAD = /^kind: *["']?(Deployment|DeploymentConfig|StatefulSet|Rollout|HelmRelease|Cluster)\b/m;
 
 /** Decides which roots exclude each other, and splits a root that includes several environments. */
-export function listRootVariants(roots: readonly BuildRoot[], context: BuildContext, index: FolderIndex): RootVariant[] {
+export function listRootVariants(
+  roots: readonly BuildRoot[],
+  context: BuildContext,
+  index: FolderIndex,
+): RootVariant[] {
   const hasWorkloads = memoize((file: string) => WORKLOAD.test(context.readText(file) ?? ""));
   const rivals = findRivals(
     roots.filter(({ parts }) => !findSideFolder(parts)),
     hasWorkloads,
   );
   const countEnvironments = memoize(
-    (parent: string) => new Set(index.listSubfolders(parent).flatMap((one) => inferEnvironment([getFileName(one)]) ?? [])).size,
+    (parent: string) =>
+      new Set(index.listSubfolders(parent).flatMap((one) => inferEnvironment([getFileName(one)]) ?? [])).size,
   );
   return roots.flatMap((root): RootVariant[] => {
     const whole = { root: root.path, path: root.path, excluded: [] };
@@ -38,7 +43,9 @@ export function listRootVariants(roots: readonly BuildRoot[], context: BuildCont
         excluded: environments.filter((environment) => environment !== branch.environment),
       }));
     const isNamed = root.parts.some((part) => inferEnvironment([part]));
-    const chosen = root.branches.find(({ folder }) => (folder ? countEnvironments(getFolder(folder)) > 1 : rivals.has(root)));
+    const chosen = root.branches.find(({ folder }) =>
+      folder ? countEnvironments(getFolder(folder)) > 1 : rivals.has(root),
+    );
     if (chosen && !isNamed) return [{ ...whole, variant: nameBranch(chosen) }];
     const others = rivals.get(root);
     return [others && (isNamed || !root.renames) ? { ...whole, ...nameOverlay(root, others) } : whole];
@@ -48,7 +55,9 @@ export function listRootVariants(roots: readonly BuildRoot[], context: BuildCont
 /** Lists one branch for each of the environments that lie side by side. */
 function listAlternativeBranches(branches: readonly EnvironmentBranch[]): EnvironmentBranch[] {
   const siblings = [...groupBy(branches, ({ folder }) => folder && getFolder(folder)).values()];
-  const alternatives = siblings.filter((group) => group.some(({ environment }) => environment !== group[0].environment));
+  const alternatives = siblings.filter((group) =>
+    group.some(({ environment }) => environment !== group[0].environment),
+  );
   return [...groupBy(alternatives.flat(), ({ environment }) => environment).values()].map(([first]) => first);
 }
 
@@ -61,7 +70,8 @@ const nameBranch = ({ environment, folder }: EnvironmentBranch): string =>
  */
 function findRivals(roots: readonly BuildRoot[], hasWorkloads: (file: string) => boolean): Map<BuildRoot, BuildRoot[]> {
   const users = new Map<string, BuildRoot[]>();
-  for (const root of roots) for (const file of root.files) if (hasWorkloads(file)) getOrCompute(users, file, () => []).push(root);
+  for (const root of roots)
+    for (const file of root.files) if (hasWorkloads(file)) getOrCompute(users, file, () => []).push(root);
   const found = new Map<BuildRoot, { balance: number; readonly others: Set<BuildRoot> }>();
   for (const group of users.values())
     for (const [i, root] of group.entries()) {

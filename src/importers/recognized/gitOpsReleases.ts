@@ -38,7 +38,7 @@ export function gitOpsReleasesToServices(
   if (services[0])
     notes.omit(
       services[0].at,
-      `The Helm charts that Flux or Argo CD installs (${formatDistinctNames(services.map(({ name }) => name))}). To cover one, pass the output of \`helm template RELEASE CHART -f VALUES\` as a file.`,
+      `The Helm charts that are installed from elsewhere (${formatDistinctNames(services.map(({ name }) => name))}). To cover one, pass the output of \`helm template RELEASE CHART -f VALUES\` as a file.`,
     );
   return services;
 }
@@ -66,7 +66,9 @@ function releaseToService({ kind, name, namespace, metadata, spec }: KubernetesM
   const fullName = override ?? (chart && !release.includes(chart) ? `${release}-${chart}` : release);
   const names = unique([...SERVICE_SUFFIXES.map((suffix) => fullName + suffix), release]);
   const home = target ?? namespace;
-  const summary = `${name}, ${chart ? `the Helm chart ${chart}` : "a Helm chart"} that ${isFlux ? "Flux" : "Argo CD"} installs`;
+  // The importers of Kustomize and Helm describe the charts that they cannot render as releases too.
+  const installer = /^(Kustomize|Helm)$/.exec(spec.get("installer").text ?? "")?.[0] ?? (isFlux ? "Flux" : "Argo CD");
+  const summary = `${name}, ${chart ? `the Helm chart ${chart}` : "a Helm chart"} that ${installer} installs`;
   return {
     ...createUnmodeledService(name, metadata.at, summary),
     hosts: names.flatMap((host) => (home ? [host, `${host}.${home}`] : [host])),

@@ -52,6 +52,19 @@ const findEnvironmentWord = (name: string): string | undefined =>
 export const isEnvironmentFolder = (folders: readonly string[], index: number): boolean =>
   ENVIRONMENTS_FOLDER.test(folders[index - 1] ?? "") && !SHARED_FOLDER.test(folders[index]!);
 
+/** Folders whose contents are not what the repository deploys. */
+const SIDE_FOLDER =
+  /^(\..+|_?(examples?|samples?|docs?|tests?|__tests__|testdata|fixtures?|e2e|hack|vendor|third[-_]party|archived?|deprecated|old|backups?|templates?|tutorials?))$/i;
+
+/** Returns the first folder of examples, tests or docs among the folders from the repository's root down. */
+export const findSideFolder = (folders: readonly string[]): string | undefined =>
+  folders.find(
+    (folder, i) =>
+      SIDE_FOLDER.test(folder) &&
+      !/^\.(k8s|kube\w*|helm|deploy\w*|infra\w*)$/.test(folder) &&
+      !isEnvironmentFolder(folders, i),
+  );
+
 /**
  * Infers the environment to which a file or project belongs, or returns undefined if it belongs to all.
  * @param folders the folders from the repository's root down to it.

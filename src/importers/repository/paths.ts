@@ -17,3 +17,10 @@ export function joinPath(folder: string, path: string): string {
 }
 
 export const isInFolder = (path: string, folder: string): boolean => folder === "." || path.startsWith(`${folder}/`);
+
+/** Counts the leading parts that two paths share. */
+export function countSharedParts(a: string, b: string): number {
+  const [parts, others] = [a.split("/"), b.split("/")];
+  const different = parts.findIndex((part, i) => part !== others[i]);
+  return different < 0 ? parts.length : different;
+}

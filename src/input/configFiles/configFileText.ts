@@ -51,6 +51,16 @@ export class UnparsableFileError extends Error {
 /** Thrown if the files are valid, but none of them describes a service. */
 export class NoServicesError extends UnparsableFileError {}
 
+/** Returns the result of `read`, or the error that it throws because of a file's content. */
+export function catchUnparsable<Result>(read: () => Result): Result | UnparsableFileError {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UnparsableFileError) return error;
+    throw error;
+  }
+}
+
 /** Matches a Jinja, Go or ERB template expression. */
 const TEMPLATE_EXPRESSION = /\{\{([^{}\n]{0,200})\}\}|<%=([^%\n]{0,200})%>/g;
 const TEMPLATE_STATEMENT = /^[ \t]*(?:\{%|<%|%\{[~ ]*(?:if|for)\b|\$‹(?:if|range|with|include|template|end)[_›])/m;
