@@ -11,7 +11,7 @@ export interface Template {
 
 /** A template together with the values of one of its parameter files. */
 export interface ParameterizedTemplateFile extends ImportedTextFile {
-  readonly parameters: YamlConfigNode;
+  readonly parameters: YamlConfigNode | undefined;
 }
 
 const RESOURCE_TYPE = /\bType["']?[ \t]{0,40}:\s{0,40}["']?AWS::\w{1,40}::\w/;
