@@ -4,6 +4,7 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { cloudFormationImporter } from "../cloudformation/importer.js";
 import { detectImporter } from "../importSystem.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
@@ -39,7 +40,7 @@ const SIDE_FOLDER =
 /** Finds the projects of a repository and the files that an importer recognizes. */
 export function findDeployables({ roots, files }: Repository, formats: readonly ProjectFormat[]): RepositoryContents {
   /** Says where a file or folder stands in the repository. */
-  const locate = (path: string, variant?: string) => {
+  const locate = (path: string, variant?: string, format?: string) => {
     const toRelative = (whole: string): string => {
       const root = roots.find((folder) => whole === folder || isInFolder(whole, folder)) ?? ".";
       return root === "." ? whole : whole.slice(root.length + 1);
@@ -49,6 +50,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
     const isSide = (folder: string, i: number): boolean =>
       SIDE_FOLDER.test(folder) &&
       !/^\.(k8s|kube\w*|helm|deploy\w*|infra\w*)$/.test(folder) &&
+      !(format === cloudFormationImporter.name && /^templates?$/i.test(folder)) &&
       !isEnvironmentFolder(folders, i) &&
       !(variant === path && i === folders.length - 1);
     return {
@@ -63,8 +65,15 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   for (const { name: format, find } of formats) {
     const found = find({ ...files, paths: files.paths.filter((path) => !claimed.has(path)) });
     for (const path of found.claimed) claimed.add(path);
-    for (const { path, variant, render } of found.projects)
-      deployables.push({ format, origin: path, file: variant ?? path, render, ...locate(path, variant) });
+    for (const { path, variant, environment, render } of found.projects)
+      deployables.push({
+        format,
+        origin: path,
+        file: variant ?? path,
+        render,
+        ...locate(path, variant, format),
+        ...(environment && { environment }),
+      });
     for (const item of found.skipped ?? []) unsupported.push({ ...item, ...locate(item.file) });
   }
   for (const file of files.paths) {
@@ -77,7 +86,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
         // A manifest for one environment may be a patch, so it does not replace the file of the same name.
         const origin = format === kubernetesImporter.name ? file : stripEnvironmentFromPath(file);
         const render: Project["render"] = (tracked) => (tracked.read(file) === undefined ? [] : [source]);
-        deployables.push({ format, origin, file, render, ...locate(file) });
+        deployables.push({ format, origin, file, render, ...locate(file, undefined, format) });
         continue;
       }
       const known = recognizeUnsupportedFile(source);

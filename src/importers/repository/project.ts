@@ -27,6 +27,8 @@ export interface Project {
    * an environment's, even if it is an unusual one. Without it, an environment is inferred from `path`.
    */
   readonly variant?: string | undefined;
+  /** Its environment, if the name of its variant says more than that. */
+  readonly environment?: string | undefined;
   /**
    * Evaluates it. Is called only if its environment is selected. The files read through `files` are listed as read.
    * A problem in one file goes into `notes.problems`, and the rest is still returned.
