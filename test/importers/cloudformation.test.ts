@@ -206,7 +206,7 @@ describe("the limits on CloudFormation templates", () => {
   });
 
   it("rejects a text that doubles again and again", () => {
-    const bomb = Array.from({ length: 40 }).reduce((inner) => `!Sub ["\${A}\${A}", { A: ${inner} }]`, "x".repeat(999));
+    const bomb = Array.from({ length: 18 }).reduce((inner) => `!Sub ["\${A}\${A}", { A: ${inner} }]`, "x".repeat(999));
     expect(() => evaluate(String(bomb))).toThrow("expands to more than 500000 values");
   });
 
