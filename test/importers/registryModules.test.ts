@@ -46,8 +46,9 @@ describe("the source of a registry module", () => {
     (source) => expect(call(source)).toBeUndefined(),
   );
 
-  it.each(["terraform-aws-modules/iam/aws//modules/iam-role", "cloudposse/label/null"])("%s creates nothing", (source) =>
-    expect(translate(source).resources).toEqual([]),
+  it.each(["terraform-aws-modules/iam/aws//modules/iam-role", "cloudposse/label/null"])(
+    "%s creates nothing",
+    (source) => expect(translate(source).resources).toEqual([]),
   );
 });
 
@@ -58,10 +59,28 @@ describe("a registry module's defaults, as its variables.tf has them", () => {
     [service, {}, "aws_ecs_service", "launch_type", "FARGATE"],
     [service, { desired_count: 3 }, "aws_appautoscaling_target", "min_capacity", "1"],
     [service, { autoscaling_min_capacity: 3 }, "aws_appautoscaling_target", "min_capacity", "1"],
-    ["elasticache", { multi_az_enabled: true }, "aws_elasticache_replication_group", "automatic_failover_enabled", "true"],
+    [
+      "elasticache",
+      { multi_az_enabled: true },
+      "aws_elasticache_replication_group",
+      "automatic_failover_enabled",
+      "true",
+    ],
     ["cloudposse/rds-cluster/aws", {}, "aws_rds_cluster", "backup_retention_period", "5"],
-    [`${google}/sql-db/google//modules/postgresql`, {}, "google_sql_database_instance", "settings.availability_type", "ZONAL"],
-    ["GoogleCloudPlatform/sql-db/google//modules/mysql", {}, "google_sql_database_instance", "settings.availability_type", "REGIONAL"],
+    [
+      `${google}/sql-db/google//modules/postgresql`,
+      {},
+      "google_sql_database_instance",
+      "settings.availability_type",
+      "ZONAL",
+    ],
+    [
+      "GoogleCloudPlatform/sql-db/google//modules/mysql",
+      {},
+      "google_sql_database_instance",
+      "settings.availability_type",
+      "REGIONAL",
+    ],
     [`${google}/memorystore/google`, {}, "google_redis_instance", "tier", "STANDARD_HA"],
     [`${google}/kubernetes-engine/google`, {}, "google_container_node_pool", "autoscaling.min_node_count", "1"],
     ["Azure/aks/azurerm", {}, "azurerm_kubernetes_cluster", "default_node_pool.node_count", "2"],
@@ -71,7 +90,12 @@ describe("a registry module's defaults, as its variables.tf has them", () => {
 });
 
 describe("registry modules", () => {
-  const vpc = { azs: ["a", "b"], private_subnets: ["1", "2", "3"], public_subnets: ["4", "5"], enable_nat_gateway: true };
+  const vpc = {
+    azs: ["a", "b"],
+    private_subnets: ["1", "2", "3"],
+    public_subnets: ["4", "5"],
+    enable_nat_gateway: true,
+  };
 
   it("assigns a VPC's subnets to its zones in turn", () => {
     const { readOutput, follow } = translate("vpc", vpc);
@@ -104,7 +128,10 @@ describe("registry modules", () => {
     const listeners = { https: { forward: { target_group_key: "web" } } };
     const current = translate("alb", { listeners, target_groups: { idle: {}, web: {} } });
     const old = translate("alb", { https_listeners: [{ target_group_index: 1 }], target_groups: [{}, {}] });
-    const outputs = [current.readOutput("target_groups").get("web", "arn"), old.readOutput("target_group_arns").items[1]!];
+    const outputs = [
+      current.readOutput("target_groups").get("web", "arn"),
+      old.readOutput("target_group_arns").items[1]!,
+    ];
     for (const [i, { get, follow, list }] of [current, old].entries()) {
       const expected = [list("aws_lb_target_group")[1]];
       expect(get("aws_lb_listener", "default_action.target_group_arn").flatMap(follow)).toEqual(expected);
