@@ -58,7 +58,9 @@ export class ModuleInputs {
   enter(object: YamlConfigNode, fallback?: YamlConfigNode): ModuleInputs {
     const readInput = (name: string): YamlConfigNode =>
       object.text !== undefined ? object : object.get(name).exists ? object.get(name) : (fallback ?? object).get(name);
-    return new ModuleInputs({ ...this.call, at: object.at, readInput }, this.assumptions);
+    // An unknown object is one assumption, not one for each attribute.
+    const assumptions = object.text === undefined ? this.assumptions : undefined;
+    return new ModuleInputs({ ...this.call, at: object.at, readInput }, assumptions);
   }
 
   /** Writes the marker for a resource of the module, given by its address within it. */
