@@ -2,6 +2,7 @@ import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js"
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
 import { countWorkloadsInYamlText } from "../importers/kubernetes/manifests.js";
+import { ImportDiagnostics } from "../importers/shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../importers/shared/importedService.js";
 import {
   getServiceNodeCount,
@@ -24,6 +25,7 @@ import { readScenarioOverrides, rejectFolderFlags } from "./flags/scenarioFlags.
 import { readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
 import { createEmptyRepositoryError, listFolders, readRepository } from "./repository/readRepository.js";
 import { detectTerminalStyle } from "./terminal/terminalStyle.js";
+import { readNamedFiles } from "./terraformSourceFiles.js";
 
 /**
  * What a command makes of imported files: a stack of dependent services, one cluster, one cluster on a platform, or the
@@ -38,7 +40,8 @@ export type ImportedScenarioKind = "stack" | "cluster" | "platform" | "needs";
 export async function readSystemFromConfigFiles(paths: readonly string[], flags: Flags): Promise<ImportedSystem> {
   if (listFolders(paths).length === 0) {
     rejectFolderFlags(flags);
-    const system = importSystemFromFiles(paths.map(readThirdPartyFile), loadPresetCatalog());
+    const notes = new ImportDiagnostics();
+    const system = importSystemFromFiles(await readNamedFiles(paths, notes), loadPresetCatalog(), notes);
     return restrictToService(unwrapOrThrowInputError(system), flags.service);
   }
   const system = await readRepository(paths, flags);

@@ -1,9 +1,11 @@
 import { dirname } from "node:path";
+import { loadHclParser } from "../../api/hclParser.js";
 import { createInputError, InputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { type ImportedRepository, importRepository } from "../../importers/repository/importRepository.js";
 import { listProjectFormats } from "../../importers/repository/projectFormats.js";
 import { type FileTree, openRepository, RepositoryLimitError } from "../../importers/repository/walkTree.js";
+import { isTerraformSourceFile } from "../../importers/terraform/source/terraformFormat.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import type { Flags } from "../flags/flagHelpers.js";
@@ -32,8 +34,9 @@ export async function readRepository(
   const folders = listFolders(paths);
   try {
     const repository = openRepository(folders.map(open), decodeLeniently);
+    const hclParser = repository.files.paths.some(isTerraformSourceFile) ? await loadHclParser() : undefined;
     const imported = importRepository(repository, loadPresetCatalog(), {
-      formats: listProjectFormats(),
+      formats: listProjectFormats({ hclParser }),
       environment: flags.env === undefined ? undefined : { name: String(flags.env), by: "--env" },
       otherFiles: paths.filter((path) => listFolders([path]).length === 0).map(readThirdPartyFile),
     });

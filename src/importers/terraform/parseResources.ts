@@ -9,6 +9,16 @@ import {
   type YamlConfigNode,
 } from "../../input/configFiles/yamlConfigTree.js";
 
+/** A use of one resource's attribute in the source code of another, directly or through variables, locals and modules. */
+export interface TerraformReference {
+  /** The keys and list indexes that lead to the value that uses it, or `depends_on`. */
+  readonly path: readonly string[];
+  /** The full address of the resource instance that is referred to. */
+  readonly address: string;
+  readonly attribute: string;
+  readonly at: SourceLocation;
+}
+
 /** One instance of a resource, existing or planned. */
 export interface TerraformResource {
   /** The full address, such as `module.db.aws_db_instance.this[0]`. */
@@ -21,6 +31,8 @@ export interface TerraformResource {
   readonly isData: boolean;
   /** What had to be assumed to evaluate it, such as a `count` that is unknown. */
   readonly assumptions?: readonly string[];
+  /** For source code: the resources that its values come from, whether or not those values are known. */
+  readonly references?: readonly TerraformReference[];
   /**
    * For a resource that stands for a CloudFormation resource or a registry module: its service's name, and the user's
    * words for its attributes, which fixes must use (`multi_az` is `MultiAZ`).
@@ -38,6 +50,8 @@ export interface TerraformInventory {
   /** For a plan: the root module's configuration, and the planned change to each resource. */
   readonly configuration: YamlConfigNode;
   readonly changes: readonly YamlConfigNode[];
+  /** For source code: the root module's outputs, by name. */
+  readonly outputs?: YamlConfigNode;
 }
 
 /**
