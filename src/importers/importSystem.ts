@@ -13,6 +13,7 @@ import type { CommentedYamlField } from "../input/yaml/commentedYaml.js";
 import { groupBy } from "../kernel/collections.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
+import { foldNodePools } from "./foldNodePools.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./graph/entryPoints.js";
 import { linkServices } from "./graph/linkServices.js";
 import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
@@ -87,9 +88,12 @@ function importFiles(
   const sources = files.filter((source) => !slos.dedicated.has(source) && !broken.has(source.file));
   const byFormat = groupBy(sources, detectImporter);
   notes.problems.push(...(byFormat.get(undefined) ?? []).map(reportUnknownFile));
-  const imported = [...byFormat].flatMap(([format, matching]) => (format ? run(format, matching, notes) : []));
+  const parsed = new Map<ConfigFileImporter | undefined, ServiceWithConfigFormat[]>();
+  for (const [format, matching] of [...byFormat].sort(([a], [b]) => Number(!!a?.runsLast) - Number(!!b?.runsLast)))
+    if (format) parsed.set(format, run(format, matching, notes, [...parsed.values()].flat()));
+  const imported = [...byFormat.keys()].flatMap((format) => parsed.get(format) ?? []);
   const isComplete = notes.problems.length === 0;
-  const linked = linkServices(mergeImportedServices(imported), notes);
+  const linked = linkServices(foldNodePools(mergeImportedServices(imported)), notes);
   const checked = linked.map((service) => applyDaemonSettingLimits(service, catalog));
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.
   const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];
@@ -132,9 +136,10 @@ function runImporter(
   format: ConfigFileImporter,
   sources: readonly ImportedTextFile[],
   notes: ImportDiagnostics,
+  others: readonly ImportedService[],
 ): ServiceWithConfigFormat[] {
   try {
-    const services = format.parse(sources, notes);
+    const services = format.parse(sources, notes, others);
     if (services.length === 0 && notes.problems.length === 0)
       throw new UnparsableFileError(sources[0]!, `is a config file for ${format.name}, but defines no service`);
     return services.map((service) => ({ ...service, format: format.name }));
@@ -150,11 +155,12 @@ function runImporterOnReadableFiles(
   format: ConfigFileImporter,
   sources: readonly ImportedTextFile[],
   notes: ImportDiagnostics,
+  earlier: readonly ImportedService[],
 ): ServiceWithConfigFormat[] {
   for (let left = sources; left.length > 0; ) {
     const attempt = new ImportDiagnostics();
     try {
-      const services = format.parse(left, attempt);
+      const services = format.parse(left, attempt, earlier);
       notes.addAll(attempt);
       return services.map((service) => ({ ...service, format: format.name }));
     } catch (error) {

@@ -68,6 +68,10 @@ export interface ImportedPool {
   /** The keys of its entry in `stack.pools`, other than `in`. */
   readonly fields: ImportedScenarioFields;
   readonly domains?: readonly ImportedFailureDomain[] | undefined;
+  /** The nodes in infrastructure code that it stands for. Their service is then not listed. */
+  readonly replaces?: ImportedKubernetesNodes | undefined;
+  /** How many patches have changed it. */
+  readonly revision?: number | undefined;
 }
 
 /** The nodes of a Kubernetes cluster, as infrastructure code describes them. */
@@ -96,9 +100,9 @@ export interface ImportedService {
   readonly design?: keyof ArchitectureTraits | undefined;
   readonly fields: ImportedScenarioFields;
   readonly domains?: readonly ImportedFailureDomain[] | undefined;
-  /** The pool that it runs on. Services on the same pool share this object. */
+  /** The pool that it runs on. Services on the same pool share this object. See `pooledServices.ts`. */
   readonly pool?: ImportedPool | undefined;
-  /** For a managed service or a workload on a pool, the cluster that commands for a single cluster use in its place. */
+  /** For a managed service, the cluster that commands for a single cluster use in its place. */
   readonly standalone?:
     | Pick<ImportedService, "design" | "fields" | "domains" | "timeoutPath" | "othersServe">
     | undefined;
@@ -186,6 +190,8 @@ export interface FindingBeforeAfterSpec {
 export interface ImportedServicePatch extends Pick<ImportedService, "design" | "domains"> {
   /** New values in scenario notation. Undefined removes a field or block. */
   readonly fields?: Readonly<Record<string, unknown>>;
+  /** A change to the service's pool, and so to all services on it. */
+  readonly pool?: { readonly hosts?: number | undefined; readonly domains?: ImportedPool["domains"] } | undefined;
 }
 
 /** Creates a value that the file cannot determine, marked as assumed. */

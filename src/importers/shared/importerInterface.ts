@@ -9,11 +9,18 @@ export interface ConfigFileImporter {
   /** For the docs: `files` lists the supported files, and `extracts` what is read from them. */
   readonly files: string;
   readonly extracts: string;
+  /** Set if it needs the services of all other formats. */
+  readonly runsLast?: true;
   /** Recognizes a file without parsing it, so that a broken file is rejected with a specific error. */
   recognizes(source: ImportedTextFile): boolean;
   /**
    * Returns the services that all the given files describe together, the main one first.
+   * @param others the services of the formats that were read before.
    * @throws UnparsableFileError
    */
-  parse(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[];
+  parse(
+    sources: readonly ImportedTextFile[],
+    notes: ImportDiagnostics,
+    others?: readonly ImportedService[],
+  ): ImportedService[];
 }
