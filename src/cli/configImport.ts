@@ -13,7 +13,6 @@ import {
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
-import { stripNounFromCount } from "../input/document/coerceScalar.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { sumBy } from "../kernel/collections.js";
 import { formatConfigImportHeader } from "../report/configReview/importText.js";
@@ -22,11 +21,11 @@ import { MAX_STACK_SERVICES } from "../scenario/stack/stackSchema.js";
 import { buildImportSummaryAndScenario } from "../study/configReview/systemToScenario.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 import { readScenarioOverrides, rejectFolderFlags } from "./flags/scenarioFlags.js";
+import { applyValidOverrides } from "./importOverrides.js";
 import { readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
 import { createEmptyRepositoryError, listFolders, readRepository } from "./repository/readRepository.js";
 import { detectTerminalStyle } from "./terminal/terminalStyle.js";
 import { readNamedFiles } from "./terraformSourceFiles.js";
-
 /**
  * What a command makes of imported files: a stack of dependent services, one cluster, one cluster on a platform, or the
  * requirements for a plan.
@@ -113,10 +112,8 @@ export async function importAsScenario(
     );
   const others = system.services.filter((service) => !services.includes(service)).map(({ name }) => name);
   const adapted = services.map((service) => (scope === "needs" ? asCurrentDesign(service) : service));
-  const imported = buildImportSummaryAndScenario({
-    ...system,
-    services: adapted.map((service) => withNodes(withPlatform(service, flags.platform), flags.nodes)),
-  });
+  const changed = adapted.map((service) => applyValidOverrides(withPlatform(service, flags.platform), flags));
+  const imported = buildImportSummaryAndScenario({ ...system, services: changed });
   substituteScenarioForFile(files[0]!, imported.scenario);
   // The header has no color, because it may go to standard error or into a shard file.
   const style = { ...detectTerminalStyle(), color: false, markdown: flags.format === "markdown" };
@@ -124,7 +121,10 @@ export async function importAsScenario(
   return escapeControlChars(
     formatConfigImportHeader(
       imported,
-      listImportedConfigFindings(system),
+      listImportedConfigFindings({
+        ...system,
+        services: system.services.map((one) => changed[services.indexOf(one)] ?? one),
+      }),
       { others, overrides, isPlan: scope === "needs" },
       style,
     ),
@@ -138,19 +138,6 @@ function pickCluster({ services }: ImportedSystem, scope: ImportedScenarioKind):
   const clusters = services.filter(({ design, isGuest }) => design && !isGuest);
   const drilled = scope === "platform" ? clusters.find(({ fields }) => fields["platform.name"]) : undefined;
   return drilled ?? clusters.find((service) => getServiceNodeCount(service) > 1) ?? clusters[0] ?? services[0]!;
-}
-
-/** Applies the node count of a flag to a service, spreading the nodes over its failure domains. */
-function withNodes(service: ImportedService, flag: unknown): ImportedService {
-  const nodes = Number(stripNounFromCount(String(flag), ["nodes"]));
-  if (!Number.isInteger(nodes) || nodes < 1) return service;
-  const used = service.domains?.filter((domain) => domain.nodes > 0) ?? [];
-  const domains = service.domains?.map((domain) =>
-    used.includes(domain)
-      ? { ...domain, nodes: Math.max(0, Math.ceil((nodes - used.indexOf(domain)) / used.length)) }
-      : domain,
-  );
-  return patchImportedService(service, { domains, fields: { nodes } });
 }
 
 /** Drops a service's platform settings if a flag selects another platform, to which they would mean nothing. */

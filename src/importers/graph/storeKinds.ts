@@ -56,7 +56,7 @@ const STORE_KINDS: readonly StoreKind[] = [
 /** Finds the kind of store that a name mentions: a variable, a URL scheme, an engine or a managed service. */
 export function findStoreKind(name = ""): StoreKind | undefined {
   const words = toWords(name);
-  return STORE_KINDS.find(({ pattern }) => pattern.test(words));
+  return STORE_KINDS.find((kind) => kind.name === name) ?? STORE_KINDS.find(({ pattern }) => pattern.test(words));
 }
 
 export const findStoreKindByPort = (port: number | undefined): StoreKind | undefined =>

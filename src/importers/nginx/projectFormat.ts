@@ -1,21 +1,10 @@
-import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { groupBy } from "../../kernel/collections.js";
 import { getFolder } from "../repository/paths.js";
-import type { ProjectFormat, RepositoryFiles } from "../repository/project.js";
+import type { ProjectFormat } from "../repository/project.js";
+import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import { hasBalancedUpstream, nginxImporter } from "./importer.js";
 
 const INCLUDE_FOLDER = /(?:^|\/)(?:conf\.d|stream\.d|sites-\w+|snippets|includes?|vhosts?)$/;
-
-/** Returns the text of an nginx config file, or undefined for any other file. */
-function readNginxFile(files: RepositoryFiles, file: string): string | undefined {
-  try {
-    const text = files.read(file) ?? "";
-    return nginxImporter.recognizes({ file, text }) ? text : undefined;
-  } catch (error) {
-    if (error instanceof UnparsableFileError) return undefined;
-    throw error;
-  }
-}
 
 /**
  * Keeps nginx files that only serve files or proxy one server out of a repository's system: they describe no cluster.
@@ -27,8 +16,8 @@ export const nginxProjectFormat: ProjectFormat = {
     const found = files.paths
       .filter((file) => /\.(conf|cfg|template)$/.test(file))
       .flatMap((file) => {
-        const text = readNginxFile(files, file);
-        return text === undefined ? [] : [{ file, isBalancer: hasBalancedUpstream(text) }];
+        const text = ignoreUnparsable(() => files.read(file)) ?? "";
+        return nginxImporter.recognizes({ file, text }) ? [{ file, isBalancer: hasBalancedUpstream(text) }] : [];
       });
     const installations = groupBy(found, ({ file }) => getFolder(file).replace(INCLUDE_FOLDER, "") || ".");
     const plain = [...installations.values()].filter((group) => !group.some(({ isBalancer }) => isBalancer));

@@ -1,3 +1,5 @@
+import { composeProjectFormat } from "../compose/projectFormat.js";
+import { nginxProjectFormat } from "../nginx/projectFormat.js";
 import type { HclParser } from "../terraform/source/syntax/ast.js";
 import { createTerraformFormat } from "../terraform/source/terraformFormat.js";
 import type { ProjectFormat } from "./project.js";
@@ -11,4 +13,6 @@ export interface ProjectTools {
 /** Lists the formats whose files mean something only together. The first to claim a file gets it. */
 export const listProjectFormats = ({ hclParser }: ProjectTools = {}): ProjectFormat[] => [
   ...(hclParser ? [createTerraformFormat(hclParser)] : []),
+  composeProjectFormat,
+  nginxProjectFormat,
 ];
