@@ -57,6 +57,7 @@ describe("data stores in Kubernetes workloads", () => {
     ["mongodb 3", 3, [{ image: "mongo:7", command: ["mongod", "--replSet", "rs0"] }]],
     ["kafka 3", 3, ["confluentinc/cp-kafka"]],
     ["zookeeper 5", 5, ["zookeeper"]],
+    ["zookeeper 3", 3, [{ image: "apache/kafka", command: ["bin/zookeeper-server-start.sh"] }]],
     ["etcd 3", 3, ["jmx-exporter", "quay.io/coreos/etcd"]],
     ["consul 3", 3, [{ image: "hashicorp/consul", args: ["agent", "-server", "-bootstrap-expect=3"] }]],
     ["rabbitmq 3", 5, [{ image: "rabbitmq:4", env: env({ RABBITMQ_USE_LONGNAME: "true" }) }]],
@@ -180,6 +181,7 @@ describe("operators' objects", () => {
     [custom("mongodbcommunity.mongodb.com/MongoDBCommunity", "db", { members: 2, arbiters: 1 }), ["db mongodb 3"]],
     [custom("k8s.mariadb.com/MariaDB", "db", { replicas: 3, galera: { enabled: true } }), ["db galera 3"]],
     [custom("databases.spotahome.com/RedisFailover", "cache", { redis: { replicas: 2 } }), ["cache sentinel 2"]],
+    [custom("redis.redis.opstreelabs.in/RedisCluster", "cache", { clusterSize: 3 }), ["cache redis-cluster 2"]],
   ])("models $kind (%#)", (object, models) => {
     expect(listModels(toYaml(object))).toEqual(models);
     expect(importObjects(object).services).toHaveLength(models.length);
@@ -238,6 +240,22 @@ describe("operators' objects", () => {
       "pool > db",
       "bus > bus-zookeeper",
     ]);
+  });
+
+  it("reads sentinels from an object of their own", () => {
+    const redisSentinelConfig = { redisReplicationName: "cache", downAfterMilliseconds: "2000" };
+    const { workloads, unmodeled } = resolve(
+      toYaml(
+        custom("redis.redis.opstreelabs.in/RedisSentinel", "watch", { redisSentinelConfig }),
+        custom("redis.redis.opstreelabs.in/RedisReplication", "cache", { clusterSize: 2 }),
+      ),
+    );
+    expect(unmodeled).toEqual([]);
+    expect(workloads[0]!.store!.cluster!.fields).toMatchObject({
+      nodes: { value: 2 },
+      "platform.settings.sentinels": { value: 3 },
+      "platform.settings.downAfter": { value: 2 },
+    });
   });
 
   it("keeps the name of a workload that is named like an object", () => {

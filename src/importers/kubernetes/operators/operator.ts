@@ -59,6 +59,14 @@ export interface OperatedPods extends Partial<Pick<StoreMember, "holdsData" | "v
   readonly config?: StoreConfig;
 }
 
+/** Reads pods whose count, scheduling keys and resources are directly in one node. */
+export const readPods = (node: YamlConfigNode, countKey: string, rest: Partial<OperatedPods> = {}): OperatedPods => ({
+  count: node.get(countKey),
+  scheduling: [node],
+  resources: node.get("resources"),
+  ...rest,
+});
+
 export const isTrue = ({ text }: YamlConfigNode): boolean => /^(true|yes|on)$/i.test(text ?? "");
 export const isFalse = ({ text }: YamlConfigNode): boolean => /^(false|no|off)$/i.test(text ?? "");
 

@@ -41,19 +41,24 @@ export function readOperatorObjects(
     const needsKind = taken.has(name) || neighbors > 1;
     return flattenAndDropFalsy(neighbors < same.length && namespace, needsKind && kind, name).join("/");
   };
-  const result: OperatorObjects = { workloads: [], unmodeled: [], read: [] };
-  for (const object of objects) {
+  const results = objects.map((object) => {
     const operator = findOperator(object);
     const stores = operator?.read(object, index) ?? [];
     const workloads = stores.flatMap((store) =>
       buildWorkloads(store, { object, operator: operator!, getName, index, notes }),
     );
-    if (workloads.length === 0) result.unmodeled.push(createCustomResourceService(object, getName(object)));
-    result.read.push(object, ...stores.flatMap(({ parts = [] }) => parts));
-    result.workloads.push(...workloads);
-  }
-  // With nothing to model, the error message lists the objects that were not read.
-  return taken.size + result.workloads.length > 0 ? result : { ...result, read: [] };
+    return { object, workloads, parts: stores.flatMap(({ parts = [] }) => parts) };
+  });
+  const workloads = results.flatMap((result) => result.workloads);
+  const parts = new Set(results.flatMap((result) => result.parts));
+  return {
+    workloads,
+    unmodeled: results
+      .filter((result) => result.workloads.length === 0 && !parts.has(result.object))
+      .map(({ object }) => createCustomResourceService(object, getName(object))),
+    // With nothing to model, the error message lists the objects that were not read.
+    read: taken.size + workloads.length > 0 ? [...objects, ...parts] : [],
+  };
 }
 
 interface ObjectContext {

@@ -1,4 +1,4 @@
-import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { readRoles } from "../stateful/detectStore.js";
 import { readEmbeddedFiles } from "../stateful/storeConfig.js";
 import {
@@ -9,19 +9,13 @@ import {
   type OperatedPods,
   type Operator,
   readNestedSettings,
+  readPods,
   reportNoBackups,
 } from "./operator.js";
 import { POSTGRES_OPERATORS } from "./postgres.js";
+import { REDIS_OPERATORS } from "./redis.js";
 import { rookOperator } from "./rook.js";
 import { strimziOperator } from "./strimzi.js";
-
-/** Reads pods whose count, scheduling keys and resources are directly in one node. */
-const readPods = (node: YamlConfigNode, countKey: string, rest: Partial<OperatedPods> = {}): OperatedPods => ({
-  count: node.get(countKey),
-  scheduling: [node],
-  resources: node.get("resources"),
-  ...rest,
-});
 
 const getResources = (pod: YamlConfigNode): YamlConfigNode => (pod.get("containers").items[0] ?? pod).get("resources");
 const getClaimClass = (templates: YamlConfigNode) => templates.items[0]?.get("spec", "storageClassName");
@@ -194,35 +188,11 @@ const mariadb: Operator = {
   },
 };
 
-/** Source of the defaults: api/redisfailover/v1/defaults.go of spotahome/redis-operator. */
-const redisFailover: Operator = {
-  name: "Spotahome operator",
-  kind: "databases.spotahome.com/RedisFailover",
-  read({ name, spec }) {
-    const [redis, sentinel] = [spec.get("redis"), spec.get("sentinel")];
-    const defaults = createNode(["down-after-milliseconds 5000", "failover-timeout 10000"], sentinel.at);
-    const config = readEmbeddedFiles(firstExistingConfigNode(sentinel.get("customConfig"), defaults).items);
-    const storageClass = redis.get("storage", "persistentVolumeClaim", "spec", "storageClassName");
-    const ephemeral = !redis.get("storage", "persistentVolumeClaim").exists && redis;
-    const antiAffinity = !redis.get("affinity").exists && { isRequired: false };
-    return [
-      {
-        product: "redis",
-        type: "sentinel",
-        pods: [
-          readPods(redis, "replicas", { defaultCount: 3, storageClass, ephemeral, antiAffinity }),
-          readPods(sentinel, "replicas", { defaultCount: 3, holdsData: false, votes: true, config }),
-        ],
-        serviceNames: ["rfs", "rfr", "rfrm", "rfrs"].map((prefix) => `${prefix}-${name}`),
-      },
-    ];
-  },
-};
-
 const OPERATORS = [
   ...POSTGRES_OPERATORS,
+  ...REDIS_OPERATORS,
   ...[strimziOperator, rabbitmq, eck, rookOperator],
-  ...[perconaXtraDb, perconaMongoDb, mongoDbCommunity, mariadb, redisFailover],
+  ...[perconaXtraDb, perconaMongoDb, mongoDbCommunity, mariadb],
 ];
 
 /** The operators whose objects are modeled, by API group and kind. */

@@ -19,7 +19,7 @@ const FIXES = {
 };
 
 /** Reads the pods of a node pool or of a section of a Kafka object. A pool inherits what it does not set. */
-function readPods(own: YamlConfigNode, inherited = own): OperatedPods {
+function readKafkaPods(own: YamlConfigNode, inherited = own): OperatedPods {
   const get = (...path: string[]) => firstExistingConfigNode(own.get(...path), inherited.get(...path));
   const volume = own.get("storage", "volumes").items[0] ?? own.get("storage");
   return {
@@ -48,7 +48,7 @@ export const strimziOperator: Operator = {
     const config = readNestedSettings(kafka.get("config"), mode);
     if (pools.length === 0 && !kafka.get("replicas").exists) return [];
     const pooled = pools.map((pool) => ({
-      ...readPods(pool.spec, kafka),
+      ...readKafkaPods(pool.spec, kafka),
       suffix: `-${pool.name}`,
       holdsData: hasRole(pool, "broker"),
       votes: hasRole(pool, "controller"),
@@ -59,7 +59,7 @@ export const strimziOperator: Operator = {
       {
         product: "kafka",
         type: "kafka",
-        pods: pooled.length > 0 ? pooled : [{ ...readPods(kafka), config }],
+        pods: pooled.length > 0 ? pooled : [{ ...readKafkaPods(kafka), config }],
         serviceNames: [
           ...appendSuffixes(name, "-kafka-bootstrap", "-kafka-brokers"),
           ...listeners.map((listener) => `${name}-kafka-${listener}-bootstrap`),
@@ -74,7 +74,7 @@ export const strimziOperator: Operator = {
         suffix: "-zookeeper",
         product: "zookeeper",
         type: "zookeeper",
-        pods: [{ ...readPods(zookeeper), config: readNestedSettings(zookeeper.get("config")) }],
+        pods: [{ ...readKafkaPods(zookeeper), config: readNestedSettings(zookeeper.get("config")) }],
         serviceNames: [`${name}-zookeeper-client`],
         fixes: FIXES,
       },

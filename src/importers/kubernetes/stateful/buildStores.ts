@@ -85,10 +85,11 @@ function buildStoreWorkload(group: NamedStoreGroup, notes: ImportDiagnostics): R
     () => FORK_LABELS.get(software.name) ?? plain,
   );
   const { details = [], replicas = pods, ...model } = modelStore(group, label, pods, notes);
-  const count = formatCountWithNoun(pods.value, "pod");
   const where =
     counted.length > 1 ? `${counted.length} Kubernetes workloads` : `a Kubernetes ${workload.manifest.kind}`;
-  const summary = operator ? `${label} (${operator}) with ${count}` : `${label} in ${where} with ${count}`;
+  // The summary of a service ends in its node count.
+  const count = model.cluster?.fields.nodes === pods ? "" : ` with ${formatCountWithNoun(pods.value, "pod")}`;
+  const summary = `${label} ${operator ? `(${operator})` : `in ${where}`}${count}`;
   // A budget still allows the same number of evictions.
   const added = replicas.value - workload.replicas.value;
   return {
@@ -183,9 +184,9 @@ function modelUnclusteredPods(
   notes: ImportDiagnostics,
 ): StoreModel {
   const { name, members } = group;
-  const [{ workload, product, config }] = members;
-  const at = (members.find(({ isReplica }) => isReplica)?.workload.replicas ?? pods).at ?? workload.at;
-  const replicates = members.length > 1 || findEvidence(config, REPLICATION) !== undefined;
+  const [{ workload, product, config, isReplica }] = members;
+  const at = (members.find((member) => member.isReplica)?.workload.replicas ?? pods).at ?? workload.at;
+  const replicates = members.length > 1 || isReplica || findEvidence(config, REPLICATION) !== undefined;
   const finding = reportNoFailover({ name, product, label }, pods.value, at, replicates);
   if (finding)
     return {

@@ -27,19 +27,20 @@ export interface StoreMember {
 
 /**
  * How to recognize a product in an image of another name: its port, and a sign in the image name, the command or the
- * names of the variables.
+ * names of the ports and variables.
  */
 const SIGNS: readonly (readonly [DataProduct, port: string, sign: RegExp])[] = [
   ["postgres", "5432", /\b(POSTGRES(QL)?_(PASSWORD|DB|DATABASE)|PGDATA|PATRONI_\w+)\b|postgres/],
-  ["mysql", "3306", /\b(MYSQL|MARIADB)_(\w+_)?ROOT_PASSWORD|mysql|mariadb/],
+  ["mysql", "3306", /\b(MYSQL|MARIADB)_(\w{1,40}_)?ROOT_PASSWORD|mysql|mariadb/],
   ["mongodb", "27017", /MONGO_INITDB_|mongo/],
   ["redis", "6379", /redis|valkey/],
-  ["kafka", "9092", /KAFKA_\w*(LISTENERS|BROKER_ID|ZOOKEEPER_CONNECT)|kafka-server-start/],
+  ["kafka", "9092", /KAFKA_\w{0,40}(LISTENERS|BROKER_ID|ZOOKEEPER_CONNECT)|kafka-server-start/],
   ["zookeeper", "2181", /zookeeper|\bZOO_|\bZK_/i],
   ["etcd", "2380", /etcd/i],
   ["cockroachdb", "26257", /cockroach/i],
   ["rabbitmq", "5672", /rabbit/i],
   ["elasticsearch", "9300", /elasticsearch|opensearch|ES_JAVA_OPTS/],
+  ["elasticsearch", "9200", /elasticsearch|opensearch|ES_JAVA_OPTS/],
   ["cassandra", "9042", /cassandra/i],
 ];
 
@@ -48,7 +49,7 @@ const INTERMEDIARY =
   /prox|bouncer|pool|pgcat|odyssey|exporter|router|maxscale|envoy|socat|tunnel|gateway|operator|stolon|vitess|ferret/;
 /** Commands that use a data store's image as a client or a router. */
 const CLIENT_COMMAND =
-  /^((\S*\/)?(ba|a)?sh -\w*c )?(\S*\/)?(sleep|tail|psql|pg_dump\w*|mysql|mysqldump|mongos|mongosh|redis-cli|etcdctl|(kafka-(console|topics|mirror)|connect-)\S*|(vault )?agent -config\S*)( (?!.*(;|&&|\n))|$)/s;
+  /^((\S{0,200}\/)?(ba|a)?sh -\w*c )?(\S{0,200}\/)?(sleep|tail|psql|pg_dump\w*|mysql|mysqldump|mongos|mongosh|redis-cli|etcdctl|(kafka-(console|topics|mirror)|connect-)\S{0,60}|(vault )?agent -config\S{0,200})( (?!.*(;|&&|\n))|$)/s;
 const SENTINEL_COMMAND = /(redis|valkey)-sentinel|--sentinel|\/(start-)?sentinel\.(conf|sh)/;
 const REPLICA_NAME = /(^|[-_.])(replicas?|slaves?|secondary|secondaries|standby|followers?)([-_.\d]|$)/;
 
@@ -93,7 +94,7 @@ export function detectStoreMember(workload: KubernetesWorkload, index: ManifestI
   const mode = findEvidence(config, /^[A-Z]+_REPLICATION_MODE=[a-z]+$/)?.text;
   const isReplica = mode ? !/master|primary/.test(mode) : REPLICA_NAME.test(manifest.name);
   const image = classifyContainerImage(server.container.get("image").text);
-  const software = image.product ? image : classifyContainerImage(server.product);
+  const software = image.product === server.product ? image : classifyContainerImage(server.product);
   return { workload, ...server, software, config, ...roles, isReplica };
 }
 
@@ -101,12 +102,14 @@ function detectProduct(container: YamlConfigNode, kind: string, getConfig: () =>
   const { name, product } = classifyContainerImage(container.get("image").text);
   const command = getCommand(container);
   if (CLIENT_COMMAND.test(command)) return undefined;
+  if (product === "kafka" && command.includes("zookeeper-server-start")) return "zookeeper";
   if (product || INTERMEDIARY.test(name)) return product;
   // Some applications list their database's port after their own.
   const first = container.get("ports").items[0]?.get("containerPort").text;
   const listening = SIGNS.filter(([, port]) => (kind === "StatefulSet" ? listensOn(container, port) : port === first));
   if (listening.length === 0) return undefined;
-  const text = [name, command, ...getConfig().entries.map(({ key }) => key)].join(" ");
+  const portNames = container.get("ports").items.map((port) => port.get("name").text);
+  const text = [name, command, ...portNames, ...getConfig().entries.map(({ key }) => key)].join(" ");
   return listening.find(([, , sign]) => sign.test(text))?.[0];
 }
 

@@ -1,3 +1,4 @@
+import { formatSourceLocation } from "../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../kernel/collections.js";
 import type { DataProduct } from "../../shared/classifyContainerImage.js";
 import type { ClusterTypeName } from "./clusterTypes.js";
@@ -75,7 +76,12 @@ export function groupStoreMembers(
 ): StoreGroup[] {
   const byProduct = groupBy(members, ({ product, workload }) => `${product} ${workload.manifest.namespace}`);
   return [...byProduct.values()].flatMap((siblings) => {
-    const byName = [...groupBy(siblings, ({ workload }) => stripRoleSuffixes(workload.manifest.name)).values()];
+    const byPeers = groupBy(siblings, locatePeerList);
+    const getKey = (member: StoreMember) => {
+      const peers = locatePeerList(member);
+      return peers && byPeers.get(peers)!.length > 1 ? peers : stripRoleSuffixes(member.workload.manifest.name);
+    };
+    const byName = [...groupBy(siblings, getKey).values()];
     const [complete, partial] = [byName.filter(hasPrimary), byName.filter((group) => !hasPrimary(group))];
     const groups = complete.length === 1 ? [[...complete[0]!, ...partial.flat()]] : byName;
     const toGroup = (items: readonly StoreMember[]): StoreGroup => {
@@ -91,6 +97,12 @@ export function groupStoreMembers(
       return isOneStore ? group : items.map((item) => toGroup([item]));
     });
   });
+}
+
+/** Returns where the list of an ensemble's servers is. Workloads that share one list are one ensemble. */
+function locatePeerList({ config }: StoreMember): string | undefined {
+  const list = findEvidence(config, /^(server\.\d+|ZOO(KEEPER)?_SERVERS|ETCD_INITIAL_CLUSTER)=/);
+  return list && formatSourceLocation(list.at);
 }
 
 const isPrimary = ({ holdsData, isReplica }: StoreMember): boolean => holdsData && !isReplica;

@@ -1,11 +1,12 @@
 import {
   type ImportedTextFile,
   type LocatedConfigEntry,
+  normalizeLineEnds,
   type SourceLocation,
   UnparsableFileError,
 } from "../../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { groupBy } from "../../../kernel/collections.js";
+import { groupBy, unique } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { ImportDiagnostics } from "../../shared/configValueReader.js";
 import type { ImportedService } from "../../shared/importedService.js";
@@ -20,8 +21,8 @@ export interface StoreConfig {
   readonly files: readonly YamlConfigNode[];
 }
 
-/** The size limit of a ConfigMap, in characters. A longer embedded file is not read. */
-const MAX_EMBEDDED_FILE_LENGTH = 1024 * 1024;
+/** The embedded files of one pod are read up to this many characters in all, the size limit of a ConfigMap. */
+const MAX_EMBEDDED_LENGTH = 1024 * 1024;
 /** Longer lines are not searched for settings. */
 const MAX_SETTING_LINE_LENGTH = 2000;
 
@@ -52,7 +53,11 @@ export const listCommandWords = (container: YamlConfigNode): YamlConfigNode[] =>
 
 /** Reads the lines of the forms `key = value`, `key: value` and `key value` of embedded files. */
 export function readEmbeddedFiles(nodes: readonly YamlConfigNode[]): StoreConfig {
-  const files = nodes.filter(({ text }) => text && text.length <= MAX_EMBEDDED_FILE_LENGTH);
+  let length = 0;
+  const files = unique(nodes).filter(({ text = "" }) => {
+    length += text.length;
+    return text !== "" && length <= MAX_EMBEDDED_LENGTH;
+  });
   const entries = files.flatMap((file) =>
     file.text!.split("\n").flatMap((line, i) => {
       const setting = line.length <= MAX_SETTING_LINE_LENGTH && parseSettingLine(line.replace(/(^|\s)#.*/, "").trim());
@@ -132,7 +137,7 @@ export const findEvidence = ({ entries }: StoreConfig, pattern: RegExp): Located
  */
 export function importEmbeddedFile({ files }: StoreConfig, importer: ConfigFileImporter): ImportedService | undefined {
   for (const node of files.toReversed()) {
-    const source: ImportedTextFile = { file: node.at.file, text: node.text! };
+    const source: ImportedTextFile = { file: node.at.file, text: normalizeLineEnds(node.text!) };
     if (!importer.recognizes(source)) continue;
     try {
       const [service] = importer.parse([source], new ImportDiagnostics());
