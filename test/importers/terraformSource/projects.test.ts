@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { runHasim, spawnHasim } from "../../cli/runCli.js";
 import { evaluateFiles, findProjects } from "./sourceHelpers.js";
 
 const ROOT = `variable "size" { default = 0 }
@@ -53,6 +54,29 @@ describe("variable files", () => {
     expect(listProjects(files)).toEqual(["app with environments/prod", "app with environments/staging", "dns"]);
   });
 
+  it.each([
+    [
+      ["prod/app/terraform.tfvars", "dev/app/terraform.tfvars"],
+      ["dev", "prod"],
+    ],
+    [
+      ["env/prod.auto.tfvars", "env/dev.auto.tfvars"],
+      ["env/dev.auto.tfvars", "env/prod.auto.tfvars"],
+    ],
+    [
+      ["prod/eu.tfvars", "prod/us.tfvars"],
+      ["prod/eu.tfvars", "prod/us.tfvars"],
+    ],
+  ])("are alternatives if they are %s", (paths, variants) => {
+    const files = { "app/main.tf": ROOT, ...Object.fromEntries(paths.map((path) => [path, "size = 1"])) };
+    expect(listProjects(files)).toEqual(variants.map((variant) => `app with ${variant}`));
+  });
+
+  it("apply together if they are in one environment's folder and set different variables", () => {
+    const files = { "main.tf": ROOT, "prod/compute.tfvars": "size = 2", "prod/naming.tfvars": 'name = "shop"' };
+    expect(evaluateFiles(files, "prod").values).toEqual({ "a_b.c": { size: "2", name: "shop" } });
+  });
+
   it("count as examples only if there are no others, and then as an assumption", () => {
     const files = { "main.tf": ROOT, "terraform.tfvars.example": "size = 2" };
     const { values, resources } = evaluateFiles(files);
@@ -91,5 +115,32 @@ describe("Terragrunt", () => {
 
   it("skips a unit whose module is elsewhere", () => {
     expect(findProjects(files).skipped).toMatchObject([{ file: "live/prod/dns/terragrunt.hcl" }]);
+  });
+});
+
+describe("the command line", () => {
+  const files = {
+    "main.tf": `variable "multi_az" { default = false }
+resource "aws_db_instance" "orders" {
+  engine   = "postgres"
+  multi_az = var.multi_az
+}
+`,
+    "dev.tfvars": "",
+    "prod.tfvars": "multi_az = true\n",
+  };
+
+  it("loads the parser from the bundle, and reads a folder for production", async () => {
+    const { stdout, code } = await spawnHasim(["import", "."], files);
+    expect(code).toBe(0);
+    expect(stdout).toContain("prod.tfvars:1");
+  });
+
+  it("evaluates named files together, and refuses to mix environments", async () => {
+    expect((await runHasim(["import", "main.tf", "prod.tfvars"], files)).stdout).toContain("prod.tfvars:1");
+    expect(await runHasim(["import", ...Object.keys(files)], files)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("are for different environments"),
+    });
   });
 });

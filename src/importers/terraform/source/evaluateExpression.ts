@@ -224,7 +224,9 @@ function evaluateCall({ name, args, expandsLast, at }: ExpressionOf<"call">, sco
   const implementation = scope.functions.get(name.replace(/^core::/, ""));
   if (!implementation) return deriveUnknown(given, `hasim does not evaluate ${name}()`);
   return computeIfKnown(given, () => {
-    const values = expandsLast ? [...given.slice(0, -1), ...toList(given.at(-1))] : given;
+    const values = expandsLast
+      ? [...given.slice(0, -1), ...toList(given.at(-1)).map((item) => ({ ...item, at: item.at ?? at }))]
+      : given;
     const result = implementation(values, scope);
     // An argument or element that is passed through has its own references.
     if (typeof result === "object" && result !== null && "data" in result) {

@@ -1,10 +1,12 @@
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { getFileName } from "../../repository/paths.js";
+import { inferEnvironment } from "../../repository/environments.js";
+import { getFileName, getFolder } from "../../repository/paths.js";
 import type { EvaluatedTerraformFile } from "../parseResources.js";
 import { NodeWriter } from "./configNodes.js";
 import { compareTexts } from "./conversions.js";
 import type { EvaluationBudget } from "./limits.js";
 import { ModuleInstance } from "./moduleInstance.js";
+import { findTopFolder, getRelativePath } from "./moduleSource.js";
 import type { ModuleDefinition, SourceLoader } from "./sourceLoader.js";
 import { addAssumption, createValue, type Value } from "./values.js";
 
@@ -12,8 +14,8 @@ import { addAssumption, createValue, type Value } from "./values.js";
 export interface RootModuleInputs {
   readonly folder: string;
   readonly variables: ReadonlyMap<string, Value>;
-  /** The name of the environment, as its variable file or folder spells it. */
-  readonly environment: string | undefined;
+  /** The name of the environment, as its variable file spells it. Default: as its folder does, or the production one. */
+  readonly environment?: string | undefined;
   readonly assumptions?: readonly string[];
   /** The file that stands for it. Default: its main.tf. */
   readonly file?: string;
@@ -23,19 +25,19 @@ export interface RootModuleInputs {
 const ENVIRONMENT_VARIABLE = /^(env|environment|stage)(_name)?$/;
 
 /**
- * Evaluates a root module into the resources that a plan would show. Returns undefined if none of its files can be parsed.
+ * Evaluates a root module into the resources that a plan would show. Returns no file if none of its files can be parsed.
  * @throws UnparsableFileError beyond the limits.
  */
 export function evaluateRootModule(
   loader: SourceLoader,
   budget: EvaluationBudget,
   { folder, variables, environment, assumptions = [], file: givenFile }: RootModuleInputs,
-): EvaluatedTerraformFile | undefined {
+): EvaluatedTerraformFile[] {
   const definition = loader.loadModule(folder);
-  if (definition.files.length === 0) return undefined;
+  if (definition.files.length === 0) return [];
   const file =
     givenFile ?? definition.files.find((path) => getFileName(path).startsWith("main.")) ?? definition.files[0]!;
-  const name = environment ?? guessProductionName(loader, definition);
+  const name = environment ?? findEnvironmentFolder(loader, file) ?? guessProductionName(loader, definition);
   const assumeName = (subject: string): Value =>
     addAssumption(createValue(name), `${subject} is assumed to be "${name}"`);
   const isUnsetEnvironment = (variable: string): boolean =>
@@ -60,12 +62,13 @@ export function evaluateRootModule(
     (key) => [key, writer.write(root.outputs.get(key)!, [key], at)] as const,
   );
   const configuration = new YamlConfigNode("", at, undefined);
-  return {
-    file,
-    text: "",
-    importer: "Terraform",
-    inventory: { resources, configuration, changes: [], outputs: new YamlConfigNode("", at, new Map(outputs)) },
-  };
+  const inventory = { resources, configuration, changes: [], outputs: new YamlConfigNode("", at, new Map(outputs)) };
+  return [{ file, text: "", importer: "Terraform", inventory }];
+}
+
+function findEnvironmentFolder({ files }: SourceLoader, file: string): string | undefined {
+  const folders = getRelativePath(getFolder(findTopFolder(files.paths)), getFolder(file)).split("/");
+  return folders.findLast((name) => inferEnvironment([name]));
 }
 
 const padIndexes = (address: string): string =>

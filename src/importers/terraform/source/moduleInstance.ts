@@ -6,7 +6,7 @@ import { type BlockInstance, evaluateMember, expandBlock } from "./blocks.js";
 import { evaluate, evaluateOrUnknown, unknownIfInvalid } from "./evaluateExpression.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { createLimitError, type EvaluationBudget, MAX_MODULE_DEPTH } from "./limits.js";
-import { describeSourceAssumption, findModuleFolder, getRelativePath } from "./moduleSource.js";
+import { describeSourceAssumption, findModuleFolder, getRelativePath, isLocalSource } from "./moduleSource.js";
 import { createOpaqueModule, createRegistryModule } from "./remoteModule.js";
 import { createResourceInstance, type EvaluatedInstance, type ProviderReader } from "./resourceInstance.js";
 import type { Scope } from "./scope.js";
@@ -184,6 +184,11 @@ export class ModuleInstance implements EvaluatedInstance {
     const readProvider: ProviderReader = (name, setting) => this.readProvider(passed.get(name) ?? name, setting);
     const translated = createRegistryModule(call, source, instance, readProvider);
     const folder = translated ? undefined : findModuleFolder(root.loader.folders, definition.folder, source);
+    if (folder === undefined && isLocalSource(source))
+      root.loader.notes?.omit(
+        call.at,
+        `The resources of module.${call.labels[0]}, because its source is not among the files that were read. Check a folder that holds both.`,
+      );
     if (folder === undefined) return translated ?? createOpaqueModule(call, source, instance);
     const depth = this.inputs.depth + 1;
     if (depth > MAX_MODULE_DEPTH) throw createLimitError(call.at, `nests modules more than ${MAX_MODULE_DEPTH} deep`);

@@ -27,6 +27,12 @@ export function listAncestors(folder: string): string[] {
   return folders;
 }
 
+/** Finds the deepest folder that holds all of these sorted paths. */
+export function findTopFolder(paths: readonly string[]): string {
+  const aboveLast = new Set(listAncestors(getFolder(paths.at(-1) ?? "")));
+  return listAncestors(getFolder(paths[0] ?? "")).find((folder) => aboveLast.has(folder)) ?? ".";
+}
+
 export function getRelativePath(from: string, to: string): string {
   const [source, target] = [from, to].map((path) => (path === "." ? [] : path.split("/"))) as [string[], string[]];
   let shared = 0;

@@ -31,7 +31,7 @@ export class SourceLoader {
     readonly folders: ModuleFolders,
     readonly files: RepositoryFiles,
     private readonly cache: ParseCache,
-    private readonly notes?: ImportDiagnostics,
+    readonly notes?: ImportDiagnostics,
   ) {}
 
   /** Reads a file that an expression names. One that cannot be read only makes that expression unknown. */

@@ -1,5 +1,4 @@
 import { groupBy } from "../../../kernel/collections.js";
-import { inferEnvironment } from "../../repository/environments.js";
 import { getFolder } from "../../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../../repository/project.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
@@ -7,7 +6,14 @@ import { evaluateOrUnknown } from "./evaluateExpression.js";
 import { evaluateRootModule } from "./evaluateRootModule.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { EvaluationBudget } from "./limits.js";
-import { findModuleFolder, indexModuleFolders, isModuleFile, type ModuleFolders } from "./moduleSource.js";
+import {
+  findModuleFolder,
+  findTopFolder,
+  getRelativePath,
+  indexModuleFolders,
+  isModuleFile,
+  type ModuleFolders,
+} from "./moduleSource.js";
 import type { Scope } from "./scope.js";
 import { type ParseCache, SourceLoader } from "./sourceLoader.js";
 import type { HclParser } from "./syntax/ast.js";
@@ -49,7 +55,7 @@ function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFil
   const readText = (path: string): string => loader.readText(path)?.text ?? "";
   const texts = new Map([...folders].map(([folder, paths]) => [folder, paths.map(readText).join("\n")]));
   const terragrunt = findTerragruntUnits(loader, createLoader);
-  const { roots, unused } = findRootModules(folders, texts, terragrunt.modules);
+  const { roots, unused } = findRootModules(findTopFolder(files.paths), folders, texts, terragrunt.modules);
   const variableFiles = files.paths.filter(isVariableFile);
   const listVariables = (root: string): Set<string> =>
     new Set([...texts.get(root)!.matchAll(VARIABLE_BLOCK)].map(([, name]) => name!));
@@ -62,7 +68,7 @@ function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFil
     readText,
   );
   const projects = roots.flatMap((root) =>
-    listVariableSets(root, filesByRoot.get(root) ?? []).map(
+    listVariableSets(root, filesByRoot.get(root) ?? [], readText).map(
       (set): Project => ({
         path: root,
         variant: set.variant,
@@ -80,20 +86,22 @@ function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFil
 
 /** Finds the folders that no other calls as a module. Those in a library of modules count only if there are no others. */
 function findRootModules(
+  top: string,
   folders: ModuleFolders,
   texts: ReadonlyMap<string, string>,
   calledByTerragrunt: readonly string[],
 ): { roots: string[]; unused: string[] } {
+  const isExample = (folder: string): boolean => EXAMPLE_FOLDER.test(getRelativePath(top, folder));
+  const isInLibrary = (folder: string): boolean => LIBRARY_FOLDER.test(getRelativePath(top, folder));
   const called = new Set(calledByTerragrunt);
   for (const [caller, text] of texts)
     for (const [, source] of text.matchAll(SOURCE_ARGUMENT)) {
       const folder = findModuleFolder(folders, caller, source!);
-      if (folder && (!EXAMPLE_FOLDER.test(caller) || EXAMPLE_FOLDER.test(folder) || LIBRARY_FOLDER.test(folder)))
-        called.add(folder);
+      if (folder && (!isExample(caller) || isExample(folder) || isInLibrary(folder))) called.add(folder);
     }
   const creating = [...texts].filter(([, text]) => CREATING_BLOCK.test(text)).map(([folder]) => folder);
   const uncalled = creating.filter((folder) => !called.has(folder));
-  const groups = groupBy(uncalled, (folder) => LIBRARY_FOLDER.test(folder) && !BACKEND_BLOCK.test(texts.get(folder)!));
+  const groups = groupBy(uncalled, (folder) => isInLibrary(folder) && !BACKEND_BLOCK.test(texts.get(folder)!));
   const [roots, libraries] = [groups.get(false) ?? [], groups.get(true) ?? []];
   return roots.length > 0 || calledByTerragrunt.length > 0
     ? { roots, unused: libraries }
@@ -122,9 +130,9 @@ function renderProject(
         isExampleFile(file) ? addAssumption(value, `Variables are assumed to be as in ${file}`) : value,
       );
     }
-  const environment = variant
-    ? getVariableFileStem(variant)
-    : folder.split("/").findLast((name) => inferEnvironment([name]));
-  const evaluated = evaluateRootModule(loader, budget, { folder, variables, environment });
-  return evaluated ? [evaluated] : [];
+  return evaluateRootModule(loader, budget, {
+    folder,
+    variables,
+    environment: variant && getVariableFileStem(variant),
+  });
 }

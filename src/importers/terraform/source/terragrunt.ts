@@ -3,7 +3,7 @@ import { getOrCompute } from "../../../kernel/memoize.js";
 import { getFileName, getFolder, joinPath } from "../../repository/paths.js";
 import type { Project, RepositoryFiles } from "../../repository/project.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
-import { TERRAFORM_SHOW_COMMAND } from "../parseResources.js";
+import type { EvaluatedTerraformFile } from "../parseResources.js";
 import { formatResourceReference } from "../valueMarkers.js";
 import { evaluateMember } from "./blocks.js";
 import { toEntries, toKnownText } from "./conversions.js";
@@ -16,6 +16,7 @@ import {
   catchUnparsable,
   describeSourceAssumption,
   findModuleFolder,
+  findTopFolder,
   getRelativePath,
   listAncestors,
 } from "./moduleSource.js";
@@ -29,7 +30,9 @@ export const isTerragruntFile = (path: string): boolean => /^terragrunt(\.stack)
 /** Terragrunt's functions return absolute paths. This prefix stands for the folder that the repository's paths start in. */
 const BASE = "/base/";
 
-const REMOTE_SOURCE = `a Terragrunt unit whose module is not in this repository; check its plan: ${TERRAFORM_SHOW_COMMAND.replaceAll("terraform", "terragrunt")}`;
+const PLAN_COMMAND = "terragrunt plan -out tfplan && terragrunt show -json tfplan > tfplan.json";
+const REMOTE_SOURCE_ADVICE = `a Terragrunt unit whose module is not in this repository; check the result of \`${PLAN_COMMAND}\``;
+const STACK_ADVICE = `a Terragrunt stack, which is not expanded; in each of its units, check the result of \`${PLAN_COMMAND}\``;
 
 /** One `terragrunt.hcl` with the files that it includes, all evaluated for the unit's folder. */
 class TerragruntUnit {
@@ -96,7 +99,7 @@ class TerragruntUnit {
         locals.get(local) && evaluateOrUnknown(locals.get(local)!, scope);
       return createValue(new LazyObject(() => locals.keys(), read));
     };
-    return getOrCompute(this.configs, file, () => new LazyObject(() => ["inputs", "locals"], evaluateMemberOfFile));
+    return getOrCompute(this.configs, file, () => new LazyObject(() => ["locals"], evaluateMemberOfFile));
   }
 
   private lookup(file: string, name: string): Value | undefined {
@@ -137,8 +140,8 @@ class TerragruntUnit {
       },
       get_original_terragrunt_dir: () => BASE + folder,
       get_parent_terragrunt_dir: () => BASE + getParent(),
-      get_path_to_repo_root: () => getRelativePath(folder, findTopFolder(loader.files)),
-      get_repo_root: () => BASE + findTopFolder(loader.files),
+      get_path_to_repo_root: () => getRelativePath(folder, findTopFolder(loader.files.paths)),
+      get_repo_root: () => BASE + findTopFolder(loader.files.paths),
       get_terragrunt_dir: () => BASE + folder,
       path_relative_from_include: () => getRelativePath(folder, getParent()),
       path_relative_to_include: () => getRelativePath(getParent(), folder),
@@ -157,12 +160,6 @@ class TerragruntUnit {
   }
 }
 
-/** Finds the deepest folder that holds all files. */
-function findTopFolder({ paths }: RepositoryFiles): string {
-  const aboveLast = new Set(listAncestors(getFolder(paths.at(-1)!)));
-  return listAncestors(getFolder(paths[0]!)).find((folder) => aboveLast.has(folder)) ?? ".";
-}
-
 /** The Terragrunt units of a repository, and the folders of the modules that they apply. */
 interface TerragruntUnits {
   readonly projects: Project[];
@@ -178,26 +175,21 @@ export function findTerragruntUnits(
   const files = loader.files.paths.filter(isTerragruntFile);
   const parents = new Set(files.flatMap((file) => listAncestors(getFolder(file)).slice(1)));
   for (const file of files.filter((path) => !parents.has(getFolder(path)))) {
-    const module = catchUnparsable(() => new TerragruntUnit(loader, file).findModule());
-    if (!module || module instanceof UnparsableFileError || file.endsWith(".stack.hcl")) {
-      found.skipped.push({ file, reason: REMOTE_SOURCE });
+    const isStack = file.endsWith(".stack.hcl");
+    const module = isStack ? undefined : catchUnparsable(() => new TerragruntUnit(loader, file).findModule());
+    if (!module && (isStack || loader.parseFile(file))) {
+      found.skipped.push({ file, reason: isStack ? STACK_ADVICE : REMOTE_SOURCE_ADVICE });
       continue;
     }
-    found.modules.push(module.folder);
-    found.projects.push({
-      path: getFolder(file),
-      render(source, notes) {
-        const tracked = createLoader(source, notes);
-        const unit = new TerragruntUnit(tracked, file);
-        const evaluated = evaluateRootModule(tracked, unit.budget, {
-          ...module,
-          variables: unit.readInputs(),
-          environment: undefined,
-          file,
-        });
-        return evaluated ? [evaluated] : [];
-      },
-    });
+    if (module && !(module instanceof UnparsableFileError)) found.modules.push(module.folder);
+    const render: Project["render"] = (source, notes) => renderUnit(createLoader(source, notes), file);
+    found.projects.push({ path: getFolder(file), render });
   }
   return found;
+}
+
+function renderUnit(loader: SourceLoader, file: string): EvaluatedTerraformFile[] {
+  const unit = new TerragruntUnit(loader, file);
+  const module = unit.findModule();
+  return module ? evaluateRootModule(loader, unit.budget, { ...module, variables: unit.readInputs(), file }) : [];
 }

@@ -53,7 +53,7 @@ export class LazyObject {
 export class EvaluationError extends Error {}
 
 /** Thrown when an operation needs to know a value that is unknown. Its result is then unknown as well. */
-export const UNKNOWN_OPERAND = new Error("an operand is unknown");
+export const UNKNOWN_OPERAND: Error = new EvaluationError("a value is unknown");
 
 export const isList = (data: Data | undefined): data is readonly Value[] => Array.isArray(data);
 

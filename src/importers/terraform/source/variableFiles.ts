@@ -31,6 +31,9 @@ export const getVariableFileStem = (path: string): string =>
     .replace(EXAMPLE_WORD, "")
     .replace(/\.auto$|^[._-]/g, "");
 
+const listVariableNames = (text: string): string[] =>
+  unique([...text.matchAll(/^(?:([\w-]+) *=| {0,4}"([\w-]+)" *:)/gm)].map((match) => match[1] ?? match[2]!));
+
 /**
  * Finds the root modules that each variable file is for: the one in or above its folder or, failing that, the nearest
  * ones that declare most of its variables.
@@ -46,9 +49,7 @@ export function assignVariableFiles(
       for (const name of variables) getOrCompute(rootsByVariable, `${name} ${folder}`, () => []).push(root);
   function findRoots(file: string): readonly string[] {
     if (variablesByRoot.has(getFolder(file))) return [getFolder(file)];
-    const names = unique(
-      [...readText(file).matchAll(/^(?:([\w-]+) *=| {0,4}"([\w-]+)" *:)/gm)].map((match) => match[1] ?? match[2]!),
-    );
+    const names = listVariableNames(readText(file));
     for (const folder of listAncestors(getFolder(file))) {
       const hits = groupBy(
         names.flatMap((name) => rootsByVariable.get(`${name} ${folder}`) ?? []),
@@ -72,23 +73,36 @@ export function assignVariableFiles(
   return filesByRoot;
 }
 
+/** Finds the files that apply together with the others in their folder, and are no alternative to them. */
+function findSharedFiles(root: string, files: readonly string[], readText: (path: string) => string): Set<string> {
+  const isShared = (file: string): boolean => {
+    const [stem, isAutomatic] = [getVariableFileStem(file), file.includes(".auto.") && !isExampleFile(file)];
+    if (isEnvironmentName(stem)) return isAutomatic && getFolder(file) === root;
+    return isAutomatic || SHARED_NAME.test(stem) || stem === getFileName(root);
+  };
+  // In the folder of one environment, files that set different variables are its parts: vpc.tfvars and rds.tfvars.
+  const areParts = (siblings: readonly string[]): boolean => {
+    const names = siblings.flatMap((file) => listVariableNames(readText(file)));
+    return isEnvironmentName(getFileName(getFolder(siblings[0]!))) && unique(names).length === names.length;
+  };
+  const others = files.filter((file) => !isShared(file) && !isEnvironmentName(getVariableFileStem(file)));
+  return new Set([...files.filter(isShared), ...[...groupBy(others, getFolder).values()].filter(areParts).flat()]);
+}
+
 /** Sorts the variable files of a root module into its environments. Examples count only if there is nothing else. */
-export function listVariableSets(root: string, assigned: readonly string[]): VariableSet[] {
+export function listVariableSets(
+  root: string,
+  assigned: readonly string[],
+  readText: (path: string) => string,
+): VariableSet[] {
   const real = assigned.filter((file) => !isExampleFile(file));
   const files = real.length > 0 ? real : assigned;
-  const isShared = (file: string): boolean => {
-    const stem = getVariableFileStem(file);
-    return (
-      SHARED_NAME.test(stem) ||
-      (file.includes(".auto.") && !isExampleFile(file)) ||
-      (stem === getFileName(root) && !isEnvironmentName(stem))
-    );
-  };
+  const shared = findSharedFiles(root, files, readText);
   // Terraform loads terraform.tfvars first, and then the *.auto.tfvars in the order of their names.
   const rank = (file: string): number =>
     file.includes(".auto.") ? 1 : getVariableFileStem(file) === "terraform" ? 0 : 2;
   const sharedByFolder = groupBy(
-    files.filter(isShared).sort((a, b) => rank(a) - rank(b)),
+    [...shared].sort((a, b) => rank(a) - rank(b)),
     getFolder,
   );
   const base: readonly string[] = sharedByFolder.get(root) ?? [];
@@ -99,7 +113,7 @@ export function listVariableSets(root: string, assigned: readonly string[]): Var
         .reverse()
         .flatMap((ancestor) => sharedByFolder.get(ancestor) ?? []),
     ]);
-  const named = files.filter((file) => !isShared(file));
+  const named = files.filter((file) => !shared.has(file));
   const parents = new Set(
     [...named.map(getFolder), ...[...sharedByFolder.keys()].filter((folder) => folder !== root).map(getFolder)].flatMap(
       listAncestors,
@@ -109,7 +123,10 @@ export function listVariableSets(root: string, assigned: readonly string[]): Var
     ...named.map((file) => ({ variant: file, files: [...listShared(getFolder(file)), file] })),
     ...[...sharedByFolder.keys()]
       .filter((folder) => folder !== root && !parents.has(folder))
-      .map((folder) => ({ variant: folder, files: listShared(folder) })),
+      .map((folder) => ({
+        variant: getFileName(folder) === getFileName(root) ? getFolder(folder) : folder,
+        files: listShared(folder),
+      })),
   ];
   if (sets.length === 0) return [{ files: listShared(root) }];
   // A single file with an arbitrary name is not an environment.
