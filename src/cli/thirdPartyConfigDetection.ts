@@ -21,7 +21,7 @@ export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
   const source = readThirdPartyFile(file);
   if (recognizeUnsupportedFile(source)) return true;
   if (textHasScenarioMarkerKey(source.text)) return false;
-  if (mentionsSloFormat(source.text)) return true;
+  if (mentionsSloFormat(source.text) || /\.(tf|tofu|tfvars)(\.json)?$/.test(file)) return true;
   const { detectImporter } = await import("../importers/importSystem.js");
   return detectImporter(source) !== undefined || !resemblesScenario(source.text, file, loadPresetCatalog());
 }
