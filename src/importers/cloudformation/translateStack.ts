@@ -124,7 +124,8 @@ function normalizeValues(node: YamlConfigNode): YamlConfigNode {
   if (node.isList) return createYamlList(position, node.items.map(normalizeValues));
   if (node.isMapping) return createYamlMapping(position, node.entries.map(normalizeValues));
   // CloudFormation reads YAML 1.1, where `yes` is true.
-  return createYamlScalar(position, node.text?.replace(/^yes$/i, "true").replace(/^no$/i, "false"));
+  const isFlag = /^(yes|no)$/i.test(node.text ?? "");
+  return isFlag ? createYamlScalar(position, String(/^y/i.test(node.text!))) : node.withKey(position.key);
 }
 
 /** Removes the functions behind custom resources, which run only during a deployment. */

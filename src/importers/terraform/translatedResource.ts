@@ -17,6 +17,20 @@ export interface TranslatedAttributes {
   readonly [attribute: string]: TranslatedValue;
 }
 
+/** A scalar under Terraform's name for it, which remembers the user's. */
+class RenamedScalar extends YamlConfigNode {
+  readonly originalKey: string;
+
+  constructor(key: string, original: YamlConfigNode) {
+    super(key, original.at, original.text);
+    this.originalKey = original.key;
+  }
+}
+
+/** Returns the name that a value has in the user's file: `MultiAZ` for the `multi_az` of a CloudFormation template. */
+export const getOriginalKey = (node: YamlConfigNode): string =>
+  node instanceof RenamedScalar ? node.originalKey : node.key;
+
 /**
  * Converts a value to a node.
  * @param originalKeys receives the key that each node in it had before, by its new key.
@@ -28,8 +42,9 @@ export function buildConfigNode(
   originalKeys?: Map<string, string>,
 ): YamlConfigNode {
   if (value instanceof YamlConfigNode) {
-    if (key !== "" && value.key !== "") originalKeys?.set(key, value.key);
-    return value.withKey(key);
+    if (key === "" || value.key === "" || key === value.key) return value.withKey(key);
+    originalKeys?.set(key, value.key);
+    return value.text === undefined ? value.withKey(key) : new RenamedScalar(key, value);
   }
   if (typeof value !== "object") return new YamlConfigNode(key, at, value === undefined ? undefined : String(value));
   if (Array.isArray(value)) {
@@ -50,12 +65,13 @@ export interface TranslatedResourceDraft extends Pick<TerraformResource, "addres
   readonly attributes: TranslatedAttributes;
   /** The user's words for other things that a fix may mention. */
   readonly otherNames?: Readonly<Record<string, string>> | undefined;
+  readonly fixes?: Readonly<Record<string, string>> | undefined;
 }
 
 export function createTranslatedResource(draft: TranslatedResourceDraft): TerraformResource {
-  const { name, syntax, attributes, otherNames, ...resource } = draft;
+  const { name, syntax, attributes, otherNames, fixes, ...resource } = draft;
   const originalKeys = new Map<string, string>();
   const values = buildConfigNode("", draft.at, attributes, originalKeys);
   const attributeNames = { ...Object.fromEntries(originalKeys), ...otherNames };
-  return { ...resource, values, isData: false, translatedFrom: { name, syntax, attributeNames } };
+  return { ...resource, values, isData: false, translatedFrom: { name, syntax, attributeNames, ...(fixes && { fixes }) } };
 }

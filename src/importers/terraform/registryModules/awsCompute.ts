@@ -120,8 +120,11 @@ function listEcsServiceResources(service: ModuleInputs, cluster: TranslatedValue
       min_capacity: Number(desired.text) < Number(minimum.text) ? desired : minimum,
     },
   };
-  return Object.entries(resources).flatMap(([type, attributes]) =>
-    attributes ? [{ address: address(type), attributes, at: service.call.at, ...(key !== undefined && { key }) }] : [],
+  const fixes = resources.aws_appautoscaling_target
+    ? { "single-replica": "Set `desired_count = 2` and `autoscaling_min_capacity = 2`, with subnets in two zones." }
+    : undefined;
+return Object.entries(resources).flatMap(([type, attributes]) =>
+    attributes ? [{ address: address(type), attributes, at: service.call.at, key, fixes }] : [],
   );
 }
 

@@ -35,7 +35,8 @@ const createDbCluster = (inputs: ModuleInputs, attributes: TranslatedAttributes)
   address: DB_CLUSTER,
   attributes: {
     ...inputs.pick("engine", "engine_mode", "db_cluster_instance_class", "replication_source_identifier"),
-    vpc_security_group_ids: listSecurityGroups(inputs, "vpc_security_group_ids"),
+    serverlessv2_scaling_configuration: [inputs.get("serverlessv2_scaling_configuration")],
+vpc_security_group_ids: listSecurityGroups(inputs, "vpc_security_group_ids"),
     ...attributes,
   },
 });
@@ -57,7 +58,7 @@ function createCountedInstances(inputs: ModuleInputs, name: string, moduleDefaul
   return range(Math.min(/^\d+$/.test(text) ? Number(text) : moduleDefault, MAX_CLUSTER_INSTANCES)).map((i) => ({
     ...createClusterInstance(inputs, String(i), { instance_class: inputs.get("instance_type") }),
     at,
-    otherNames: { instance_count: name },
+    fixes: { "no-standby": `Set \`${name} = 2\`.` },
   }));
 }
 
@@ -81,7 +82,7 @@ const aurora: ModuleDefinition = {
           availability_zone: instance.get("availability_zone"),
         }),
         at: instance.call.at,
-        otherNames: { instances: "instances" },
+        fixes: { "no-standby": "Add a second entry to `instances`." },
       })),
       createSecurityGroup(inputs),
     ];

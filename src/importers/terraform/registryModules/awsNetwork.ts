@@ -39,8 +39,9 @@ const createNatGateways = (inputs: ModuleInputs, count: number): ModuleResource[
 function listVpcNatGateways(inputs: ModuleInputs): ModuleResource[] {
   if (!inputs.isTrue("enable_nat_gateway", false)) return [];
   if (inputs.isTrue("single_nat_gateway", false)) {
-    const { key, at } = inputs.get("single_nat_gateway");
-    return createNatGateways(inputs, 1).map((gateway) => ({ ...gateway, at, otherNames: { [key]: key } }));
+    const { at } = inputs.get("single_nat_gateway");
+const fixes = { "one-gateway": "Set `single_nat_gateway = false`." };
+    return createNatGateways(inputs, 1).map((gateway) => ({ ...gateway, at, fixes }));
   }
   const tiers = SUBNET_TIERS.filter((tier) => tier !== "intra");
   const count = inputs.isTrue("one_nat_gateway_per_az", false)

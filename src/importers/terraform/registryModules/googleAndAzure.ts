@@ -9,6 +9,8 @@ import type { ModuleInputs } from "./moduleInputs.js";
 
 const GKE_CLUSTER = "google_container_cluster.primary";
 
+const REGIONAL_FIX = "Set `regional = true`, or add zones to `zones`.";
+
 function describeGkeNodePool(pool: ModuleInputs): TranslatedAttributes {
   const zones = pool.get("node_locations").text;
   const hasTotal = pool.get("total_min_count").exists;
@@ -22,8 +24,8 @@ function describeGkeNodePool(pool: ModuleInputs): TranslatedAttributes {
           initial_node_count: hasTotal ? undefined : pool.get(["initial_node_count", "min_count"], 1),
           autoscaling: [
             hasTotal
-              ? { total_min_node_count: pool.get("total_min_count") }
-              : { min_node_count: pool.get("min_count", 1) },
+              ? { total_min_node_count: pool.get("total_min_count"), total_max_node_count: pool.get("total_max_count") }
+              : { min_node_count: pool.get("min_count", 1), max_node_count: pool.get("max_count", 100) },
           ],
         }
       : { node_count: pool.get("node_count", 1) }),
@@ -33,16 +35,16 @@ function describeGkeNodePool(pool: ModuleInputs): TranslatedAttributes {
 const defineGkeCluster = (isAutopilot: boolean): ModuleDefinition => ({
   main: GKE_CLUSTER,
   listResources(inputs) {
-    const zones = inputs.get("zones");
+    const [zones, isRegional] = [inputs.get("zones"), inputs.isTrue("regional", true)];
     const pools = inputs.get("node_pools").exists
       ? inputs.each("node_pools")
       : [["0", inputs.enter(inputs.get("node_pools", {}))] as const];
     const cluster: ModuleResource = {
       address: GKE_CLUSTER,
-      otherNames: { regional: "regional" },
+      
       attributes: {
         name: inputs.get("name"),
-        location: inputs.isTrue("regional", true) ? inputs.get("region") : (zones.items[0] ?? zones),
+        location: isRegional ? inputs.get("region") : (zones.items[0] ?? zones),
         node_locations: zones,
         // The module's own default pool has no nodes.
         ...(isAutopilot ? { enable_autopilot: true } : { remove_default_node_pool: true }),
@@ -54,6 +56,7 @@ const defineGkeCluster = (isAutopilot: boolean): ModuleDefinition => ({
         address: `google_container_node_pool.pools["${key}"]`,
         at: pool.call.at,
         attributes: describeGkeNodePool(pool),
+fixes: isRegional ? undefined : { "single-replica": REGIONAL_FIX, "one-zone": REGIONAL_FIX },
       })),
     ];
   },
@@ -73,11 +76,7 @@ const defineCloudSql = (engine: string, availability: string, forcesBackups = fa
           ...inputs.pick("tier", "edition"),
           availability_type: type,
           location_preference: [inputs.pick("zone")],
-          backup_configuration: [{ enabled: (forcesBackups && type.text !== "ZONAL") || backups }],
-        },
-      ],
-    };
-  });
+          backup_configuration: [{ enabled: (forcesBackups && type.text !== "ZONAL") || backups }], }, ], }; }, "create", { "no-backups": "Set `backup_configuration = { enabled = true }`." });
 
 const [FORWARDING_RULE, PROXY, URL_MAP] = ["global_forwarding_rule", "target_http_proxy", "url_map"].map(
   (type) => `google_compute_${type}.default`,
@@ -152,7 +151,7 @@ const aks: ModuleDefinition = {
         default_node_pool: [
           {
             ...(inputs.isTrue(AKS_AUTOSCALING, false)
-              ? { min_count: inputs.get("agents_min_count") }
+              ? { min_count: inputs.get("agents_min_count"), max_count: inputs.get("agents_max_count") }
               : { node_count: inputs.get("agents_count", 2) }),
             vm_size: inputs.get("agents_size", "Standard_D2s_v3"),
             zones: inputs.get("agents_availability_zones"),
@@ -165,7 +164,7 @@ const aks: ModuleDefinition = {
       at: pool.call.at,
       attributes: {
         kubernetes_cluster_id: inputs.refer(AKS_CLUSTER),
-        ...pool.pick("node_count", "min_count", "vm_size", "zones", "priority"),
+        ...pool.pick("node_count", "min_count", "max_count", "vm_size", "zones", "priority"),
       },
     })),
   ],
@@ -199,8 +198,8 @@ export const GOOGLE_AND_AZURE_MODULES: ModuleDefinitions = {
     metadata: [{ annotations: inputs.get("service_annotations") }],
     template: [
       {
-        metadata: [{ annotations: inputs.get("template_annotations") }],
-        spec: [{ containers: [{ image: inputs.get("image"), env: inputs.get("env_vars") }] }],
+        metadata: [{ annotations: inputs.get("template_annotations", { "autoscaling.knative.dev/minScale": 1, "autoscaling.knative.dev/maxScale": 2 }) }],
+        spec: [{ containers: [{ image: inputs.get("image"), env: inputs.get("env_vars"), resources: [inputs.pick("limits")] }] }],
       },
     ],
   })),

@@ -9,8 +9,9 @@ export interface ModuleResource {
   readonly attributes: TranslatedAttributes;
   /** Its line and its key, if it comes from one entry of an argument and is a service of its own. */
   readonly at?: SourceLocation;
-  readonly key?: string;
-  readonly otherNames?: Readonly<Record<string, string>>;
+  readonly key?: string | undefined;
+  /** The fixes, by finding code, that are not a change to one argument. */
+readonly fixes?: Readonly<Record<string, string>> | undefined;
 }
 
 /** The part of a registry module that matters for availability. */
@@ -29,10 +30,10 @@ export type ModuleDefinitions = Readonly<Record<string, ModuleDefinition>>;
 export const defineWrapper = (
   main: string,
   listAttributes: (inputs: ModuleInputs) => TranslatedAttributes,
-  switchName = "create",
+  switchName = "create", fixes?: ModuleResource["fixes"],
 ): ModuleDefinition => ({
   main,
-  listResources: (inputs) => [inputs.isTrue(switchName, true) && { address: main, attributes: listAttributes(inputs) }],
+  listResources: (inputs) => [inputs.isTrue(switchName, true) && { address: main, attributes: listAttributes(inputs), fixes }],
 });
 
 export const SECURITY_GROUP = "aws_security_group.this";

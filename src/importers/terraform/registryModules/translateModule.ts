@@ -61,7 +61,7 @@ function listResources(definition: ModuleDefinition, inputs: ModuleInputs): Terr
   if (!inputs.isTrue(call.source.includes("cloudposse") ? "enabled" : "create", true)) return [];
   const moduleName = call.address.replace(/\bmodule\.|\[0\]/g, "");
   const resources = definition.listResources(inputs).filter((resource) => resource !== false);
-  return resources.map(({ address, attributes, at = call.at, key, otherNames }) =>
+  return resources.map(({ address, attributes, at = call.at, key, fixes }) =>
     createTranslatedResource({
       address: `${call.address}.${address}`,
       type: address.slice(0, address.indexOf(".")),
@@ -69,7 +69,7 @@ function listResources(definition: ModuleDefinition, inputs: ModuleInputs): Terr
       name: key === undefined ? moduleName : `${moduleName}.${key}`,
       syntax: "hcl",
       attributes,
-      otherNames,
+      fixes,
       assumptions: [...inputs.assumptions],
     }),
   );
