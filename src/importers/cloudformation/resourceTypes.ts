@@ -110,7 +110,7 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
       vpc_zone_identifier: get("VPCZoneIdentifier"),
       target_group_arns: get("TargetGroupARNs"),
       load_balancers: get("LoadBalancerNames"),
-tag: get("Tags").items.map((tag) => ({ key: tag.get("Key") })),
+      tag: get("Tags").items.map((tag) => ({ key: tag.get("Key") })),
       launch_configuration: get("LaunchConfigurationName"),
       launch_template:
         describeLaunchTemplate(prefixed(get, "LaunchTemplate")) ??
@@ -158,10 +158,20 @@ tag: get("Tags").items.map((tag) => ({ key: tag.get("Key") })),
     "EKS::Nodegroup": (get) => ({
       type: "aws_eks_node_group",
       subnet_ids: get("Subnets"),
-      scaling_config: [{ desired_size: get("ScalingConfig.DesiredSize", 2), min_size: get("ScalingConfig.MinSize"), max_size: get("ScalingConfig.MaxSize") }],
+      scaling_config: [
+        {
+          desired_size: get("ScalingConfig.DesiredSize", 2),
+          min_size: get("ScalingConfig.MinSize"),
+          max_size: get("ScalingConfig.MaxSize"),
+        },
+      ],
     }),
     "RDS::DBInstance": describeDbInstance,
-    "RDS::DBCluster": (get) => ({ type: "aws_rds_cluster", backup_retention_period: get("BackupRetentionPeriod", 1), serverlessv2_scaling_configuration: [get("ServerlessV2ScalingConfiguration")] }),
+    "RDS::DBCluster": (get) => ({
+      type: "aws_rds_cluster",
+      backup_retention_period: get("BackupRetentionPeriod", 1),
+      serverlessv2_scaling_configuration: [get("ServerlessV2ScalingConfiguration")],
+    }),
     "RDS::DBSubnetGroup": "aws_db_subnet_group",
     "RDS::DBProxy": "aws_db_proxy",
     "RDS::DBProxyTargetGroup": (get) => ({

@@ -73,5 +73,10 @@ export function createTranslatedResource(draft: TranslatedResourceDraft): Terraf
   const originalKeys = new Map<string, string>();
   const values = buildConfigNode("", draft.at, attributes, originalKeys);
   const attributeNames = { ...Object.fromEntries(originalKeys), ...otherNames };
-  return { ...resource, values, isData: false, translatedFrom: { name, syntax, attributeNames, ...(fixes && { fixes }) } };
+  return {
+    ...resource,
+    values,
+    isData: false,
+    translatedFrom: { name, syntax, attributeNames, ...(fixes && { fixes }) },
+  };
 }

@@ -123,7 +123,7 @@ function listEcsServiceResources(service: ModuleInputs, cluster: TranslatedValue
   const fixes = resources.aws_appautoscaling_target
     ? { "single-replica": "Set `desired_count = 2` and `autoscaling_min_capacity = 2`, with subnets in two zones." }
     : undefined;
-return Object.entries(resources).flatMap(([type, attributes]) =>
+  return Object.entries(resources).flatMap(([type, attributes]) =>
     attributes ? [{ address: address(type), attributes, at: service.call.at, key, fixes }] : [],
   );
 }

@@ -36,7 +36,7 @@ const createDbCluster = (inputs: ModuleInputs, attributes: TranslatedAttributes)
   attributes: {
     ...inputs.pick("engine", "engine_mode", "db_cluster_instance_class", "replication_source_identifier"),
     serverlessv2_scaling_configuration: [inputs.get("serverlessv2_scaling_configuration")],
-vpc_security_group_ids: listSecurityGroups(inputs, "vpc_security_group_ids"),
+    vpc_security_group_ids: listSecurityGroups(inputs, "vpc_security_group_ids"),
     ...attributes,
   },
 });

@@ -40,7 +40,7 @@ function listVpcNatGateways(inputs: ModuleInputs): ModuleResource[] {
   if (!inputs.isTrue("enable_nat_gateway", false)) return [];
   if (inputs.isTrue("single_nat_gateway", false)) {
     const { at } = inputs.get("single_nat_gateway");
-const fixes = { "one-gateway": "Set `single_nat_gateway = false`." };
+    const fixes = { "one-gateway": "Set `single_nat_gateway = false`." };
     return createNatGateways(inputs, 1).map((gateway) => ({ ...gateway, at, fixes }));
   }
   const tiers = SUBNET_TIERS.filter((tier) => tier !== "intra");

@@ -41,7 +41,7 @@ const defineGkeCluster = (isAutopilot: boolean): ModuleDefinition => ({
       : [["0", inputs.enter(inputs.get("node_pools", {}))] as const];
     const cluster: ModuleResource = {
       address: GKE_CLUSTER,
-      
+
       attributes: {
         name: inputs.get("name"),
         location: isRegional ? inputs.get("region") : (zones.items[0] ?? zones),
@@ -56,7 +56,7 @@ const defineGkeCluster = (isAutopilot: boolean): ModuleDefinition => ({
         address: `google_container_node_pool.pools["${key}"]`,
         at: pool.call.at,
         attributes: describeGkeNodePool(pool),
-fixes: isRegional ? undefined : { "single-replica": REGIONAL_FIX, "one-zone": REGIONAL_FIX },
+        fixes: isRegional ? undefined : { "single-replica": REGIONAL_FIX, "one-zone": REGIONAL_FIX },
       })),
     ];
   },
@@ -64,19 +64,28 @@ fixes: isRegional ? undefined : { "single-replica": REGIONAL_FIX, "one-zone": RE
 
 /** @param forcesBackups whether the module turns backups on for a regional instance. */
 const defineCloudSql = (engine: string, availability: string, forcesBackups = false): ModuleDefinition =>
-  defineWrapper("google_sql_database_instance.default", (inputs) => {
-    const type = inputs.get("availability_type", availability);
-    const backups = inputs.enter(inputs.get("backup_configuration")).get("enabled", false);
-    return {
-      ...inputs.pick("name", "master_instance_name"),
-      region: inputs.get("region", "us-central1"),
-      database_version: inputs.get("database_version", engine),
-      settings: [
-        {
-          ...inputs.pick("tier", "edition"),
-          availability_type: type,
-          location_preference: [inputs.pick("zone")],
-          backup_configuration: [{ enabled: (forcesBackups && type.text !== "ZONAL") || backups }], }, ], }; }, "create", { "no-backups": "Set `backup_configuration = { enabled = true }`." });
+  defineWrapper(
+    "google_sql_database_instance.default",
+    (inputs) => {
+      const type = inputs.get("availability_type", availability);
+      const backups = inputs.enter(inputs.get("backup_configuration")).get("enabled", false);
+      return {
+        ...inputs.pick("name", "master_instance_name"),
+        region: inputs.get("region", "us-central1"),
+        database_version: inputs.get("database_version", engine),
+        settings: [
+          {
+            ...inputs.pick("tier", "edition"),
+            availability_type: type,
+            location_preference: [inputs.pick("zone")],
+            backup_configuration: [{ enabled: (forcesBackups && type.text !== "ZONAL") || backups }],
+          },
+        ],
+      };
+    },
+    "create",
+    { "no-backups": "Set `backup_configuration = { enabled = true }`." },
+  );
 
 const [FORWARDING_RULE, PROXY, URL_MAP] = ["global_forwarding_rule", "target_http_proxy", "url_map"].map(
   (type) => `google_compute_${type}.default`,
@@ -198,8 +207,21 @@ export const GOOGLE_AND_AZURE_MODULES: ModuleDefinitions = {
     metadata: [{ annotations: inputs.get("service_annotations") }],
     template: [
       {
-        metadata: [{ annotations: inputs.get("template_annotations", { "autoscaling.knative.dev/minScale": 1, "autoscaling.knative.dev/maxScale": 2 }) }],
-        spec: [{ containers: [{ image: inputs.get("image"), env: inputs.get("env_vars"), resources: [inputs.pick("limits")] }] }],
+        metadata: [
+          {
+            annotations: inputs.get("template_annotations", {
+              "autoscaling.knative.dev/minScale": 1,
+              "autoscaling.knative.dev/maxScale": 2,
+            }),
+          },
+        ],
+        spec: [
+          {
+            containers: [
+              { image: inputs.get("image"), env: inputs.get("env_vars"), resources: [inputs.pick("limits")] },
+            ],
+          },
+        ],
       },
     ],
   })),

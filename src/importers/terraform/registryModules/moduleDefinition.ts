@@ -11,7 +11,7 @@ export interface ModuleResource {
   readonly at?: SourceLocation;
   readonly key?: string | undefined;
   /** The fixes, by finding code, that are not a change to one argument. */
-readonly fixes?: Readonly<Record<string, string>> | undefined;
+  readonly fixes?: Readonly<Record<string, string>> | undefined;
 }
 
 /** The part of a registry module that matters for availability. */
@@ -30,10 +30,13 @@ export type ModuleDefinitions = Readonly<Record<string, ModuleDefinition>>;
 export const defineWrapper = (
   main: string,
   listAttributes: (inputs: ModuleInputs) => TranslatedAttributes,
-  switchName = "create", fixes?: ModuleResource["fixes"],
+  switchName = "create",
+  fixes?: ModuleResource["fixes"],
 ): ModuleDefinition => ({
   main,
-  listResources: (inputs) => [inputs.isTrue(switchName, true) && { address: main, attributes: listAttributes(inputs), fixes }],
+  listResources: (inputs) => [
+    inputs.isTrue(switchName, true) && { address: main, attributes: listAttributes(inputs), fixes },
+  ],
 });
 
 export const SECURITY_GROUP = "aws_security_group.this";
