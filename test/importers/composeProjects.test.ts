@@ -114,6 +114,11 @@ describe("Compose files in a repository", () => {
     expect(system.listEdges("web")).toEqual(["db compose.yaml:4", "proxy compose.yaml:3"]);
   });
 
+  it("assumes the routes of a proxy whose config is in its image", () => {
+    const text = "services:\n  router: {image: x, ports: ['80:80']}\n  shop: {image: a}\n  worker: {image: b}\n";
+    expect(importFolder({ "compose.yaml": text }).listEdges("router")).toEqual(["shop compose.yaml:3"]);
+  });
+
   it("keeps the services of separate projects apart, and ignores a CI pipeline", () => {
     const pipeline = "steps:\n  a: {image: x}\nservices:\n  cache:\n    image: redis\n";
     const system = importFolder({ "a/compose.yaml": BASE, "b/compose.yaml": BASE, "ci.yml": pipeline });

@@ -2,6 +2,7 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { findAddressesInCommand, findAddressesInVariable } from "../graph/addresses.js";
+import { findStoreKindByPort } from "../graph/storeKinds.js";
 import type { CalledAddress, ImportEvidence, ImportedDependency, ImportedService } from "../shared/importedService.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeContainer, ComposeDeployment } from "./containers.js";
@@ -23,6 +24,9 @@ const listHostNames = ({ name, get }: ComposeContainer): string[] =>
     .concat(name)
     .map((host) => host.toLowerCase());
 
+/** An application keeps serving while its mail waits. */
+const MAIL_RELAY = /^(smtp|mailer|mail-?relay)$/;
+
 /** Lists the services that a container's own keys say that it needs. */
 const listDeclaredDependencies = ({ get }: ComposeContainer): ImportedDependency[] =>
   flattenAndDropFalsy<ImportedDependency>(
@@ -30,7 +34,7 @@ const listDeclaredDependencies = ({ get }: ComposeContainer): ImportedDependency
       name: entry.key,
       at: entry.at,
       origin: "depends_on",
-      isSoft: entry.get("required").text === "false" || undefined,
+      isSoft: entry.get("required").text === "false" || MAIL_RELAY.test(entry.key) || undefined,
     })),
     get("links").items.map(({ text = "", at }) => ({ name: text.split(":")[0]!, at, origin: "links" })),
     get("network_mode").text?.startsWith("service:") && {
@@ -129,7 +133,9 @@ export function connectComposeGroups(
     const route = routes.get(group);
     if (routingProxies.has(group) || group.role === "sentinels" || group.members[0].software.product) return undefined;
     if (route) return { at: route.at, origin: route.origin };
-    const [port] = group.members.flatMap(({ get }) => get("ports").entries);
+    const [port] = group.members
+      .flatMap(({ get }) => get("ports").entries)
+      .filter(({ key }) => !findStoreKindByPort(Number(key.split(":").at(-1))));
     return port && { at: port.at, origin: "published port" };
   };
 

@@ -1,4 +1,5 @@
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
 import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
 import {
   type ConfigFinding,
@@ -33,10 +34,11 @@ export function composeGroupToService(
 ): ImportedService {
   const { name, members, replicas, role, hasPromoter } = group;
   const [first] = members;
+  const product = formatPlatformName(String(platform?.["platform.name"]?.value ?? ""));
   const service: ImportedService = {
     name,
     at: first.at,
-    summary: `${name} (${formatCountWithNoun(replicas.value, "container")}${isSwarm ? " in a swarm" : ""})`,
+    summary: `${name} (${formatCountWithNoun(replicas.value, "container")}${isSwarm ? " in a swarm" : ""})${product && `, ${product}`}`,
     design: DESIGNS[role],
     fields: {
       nodes: replicas,
@@ -46,7 +48,7 @@ export function composeGroupToService(
       "node.failures.application": buildCrashMode(first, isSwarm),
       ...platform,
     },
-    engine: first.software.hasData ? first.software.name : undefined,
+    engine: first.software.hasData ? first.software.name : /(^|[-_])(db|database)$/.test(name) ? "database" : undefined,
     auxiliaryRole: classifyAuxiliaryRole({ name, image: first.get("image").text }),
     findings: listComposeFindings(group, isSwarm),
   };

@@ -8,6 +8,7 @@ import { type ConfigFinding, createAssumedValue, type ImportedService } from "..
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { withoutBeforeAfterSpec } from "../shared/listHelpers.js";
 import { dedupeFindingsAcrossServices, SHARED_NODES_UNMODELED_NOTE } from "../shared/replicaZonesAndFindings.js";
+import { assumeProxyRoutes } from "./assumeRoutes.js";
 import { connectComposeGroups } from "./connections.js";
 import {
   type ComposeContainer,
@@ -107,7 +108,7 @@ function buildServices(
   const getName = (group: ComposeReplicaGroup) =>
     getOwnName(monitored && group.role === "sentinels" ? monitored : group);
   const connections = connectComposeGroups(deployment, groups, getName, (group) => readConfigs(group).calls);
-  return groups.map((group): ImportedService => {
+  const services = groups.map((group): ImportedService => {
     const watchers = group === monitored && group.role === "standbys" ? sentinels : undefined;
     const { daemons } = readConfigs(group);
     const platform = buildComposePlatformFields(group, watchers, watchers ? readConfigs(watchers).daemons : daemons);
@@ -124,6 +125,7 @@ function buildServices(
       findings: [...service.findings!, ...listConfigFindings(daemons)],
     };
   });
+  return assumeProxyRoutes(services);
 }
 
 /** The Compose file decides how many containers there are, and where they run. */

@@ -21,13 +21,14 @@ const PLATFORMS: Readonly<Record<string, RegExp>> = {
  * @param daemons what the config files of its containers, and of its sentinels, describe.
  */
 export function buildComposePlatformFields(
-  { role, replicas, members: [{ software }] }: ComposeReplicaGroup,
+  { role, replicas, members: [{ software, environment }] }: ComposeReplicaGroup,
   sentinels: ComposeReplicaGroup | undefined,
   daemons: readonly ImportedService[],
 ): ImportedScenarioFields | undefined {
   if (replicas.value < (role === "voters" ? 3 : 2)) return undefined;
   const names = [
     sentinels ? "sentinel" : software.product,
+    environment.has("discovery.seed_hosts") && "elasticsearch",
     ...daemons.map(({ fields }) => fields["platform.name"]?.value),
   ];
   const name = names.map(String).find((candidate) => (sentinels ? true : PLATFORMS[role]?.test(candidate)));

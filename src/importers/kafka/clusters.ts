@@ -54,7 +54,7 @@ export function buildKafkaBrokerCluster(
       summary,
       design: "sharesLoad",
       fields: { nodes: brokers, "service.need": brokers },
-      findings: [reportNoSpareReplica(factor, minInSync, brokers.value, at), ...findings],
+      findings: [reportNoSpareReplica(factor, stated, minInSync, brokers.value, at), ...findings],
     };
   if (brokers.value > 3)
     notes.omit(at, "The placement of Kafka's partitions. The model needs a majority of the brokers.");
@@ -108,12 +108,14 @@ function readSessionSettings(
 
 function reportNoSpareReplica(
   factor: ImportedValueWithOrigin<number>,
+  stated: readonly ImportedValueWithOrigin<number>[],
   minInSync: ImportedValueWithOrigin<number> | undefined,
   brokers: number,
   at: SourceLocation,
 ): ConfigFinding {
   const nodes = Math.max(3, brokers);
   const effect = { metric: "downtime", fixed: { ...REPLICATED, fields: { ...REPLICATED.fields, nodes } } } as const;
+  const tooLow = stated.flatMap(({ value, origin }) => (value < 3 ? origin : []));
   const more = brokers < 3 ? "Add a third broker. " : "";
   if (factor.value === 1)
     return {
@@ -121,7 +123,7 @@ function reportNoSpareReplica(
       severity: "error",
       at: factor.at ?? at,
       text: `${factor.origin} is 1, so the loss of one broker stops ${KAFKA_REPLICATION_SETTINGS.get(factor.origin)}.`,
-      change: `${more}Set \`${[...KAFKA_REPLICATION_SETTINGS.keys()].join("` and `")}\` to 3, and reassign the partitions of existing topics.`,
+      change: `${more}Set \`${tooLow.join("` and `")}\` to 3, and reassign the partitions of existing topics.`,
       effect,
     };
   return {

@@ -140,7 +140,7 @@ const checkConnectTimeout = (
     text: `When a host of ${name} is lost, requests to it wait up to ${formatDuration(value)}${at ? "" : " (the default)"} before nginx tries another server. This repeats after every fail_timeout until the host is back.`,
     change: `Set \`${origin} ${ADVISED_CONNECT_TIMEOUT}s;\`.`,
     effect: {
-      metric: "downtime",
+      metric: "failover",
       fixed: { fields: { "platform.settings.connectTimeout": `${ADVISED_CONNECT_TIMEOUT}s` } },
     },
   };
