@@ -22,7 +22,10 @@ const describeDbInstance = (inputs: ModuleInputs): TranslatedAttributes => ({
   ...inputs.pick("identifier", "engine", "instance_class", "availability_zone", "replicate_source_db"),
   ...inputs.pick("multi_az", "vpc_security_group_ids"),
   // Blue/green updates need backups, so the module turns them on.
-  backup_retention_period: inputs.get("backup_retention_period", inputs.get("blue_green_update").exists ? 1 : undefined),
+  backup_retention_period: inputs.get(
+    "backup_retention_period",
+    inputs.get("blue_green_update").exists ? 1 : undefined,
+  ),
 });
 
 const rds = defineWrapper(DB_INSTANCE, describeDbInstance, "create_db_instance");
