@@ -225,6 +225,11 @@ describe("operators' objects", () => {
     expect(importObjects(...right).codes).not.toContain(code);
   });
 
+  it("counts the loss of the only synchronous standby as downtime", () => {
+    expect(importObjects(sync(2)).values).toMatchObject({ architecture: "quorum", nodes: 2 });
+    expect(importObjects(sync(3)).values).toMatchObject({ architecture: "active-passive", "replication.mode": "sync" });
+  });
+
   it("links a pooler to its cluster, brokers to ZooKeeper, and a volume to Ceph", () => {
     const storageClass = {
       kind: "StorageClass",

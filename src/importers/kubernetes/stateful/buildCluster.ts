@@ -62,12 +62,15 @@ export function buildCluster(name: ClusterTypeName, facts: ClusterFacts, notes: 
   const votes = type.design === "majorityDecides";
   const settings = { ...(type.memberSetting && { [type.memberSetting]: nodes }), ...read, ...own.settings };
   const timeout = read[type.timeout ?? ""];
+  // If a commit needs both nodes, they behave like a quorum of two.
+  const needsBoth = nodes.value === 2 && own.findings?.some(({ code }) => code === "strict-without-spare");
   return {
-    design: type.design,
+    design: needsBoth ? "majorityDecides" : type.design,
     fields: {
       nodes,
       ...(type.design === "standbysFollow" && { "replication.mode": { value: "async", origin: "" } }),
       ...own.fields,
+      ...(needsBoth && { "replication.mode": undefined }),
       ...((!votes || nodes.value > 2) && buildPlatformScenarioFields(type.platform, settings)),
     },
     timeoutPath: type.timeout && `platform.settings.${type.timeout}`,

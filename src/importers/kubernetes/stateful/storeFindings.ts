@@ -70,7 +70,6 @@ export function reportStrictSync(
   pods: number,
 ): ConfigFinding[] {
   if (!Number.isInteger(standbys) || standbys !== pods - 1) return [];
-  const all = { nodes: pods, platform: undefined, replication: undefined, coverage: undefined, "service.need": pods };
   return [
     {
       code: "strict-without-spare",
@@ -78,11 +77,8 @@ export function reportStrictSync(
       at,
       text: `With this ${key}, ${name} commits only when ${standbys === 1 ? "its only standby has" : `all ${standbys} standbys have`} confirmed. Writes block while any pod is down.`,
       change: `Run ${pods + 1} instances.`,
-      effect: {
-        metric: "downtime",
-        conditions: { design: "sharesLoad", domains: [], fields: all },
-        fixed: { fields: { nodes: pods + 1, "service.need": pods } },
-      },
+      effect:
+        pods === 2 ? { metric: "downtime", conditions: { domains: [] }, fixed: { fields: { nodes: 3 } } } : undefined,
     },
   ];
 }
