@@ -44,7 +44,7 @@ export const summarizeImportedService = (service: ImportedService): string =>
   ).join(", ");
 
 /** Returns the fields that a service has in a stack. */
-function getStackFields(service: ImportedService, pool = service.pool): ImportedScenarioFields {
+export function getStackFields(service: ImportedService, pool = service.pool): ImportedScenarioFields {
   if (!pool) return service.fields;
   return { ...(!isImportedWorkload(service) && service.fields), ...buildPooledFields(service, pool) };
 }
@@ -104,6 +104,8 @@ function patchPool(pool: ImportedPool, patch: NonNullable<ImportedServicePatch["
 export interface ImportedStackOptions {
   /** Default: the services that no other depends on. */
   readonly entryPoints?: readonly { readonly name: string }[] | undefined;
+  /** The names of the needed services that could not be modeled. */
+  readonly unmodeled?: readonly string[] | undefined;
   /** The names of the services to write. Default: all. */
   readonly only?: ReadonlySet<string> | undefined;
 }
@@ -121,7 +123,7 @@ export function formatServicesAsScenario(
 ): string {
   const [first] = services;
   const fields =
-    services.length === 1 && first!.design ? buildClusterFields(first!) : buildStackFields(services, options);
+    services.length === 1 && first!.design && !options.unmodeled?.length ? buildClusterFields(first!) : buildStackFields(services, options);
   return formatCommentedYaml([{ path: ["title"], value: title }, ...topFields, ...fields], heading);
 }
 
@@ -191,6 +193,11 @@ function buildStackFields(all: readonly ImportedService[], options: ImportedStac
   return flattenAndDropFalsy<CommentedYamlField>(
     fields.find(isPriceList),
     seen.length > 0 && { path: ["stack", "usersSee"], value: seen.length > 1 ? seen : seen[0] },
+    Boolean(options.unmodeled?.length) && {
+      path: ["stack", "unmodeled"],
+      value: options.unmodeled,
+      comment: "needed, but not described by the files; add each as a service, then remove it here",
+    },
     sites.length > 0 && { path: ["stack", "sites"], value: sites },
     fields.filter((field) => !isPriceList(field)),
   );

@@ -87,6 +87,8 @@ export interface ServiceStackSpec extends ServiceDependencyGraph {
   readonly sites: FailureDomainList;
   /** The pools of hosts that services share. Absent if there are none. */
   readonly pools?: readonly StackPoolSpec[] | undefined;
+  /** The services that users need but that the stack does not describe. Absent if there are none. */
+  readonly unmodeled?: readonly string[] | undefined;
   /** The defaults used for external services. Each cluster lists its own. Without `service`, `what` begins with it. */
   readonly assumptions: readonly (AssumedDefault & { readonly service?: string })[];
 }

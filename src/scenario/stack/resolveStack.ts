@@ -92,6 +92,7 @@ export function createStackResolver(
         return range(service.count ?? 1).map(() => dependencies);
       }),
       seen: listUserFacingServices(stack).flatMap((name) => indexes.get(name)!),
+      ...(stack.unmodeled?.length && { unmodeled: stack.unmodeled }),
       assumptions: [
         ...defaults.assumptions,
         ...managedAssumptions,

@@ -1,8 +1,9 @@
+import { listImportedPools } from "../../importers/pooledServices.js";
 import type { ImportedEntryPoint } from "../../importers/graph/entryPoints.js";
 import type { ImportedDependency, ImportedPool, ImportedService } from "../../importers/shared/importedService.js";
 import {
+  getStackFields,
   importedValueToScenarioNotation,
-  listImportedPools,
   listImportedServiceFields,
   summarizeImportedService,
 } from "../../importers/toScenario.js";
@@ -186,8 +187,11 @@ function describeServiceChange(
   return !at && isSameModel ? { text, at: lost[0]!.at, isRemoval: true } : { text, at: at ?? after.at };
 }
 
-/** Returns the values that enter the system's model. */
-const getEffectiveValues = (service: ImportedService): Described => service;
+/** Returns the values that enter the system's model, without those that follow from the service's pool. */
+const getEffectiveValues = (service: ImportedService): Described => ({
+  fields: getStackFields(service),
+  domains: service.pool ? undefined : service.domains,
+});
 
 /** Shortens "Deployment with 3 pods" and "Deployment with 1 pod" to "3 pods → 1 pod". */
 function describeTextChange(before: string, after: string): string {

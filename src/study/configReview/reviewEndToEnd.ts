@@ -1,3 +1,4 @@
+import { listImportedPools } from "../../importers/pooledServices.js";
 import {
   createModeledServiceResolver,
   listNeededUnmodeledServices,
@@ -5,7 +6,6 @@ import {
 } from "../../importers/graph/modeledSystem.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import type { ImportedService } from "../../importers/shared/importedService.js";
-import { listImportedPools } from "../../importers/toScenario.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import type { SystemEstimator } from "./systemEstimator.js";
 

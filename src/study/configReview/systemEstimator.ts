@@ -40,7 +40,7 @@ export function createSystemEstimator(catalog: PresetCatalog): SystemEstimator {
   return (system) => {
     const { services, entryPoints } = bypassUnmodeledServices(system);
     if (services.length === 0) return { failure: "no service could be modeled" };
-    const document = buildStackDocument(services, { entryPoints, topFields: system.scenarioFields });
+    const document = buildStackDocument(services, { entryPoints }, system.scenarioFields);
     const parsed = parseScenario(JSON.stringify(document), "the system", catalog);
     if ("problems" in parsed) return describeFailure(parsed.problems[0]!);
     const query = buildStackClusterDesigns(parsed.scenario, parsed.scenario.stack!);
