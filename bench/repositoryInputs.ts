@@ -5,7 +5,9 @@ export function repositoryFiles(services: number): Record<string, string> {
   for (let group = 0; group < groups; group++) {
     const names = ["web", "api", "search", "billing"].map((role) => `${role}-${group}`);
     for (const [i, name] of names.entries()) {
-      const calls = [names[i + 1] ? `http://${names[i + 1]}:8080` : `postgres://db-${group}.x.eu-west-1.rds.amazonaws.com/app`];
+      const calls = [
+        names[i + 1] ? `http://${names[i + 1]}:8080` : `postgres://db-${group}.x.eu-west-1.rds.amazonaws.com/app`,
+      ];
       Object.assign(files, workloadFiles(name, group * 4 + i, calls, i === 0));
     }
     files[`infra/db-${group}.tf`] =
@@ -26,7 +28,12 @@ resource "aws_db_instance" "this" {
   return files;
 }
 
-function workloadFiles(name: string, index: number, calls: readonly string[], isPublic: boolean): Record<string, string> {
+function workloadFiles(
+  name: string,
+  index: number,
+  calls: readonly string[],
+  isPublic: boolean,
+): Record<string, string> {
   const object = (apiVersion: string, kind: string, body: string): string =>
     `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: ${name}\n${body}`;
   const base: Record<string, string> = {
@@ -60,17 +67,32 @@ function workloadFiles(name: string, index: number, calls: readonly string[], is
             periodSeconds: ${10 + 5 * (index % 3)}
 `,
     ),
-    "service.yaml": object("v1", "Service", `spec:\n  type: ${isPublic ? "LoadBalancer" : "ClusterIP"}\n  selector:\n    app: ${name}\n  ports:\n    - port: 8080\n`),
-    "config.yaml": object("v1", "ConfigMap", `data:\n${calls.map((url, i) => `  BACKEND_${i}_URL: ${url}\n`).join("")}`),
+    "service.yaml": object(
+      "v1",
+      "Service",
+      `spec:\n  type: ${isPublic ? "LoadBalancer" : "ClusterIP"}\n  selector:\n    app: ${name}\n  ports:\n    - port: 8080\n`,
+    ),
+    "config.yaml": object(
+      "v1",
+      "ConfigMap",
+      `data:\n${calls.map((url, i) => `  BACKEND_${i}_URL: ${url}\n`).join("")}`,
+    ),
     "account.yaml": object("v1", "ServiceAccount", ""),
   };
   const overlay = (environment: string, replicas: number): Record<string, string> => ({
-    [`apps/${name}/overlays/${environment}/kustomization.yaml`]: "resources:\n  - ../../base\npatches:\n  - path: replicas.yaml\n",
-    [`apps/${name}/overlays/${environment}/replicas.yaml`]: object("apps/v1", "Deployment", `spec:\n  replicas: ${replicas}\n`),
+    [`apps/${name}/overlays/${environment}/kustomization.yaml`]:
+      "resources:\n  - ../../base\npatches:\n  - path: replicas.yaml\n",
+    [`apps/${name}/overlays/${environment}/replicas.yaml`]: object(
+      "apps/v1",
+      "Deployment",
+      `spec:\n  replicas: ${replicas}\n`,
+    ),
   });
   return {
     ...Object.fromEntries(Object.entries(base).map(([file, text]) => [`apps/${name}/base/${file}`, text])),
-    [`apps/${name}/base/kustomization.yaml`]: `resources:\n${Object.keys(base).map((file) => `  - ${file}\n`).join("")}`,
+    [`apps/${name}/base/kustomization.yaml`]: `resources:\n${Object.keys(base)
+      .map((file) => `  - ${file}\n`)
+      .join("")}`,
     ...overlay("dev", 1),
     ...overlay("staging", 1),
     ...overlay("prod", 1 + (index % 3)),

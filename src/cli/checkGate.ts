@@ -3,7 +3,11 @@ import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { joinWithAnd } from "../input/format/wordingHelpers.js";
-import { type ConfigReview, FINDING_SEVERITIES, type RevisionComparison } from "../results/configImportAndReviewSchemas.js";
+import {
+  type ConfigReview,
+  FINDING_SEVERITIES,
+  type RevisionComparison,
+} from "../results/configImportAndReviewSchemas.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 
 export const FAIL_ON_CONDITIONS = [...FINDING_SEVERITIES, "new-finding", "missed-target", "never"] as const;
@@ -25,7 +29,8 @@ export function parseFailOnFlag(flags: Flags): Condition[] {
     .flatMap((value) => value.split(","))
     .map((word) => {
       const folded = foldCaseAndSeparators(word.trim()).replace(/s$/, "");
-      const condition = SHORT_NAMES.get(folded) ?? FAIL_ON_CONDITIONS.find((name) => foldCaseAndSeparators(name) === folded);
+      const condition =
+        SHORT_NAMES.get(folded) ?? FAIL_ON_CONDITIONS.find((name) => foldCaseAndSeparators(name) === folded);
       if (condition === "new-finding" && flags.base === undefined)
         throw createInputError("--fail-on", "new-finding needs a revision to compare with", "--base main");
       if (condition) return condition;

@@ -48,7 +48,11 @@ export async function readSystemFromConfigFiles(paths: readonly string[], flags:
   return restrictToService(system, flags.service);
 }
 
-function restrictToService(system: ImportedSystem, name: unknown): ImportedSystem {
+/**
+ * Reduces a system to the service that `--service` names, if it is given.
+ * @throws InputError
+ */
+export function restrictToService(system: ImportedSystem, name: unknown): ImportedSystem {
   if (name === undefined) return system;
   const service = selectService(system, String(name));
   const entryPoints = [{ name: service.name, at: service.at, origin: "--service" }];

@@ -9,7 +9,8 @@ import { readSystemFromConfigFiles, restrictToService } from "./configImport.js"
 import type { Flags } from "./flags/flagHelpers.js";
 import { applyOverridesToSystem } from "./importOverrides.js";
 import { resolveBaseCommit } from "./repository/gitTree.js";
-import { createEmptyRepositoryError, listFolders, readRepository, readRepositoryAtCommit } from "./repository/readRepository.js";
+import { readBaseRevision } from "./repository/readBaseRevision.js";
+import { createEmptyRepositoryError, listFolders, readRepository } from "./repository/readRepository.js";
 import { clearProgressLine, createProgressLine } from "./terminal/progressLine.js";
 
 /** The review of a system and, with `--base`, its differences from that revision. */
@@ -37,14 +38,24 @@ export async function reviewConfigFiles(
     const commit = flags.base === undefined ? undefined : resolveBaseCommit(folder, String(flags.base));
     const system = await readRepository(paths, flags);
     const isEmpty = system.services.length === 0;
-    if (isEmpty && !commit && system.files.length === 0 && system.repository.scenarios.length > 0) return system.repository;
-    const before = commit === undefined ? undefined : await readRepositoryAtCommit(paths, flags, commit, system);
+    if (isEmpty && !commit && system.files.length === 0 && system.repository.scenarios.length > 0)
+      return system.repository;
+    const before = commit === undefined ? undefined : await readBaseRevision(paths, flags, commit, system);
     if (isEmpty && !before?.services.length) throw createEmptyRepositoryError(system);
     if (!before) return review(restrictToService(system, flags.service));
     const unusable = ["service", "nodes", "set"].find((flag) => flags[flag] !== undefined);
     if (unusable)
-      throw createInputError(`--${unusable}`, "cannot be used with --base, which compares whole systems; put corrections in hasim.yaml");
-    return compareRevisions({ name: nameRevision(String(flags.base)), commit: commit!, system: before }, system, catalog, rto, progress);
+      throw createInputError(
+        `--${unusable}`,
+        "cannot be used with --base, which compares whole systems; put corrections in hasim.yaml",
+      );
+    return compareRevisions(
+      { name: nameRevision(String(flags.base)), commit: commit!, system: before },
+      system,
+      catalog,
+      rto,
+      progress,
+    );
   } finally {
     clearProgressLine();
   }
@@ -59,4 +70,3 @@ function parseRtoFlag({ rto }: Flags): number | undefined {
   if ("value" in parsed) return parsed.value;
   throw createInputError("--rto", parsed.message, parsed.suggestion);
 }
-

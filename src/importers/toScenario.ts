@@ -123,7 +123,9 @@ export function formatServicesAsScenario(
 ): string {
   const [first] = services;
   const fields =
-    services.length === 1 && first!.design && !options.unmodeled?.length ? buildClusterFields(first!) : buildStackFields(services, options);
+    services.length === 1 && first!.design && !options.unmodeled?.length
+      ? buildClusterFields(first!)
+      : buildStackFields(services, options);
   return formatCommentedYaml([{ path: ["title"], value: title }, ...topFields, ...fields], heading);
 }
 

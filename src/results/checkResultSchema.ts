@@ -1,7 +1,12 @@
 import { z } from "zod";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
-import { type ConfigReview, configReviewSchema, type RevisionComparison, revisionComparisonSchema } from "./configImportAndReviewSchemas.js";
+import {
+  type ConfigReview,
+  configReviewSchema,
+  type RevisionComparison,
+  revisionComparisonSchema,
+} from "./configImportAndReviewSchemas.js";
 import { formatJson } from "./json.js";
 
 /** The schema of the `--json` output of `hasim check`. */

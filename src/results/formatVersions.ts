@@ -72,8 +72,15 @@ export const FILE_FORMAT_VERSION_HISTORY = {
   capacity: [INITIAL_VERSION, { version: "1.1", since: "0.3.0", adds: "capacityPerNode, minimumServed" }],
   "pool-capacity": [{ ...INITIAL_VERSION, since: "0.3.0" }],
   verify: [INITIAL_VERSION],
-  check: [INITIAL_VERSION, { version: "1.1", since: "0.2.0", adds: "review, moved" }, { version: "1.2", since: "0.3.0", adds: "review.repository, review.endToEnd, comparison" }],
-  import: [{ ...INITIAL_VERSION, since: "0.2.0" }, { version: "1.1", since: "0.3.0", adds: "repository" }],
+  check: [
+    INITIAL_VERSION,
+    { version: "1.1", since: "0.2.0", adds: "review, moved" },
+    { version: "1.2", since: "0.3.0", adds: "review.repository, review.endToEnd, comparison" },
+  ],
+  import: [
+    { ...INITIAL_VERSION, since: "0.2.0" },
+    { version: "1.1", since: "0.3.0", adds: "repository" },
+  ],
   fit: [
     { ...INITIAL_VERSION, since: "0.2.0" },
     { version: "1.1", since: "0.3.0", adds: "forecast, unknown, timeZone, serviceHours" },

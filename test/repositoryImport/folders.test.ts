@@ -2,10 +2,15 @@ import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { inferEnvironment } from "../../src/importers/repository/environments.js";
-import { type FileTree, MAX_REPOSITORY_BYTES, MAX_REPOSITORY_ENTRIES, openRepository } from "../../src/importers/repository/walkTree.js";
+import {
+  type FileTree,
+  MAX_REPOSITORY_BYTES,
+  MAX_REPOSITORY_ENTRIES,
+  openRepository,
+} from "../../src/importers/repository/walkTree.js";
 import { reviewRepository } from "../../src/index.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
-import { checkAsJson, git, commitAll, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, commitAll, git, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const SHOP = { "k8s/web.yaml": workload("web", 2, { API_URL: "http://api" }), "k8s/api.yaml": workload("api", 1) };
 const listNames = ({ review }) => review.services.map(({ name }) => name).sort();
@@ -36,15 +41,24 @@ describe("walking a folder", () => {
     symlinkSync("../shared/cache.txt", join(folder, "k8s/inside.yaml"));
     const result = await checkAsJson(folder);
     expect(listNames(result)).toEqual(["api", "inside", "web"]);
-    expect(result.review.repository.skipped.map(({ file }) => file).sort()).toEqual(["k8s/loop", "k8s/other.yaml", "linked"]);
+    expect(result.review.repository.skipped.map(({ file }) => file).sort()).toEqual([
+      "k8s/loop",
+      "k8s/other.yaml",
+      "linked",
+    ]);
   });
 
   it("reports an unreadable file without quoting it, and reads the rest", async () => {
-    const folder = writeRepository({ ...SHOP, "k8s/broken.yaml": "apiVersion: v1\nkind: Secret\ndata: {password: hunter2\n" });
+    const folder = writeRepository({
+      ...SHOP,
+      "k8s/broken.yaml": "apiVersion: v1\nkind: Secret\ndata: {password: hunter2\n",
+    });
     const { code, stdout } = await runIn(folder, "check . --json");
     const result = JSON.parse(stdout);
     expect([code, listNames(result)]).toEqual([1, ["api", "web"]]);
-    expect(result.review.findings).toContainEqual(expect.objectContaining({ code: "cannot-be-read", file: "k8s/broken.yaml" }));
+    expect(result.review.findings).toContainEqual(
+      expect.objectContaining({ code: "cannot-be-read", file: "k8s/broken.yaml" }),
+    );
     expect(stdout).not.toContain("hunter2");
   });
 
@@ -58,7 +72,10 @@ describe("walking a folder", () => {
   it("says what a folder without services holds", async () => {
     const empty = await runIn(writeRepository({ "README.md": "# Hello\n" }), "check .");
     expect([empty.code, empty.stderr]).toEqual([2, expect.stringContaining("has no Terraform, Kubernetes")]);
-    const bicep = await runIn(writeRepository({ "main.bicep": "resource a 'Microsoft.Web/sites@2022-09-01' = {}\n" }), "run .");
+    const bicep = await runIn(
+      writeRepository({ "main.bicep": "resource a 'Microsoft.Web/sites@2022-09-01' = {}\n" }),
+      "run .",
+    );
     expect([bicep.code, bicep.stderr]).toEqual([2, expect.stringMatching(/main\.bicep.*Bicep/)]);
   });
 
@@ -75,7 +92,9 @@ describe("walking a folder", () => {
       readBytes: () => new Uint8Array(),
       readLink: () => "",
     });
-    expect(() => openRepository([createTree(MAX_REPOSITORY_ENTRIES + 1, 0)], String)).toThrow("more than 200,000 files");
+    expect(() => openRepository([createTree(MAX_REPOSITORY_ENTRIES + 1, 0)], String)).toThrow(
+      "more than 200,000 files",
+    );
     const { files } = openRepository([createTree(5, MAX_REPOSITORY_BYTES / 4)], String);
     expect(() => files.paths.map(files.read)).toThrow("more than 128 MiB");
   });
@@ -102,8 +121,14 @@ describe("environments", () => {
   it("reads production by default and says so, or the one that --env names", async () => {
     const folder = inEach("dev", "production", "staging");
     expect((await runIn(folder, "check .")).stdout).toMatch(/Environment +prod, because it is the production/);
-    for (const [flags, file] of [["", "production"], ["--env prod", "production"], ["--env Staging", "staging"]])
-      expect((await checkAsJson(folder, flags)).review.files).toEqual([{ file: `envs/${file}/web.yaml`, format: "Kubernetes" }]);
+    for (const [flags, file] of [
+      ["", "production"],
+      ["--env prod", "production"],
+      ["--env Staging", "staging"],
+    ])
+      expect((await checkAsJson(folder, flags)).review.files).toEqual([
+        { file: `envs/${file}/web.yaml`, format: "Kubernetes" },
+      ]);
   });
 
   it.each([
@@ -119,14 +144,23 @@ describe("environments", () => {
 describe("the end-to-end downtime", () => {
   it("is that of the needed services in series", async () => {
     const settings = "services:\n  web: {availability: 99.9%}\n  api: {availability: 99.5%}\n";
-    const folder = writeRepository({ ...SHOP, "k8s/grafana.yaml": workload("grafana", 1, {}, "grafana/grafana"), "hasim.yaml": settings });
+    const folder = writeRepository({
+      ...SHOP,
+      "k8s/grafana.yaml": workload("grafana", 1, {}, "grafana/grafana"),
+      "hasim.yaml": settings,
+    });
     const { endToEnd } = (await checkAsJson(folder)).review;
     expect(endToEnd.downtimePerYear / ((1 - 0.999 * 0.995) * YEAR)).toBeCloseTo(1, 6);
-    expect(endToEnd.dependencies).toEqual([expect.objectContaining({ from: "web", to: "api", file: "k8s/web.yaml", line: 14 })]);
+    expect(endToEnd.dependencies).toEqual([
+      expect.objectContaining({ from: "web", to: "api", file: "k8s/web.yaml", line: 14 }),
+    ]);
   });
 
   it("names a needed service that is unknown, and then never denies single points of failure", async () => {
-    const folder = writeRepository({ "web.yaml": workload("web", 3, { DATABASE_URL: "postgres://u:hunter2@orders-db:5432/x" }), "api.yaml": workload("api", 2) });
+    const folder = writeRepository({
+      "web.yaml": workload("web", 3, { DATABASE_URL: "postgres://u:hunter2@orders-db:5432/x" }),
+      "api.yaml": workload("api", 2),
+    });
     const imported = await runIn(folder, "import . --out app.yml");
     expect(imported.code).toBe(0);
     for (const command of ["check .", "run . --max-events 20000", "run app.yml --max-events 20000"]) {

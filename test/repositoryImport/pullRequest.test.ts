@@ -16,8 +16,14 @@ const comment = (folder: string, flags = "") => runIn(folder, `check . --base ma
 describe("check --base", () => {
   it.each([
     ["nothing", {}],
-    ["a comment, an image tag and a moved file", { "k8s/api.yaml": null, "zz/api.yaml": `# The API\n\n${workload("api", 2, {}, "shop/api:2")}` }],
-    ["a variable of a service that users do not need", { "k8s/grafana.yaml": workload("grafana", 1, { A: "b" }, "grafana/grafana") }],
+    [
+      "a comment, an image tag and a moved file",
+      { "k8s/api.yaml": null, "zz/api.yaml": `# The API\n\n${workload("api", 2, {}, "shop/api:2")}` },
+    ],
+    [
+      "a variable of a service that users do not need",
+      { "k8s/grafana.yaml": workload("grafana", 1, { A: "b" }, "grafana/grafana") },
+    ],
   ])("says in one line that changing %s moves nothing", async (_, files) => {
     const folder = change(files);
     const { code, stdout } = await comment(folder, "--fail-on note,missed-target");
@@ -54,15 +60,23 @@ describe("check --base", () => {
     expect(before / YEAR).toBeCloseTo(1 - 0.999 * 0.999, 9);
     expect(after / YEAR).toBeCloseTo(1 - 0.999 * 0.998 * 0.995, 9);
     expect(comparison.changes.reduce((sum, one) => sum + one.downtimePerYear, 0)).toBeCloseTo(after - before, 3);
-    expect(comparison.changes).toContainEqual(expect.objectContaining({ subject: "web", text: "now depends on tax", file: "k8s/web.yaml", line: 15 }));
+    expect(comparison.changes).toContainEqual(
+      expect.objectContaining({ subject: "web", text: "now depends on tax", file: "k8s/web.yaml", line: 15 }),
+    );
     const { code, stdout } = await comment(folder, "--fail-on missed-target");
     expect([code, stdout]).toEqual([1, expect.stringMatching(/\+\\\$200\/month, 1 target missed/)]);
   });
 
   it("lists resolved findings, and does not gate on old ones", async () => {
     const base = { ...SHOP, "k8s/api.yaml": workload("api", 1), "k8s/mail.yaml": workload("mail", 1) };
-    const { code, stdout } = await comment(change({ "k8s/api.yaml": null, "k8s/web.yaml": workload("web", 2) }, base), "--fail-on warning");
-    expect([code, stdout]).toEqual([0, expect.stringMatching(/hasim: −[\s\S]*Resolved findings[\s\S]*no redundancy: api/)]);
+    const { code, stdout } = await comment(
+      change({ "k8s/api.yaml": null, "k8s/web.yaml": workload("web", 2) }, base),
+      "--fail-on warning",
+    );
+    expect([code, stdout]).toEqual([
+      0,
+      expect.stringMatching(/hasim: −[\s\S]*Resolved findings[\s\S]*no redundancy: api/),
+    ]);
   });
 
   it("does not count what happened on the base branch meanwhile", async () => {
@@ -85,7 +99,10 @@ describe("check --base", () => {
   });
 
   it.each([
-    ["--base mian", 'is not a branch, tag or commit in this clone; if the clone is shallow, fetch it first; try "main"'],
+    [
+      "--base mian",
+      'is not a branch, tag or commit in this clone; if the clone is shallow, fetch it first; try "main"',
+    ],
     ["--base=--output=x", "is not a branch"],
     ["--fail-on new-finding", "needs a revision to compare with"],
     ["--base main --fail-on warnign", 'try "warning"'],

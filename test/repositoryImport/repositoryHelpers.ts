@@ -14,11 +14,15 @@ export function writeRepository(files: Record<string, string | null>, folder = c
 }
 
 export const git = (folder: string, ...args: string[]): string =>
-  execFileSync("git", ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false", ...args], {
-    cwd: folder,
-    encoding: "utf8",
-    stdio: "pipe",
-  });
+  execFileSync(
+    "git",
+    ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false", ...args],
+    {
+      cwd: folder,
+      encoding: "utf8",
+      stdio: "pipe",
+    },
+  );
 
 /** Makes a folder a git repository whose branch `main` has all its files. */
 export function commitAll(folder: string): string {
@@ -34,7 +38,12 @@ export const checkAsJson = async (folder: string, flags = "") =>
   JSON.parse((await runIn(folder, `check . --json ${flags}`.trim())).stdout);
 
 /** A Deployment and its Service. `replicas` is on line 5 and the first variable on line 14. */
-export const workload = (name: string, replicas: number, env: Record<string, string> = {}, image = `shop/${name}`) => `apiVersion: apps/v1
+export const workload = (
+  name: string,
+  replicas: number,
+  env: Record<string, string> = {},
+  image = `shop/${name}`,
+) => `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: ${name}}
 spec:

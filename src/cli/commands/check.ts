@@ -8,6 +8,7 @@ import { sha256Hex } from "../../parallel/serializedTask.js";
 import { checkStackPlanRequest } from "../../planner/stack/createStackPlan.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
 import { diffConfigReviews } from "../../report/configReview/baselineDiff.js";
+import { buildComparisonSections } from "../../report/configReview/comparisonText.js";
 import { buildConfigReviewSections } from "../../report/configReview/reviewText.js";
 import { formatSarif } from "../../report/configReview/sarif.js";
 import {
@@ -22,9 +23,7 @@ import { formatJson } from "../../results/json.js";
 import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";
 import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
-import { buildComparisonSections } from "../../report/configReview/comparisonText.js";
 import { FAIL_ON_CONDITIONS, isGateFailed, parseFailOnFlag } from "../checkGate.js";
-import { reviewConfigFiles, type SystemReview } from "../reviewConfigFiles.js";
 import { booleanFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
@@ -32,6 +31,7 @@ import { readFileLines, readInputText } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { reviewConfigFiles, type SystemReview } from "../reviewConfigFiles.js";
 import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
 import { formatCheckOutputForSloFile } from "../sloDefinitionFiles.js";
 import { ExitCode } from "../terminal/exitCodes.js";
@@ -46,7 +46,8 @@ export const builder = (yargs: Argv): Argv =>
     .positional("scenarios", {
       type: "string",
       array: true,
-      describe: "A repository's folder, scenario files, or the config files, manifests or Terraform plans of one system.",
+      describe:
+        "A repository's folder, scenario files, or the config files, manifests or Terraform plans of one system.",
       demandOption: true,
     })
     .option("rto", stringFlag("Findings:", "Report a failover that takes longer than this, such as 30s."))
@@ -72,7 +73,10 @@ export async function handler(flags: Flags): Promise<number> {
   const sarifFile = validateOutputPathFlag(flags, "sarif", [".sarif", ".json"]);
   const gate = parseFailOnFlag(flags);
   if (flags.base !== undefined && flags.diff !== undefined)
-    throw createInputError("--diff", "compares with a saved baseline, and --base with a git revision; remove one of them");
+    throw createInputError(
+      "--diff",
+      "compares with a saved baseline, and --base with a git revision; remove one of them",
+    );
   const before = flags.diff === undefined ? undefined : readSavedReview(String(flags.diff));
   const { valid, problems, review, comparison, scenarioCount } = await checkFiles(flags);
   const changes = before && review && diffConfigReviews(before, JSON.parse(formatJson(review)));
@@ -100,7 +104,9 @@ export async function handler(flags: Flags): Promise<number> {
           renderDocument(
             [
               style.markdown ? buildInputErrorSection(output.problems) : [],
-              ...(output.review && output.comparison ? buildComparisonSections(output.review, output.comparison, style) : []),
+              ...(output.review && output.comparison
+                ? buildComparisonSections(output.review, output.comparison, style)
+                : []),
               ...(output.review && (!output.comparison || flags.details)
                 ? buildConfigReviewSections(output.review, output.changes, style, flags.details === true)
                 : []),

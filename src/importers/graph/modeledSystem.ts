@@ -39,10 +39,15 @@ export function bypassUnmodeledServices(graph: ServiceGraph): Omit<ServiceGraph,
   return {
     services: graph.services.map((service) => {
       const edges = (service.dependsOn ?? []).flatMap(bypass).filter(({ name }) => name !== service.name);
-      return { ...service, dependsOn: withoutRepeats(edges.sort((a, b) => Number(a.isSoft ?? 0) - Number(b.isSoft ?? 0))) };
+      return {
+        ...service,
+        dependsOn: withoutRepeats(edges.sort((a, b) => Number(a.isSoft ?? 0) - Number(b.isSoft ?? 0))),
+      };
     }),
     entryPoints: [
-      ...new Map(graph.entryPoints.flatMap((entry) => resolve(entry.name).map((name) => [name, { ...entry, name }] as const))).values(),
+      ...new Map(
+        graph.entryPoints.flatMap((entry) => resolve(entry.name).map((name) => [name, { ...entry, name }] as const)),
+      ).values(),
     ],
   };
 }

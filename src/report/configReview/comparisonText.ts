@@ -1,10 +1,26 @@
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import type {
+  ConfigReview,
+  ConfigReviewFinding,
+  RevisionComparison,
+} from "../../results/configImportAndReviewSchemas.js";
 import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
-import type { ConfigReview, ConfigReviewFinding, RevisionComparison } from "../../results/configImportAndReviewSchemas.js";
 import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
-import { code, headline, type Inline, list, muted, paragraph, type Section, strong, table, titledSection, verdictMark } from "../format/document.js";
+import {
+  code,
+  headline,
+  type Inline,
+  list,
+  muted,
+  paragraph,
+  type Section,
+  strong,
+  table,
+  titledSection,
+  verdictMark,
+} from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { describeTarget, formatMonthlyCost, nameEntryPoints } from "./endToEndText.js";
 import { countFindings, formatSeconds, markCodeSpans } from "./findingText.js";
@@ -19,7 +35,8 @@ const MAX_LISTED = 10;
 
 type Pair = RevisionComparison["costPerYear"];
 
-const subtract = ({ before, after }: Pair): number | null => (before === null || after === null ? null : after - before);
+const subtract = ({ before, after }: Pair): number | null =>
+  before === null || after === null ? null : after - before;
 
 const withSign = (value: number | null, min: number, format: (size: number) => string): string | undefined =>
   value === null || Math.abs(value) < min ? undefined : `${value < 0 ? "−" : "+"}${format(Math.abs(value))}`;
@@ -31,7 +48,11 @@ const formatCostChange = (perYear: number | null, currency: string): string | un
   withSign(perYear, MIN_COST_PER_YEAR, (size) => formatMonthlyCost(size, currency));
 
 /** Builds the pull request comment: how downtime, cost and findings differ from the base. It is one line if none does. */
-export function buildComparisonSections(review: ConfigReview, comparison: RevisionComparison, style: TerminalStyle): Section[] {
+export function buildComparisonSections(
+  review: ConfigReview,
+  comparison: RevisionComparison,
+  style: TerminalStyle,
+): Section[] {
   const { base, downtimePerYear, newFindings, resolvedFindings, newlyMissedTargets, newlyMetTargets } = comparison;
   const { currency, unmodeled } = review.endToEnd!;
   const environment = review.repository?.environment?.name;
@@ -49,7 +70,12 @@ export function buildComparisonSections(review: ConfigReview, comparison: Revisi
   );
   const targets = [...newlyMissedTargets, ...newlyMetTargets];
   const newlyUnknown = changes.filter(({ subject }) => unknown.has(subject)).map(({ subject }) => subject);
-  if (!downtime && !cost && !isNewlyKnown && newFindings.length + resolvedFindings.length + targets.length + newlyUnknown.length === 0)
+  if (
+    !downtime &&
+    !cost &&
+    !isNewlyKnown &&
+    newFindings.length + resolvedFindings.length + targets.length + newlyUnknown.length === 0
+  )
     return [[paragraph(`hasim: no change in downtime, cost or findings${where} compared with ${base}.`)]];
   const summary = flattenAndDropFalsy(
     downtime ? `${downtime} of downtime` : describeUnchangedDowntime(downtimePerYear),
@@ -69,13 +95,27 @@ export function buildComparisonSections(review: ConfigReview, comparison: Revisi
     [headline(`hasim: ${summary.join(", ")}`)],
     [buildTotalsTable(comparison, currency)],
     flattenAndDropFalsy(
-      list(targets.map((target) => [verdictMark(target.isMet), " ", strong(target.isMet ? "Target now met:" : "Target missed:"), ` ${describeTarget(target)}.`])),
-      unknown.size > 0 && paragraph([strong("Not included:"), ` ${formatDistinctNames([...unknown])}, which users need but hasim cannot model.`]),
+      list(
+        targets.map((target) => [
+          verdictMark(target.isMet),
+          " ",
+          strong(target.isMet ? "Target now met:" : "Target missed:"),
+          ` ${describeTarget(target)}.`,
+        ]),
+      ),
+      unknown.size > 0 &&
+        paragraph([
+          strong("Not included:"),
+          ` ${formatDistinctNames([...unknown])}, which users need but hasim cannot model.`,
+        ]),
       downtimePerYear.after === null && paragraph(`The downtime is unknown: ${review.endToEnd!.whyNotEstimated}.`),
     ),
     buildChangesSection(changes, base, currency),
     titledSection("New findings", list(listFindings(newFindings, (group) => describeNewFindings(group, style)))),
-    titledSection("Resolved findings", list(listFindings(resolvedFindings, (group) => describeResolvedFindings(group, base)))),
+    titledSection(
+      "Resolved findings",
+      list(listFindings(resolvedFindings, (group) => describeResolvedFindings(group, base))),
+    ),
     [paragraph(muted(footer.join(" ")))],
   ];
 }
@@ -85,7 +125,10 @@ function describeUnchangedDowntime({ before, after }: Pair): string {
   return before === null ? `${formatSeconds(after)}/year of downtime (new)` : "same downtime";
 }
 
-function buildTotalsTable({ base, downtimePerYear, costPerYear, downtimeCostPerYear }: RevisionComparison, currency: string) {
+function buildTotalsTable(
+  { base, downtimePerYear, costPerYear, downtimeCostPerYear }: RevisionComparison,
+  currency: string,
+) {
   const row = (label: string, pair: Pair, format: (value: number) => string, change = ""): string[][] =>
     pair.before === null && pair.after === null
       ? []
@@ -94,7 +137,12 @@ function buildTotalsTable({ base, downtimePerYear, costPerYear, downtimeCostPerY
     row(label, pair, (value) => formatMonthlyCost(value, currency), formatCostChange(subtract(pair), currency));
   return table(
     [
-      ...row("Downtime", downtimePerYear, (value) => `${formatSeconds(value)}/year`, formatDowntimeChange(subtract(downtimePerYear))),
+      ...row(
+        "Downtime",
+        downtimePerYear,
+        (value) => `${formatSeconds(value)}/year`,
+        formatDowntimeChange(subtract(downtimePerYear)),
+      ),
       ...row("Availability", downtimePerYear, formatDowntimeAsAvailability),
       ...costRow("Infrastructure cost", costPerYear),
       ...costRow("Cost of downtime", downtimeCostPerYear),
@@ -104,12 +152,16 @@ function buildTotalsTable({ base, downtimePerYear, costPerYear, downtimeCostPerY
 }
 
 function buildChangesSection(changes: RevisionComparison["changes"], base: string, currency: string): Section {
-  const getSize = ({ downtimePerYear }: RevisionComparison["changes"][number]): number => Math.abs(downtimePerYear ?? 0);
+  const getSize = ({ downtimePerYear }: RevisionComparison["changes"][number]): number =>
+    Math.abs(downtimePerYear ?? 0);
   const items = changes
     .toSorted((a, b) => getSize(b) - getSize(a))
     .slice(0, MAX_LISTED)
     .map((change): Inline => {
-      const effects = flattenAndDropFalsy(formatDowntimeChange(change.downtimePerYear), formatCostChange(change.costPerYear, currency));
+      const effects = flattenAndDropFalsy(
+        formatDowntimeChange(change.downtimePerYear),
+        formatCostChange(change.costPerYear, currency),
+      );
       return [
         ...(effects.length > 0 ? [strong(`${effects.join(", ")}:`), " "] : []),
         `${change.subject}, ${change.text} (`,
@@ -118,7 +170,10 @@ function buildChangesSection(changes: RevisionComparison["changes"], base: strin
       ];
     });
   const more = changes.length - MAX_LISTED;
-  return titledSection("Causes", list(more > 0 ? [...items, `and ${formatCountWithNoun(more, "more change")}`] : items));
+  return titledSection(
+    "Causes",
+    list(more > 0 ? [...items, `and ${formatCountWithNoun(more, "more change")}`] : items),
+  );
 }
 
 type FindingGroup = readonly [ConfigReviewFinding, ...ConfigReviewFinding[]];
@@ -127,12 +182,17 @@ type FindingGroup = readonly [ConfigReviewFinding, ...ConfigReviewFinding[]];
 function listFindings(findings: readonly ConfigReviewFinding[], describe: (group: FindingGroup) => Inline): Inline[] {
   const groups = groupAlikeFindings(findings);
   const rest = groups.slice(MAX_LISTED).flat();
-  return [...groups.slice(0, MAX_LISTED).map(describe), ...(rest.length > 0 ? [`and ${countFindings(rest)} more`] : [])];
+  return [
+    ...groups.slice(0, MAX_LISTED).map(describe),
+    ...(rest.length > 0 ? [`and ${countFindings(rest)} more`] : []),
+  ];
 }
 
 function describeNewFindings([first, ...others]: FindingGroup, style: TerminalStyle): Inline {
   const severity = first.severity[0]!.toUpperCase() + first.severity.slice(1);
-  const likewise = others.slice(0, MAX_LISTED).flatMap((other, i) => [i === 0 ? " Also " : ", ", `${other.service} (`, code(formatSourceLocation(other)), ")"]);
+  const likewise = others
+    .slice(0, MAX_LISTED)
+    .flatMap((other, i) => [i === 0 ? " Also " : ", ", `${other.service} (`, code(formatSourceLocation(other)), ")"]);
   const more = others.length > MAX_LISTED ? ` and ${others.length - MAX_LISTED} more` : "";
   return [
     strong(`${severity}:`),

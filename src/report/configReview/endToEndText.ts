@@ -9,10 +9,19 @@ import { groupBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
-import { type Inline, muted, paragraph, preformatted, type Section, table, titledSection, verdictMark, warning } from "../format/document.js";
-import { formatSeconds } from "./findingText.js";
+import {
+  type Inline,
+  muted,
+  paragraph,
+  preformatted,
+  type Section,
+  table,
+  titledSection,
+  verdictMark,
+  warning,
+} from "../format/document.js";
 import { measureLine, wrapInline } from "../format/wrapInline.js";
-
+import { formatSeconds } from "./findingText.js";
 
 export const formatMonthlyCost = (perYear: number, currency: string): string =>
   `${formatRoughMoney(perYear / 12, currency)}/month`;
@@ -27,7 +36,8 @@ export function nameEntryPoints({ entryPoints }: EndToEndReview): string {
 export function describeEndToEnd(endToEnd: EndToEndReview): string {
   const { downtimePerYear, whyNotEstimated, unmodeled, entryPoints } = endToEnd;
   if (downtimePerYear === null) return `End-to-end downtime is unknown: ${whyNotEstimated}.`;
-  const missing = unmodeled.length > 0 ? `, not counting ${formatDistinctNames(unmodeled.map(({ name }) => name))}` : "";
+  const missing =
+    unmodeled.length > 0 ? `, not counting ${formatDistinctNames(unmodeled.map(({ name }) => name))}` : "";
   const each = entryPoints.flatMap((entry) => entry.downtimePerYear ?? []);
   if (entryPoints.length === 1 || each.length === 0)
     return `Expected downtime of ${nameEntryPoints(endToEnd)}: ${formatSeconds(downtimePerYear)}/year${missing}.`;
@@ -59,16 +69,22 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
   const { downtimePerYear, costPerYear, downtimeCostPerYear, currency, unmodeled, entryPoints, pools } = endToEnd;
   const { environment } = review.repository ?? {};
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
-  const scope = entryPoints.length > 1 ? ` for all entry points at once (${formatSeconds(downtimePerYear ?? 0)}/year down)` : "";
+  const scope =
+    entryPoints.length > 1 ? ` for all entry points at once (${formatSeconds(downtimePerYear ?? 0)}/year down)` : "";
   const bound = unmodeled.length > 0 ? "at most " : "";
   return [
     table([
-      ...row("Availability", downtimePerYear !== null && `${bound}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`),
+      ...row(
+        "Availability",
+        downtimePerYear !== null && `${bound}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`,
+      ),
       ...endToEnd.targets.flatMap((target) => row("Target", [verdictMark(target.isMet), ` ${describeTarget(target)}`])),
       ...row(
         "Not modeled",
         unmodeled.length > 0 &&
-          warning(`${formatDistinctNames(unmodeled.map(({ name }) => name))} (needed; describe ${unmodeled.length > 1 ? "them" : "it"} in hasim.yaml)`),
+          warning(
+            `${formatDistinctNames(unmodeled.map(({ name }) => name))} (needed; describe ${unmodeled.length > 1 ? "them" : "it"} in hasim.yaml)`,
+          ),
       ),
       ...row("Single points of failure", describeSinglePoints(review)),
       ...row(
@@ -123,7 +139,12 @@ function listTreeRows(endToEnd: EndToEndReview): TreeRow[] {
     });
     const base = inner.slice(0, 3 * (MAX_INDENT_LEVELS - 1));
     for (const [i, edge] of children.entries())
-      visit(edge.to, edge, base + (i < children.length - 1 ? "├─ " : "└─ "), base + (i < children.length - 1 ? "│  " : "   "));
+      visit(
+        edge.to,
+        edge,
+        base + (i < children.length - 1 ? "├─ " : "└─ "),
+        base + (i < children.length - 1 ? "│  " : "   "),
+      );
   };
   for (const entry of endToEnd.entryPoints) visit(entry.name, entry, "", "");
   return rows;
@@ -137,9 +158,13 @@ const wrapPlain = (text: string, width: number): string[] =>
 /** Draws the rows with the evidence in a third column or, if that does not fit, on lines of its own. */
 function drawTree(body: readonly TreeRow[], width: number): string[] {
   const rows = [{ branch: "", continuation: "", name: "Service", figure: "Causes", evidence: "Found at" }, ...body];
-  const widest = (getText: (row: TreeRow) => string): number => rows.reduce((max, row) => Math.max(max, measure(getText(row))), 0);
+  const widest = (getText: (row: TreeRow) => string): number =>
+    rows.reduce((max, row) => Math.max(max, measure(getText(row))), 0);
   const figureWidth = widest(({ figure }) => figure);
-  const nameWidth = Math.min(widest(({ branch, name }) => branch + name), width - figureWidth - 4);
+  const nameWidth = Math.min(
+    widest(({ branch, name }) => branch + name),
+    width - figureWidth - 4,
+  );
   const margin = nameWidth + figureWidth + 4;
   const isBeside = margin + widest(({ evidence }) => evidence.split(" (")[0]!) <= width - 2;
   return rows.flatMap(({ branch, continuation, name, figure, evidence }, i) => {
@@ -166,9 +191,15 @@ export function buildDependencySections(endToEnd: EndToEndReview): Section[] {
     const why = group.length > 1 ? role.replace(/need it$/, "need them") : role;
     return `${group.length > 12 ? formatCountWithNoun(group.length, "service") : group.map(({ name }) => name).join(", ")} (${why})`;
   });
-  const legend = "“Causes” is the downtime per year that users would be spared if that service never failed. To correct an entry point or a dependency, use hasim.yaml.";
+  const legend =
+    "“Causes” is the downtime per year that users would be spared if that service never failed. To correct an entry point or a dependency, use hasim.yaml.";
   return [
-    rows.length === 0 ? [] : titledSection("What users depend on", preformatted((width) => drawTree(rows, width))),
+    rows.length === 0
+      ? []
+      : titledSection(
+          "What users depend on",
+          preformatted((width) => drawTree(rows, width)),
+        ),
     flattenAndDropFalsy(
       others.length > 0 && paragraph(`Not counted: ${others.join("; ")}.`, { indent: 2 }),
       rows.length > 0 && paragraph(muted(legend), { indent: 2 }),

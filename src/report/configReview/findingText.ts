@@ -92,7 +92,11 @@ export function buildFindingSection(
     })),
     others.length > maxOthers && {
       label: maxOthers === 0 || style.markdown ? "Also" : "",
-      value: [{ text: `${maxOthers > 0 ? "and " : ""}${formatDistinctNames(others.slice(maxOthers).map(({ service }) => service))}` }],
+      value: [
+        {
+          text: `${maxOthers > 0 ? "and " : ""}${formatDistinctNames(others.slice(maxOthers).map(({ service }) => service))}`,
+        },
+      ],
     },
   );
   if (style.markdown) {

@@ -1,9 +1,9 @@
+import { getFolder } from "../../importers/repository/paths.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
 import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";
 import type { RepositoryReview } from "../../results/systemReviewSchemas.js";
-import { getFolder } from "../../importers/repository/paths.js";
 import { list, type Section, titledSection } from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { markCodeSpans } from "./findingText.js";
@@ -29,7 +29,9 @@ export function buildRepositoryFileSections(
       `${nameFiles(group, isComplete)}: `,
       ...markCodeSpans(reason, style),
     ]);
-  const read = [...groupBy(files, ({ format }) => format)].map(([format, group]) => `${format}: ${nameFiles(group, isComplete)}`);
+  const read = [...groupBy(files, ({ format }) => format)].map(
+    ([format, group]) => `${format}: ${nameFiles(group, isComplete)}`,
+  );
   return [
     titledSection("Read", list(read)),
     titledSection("Not read, so the system may be incomplete", list(byReason(repository.unsupported))),

@@ -1,14 +1,13 @@
+import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
+import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
 import { code, headline, list, muted, paragraph, type Section, table, titledSection } from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
-import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
-import { buildDependencySections, buildEndToEndFacts, describeEndToEnd } from "./endToEndText.js";
-import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
+import { buildDependencySections, buildEndToEndFacts, describeEndToEnd } from "./endToEndText.js";
 import {
   buildFindingSection,
   countFindings,
@@ -16,10 +15,13 @@ import {
   formatFailoverTime,
   markCodeSpans,
 } from "./findingText.js";
+import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 
 /** Names the config files, or counts them if there are many. */
 export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
-  files.length > 3 || files.length === 0 ? formatCountWithNoun(files.length, "file") : joinWithAnd(files.map(({ file }) => file));
+  files.length > 3 || files.length === 0
+    ? formatCountWithNoun(files.length, "file")
+    : joinWithAnd(files.map(({ file }) => file));
 
 /** Describes the only service, or names the formats and counts the services. */
 export const describeImportedSystem = ({ files, services }: ConfigImportSummary): string =>
@@ -34,7 +36,11 @@ export const listAssumptions = ({ services }: ConfigImportSummary): string[] =>
 const MAX_LIMITS = 12;
 
 /** Builds the lists of what the files do not say, and of what they say that the model leaves out. */
-export function buildImportLimitSections(imported: ConfigImportSummary, style: TerminalStyle, isShort = false): Section[] {
+export function buildImportLimitSections(
+  imported: ConfigImportSummary,
+  style: TerminalStyle,
+  isShort = false,
+): Section[] {
   const abridge = <T>(items: readonly T[]): (T | string)[] =>
     isShort && items.length > MAX_LIMITS + 1
       ? [...items.slice(0, MAX_LIMITS), `and ${items.length - MAX_LIMITS} more (--details lists them)`]
@@ -92,7 +98,9 @@ function buildFindingSections({ findings, endToEnd }: ConfigReview, style: Termi
   const about = formatDistinctNames(hidden.map(({ service, file }) => service || file));
   return [
     ...shown.map((group) => buildFindingSection(group, style, isShort ? MAX_ALIKE_FINDINGS : findings.length)),
-    hidden.length > 0 ? [paragraph([`Not shown: ${countFindings(hidden)} about ${about}. To see them: `, code("--details")])] : [],
+    hidden.length > 0
+      ? [paragraph([`Not shown: ${countFindings(hidden)} about ${about}. To see them: `, code("--details")])]
+      : [],
   ];
 }
 
@@ -114,7 +122,9 @@ export function buildConfigReviewSections(
   const isShort = repository !== undefined && !isDetailed;
   const opening = endToEnd
     ? [
-        repository ? [headline(describeEndToEnd(endToEnd)), paragraph(found), checked] : [headline(found), checked, paragraph(describeEndToEnd(endToEnd))],
+        repository
+          ? [headline(describeEndToEnd(endToEnd)), paragraph(found), checked]
+          : [headline(found), checked, paragraph(describeEndToEnd(endToEnd))],
         buildEndToEndFacts(review),
         ...buildDependencySections(endToEnd),
       ]

@@ -1,5 +1,5 @@
-import { listImportedPools } from "../../importers/pooledServices.js";
 import type { ImportedEntryPoint } from "../../importers/graph/entryPoints.js";
+import { listImportedPools } from "../../importers/pooledServices.js";
 import type { ImportedDependency, ImportedPool, ImportedService } from "../../importers/shared/importedService.js";
 import {
   getStackFields,
@@ -114,8 +114,16 @@ function listChanges(before: EstimatedSystem, after: EstimatedSystem): SystemCha
       return { subject: name, text: "removed", at, isRemoval: true, apply };
     });
   const isGrowing = ({ subject }: SystemChange): boolean =>
-    countHosts(listImportedPools(after.services).find(({ name }) => name === subject)) > countHosts(oldPools.get(subject));
-  return [...pools.filter(isGrowing), ...added, ...modified, ...moved, ...removed, ...pools.filter((pool) => !isGrowing(pool))];
+    countHosts(listImportedPools(after.services).find(({ name }) => name === subject)) >
+    countHosts(oldPools.get(subject));
+  return [
+    ...pools.filter(isGrowing),
+    ...added,
+    ...modified,
+    ...moved,
+    ...removed,
+    ...pools.filter((pool) => !isGrowing(pool)),
+  ];
 }
 
 const countHosts = (pool: ImportedPool | undefined): number => Number(pool?.fields.hosts?.value ?? 0);
@@ -142,7 +150,9 @@ type Described = Pick<ImportedService, "fields" | "domains">;
 const formatValue = (value: unknown): string => (typeof value === "string" ? value : JSON.stringify(value));
 
 const listValues = (item: Described): Map<string, string> =>
-  new Map(listImportedServiceFields(item).map(([path, value]) => [path, formatValue(importedValueToScenarioNotation(value))]));
+  new Map(
+    listImportedServiceFields(item).map(([path, value]) => [path, formatValue(importedValueToScenarioNotation(value))]),
+  );
 
 const describeValues = (item: Described): string => JSON.stringify([[...listValues(item)].sort(), item.domains ?? []]);
 
@@ -167,7 +177,9 @@ function describeServiceChange(
   after: ImportedService,
 ): Pick<SystemChange, "text" | "at" | "isRemoval"> | undefined {
   const listMissing = (from: ImportedService, other: ImportedService): ImportedDependency[] =>
-    (from.dependsOn ?? []).filter((edge) => !other.dependsOn?.some((known) => describeEdge(known) === describeEdge(edge)));
+    (from.dependsOn ?? []).filter(
+      (edge) => !other.dependsOn?.some((known) => describeEdge(known) === describeEdge(edge)),
+    );
   const [gained, lost] = [listMissing(after, before), listMissing(before, after)];
   const [old, now] = [before, after].map(getEffectiveValues) as [Described, Described];
   const fields = listChangedFields(old, now);
@@ -176,7 +188,8 @@ function describeServiceChange(
   const settings = unique(fields.flatMap(({ setting, at, text }) => (setting && at ? `${setting} ${text}` : [])));
   const own =
     before.summary === after.summary
-      ? (settings.length > 0 ? settings : fields.map(({ path, text }) => `${path} ${text}`)).slice(0, 3).join(", ") || "placed differently"
+      ? (settings.length > 0 ? settings : fields.map(({ path, text }) => `${path} ${text}`)).slice(0, 3).join(", ") ||
+        "placed differently"
       : describeTextChange(before.summary, after.summary);
   const text = flattenAndDropFalsy(
     !isSameModel && own,

@@ -1,7 +1,11 @@
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy } from "../../kernel/collections.js";
-import type { ConfigReview, ConfigReviewFinding, RevisionComparison } from "../../results/configImportAndReviewSchemas.js";
+import type {
+  ConfigReview,
+  ConfigReviewFinding,
+  RevisionComparison,
+} from "../../results/configImportAndReviewSchemas.js";
 import type { ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { attributeChanges } from "./attributeChanges.js";

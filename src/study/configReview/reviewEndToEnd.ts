@@ -1,10 +1,10 @@
-import { listImportedPools } from "../../importers/pooledServices.js";
 import {
   createModeledServiceResolver,
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,
 } from "../../importers/graph/modeledSystem.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
+import { listImportedPools } from "../../importers/pooledServices.js";
 import type { ImportedService } from "../../importers/shared/importedService.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import type { SystemEstimator } from "./systemEstimator.js";
@@ -23,7 +23,11 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
   return {
     downtimePerYear: downtime,
     whyNotEstimated:
-      "failure" in result ? result.failure : downtime === null ? "no entry point needs a service that is modeled" : null,
+      "failure" in result
+        ? result.failure
+        : downtime === null
+          ? "no entry point needs a service that is modeled"
+          : null,
     costPerYear: estimate?.costPerYear ?? null,
     downtimeCostPerYear: downtime === null ? null : estimate!.priceDowntime(),
     currency: estimate?.currency ?? "USD",
@@ -82,5 +86,7 @@ function listSinglePoints(system: ImportedSystem): string[] {
     dependsOn: service.dependsOn?.filter(({ fallbacks }) => !fallbacks?.length),
   });
   const critical = listServicesThatUsersNeed({ ...system, services: system.services.map(withoutAlternatives) });
-  return system.services.filter((service) => critical.has(service.name) && hasNoRedundancy(service)).map(({ name }) => name);
+  return system.services
+    .filter((service) => critical.has(service.name) && hasNoRedundancy(service))
+    .map(({ name }) => name);
 }

@@ -1,4 +1,5 @@
 import { applyDaemonSettingLimits } from "../../importers/daemonSettingLimits.js";
+import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
 import {
@@ -11,14 +12,14 @@ import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { ConfigReview, ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
+import type { RepositoryReview } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { ROUND_NUMBER_TIMEOUTS } from "../suggestShorterTimeout.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
 import { rankFindings } from "./rankFindings.js";
 import { reviewEndToEnd } from "./reviewEndToEnd.js";
+import { summarizeRepository } from "./summarizeRepository.js";
 import { createSystemEstimator, type SystemEstimator } from "./systemEstimator.js";
-import type { RepositoryReview } from "../../results/systemReviewSchemas.js";
-import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
 import { summarizeImportedSystem } from "./systemToScenario.js";
 
 /**
@@ -58,7 +59,7 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
       progress(i, services.length);
       return listFindings(service);
     });
-    const summary = summarizeImportedSystem(system);
+    const summary = { ...summarizeImportedSystem(system), ...summarizeRepository(system) };
     const isWhole = summary.repository || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
     const endToEnd = isWhole ? reviewEndToEnd(system, estimateSystem) : undefined;
     return {
@@ -68,7 +69,10 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
         downtimePerYear: evaluateMetric(service, { metric: "downtime" }, evaluator),
         failover: getServiceNodeCount(service) < 2 ? null : evaluateMetric(service, { metric: "failover" }, evaluator),
       })),
-      findings: rankFindings([...findings, ...(summary.repository?.unreadable ?? []).map(reportUnreadableFile)], endToEnd),
+      findings: rankFindings(
+        [...findings, ...(summary.repository?.unreadable ?? []).map(reportUnreadableFile)],
+        endToEnd,
+      ),
       ...(endToEnd && { endToEnd }),
     };
   }

@@ -63,7 +63,11 @@ function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate, h
   const indexes = new Map(stack.members.map(({ name }, member) => [name, member]));
   const subjects = [
     { service: null, ...scenario, getOutages: (): OutageEstimate => estimate.whole },
-    ...stack.members.map((member, i) => ({ service: member.name, ...member, getOutages: () => estimate.getService(i) })),
+    ...stack.members.map((member, i) => ({
+      service: member.name,
+      ...member,
+      getOutages: () => estimate.getService(i),
+    })),
   ];
   return {
     downtime: hasEntryPoint ? estimate.whole.unavailability * YEAR : null,
