@@ -62,9 +62,6 @@ export const endToEndReviewSchema = z
         name: stringSchema,
         isNeeded: z.boolean().describe("Whether an entry point needs it. Only then does it count toward the downtime."),
         role: stringSchema.nullable().describe("What it is if it does not serve users, such as monitoring."),
-        wouldSave: numberSchema
-          .nullable()
-          .describe("Seconds of end-to-end downtime per year that users would be spared if it never failed."),
       }),
     ),
     pools: z.array(z.object({ name: stringSchema, understood: stringSchema, ...location })),

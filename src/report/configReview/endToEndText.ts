@@ -21,7 +21,7 @@ import {
   warning,
 } from "../format/document.js";
 import { measureLine, wrapInline } from "../format/wrapInline.js";
-import { formatSeconds } from "./findingText.js";
+import { formatDowntime, formatSeconds } from "./findingText.js";
 
 export const formatMonthlyCost = (perYear: number, currency: string): string =>
   `${formatRoughMoney(perYear / 12, currency)}/month`;
@@ -116,9 +116,9 @@ interface TreeRow {
 const MAX_INDENT_LEVELS = 6;
 
 /** Lists every entry point and edge. A service's own dependencies are shown at its first appearance. */
-function listTreeRows(endToEnd: EndToEndReview): TreeRow[] {
+function listTreeRows(endToEnd: EndToEndReview, modeled: ConfigReview["services"]): TreeRow[] {
   const edges = groupBy(endToEnd.dependencies, ({ from }) => from);
-  const services = new Map(endToEnd.services.map((service) => [service.name, service]));
+  const services = new Map(modeled.map((service) => [service.name, service]));
   const shown = new Set<string>();
   const rows: TreeRow[] = [];
   type Link = EndToEndReview["entryPoints"][number] | EndToEndReview["dependencies"][number];
@@ -128,13 +128,13 @@ function listTreeRows(endToEnd: EndToEndReview): TreeRow[] {
     const isRepeat = shown.has(name);
     if (!isOptional) shown.add(name);
     const children = isRepeat || isOptional ? [] : (edges.get(name) ?? []);
-    const impact = services.get(name)?.wouldSave;
-    const figure = impact === undefined ? "unknown" : impact === null ? "" : formatSeconds(impact);
+    const own = services.get(name)?.downtimePerYear;
+    const figure = own ? formatDowntime(own) : "unknown";
     rows.push({
       branch,
       continuation: inner + (children.length > 0 ? "│" : ""),
       name: joinWithAnd([name, ...fallbacks], "or"),
-      figure: isOptional ? "optional" : isRepeat ? "above" : figure,
+      figure: isOptional ? "optional" : isRepeat ? "see above" : figure,
       evidence: `${formatSourceLocation(link)} (${link.evidence})`,
     });
     const base = inner.slice(0, 3 * (MAX_INDENT_LEVELS - 1));
@@ -157,7 +157,7 @@ const wrapPlain = (text: string, width: number): string[] =>
 
 /** Draws the rows with the evidence in a third column or, if that does not fit, on lines of its own. */
 function drawTree(body: readonly TreeRow[], width: number): string[] {
-  const rows = [{ branch: "", continuation: "", name: "Service", figure: "Causes", evidence: "Found at" }, ...body];
+  const rows = [{ branch: "", continuation: "", name: "Service", figure: "Down/year", evidence: "Found at" }, ...body];
   const widest = (getText: (row: TreeRow) => string): number =>
     rows.reduce((max, row) => Math.max(max, measure(getText(row))), 0);
   const figureWidth = widest(({ figure }) => figure);
@@ -181,8 +181,8 @@ function drawTree(body: readonly TreeRow[], width: number): string[] {
 }
 
 /** Builds the tree of what the entry points need, and the list of the services that they do not need. */
-export function buildDependencySections(endToEnd: EndToEndReview): Section[] {
-  const rows = listTreeRows(endToEnd);
+export function buildDependencySections(endToEnd: EndToEndReview, services: ConfigReview["services"]): Section[] {
+  const rows = listTreeRows(endToEnd, services);
   const unneeded = groupBy(
     endToEnd.services.filter(({ isNeeded }) => !isNeeded),
     ({ role }) => role ?? "no entry point is seen to need it",
@@ -192,7 +192,7 @@ export function buildDependencySections(endToEnd: EndToEndReview): Section[] {
     return `${group.length > 12 ? formatCountWithNoun(group.length, "service") : group.map(({ name }) => name).join(", ")} (${why})`;
   });
   const legend =
-    "“Causes” is the downtime per year that users would be spared if that service never failed. To correct an entry point or a dependency, use hasim.yaml.";
+    "Each figure is for that service alone. Outages that they share, of a host or a zone, count once in the total. To correct an entry point or a dependency, use hasim.yaml.";
   return [
     rows.length === 0
       ? []

@@ -1,7 +1,7 @@
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { unique } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
 import { code, headline, list, muted, paragraph, type Section, table, titledSection } from "../format/document.js";
@@ -60,23 +60,33 @@ export function buildImportLimitSections(
   ];
 }
 
-/** Builds the table of services. The short form has only those that users need. */
-function buildServiceSections(review: ConfigReview, isShort: boolean): Section[] {
-  const needed = new Set(review.endToEnd?.services.flatMap(({ name, isNeeded }) => (isNeeded ? name : [])));
-  const services = review.services.filter(({ name }) => !isShort || needed.has(name));
+/** Lists what the services are, with those that are alike in one item. */
+const buildServiceListSection = ({ services }: ConfigReview): Section =>
+  titledSection(
+    "Services",
+    list(
+      [...groupBy(services, ({ understood }) => understood)].map(
+        ([text, group]) =>
+          `${group.length > 12 ? formatDistinctNames(group.map(({ name }) => name)) : group.map(({ name }) => name).join(", ")}: ${text}`,
+      ),
+    ),
+  );
+
+function buildServiceSections(review: ConfigReview): Section[] {
+  const { services } = review;
   if (services.length === 0) return [];
   const hasFailover = services.some(({ failover }) => failover);
   const rows = services.map(({ name, understood, downtimePerYear, failover }) => [
     name,
     downtimePerYear ? formatDowntime(downtimePerYear) : "–",
     ...(hasFailover ? [failover ? formatFailoverTime(failover) : "–"] : []),
-    ...(review.services.length > 1 ? [understood] : []),
+    ...(services.length > 1 ? [understood] : []),
   ]);
   const header = [
     "Service",
     "Downtime/year",
     ...(hasFailover ? ["Failover time"] : []),
-    ...(review.services.length > 1 ? ["Configuration"] : []),
+    ...(services.length > 1 ? ["Configuration"] : []),
   ];
   const legend = `Downtime is for each ${review.endToEnd ? "service" : "cluster"} alone. It excludes the services it depends on${review.endToEnd ? "" : " and site, network and release outages"}.${
     hasFailover ? " Failover time is the mean after a host failure." : ""
@@ -126,14 +136,14 @@ export function buildConfigReviewSections(
           ? [headline(describeEndToEnd(endToEnd)), paragraph(found), checked]
           : [headline(found), checked, paragraph(describeEndToEnd(endToEnd))],
         buildEndToEndFacts(review),
-        ...buildDependencySections(endToEnd),
+        ...buildDependencySections(endToEnd, review.services),
       ]
     : [[headline(found), checked]];
   return [
     ...opening,
     changes ? buildBaselineDiffSection(changes) : [],
     ...buildFindingSections(review, style, isShort),
-    ...buildServiceSections(review, isShort),
+    ...(isShort ? [buildServiceListSection(review)] : buildServiceSections(review)),
     ...buildImportLimitSections(review, style, isShort),
     ...buildRepositoryFileSections(review, style, isDetailed),
     endToEnd ? [paragraph(markCodeSpans(scope, style))] : [],

@@ -9,16 +9,12 @@ import type { ImportedService } from "../../importers/shared/importedService.js"
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import type { SystemEstimator } from "./systemEstimator.js";
 
-/** Each service's impact takes one more evaluation of the fault tree. This limits their number times its size. */
-const MAX_SERVICE_EVALUATIONS = 250_000;
-
 /** Describes a system as its users see it: what they need, and the downtime and cost of that. */
 export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEstimator): EndToEndReview {
   const result = estimateSystem(system);
   const estimate = "failure" in result ? undefined : result;
   const needed = listServicesThatUsersNeed(system);
   const resolve = createModeledServiceResolver(system);
-  const hasImpacts = needed.size * system.services.length <= MAX_SERVICE_EVALUATIONS;
   const downtime = estimate?.downtime ?? null;
   return {
     downtimePerYear: downtime,
@@ -52,7 +48,6 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
       name,
       isNeeded: needed.has(name),
       role: auxiliaryRole ?? null,
-      wouldSave: !needed.has(name) ? 0 : estimate && hasImpacts ? estimate.getImpact(name) : null,
     })),
     pools: listImportedPools(system.services).map(({ name, summary, at }) => ({ name, understood: summary, ...at })),
     singlePoints: listSinglePoints(system),

@@ -21,8 +21,6 @@ export interface SystemEstimate {
   checkTargets(): ReviewedTarget[];
   /** Returns the downtime of a service, including what its dependencies cause. */
   getDowntime(name: string): number;
-  /** Returns the end-to-end downtime that users would be spared if a service never failed. */
-  getImpact(name: string): number;
 }
 
 /** What an estimate needs of a system. */
@@ -86,6 +84,5 @@ function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate, h
         })),
       ),
     getDowntime: (name) => estimate.getService(indexes.get(name)!).unavailability * YEAR,
-    getImpact: (name) => estimate.getImpact([indexes.get(name)!]) * YEAR,
   };
 }
