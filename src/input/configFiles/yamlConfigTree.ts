@@ -54,6 +54,11 @@ export class YamlConfigNode implements LocatedConfigEntry {
     return this.content instanceof Map ? [...this.content.values()] : [];
   }
 
+  /** The children of a mapping by the key that looks them up. In a translated tree, their own key is the user's word. */
+  get keyedEntries(): readonly (readonly [key: string, child: YamlConfigNode])[] {
+    return this.content instanceof Map ? [...this.content] : [];
+  }
+
   get(...path: readonly string[]): YamlConfigNode {
     return path.reduce<YamlConfigNode>(
       ({ content, at }, key) => (content instanceof Map && content.get(key)) || new YamlConfigNode(key, at, undefined),
