@@ -2,6 +2,7 @@ import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js"
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
 import { countWorkloadsInYamlText } from "../importers/kubernetes/manifests.js";
+import { toStandaloneService } from "../importers/pooledServices.js";
 import { ImportDiagnostics } from "../importers/shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../importers/shared/importedService.js";
 import {
@@ -106,7 +107,8 @@ export async function importAsScenario(
     STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!),
   );
   const isStack = scope === "stack" && appliesToStack;
-  const system = await (isStack ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
+  const read = await (isStack ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
+  const system = isStack ? read : { ...read, services: read.services.map(toStandaloneService) };
   const services = isStack ? system.services : [pickCluster(system, scope)];
   const [first] = services as [ImportedService];
   if (scope === "platform" && !first.fields["platform.name"] && flags.platform === undefined)

@@ -7,14 +7,7 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
 } from "../shared/importedService.js";
-import {
-  dropUnknown,
-  explainUnknownAttribute,
-  formatSettings,
-  getAttribute,
-  getResourceName,
-  listKnownNames,
-} from "./attributes.js";
+import { dropUnknown, explainUnknownAttribute, getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import type { TerraformMachineGroup } from "./machineGroup.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findReferencedResources } from "./references.js";
@@ -110,9 +103,7 @@ export function checkSingleNatGateway(
     severity: "warning",
     at: gateway.at,
     text: `${getResourceName(gateway)} is the only NAT gateway. If its zone fails, private subnets in the other zones lose outbound access, and ${service.name} is down if it needs that.`,
-    change: gateway.translatedFrom?.attributeNames.single_nat_gateway
-      ? `Set ${formatSettings(gateway, { single_nat_gateway: false })}.`
-      : "Create a NAT gateway and a route table in each zone.",
+    change: gateway.translatedFrom?.fixes?.["one-gateway"] ?? "Create a NAT gateway and a route table in each zone.",
     effect: { metric: "downtime", conditions: { domains: confined }, fixed: { domains } },
   };
 }

@@ -179,6 +179,7 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
     role === "machines" && DATABASE_HOST.test(toWords(draft.address.replace(/\w+_\w+\.(?=[^.]+$)/, "")));
   const kind =
     type?.kind ?? (role === "database" || role === "cache" ? role : isDatabaseHost ? "database" : "application");
+  const fixes = resources.map(({ translatedFrom }) => translatedFrom?.fixes).find(Boolean);
   const readNames = (keys: readonly string[]): string[] =>
     unique(resources.flatMap(({ values }) => keys.flatMap((key) => listKnownNames(values.get(key)))));
   return {
@@ -189,6 +190,7 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
     isSpot: groups.some(({ isSpot }) => isSpot),
     service: {
       ...service,
+      findings: service.findings?.map((finding) => ({ ...finding, change: fixes?.[finding.code] ?? finding.change })),
       hosts: readNames(["private_ip"]),
       aliases: kind === "database" || kind === "cache" ? readNames(ALIAS_KEYS) : undefined,
       assumptions: unique([

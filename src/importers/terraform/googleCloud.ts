@@ -135,7 +135,7 @@ function readCloudSql(resource: TerraformResource, inventory: TerraformInventory
   return {
     label: "Cloud SQL",
     role: "database",
-    engine: listKnownNames(values.get("database_version"))[0]?.split("_")[0]!.toLowerCase() ?? "database",
+    engine: listKnownNames(values.get("database_version"))[0]?.split("_")[0]?.toLowerCase() ?? "database",
     nodes: countNodesWithStandby(availability, isRegional),
     zones: isRegional ? 2 : listKnownNames(setting("location_preference", "zone")),
     size: readInstanceType(setting("tier")),

@@ -41,6 +41,8 @@ export interface TerraformResource {
     readonly name: string;
     readonly syntax: "hcl" | "yaml";
     readonly attributeNames: Readonly<Record<string, string>>;
+    /** Fixes that are more than one attribute in the user's syntax, by the code of their finding. */
+    readonly fixes?: Readonly<Record<string, string>> | undefined;
   };
 }
 
