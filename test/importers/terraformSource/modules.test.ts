@@ -87,6 +87,11 @@ describe("a root module", () => {
     expect(outputs).toEqual({ hosts: [`⟦${ORDERS}|address⟧`, `⟦${USERS}|address⟧`] });
   });
 
+  it("is the same with a byte order mark, tabs and non-breaking spaces", () => {
+    const pasted = `\ufeff${SHOP["main.tf"].replaceAll("  ", "\t").replaceAll("= ", "=\u00a0")}`;
+    expect(evaluateFiles({ ...SHOP, "main.tf": pasted }).values).toEqual(evaluateFiles(SHOP).values);
+  });
+
   it("locates each value where a user would change it", () => {
     const { resources } = evaluateFiles(SHOP);
     const locate = (address: string, key: string) => formatSourceLocation(resources[address]!.values.get(key).at);

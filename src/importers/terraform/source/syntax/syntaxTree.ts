@@ -47,14 +47,14 @@ export const TOO_DEEP = "is nested too deeply here; check for an unclosed bracke
  * @throws UnparsableFileError
  */
 export function parseSyntaxTree(parser: Parser, origin: SourceLocation, text: string): SyntaxNode {
-  const masked = `${maskLiterals(text)}\n`;
-  const { tree, validLength } = parseUntilError(parser, masked);
+  const adapted = `${adaptToGrammar(text)}\n`;
+  const { tree, validLength } = parseUntilError(parser, adapted);
   try {
     if (tree && !tree.rootNode.hasError) return copyTree(tree, origin, text);
   } finally {
     tree?.delete();
   }
-  const line = text.length <= MAX_TRACED_LENGTH ? traceErrorLine(parser, masked) : lineAtOffset(text, validLength);
+  const line = text.length <= MAX_TRACED_LENGTH ? traceErrorLine(parser, adapted) : lineAtOffset(text, validLength);
   const lastLine = lineAtOffset(text, text.trimEnd().length);
   throw new UnparsableFileError({ file: origin.file, line: origin.line - 1 + Math.min(line, lastLine) }, SYNTAX_ERROR);
 }
@@ -90,11 +90,12 @@ function traceErrorLine(parser: Parser, text: string): number {
 }
 
 /**
- * Hides two kinds of literal from the grammar and keeps all offsets, since literals are read from the original text.
- * It rejects numbers such as `1e3`, and it makes a token of each character in a string, which doubles its time.
+ * Adapts a text to the grammar and keeps all offsets, since literals are read from the original. The grammar rejects
+ * pasted non-breaking spaces and numbers such as `1e3`, and it is slow on strings, where each character is a token.
  */
-const maskLiterals = (text: string): string =>
+const adaptToGrammar = (text: string): string =>
   text
+    .replace(/[\u00a0\u2000-\u200b\u202f\u3000\ufeff]/g, " ")
     .replace(/(?<![\w.\\-])\d+[eE][+-]?\d+/g, (number) => "0".repeat(number.length))
     .replace(
       /^([ \t]*[\w-]+[ \t]*=[ \t]*")([^"\\{}*\n]+)"/gm,
