@@ -15,7 +15,8 @@ const PAGE_SIZE = 100;
 const { HASIM_TOKEN: token, ...env } = process.env;
 const path = env.HASIM_PATH || ".";
 
-const run = (program, args, options) => spawnSync(program, args, { encoding: "utf8", maxBuffer: 1 << 28, env, ...options });
+const run = (program, args, options) =>
+  spawnSync(program, args, { encoding: "utf8", maxBuffer: 1 << 28, env, ...options });
 
 /** Returns git's output, or undefined if it fails. It runs in the folder to check, which may be a second checkout. */
 function git(...args) {
@@ -39,10 +40,14 @@ function describeGitHub() {
     // A workflow's token has no user, and comments as a bot.
     isAuthor: ({ user }, self) => (self ? user?.id === self.id : user?.type === "Bot"),
     async request(method, url, body) {
-      const { status, stdout, stderr, error } = run("gh", ["api", "--method", method, url, ...(body ? ["--input", "-"] : [])], {
-        input: body && JSON.stringify(body),
-        env: { ...env, GH_TOKEN: token, GH_ENTERPRISE_TOKEN: token, GH_HOST: env.GITHUB_SERVER_URL?.split("/")[2] },
-      });
+      const { status, stdout, stderr, error } = run(
+        "gh",
+        ["api", "--method", method, url, ...(body ? ["--input", "-"] : [])],
+        {
+          input: body && JSON.stringify(body),
+          env: { ...env, GH_TOKEN: token, GH_ENTERPRISE_TOKEN: token, GH_HOST: env.GITHUB_SERVER_URL?.split("/")[2] },
+        },
+      );
       if (status !== 0) throw new Error(error ? "gh is not installed" : stderr.trim().split("\n")[0]);
       return JSON.parse(stdout);
     },
@@ -66,7 +71,11 @@ function describeGitLab() {
     isAuthor: ({ author }, self) => author?.id === self?.id,
     async request(method, url, body) {
       const headers = { "private-token": token, "content-type": "application/json" };
-      const response = await fetch(`${env.CI_API_V4_URL}/${url}`, { method, headers, body: body && JSON.stringify(body) });
+      const response = await fetch(`${env.CI_API_V4_URL}/${url}`, {
+        method,
+        headers,
+        body: body && JSON.stringify(body),
+      });
       if (!response.ok) throw new Error(`HTTP ${response.status}`);
       return response.json();
     },
@@ -77,17 +86,21 @@ function describeGitLab() {
 
 /** Returns the commit to compare with, after fetching what a shallow clone lacks. */
 function fetchBase(revision, isAncestor) {
-  if (!revision || /^0+$/.test(revision)) throw new Error("This run has no base to compare with. Name a revision as the base.");
+  if (!revision || /^0+$/.test(revision))
+    throw new Error("This run has no base to compare with. Name a revision as the base.");
   if (!/^\w[\w./@~^-]*$/.test(revision)) throw new Error("The base is not the name of a branch, tag or commit.");
   const resolve = (name) => git("rev-parse", "--verify", "--quiet", `${name}^{commit}`);
   if (!resolve("HEAD")) throw new Error("The path is not a folder in a git checkout.");
   const isShallow = git("rev-parse", "--is-shallow-repository") === "true";
-  const fetchFromOrigin = (...args) => git("fetch", "--quiet", "--no-tags", "--no-recurse-submodules", ...args) !== undefined;
+  const fetchFromOrigin = (...args) =>
+    git("fetch", "--quiet", "--no-tags", "--no-recurse-submodules", ...args) !== undefined;
   const commit =
     resolve(revision) ??
     resolve(`origin/${revision}`) ??
-    (fetchFromOrigin(...(isShallow ? ["--depth=1"] : []), "origin", revision.replace(/^origin\//, "")) && resolve("FETCH_HEAD"));
-  if (!commit) throw new Error(`The base ${revision} could not be fetched. Check its name, or clone with the whole history.`);
+    (fetchFromOrigin(...(isShallow ? ["--depth=1"] : []), "origin", revision.replace(/^origin\//, "")) &&
+      resolve("FETCH_HEAD"));
+  if (!commit)
+    throw new Error(`The base ${revision} could not be fetched. Check its name, or clone with the whole history.`);
   // Without the point where the branch began, later changes to the base would count as the pull request's.
   for (const depth of isShallow && !isAncestor ? ["--depth=100", "--unshallow"] : [])
     if (!git("merge-base", commit, "HEAD")) fetchFromOrigin(depth, "origin", commit, resolve("HEAD"));
@@ -120,8 +133,14 @@ async function findComment(host, marker) {
 /** Updates the comment of an earlier run. Creates one only if there is news. */
 async function publish(host, report, hasNews) {
   // Jobs for different folders or environments each keep their own comment.
-  const marker = `<!-- hasim ${createHash("sha256").update(`${path}\n${env.HASIM_ENV ?? ""}`).digest("hex").slice(0, 12)} -->`;
-  const text = report.length > MAX_COMMENT_LENGTH ? `${report.slice(0, MAX_COMMENT_LENGTH)}\n\nThe job's log has the rest.` : report;
+  const marker = `<!-- hasim ${createHash("sha256")
+    .update(`${path}\n${env.HASIM_ENV ?? ""}`)
+    .digest("hex")
+    .slice(0, 12)} -->`;
+  const text =
+    report.length > MAX_COMMENT_LENGTH
+      ? `${report.slice(0, MAX_COMMENT_LENGTH)}\n\nThe job's log has the rest.`
+      : report;
   // GitLab would run a line that begins with a slash as a quick action.
   const body = `${marker}\n${text.replace(/^\//gm, "\\/")}`;
   const existing = await findComment(host, marker);

@@ -39,10 +39,20 @@ const POD = {
   tolerations: [{ key: "a" }],
   volumes: [{ name: "data", persistentVolumeClaim: { claimName: "data" } }],
   topologySpreadConstraints: [
-    { topologyKey: "zone", whenUnsatisfiable: "DoNotSchedule", maxSkew: 1, labelSelector: { matchLabels: { app: "web" } } },
+    {
+      topologyKey: "zone",
+      whenUnsatisfiable: "DoNotSchedule",
+      maxSkew: 1,
+      labelSelector: { matchLabels: { app: "web" } },
+    },
   ],
 };
-const object = (apiVersion: string, kind: string, name: string, spec: object) => ({ apiVersion, kind, metadata: { name }, spec });
+const object = (apiVersion: string, kind: string, name: string, spec: object) => ({
+  apiVersion,
+  kind,
+  metadata: { name },
+  spec,
+});
 const OBJECTS = [
   createDeployment("web", 1, POD),
   { ...createDeployment("db"), kind: "StatefulSet" },
@@ -61,7 +71,9 @@ const BASE = {
   "base/kustomization.yaml": {
     resources: ["objects.yaml"],
     generatorOptions: GENERATOR_OPTIONS,
-    configMapGenerator: [{ name: "settings", envs: ["settings.env"], files: ["redis.conf", "copy=redis.conf"], literals: ['D="x y"'] }],
+    configMapGenerator: [
+      { name: "settings", envs: ["settings.env"], files: ["redis.conf", "copy=redis.conf"], literals: ['D="x y"'] },
+    ],
   },
 };
 
@@ -76,21 +88,44 @@ const PATCHES = [
   patchWeb({ replicas: 3, strategy: { type: "Recreate" } }),
   patchPod({ containers: [{ name: "sidecar", image: "envoy:2" }] }),
   patchPod({ containers: [{ name: "proxy", $patch: "delete" }] }),
-  patchPod({ containers: [{ name: "web", env: [{ name: "Z", value: "z" }, { name: "A", value: "other" }] }] }),
-  patchPod({ containers: [{ name: "web", env: [{ name: "B", $patch: "delete" }], resources: { requests: { cpu: null } } }] }),
+  patchPod({
+    containers: [
+      {
+        name: "web",
+        env: [
+          { name: "Z", value: "z" },
+          { name: "A", value: "other" },
+        ],
+      },
+    ],
+  }),
+  patchPod({
+    containers: [{ name: "web", env: [{ name: "B", $patch: "delete" }], resources: { requests: { cpu: null } } }],
+  }),
   patchPod({ containers: [{ name: "web", resources: { $patch: "replace", limits: { cpu: 2 } } }] }),
   patchPod({ containers: [{ name: "web", ports: [{ containerPort: 90, protocol: "TCP" }] }] }),
   patchPod({ tolerations: [{ key: "b" }], volumes: [{ $patch: "replace" }, { name: "tmp", emptyDir: {} }] }),
   patchPod({ topologySpreadConstraints: [{ topologyKey: "zone", whenUnsatisfiable: "DoNotSchedule", maxSkew: 2 }] }),
   { patch: stringify(object("v1", "Service", "web", { ports: [{ port: 443, name: "tls" }] })) },
   { patch: stringify(object("example.com/v1", "Cluster", "store", { instances: 3, env: [{ name: "C" }] })) },
-  { ...patchWeb({ minReadySeconds: 5 }), target: { kind: "Deployment|StatefulSet", labelSelector: "app in (db, x),!none" } },
+  {
+    ...patchWeb({ minReadySeconds: 5 }),
+    target: { kind: "Deployment|StatefulSet", labelSelector: "app in (db, x),!none" },
+  },
   { ...patchWeb({ paused: true }), target: { name: "(w|d).b?", group: "apps", labelSelector: "app!=db" } },
   { target: { kind: "Ingress" }, patch: "$patch: delete\napiVersion: v1\nkind: Any\nmetadata: {name: any}\n" },
   patchJson(WEB, { op: "replace", path: "/spec/revisionHistoryLimit", value: 2 }),
   patchJson(WEB, { op: "add", path: `${CONTAINERS}/0/workingDir`, value: "/" }),
-  patchJson(WEB, { op: "add", path: "/metadata/labels/a~1b", value: "c" }, { op: "move", from: "/metadata/labels/a~1b", path: "/metadata/labels/d" }),
-  patchJson({ kind: "Cluster" }, { op: "copy", from: "/spec/env/0", path: "/spec/env/-" }, { op: "remove", path: "/spec/env/0" }),
+  patchJson(
+    WEB,
+    { op: "add", path: "/metadata/labels/a~1b", value: "c" },
+    { op: "move", from: "/metadata/labels/a~1b", path: "/metadata/labels/d" },
+  ),
+  patchJson(
+    { kind: "Cluster" },
+    { op: "copy", from: "/spec/env/0", path: "/spec/env/-" },
+    { op: "remove", path: "/spec/env/0" },
+  ),
 ];
 const layerArbitrary = fc.record(
   {
@@ -99,7 +134,13 @@ const layerArbitrary = fc.record(
     nameSuffix: fc.constant("-z"),
     commonLabels: fc.constant({ team: "shop" }),
     commonAnnotations: fc.constant({ note: "x" }),
-    labels: fc.tuple(fc.record({ pairs: fc.constant({ tier: "one" }), includeSelectors: fc.boolean(), includeTemplates: fc.boolean() })),
+    labels: fc.tuple(
+      fc.record({
+        pairs: fc.constant({ tier: "one" }),
+        includeSelectors: fc.boolean(),
+        includeTemplates: fc.boolean(),
+      }),
+    ),
     replicas: fc.tuple(fc.record({ name: fc.constantFrom("web", "db"), count: fc.nat(5) })),
     images: fc.shuffledSubarray([
       { name: "registry:5000/web", newTag: "2" },
@@ -107,7 +148,11 @@ const layerArbitrary = fc.record(
       { name: "example/db", digest: "sha256:def" },
     ]),
     configMapGenerator: fc.tuple(
-      fc.record({ name: fc.constant("settings"), behavior: fc.constantFrom("merge", "replace"), literals: fc.constant(["B=2"]) }),
+      fc.record({
+        name: fc.constant("settings"),
+        behavior: fc.constantFrom("merge", "replace"),
+        literals: fc.constant(["B=2"]),
+      }),
     ),
   },
   { requiredKeys: ["patches"] },
@@ -115,11 +160,16 @@ const layerArbitrary = fc.record(
 
 describe.skipIf(!isInstalled("kustomize"))("compared with the real kustomize", () => {
   function expectSameAsKustomize(files: TestFiles): void {
-    const text = execFileSync("kustomize", ["build", join(writeTemporaryFolder(files), "top")], { encoding: "utf8", stdio: "pipe" });
+    const text = execFileSync("kustomize", ["build", join(writeTemporaryFolder(files), "top")], {
+      encoding: "utf8",
+      stdio: "pipe",
+    });
     const byId = (objects: readonly YamlConfigNode[]) =>
       Object.fromEntries(
         objects.map((tree) => [
-          [tree.get("kind"), tree.get("metadata", "namespace"), tree.get("metadata", "name")].map((node) => node.text).join(),
+          [tree.get("kind"), tree.get("metadata", "namespace"), tree.get("metadata", "name")]
+            .map((node) => node.text)
+            .join(),
           toPlainValue(tree),
         ]),
       );
@@ -130,12 +180,18 @@ describe.skipIf(!isInstalled("kustomize"))("compared with the real kustomize", (
 
   it("builds random pairs of overlays alike", () => {
     // Several cases share a build, each in its own namespace, because starting kustomize is what takes time.
-    const cases = fc.sample(fc.tuple(layerArbitrary, layerArbitrary), { seed: 1, numRuns: Number(process.env.HASIM_FUZZ ?? 10) });
+    const cases = fc.sample(fc.tuple(layerArbitrary, layerArbitrary), {
+      seed: 1,
+      numRuns: Number(process.env.HASIM_FUZZ ?? 10),
+    });
     for (let first = 0; first < cases.length; first += 5) {
       const batch = cases.slice(first, first + 5);
       const layers = batch.flatMap(([inner, outer], i) => [
         [`inner${i}/kustomization.yaml`, { resources: ["../base"], generatorOptions: GENERATOR_OPTIONS, ...inner }],
-        [`outer${i}/kustomization.yaml`, { resources: [`../inner${i}`], generatorOptions: GENERATOR_OPTIONS, ...outer, namespace: `n${i}` }],
+        [
+          `outer${i}/kustomization.yaml`,
+          { resources: [`../inner${i}`], generatorOptions: GENERATOR_OPTIONS, ...outer, namespace: `n${i}` },
+        ],
       ]);
       const top = { resources: batch.map((_, i) => `../outer${i}`) };
       expectSameAsKustomize({ ...BASE, ...Object.fromEntries(layers), "top/kustomization.yaml": top });
@@ -148,7 +204,9 @@ describe.skipIf(!isInstalled("kustomize"))("compared with the real kustomize", (
       "a/kustomization.yaml": { resources: ["../base"], namePrefix: "a-" },
       "b/kustomization.yaml": { resources: ["../base"], namePrefix: "b-" },
       "top/kustomization.yaml": { resources: ["../a", "../b"], nameSuffix: "-z", configurations: ["names.yaml"] },
-      "top/names.yaml": { nameReference: [{ kind: "Service", fieldSpecs: [{ kind: "Cluster", path: "spec/service" }] }] },
+      "top/names.yaml": {
+        nameReference: [{ kind: "Service", fieldSpecs: [{ kind: "Cluster", path: "spec/service" }] }],
+      },
     });
   });
 
@@ -156,10 +214,21 @@ describe.skipIf(!isInstalled("kustomize"))("compared with the real kustomize", (
     const web = "spec.template.spec.containers.[name=web]";
     expectSameAsKustomize({
       ...BASE,
-      "ha/kustomization.yaml": { apiVersion: "kustomize.config.k8s.io/v1alpha1", kind: "Component", replicas: [{ name: "db", count: 3 }] },
+      "ha/kustomization.yaml": {
+        apiVersion: "kustomize.config.k8s.io/v1alpha1",
+        kind: "Component",
+        replicas: [{ name: "db", count: 3 }],
+      },
       "top/merge.yaml": patchWeb({ replicas: 7 }).patch,
-      "top/json.json": '[{"op": "test", "path": "/spec/replicas", "value": 7}, {"op": "remove", "path": "/spec/replicas"}]',
-      "top/labels.yaml": { apiVersion: "builtin", kind: "LabelTransformer", metadata: { name: "l" }, labels: { a: "b" }, fieldSpecs: [{ path: "metadata/labels", create: true }] },
+      "top/json.json":
+        '[{"op": "test", "path": "/spec/replicas", "value": 7}, {"op": "remove", "path": "/spec/replicas"}]',
+      "top/labels.yaml": {
+        apiVersion: "builtin",
+        kind: "LabelTransformer",
+        metadata: { name: "l" },
+        labels: { a: "b" },
+        fieldSpecs: [{ path: "metadata/labels", create: true }],
+      },
       "top/kustomization.yaml": {
         bases: ["../base"],
         components: ["../ha"],
@@ -173,7 +242,12 @@ describe.skipIf(!isInstalled("kustomize"))("compared with the real kustomize", (
             source: { kind: "StatefulSet", name: "db" },
             targets: [
               { select: WEB, fieldPaths: [`${web}.env.[name=A].value`], options: { delimiter: ":" } },
-              { select: { group: "apps" }, reject: [{ name: "db" }], fieldPaths: [`${web}.env.[name=NEW].value`, "metadata.labels.[a.b/c]"], options: { create: true } },
+              {
+                select: { group: "apps" },
+                reject: [{ name: "db" }],
+                fieldPaths: [`${web}.env.[name=NEW].value`, "metadata.labels.[a.b/c]"],
+                options: { create: true },
+              },
             ],
           },
         ],
@@ -233,7 +307,10 @@ patches: [{patch: "{kind: Deployment, metadata: {name: remote}}"}]
 describe("limits", () => {
   const chain = (length: number, includes: (next: string) => string[]) =>
     Object.fromEntries(
-      Array.from({ length }, (_, i) => [`${i ? `k${i}` : "top"}/kustomization.yaml`, `resources: [${includes(`../k${i + 1}`)}]`]),
+      Array.from({ length }, (_, i) => [
+        `${i ? `k${i}` : "top"}/kustomization.yaml`,
+        `resources: [${includes(`../k${i + 1}`)}]`,
+      ]),
     );
 
   it("reports a cycle and goes on", () => {
@@ -255,13 +332,31 @@ describe("limits", () => {
 
   it("refuses aliases that expand to too many values", () => {
     const levels = Array.from({ length: 30 }, (_, i) => `a${i + 1}: &a${i + 1} [*a${i}, *a${i}]`);
-    const { problems } = build({ "top/kustomization.yaml": "resources: [a.yaml]", "top/a.yaml": ["a0: &a0 x", ...levels].join("\n") });
+    const { problems } = build({
+      "top/kustomization.yaml": "resources: [a.yaml]",
+      "top/a.yaml": ["a0: &a0 x", ...levels].join("\n"),
+    });
     expect(problems[0]?.message).toContain("aliases");
   });
 });
 
 it("matches a target's pattern as a regular expression would, without backtracking", () => {
-  const parts = fc.constantFrom("a", "b", ".", ".*", "a+", "b?", "[^a]*", "(a|b-)", "(ab|)?", "|", "-", "^", "$", "\\w");
+  const parts = fc.constantFrom(
+    "a",
+    "b",
+    ".",
+    ".*",
+    "a+",
+    "b?",
+    "[^a]*",
+    "(a|b-)",
+    "(ab|)?",
+    "|",
+    "-",
+    "^",
+    "$",
+    "\\w",
+  );
   fc.assert(
     fc.property(fc.array(parts, { minLength: 1, maxLength: 6 }), fc.stringMatching(/^[ab-]{0,5}$/), (pieces, name) => {
       expect(compileTargetPattern(pieces.join(""))!(name)).toBe(new RegExp(`^(?:${pieces.join("")})$`).test(name));

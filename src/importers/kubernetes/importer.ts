@@ -67,7 +67,7 @@ function parseServices(
   earlier: readonly ImportedService[] = [],
 ): ImportedService[] {
   for (const source of sources) assertApiObjects(source);
-  const manifests = parseKubernetesManifests(sources);
+  const manifests = parseKubernetesManifests(sources, notes);
   const nodes = manifests.filter(({ kind }) => kind === "Node").map((manifest) => parseKubernetesNode(manifest, notes));
   const { workloads, unmodeled, unread } = resolveDataStores(
     parseKubernetesWorkloads(manifests, notes),

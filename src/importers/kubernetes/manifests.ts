@@ -6,7 +6,7 @@ import {
 } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
-import { ImportDiagnostics } from "../shared/configValueReader.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { resolveDuplicateObjects } from "./duplicateObjects.js";
 
@@ -33,7 +33,7 @@ export const getManifestField = (tree: YamlConfigNode, key: string): YamlConfigN
 /** Parses the objects of all documents and lists. An object that is defined several times is returned once. */
 export function parseKubernetesManifests(
   sources: readonly ImportedTextFile[],
-  notes: ImportDiagnostics = new ImportDiagnostics(),
+  notes: ImportDiagnostics,
 ): KubernetesManifest[] {
   const all = sources.flatMap(parseYamlConfigDocuments).flatMap((tree) => flattenList(tree, ""));
   const renderedFiles = new Set(sources.filter((source) => "documents" in source).map(({ file }) => file));

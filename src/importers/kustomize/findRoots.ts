@@ -26,7 +26,7 @@ export interface BuildRoot {
 export interface KustomizeLayout {
   readonly roots: readonly BuildRoot[];
   readonly claimed: readonly string[];
-  readonly skipped: readonly SkippedFile[];
+  readonly unused: readonly SkippedFile[];
 }
 
 /** Finds out what is deployed, parsing only kustomizations, patches and GitOps objects. */
@@ -91,7 +91,7 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
   return {
     roots: tops.filter((root) => !unused.has(root)).sort((a, b) => (a.path < b.path ? -1 : 1)),
     claimed: [...new Set([...claimed, ...reached, ...unlisted])].sort(),
-    skipped,
+    unused: skipped,
   };
 }
 

@@ -16,15 +16,16 @@ export const kustomizeFormat: ProjectFormat = {
     const index = new FolderIndex(files);
     const shared: SharedBuildState = { parsed: new Map(), spentSteps: 0 };
     const survey = new BuildContext(files, new ImportDiagnostics(), { ...shared });
-    const { roots, claimed, skipped } = findBuildRoots(survey, index);
+    const { roots, claimed, unused } = findBuildRoots(survey, index);
     return {
       projects: listRootVariants(roots, survey, index).map((variant) => ({
         path: variant.path,
         variant: variant.variant,
+        environment: variant.environment,
         render: (tracked, notes) => renderVariant(variant, new BuildContext(tracked, notes, shared), index),
       })),
       claimed,
-      skipped,
+      unused,
     };
   },
 };

@@ -9,7 +9,7 @@ import type { BuildRoot } from "./findRoots.js";
 import type { FolderIndex } from "./folderIndex.js";
 
 /** A root, built for one environment. */
-export interface RootVariant extends Pick<Project, "path" | "variant"> {
+export interface RootVariant extends Pick<Project, "path" | "variant" | "environment"> {
   readonly root: string;
   /** The environments whose branches are left out. */
   readonly excluded: readonly string[];
@@ -24,13 +24,19 @@ export function listRootVariants(
   index: FolderIndex,
 ): RootVariant[] {
   const hasWorkloads = memoize((file: string) => WORKLOAD.test(context.readText(file) ?? ""));
-  const rivals = findRivals(
-    roots.filter(({ parts }) => !findSideFolder(parts)),
-    hasWorkloads,
-  );
   const countEnvironments = memoize(
     (parent: string) =>
       new Set(index.listSubfolders(parent).flatMap((one) => inferEnvironment([getFileName(one)]) ?? [])).size,
+  );
+  // Beside `dev` or `prod`, a folder named `test` is an environment.
+  const isExample = ({ path, parts }: BuildRoot): boolean =>
+    findSideFolder(
+      parts,
+      (_, i) => i === parts.length - 1 && parts[i] === "test" && countEnvironments(getFolder(path)) > 1,
+    ) !== undefined;
+  const rivals = findRivals(
+    roots.filter((root) => !isExample(root)),
+    hasWorkloads,
   );
   return roots.flatMap((root): RootVariant[] => {
     const whole = { root: root.path, path: root.path, excluded: [] };
@@ -39,14 +45,14 @@ export function listRootVariants(
     if (alternatives.length > 0)
       return alternatives.map((branch) => ({
         ...whole,
-        variant: nameBranch(branch),
+        ...nameBranch(branch),
         excluded: environments.filter((environment) => environment !== branch.environment),
       }));
     const isNamed = root.parts.some((part) => inferEnvironment([part]));
     const chosen = root.branches.find(({ folder }) =>
       folder ? countEnvironments(getFolder(folder)) > 1 : rivals.has(root),
     );
-    if (chosen && !isNamed) return [{ ...whole, variant: nameBranch(chosen) }];
+    if (chosen && !isNamed) return [{ ...whole, ...nameBranch(chosen) }];
     const others = rivals.get(root);
     return [others && (isNamed || !root.renames) ? { ...whole, ...nameOverlay(root, others) } : whole];
   });
@@ -61,8 +67,10 @@ function listAlternativeBranches(branches: readonly EnvironmentBranch[]): Enviro
   return [...groupBy(alternatives.flat(), ({ environment }) => environment).values()].map(([first]) => first);
 }
 
-const nameBranch = ({ environment, folder }: EnvironmentBranch): string =>
-  folder && inferEnvironment([], "", folder) === environment ? folder : environment;
+const nameBranch = ({ environment, folder }: EnvironmentBranch): Pick<Project, "variant" | "environment"> => ({
+  variant: folder,
+  environment,
+});
 
 /**
  * Finds the roots that take most of their workloads from files that other roots deploy too, each with the nearest of

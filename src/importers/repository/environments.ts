@@ -49,20 +49,27 @@ const findEnvironmentWord = (name: string): string | undefined =>
     .findLast(Boolean);
 
 /** Whether the folder at `index` of a path is named as one of several environments. */
-export const isEnvironmentFolder = (folders: readonly string[], index: number): boolean =>
+const isEnvironmentFolder = (folders: readonly string[], index: number): boolean =>
   ENVIRONMENTS_FOLDER.test(folders[index - 1] ?? "") && !SHARED_FOLDER.test(folders[index]!);
 
 /** Folders whose contents are not what the repository deploys. */
 const SIDE_FOLDER =
   /^(\..+|_?(examples?|samples?|docs?|tests?|__tests__|testdata|fixtures?|e2e|hack|vendor|third[-_]party|archived?|deprecated|old|backups?|templates?|tutorials?))$/i;
 
-/** Returns the first folder of examples, tests or docs among the folders from the repository's root down. */
-export const findSideFolder = (folders: readonly string[]): string | undefined =>
+/**
+ * Returns the first folder of examples, tests or docs among the folders from the repository's root down.
+ * @param isDeployed exempts a folder whatever its name.
+ */
+export const findSideFolder = (
+  folders: readonly string[],
+  isDeployed?: (folder: string, index: number) => boolean,
+): string | undefined =>
   folders.find(
     (folder, i) =>
       SIDE_FOLDER.test(folder) &&
       !/^\.(k8s|kube\w*|helm|deploy\w*|infra\w*)$/.test(folder) &&
-      !isEnvironmentFolder(folders, i),
+      !isEnvironmentFolder(folders, i) &&
+      !isDeployed?.(folder, i),
   );
 
 /**

@@ -10,7 +10,7 @@ import { kubernetesImporter } from "../kubernetes/importer.js";
 import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
 import { holdsOnlyComments, recognizeUnsupportedFile } from "../recognized/unsupportedFiles.js";
 import { mentionsSloFormat } from "../slo/detectSloFormat.js";
-import { type Deployable, inferEnvironment, isEnvironmentFolder, stripEnvironmentFromPath } from "./environments.js";
+import { type Deployable, findSideFolder, inferEnvironment, stripEnvironmentFromPath } from "./environments.js";
 import { getFileName, isInFolder } from "./paths.js";
 import type { Project, ProjectFormat } from "./project.js";
 import { isConfigFileName, type Repository, type SkippedFile } from "./walkTree.js";
@@ -28,14 +28,12 @@ export interface RepositoryContents {
   readonly deployables: readonly RepositoryDeployable[];
   /** Files that describe infrastructure in a form that is not read, each with what to do. */
   readonly unsupported: readonly (SkippedFile & Pick<RepositoryDeployable, "environment" | "sideFolder">)[];
+  /** Files that belong to a tool's project but that it does not deploy. */
+  readonly unused: readonly SkippedFile[];
   readonly unreadable: readonly Problem[];
   /** hasim's own scenario files. */
   readonly scenarios: readonly string[];
 }
-
-/** Folders whose contents are not what the repository deploys. */
-const SIDE_FOLDER =
-  /^(\..+|_?(examples?|samples?|docs?|tests?|__tests__|testdata|fixtures?|e2e|hack|vendor|third[-_]party|archived?|deprecated|old|backups?|templates?|tutorials?))$/i;
 
 /** Finds the projects of a repository and the files that an importer recognizes. */
 export function findDeployables({ roots, files }: Repository, formats: readonly ProjectFormat[]): RepositoryContents {
@@ -47,20 +45,18 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
     };
     const folders = toRelative(path).split("/");
     const fileName = files.has(path) ? folders.pop() : undefined;
-    const isSide = (folder: string, i: number): boolean =>
-      SIDE_FOLDER.test(folder) &&
-      !/^\.(k8s|kube\w*|helm|deploy\w*|infra\w*)$/.test(folder) &&
-      !(format === cloudFormationImporter.name && /^templates?$/i.test(folder)) &&
-      !isEnvironmentFolder(folders, i) &&
-      !(variant === path && i === folders.length - 1);
+    const isDeployed = (folder: string, i: number): boolean =>
+      (format === cloudFormationImporter.name && /^templates?$/i.test(folder)) ||
+      (variant === path && i === folders.length - 1);
     return {
       environment: inferEnvironment(folders, fileName, variant && toRelative(variant)),
-      sideFolder: folders.find(isSide),
+      sideFolder: findSideFolder(folders, isDeployed),
     };
   };
   const deployables: RepositoryDeployable[] = [];
   const unsupported: RepositoryContents["unsupported"][number][] = [];
   const [unreadable, scenarios]: [Problem[], string[]] = [[], []];
+  const unused: SkippedFile[] = [];
   const claimed = new Set<string>();
   for (const { name: format, find } of formats) {
     const found = find({ ...files, paths: files.paths.filter((path) => !claimed.has(path)) });
@@ -74,6 +70,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
         ...locate(path, variant, format),
         ...(environment && { environment }),
       });
+    for (const item of found.unused ?? []) unused.push(item);
     for (const item of found.skipped ?? []) unsupported.push({ ...item, ...locate(item.file) });
   }
   for (const file of files.paths) {
@@ -97,7 +94,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
       if (!locate(file).sideFolder) unreadable.push(error.problem);
     }
   }
-  return { deployables, unsupported, unreadable, scenarios };
+  return { deployables, unsupported, unused, unreadable, scenarios };
 }
 
 const SCENARIO_KEY = /^(architecture|stack|needs|drill|experiment):/m;

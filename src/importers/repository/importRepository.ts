@@ -88,7 +88,7 @@ export function importRepository(
       repository: {
         roots: repository.roots,
         environment,
-        skipped: [...skipped, ...repository.skipped],
+        skipped: [...skipped, ...contents.unused, ...repository.skipped],
         unsupported: unsupported.map(({ file, reason }) => ({ file, reason })),
         unreadable: [...contents.unreadable, ...problems],
         scenarios: contents.scenarios,

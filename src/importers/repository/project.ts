@@ -44,6 +44,8 @@ export interface FoundProjects {
   readonly claimed: readonly string[];
   /** Projects that cannot be evaluated, each with one sentence on what to do. */
   readonly skipped?: readonly { readonly file: string; readonly reason: string }[];
+  /** Claimed files that no project deploys, each with a phrase that says why. */
+  readonly unused?: readonly { readonly file: string; readonly reason: string }[];
 }
 
 /** A format whose files mean something only together. */

@@ -1,4 +1,7 @@
 import { composeProjectFormat } from "../compose/projectFormat.js";
+import { createHelmFormat } from "../helm/format.js";
+import type { HelmRenderer } from "../helm/renderer.js";
+import { kustomizeFormat } from "../kustomize/format.js";
 import { nginxProjectFormat } from "../nginx/projectFormat.js";
 import type { HclParser } from "../terraform/source/syntax/ast.js";
 import { createTerraformFormat } from "../terraform/source/terraformFormat.js";
@@ -8,11 +11,15 @@ import type { ProjectFormat } from "./project.js";
 export interface ProjectTools {
   /** Needed only if a file passes `isTerraformSourceFile`. */
   readonly hclParser?: HclParser | undefined;
+  /** Without it, Helm charts are only recognized. */
+  readonly helmRenderer?: HelmRenderer | undefined;
 }
 
 /** Lists the formats whose files mean something only together. The first to claim a file gets it. */
-export const listProjectFormats = ({ hclParser }: ProjectTools = {}): ProjectFormat[] => [
+export const listProjectFormats = ({ hclParser, helmRenderer }: ProjectTools = {}): ProjectFormat[] => [
   ...(hclParser ? [createTerraformFormat(hclParser)] : []),
+  createHelmFormat(helmRenderer),
+  kustomizeFormat,
   composeProjectFormat,
   nginxProjectFormat,
 ];

@@ -1,4 +1,3 @@
-import { UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { getFileName, getFolder, joinPath } from "../../repository/paths.js";
 
@@ -61,13 +60,3 @@ export function findModuleFolder(folders: ModuleFolders, caller: string, source:
 /** States the assumption that `findModuleFolder` made for a source, if it made one. */
 export const describeSourceAssumption = (source: string, folder: string): string[] =>
   isLocalSource(source) ? [] : [`The module from git is assumed to be ${folder} of this repository, as it is now`];
-
-/** Returns the result of reading or parsing a file, or the reason why that failed. */
-export function catchUnparsable<Result>(read: () => Result): Result | UnparsableFileError {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof UnparsableFileError) return error;
-    throw error;
-  }
-}

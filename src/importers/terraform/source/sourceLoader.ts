@@ -1,9 +1,13 @@
-import { type ImportedTextFile, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
+import {
+  catchUnparsable,
+  type ImportedTextFile,
+  UnparsableFileError,
+} from "../../../input/configFiles/configFileText.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { getFileName } from "../../repository/paths.js";
 import type { RepositoryFiles } from "../../repository/project.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
-import { catchUnparsable, type ModuleFolders } from "./moduleSource.js";
+import type { ModuleFolders } from "./moduleSource.js";
 import type { Block, Body, Expression, HclParser } from "./syntax/ast.js";
 import { parseJsonSyntax } from "./syntax/jsonSyntax.js";
 

@@ -1,4 +1,4 @@
-import { UnparsableFileError } from "../../../input/configFiles/configFileText.js";
+import { catchUnparsable, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { getFileName, getFolder, joinPath } from "../../repository/paths.js";
 import type { Project, RepositoryFiles } from "../../repository/project.js";
@@ -12,14 +12,17 @@ import { evaluateRootModule } from "./evaluateRootModule.js";
 import { failCall } from "./functions/collections.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { EvaluationBudget } from "./limits.js";
+
+
 import {
-  catchUnparsable,
   describeSourceAssumption,
   findModuleFolder,
   findTopFolder,
   getRelativePath,
   listAncestors,
 } from "./moduleSource.js";
+
+
 import type { FunctionTable, Scope } from "./scope.js";
 import type { SourceLoader } from "./sourceLoader.js";
 import type { Block } from "./syntax/ast.js";
