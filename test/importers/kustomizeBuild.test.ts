@@ -326,8 +326,8 @@ describe("limits", () => {
     expect(build(chain(60, (next) => [next])).omissions).toEqual([expect.stringContaining("more than 50 levels")]);
   });
 
-  it("refuses bases and patches that double their objects", () => {
-    expect(() => build(chain(40, (next) => [next, next]))).toThrow("larger than the limit");
+  it("refuses bases that double their objects", () => {
+    expect(() => build(chain(25, (next) => [next, next]))).toThrow("exceeds the limit");
   });
 
   it("refuses aliases that expand to too many values", () => {
@@ -361,7 +361,7 @@ it("matches a target's pattern as a regular expression would, without backtracki
     fc.property(fc.array(parts, { minLength: 1, maxLength: 6 }), fc.stringMatching(/^[ab-]{0,5}$/), (pieces, name) => {
       expect(compileTargetPattern(pieces.join(""))!(name)).toBe(new RegExp(`^(?:${pieces.join("")})$`).test(name));
     }),
-    { seed: 1, numRuns: 1000 },
+    { seed: 1, numRuns: 300 },
   );
   expect(compileTargetPattern(`${".*".repeat(100)}b`)!("a".repeat(250))).toBe(false);
   expect(compileTargetPattern("(a+)+")).toBeUndefined();

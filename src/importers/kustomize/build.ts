@@ -1,5 +1,6 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { BoundedCache, memoize } from "../../kernel/memoize.js";
 import { createHelmRelease } from "../helm/unmodeledRelease.js";
 import { inferEnvironment } from "../repository/environments.js";
 import { countSharedParts, getFolder, joinPath } from "../repository/paths.js";
@@ -14,7 +15,7 @@ import { BUILTIN_TRANSFORMERS, runTransformers, setNamespace } from "./transform
 /** How deeply kustomizations and GitOps objects may include each other. */
 const MAX_INCLUDE_DEPTH = 50;
 /** What entering a folder costs, in steps of a build. */
-const STEPS_PER_FOLDER = 200;
+const STEPS_PER_FOLDER = 500;
 
 /** The point at which a build enters something that is named after an environment. */
 export interface EnvironmentBranch {
@@ -223,11 +224,13 @@ class Builder {
   }
 }
 
+const inferFromName = memoize((name: string) => inferEnvironment([name]), new BoundedCache(4096));
+
 function findBranch(from: string, to: string, objectName: string): EnvironmentBranch | undefined {
   const parts = to.split("/");
   const shared = countSharedParts(to, from);
-  const index = parts.findIndex((part, i) => i >= shared && inferEnvironment([part]));
-  const environment = inferEnvironment([parts[index] ?? objectName]);
+  const index = parts.findIndex((part, i) => i >= shared && inferFromName(part));
+  const environment = inferFromName(parts[index] ?? objectName);
   return environment ? { environment, folder: index < 0 ? undefined : parts.slice(0, index + 1).join("/") } : undefined;
 }
 

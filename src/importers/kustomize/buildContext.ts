@@ -12,8 +12,12 @@ import { getFolder, joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 
-/** How many values the builds of a repository may read, patch or copy. A base that is included twice doubles them. */
-const MAX_BUILD_STEPS = 20_000_000;
+/**
+ * The work that builds may do is proportional to the files that they read, because bases that include each other twice
+ * multiply it. A step is one value that is read, patched or copied.
+ */
+const STEPS_PER_FILE = 30_000;
+const STEPS_PER_CHARACTER = 20;
 /** How many nodes aliases may add to a document, beyond one for each character of its file. */
 const MAX_ALIASED_NODES = 10_000;
 
@@ -21,11 +25,19 @@ const MAX_ALIASED_NODES = 10_000;
 type ParsedFile = { readonly source: ImportedTextFile; readonly documents: YamlConfigNode[] } | UnparsableFileError;
 
 /** What the builds of one repository share. */
-export interface SharedBuildState {
+interface SharedBuildState {
   /** Parsed files by path, so that none is parsed twice. */
   readonly parsed: Map<string, ParsedFile>;
-  spentSteps: number;
+  /** The files that have added to the remaining steps. */
+  readonly counted: Set<string>;
+  remainingSteps: number;
 }
+
+export const createSharedBuildState = (parsed: SharedBuildState["parsed"] = new Map()): SharedBuildState => ({
+  parsed,
+  counted: new Set(),
+  remainingSteps: STEPS_PER_FILE,
+});
 
 /** Gives a build its files, takes its notes and limits its work. */
 export class BuildContext {
@@ -44,11 +56,11 @@ export class BuildContext {
    */
   spend(work: number | YamlConfigNode, at: SourceLocation): void {
     const { shared } = this;
-    shared.spentSteps += typeof work === "number" ? work : measureYamlTree(work, MAX_BUILD_STEPS - shared.spentSteps);
-    if (shared.spentSteps > MAX_BUILD_STEPS)
+    shared.remainingSteps -= typeof work === "number" ? work : measureYamlTree(work, shared.remainingSteps);
+    if (shared.remainingSteps < 0)
       throw new UnparsableFileError(
         at,
-        "makes the Kustomize build larger than the limit of 20 million values",
+        "repeats bases or patches so often that the Kustomize build exceeds the limit for files of this size",
         "kustomize build FOLDER | hasim check -",
       );
   }
@@ -56,9 +68,17 @@ export class BuildContext {
   /** Returns the text of a file. One that cannot be read becomes a problem. */
   readText(path: string): string | undefined {
     const text = catchUnparsable(() => this.files.read(path));
-    if (!(text instanceof UnparsableFileError)) return text;
-    this.notes.problems.push(text.problem);
-    return undefined;
+    if (text instanceof UnparsableFileError) {
+      this.notes.problems.push(text.problem);
+      return undefined;
+    }
+    if (text !== undefined && !this.shared.counted.has(path)) {
+      this.shared.counted.add(path);
+      // After one build has failed, the next can still use what its own files add.
+      const added = STEPS_PER_FILE + STEPS_PER_CHARACTER * text.length;
+      this.shared.remainingSteps = Math.max(this.shared.remainingSteps, 0) + added;
+    }
+    return text;
   }
 
   /** Returns the documents of a file. One that cannot be parsed becomes a problem. */

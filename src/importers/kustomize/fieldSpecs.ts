@@ -65,7 +65,7 @@ export const SELECTOR_FIELDS: readonly FieldSpec[] = [
     ["NetworkPolicy"],
     ["spec", "spec/ingress/from", "spec/egress/to"].map((peer) => `${peer}/podSelector/matchLabels`),
   ),
-  ...define(["StatefulSet"], ["spec/volumeClaimTemplates/metadata/labels"], true),
+  ...define(["StatefulSet"], ["spec/volumeClaimTemplates/metadata/labels"]),
 ];
 
 export const REPLICA_KINDS = new Set(["Deployment", "ReplicaSet", "StatefulSet", "ReplicationController"]);

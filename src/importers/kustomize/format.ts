@@ -4,7 +4,7 @@ import { kubernetesImporter } from "../kubernetes/importer.js";
 import type { ProjectFormat } from "../repository/project.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
 import { buildKustomization } from "./build.js";
-import { BuildContext, type SharedBuildState } from "./buildContext.js";
+import { BuildContext, createSharedBuildState } from "./buildContext.js";
 import { findBuildRoots } from "./findRoots.js";
 import { FolderIndex } from "./folderIndex.js";
 import { listRootVariants, type RootVariant } from "./variants.js";
@@ -14,8 +14,8 @@ export const kustomizeFormat: ProjectFormat = {
   name: "Kustomize",
   find(files) {
     const index = new FolderIndex(files);
-    const shared: SharedBuildState = { parsed: new Map(), spentSteps: 0 };
-    const survey = new BuildContext(files, new ImportDiagnostics(), { ...shared });
+    const shared = createSharedBuildState();
+    const survey = new BuildContext(files, new ImportDiagnostics(), createSharedBuildState(shared.parsed));
     const { roots, claimed, unused } = findBuildRoots(survey, index);
     return {
       projects: listRootVariants(roots, survey, index).map((variant) => ({

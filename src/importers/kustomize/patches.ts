@@ -18,6 +18,7 @@ export function applyPatchEntry(objects: ObjectSet, entry: YamlConfigNode, folde
       context.notes.omit(patch.at, "This patch, because the object that it changes is not among the files.");
     for (const object of targets) {
       context.spend(patch, patch.at);
+      context.spend(object.tree, patch.at);
       if (patch.isList) applyJsonPatch(objects, object, patch);
       else if (patch.isMapping)
         objects.update(object, applyStrategicMergePatch(object.tree, omitIdentity(patch, entry.get("options"))));
