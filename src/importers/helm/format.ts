@@ -1,8 +1,10 @@
+import { findSideFolder } from "../repository/environments.js";
+import { countSharedParts } from "../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
 import { type ChartRelease, renderChart } from "./renderChart.js";
 import type { HelmRenderer } from "./renderer.js";
-import { findValuesFiles, isOwnValuesFile } from "./valuesFiles.js";
+import { findValuesFiles, isOwnValuesFile, type ValuesFile } from "./valuesFiles.js";
 
 /** The files that belong to a chart. A chart may be at the top of a repository, so its folder can hold anything else. */
 const CHART_FILE =
@@ -17,7 +19,12 @@ export const createHelmFormat = (renderer?: HelmRenderer): ProjectFormat => ({
 function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undefined): FoundProjects {
   const all = findCharts(files);
   if (all.length === 0) return { projects: [], claimed: [] };
-  const subcharts = new Set(all.flatMap((chart) => chart.subcharts));
+  // An example or a test that depends on a chart does not replace it.
+  const subcharts = new Set(
+    all.flatMap(({ folder, subcharts }) =>
+      subcharts.filter((one) => !findSideFolder(folder.split("/").slice(countSharedParts(folder, one.folder)))),
+    ),
+  );
   // Charts that depend on each other stay, so that the cycle is reported.
   const isTop = (chart: Chart): boolean =>
     !subcharts.has(chart) || chart.subcharts.some((one) => one.subcharts.includes(chart));
@@ -32,16 +39,15 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     const skipped = charts.map((chart) => ({ file: chart.file, reason }));
     return { projects: [], claimed, skipped };
   }
-  const toProject = (release: ChartRelease, variant?: string): Project => ({
+  const toProject = (release: ChartRelease, values?: ValuesFile): Project => ({
     path: release.chart.folder,
-    variant,
+    variant: values?.file,
+    environment: values?.environment,
     render: (tracked, notes) => renderChart(release, renderer, tracked, notes),
   });
   const projects = [
     ...charts.map((chart) => toProject({ chart })),
-    ...valuesFiles.map(({ chart, file, variant, releaseName }) =>
-      toProject({ chart, valuesFile: file, releaseName }, variant),
-    ),
+    ...valuesFiles.map((values) => toProject({ ...values, valuesFile: values.file }, values)),
   ];
   return { projects, claimed };
 }

@@ -166,8 +166,9 @@ class SourceLocator {
         .trim()
         .replace(/^["']|["']$/g, "");
       const templateLine = aligned[line - 1] ?? 1;
-      const path = /\.Values\.([\w.]+)/.exec(template?.lines[templateLine - 1] ?? "")?.[1];
-      const paths = path ? [path] : text.startsWith("  replicas:") ? USUAL_REPLICA_KEYS : [];
+      const written = template?.lines[templateLine - 1] ?? "";
+      const path = /\.Values\.([\w.]+)/.exec(written)?.[1];
+      const paths = path ? [path] : text.startsWith("  replicas:") && written !== text ? USUAL_REPLICA_KEYS : [];
       const setting = paths.map((one) => findValue(scope.values, one)).find((node) => node?.text === value);
       return setting?.at ?? (file ? { file, line: templateLine } : scope.at);
     };

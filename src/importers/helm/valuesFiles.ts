@@ -10,15 +10,15 @@ import { type Chart, getPathInChart } from "./charts.js";
 export interface ValuesFile {
   readonly chart: Chart;
   readonly file: string;
-  /** The file, or the part of its path, that names the environment. */
-  readonly variant: string;
+  /** Set if the file's name does not say it, or says more. */
+  readonly environment?: string | undefined;
   /** Set if the chart is installed several times in that environment. */
   readonly releaseName?: string | undefined;
 }
 
 /** Inside a chart: `values-prod.yaml`, `prod.values.yaml`, `values/prod.yaml`, `environments/prod/values.yaml`. */
 const OWN_VALUES =
-  /^(values[-_.][^/]+|[^/]+[-_.]values|(values|envs?|environments?|overlays)\/[^/]+|(values\/|envs?\/|environments?\/|overlays\/)[^/]+\/values)\.ya?ml$/;
+  /^(values[-_.][^/]+|[^/]+[-_.]values|(values|envs?|environments?)\/[^/]+|(values\/|envs?\/|environments?\/|overlays\/)[^/]+\/values)\.ya?ml$/;
 /** Values that are no environment, or that are encrypted. */
 const OTHER_VALUES = /(^|[-_.])(secrets?|enc|sops|example|sample|template|schema)[-_.]/;
 
@@ -31,7 +31,7 @@ export function findValuesFiles(
   claimed: ReadonlySet<string>,
 ): ValuesFile[] {
   const own = charts.flatMap((chart) =>
-    chart.paths.filter((path) => isOwnValuesFile(chart, path)).map((file) => ({ chart, file, variant: file })),
+    chart.paths.filter((path) => isOwnValuesFile(chart, path)).map((file) => ({ chart, file })),
   );
   return [...own, ...findOutsideValuesFiles(charts, files, claimed)].filter(
     ({ file }) => !OTHER_VALUES.test(getFileName(file)),
@@ -69,12 +69,13 @@ function findOutsideValuesFiles(
     if (index < 0 || findSideFolder(parts.slice(shared, index))) return [];
     const [keys, defaults] = [[...listKeys(file)], listKeys(joinPath(chart.folder, "values.yaml"))];
     if (keys.includes("apiVersion") || keys.filter((key) => defaults.has(key)).length * 2 <= keys.length) return [];
-    const environment = inferEnvironment([parts[index]!])!;
     // `web-prod.yaml` names an application and an environment, but `prod-eu.yaml` only an environment.
-    const variant = byName.has(stems[index]!) ? environment : parts.slice(0, index + 1).join("/");
-    return { chart, file, variant, stem: stems.findLast(Boolean) };
+    const environment = byName.has(stems[index]!)
+      ? inferEnvironment([parts[index]!])
+      : inferEnvironment([], "", parts[index]);
+    return { chart, file, environment, stem: stems.findLast(Boolean) };
   });
-  return [...groupBy(found, ({ chart, variant }) => `${chart.folder} ${variant}`).values()].flatMap((group) =>
+  return [...groupBy(found, ({ chart, environment }) => `${chart.folder} ${environment}`).values()].flatMap((group) =>
     group.map(({ stem, ...values }) => ({ ...values, releaseName: group.length > 1 ? stem : undefined })),
   );
 }

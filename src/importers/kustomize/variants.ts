@@ -48,7 +48,7 @@ export function listRootVariants(
         ...nameBranch(branch),
         excluded: environments.filter((environment) => environment !== branch.environment),
       }));
-    const isNamed = root.parts.some((part) => inferEnvironment([part]));
+    const isNamed = inferEnvironment(root.parts) !== undefined;
     const chosen = root.branches.find(({ folder }) =>
       folder ? countEnvironments(getFolder(folder)) > 1 : rivals.has(root),
     );

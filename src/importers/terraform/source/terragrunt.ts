@@ -12,8 +12,6 @@ import { evaluateRootModule } from "./evaluateRootModule.js";
 import { failCall } from "./functions/collections.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { EvaluationBudget } from "./limits.js";
-
-
 import {
   describeSourceAssumption,
   findModuleFolder,
@@ -21,8 +19,6 @@ import {
   getRelativePath,
   listAncestors,
 } from "./moduleSource.js";
-
-
 import type { FunctionTable, Scope } from "./scope.js";
 import type { SourceLoader } from "./sourceLoader.js";
 import type { Block } from "./syntax/ast.js";
