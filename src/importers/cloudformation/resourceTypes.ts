@@ -227,6 +227,7 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
       type: "aws_route53_record",
       alias: [{ name: get("AliasTarget.DNSName") }],
       records: get("ResourceRecords"),
+      failover_routing_policy: [{ type: get("Failover") }],
     }),
     "SecretsManager::SecretTargetAttachment": (get) => ({
       type: "aws_secretsmanager_secret_version",

@@ -46,6 +46,10 @@ export function translateStack(stack: Stack, notes: ImportDiagnostics): Terrafor
 const MAIN_TYPE =
   /(Instance|Cluster|Service|LoadBalancer|ScalingGroup|ReplicationGroup|Distribution|NatGateway|Stack)$/;
 
+/** Properties whose references are no dependencies of requests, or that `listImpliedResources` translates. */
+const INCIDENTAL_PROPERTY =
+  /^(Notification|LifecycleHook|LoadBalancerAttributes|AccessLog|DeadLetter|EventInvoke|Events$|Policies$|Targets$)|(Uri|S3Location)$(?<!IntegrationUri)/;
+
 function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: readonly string[]): TerraformResource[] {
   const { key: id, at } = declaration;
   const type = declaration.get("Type").text?.replace(/^AWS::/, "") ?? "";
@@ -57,17 +61,20 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
     declaration,
     evaluated.map(({ node }) => node),
   );
-  const assumptions = [...assumed];
+  const [assumptions, translated] = [[...assumed], new Set<string>()];
   const get: PropertyReader = (path, defaultValue) => {
     const keys = path.split(".");
     const node = properties.get(...keys);
+    translated.add(keys[0]!);
     assumptions.push(...(byKey.get(keys[0]!)?.assumptions ?? []));
     return node.exists || defaultValue === undefined ? node : buildConfigNode(node.key, at, defaultValue);
   };
   const entry = RESOURCE_TYPES.get(type);
   const { type: terraformType, ...attributes } = typeof entry === "function" ? entry(get) : { type: entry };
   const refer = (other: string): string => formatResourceReference(stack.getAddress(other), "id");
-  const kept = properties.entries.map((property) => [toSnakeCase(property.key), property]);
+  const kept = properties.entries
+    .filter(({ key }) => key === "Tags" || !(translated.has(key) || INCIDENTAL_PROPERTY.test(key)))
+    .map((property) => [toSnakeCase(property.key), property]);
   return [
     createTranslatedResource({
       ...common,
@@ -88,7 +95,9 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
 /** Lists a resource's properties, with those that SAM's `Globals` section adds to a function. */
 function listProperties({ template }: Stack, declaration: YamlConfigNode, type: string): readonly YamlConfigNode[] {
   const own = declaration.get("Properties");
-  if (type !== "Serverless::Function") return own.entries;
+  // The files and commands of cfn-init are part of a machine's user data.
+  const init = declaration.get("Metadata", "AWS::CloudFormation::Init").withKey("UserDataInit");
+  if (type !== "Serverless::Function") return [...own.entries, init];
   const globals = template.root.get("Globals", "Function");
   const [shared, added] = [globals.get("Environment", "Variables"), own.get("Environment", "Variables")];
   const environment = createYamlMapping(own.get("Environment"), [withYamlEntries(shared, added.entries)]);

@@ -3,6 +3,7 @@ import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { parseInstanceName } from "../../scenario/prices/instanceSizes.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
 import { listStringValues, type TerraformResource } from "./parseResources.js";
+import { getOriginalKey } from "./translatedResource.js";
 import { explainUnknownValue } from "./valueMarkers.js";
 
 /** Says why a value is not known, or returns undefined if it is known or absent. */
@@ -32,17 +33,21 @@ export const isAttributeTrue = ({ text }: YamlConfigNode): boolean => text === "
 /** Reads a word or flag. An absent one has the provider's default, and an unknown one is assumed to have it. */
 export function readChoice(node: YamlConfigNode, providerDefault: string): ImportedValueWithOrigin<string> {
   const cause = explainUnknownAttribute(node);
-  if (cause === undefined) return { value: node.text || providerDefault, origin: node.key, at: node.at };
-  return createAssumedValue(providerDefault, `${node.key} is ${providerDefault || "not set"}, because ${cause}`);
+  if (cause === undefined) return { value: node.text || providerDefault, origin: getOriginalKey(node), at: node.at };
+  return createAssumedValue(
+    providerDefault,
+    `${getOriginalKey(node)} is ${providerDefault || "not set"}, because ${cause}`,
+  );
 }
 
 /** Reads the first of these counts that is set. One that is unknown or invalid is assumed to be `guess`. */
 export function readCount(guess: number, ...nodes: YamlConfigNode[]): ImportedValueWithOrigin<number> | undefined {
   const node = nodes.find(({ text }) => text);
   if (!node) return undefined;
-  if (/^\d{1,9}(\.0)?$/.test(node.text!.trim())) return { value: Number(node.text), origin: node.key, at: node.at };
+  if (/^\d{1,9}(\.0)?$/.test(node.text!.trim()))
+    return { value: Number(node.text), origin: getOriginalKey(node), at: node.at };
   const cause = explainUnknownAttribute(node) ?? "it is not a whole number";
-  return createAssumedValue(guess, `${node.key} is ${guess}, because ${cause}`);
+  return createAssumedValue(guess, `${getOriginalKey(node)} is ${guess}, because ${cause}`);
 }
 
 /** Reads the first of these sizes of a group that is set, or assumes 2. */
@@ -67,15 +72,17 @@ export function readInstanceType(list: YamlConfigNode | undefined): ImportedSize
   const node = list?.items[0] ?? list;
   if (!list || !node?.text) return undefined;
   const [name] = listKnownNames(node);
-  if (name && parseInstanceName(name)) return { value: name, origin: list.key, at: node.at };
-  return assumeDefaultSize(explainUnknownAttribute(node) ?? `hasim has no price for ${name ?? `this ${list.key}`}`);
+  if (name && parseInstanceName(name)) return { value: name, origin: getOriginalKey(list), at: node.at };
+  return assumeDefaultSize(
+    explainUnknownAttribute(node) ?? `hasim has no price for ${name ?? `this ${getOriginalKey(list)}`}`,
+  );
 }
 
 /** Creates a size from cores and memory, which are not numbers if `node` or its neighbor could not be read. */
 export function createSize(node: YamlConfigNode, cores: number, gigabytes: number): ImportedSize {
   if (![cores, gigabytes].every((amount) => amount >= 0.01 && amount <= 5000))
     return assumeDefaultSize(explainUnknownAttribute(node) ?? "the cores and memory are not known");
-  return { value: { cores, memory: `${Number(gigabytes.toFixed(3))}GB` }, origin: node.key, at: node.at };
+  return { value: { cores, memory: `${Number(gigabytes.toFixed(3))}GB` }, origin: getOriginalKey(node), at: node.at };
 }
 
 /** Lists what was assumed for any of these values. */
