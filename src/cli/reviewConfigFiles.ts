@@ -36,7 +36,7 @@ export async function reviewConfigFiles(
   try {
     if (folder === undefined) return review(await readSystemFromConfigFiles(paths, flags));
     const commit = flags.base === undefined ? undefined : resolveBaseCommit(folder, String(flags.base));
-    const system = await readRepository(paths, flags);
+    const system = await readRepository(paths, flags, undefined, commit ? "names" : "none");
     const isEmpty = system.services.length === 0;
     if (isEmpty && !commit && system.files.length === 0 && system.repository.scenarios.length > 0)
       return system.repository;

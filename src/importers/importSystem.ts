@@ -14,15 +14,17 @@ import { groupBy } from "../kernel/collections.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { foldNodePools } from "./foldNodePools.js";
-import { findEntryPoints, type ImportedEntryPoint } from "./graph/entryPoints.js";
+import type { ImportedEntryPoint } from "./graph/entryPoints.js";
 import { linkServices } from "./graph/linkServices.js";
 import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
 import { mergeImportedServices } from "./mergeServices.js";
 import { recognizeUnsupportedFile } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
+import type { UnknownServiceName } from "./settings/applySettings.js";
+import type { RepositorySettings } from "./settings/parseSettings.js";
 import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
 import { createUnmodeledService, type ImportedService } from "./shared/importedService.js";
-import type { ConfigFileImporter } from "./shared/importerInterface.js";
+import type { ConfigFileImporter, ConfiguredNodes } from "./shared/importerInterface.js";
 import { extractSlosFromFiles } from "./slo/extractSlosFromFiles.js";
 import type { ImportedSlo } from "./slo/selectStrictestSlo.js";
 import { formatServicesAsScenario, listImportedServiceFields, serviceToScenarioValues } from "./toScenario.js";
@@ -43,6 +45,8 @@ export interface ImportedSystem {
   readonly entryPoints: readonly ImportedEntryPoint[];
   /** The top-level scenario keys that the repository's hasim.yaml sets, such as `objectives` and `downtimeCost`. */
   readonly scenarioFields: readonly CommentedYamlField[];
+  /** The names in hasim.yaml that no service has. */
+  readonly unknownNames: readonly UnknownServiceName[];
 }
 
 export const detectImporter = (source: ImportedTextFile): ConfigFileImporter | undefined =>
@@ -74,13 +78,15 @@ export const importReadableFiles = (
   files: readonly ImportedTextFile[],
   catalog: PresetCatalog,
   notes: ImportDiagnostics,
-): PartialImport => importFiles(files, catalog, notes, runImporterOnReadableFiles);
+  settings?: RepositorySettings,
+): PartialImport => importFiles(files, catalog, notes, runImporterOnReadableFiles, settings);
 
 function importFiles(
   files: readonly ImportedTextFile[],
   catalog: PresetCatalog,
   notes: ImportDiagnostics,
-  run: typeof runImporter,
+  run: typeof runImporterOnReadableFiles,
+  settings?: RepositorySettings,
 ): PartialImport {
   const slos = extractSlosFromFiles(files);
   notes.problems.push(...slos.problems);
@@ -90,10 +96,14 @@ function importFiles(
   notes.problems.push(...(byFormat.get(undefined) ?? []).map(reportUnknownFile));
   const parsed = new Map<ConfigFileImporter | undefined, ServiceWithConfigFormat[]>();
   for (const [format, matching] of [...byFormat].sort(([a], [b]) => Number(!!a?.runsLast) - Number(!!b?.runsLast)))
-    if (format) parsed.set(format, run(format, matching, notes, [...parsed.values()].flat()));
+    if (format) parsed.set(format, run(format, matching, notes, [...parsed.values()].flat(), settings?.nodes));
   const imported = [...byFormat.keys()].flatMap((format) => parsed.get(format) ?? []);
   const isComplete = notes.problems.length === 0;
-  const linked = linkServices(foldNodePools(mergeImportedServices(imported)), notes);
+  const {
+    services: linked,
+    entryPoints,
+    unknownNames,
+  } = linkServices(foldNodePools(mergeImportedServices(imported)), notes, settings);
   const checked = linked.map((service) => applyDaemonSettingLimits(service, catalog));
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.
   const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];
@@ -113,8 +123,9 @@ function importFiles(
     unmodeled,
     omissions: dedupe(notes.omissions),
     cloudEvidence: detectCloudHosting(sources, merged),
-    entryPoints: findEntryPoints(merged),
-    scenarioFields: [],
+    entryPoints,
+    scenarioFields: settings?.scenarioFields ?? [],
+    unknownNames,
   };
   return { system, problems: dedupe(notes.problems) };
 }
@@ -156,11 +167,12 @@ function runImporterOnReadableFiles(
   sources: readonly ImportedTextFile[],
   notes: ImportDiagnostics,
   earlier: readonly ImportedService[],
+  nodes?: ConfiguredNodes,
 ): ServiceWithConfigFormat[] {
   for (let left = sources; left.length > 0; ) {
     const attempt = new ImportDiagnostics();
     try {
-      const services = format.parse(left, attempt, earlier);
+      const services = format.parse(left, attempt, earlier, nodes);
       notes.addAll(attempt);
       return services.map((service) => ({ ...service, format: format.name }));
     } catch (error) {

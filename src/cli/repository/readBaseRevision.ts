@@ -17,7 +17,7 @@ export async function readBaseRevision(
 ): Promise<ImportedRepository> {
   const trees = new Map(listFolders(paths).map((root) => [root, openGitTree(root, commit)]));
   const read = (env: string | undefined): Promise<ImportedRepository | undefined> =>
-    readRepository(paths, { ...flags, env }, (root) => trees.get(root)!).catch((error) => {
+    readRepository(paths, { ...flags, env }, (root) => trees.get(root)!, "all").catch((error) => {
       if (error instanceof InputError) return undefined;
       throw error;
     });

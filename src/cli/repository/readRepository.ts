@@ -2,8 +2,13 @@ import { dirname } from "node:path";
 import { loadHclParser } from "../../api/hclParser.js";
 import { createInputError, InputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
-import { type ImportedRepository, importRepository } from "../../importers/repository/importRepository.js";
+import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import { listProjectFormats } from "../../importers/repository/projectFormats.js";
+import {
+  importRepositoryWithSettings,
+  readRepositorySettings,
+  type SettingsTolerance,
+} from "../../importers/repository/repositorySettings.js";
 import { type FileTree, openRepository, RepositoryLimitError } from "../../importers/repository/walkTree.js";
 import { isTerraformSourceFile } from "../../importers/terraform/source/terraformFormat.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
@@ -24,22 +29,31 @@ export const listFolders = (paths: readonly string[]): string[] =>
 /**
  * Reads the system in the folders among `paths`, together with the other files. It may have no services.
  * @param open opens a folder. Default: as it is on disk.
+ * @param tolerance which errors in hasim.yaml to go past.
  * @throws InputError
  */
 export async function readRepository(
   paths: readonly string[],
   flags: Flags,
   open: (root: string) => FileTree = openDiskTree,
+  tolerance: SettingsTolerance = "none",
 ): Promise<ImportedRepository> {
   const folders = listFolders(paths);
   try {
-    const repository = openRepository(folders.map(open), decodeLeniently);
+    const trees = folders.map(open);
+    const parsed = readRepositorySettings(trees, decodeLeniently);
+    if (parsed && "problems" in parsed && tolerance !== "all") throw new InputError(parsed.problems);
+    const settings = parsed && "problems" in parsed ? undefined : parsed;
+    const repository = openRepository(trees, decodeLeniently, settings?.values.ignore);
     const hclParser = repository.files.paths.some(isTerraformSourceFile) ? await loadHclParser() : undefined;
-    const imported = importRepository(repository, loadPresetCatalog(), {
+    const options = {
+      settings,
       formats: listProjectFormats({ hclParser }),
       environment: flags.env === undefined ? undefined : { name: String(flags.env), by: "--env" },
       otherFiles: paths.filter((path) => listFolders([path]).length === 0).map(readThirdPartyFile),
-    });
+    };
+    const imported = importRepositoryWithSettings(repository, loadPresetCatalog(), options, tolerance);
+    if ("problems" in imported) throw new InputError(imported.problems);
     if (!("message" in imported)) return imported;
     const { message, suggestion } = imported;
     throw createInputError(folders.join(", "), message, suggestion && `--env ${quoteShellWord(suggestion)}`);

@@ -24,7 +24,7 @@ export function assumeProxyRoutes(services: readonly ImportedService[]): Importe
   );
   const routes = applications
     .filter((service) => service !== proxy && !called.has(service.name.toLowerCase()))
-    .filter((service) => !isWorker({ ...service, format: "Compose" }) && !listTargets(service).includes(proxy.name))
+    .filter((service) => !isWorker(service) && !listTargets(service).includes(proxy.name))
     .map(({ name, at }) => ({ name, at, origin: `assumed: no file shows where ${proxy.name} sends requests` }));
   return services.map((service) =>
     service === proxy ? { ...proxy, dependsOn: [...proxy.dependsOn!, ...routes] } : service,

@@ -2,7 +2,13 @@ import { groupBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { ImportedDependency } from "../shared/importedService.js";
 import { findEntryPoints, listNeededServices } from "./entryPoints.js";
-import { getStoreKind, isApplication, isWorker, type ServiceWithConfigFormat } from "./serviceTraits.js";
+import {
+  getStoreKind,
+  isApplication,
+  isWorker,
+  listCalledServices,
+  type ServiceWithConfigFormat,
+} from "./serviceTraits.js";
 import { anyWord, listDistinctiveWords, toWords } from "./words.js";
 
 type Service = ServiceWithConfigFormat;
@@ -28,36 +34,44 @@ export function assumeHiddenEdges(services: readonly Service[]): Service[] {
   );
 }
 
-const listTargets = ({ dependsOn = [] }: Service): string[] =>
-  dependsOn.flatMap(({ name, fallbacks = [] }) => [name, ...fallbacks]);
+/** The most applications that are each assumed to call the same service. With more, the guess says too little. */
+const MAX_ASSUMED_CALLERS = 3;
+
+const listNeeds = ({ dependsOn = [] }: Service): string[] =>
+  dependsOn.filter(({ isSoft }) => !isSoft).map(({ name }) => name);
 
 const FRONT_END = anyWord("front-?end front ui client (?:api-?)?gateway");
 const BACK_END = anyWord("back-?end api server");
 
-/** A lone front end that is seen to call no application calls those that have a Kubernetes Service. */
+/** If no exposed application is seen to call another, the front ends call those that have a Kubernetes Service. */
 function assumeBackends(services: readonly Service[]): AssumedEdge[] {
   const applications = services.filter((service) => service.format === "Kubernetes" && isApplication(service));
   const names = new Set(applications.map(({ name }) => name));
-  const [front, ...alsoExposed] = applications.filter(({ exposedBy }) => exposedBy);
-  if (!front || alsoExposed.length > 0 || listTargets(front).some((name) => names.has(name))) return [];
-  const called = new Set(applications.flatMap(listTargets));
+  const exposed = applications.filter(({ exposedBy }) => exposedBy);
+  const isSilent = (service: Service): boolean =>
+    !BACK_END.test(toWords(service.name).replace(/api-?gateway/, "")) &&
+    listNeeds(service).every((name) => !names.has(name));
+  if (exposed.length > MAX_ASSUMED_CALLERS || !exposed.every(isSilent)) return [];
+  const called = new Set(applications.flatMap(listCalledServices));
   const backends = applications.filter(
     (service) =>
       service.isBackground === false && !service.exposedBy && !called.has(service.name) && !isWorker(service),
   );
-  const isFront = FRONT_END.test(toWords(front.name));
-  const isLonely = !isFront && listTargets(front).length === 0 && !BACK_END.test(toWords(front.name));
-  return backends
-    .filter(({ name }) => isFront || (isLonely && /^(?:back-?end|api)$/.test(listDistinctiveWords(name).at(-1) ?? "")))
-    .filter((backend) => !listTargets(backend).includes(front.name))
-    .map((backend) => [front, backend, `it has a Service, and no file shows what ${front.name} calls`]);
+  return exposed.flatMap((front) => {
+    const isFrontEnd = FRONT_END.test(toWords(front.name));
+    const isOwnBackEnd = ({ name }: Service): boolean =>
+      listNeeds(front).length === 0 && /^(?:back-?end|api)$/.test(listDistinctiveWords(name).at(-1) ?? "");
+    return backends
+      .filter((backend) => (isFrontEnd || isOwnBackEnd(backend)) && !listCalledServices(backend).includes(front.name))
+      .map((backend): AssumedEdge => [front, backend, `no file shows which Services ${front.name} calls`]);
+  });
 }
 
 /** Lists the databases, caches and brokers that only admin tools, exporters or backups are seen to call. */
 function listUnusedStores(services: readonly Service[]): Service[] {
   const isUser = ({ name, auxiliaryRole = "" }: Service): boolean =>
     !/admin|backup|bastion/.test(auxiliaryRole) && !/exporter/.test(name);
-  const used = new Set(services.filter(isUser).flatMap(listTargets));
+  const used = new Set(services.filter(isUser).flatMap(listCalledServices));
   return services.filter(
     (service) =>
       !used.has(service.name) &&
@@ -71,7 +85,9 @@ function assumeOwnStores(services: readonly Service[]): AssumedEdge[] {
   const toStem = (name: string): string => listDistinctiveWords(name).join("-");
   const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
   const owners = groupBy(
-    services.filter((service) => isApplication(service) && !listTargets(service).some((name) => stores.has(name))),
+    services.filter(
+      (service) => isApplication(service) && !listCalledServices(service).some((name) => stores.has(name)),
+    ),
     ({ name }) => toStem(name),
   );
   return listUnusedStores(services).flatMap((store): AssumedEdge[] => {
@@ -81,21 +97,18 @@ function assumeOwnStores(services: readonly Service[]): AssumedEdge[] {
   });
 }
 
-/** The most applications that are each assumed to use a store. With more, the guess says too little. */
-const MAX_ASSUMED_CALLERS = 3;
-
 /** If no application is seen to use any store, the last ones on the request path use the only store of each family. */
 function assumeSoleStores(services: readonly Service[]): AssumedEdge[] {
   const applications = services.filter(isApplication);
   const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
-  if (applications.some((service) => listTargets(service).some((name) => stores.has(name)))) return [];
+  if (applications.some((service) => listCalledServices(service).some((name) => stores.has(name)))) return [];
   const needed = listNeededServices(
     services,
     findEntryPoints(services).map(({ name }) => name),
   );
   const names = new Set(applications.map(({ name }) => name));
   const last = applications.filter(
-    (service) => needed.has(service.name) && !listTargets(service).some((name) => names.has(name)),
+    (service) => needed.has(service.name) && !listCalledServices(service).some((name) => names.has(name)),
   );
   const backends = last.filter(({ name }) => !FRONT_END.test(toWords(name)));
   const callers = backends.length > 0 ? backends : last;

@@ -20,9 +20,12 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
     anyWord(`grafana prometheus alertmanager pushgateway thanos mimir victoria-?metrics vm(?:agent|alert) exporter$
       kube-state-metrics metrics-server cadvisor jaeger(?:tracing)? zipkin tempo pyroscope otel(?:col|collector)?(?!-demo)
       opentelemetry-?collector (?:dog)?statsd telegraf datadog newrelic netdata zabbix nagios uptime-kuma gatus kiali
-      apm-server glitchtip signoz chronograf metricbeat goldilocks kubecost opencost`),
+      apm-server wavefront grafana-alloy glitchtip signoz chronograf metricbeat goldilocks kubecost opencost`),
   ],
-  ["logging", anyWord("loki promtail fluentd fluent-?bit logstash filebeat kibana graylog logspout dozzle syslog")],
+  [
+    "logging",
+    anyWord("loki ^seq$ promtail fluentd fluent-?bit logstash filebeat kibana graylog logspout dozzle syslog"),
+  ],
   [
     "an admin tool",
     anyWord(`pgadmin4? phpmyadmin adminer pgweb cloudbeaver mongo-express redis-?commander redis-?insight kafdrop akhq

@@ -1,9 +1,7 @@
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
-import { compareNames } from "./serviceTraits.js";
-
-const listTargets = ({ name, fallbacks = [] }: ImportedDependency): string[] => [name, ...fallbacks];
+import { compareNames, listTargets } from "./serviceTraits.js";
 
 /** Lists what a depth-first search reaches, each node after those it leads to. It skips and extends `seen`. */
 function listPostorder(

@@ -7,6 +7,7 @@ import {
   isApplication,
   isIngressController,
   isWorker,
+  listCalledServices,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
 
@@ -38,10 +39,10 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
     if (applications.has(service.name)) return !answersRequests || !isWorker(service);
     return describesDeployment(service.format) ? leadsToApplication(service) : !getStoreKind(service);
   };
-  const candidates = serving.filter((service) => !service.stub?.isUnmodeled && mayFaceUsers(service));
-  const called = new Set(
-    candidates.flatMap(({ dependsOn = [] }) => dependsOn.flatMap(({ name, fallbacks = [] }) => [name, ...fallbacks])),
+  const candidates = serving.filter(
+    (service) => service.format !== "" && !service.stub?.isUnmodeled && mayFaceUsers(service),
   );
+  const called = new Set(candidates.flatMap(listCalledServices));
   const uncalled = [...groupBy(candidates, ({ format }) => format).values()]
     .filter((group) => !group.some(({ name }) => reached.has(name)))
     .flatMap((group) => group.filter(({ name }) => !called.has(name)));

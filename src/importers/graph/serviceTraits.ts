@@ -1,4 +1,4 @@
-import type { ImportedService } from "../shared/importedService.js";
+import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
 import { findIngressControllerKind } from "./auxiliaryRoles.js";
 import { findStoreKind, pickStoreKind, type StoreKind } from "./storeKinds.js";
 import { anyWord, toWords } from "./words.js";
@@ -66,3 +66,8 @@ export const isWorker = ({ name, isBackground, exposedBy }: ImportedService): bo
 
 export const compareNames = (a: { readonly name: string }, b: { readonly name: string }): number =>
   Number(a.name > b.name) - Number(a.name < b.name);
+
+/** Lists the service that an edge leads to, and its fallbacks. */
+export const listTargets = ({ name, fallbacks = [] }: ImportedDependency): string[] => [name, ...fallbacks];
+
+export const listCalledServices = ({ dependsOn = [] }: ImportedService): string[] => dependsOn.flatMap(listTargets);

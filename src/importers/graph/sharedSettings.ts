@@ -1,3 +1,4 @@
+import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { groupBy } from "../../kernel/collections.js";
 import type { ImportedDependency } from "../shared/importedService.js";
 import { getStoreKind, type ServiceWithConfigFormat } from "./serviceTraits.js";
@@ -17,16 +18,33 @@ export function dropUnlikelySharedEdges(services: readonly ServiceWithConfigForm
   const imported = services.flatMap((caller) =>
     (caller.dependsOn ?? []).filter(({ importedFrom }) => importedFrom).map((edge) => ({ caller, edge })),
   );
+  const selected = new Set(
+    services.flatMap(({ dependsOn = [] }) => dependsOn.filter(({ importedFrom }) => !importedFrom).map(locate)),
+  );
   const unlikely = new Set(
-    [...groupBy(imported, ({ edge }) => edge.importedFrom).values()].flatMap((edges) =>
-      listUnlikelyEdges(edges, kinds),
-    ),
+    [...groupBy(imported, ({ edge }) => edge.importedFrom).values()].flatMap((edges) => [
+      ...listUnlikelyEdges(edges, kinds),
+      ...listKeysOfOthers(edges, selected),
+    ]),
   );
   return services.map((service) => ({
     ...service,
     dependsOn: service.dependsOn?.filter((edge) => !unlikely.has(edge)),
   }));
 }
+
+const locate = ({ at }: ImportedDependency): string => formatSourceLocation(at);
+
+/** If services pick several keys for the same target one by one, each has a key of its own, and the others use none. */
+const listKeysOfOthers = (edges: readonly ImportedEdge[], selected: ReadonlySet<string>): ImportedDependency[] =>
+  [
+    ...groupBy(
+      edges.map(({ edge }) => edge).filter((edge) => selected.has(locate(edge))),
+      ({ name }) => name,
+    ).values(),
+  ]
+    .filter((same) => new Set(same.map(locate)).size > 1)
+    .flat();
 
 /**
  * The importers that users reach, or else those that the file does not name, are the front: they call the services that

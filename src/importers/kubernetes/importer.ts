@@ -9,7 +9,7 @@ import { connectKubernetesServices } from "../graph/kubernetes/connectServices.j
 import { gitOpsReleasesToServices, isGitOpsRelease } from "../recognized/gitOpsReleases.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
-import type { ConfigFileImporter } from "../shared/importerInterface.js";
+import type { ConfigFileImporter, ConfiguredNodes } from "../shared/importerInterface.js";
 import {
   assignZonesRoundRobin,
   dedupeFindingsAcrossServices,
@@ -17,7 +17,7 @@ import {
 } from "../shared/replicaZonesAndFindings.js";
 import { listKubernetesWorkloadFindings } from "./findings.js";
 import { type KubernetesManifest, parseKubernetesManifests } from "./manifests.js";
-import { findClusterNodes, placeOnNodePool } from "./nodePool.js";
+import { findClusterNodes, placeOnNodePool, withConfiguredNodes } from "./nodePool.js";
 import {
   buildControlPlaneService,
   buildWorkerNodesService,
@@ -65,6 +65,7 @@ function parseServices(
   sources: readonly ImportedTextFile[],
   notes: ImportDiagnostics,
   earlier: readonly ImportedService[] = [],
+  configured: ConfiguredNodes = {},
 ): ImportedService[] {
   for (const source of sources) assertApiObjects(source);
   const manifests = parseKubernetesManifests(sources, notes);
@@ -74,7 +75,14 @@ function parseServices(
     manifests,
     notes,
   );
-  const services = buildServices(workloads, filterServingWorkloads(workloads, unread, notes), nodes, earlier, notes);
+  const services = buildServices(
+    workloads,
+    filterServingWorkloads(workloads, unread, notes),
+    nodes,
+    earlier,
+    configured,
+    notes,
+  );
   const releases = gitOpsReleasesToServices(manifests, notes);
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
   const [first = buildWorkerNodesService(nodes), ...others] = dedupeFindingsAcrossServices(services, GROUPED_CODES);
@@ -94,15 +102,17 @@ function buildServices(
   serving: readonly ResolvedWorkload[],
   nodes: readonly KubernetesNode[],
   earlier: readonly ImportedService[],
+  configured: ConfiguredNodes,
   notes: ImportDiagnostics,
 ): ImportedService[] {
   const placements = serving.map(createPodPlacer(workloads, nodes));
   const usable = new Set(placements.flatMap(({ eligible }) => eligible));
-  const cluster = findClusterNodes(
+  const found = findClusterNodes(
     nodes.filter((node) => usable.has(node)),
     serving,
     earlier,
   );
+  const cluster = withConfiguredNodes(found, configured);
   const candidates = serving.map((workload, i) => {
     const own = placements[i]!;
     // Pods that name no zones use those of the cluster.

@@ -10,6 +10,7 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
+import type { ConfiguredNodes } from "../shared/importerInterface.js";
 import {
   assignZonesRoundRobin,
   buildZoneFailureDomains,
@@ -83,6 +84,13 @@ export function findClusterNodes(
     listed,
     provisioned,
   };
+}
+
+/** Overrides the number of nodes and their zones. Every zone gets at least one node. */
+export function withConfiguredNodes(found: ClusterNodes, { count, zones }: ConfiguredNodes): ClusterNodes {
+  if (!zones) return count ? { ...found, count, zones: found.zones.slice(0, count.value) } : found;
+  const known = count ?? found.count;
+  return { ...found, zones, count: known && { ...known, value: Math.max(known.value, zones.length) } };
 }
 
 /** Assumes zones only if the application's own pods show that there are some. */
@@ -228,7 +236,7 @@ function buildReplicaFields(candidate: PoolCandidate, nodes: ClusterNodes, hosts
     : listRequiredNodeLabelValues(pod, ZONE_LABEL_KEYS);
   const isConfined = allowed.length > 0 && new Set(allowed).size < nodes.zones.length;
   if (isConfined && replicas.value > 1) return {};
-  const hasZonalDisk = volume && nodes.zones.length > 1 && (nodes.isCloud || !nodes.count);
+  const hasZonalDisk = volume && nodes.zones.length > 1 && (nodes.isCloud || !nodes.listed[0]);
   return {
     "pool.replicas": replicas,
     "pool.perHost": countPodsOnFullestNode(candidate, nodes, hosts),

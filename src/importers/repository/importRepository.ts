@@ -3,6 +3,7 @@ import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { composeImporter } from "../compose/importer.js";
 import { type ImportedSystem, importReadableFiles } from "../importSystem.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   type EnvironmentError,
@@ -37,6 +38,7 @@ export interface RepositoryImportOptions {
   readonly environment?: { readonly name: string; readonly by: string } | undefined;
   /** Files to import along with the repository's. */
   readonly otherFiles?: readonly ImportedTextFile[];
+  readonly settings?: RepositorySettings | undefined;
 }
 
 /**
@@ -64,7 +66,7 @@ export function importRepository(
     const environment = selectEnvironment(deployables, options.environment);
     if (environment && "message" in environment) return environment;
     const selected = new Set(filterByEnvironment(deployables, environment?.name));
-    const { system, problems } = importDeployables([...selected], repository, catalog, options.otherFiles ?? []);
+    const { system, problems } = importDeployables([...selected], repository, catalog, options);
     const read = new Set(system.files.map(({ file }) => file));
     const considered = new Set(deployables);
     const explain = (item: RepositoryDeployable): string => {
@@ -107,7 +109,7 @@ function importDeployables(
   deployables: readonly RepositoryDeployable[],
   { files }: Repository,
   catalog: PresetCatalog,
-  otherFiles: readonly ImportedTextFile[],
+  { otherFiles = [], settings }: RepositoryImportOptions,
 ): { readonly system: ImportedSystem; readonly problems: readonly Problem[] } {
   const notes = new ImportDiagnostics();
   const formatsByFile = new Map<string, string>();
@@ -125,7 +127,7 @@ function importDeployables(
       return [];
     }
   });
-  const { system, problems } = importReadableFiles([...sources, ...otherFiles], catalog, notes);
+  const { system, problems } = importReadableFiles([...sources, ...otherFiles], catalog, notes, settings);
   const others = system.files.filter(({ file }) => otherFiles.some((other) => other.file === file));
   const read = [...formatsByFile.keys()].sort().map((file) => ({ file, format: formatsByFile.get(file)! }));
   return { system: { ...system, files: [...read, ...others] }, problems };

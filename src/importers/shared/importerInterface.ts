@@ -1,6 +1,12 @@
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import type { ImportDiagnostics } from "./configValueReader.js";
-import type { ImportedService } from "./importedService.js";
+import type { ImportedService, ImportedValueWithOrigin } from "./importedService.js";
+
+/** What hasim.yaml says about the nodes that workloads share. It overrides the other files. */
+export interface ConfiguredNodes {
+  readonly count?: ImportedValueWithOrigin<number> | undefined;
+  readonly zones?: readonly string[] | undefined;
+}
 
 /** An importer for all the config file formats of one program. */
 export interface ConfigFileImporter {
@@ -22,5 +28,6 @@ export interface ConfigFileImporter {
     sources: readonly ImportedTextFile[],
     notes: ImportDiagnostics,
     others?: readonly ImportedService[],
+    nodes?: ConfiguredNodes,
   ): ImportedService[];
 }

@@ -43,7 +43,9 @@ export function buildImportSummaryAndScenario(
   const title = services.length === 1 ? services[0]!.name : files.map(({ file }) => file).join(", ");
   return {
     ...summarizeImportedSystem({ ...system, services }),
-    scenario: formatServicesAsScenario(services, title, heading, topFields, { entryPoints }),
+    scenario: formatServicesAsScenario(services, title, heading, [...topFields, ...system.scenarioFields], {
+      entryPoints,
+    }),
   };
 }
 
