@@ -178,7 +178,7 @@ describe.skipIf(!isInstalled("kustomize"))("compared with the real kustomize", (
     expect(byId(objects)).toEqual(byId(parseYamlConfigDocuments({ file: "output", text })));
   }
 
-  it("builds random pairs of overlays alike", () => {
+  it("builds random pairs of overlays alike", { tags: "deep" }, () => {
     // Several cases share a build, each in its own namespace, because starting kustomize is what takes time.
     const cases = fc.sample(fc.tuple(layerArbitrary, layerArbitrary), {
       seed: 1,
