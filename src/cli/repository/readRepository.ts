@@ -16,6 +16,7 @@ import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js"
 import type { Flags } from "../flags/flagHelpers.js";
 import { decodeLeniently, isFolder, readThirdPartyFile } from "../inputFiles.js";
 import { openDiskTree } from "./diskTree.js";
+import { renderWithHelm } from "./helmRenderer.js";
 
 /** Matches the files that stand for the folder that they are in. */
 const FOLDER_MARKER = /(^|[\\/])(kustomization\.ya?ml|Chart\.yaml)$/;
@@ -48,7 +49,7 @@ export async function readRepository(
     const hclParser = repository.files.paths.some(isTerraformSourceFile) ? await loadHclParser() : undefined;
     const options = {
       settings,
-      formats: listProjectFormats({ hclParser }),
+      formats: listProjectFormats({ hclParser, helmRenderer: flags.render ? renderWithHelm : undefined }),
       environment: flags.env === undefined ? undefined : { name: String(flags.env), by: "--env" },
       otherFiles: paths.filter((path) => listFolders([path]).length === 0).map(readThirdPartyFile),
     };
