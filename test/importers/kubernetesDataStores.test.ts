@@ -230,6 +230,11 @@ describe("operators' objects", () => {
     expect(importObjects(sync(3)).values).toMatchObject({ architecture: "active-passive", "replication.mode": "sync" });
   });
 
+  it("assumes Kafka's replication factor if it is a placeholder", () => {
+    const { values } = importObjects(strimzi({ "default.replication.factor": "$(COPIES)" }));
+    expect(values["platform.settings.replicationFactor"]).toBe(3);
+  });
+
   it("links a pooler to its cluster, brokers to ZooKeeper, and a volume to Ceph", () => {
     const storageClass = {
       kind: "StorageClass",

@@ -36,7 +36,7 @@ export function buildKafkaBrokerCluster(
   if (brokers.value === 1) return describeSingleBroker(name, brokers, at);
   const usual = Math.min(3, brokers.value);
   const stated = [...KAFKA_REPLICATION_SETTINGS.keys()].flatMap((key) => notes.parseCount(entries.get(key), 1) ?? []);
-  const candidates = entries.has("default.replication.factor")
+  const candidates = stated.some(({ origin }) => origin === "default.replication.factor")
     ? stated
     : [
         createAssumedValue(usual, `topics have ${usual} replicas, because default.replication.factor is not set`),

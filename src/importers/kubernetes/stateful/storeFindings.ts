@@ -5,7 +5,7 @@ import type { ConfigFinding, ImportedServicePatch } from "../../shared/importedS
 import { CLUSTER_TYPES, type ClusterTypeName } from "./clusterTypes.js";
 
 /** Builds the change to a cluster of three pods with default settings. */
-export function buildThreePodPatch(name: ClusterTypeName): ImportedServicePatch {
+function buildThreePodPatch(name: ClusterTypeName): ImportedServicePatch {
   const { design, platform } = CLUSTER_TYPES[name];
   const replication = design === "standbysFollow" ? { mode: "async" } : undefined;
   return { design, fields: { nodes: 3, replication, "platform.name": platform } };
